@@ -13,9 +13,9 @@ export const clocksAgree = "the assumption: no server's clock is behind that of 
 type Nodes = readonly NodeView<State>[];
 
 const serversOf = (nodes: Nodes): readonly Server[] =>
-  nodes.flatMap(({ state }) => (state.kind === "server" ? [state] : []));
+  nodes.map(({ state }) => state).filter((state) => state.kind === "server");
 const frontIn = (nodes: Nodes): Front | undefined =>
-  nodes.flatMap(({ state }) => (state.kind === "front" ? [state] : []))[0];
+  nodes.map(({ state }) => state).find((state) => state.kind === "front");
 
 /** The number of pages so far, including unfinished ones: each has earned a part of a retry. */
 const pagesOf = ({ pages, ended }: Front): number =>

@@ -160,7 +160,7 @@ function requireLink(world: World, entity: Entity, to: number): void {
     );
 }
 
-const timerKey = (name: string, key: string): string => (key === "" ? name : JSON.stringify([name, key]));
+const timerKey = (name: string, key: string): string => (key === "" ? name : `${name}\0${key}`);
 
 function setTimer(
   world: World,

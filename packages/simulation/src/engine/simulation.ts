@@ -1,5 +1,3 @@
-import { draw, stream } from "../chance/random.ts";
-import type { Effect } from "../protocol/effects.ts";
 import type { AnyProtocol } from "../protocol/protocol.ts";
 import type { WorldFault } from "../faults/fault.ts";
 import type { Request } from "../clients/client.ts";
@@ -7,6 +5,7 @@ import { AskingContext, DeliveryContext } from "./contexts.ts";
 import type { Outcome } from "../runs/run.ts";
 import { type Happening, none } from "../trace/trace.ts";
 import { type AfterSync, carryOut, omits, refusedByChecksum } from "./carry-out.ts";
+import { answerChoice, hasChoice, isChoice } from "./choices.ts";
 import type { Entity, TimerSlot } from "./entity.ts";
 import { type Kind, kinds } from "./event-queue.ts";
 import {
@@ -16,7 +15,6 @@ import {
   impure,
   noStep,
   placeOf,
-  requireChoice,
 } from "./handler-mistakes.ts";
 import { microseconds } from "../protocol/delay.ts";
 import type { ReadOptions } from "./options.ts";
@@ -240,9 +238,7 @@ export class Simulation {
     result: readonly unknown[],
   ): void {
     const { world } = this;
-    const number = world.metrics.events;
-    if (number < this.checked || number % 256 === 0) checkStep(result, entity.record, handler, entity.name);
-    else if (!Array.isArray(result)) noStep(result, entity.record, handler, entity.name);
+    this.check(result, entity, handler);
     entity.steps++;
     entity.state = result[0];
     const effects =
@@ -260,39 +256,24 @@ export class Simulation {
     halt(world, entity, "any");
   }
 
-  /** Resolves the choices of a step in order. The effects that follow from a choice replace it in the list. */
-  private choose(entity: Entity, result: readonly unknown[], handler: string): readonly unknown[] {
-    const { seed } = this.world.options;
-    return result.flatMap((effect, i): unknown[] => {
-      if (i === 0 || !isChoice(effect)) return [effect];
-      requireChoice(effect, entity.record, placeOf(entity.record, handler, entity.name));
-      const { choice, values, weights } = effect;
-      const u = draw(stream(seed, "choice", entity.name, choice), entity.choices++);
-      const answer = entity.record.onChoice?.[choice] ?? handlerMissing(entity.record, "onChoice", choice);
-      const next = answer(
-        entity.state as never,
-        values[picked(u, values.length, weights)] as never,
-        entity.context,
-      ) as readonly unknown[];
-      checkStep(next, entity.record, `onChoice.${choice}`, entity.name);
-      entity.state = next[0];
-      return (hasChoice(next) ? this.choose(entity, next, handler) : next).slice(1);
-    });
+  /** Checks and freezes a handler's result if this is one of the checked steps. */
+  private check(result: readonly unknown[], { record, name }: Entity, handler: string): void {
+    const number = this.world.metrics.events;
+    if (number < this.checked || number % 256 === 0) checkStep(result, record, handler, name);
+    else if (!Array.isArray(result) || result.length === 0) noStep(result, record, handler, name);
   }
-}
 
-const isChoice = (effect: unknown): effect is Extract<Effect, { type: "choose" }> =>
-  (effect as Effect).type === "choose";
-
-function hasChoice(result: readonly unknown[]): boolean {
-  for (let i = 1; i < result.length; i++) if (isChoice(result[i])) return true;
-  return false;
-}
-
-/** The index that a uniform draw picks, by weight if there are weights. */
-function picked(u: number, count: number, weights: readonly number[] | null): number {
-  if (!weights) return Math.floor(u * count);
-  let left = u * weights.reduce((sum, weight) => sum + weight, 0);
-  const place = weights.findIndex((weight) => (left -= weight) < 0);
-  return place < 0 ? count - 1 : place;
+  /** Resolves the choices of a step in order. The effects that follow from a choice replace it in the list. */
+  private choose(entity: Entity, result: readonly unknown[], handler: string, resolved = [result[0]]): unknown[] {
+    for (let i = 1; i < result.length; i++) {
+      const effect = result[i];
+      if (isChoice(effect)) {
+        const next = answerChoice(entity, effect, handler, this.world.options.seed);
+        this.check(next, entity, `onChoice.${effect.choice}`);
+        entity.state = next[0];
+        this.choose(entity, next, handler, resolved);
+      } else resolved.push(effect);
+    }
+    return resolved;
+  }
 }

@@ -10,6 +10,9 @@ import { mix } from "../chance/random.ts";
 /** Values that were checked and frozen here. `Object.isFrozen` is not enough, because other code may have frozen a Set. */
 const sealed = new WeakSet<object>();
 
+/** Checking a value with fewer parts again costs less than the garbage collector pays for an entry in `sealed`. */
+const worthRemembering = 24;
+
 /** The deepest nesting that is allowed. No readable state is deeper; a value that contains itself is. */
 const deepest = 200;
 
@@ -21,22 +24,34 @@ export function seal(value: unknown, what: () => string): void {
   if (!freezePlain(value)) throw new Mistake(explain(value, what()));
 }
 
-/** The hot path, which builds no text. Returns false at the first part that is not plain data. */
-function freezePlain(value: unknown, depth = 0): boolean {
-  if (typeof value !== "object" || value === null) return isPlainScalar(value);
-  if (sealed.has(value)) return true;
-  if (depth > deepest) return false;
+/**
+ * The hot path, which builds no text. Returns the number of parts that another check of the value would visit, or 0 at
+ * the first part that is not plain data.
+ */
+function freezePlain(value: unknown, depth = 0): number {
+  if (typeof value !== "object" || value === null) return isPlainScalar(value) ? 1 : 0;
+  if (sealed.has(value)) return 1;
+  if (depth > deepest) return 0;
+  let parts = 1;
   if (Array.isArray(value)) {
-    for (let i = 0; i < value.length; i++) if (!freezePlain(value[i], depth + 1)) return false;
+    for (let i = 0; i < value.length; i++) {
+      const inner = freezePlain(value[i], depth + 1);
+      if (inner === 0) return 0;
+      parts += inner;
+    }
   } else {
     const prototype: unknown = Object.getPrototypeOf(value);
-    if (prototype !== Object.prototype && prototype !== null) return false;
+    if (prototype !== Object.prototype && prototype !== null) return 0;
     for (const key in value) {
-      if (!freezePlain((value as Record<string, unknown>)[key], depth + 1)) return false;
+      const inner = freezePlain((value as Record<string, unknown>)[key], depth + 1);
+      if (inner === 0) return 0;
+      parts += inner;
     }
   }
-  sealed.add(Object.freeze(value));
-  return true;
+  Object.freeze(value);
+  if (parts < worthRemembering) return parts;
+  sealed.add(value);
+  return 1;
 }
 
 const isPlainScalar = (value: unknown): boolean =>
