@@ -9,7 +9,7 @@ import { EventTable } from "./event-table.tsx";
 import { layoutFor, most } from "./measures.ts";
 import { View, type ViewKind } from "./shown/views.tsx";
 import { Stage } from "./stage.tsx";
-import { Faults, Stopped } from "./viewer/faults.tsx";
+import { Faults, MissingAssumptions, Stopped } from "./viewer/faults.tsx";
 import { TimeBar } from "./viewer/time-bar.tsx";
 import { firstDrawn } from "./viewer/use-viewport.ts";
 
@@ -43,6 +43,7 @@ export function StillPictures({ data }: StillProps) {
         ))}
       </TimeBar>
       <Stopped execution={execution} />
+      <MissingAssumptions execution={execution} />
       <Faults execution={execution} onGo={null} />
     </div>
   );

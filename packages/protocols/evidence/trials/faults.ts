@@ -28,7 +28,8 @@ export function faultsFor(
     ...chaosThenCalm({ seed, nodes, model, count, calmAtMs }).filter(isAllowed),
     ...pauses(draws, setting),
   ];
-  if (model.failures.kind === "none" || draws.chance(0.5)) return faults;
+  if (model.failures.kind === "none" || model.failures.kind === "omission" || draws.chance(0.5))
+    return faults;
   const others = faults.filter(({ kind }) => kind !== "crash" && kind !== "restart");
   return [...others, ...withinSteps(draws, setting, steps === undefined ? [2, 200] : [1, steps])];
 }

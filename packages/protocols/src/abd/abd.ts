@@ -10,6 +10,7 @@
  * Departs from the paper: a node handles its own messages at once.
  */
 import { type Context, defineProtocol, effects, isMajority, type NodeId } from "@lightcone/simulation";
+import { correctMajority, crashesOnly, noLoss } from "../assumptions.ts";
 import { propertiesOf } from "./properties.ts";
 import { isNewer, oldest, type Tag } from "./tag.ts";
 
@@ -135,6 +136,7 @@ export const abd = (
 
   return defineProtocol<State, Message>({
     name: writesBack ? "ABD" : "ABD without write-back",
+    assumes: { ...crashesOnly, ...noLoss, ...correctMajority },
 
     init: () => [
       { tag: oldest, value: null, pending: {}, ended: null, ...(ignoresCopies ? { received: [] } : {}) },

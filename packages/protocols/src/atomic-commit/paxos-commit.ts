@@ -9,6 +9,7 @@
  * long asks an acceptor, which then starts the next ballot.
  */
 import { type Context, defineProtocol } from "@lightcone/simulation";
+import { benignFaults, noOmissions } from "../assumptions.ts";
 import { acceptor, type Acceptor, type Message, notOnDisk } from "./acceptor.ts";
 import { leader } from "./leader.ts";
 import { properties } from "./properties.ts";
@@ -43,6 +44,7 @@ export function paxosCommit(given: Partial<PaxosCommitOptions> = {}) {
 
   return defineProtocol<Manager | Acceptor, Message, Timer | "written">({
     name: "Paxos Commit",
+    assumes: { ...benignFaults, ...noOmissions },
 
     init: (context) =>
       isAcceptor(context)

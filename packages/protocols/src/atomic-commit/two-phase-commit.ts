@@ -7,6 +7,7 @@
  * asked before it has decided aborts.
  */
 import { type Context, defineProtocol, type MessageContext } from "@lightcone/simulation";
+import { benignFaults, noOmissions } from "../assumptions.ts";
 import { properties } from "./properties.ts";
 import { resourceManager } from "./participant.ts";
 import {
@@ -70,6 +71,7 @@ export function twoPhaseCommit({ votes = ["prepared"], patienceMs = 500 }: Parti
 
   return defineProtocol<Manager | Coordinator, Message, Timer>({
     name: "two-phase commit",
+    assumes: { ...benignFaults, ...noOmissions },
 
     init: (context) =>
       isCoordinator(context) ? [{ role: "coordinator", prepared: [], outcome: null }] : manager.init(context),

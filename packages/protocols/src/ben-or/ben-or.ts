@@ -11,6 +11,7 @@
  * halts; a node handles its own messages at once.
  */
 import { type Context, defineProtocol, effects, Mistake, type NodeId } from "@lightcone/simulation";
+import { crashesOnly, noLoss, resilience } from "../assumptions.ts";
 import { propertiesOf } from "./properties.ts";
 
 export type Bit = 0 | 1;
@@ -131,12 +132,17 @@ export const benOr = ({ inputs, f, coin = "private" }: Options, rules: Rules = s
 
   return defineProtocol<State, Message>({
     name: "Ben-Or",
+    assumes: { ...crashesOnly, ...noLoss, ...resilience(f, 2) },
 
     init(context) {
       const input = inputs[context.cluster.indexOf(context.self)];
       if (input === undefined)
         throw new Mistake(
           `There are ${inputs.length} inputs for ${context.cluster.length} nodes: give one to each.`,
+        );
+      if (f > 0 && context.cluster.length - f <= 1)
+        throw new Mistake(
+          `With f = ${f} of ${context.cluster.length} nodes, a node waits for no other one and would toss coins forever: Ben-Or assumes at least ${2 * f + 1} nodes.`,
         );
       return begin(beforeStart, 1, input, "input", context);
     },

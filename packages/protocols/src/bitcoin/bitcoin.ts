@@ -10,6 +10,7 @@
  * broken connection only with the option `reconnectMs`.
  */
 import { type Context, defineProtocol, type NodeId } from "@lightcone/simulation";
+import { atomicWrites, intactData } from "../assumptions.ts";
 import { accept, firstBlocks, genesis, isKnown, missingBefore } from "./chain.ts";
 import { selectValid } from "./coins.ts";
 import { connect, headers, markingConnected, offerTip, onSilence } from "./connections.ts";
@@ -104,6 +105,7 @@ export function bitcoin(given: Partial<Options> = {}, rules: Rules = standardRul
 
   return defineProtocol<State, Message, Timer>({
     name: "Bitcoin",
+    assumes: { ...intactData, ...atomicWrites },
 
     init: (context) => [firstState, ...mine(self, firstState, genesis, context)],
 

@@ -12,6 +12,8 @@
  * finds its own first update.
  */
 import { type Context, defineProtocol, type MessageContext, type NodeId } from "@lightcone/simulation";
+import { benignFaults, noDuplicates, noOmissions } from "../assumptions.ts";
+import { clocksWithinBounds } from "../timing-assumptions.ts";
 import { handlesOwnMessages } from "./own-messages.ts";
 import { acceptor } from "./acceptor.ts";
 import { compact, onCompaction, onRepair, repair, repairs } from "./anti-entropy.ts";
@@ -84,6 +86,7 @@ export function cassandra(given: Partial<Options> = {}, rules: Rules = standardR
   return handlesOwnMessages(
     defineProtocol<State, Message, Timer>({
       name: "Cassandra",
+      assumes: { ...benignFaults, ...noDuplicates, ...noOmissions, ...clocksWithinBounds },
 
       init: (context) => start({ table: {}, acceptors: {}, hints: [], generation: 0 }, context),
 

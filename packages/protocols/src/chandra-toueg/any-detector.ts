@@ -4,6 +4,7 @@
  * ever decide is another question. It is meant for explorations, which let the timer fire at every possible moment.
  */
 import { type Context, defineProtocol, effects } from "@lightcone/simulation";
+import { correctMajority, crashesOnly, noLoss } from "../assumptions.ts";
 import { inputOf } from "./chandra-toueg.ts";
 import { properties } from "./properties.ts";
 import {
@@ -46,6 +47,7 @@ export const anyDetector = ({
   return defineProtocol<State, Message, Timer>({
     ...properties,
     name: "consensus over any detector",
+    assumes: { ...crashesOnly, ...noLoss, ...correctMajority },
 
     init: (context) => [...begin(inputOf(inputs, context), context, ruleSet), whim],
 

@@ -7,6 +7,7 @@
  * (§2), channels lose no messages, and crashed nodes do not recover.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { correctMajority, crashesOnly, noLoss } from "../assumptions.ts";
 import { type State as Detector, suspect, trust, trustAll } from "../failure-detectors/heartbeat.ts";
 import { properties } from "./properties.ts";
 import {
@@ -61,6 +62,7 @@ export const chandraToueg = ({
   return defineProtocol<State, Message, Timer>({
     ...properties,
     name: "Chandra-Toueg consensus",
+    assumes: { ...crashesOnly, ...noLoss, ...correctMajority },
 
     init(context) {
       const { peers } = context;

@@ -8,6 +8,8 @@
  * Left out: drift, faulty clocks, and repeated synchronization.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { crashesOnly } from "../assumptions.ts";
+import { deliveryWithin, driftWithin, noJumps } from "../timing-assumptions.ts";
 import { rounding } from "./drift.ts";
 
 export type Message = { readonly type: "Time"; readonly readsMs: number };
@@ -50,6 +52,7 @@ export const averaging = (
 
   return defineProtocol<State, Message>({
     name: "Lundelius-Lynch averaging",
+    assumes: { ...crashesOnly, ...driftWithin(0), ...noJumps, ...deliveryWithin(delayMs) },
 
     init: ({ clock, peers }) => [
       { startedMs: clock, ahead: {}, correctionMs: null },

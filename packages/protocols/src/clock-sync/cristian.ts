@@ -8,6 +8,8 @@
  * Left out: giving up if no round trip was fast enough, and setting the clock.
  */
 import { type Context, defineProtocol, effects, type NodeView } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
+import { driftWithin, noJumps } from "../timing-assumptions.ts";
 import { apartMs, toleranceMs } from "./drift.ts";
 
 export type Message =
@@ -78,6 +80,7 @@ export const cristian = (
 
   return defineProtocol<State, Message, Timer>({
     name: "Cristian's clock synchronization",
+    assumes: { ...benignFaults, ...driftWithin(rho), ...noJumps },
 
     init: (context) => start(context.clock, context),
     durable: ({ startedMs }) => startedMs, // only for the properties

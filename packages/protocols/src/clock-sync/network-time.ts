@@ -9,6 +9,8 @@
  * Left out: selecting servers, filtering samples, and adjusting the clock, which are most of NTP.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
+import { driftWithin, noJumps } from "../timing-assumptions.ts";
 import { apartMs, toleranceMs } from "./drift.ts";
 
 export type Message =
@@ -82,6 +84,7 @@ export const networkTime = (
 
   return defineProtocol<State, Message, Timer>({
     name: "network time",
+    assumes: { ...benignFaults, ...driftWithin(rho), ...noJumps },
 
     init: (context) => start(context.clock, context),
     durable: ({ startedMs }) => startedMs, // only for the properties

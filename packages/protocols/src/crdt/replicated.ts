@@ -7,6 +7,7 @@
  * must be on disk before any message mentions it. A node that forgot an update would use its tag again.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
 
 /** A data type whose states merge. `tag` is a text that no other update has. */
 export type Replicated<Copy> = {
@@ -71,6 +72,7 @@ export function replicated<Copy>(
 
   return defineProtocol<State<Copy>, Message<Copy>, "exchange">({
     name: type.name,
+    assumes: benignFaults,
 
     init: () => [
       { copy: type.empty, made: 0, updates: [], left: exchanges },

@@ -7,6 +7,7 @@
  * phases.
  */
 import type { RoundAlgorithm } from "@lightcone/simulation";
+import { noLiars, resilience } from "../assumptions.ts";
 import type { Value } from "./consensus.ts";
 import { acceptable, type Lock, locked, proposable, released } from "./locks.ts";
 import {
@@ -81,4 +82,4 @@ export const algorithm1Rounds = (options: Options): RoundAlgorithm<State, Attach
   return inPhases("Algorithm 1", options, counts, initialState, exchanges(counts));
 };
 
-export const algorithm1 = onKernel(algorithm1Rounds, 4);
+export const algorithm1 = onKernel(algorithm1Rounds, 4, (t) => ({ ...noLiars, ...resilience(t, 2) }));

@@ -6,6 +6,7 @@
  * proper if 2t + 1 nodes begin with values of which no t + 1 are equal.
  */
 import type { NodeId, RoundAlgorithm, Signature } from "@lightcone/simulation";
+import { resilience, signatures } from "../assumptions.ts";
 import type { Value } from "./consensus.ts";
 import { acceptable, type Lock, locked, proposable, released } from "./locks.ts";
 import {
@@ -128,4 +129,4 @@ export const algorithm2Rounds = (
   return inPhases("Algorithm 2", options, counts, initialState, exchanges(counts, isBelieved));
 };
 
-export const algorithm2 = onKernel(algorithm2Rounds, 4);
+export const algorithm2 = onKernel(algorithm2Rounds, 4, (t) => ({ ...signatures, ...resilience(t, 3) }));

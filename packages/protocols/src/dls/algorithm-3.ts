@@ -6,6 +6,7 @@
  * Left out: the same as in Algorithm 2.
  */
 import type { NodeId, RoundAlgorithm } from "@lightcone/simulation";
+import { resilience } from "../assumptions.ts";
 import { type Echoes, inTwoRounds, type Spoken, type Statement } from "./broadcast.ts";
 import type { Value } from "./consensus.ts";
 import { acceptable, type Lock, locked, proposable, released } from "./locks.ts";
@@ -95,4 +96,4 @@ export const algorithm3Rounds = (
   return inPhases("Algorithm 3", options, counts, begin, exchanges(options.t, counts, locksIn));
 };
 
-export const algorithm3 = onKernel(algorithm3Rounds, 6);
+export const algorithm3 = onKernel(algorithm3Rounds, 6, (t) => resilience(t, 3));

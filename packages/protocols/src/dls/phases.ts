@@ -2,7 +2,15 @@
  * The common frame of the three algorithms: the nodes own the phases in turn, every message carries a PROPER set, and
  * quorums determine when a statement counts.
  */
-import { inRounds, type NodeId, type RoundAlgorithm, type Signature } from "@lightcone/simulation";
+import {
+  type Assumptions,
+  inRounds,
+  type NodeId,
+  type RoundAlgorithm,
+  type Signature,
+} from "@lightcone/simulation";
+import { intactData, noLossAfterGst, noRestarts } from "../assumptions.ts";
+import { skewWithin, timelyRoundsFrom } from "../timing-assumptions.ts";
 import { inputOf } from "../flood-set/consensus.ts";
 import { always, decision, hasTerminated, termination, type Value, values } from "./consensus.ts";
 import type { Lock } from "./locks.ts";
@@ -174,6 +182,7 @@ export const onKernel =
   <S extends Consensus, Content>(
     make: (options: Options) => RoundAlgorithm<S, Content>,
     roundsInPhase: number,
+    tolerates: (t: number) => Assumptions,
   ) =>
   ({ roundMs = 100, byClock = false, gstMs, ...options }: Timed) => {
     const algorithm = make(options);
@@ -182,5 +191,13 @@ export const onKernel =
         ? algorithm.rounds
         : stableFrom(gstMs, roundMs) + boundOf(roundsInPhase, options.inputs.length);
     const eventually = { [termination]: { withinMs: last * roundMs, holds: hasTerminated } };
-    return inRounds({ ...algorithm, eventually }, { roundMs, byClock });
+    const assumes = {
+      ...tolerates(options.t),
+      ...intactData,
+      ...noRestarts,
+      ...noLossAfterGst,
+      ...skewWithin(0),
+      ...timelyRoundsFrom(gstMs ?? 0, roundMs),
+    };
+    return inRounds({ ...algorithm, eventually, assumes }, { roundMs, byClock });
   };

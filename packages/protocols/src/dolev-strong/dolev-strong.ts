@@ -7,6 +7,8 @@
  * can create. A phase is a round of the simulator. A node that restarts counts as faulty.
  */
 import { type Inbox, inRounds, type NodeId, type NodeView, type RoundAlgorithm } from "@lightcone/simulation";
+import { intactData, lifetimeFaultLimit, noLoss, signatures } from "../assumptions.ts";
+import { timelyRounds } from "../timing-assumptions.ts";
 import { faultyAfterCrash } from "../faulty-after-crash.ts";
 
 /** A value signed by the transmitter, then by each node that forwarded it. The last signer is outermost. */
@@ -124,5 +126,12 @@ export const dolevStrong = ({ phaseMs = 100, ...options }: Options) => {
         nodes.every(({ up, state }) => !up || state.inner.decision !== null),
     },
   };
-  return faultyAfterCrash(inRounds({ ...algorithm, eventually }, { roundMs: phaseMs }));
+  const assumes = {
+    ...intactData,
+    ...noLoss,
+    ...signatures,
+    ...lifetimeFaultLimit(options.f),
+    ...timelyRounds(phaseMs, algorithm.rounds),
+  };
+  return faultyAfterCrash(inRounds({ ...algorithm, eventually, assumes }, { roundMs: phaseMs }));
 };

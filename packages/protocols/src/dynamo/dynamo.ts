@@ -9,6 +9,7 @@
  * node that replaces another one also answers reads for it.
  */
 import { defineProtocol, type NodeId } from "@lightcone/simulation";
+import { benignFaults, noOmissions } from "../assumptions.ts";
 import { antiEntropy, antiEntropyTimer } from "./anti-entropy.ts";
 import { coordinator, serve } from "./coordinator.ts";
 import { change, firstMembers, gossipTimer, markReachable, membership } from "./membership.ts";
@@ -75,6 +76,7 @@ export function dynamo(given: Partial<Options> = {}, rules: Rules = standardRule
 
   return defineProtocol<State, Message, Timer>({
     name: "Dynamo",
+    assumes: { ...benignFaults, ...noOmissions },
 
     init: ({ cluster }) => [
       started({ members: firstMembers(cluster, self.options.spare), writes: 0, stored: {}, kept: {} }),

@@ -11,6 +11,8 @@
  * replaced at a time, and the next one only after the others have their items.
  */
 import { type Context, defineProtocol, type MessageContext, type TimerContext } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
+import { noJumps } from "../timing-assumptions.ts";
 import { andThen } from "../and-then.ts";
 import { multiPaxos, standardRules as paxosRules } from "../multi-paxos/index.ts";
 import { nextWait } from "./retries.ts";
@@ -103,6 +105,7 @@ export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRu
 
   return defineProtocol<Server, Message, Timer>({
     name: "DynamoDB",
+    assumes: { ...benignFaults, ...noJumps },
 
     init: (context) =>
       firstPartitions(context.cluster, options.partitions)

@@ -115,6 +115,7 @@ export function etcd(
 
   return defineProtocol<Server, Message, Timer>({
     name: "etcd",
+    assumes: { ...core.assumes },
 
     init: (context) => begin(core.init(context)),
 

@@ -10,6 +10,8 @@
  * node therefore makes at most ceil(log2((period + delta) / first timeout)) mistakes about each other node.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { benignFaults, noLossAfterGst } from "../assumptions.ts";
+import { eventualBounds } from "../timing-assumptions.ts";
 
 export type Message = { readonly type: "Heartbeat" };
 
@@ -67,6 +69,7 @@ export const heartbeat = ({
 
   return defineProtocol<State, Message, Timer>({
     name: "heartbeat",
+    assumes: { ...benignFaults, ...noLossAfterGst, ...eventualBounds },
 
     init({ peers }: Context) {
       const module = trustAll(peers, firstTimeoutMs);

@@ -11,6 +11,8 @@
  * Left out: the variants for unsynchronized clocks (NFD-U, NFD-E).
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
+import { clocksWithinBounds } from "../timing-assumptions.ts";
 
 export type Message = { readonly type: "Heartbeat"; readonly number: number };
 
@@ -50,6 +52,7 @@ export const nfdS = ({ etaMs = 1_000, deltaMs = 500 }: Partial<Options> = {}) =>
 
   return defineProtocol<State, Message, Timer>({
     name: "NFD-S",
+    assumes: { ...benignFaults, ...clocksWithinBounds },
 
     init: (context) => start(0, context),
     durable: () => null,

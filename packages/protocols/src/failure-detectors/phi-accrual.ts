@@ -8,6 +8,8 @@
  * (`phi.ts` computes phi itself). The gap caused by a lost heartbeat counts like any other.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
+import { clocksWithinBounds } from "../timing-assumptions.ts";
 import { describeGaps, type Gaps, silenceAt } from "./phi.ts";
 
 export type Message = { readonly type: "Heartbeat" };
@@ -64,6 +66,7 @@ export const phiAccrual = ({
 
   return defineProtocol<State, Message, Timer>({
     name: "phi accrual",
+    assumes: { ...benignFaults, ...clocksWithinBounds },
 
     init({ peers, clock }: Context) {
       const arrivals = Object.fromEntries(peers.map((peer) => [peer, guess(clock)]));

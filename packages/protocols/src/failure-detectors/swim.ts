@@ -10,6 +10,8 @@
  * member that returns after a crash need not join again.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { crashesOnly, noLoss } from "../assumptions.ts";
+import { roundTripWithin } from "../timing-assumptions.ts";
 
 export type Message =
   /** `by` is the node that started the probe. A helper may send the ping on its behalf. */
@@ -53,6 +55,7 @@ export const swim = ({ periodMs = 200, timeoutMs = 50, helpers = 3 }: Partial<Op
 
   return defineProtocol<State, Message, Timer>({
     name: "SWIM",
+    assumes: { ...crashesOnly, ...noLoss, ...roundTripWithin(periodMs) },
 
     init: () => [
       { period: 0, target: null, isAnswered: false, helpers: [], suspected: [] },

@@ -7,6 +7,8 @@
  * Left out: the same as in FloodSet. The decision is the smallest known value, not a default.
  */
 import { inRounds, type RoundAlgorithm } from "@lightcone/simulation";
+import { crashesOnly, faultLimit, noLoss } from "../assumptions.ts";
+import { timelyRounds } from "../timing-assumptions.ts";
 import { alwaysOf, eventuallyWithin, inputOf, sometimesOf } from "./consensus.ts";
 import type { Options } from "./flood-set.ts";
 
@@ -81,5 +83,11 @@ export const earlyStoppingRounds = ({
 export const earlyStopping = ({ roundMs = 100, ...options }: Options) => {
   const algorithm = earlyStoppingRounds(options);
   const eventually = eventuallyWithin((algorithm.rounds + 1) * roundMs);
-  return inRounds({ ...algorithm, eventually }, { roundMs });
+  const assumes = {
+    ...crashesOnly,
+    ...noLoss,
+    ...faultLimit(options.f),
+    ...timelyRounds(roundMs, algorithm.rounds),
+  };
+  return inRounds({ ...algorithm, eventually, assumes }, { roundMs });
 };

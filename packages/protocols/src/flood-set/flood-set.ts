@@ -9,6 +9,8 @@
  * tolerate.
  */
 import { inRounds, type RoundAlgorithm } from "@lightcone/simulation";
+import { crashesOnly, faultLimit, noLoss } from "../assumptions.ts";
+import { timelyRounds } from "../timing-assumptions.ts";
 import { alwaysOf, eventuallyWithin, inputOf, type Inputs, sometimesOf, union } from "./consensus.ts";
 
 /** All values that the sender knows. */
@@ -72,5 +74,11 @@ export const floodSetRounds = ({ inputs, f, rounds = f + 1 }: Options): RoundAlg
 export const floodSet = ({ roundMs = 100, ...options }: Options) => {
   const algorithm = floodSetRounds(options);
   const eventually = eventuallyWithin((algorithm.rounds + 1) * roundMs);
-  return inRounds({ ...algorithm, eventually }, { roundMs });
+  const assumes = {
+    ...crashesOnly,
+    ...noLoss,
+    ...faultLimit(options.f),
+    ...timelyRounds(roundMs, algorithm.rounds),
+  };
+  return inRounds({ ...algorithm, eventually, assumes }, { roundMs });
 };

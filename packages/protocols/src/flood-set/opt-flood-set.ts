@@ -5,6 +5,8 @@
  * Left out: the same as in FloodSet.
  */
 import { inRounds, type RoundAlgorithm } from "@lightcone/simulation";
+import { crashesOnly, faultLimit, noLoss } from "../assumptions.ts";
+import { timelyRounds } from "../timing-assumptions.ts";
 import { alwaysOf, eventuallyWithin, inputOf, sometimesOf, union } from "./consensus.ts";
 import { type Content, decide, type Options } from "./flood-set.ts";
 
@@ -57,5 +59,11 @@ export const optFloodSetRounds = ({
 export const optFloodSet = ({ roundMs = 100, ...options }: Options) => {
   const algorithm = optFloodSetRounds(options);
   const eventually = eventuallyWithin((algorithm.rounds + 1) * roundMs);
-  return inRounds({ ...algorithm, eventually }, { roundMs });
+  const assumes = {
+    ...crashesOnly,
+    ...noLoss,
+    ...faultLimit(options.f),
+    ...timelyRounds(roundMs, algorithm.rounds),
+  };
+  return inRounds({ ...algorithm, eventually, assumes }, { roundMs });
 };

@@ -22,6 +22,7 @@ import {
   type NodeId,
   type NodeView,
 } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
 import { afterCycle, pushFeedbackCounter, type Variant } from "./interest.ts";
 
 export type Message =
@@ -98,6 +99,7 @@ export const rumorMongering = ({
 
   return defineProtocol<State, Message, Timer>({
     name: `rumor mongering (${variant.mode})`,
+    assumes: benignFaults,
 
     init: ({ self, cluster }) => start(self === cluster[0]),
     durable: ({ learnedIn }) => learnedIn !== null,

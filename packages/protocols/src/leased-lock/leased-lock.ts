@@ -14,6 +14,8 @@ import {
   type NodeView,
   type Step,
 } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
+import { delayWithin, driftWithin, noJumps } from "../timing-assumptions.ts";
 import * as clients from "./client.ts";
 import * as servers from "./lock-server.ts";
 import { type Message, type Options, type Timer } from "./messages.ts";
@@ -83,6 +85,12 @@ export const leasedLock = (given: Partial<Options> = {}) => {
 
   return defineProtocol<State, Message, Timer>({
     name: "leased lock",
+    assumes: {
+      ...benignFaults,
+      ...delayWithin(options.marginMs - options.actMs),
+      ...driftWithin(0),
+      ...noJumps,
+    },
 
     init({ self, cluster }) {
       if (self === cluster[0]) return [servers.newServer];

@@ -6,6 +6,8 @@
  * Departures: the state also contains the physical time of the event, because a property needs it.
  */
 import { type Context, defineProtocol } from "@lightcone/simulation";
+import { crashesOnly } from "../assumptions.ts";
+import { skewWithin } from "../timing-assumptions.ts";
 import { type Clock, hasTime, type Options, received, stampedEvents } from "./stamped-events.ts";
 
 export type HybridTime = {
@@ -47,6 +49,7 @@ export const hybrid = (
 ) =>
   defineProtocol({
     ...stampedEvents(clock, options),
+    assumes: { ...crashesOnly, ...skewWithin(epsilonMs) },
     always: {
       "l is never behind the physical clock": (nodes) =>
         nodes.every(({ state }) => state.time.l >= state.time.physical),

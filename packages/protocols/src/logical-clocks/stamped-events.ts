@@ -3,6 +3,7 @@
  * another node, and the clock gives every event a time. The clocks are in `lamport.ts`, `vector.ts` and `hybrid.ts`.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { crashesOnly } from "../assumptions.ts";
 
 /** A message carries the time of the event that sent it. */
 export type Message<Time> = { readonly type: "Message"; readonly time: Time };
@@ -41,6 +42,7 @@ export const stampedEvents = <Time>(
 
   return defineProtocol<State<Time>, Message<Time>, "act">({
     name: clock.name,
+    assumes: crashesOnly,
 
     init: (context) => [{ time: clock.first(context), left: acts }, ...(acts > 0 ? [act] : [])],
 

@@ -15,6 +15,7 @@ import {
   type Request,
   type RequestContext,
 } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
 import { proposerOf } from "../paxos/index.ts";
 import { register } from "../raft/register.ts";
 import { acceptor, patience } from "./acceptor.ts";
@@ -97,6 +98,7 @@ export function multiPaxos(given: Partial<Options> = {}, rules: Rules = standard
 
   return defineProtocol<State, Message, Timer>({
     name: "Multi-Paxos",
+    assumes: benignFaults,
 
     init({ cluster }) {
       const snapshot = firstReplica(machine, options.members ?? cluster);

@@ -7,6 +7,7 @@
  * before the next message: a release removes all copies of the request.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { crashesOnly, fifo, noCrashes, noLoss } from "../assumptions.ts";
 import { type Asked, type Contender, isEarlier, type Options, properties } from "./properties.ts";
 
 export type Message =
@@ -50,6 +51,7 @@ export const lamportExclusion = (
   return defineProtocol<State, Message, Timer>({
     ...properties,
     name: "Lamport's mutual exclusion",
+    assumes: { ...crashesOnly, ...noCrashes, ...noLoss, ...fifo },
 
     init: () => [
       { phase: "idle", asked: null, left: turns, clock: 0, requests: [], heard: {} },

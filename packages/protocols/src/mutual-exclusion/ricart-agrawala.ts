@@ -8,6 +8,8 @@
  * Left out: nodes that join, leave, or come back after a crash.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { crashesOnly, noCrashes, noLoss } from "../assumptions.ts";
+import { roundTripWithin } from "../timing-assumptions.ts";
 import { type Asked, type Contender, isEarlier, type Options, properties } from "./properties.ts";
 
 export type Message =
@@ -63,6 +65,11 @@ export const ricartAgrawala = (
               nodes.every(({ id, up }) => !up || nodes.every(({ state }) => !state.failed?.includes(id))),
           },
     name: "Ricart-Agrawala mutual exclusion",
+    assumes: {
+      ...crashesOnly,
+      ...noLoss,
+      ...(answersWithinMs === null ? noCrashes : roundTripWithin(answersWithinMs)),
+    },
 
     init: () => [
       { phase: "idle", asked: null, left: turns, clock: 0, replied: [], deferred: [] },

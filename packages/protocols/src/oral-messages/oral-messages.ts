@@ -9,6 +9,8 @@
  * value has the path of generals through whom it came. A general that restarts counts as a traitor.
  */
 import { type Inbox, inRounds, type NodeId, type NodeView, type RoundAlgorithm } from "@lightcone/simulation";
+import { intactData, lifetimeFaultLimit, noLoss, resilience } from "../assumptions.ts";
+import { timelyRounds } from "../timing-assumptions.ts";
 import { faultyAfterCrash } from "../faulty-after-crash.ts";
 
 export type Order = "attack" | "retreat";
@@ -138,5 +140,12 @@ export const oralMessages = ({ roundMs = 100, ...options }: Options) => {
         nodes.every(({ up, state }) => !up || state.inner.decision !== null),
     },
   };
-  return faultyAfterCrash(inRounds({ ...algorithm, eventually }, { roundMs }));
+  const assumes = {
+    ...intactData,
+    ...noLoss,
+    ...resilience(options.m, 3),
+    ...lifetimeFaultLimit(options.m),
+    ...timelyRounds(roundMs, algorithm.rounds),
+  };
+  return faultyAfterCrash(inRounds({ ...algorithm, eventually, assumes }, { roundMs }));
 };

@@ -16,6 +16,7 @@ import {
   type NodeId,
   type Step as StepOf,
 } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
 import { andThen } from "../and-then.ts";
 import { type Ballot, ballotAfter } from "./ballot.ts";
 import { propertiesOf } from "./properties.ts";
@@ -165,6 +166,7 @@ export function singleDecree(
   return defineProtocol<State, Message, Timer>({
     ...propertiesOf(Object.values(values)),
     name: "Paxos",
+    assumes: benignFaults,
 
     init: ({ self }) => [recovered({ promised: 0, accepted: null }), ...wait(self)],
 

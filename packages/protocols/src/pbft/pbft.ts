@@ -10,6 +10,7 @@
  * faulty replica could therefore fill the memory of others, which the paper's watermarks prevent.
  */
 import { type Context, defineProtocol, type MessageContext } from "@lightcone/simulation";
+import { atomicWrites, intactData, noRestarts, resilience, signatures } from "../assumptions.ts";
 import { andThen } from "../and-then.ts";
 import { register } from "../raft/register.ts";
 import { install, receiveCheckpoint, sendState } from "./checkpoints.ts";
@@ -128,6 +129,12 @@ export function pbft(given: Partial<Options> = {}, rules: Rules = standardRules)
 
   return defineProtocol<State, Message, Timer>({
     name: "PBFT",
+    assumes: {
+      ...intactData,
+      ...signatures,
+      ...resilience(options.f, 3),
+      ...(options.writesFirst ? atomicWrites : noRestarts),
+    },
 
     init: () => [initialState(options)],
 

@@ -9,6 +9,8 @@
  * never expires, and the monitor notices no crash.
  */
 import { defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { crashesOnly, noLoss } from "../assumptions.ts";
+import { roundTripWithin } from "../timing-assumptions.ts";
 
 export type Message =
   | { readonly type: "Ping"; readonly round: number }
@@ -45,6 +47,7 @@ export const ping = ({ periodMs = 200, timeoutMs = 100 }: Partial<Options> = {})
 
   return defineProtocol<State, Message, Timer>({
     name: "ping",
+    assumes: { ...crashesOnly, ...noLoss, ...roundTripWithin(timeoutMs) },
 
     init({ self, peers, cluster }) {
       const state: State = { round: 0, waitingFor: [], suspected: [] };

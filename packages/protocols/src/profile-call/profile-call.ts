@@ -8,6 +8,7 @@
  * `carriesRemainingTime` change that.
  */
 import { type Context, defineProtocol } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
 import { frontOf, type FrontRules, placeOf, soundFront } from "./front.ts";
 import type { Message, Server, State, Timer } from "./messages.ts";
 import { type Options, shop, type Work } from "./options.ts";
@@ -26,6 +27,7 @@ export const profileCall = (changed: Partial<Options> = {}, rules: Rules = sound
 
   const protocol = defineProtocol<State, Message, Timer>({
     name: `profile call (${options.order})`,
+    assumes: benignFaults,
 
     init: ({ self, cluster }) => [self === cluster[0] ? front.init() : idleServer],
 

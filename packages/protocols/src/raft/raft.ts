@@ -11,6 +11,8 @@
  * request starts it again.
  */
 import { type Context, defineProtocol, type RequestContext, type Request } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
+import { driftWithin, noJumps } from "../timing-assumptions.ts";
 import { andThen } from "../and-then.ts";
 import { isDone } from "./apply.ts";
 import { election, isUpToDate, timeOut } from "./election.ts";
@@ -98,6 +100,10 @@ export function raft(given: Partial<Options> = {}, rules: Rules = standardRules)
 
   return defineProtocol<State, Message, Timer>({
     name: "Raft",
+    assumes: {
+      ...benignFaults,
+      ...(options.reads === "lease" && { ...driftWithin(options.rho), ...noJumps }),
+    },
 
     init: ({ cluster }) => [initialState(options.voters ?? cluster, options.machine), electionTimer(self)],
 

@@ -8,6 +8,7 @@
  * Left out: several broadcasts, and so an id for each. A node's own echo and ready count at once, without a message.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { intactData, noLoss, noRestarts, resilience } from "../assumptions.ts";
 
 export type Message =
   | { readonly type: "Initial"; readonly value: number }
@@ -100,6 +101,7 @@ export const brachaBroadcast = ({ f, sender = "A", value = 7 }: Options, rules: 
 
   return defineProtocol<State, Message>({
     name: "Bracha's broadcast",
+    assumes: { ...intactData, ...noRestarts, ...noLoss, ...resilience(f, 3) },
 
     init(context) {
       const silent: State = { echoed: null, ready: null, delivered: null, echoes: {}, readies: {} };

@@ -7,6 +7,7 @@
  * Left out: more than one message, and so its sequence number; links that lose messages, and nodes that restart.
  */
 import { defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { crashesOnly, noLoss } from "../assumptions.ts";
 
 export type Message = { readonly type: "Message"; readonly value: number };
 
@@ -38,6 +39,7 @@ export const integrity = "integrity: a message is delivered once at most, and on
 export const reliableBroadcast = ({ sender = "A", value = 7 }: Options = {}) =>
   defineProtocol<State, Message>({
     name: "reliable broadcast",
+    assumes: { ...crashesOnly, ...noLoss },
 
     init: ({ self, peers }) =>
       self === sender

@@ -9,6 +9,7 @@
  */
 import { type Context, defineProtocol, effects, type NodeId, type Step } from "@lightcone/simulation";
 import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { benignFaults, noCrashes, noLoss } from "../assumptions.ts";
 
 export type Message =
   | { readonly type: "Candidate"; readonly number: number }
@@ -60,6 +61,7 @@ export const changRoberts = ({ numbers, againMs = null }: Options, passesOn: typ
 
   return defineProtocol<State, Message, "again">({
     name: "Chang-Roberts election",
+    assumes: { ...benignFaults, ...(!isReliable && { ...noLoss, ...noCrashes }) },
 
     init(context) {
       const number = numbers[context.cluster.indexOf(context.self)]!;

@@ -7,6 +7,7 @@
  * Left out: several browsers, and sold-out articles.
  */
 import { defineProtocol, type NodeView } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
 import { browserOf } from "./browser.ts";
 import {
   type Browser,
@@ -41,6 +42,7 @@ export const shop = (changed: Partial<Options> = {}) => {
 
   return defineProtocol<State, Message, Timer>({
     name: "shop",
+    assumes: benignFaults,
 
     init({ self }) {
       if (self === "browser") return browser.init();

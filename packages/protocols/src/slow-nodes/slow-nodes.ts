@@ -7,6 +7,8 @@
  * announced a later phase. Left out: the proper sets of strong unanimity (Algorithm 6).
  */
 import { type Context, defineProtocol, effects, type Step as StepOf } from "@lightcone/simulation";
+import { intactData, noLiars, noLoss, noRestarts, resilience, signatures } from "../assumptions.ts";
+import { deliveryWithin, driftWithin } from "../timing-assumptions.ts";
 import {
   type Bit,
   bits,
@@ -146,6 +148,14 @@ export function slowNodes({
   return defineProtocol<State, Message, Timer>({
     ...propertiesFor(inputs),
     name: "consensus among slow nodes",
+    assumes: {
+      ...intactData,
+      ...noRestarts,
+      ...noLoss,
+      ...deliveryWithin(deltaMs),
+      ...driftWithin(rho),
+      ...(t === 0 ? noLiars : { ...signatures, ...resilience(t, 2) }),
+    },
 
     init: ({ self, cluster }) => [
       {

@@ -8,6 +8,7 @@
  * Left out: collecting the parts in one place, and several snapshots that overlap.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { connections, crashesOnly, noCrashes } from "../assumptions.ts";
 
 export type Message = { readonly type: "Tokens"; readonly count: number } | { readonly type: "Marker" };
 
@@ -83,6 +84,7 @@ export const chandyLamport = ({
 
   return defineProtocol<State, Message, Timer>({
     name: "Chandy-Lamport snapshot",
+    assumes: { ...crashesOnly, ...noCrashes, ...connections },
 
     init: ({ self, cluster }) => [
       { tokens, left: passes, recording: null },

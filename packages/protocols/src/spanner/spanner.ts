@@ -8,6 +8,8 @@
  * commit for all of them. A replica that does not lead forwards requests to the leader.
  */
 import { defineProtocol, type MessageContext } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
+import { clocksWithinBounds } from "../timing-assumptions.ts";
 import { andThen } from "../and-then.ts";
 import { multiPaxos } from "../multi-paxos/index.ts";
 import { proposerOf } from "../paxos/index.ts";
@@ -82,6 +84,7 @@ export function spanner(given: Partial<Options> = {}, rules: Rules = standardRul
 
   return defineProtocol<State, Message, Timer>({
     name: "Spanner",
+    assumes: { ...benignFaults, ...clocksWithinBounds },
 
     /** The first replica of each group starts the first election. */
     init(context) {

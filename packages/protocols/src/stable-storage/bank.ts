@@ -9,6 +9,7 @@
  * Left out: concurrent payments, undoing a payment, and a log with more than one entry.
  */
 import { defineProtocol, effects, type NodeView, type Step } from "@lightcone/simulation";
+import { intactData, noDuplicates, noLiars, noLoss } from "../assumptions.ts";
 
 /** The number of the payment is present only with `retryMs`. */
 export type Message = { readonly type: "Pay" | "Paid"; readonly payment?: number };
@@ -78,6 +79,7 @@ export const bank = (
 
   return defineProtocol<State, Message, Timer>({
     name: "bank",
+    assumes: { ...noLiars, ...intactData, ...(!retries && { ...noLoss, ...noDuplicates }) },
 
     init({ self, cluster }) {
       const state = { bank: { alice: 30, bob: 0, log: null, ...(retries && { payment: 0 }) }, paid: 0 };

@@ -12,6 +12,7 @@ import {
   type NodeId,
   type NodeView,
 } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
 
 export type Message = { readonly type: "RequestVote" | "Vote"; readonly term: number };
 
@@ -53,6 +54,7 @@ export const election = ({
 
   return defineProtocol<Voter, Message, "tired">({
     name: "election",
+    assumes: benignFaults,
 
     init: ({ self, cluster }) => [newVoter, wait(self, cluster)],
 

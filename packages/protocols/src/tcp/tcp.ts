@@ -11,6 +11,8 @@
  * an acknowledgment. A pure acknowledgment that is not acceptable gets no answer, although the RFC sends one.
  */
 import { defineProtocol, effects, Mistake } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
+import { deliveryWithin, noJumps } from "../timing-assumptions.ts";
 import { andThen } from "../and-then.ts";
 import { arrive } from "./arrive.ts";
 import { collapsed } from "./congestion.ts";
@@ -52,6 +54,7 @@ export function tcp(options: Partial<Options> = {}, rules: Rules = standard) {
 
   return defineProtocol<State, Segment, Timer>({
     name: "TCP",
+    assumes: { ...benignFaults, ...noJumps, ...deliveryWithin(mslMs) },
     init: (context) => open(it, null, context),
     durable: ({ connection }) => connection,
     onRestart: (connection: number) => afterCrash(it, connection),

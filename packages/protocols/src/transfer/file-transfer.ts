@@ -16,6 +16,7 @@ import {
   type OnStep,
   type Run,
 } from "@lightcone/simulation";
+import { atomicWrites, durableDisks, noLiars } from "../assumptions.ts";
 import { inAttempts } from "./attempts.ts";
 
 export type Place = "disk" | "memory" | "link" | "router";
@@ -108,6 +109,7 @@ export const fileTransfer = ({
 
   const protocol = defineProtocol<State, Message, Timer>({
     name: "careful file transfer",
+    assumes: { ...noLiars, ...durableDisks, ...atomicWrites },
 
     init: (context) => (isFirst(context) ? read(context) : [{ copy: null, isDone: false }]),
 

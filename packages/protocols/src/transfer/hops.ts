@@ -10,6 +10,7 @@
  * the last node reach the first one directly.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
 import { onDisk, rememberingEnds } from "./on-disk.ts";
 
 export type Packet = {
@@ -123,6 +124,7 @@ export const hops = ({
 
   const protocol = defineProtocol<State, Message, Timer>({
     name: "transfer over hops",
+    assumes: benignFaults,
 
     init(context) {
       const state: State = {

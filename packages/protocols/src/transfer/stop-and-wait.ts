@@ -10,6 +10,7 @@
  */
 import { defineProtocol, effects, type NodeView } from "@lightcone/simulation";
 import { requireRanges, shareBelowOne } from "@lightcone/simulation/parts";
+import { benignFaults, fifo } from "../assumptions.ts";
 import { onDisk, rememberingEnds } from "./on-disk.ts";
 
 export type Message =
@@ -62,6 +63,7 @@ export const stopAndWait = ({
 
   const protocol = defineProtocol<State, Message, Timer>({
     name: modulo === 2 ? "alternating bit" : "stop-and-wait",
+    assumes: { ...benignFaults, ...(modulo < Infinity && fifo) },
 
     init({ self, cluster }) {
       const state: State = { next: 1, transmissions: 0, delivered: [] };

@@ -7,6 +7,7 @@
  * Left out: several workers, and ids that expire.
  */
 import { defineProtocol, effects, type NodeId, type NodeView, type Step } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
 import { rememberingEnds } from "./on-disk.ts";
 
 export type Message =
@@ -71,6 +72,7 @@ export const workQueue = (
 
   return defineProtocol<State, Message, Timer>({
     name: "work queue",
+    assumes: benignFaults,
 
     init({ self, cluster }) {
       const state: State = { next: 1, count: 0, done: [] };

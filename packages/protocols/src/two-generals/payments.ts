@@ -5,6 +5,7 @@
  * Left out: a shop that gives up, and keys that expire.
  */
 import { type Context, defineProtocol, effects } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
 
 export type Account = {
   readonly charged: number; //                in cents
@@ -43,6 +44,7 @@ export function payments({ keyOf, charge }: PaymentRules) {
 
   return defineProtocol<Party, Call, "silence">({
     name: "payments",
+    assumes: benignFaults,
     init(context) {
       const start: Party = { account: { charged: 0, keys: [] }, payment: 0, attempt: 1 };
       return context.self === context.cluster[0] ? call(start, context) : [start];

@@ -6,6 +6,8 @@
  * Left out: generals that give up, and randomized decisions (see random-attack.ts).
  */
 import { defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { crashesOnly, noCrashes, noLoss } from "../assumptions.ts";
+import { delayWithin } from "../timing-assumptions.ts";
 
 /** Message 1 is the order, message 2 its acknowledgement, message 3 the acknowledgement of that one, and so on. */
 export type Message = { readonly type: "Letter"; readonly number: number };
@@ -39,6 +41,7 @@ export const twoGenerals = ({ messengers = 1, letters = 2, dawnMs = 1_000 }: Par
 
   return defineProtocol<State, Message, "dawn">({
     name: "two generals",
+    assumes: { ...crashesOnly, ...noCrashes, ...noLoss, ...delayWithin(dawnMs / letters) },
 
     init({ self, peers, cluster }) {
       const state: State = { heard: 0, decision: "none yet" };

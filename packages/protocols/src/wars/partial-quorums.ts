@@ -5,6 +5,7 @@
  * twice; the option `isFaultTolerant` adds what they take.
  */
 import { type Context, defineProtocol, effects, type Monitor, type NodeId } from "@lightcone/simulation";
+import { benignFaults } from "../assumptions.ts";
 import { checkReplication } from "./wars.ts";
 
 export type Message =
@@ -79,6 +80,7 @@ export const partialQuorums = ({ r, w, afterMs = 0, isFaultTolerant = false }: O
 
   return defineProtocol<State, Message, "read">({
     name: "partial quorums",
+    assumes: benignFaults,
 
     init: (context) => begin(0, context),
 

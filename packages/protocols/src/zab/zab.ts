@@ -10,6 +10,7 @@
  * before it proposes it; ZooKeeper does both at the same time.
  */
 import { defineProtocol, isMajority } from "@lightcone/simulation";
+import { benignFaults, connections } from "../assumptions.ts";
 import { broadcast as broadcastPhase, propose } from "./broadcast.ts";
 import { discovery } from "./discovery.ts";
 import { beginElection, election, notification } from "./election.ts";
@@ -71,6 +72,7 @@ export function zab(given: Partial<Options> = {}, rules: Rules = standardRules) 
 
   return defineProtocol<State, Message, Timer>({
     name: "Zab",
+    assumes: { ...benignFaults, ...connections },
 
     init: (context) => self.look(initialState(options.application), context),
 

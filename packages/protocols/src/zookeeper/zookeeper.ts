@@ -123,6 +123,7 @@ export function zookeeper(
 
   return defineProtocol<Server, Message, Timer>({
     name: "ZooKeeper",
+    assumes: { ...broadcast.assumes },
 
     init: (context) => withoutConnections(broadcast.init(context)),
 

@@ -6,7 +6,12 @@ import { handlerMissing, placeOf, requireChoice } from "./handler-mistakes.ts";
 type Choice = Extract<Effect, { type: "choose" }>;
 
 /** Draws the value of a choice that `handler` asked for, and returns the step that the protocol takes with it. */
-export function answerChoice(entity: Entity, effect: Choice, handler: string, seed: number): readonly unknown[] {
+export function answerChoice(
+  entity: Entity,
+  effect: Choice,
+  handler: string,
+  seed: number,
+): readonly unknown[] {
   const { record, name, state, context } = entity;
   requireChoice(effect, record, placeOf(record, handler, name));
   const { choice, values, weights } = effect;

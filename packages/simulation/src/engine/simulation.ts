@@ -1,3 +1,4 @@
+import { withMissingAssumptions } from "../protocol/assumptions.ts";
 import type { AnyProtocol } from "../protocol/protocol.ts";
 import type { WorldFault } from "../faults/fault.ts";
 import type { Request } from "../clients/client.ts";
@@ -8,14 +9,7 @@ import { type AfterSync, carryOut, omits, refusedByChecksum } from "./carry-out.
 import { answerChoice, hasChoice, isChoice } from "./choices.ts";
 import type { Entity, TimerSlot } from "./entity.ts";
 import { type Kind, kinds } from "./event-queue.ts";
-import {
-  changesItsInput,
-  checkStep,
-  handlerMissing,
-  impure,
-  noStep,
-  placeOf,
-} from "./handler-mistakes.ts";
+import { changesItsInput, checkStep, handlerMissing, impure, noStep, placeOf } from "./handler-mistakes.ts";
 import { microseconds } from "../protocol/delay.ts";
 import type { ReadOptions } from "./options.ts";
 import type { SoFar } from "./simulate.ts";
@@ -27,6 +21,7 @@ const checkedSteps = { traced: 2_000, untraced: 100 };
 
 /** One run, event by event. */
 export class Simulation {
+  private readonly protocol: AnyProtocol;
   private readonly world: World;
   private readonly end: number;
   private readonly checked: number;
@@ -34,6 +29,7 @@ export class Simulation {
   private slot = 0;
 
   constructor(protocol: AnyProtocol, options: ReadOptions) {
+    this.protocol = protocol;
     this.world = new World(protocol, options);
     this.end = microseconds(options.untilMs);
     this.checked = options.trace ? checkedSteps.traced : checkedSteps.untraced;
@@ -50,7 +46,8 @@ export class Simulation {
       while (metrics.events < events) if (!this.step()) return false;
       return true;
     } catch (error) {
-      throw changesItsInput(error) ? impure(error, this.handlerOf(this.slot)) : error;
+      if (changesItsInput(error)) throw impure(error, this.handlerOf(this.slot));
+      throw withMissingAssumptions(error, this.protocol, this.world.options);
     }
   }
 
@@ -264,7 +261,12 @@ export class Simulation {
   }
 
   /** Resolves the choices of a step in order. The effects that follow from a choice replace it in the list. */
-  private choose(entity: Entity, result: readonly unknown[], handler: string, resolved = [result[0]]): unknown[] {
+  private choose(
+    entity: Entity,
+    result: readonly unknown[],
+    handler: string,
+    resolved = [result[0]],
+  ): unknown[] {
     for (let i = 1; i < result.length; i++) {
       const effect = result[i];
       if (isChoice(effect)) {

@@ -48,6 +48,7 @@ export const readHeader = record<Header>({
   gst: orNull(integer),
   nodes: listOf(text),
   clients: count,
+  missingAssumptions: orAbsent(listOf(text)),
   faults: orAbsent(
     listOf(record<ExecutionFault>({ words: text, at: integer, event: count, envelope: orNull(count) })),
   ),

@@ -1,3 +1,4 @@
+import type { Assumptions } from "./assumptions.ts";
 import type { NodeId } from "./protocol.ts";
 
 /** A node as properties see it. */
@@ -33,6 +34,8 @@ export type Monitor<State, Memory = never> = {
 
 /** The properties of a protocol, by name. Each name is a sentence. Byzantine nodes and clients are not checked. */
 export type Properties<State> = {
+  /** The conditions under which the other properties are promised. A run names those that it does not guarantee. */
+  readonly assumes?: Assumptions;
   /** Must hold after every event. */
   readonly always?: Readonly<Record<string, Always<State>>>;
   /** Should hold after some event. A run reports those that never did, because it has not tested them. */

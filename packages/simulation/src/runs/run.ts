@@ -1,6 +1,7 @@
 import type { Forgery } from "../engine/world.ts";
 import type { ReadOptions } from "../engine/options.ts";
 import type { Verdicts, Violation } from "../engine/properties.ts";
+import { missingAssumptions } from "../protocol/assumptions.ts";
 import type { NodeView } from "../protocol/property-types.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { fingerprint } from "../trace/fingerprint.ts";
@@ -66,6 +67,11 @@ export class Run<State = unknown> {
 
   get nodes(): readonly NodeId[] {
     return this.options.nodes;
+  }
+
+  /** The protocol's assumptions that the model and the faults of this run do not guarantee. They can explain a violation. */
+  get missingAssumptions(): readonly string[] {
+    return missingAssumptions(this.protocol, this.options);
   }
 
   /** The events, messages and timers of the run, in columns. Throws if the run kept no trace. */

@@ -28,6 +28,8 @@ export function executionOf(run: Run, { limit = 2_000, size = Infinity }: Execut
   const isCut = count < trace.length;
   const endedAt = isCut ? trace.events.at.at(count - 1) : metrics.endedAt;
   const faults = faultsUpTo(run, count, endedAt);
+  const violations = run.violations.filter(({ event }) => event < count);
+  const missingAssumptions = violations.length > 0 ? run.missingAssumptions : [];
   return {
     protocol: run.protocol.name,
     seed: options.seed,
@@ -40,7 +42,8 @@ export function executionOf(run: Run, { limit = 2_000, size = Infinity }: Execut
     envelopes: envelopesUpTo(trace, count, endedAt, messages),
     timers: timersUpTo(trace, count),
     cuts: cutsUpTo(trace, run.names, endedAt),
-    violations: run.violations.filter(({ event }) => event < count),
+    violations,
+    ...(missingAssumptions.length > 0 ? { missingAssumptions } : {}),
     ...(faults.length > 0 ? { faults } : {}),
     states: states.values,
     messages: messages.values,

@@ -117,6 +117,8 @@ export type Execution = {
   readonly timers: readonly ExecutionTimer[];
   readonly cuts: readonly ExecutionCut[];
   readonly violations: readonly ExecutionViolation[];
+  /** The assumptions of the protocol that the run does not guarantee; present only beside a violation. */
+  readonly missingAssumptions?: readonly string[];
   /** In the order of their times; missing if none struck. The model's own random losses and delays are not included. */
   readonly faults?: readonly ExecutionFault[];
   /** Virtual time at which the run ended (microseconds). */

@@ -58,6 +58,7 @@ const head = {
     }),
   ),
   violations: listOf(record({ property: isText, event: isInteger })),
+  missingAssumptions: orAbsent(listOf(isText)),
   faults: orAbsent(
     listOf(record({ words: isText, at: isInteger, event: isInteger, envelope: orNull(isInteger) })),
   ),

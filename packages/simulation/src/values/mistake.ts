@@ -49,7 +49,9 @@ export function requireNumber(value: unknown, where: string, least: number): voi
 }
 
 /** Returns the answer of a property or a bound, and refuses anything except true and false. */
-export function truth(what: "property" | "bound", name: string, answer: unknown): boolean {
+export function truth(what: "property" | "bound" | "assumption", name: string, answer: unknown): boolean {
   if (typeof answer === "boolean") return answer;
-  throw new Mistake(`The ${what} "${name}" returned ${String(answer)}: a ${what} returns true or false.`);
+  throw new Mistake(
+    `The ${what} "${name}" returned ${String(answer)}: ${what === "assumption" ? "an" : "a"} ${what} returns true or false.`,
+  );
 }

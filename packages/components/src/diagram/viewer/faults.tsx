@@ -16,6 +16,16 @@ export function Stopped({ execution }: Pick<FaultsProps, "execution">) {
   );
 }
 
+/** Names the assumptions whose absence can explain a violation. */
+export function MissingAssumptions({ execution }: Pick<FaultsProps, "execution">) {
+  const { missingAssumptions = [] } = execution;
+  return missingAssumptions.length === 0 ? null : (
+    <p className="lc-stopped">
+      This run does not guarantee what the protocol assumes: {missingAssumptions.join("; ").slice(0, 1_000)}.
+    </p>
+  );
+}
+
 /** Longer lists are folded. */
 const few = 6;
 

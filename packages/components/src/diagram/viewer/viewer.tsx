@@ -22,7 +22,7 @@ import { jumpAmong, showLine } from "../jump.ts";
 import { most } from "../measures.ts";
 import { neighbor, wayOfKey } from "../navigation.ts";
 import { Stage } from "../stage.tsx";
-import { Faults, Stopped } from "./faults.tsx";
+import { Faults, MissingAssumptions, Stopped } from "./faults.tsx";
 import { Filter } from "./filter.tsx";
 import { momentAfter, placeOf, type Moment } from "./moment.ts";
 import { MomentPanel } from "./moment-panel.tsx";
@@ -148,6 +148,7 @@ export function Viewer({
         <SaveAs execution={execution} />
       </TimeBar>
       <Stopped execution={execution} />
+      <MissingAssumptions execution={execution} />
       <Faults execution={execution} onGo={goTo} />
       <p role="status" className="lc-unseen">
         {told}
