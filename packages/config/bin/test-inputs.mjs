@@ -22,6 +22,7 @@ const forAll = [
   "package-lock.json",
   "tsconfig.base.json",
   "packages/config/vitest.mjs",
+  "packages/config/bin/bundle-tests.mjs",
   "packages/config/src/properties.setup.ts",
 ];
 

@@ -43,7 +43,7 @@ export type Options = { readonly everyMs: number; readonly exchanges: number };
 type Nodes<Copy> = readonly NodeView<State<Copy>>[];
 
 /** Whether two values have the same JSON. Copies are sorted, so equal copies do. */
-const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+const isSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 
 /** The element that a client's request adds, or null for other requests. */
 function addedBy(request: unknown): string | null {
