@@ -42,6 +42,9 @@ const path = z.strictObject(
   { error: 'Write `{ "title": ..., "summary": ..., "minutes": ..., "lessons": [...] }`.' },
 );
 
+const id =
+  'Write `"id"` in lower-case words joined by hyphens: browsers save the work of readers under this permanent name.';
+
 const schema = z.strictObject(
   {
     title: text('Write `"title"`, the course\'s name.'),
@@ -64,6 +67,7 @@ const schema = z.strictObject(
     opening: lesson.nullable().default(null),
     parts: list(part, 'Write `"parts"`, a list of at least one part.'),
     paths: z.array(path, { error: 'Write `"paths"`, a list of paths through the course.' }).default([]),
+    id: text(id).refine(isKebabCase, { error: id }).optional(),
   },
   { error: "Write one object with title, description and parts." },
 );
