@@ -54,12 +54,13 @@ export const viewport: Viewport = {
   ],
 };
 
-export default function Layout({ children }: { children: ReactNode }) {
+export default async function Layout({ children }: { children: ReactNode }) {
   for (const { pathname } of firstFonts)
     preload(pathname, { as: "font", type: "font/woff2", crossOrigin: "" });
+  const { id } = await course();
   return (
     // The script in the head changes this element before React does.
-    <html lang="en" suppressHydrationWarning>
+    <html lang="en" data-course={id} suppressHydrationWarning>
       <head>
         <script dangerouslySetInnerHTML={{ __html: themeScript }} />
         <script dangerouslySetInnerHTML={{ __html: farCodeScript }} />

@@ -18,6 +18,8 @@ export async function Frame({
 }) {
   const { title: name, repository, reportUrl, textLicense, data } = await course();
   const pages = otherPagesOf(data);
+  /** The address of the front page, if the site has several courses. */
+  const allCourses = process.env["LIGHTCONE_ALL_COURSES"];
   const report = reportUrl
     ?.replaceAll("{title}", encodeURIComponent(`Mistake in “${title}”`))
     .replaceAll("{path}", encodeURIComponent(path));
@@ -45,6 +47,11 @@ export async function Frame({
           Cells run in your browser, and nothing that you type leaves it. There is no account and no tracking.
         </p>
         <ul>
+          {allCourses !== undefined && (
+            <li>
+              <a href={allCourses}>All courses</a>
+            </li>
+          )}
           {report !== undefined && (
             <li>
               <a href={report}>Report a mistake</a>

@@ -145,6 +145,8 @@ type CourseText = {
 
 /** The table of contents, `content/course.json`. */
 export type Course = {
+  /** Browsers save the work of readers under this name. Courses without an id share their work on one host. */
+  readonly id?: string | undefined;
   readonly title: string;
   readonly description: string;
   /** A few words that follow the title of the home page. */

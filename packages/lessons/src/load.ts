@@ -17,6 +17,7 @@ import type { Loaded } from "./problem.ts";
 import { readReferences, type References } from "./references.ts";
 
 export { sitePages } from "./addresses.ts";
+export { loadCourseList, type CourseList } from "./course-list.ts";
 export { courseProblems, nameProblems } from "./course-problems.ts";
 export { gap, passagesOf, type Passage } from "./passages.ts";
 export type { Loaded } from "./problem.ts";
