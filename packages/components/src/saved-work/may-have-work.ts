@@ -1,8 +1,11 @@
+/** The id of this page's course. All courses of a host share the browser's storage, so each uses its own names there. */
+export const courseId = globalThis.document?.documentElement.dataset["course"];
+
 /** The database with the saved work. */
-export const databaseName = "lightcone";
+export const databaseName = courseId ? `lightcone(${courseId})` : "lightcone";
 
 /** The keys of the journal's notes in `localStorage` start with this. */
-export const notePrefix = "lightcone-unsaved-1-";
+export const notePrefix = `${databaseName}-unsaved-1-`;
 
 /**
  * Whether this browser may have saved work. A page without any need not load the code that reads it. Opening the

@@ -1,3 +1,5 @@
+import { databaseName } from "./may-have-work.ts";
+
 /** Notifies the other tabs of a browser when saved work changes. */
 export type Tabs = {
   /** Tells the other tabs which lessons have changed. */
@@ -7,7 +9,7 @@ export type Tabs = {
 };
 
 /** Connects tabs with a `BroadcastChannel`, opened at the first use. Messages of any other form are ignored. */
-export function broadcastTabs(name = "lightcone-saved-work"): Tabs {
+export function broadcastTabs(name = `${databaseName}-saved-work`): Tabs {
   let open: BroadcastChannel | null = null;
   const channel = () => (open ??= new BroadcastChannel(name));
   return {

@@ -1,4 +1,5 @@
 /** All saved work as one JSON file with a format name and a version. */
+import { courseId } from "./may-have-work.ts";
 import type { Answer, Done, Version, Work, Json } from "./work.ts";
 
 export const format = "lightcone-saved-work";
@@ -11,10 +12,10 @@ export type WorkFile = {
   readonly progress: readonly Done[];
 };
 
-export function writeWorkFile(work: Work, exportedAt: Date): string {
+export function writeWorkFile(work: Work, exportedAt: Date, course = courseId): string {
   const edits = work.edits.map(({ id: _, ...edit }) => edit);
   const { answers, progress } = work;
-  const file = { format, version, exportedAt: exportedAt.toISOString(), edits, answers, progress };
+  const file = { format, version, course, exportedAt: exportedAt.toISOString(), edits, answers, progress };
   return `${JSON.stringify(file, null, 2)}\n`;
 }
 
@@ -23,7 +24,7 @@ export type FileReading =
   | { readonly ok: false; readonly problems: readonly string[] };
 
 /** Reads a file, which may contain anything. Reports every problem and its place. */
-export function readWorkFile(text: string): FileReading {
+export function readWorkFile(text: string, course = courseId): FileReading {
   let json: unknown;
   try {
     json = JSON.parse(text);
@@ -36,6 +37,11 @@ export function readWorkFile(text: string): FileReading {
     return failed(
       `This file uses version ${String(json["version"])} of the format, but this page reads version ${version}. ` +
         "Reload the page to get the latest version, then try again.",
+    );
+  // A file without an id opens in any course, so readers keep their work if a course gets an id later.
+  if (typeof json["course"] === "string" && json["course"] !== course)
+    return failed(
+      `This file contains work on another course, “${json["course"]}”. Import it in that course.`,
     );
   const problems: string[] = [];
   const rows = <T>(name: string, fields: Fields<T>): T[] => {
