@@ -2,6 +2,6 @@
 // modules along with the first run that needs them.
 import { kernel } from "@lightcone/content/kernel";
 import { libraryOf } from "@lightcone/content/library";
-import { openDoors, startWorker } from "@lightcone/sandbox/worker";
+import { courseScripts, openDoors, startWorker } from "@lightcone/sandbox/worker";
 
-startWorker(libraryOf(openDoors(kernel)));
+startWorker({ ...libraryOf(openDoors(kernel)), scripts: courseScripts() });

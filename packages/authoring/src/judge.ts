@@ -1,6 +1,7 @@
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import type { CellError, CellResult } from "@lightcone/runtime";
 import { inputId } from "@lightcone/notebook";
+import { adviceOnImport, isOurs } from "./modules/advice.ts";
 import type { Problem } from "./problem.ts";
 import type { TypeProblem } from "./type-check.ts";
 
@@ -29,8 +30,7 @@ export function judgeTypes(lesson: LessonIR, found: readonly TypeProblem[]): Pro
       const declare = `Correct the code. If the error is intended, write \`expect-error=${code}\` on the fence.`;
       const advice = adviceFor(problem);
       const hint = problem.hint ?? advice ?? declare;
-      // The compiler would advise to install types, which changes nothing for a cell.
-      const cause = advice === null ? message : (/^.*?['"]\.?(?= |$)/.exec(message)?.[0] ?? message);
+      const cause = advice === null ? message : causeOf(message);
       return inCell(lesson, cell, problem, { message: `${code}: ${cause}`, hint, details });
     });
     if (cell.expectError === null || own.length > undeclared.length) return problems;
@@ -40,6 +40,9 @@ export function judgeTypes(lesson: LessonIR, found: readonly TypeProblem[]): Pro
   });
 }
 
+/** A message of the compiler without its advice to install types, which changes nothing for a cell. */
+export const causeOf = (message: string): string => /^.*?['"]\.?(?= |$)/.exec(message)?.[0] ?? message;
+
 const missingModule = ["TS2307", "TS7016", "TS2792"];
 const missingPlatform = ["TS2580", "TS2584", "TS2591", "TS2868"];
 
@@ -48,9 +51,9 @@ const platformName =
   /^Cannot find name '(?:fetch|XMLHttpRequest|WebSocket|localStorage|alert|prompt|(?:set|clear)(?:Timeout|Interval)|queueMicrotask|performance|crypto)'/;
 
 /** The advice for code that exists elsewhere, but not in cells; null for other errors. */
-function adviceFor({ code, message }: TypeProblem): string | null {
+export function adviceFor({ code, message }: Pick<TypeProblem, "code" | "message">): string | null {
   if (missingModule.includes(code))
-    return "A cell can import only the modules that content/library.ts names, such as `@lightcone/simulation`. Write other functions in a cell.";
+    return adviceOnImport(/'(.*?)'/.exec(message)?.[1] ?? "");
   return missingPlatform.includes(code) || platformName.test(message)
     ? "A cell has neither a page nor a machine, so that it gives the same output everywhere. Use the simulation instead."
     : null;
@@ -101,7 +104,9 @@ function ownFailure(lesson: LessonIR, cell: LessonCell, error: CellError): Probl
     const message = `the fence declares that the cell throws "${cell.expectThrows}", but it threw: ${error.message}`;
     return inCell(lesson, cell, place, { message, hint: "Correct the cell, or correct `expect-throws`." });
   }
-  const hint = [error.hint ?? "Correct the cell.", ...(forAuthors[error.kind] ?? [])].join(" ");
+  const unknown = /^There is no module "(.*)" for cells/.exec(error.message)?.[1];
+  const advice = unknown === undefined || isOurs(unknown) ? error.hint : adviceOnImport(unknown);
+  const hint = [advice ?? "Correct the cell.", ...(forAuthors[error.kind] ?? [])].join(" ");
   return inCell(lesson, cell, place, { message: error.message, hint });
 }
 

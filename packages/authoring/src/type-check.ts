@@ -1,12 +1,12 @@
-import { createRequire } from "node:module";
-import { dirname, posix, resolve, sep } from "node:path";
-import { fileURLToPath } from "node:url";
+import { posix, resolve, sep } from "node:path";
 import type ts from "typescript";
 import { declareGlobals, moduleText, type Notebook } from "@lightcone/notebook";
-import { moduleName } from "@lightcone/notebook/module-names";
+import { findCourse } from "./course-files.mjs";
 import { loadCompiler } from "./load-compiler.ts";
 import type { Memory } from "./memory/memory.ts";
 import { callWitness, type Testimony } from "./memory/witness.ts";
+import { entriesOf } from "./modules/module-files.ts";
+import { openProgram } from "./type-program.ts";
 
 /** An error of TypeScript in a cell; line and column count from 1 in the cell's source. */
 export type TypeProblem = {
@@ -36,26 +36,6 @@ export type TypeCheck = (
   asides?: readonly Aside[],
 ) => readonly TypeProblem[];
 
-const require = createRequire(import.meta.url);
-
-const optionsOf = ({
-  ScriptTarget,
-  ModuleKind,
-  ModuleDetectionKind,
-  ModuleResolutionKind,
-}: typeof ts): ts.CompilerOptions => ({
-  target: ScriptTarget.ESNext,
-  module: ModuleKind.ESNext,
-  moduleDetection: ModuleDetectionKind.Force,
-  moduleResolution: ModuleResolutionKind.Bundler,
-  lib: ["lib.es2023.d.ts"],
-  types: [],
-  strict: true,
-  noEmit: true,
-  skipLibCheck: true,
-  allowImportingTsExtensions: true,
-});
-
 /** The names that the runtime provides to every cell. */
 const provided = `
 declare function show(value: unknown, caption?: string): void;
@@ -64,9 +44,6 @@ declare const console: Readonly<Record<"log" | "info" | "warn" | "error" | "tabl
 
 /** The errors that were found, and the files that they depend on. */
 type Remembered = { readonly found: readonly TypeProblem[]; readonly testimony: Testimony };
-
-/** The parsed files of earlier compilers. Parsing the declarations of the language takes half a second. */
-const parsed = new Map<string, ts.SourceFile>();
 
 /**
  * A compiler that reads each file once, even if it checks many lessons. With a memory, it does not start at all for cells that it
@@ -87,61 +64,16 @@ export function createTypeCheck(answers?: Memory): TypeCheck {
       [globalsPath(folder), declareGlobals(notebook, null, (id) => `./cell-${id}.ts`)],
       ...modules.map(({ path, source }) => [path, moduleText(source)] as const),
     ]);
-    const question = { types: [...files] };
+    const own = entriesOf(findCourse(folder) ?? folder);
+    const question = { types: [...files], own: [...own] };
     const known = memory?.recall(question) as Remembered | undefined;
     if (known !== undefined && disk.confirms(known.testimony)) return known.found;
 
-    disk.readFile(require.resolve("typescript/package.json")); // the errors depend on the version too
-    const ts = loadCompiler();
-    const options = optionsOf(ts);
-    const host: ts.CompilerHost = {
-      ...ts.createCompilerHost(options),
-      ...disk,
-      fileExists: (path) => files.has(path) || disk.fileExists(path),
-      readFile: (path) => files.get(path) ?? disk.readFile(path),
-      getSourceFile(path, languageVersion) {
-        const parse = (text: string) => ts.createSourceFile(path, text, languageVersion);
-        const text = files.get(path);
-        if (text !== undefined) return parse(text);
-        const onDisk = disk.readFile(path);
-        if (onDisk === undefined) return undefined;
-        const known = parsed.get(path);
-        const file = known?.text === onDisk ? known : parse(onDisk);
-        parsed.set(path, file);
-        return file;
-      },
-    };
-    host.resolveModuleNameLiterals = resolverOf(ts, host, options);
-    previous = ts.createProgram([...files.keys()], options, host, previous);
-    const found = [...problemsOf(ts, previous, modules), ...clashes(previous, notebook, folder)];
+    previous = openProgram({ roots: [...files.keys()], files, modules: own, disk, previous }).program;
+    const found = [...problemsOf(loadCompiler(), previous, modules), ...clashes(previous, notebook, folder)];
     memory?.remember(question, { found, testimony: disk.testimony() } satisfies Remembered);
     return found;
   };
-}
-
-/** Whether a module was found with its types. */
-const isTyped = ({ resolvedModule }: ts.ResolvedModuleWithFailedLookupLocations) =>
-  resolvedModule !== undefined && /\.[cm]?tsx?$/.test(resolvedModule.resolvedFileName);
-
-/**
- * Finds modules as usual or, if there is none, as this module and the compiler would: our packages are installed beside one of them, and a
- * course may be in any folder.
- */
-function resolverOf(
-  { createModuleResolutionCache, resolveModuleName }: typeof ts,
-  host: ts.CompilerHost,
-  options: ts.CompilerOptions,
-): NonNullable<ts.CompilerHost["resolveModuleNameLiterals"]> {
-  const cache = createModuleResolutionCache(host.getCurrentDirectory(), (name) => name, options);
-  const compiler = resolve(dirname(require.resolve("typescript/package.json")), "../../cell.ts");
-  const homes = [fileURLToPath(import.meta.url), compiler].map((path) => path.replaceAll(sep, "/"));
-  return (literals, containing) =>
-    literals.map((literal) => {
-      const text = moduleName(literal.text);
-      const find = (from: string) => resolveModuleName(text, from, options, host, cache);
-      const found = find(containing);
-      return isTyped(found) || text.startsWith(".") ? found : (homes.map(find).find(isTyped) ?? found);
-    });
 }
 
 const globalsPath = (folder: string) => posix.join(folder, "globals.ts");

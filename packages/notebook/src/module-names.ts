@@ -15,3 +15,20 @@ export const isSameCode = (one: string, other: string): boolean =>
   one === other || withOldNames(one) === withOldNames(other);
 
 const withOldNames = (source: string) => source.replace(/(["'])lightcone\//g, "$1@lightcone/");
+
+/** The name that new code uses for a module. */
+export const publicName = (module: string): string => module.replace(/^@lightcone\//, "lightcone/");
+
+/** The names of a course's own modules begin with this: `modules/ring.ts` is `course/ring`. */
+export const coursePrefix = "course/";
+
+export const isCourseModule = (module: string): boolean => module.startsWith(coursePrefix);
+
+/** Among the sources that a page loads: the folder of a course's own files. */
+export const courseSources = "node_modules/course/src/";
+
+/** Among these sources: the folder with the types of third-party packages. */
+export const packageTypes = "node_modules/.types/";
+
+/** Among these sources: the folder that lists the packages of each module, for downloaded projects. */
+export const projectNeeds = "project/";

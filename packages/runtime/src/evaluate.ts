@@ -1,12 +1,15 @@
 import { functionIn, linesBefore } from "./compile.ts";
 import { failureOf, isOverflow, overBudget, type Failure } from "./failure.ts";
 import { freezeDeeply } from "./freeze.ts";
+import type { Exports, Script } from "./library.ts";
+import { link } from "./link.ts";
 import type { Budget } from "./meter.ts";
 import { openOutputs, type Outputs } from "./outputs.ts";
 import type { Prepared } from "./prepare.ts";
 import { prelude, type Prelude } from "./realm/prelude.ts";
 import type { Realm } from "./realm/realm.ts";
 import type { CellError } from "./result.ts";
+import { openScripts } from "./scripts.ts";
 import { frameOf, type Frame } from "./stack.ts";
 import type { Standing } from "./standing.ts";
 import type { Transpiled } from "./transpile.ts";
@@ -14,7 +17,8 @@ import type { Transpiled } from "./transpile.ts";
 type Context = {
   readonly realm: Realm;
   readonly seed: number;
-  readonly doors: unknown;
+  readonly doors: Readonly<Record<string, Exports>>;
+ readonly scripts: Readonly<Record<string, Script>>;
   /** The outputs of the last cell. */
   readonly outputs: Outputs;
   readonly budget: Budget;
@@ -38,7 +42,30 @@ export function evaluate(cells: readonly Prepared[], context: Context): CellErro
   }
 }
 
+/** Runs the course's own modules that the cells import, and then the cells. */
 function evaluateIn(prepared: Prelude, cells: readonly Prepared[], context: Context): CellError | null {
+  const { budget, isSuspended } = context;
+  const load = openScripts(prepared, context);
+  const modules: Record<string, Exports> = {};
+  const linkedCells: Prepared[] = [];
+  for (const cell of cells) {
+    const { id } = cell.transpiled;
+    for (const { module, line, column } of cell.ownImports) {
+      const outcome = attempt(() => (modules[module] ??= load(module)));
+      if (isSuspended()) return null;
+      if (budget.exhaustion() !== null) return { ...overBudget(budget), cell: id, line, column };
+      if (!("thrown" in outcome)) continue;
+      const message = `The module "${module}" fails while it loads: ${failureOf(outcome.thrown).message}`;
+      return { kind: "runtime", message, hint: null, cell: id, line, column };
+    }
+    const linked = link(id, cell.ownImports, modules);
+    if (!linked.ok) return linked.error;
+    linkedCells.push({ ...cell, imported: new Map([...cell.imported, ...linked.scope]) });
+  }
+  return runCells(prepared, linkedCells, context);
+}
+
+function runCells(prepared: Prelude, cells: readonly Prepared[], context: Context): CellError | null {
   const { realm, seed, outputs, budget, standing, works, isSuspended } = context;
   const functionOf: typeof functionIn = (realm, ...code) =>
     standing === null ? functionIn(realm, ...code) : standing.body(...code);

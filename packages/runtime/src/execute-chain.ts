@@ -114,10 +114,11 @@ function run(
 ): CellError | null {
   try {
     const doors = openDoors();
-    const prepared = prepare(chain, doors, host.library.names);
+    const prepared = prepare(chain, doors, host.library);
     if ("error" in prepared) return prepared.error;
     const { realm, standing = null } = host;
-    return evaluate(prepared.cells, { ...context, seed, realm, doors, standing });
+    const { scripts = {} } = host.library;
+    return evaluate(prepared.cells, { ...context, seed, realm, doors, scripts, standing });
   } catch (bug) {
     const message = `The runtime failed: ${inspect(bug)}`;
     const hint =

@@ -49,7 +49,7 @@ const undefinedHint = "Check how it is spelled, define it in a cell, or import i
 const elsewhere: readonly (readonly [names: RegExp, hint: string])[] = [
   [
     /^require$/,
-    'A cell loads a package with `import`, for example `import { simulate } from "@lightcone/simulation"`.',
+    'A cell loads a package with `import`, for example `import { simulate } from "lightcone/simulation"`.',
   ],
   [/^(module|exports)$/, "A cell needs no exports: other cells can use every name that it defines."],
   [

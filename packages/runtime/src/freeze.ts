@@ -3,13 +3,13 @@
  * change maps and sets throw. Getters are not called. Objects in `kept` are left alone. Some things cannot be frozen:
  * numbers in typed arrays, private fields, and variables that a function closes over.
  */
-export function freezeDeeply(values: readonly unknown[], kept: Iterable<object>): void {
+export function freezeDeeply(values: readonly unknown[], kept: Iterable<object>, mayFreeze: (value: object) => boolean = () => true): void {
   const seen = new Set<unknown>(kept);
   const waiting = [...values];
   while (waiting.length > 0) {
     const value = waiting.pop();
     const isObject = (typeof value === "object" && value !== null) || typeof value === "function";
-    if (!isObject || seen.has(value) || ArrayBuffer.isView(value)) continue;
+    if (!isObject || seen.has(value) || ArrayBuffer.isView(value) || !mayFreeze(value)) continue;
     seen.add(value);
     try {
       for (const inner of contentsOf(value)) waiting.push(inner);

@@ -10,3 +10,4 @@ export { prelude, type Prelude } from "./realm/prelude.ts";
 export type { Realm } from "./realm/realm.ts";
 export { transpile, type Transpiled, type TranspileResult } from "./transpile.ts";
 export { openStanding, type Standing } from "./standing.ts";
+export { isCourseModule } from "@lightcone/notebook/module-names";

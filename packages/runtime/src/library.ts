@@ -7,6 +7,14 @@ import type { Shown } from "./result.ts";
  */
 export type Meter = { spend(events: number, status?: string): void };
 
+export type Exports = Readonly<Record<string, unknown>>;
+
+/**
+ * A course's own module, or code that such modules share, in the form of CommonJS. Cells import the properties of its export
+ * `default`. `date` takes the place of `Date`, so that `instanceof Date` works although there is no clock.
+ */
+export type Script = (module: { exports: Exports }, require: (name: string) => Exports, date: unknown) => void;
+
 /**
  * The modules that cells can import ("doors"), and how to draw their values. The course's library is in
  * `content/library.ts`.
@@ -14,6 +22,8 @@ export type Meter = { spend(events: number, status?: string): void };
 export type Library = {
   /** The names of all modules, if `doors` returns only those that are loaded. */
   readonly names?: readonly string[];
+  /** The course's own modules, by name. They import the same doors as cells do. */
+  readonly scripts?: Readonly<Record<string, Script>>;
   /** Loads modules, if the library loads them on demand. A chain that imports them may run afterwards. */
   load?(names: readonly string[]): Promise<void>;
   /**

@@ -1,8 +1,7 @@
 import type { Import, ImportedName } from "@lightcone/notebook";
-import { moduleName } from "@lightcone/notebook/module-names";
+import { moduleName, publicName } from "@lightcone/notebook/module-names";
 import type { Library } from "./library.ts";
 import type { CellError } from "./result.ts";
-import type { Transpiled } from "./transpile.ts";
 
 type Modules = ReturnType<Library["doors"]>;
 
@@ -13,12 +12,13 @@ export type Linked =
 
 /** Looks up a cell's imports in the loaded modules. `names` are the names of all modules. */
 export function link(
-  { id, cell }: Transpiled,
+  id: string,
+ imports: readonly Import[],
   doors: Modules,
   names: readonly string[] = Object.keys(doors),
 ): Linked {
   const scope = new Map<string, unknown>();
-  for (const statement of cell.imports) {
+  for (const statement of imports) {
     const module = moduleName(statement.module);
     const exported = Object.hasOwn(doors, module) ? doors[module]! : null;
     if (exported === null) return { ok: false, error: unknownModule(id, statement, names) };
@@ -52,7 +52,7 @@ const unknownModule = (
     hint:
       names.length === 0
         ? "There are no modules that a cell can import here."
-        : `A cell can import from ${listed(names)}.`,
+        : `A cell can import from ${listed(names.map(publicName))}.`,
   };
 };
 

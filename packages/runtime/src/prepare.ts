@@ -1,4 +1,4 @@
-import { notebook } from "@lightcone/notebook";
+import { notebook, type Import } from "@lightcone/notebook";
 import type { Library } from "./library.ts";
 import { link } from "./link.ts";
 import type { CellError, CellSource } from "./result.ts";
@@ -8,6 +8,8 @@ import { transpile, type Transpiled } from "./transpile.ts";
 export type Prepared = {
   readonly transpiled: Transpiled;
   readonly imported: ReadonlyMap<string, unknown>;
+  /** Its imports of the course's own modules, which are linked when these have run. */
+  readonly ownImports: readonly Import[];
   /** Whether other cells can use this name of the cell. */
   shares(name: string): boolean;
 };
@@ -16,7 +18,7 @@ export type Prepared = {
 export function prepare(
   chain: readonly CellSource[],
   doors: ReturnType<Library["doors"]>,
-  names?: readonly string[],
+  { names, scripts = {} }: Pick<Library, "names" | "scripts">,
 ): { readonly cells: readonly Prepared[] } | { readonly error: CellError } {
   const problem = notebook(chain).problems[0];
   if (problem !== undefined) {
@@ -27,10 +29,13 @@ export function prepare(
   for (const source of chain) {
     const result = transpile(source);
     if (!result.ok) return { error: result.error };
-    const linked = link(result.transpiled, doors, names);
+    const { imports } = result.transpiled.cell;
+const ownImports = imports.filter(({ module }) => Object.hasOwn(scripts, module));
+const others = imports.filter((statement) => !ownImports.includes(statement));
+const linked = link(source.id, others, doors, names);
     if (!linked.ok) return { error: linked.error };
     const shares = (name: string) => source.privateNames?.includes(name) !== true;
-    cells.push({ transpiled: result.transpiled, imported: linked.scope, shares });
+    cells.push({ transpiled: result.transpiled, imported: linked.scope, ownImports, shares });
   }
   return { cells };
 }

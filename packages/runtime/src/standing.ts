@@ -70,6 +70,7 @@ export function openStanding(library: Library, realm: Realm): Standing {
       return made;
     },
     memory(cells, seed) {
+      if (cells.some(({ ownImports }) => ownImports.length > 0)) return null; // these modules may have a state
       if (!cells.every(({ transpiled }) => transpiled.cell.isStill)) return null;
       const chain = JSON.stringify([seed, cells.at(-1)!.transpiled.id]);
       const before: Remembered = lastRuns.get(chain) ?? new Map();

@@ -1,4 +1,5 @@
-type Exports = Readonly<Record<string, unknown>>;
+import { type Exports, isCourseModule, type Script } from "@lightcone/runtime";
+
 type DoorScript = (module: { exports: Exports }, require: (name: string) => Exports) => void;
 
 /** The doors that are part of this worker's program; see `programOf` in `frame.ts`. */
@@ -22,6 +23,10 @@ export function openDoors(core: Readonly<Record<string, Exports>>): Record<strin
     script(module, require);
     return module.exports;
   };
-  const opened = Object.entries(LIGHTCONE_DOORS).map(([name, script]) => [name, open(script)]);
+  const opened = Object.entries(LIGHTCONE_DOORS).filter(([name]) => !isCourseModule(name)).map(([name, script]) => [name, open(script)]);
   return { ...core, ...Object.fromEntries(opened) };
 }
+
+/** The course's own modules in the worker's program. The runtime evaluates them for each run. */
+export const courseScripts = (): Record<string, Script> =>
+  Object.fromEntries(Object.entries(LIGHTCONE_DOORS).filter(([name]) => isCourseModule(name)));

@@ -10,7 +10,7 @@ import { removeGlobals } from "./removed-globals.ts";
 import type { FromWorker, ToHelper, ToResident, ToWorker } from "./messages.ts";
 import { outputGate } from "./output-gate.ts";
 
-export { openDoors } from "./open-doors.ts";
+export { courseScripts, openDoors } from "./open-doors.ts";
 
 /** The time between two progress reports, in milliseconds. Each one restarts the page's time limit. */
 const progressMs = 100;

@@ -9,6 +9,8 @@ import {
 } from "@lightcone/runtime";
 import { codeBehindCells } from "../memory/code-behind.ts";
 import type { Memory } from "../memory/memory.ts";
+import type { CourseModules } from "../modules/course-modules.ts";
+import { withModules } from "../modules/with-modules.ts";
 import { openPatience, Stall } from "./patience.ts";
 import { startPool, type Pool } from "./pool.ts";
 import { LibraryError, startThread, type Thread } from "./run-in-thread.ts";
@@ -16,6 +18,8 @@ import { LibraryError, startThread, type Thread } from "./run-in-thread.ts";
 export type ExecuteOptions = {
   /** The path of the module that exports `library`. */
   readonly library: string;
+  /** The course's own modules. */
+  readonly modules?: CourseModules;
   /** The seconds without a simulated event after which a run is stopped. This ends loops that use no budget. */
   readonly stallSeconds: number;
   /** The results of earlier calls. Without a memory, every chain runs. */
@@ -43,9 +47,10 @@ const headStartMs = 1_000;
  * @throws {LibraryError} if the library does not load.
  */
 export async function execute(
-  requests: readonly RunRequest[],
+  asked: readonly RunRequest[],
   options: ExecuteOptions,
 ): Promise<CellResult[]> {
+  const requests = asked.map((request) => withModules(request, options.modules));
   const results = new Map<RunRequest, CellResult>();
   /** The error of the newest run of each cell. */
   const errors = new Map<string, CellResult["error"]>();

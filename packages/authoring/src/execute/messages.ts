@@ -1,8 +1,9 @@
-import type { Answer, Attempt, Part, RunRequest } from "@lightcone/runtime";
+import type { Answer, Attempt, Part } from "@lightcone/runtime";
+import type { FullRequest } from "../modules/with-modules.ts";
 
 /** A chain to run in a thread. `answers` are the results of divided work, and the run ends at the first work without one. */
 export type ToThread = {
-  readonly request: RunRequest;
+  readonly request: FullRequest;
   readonly answers: readonly Answer[];
   /** The number of events after which work is divided; by default the same as in the page. */
   readonly handOver?: number | undefined;

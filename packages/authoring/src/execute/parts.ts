@@ -1,7 +1,8 @@
 import { pathToFileURL } from "node:url";
 import type { MessagePort } from "node:worker_threads";
-import { reachWork, type Answer, type Library, type RunRequest } from "@lightcone/runtime";
+import { reachWork, type Answer, type Library } from "@lightcone/runtime";
 import { summaryToJson, type Summary } from "@lightcone/simulation";
+import type { FullRequest } from "../modules/with-modules.ts";
 import type { FromHelper, ToHelper } from "./messages.ts";
 import { loadDoors } from "./load-doors.ts";
 import { throttled } from "./progress.ts";
@@ -9,7 +10,7 @@ import { throttled } from "./progress.ts";
 /** A chain for a helper, which runs it up to the first work without an answer. */
 export type Help = {
   readonly library: string;
-  readonly request: RunRequest;
+  readonly request: FullRequest;
   readonly answers: readonly Answer[];
   readonly port: MessagePort;
 };
@@ -19,8 +20,8 @@ process.on("unhandledRejection", () => {});
 
 /** Runs a chain up to its divided work, then computes parts of that work on request, until a message ends it. */
 export async function help({ library: path, request, answers, port }: Help): Promise<void> {
-  const { library } = (await import(pathToFileURL(path).href)) as { library: Library };
-  await loadDoors(library, request);
+  const loaded = (await import(pathToFileURL(path).href)) as { library: Library };
+  const library = await loadDoors(loaded.library, request);
   const post = (message: FromHelper) => port.postMessage(message);
   const onProgress = throttled(() => post({ type: "progress" }));
   const reached = reachWork(request, { library, realm: globalThis, onProgress }, answers);

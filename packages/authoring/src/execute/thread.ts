@@ -13,8 +13,8 @@ let rejections: unknown[] = [];
 process.on("unhandledRejection", (reason) => rejections.push(reason));
 
 /** Runs one chain in the same way as the worker of the page. */
-async function answer({ request, answers, handOver }: ToThread, library: Library): Promise<void> {
-  await loadDoors(library, request);
+async function answer({ request, answers, handOver }: ToThread, standard: Library): Promise<void> {
+  const library = await loadDoors(standard, request);
   const onProgress = throttled(() => post({ type: "progress" }));
   rejections = [];
   const attempt = attemptChain(request, { library, realm: globalThis, onProgress }, answers, handOver);

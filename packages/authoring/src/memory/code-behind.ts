@@ -1,15 +1,15 @@
 import { readFileSync } from "node:fs";
-import type { RunRequest } from "@lightcone/runtime";
+import { mayUse, type FullRequest } from "../modules/with-modules.ts";
 
 /** The modules that run every cell, and the library of the cells. */
 const always = ["thread", "parts", "course/library"];
 const packages = "node_modules/";
 
 /** The modules that the result of a chain of cells depends on: those that run it, and those whose names it contains. */
-export function codeBehindCells({ chain }: RunRequest, modules: readonly string[]): string[] {
+export function codeBehindCells(request: FullRequest, modules: readonly string[]): string[] {
   const doors = modules.filter((module) => {
     const name = module.slice(packages.length).replace(/\/index$/, "");
-    return module.startsWith(packages) && chain.some(({ source }) => source.includes(name));
+    return module.startsWith(packages) && mayUse(request, name);
   });
   return [...always, ...doors];
 }

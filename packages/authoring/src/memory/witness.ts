@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { readFileSync, realpathSync, statSync } from "node:fs";
+import { decodeText } from "@lightcone/lessons/load";
 
 /** The questions of a compiler about files. */
 export type Disk = {
@@ -25,8 +26,14 @@ const disk: Disk = {
   fileExists: (path) => attempt(() => statSync(path).isFile()) ?? false,
   directoryExists: (path) => attempt(() => statSync(path).isDirectory()) ?? false,
   realpath: (path) => attempt(() => realpathSync.native(path)) ?? path,
-  readFile: (path) => attempt(() => readFileSync(path, "utf8").replace(/^\uFEFF/, "")),
+  readFile: (path) => attempt(() => textOf(readFileSync(path))),
 };
+
+/** A course's own module may be in UTF-16, which has zero bytes. */
+function textOf(bytes: Buffer): string {
+  const decoded = bytes.includes(0) ? decodeText(bytes, "") : null;
+  return decoded?.ok ? decoded.value : bytes.toString().replace(/^\uFEFF/, "");
+}
 
 export function callWitness(): Witness {
   const answers = new Map<string, string | boolean | undefined>();

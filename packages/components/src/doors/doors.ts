@@ -1,4 +1,4 @@
-import { mayImport } from "@lightcone/notebook/module-names";
+import { isCourseModule, mayImport } from "@lightcone/notebook/module-names";
 import type { DoorCode } from "@lightcone/sandbox";
 import type { CellSource } from "../result.ts";
 
@@ -10,6 +10,8 @@ type Door = {
   readonly isInner: boolean;
   /** The address of its code; null if the sandbox already has it. */
   readonly code: string | null;
+  /** For a course's own module: the entry points that its code imports. Other code contains its imports. */
+  readonly imports?: readonly string[];
   /** The address of its source files, by path on the editor's virtual disk. */
   readonly sources: string;
   /** The entry points that its sources import. */
@@ -37,7 +39,7 @@ export type Doors = {
   codeOf(cells: readonly CellSource[]): Promise<readonly DoorCode[]>;
   /** The sources of the entry points that these cells mention, with their dependencies. */
   sourcesOf(cells: readonly CellSource[]): Promise<Sources>;
-  /** The sources of all entry points. */
+  /** The sources of all entry points, without the course's own modules. */
   allSources(): Promise<Sources>;
   /** Declarations of the globals that cells can use. */
   provided(): Promise<string>;
@@ -75,13 +77,16 @@ export function openDoors(url: string): Doors {
 
   return {
     async codeOf(cells) {
-      const codes = (await mentioned(cells)).flatMap(([name, { code }]) =>
-        code === null ? [] : [{ name, code }],
+      const { doors } = await index();
+      const all = new Set((await mentioned(cells)).map(([name]) => name));
+      for (const name of all) doors[name]?.imports?.forEach((each) => all.add(each));
+      const codes = Object.entries(doors).flatMap(([name, { code }]) =>
+        code === null || !all.has(name) ? [] : [{ name, code }],
       );
       return Promise.all(codes.map(async ({ name, code }) => ({ name, code: await text(at(code)) })));
     },
     sourcesOf: async (cells) => sources((await mentioned(cells)).map(([name]) => name)),
-    allSources: async () => sources(Object.keys((await index()).doors)),
+    allSources: async () => sources(Object.keys((await index()).doors).filter((name) => !isCourseModule(name))),
     provided: async () => (await index()).provided,
     exports: async () => json(at((await index()).exports)),
   };

@@ -16,7 +16,7 @@ export async function exportWork(everything: () => Promise<Work>): Promise<void>
  * Downloads the lesson, with the reader's changes, as a TypeScript project that includes the source of all packages.
  */
 export async function downloadLesson({ lesson, store }: Session, doors: Doors): Promise<void> {
-  const [{ projectZip }, sources] = await Promise.all([
+  const [{ projectZip }, standard] = await Promise.all([
     import("../project/project-files.ts"),
     doors.allSources(),
   ]);
@@ -26,5 +26,6 @@ export async function downloadLesson({ lesson, store }: Session, doors: Doors): 
   const cells = [...inputs, ...lesson.cells]
     .filter(({ id }) => seen.has(id))
     .map(({ id, title }) => ({ ...seen.get(id)!, title }));
+  const sources = { ...standard, ...(await doors.sourcesOf(cells)) };
   offerFile(`${lesson.slug}.zip`, projectZip({ slug: lesson.slug, cells }, sources), "application/zip");
 }

@@ -1,7 +1,9 @@
 import { inputNameOf, notebook } from "@lightcone/notebook";
 import { strToU8, zipSync } from "fflate";
 import { cellFile, type ProjectCell } from "./cell-file.ts";
+import { courseModules } from "./course-modules.ts";
 import {
+  aboutModules,
   license,
   mainFile,
   manifestFile,
@@ -30,13 +32,15 @@ export function projectFiles(
   const { cells } = notebook(lesson.cells);
   const ids = lesson.cells.map(({ id }) => id).filter((id) => inputNameOf(id) === null);
   const sources = Object.entries(doors).filter(([path]) => path.startsWith(packages));
+  const own = courseModules(doors);
   return {
-    "README.md": readmeFile(lesson.slug, ids),
+    "README.md": readmeFile(lesson.slug, ids) + (Object.keys(own.files).length > 0 ? aboutModules : ""),
     LICENSE: license,
-    "package.json": manifestFile(lesson.slug),
+    "package.json": manifestFile(lesson.slug, own.dependencies),
     "tsconfig.json": tsconfigFile,
     "main.ts": mainFile(ids),
     ...Object.fromEntries(lesson.cells.map((cell) => [`cells/${cell.id}.ts`, cellFile(cell, cells)])),
+    ...own.files,
     "lightcone/show.ts": showFile,
     "lightcone/console.d.ts": consoleFile,
     ...Object.fromEntries(

@@ -2,13 +2,14 @@
 
 const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
 
-export const manifestFile = (slug: string) =>
+export const manifestFile = (slug: string, dependencies: Readonly<Record<string, string>>) =>
   json({
     name: slug,
     private: true,
     type: "module",
     scripts: { start: "tsx main.ts", check: "tsc" },
     engines: { node: ">=20.19" },
+    ...(Object.keys(dependencies).length > 0 && { dependencies }),
     devDependencies: { tsx: "^4.23.0", typescript: "~6.0.3" },
   });
 
@@ -26,7 +27,7 @@ export const tsconfigFile = json({
     strict: true,
     noEmit: true,
     skipLibCheck: true,
-    paths: { "lightcone/*": ["./lightcone/*/index.ts"], "@lightcone/*": ["./lightcone/*/index.ts"] },
+    paths: { "lightcone/*": ["./lightcone/*/index.ts"], "@lightcone/*": ["./lightcone/*/index.ts"], "course/*": ["./modules/*.ts"] },
   },
   include: ["main.ts", "cells", "lightcone/*.ts"],
 });
@@ -111,6 +112,13 @@ Some things differ from the page:
   contain a type error on purpose.
 
 The code is under the MIT license, see LICENSE.
+`;
+
+export const aboutModules = `
+## The course's own modules
+
+The cells also import files in \`modules/\`, as \`course/NAME\`. These files belong to the authors of the course, and LICENSE
+does not cover them. If they use other packages, \`package.json\` lists those, and the cells run only after \`npm install\`.
 `;
 
 /**

@@ -1,3 +1,4 @@
+import { courseSources, packageTypes } from "@lightcone/notebook/module-names";
 import type { Doors, Sources } from "../doors/doors.ts";
 import type { CellSource } from "../result.ts";
 import type { Beginning, Opened } from "./source-view.tsx";
@@ -22,16 +23,17 @@ export const importedSources = (
 export function firstFile(sources: Sources, cells: readonly CellSource[]): Beginning | null {
   const paths = Object.keys(sources).filter((path) => !isDoorFile(path));
   const named = cells.flatMap(({ source }) =>
-    [...source.matchAll(/["']@?lightcone\/([\w/-]+)["']/g)].map(([, name = ""]) => name),
+    [...source.matchAll(/["'](@?lightcone|course)\/([^"'\s]+)["']/g)],
   );
-  for (const name of named) {
+  for (const [, owner, name = ""] of named) {
     const [main = "", ...inner] = name.split("/");
     const folder = [`node_modules/@lightcone/${main}/src`, ...inner].join("/");
-    const own = [`${folder}/${inner.at(-1)}.ts`, `${folder}/index.ts`].find((path) => paths.includes(path));
+    const files = owner === "course" ? [`${courseSources}${name}.ts`] : [`${folder}/${inner.at(-1)}.ts`, `${folder}/index.ts`];
+const own = files.find((path) => paths.includes(path));
     if (own !== undefined) return { path: own, line: null };
   }
   return paths[0] === undefined ? null : { path: paths[0], line: null };
 }
 
-/** Whether a file only re-exports the source of an entry point, so that there is nothing to read in it. */
-export const isDoorFile = (path: string): boolean => !path.includes("/src/");
+/** Whether a file only re-exports the source of an entry point or declares third-party types, so that there is nothing to read in it. */
+export const isDoorFile = (path: string): boolean => !path.includes("/src/") || path.startsWith(packageTypes);

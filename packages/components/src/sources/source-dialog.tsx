@@ -59,7 +59,7 @@ export function SourceDialog({ opened, onClose }: SourceDialogProps) {
                 <optgroup key={name} label={name}>
                   {files.map((file) => (
                     <option key={file} value={file}>
-                      {file.slice(file.indexOf("/src/") + "/src/".length)}
+                      {file.replace(/^.*?\/(?:src|\.types)\//, "")}
                     </option>
                   ))}
                 </optgroup>
@@ -123,7 +123,7 @@ function Listing({ text, line, label }: ListingProps) {
 function packagesOf(paths: readonly string[]): [string, string[]][] {
   const packages = new Map<string, string[]>();
   for (const path of paths) {
-    const name = /@lightcone\/[^/]+/.exec(path)?.[0] ?? "TypeScript";
+    const name = /@lightcone\/[^/]+|course(?=\/src\/)/.exec(path)?.[0] ?? "TypeScript";
     packages.set(name, [...(packages.get(name) ?? []), path]);
   }
   return [...packages];

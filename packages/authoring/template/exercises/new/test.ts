@@ -1,4 +1,4 @@
-import { judge } from "@lightcone/checkers/judge";
+import { judge } from "lightcone/checkers/judge";
 
 judge({
   "it doubles a number": () => $NAME(2) === 4 || `For 2 it returns ${$NAME(2)}.`,

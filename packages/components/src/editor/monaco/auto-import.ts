@@ -1,4 +1,5 @@
 /** Completes names that packages export. Choosing one also adds its import. */
+import { publicName } from "@lightcone/notebook/module-names";
 import type { Exported } from "../../doors/doors.ts";
 import { importedNames, importEdit } from "../import-edit.ts";
 import { monaco } from "./load-monaco.ts";
@@ -30,7 +31,8 @@ async function provideCompletionItems(
   const specifier = /\b(?:from|import)\s*["']([^"']*)$/.exec(before)?.[1];
   if (specifier !== undefined) {
     const range = new monaco.Range(lineNumber, column - specifier.length, lineNumber, column);
-    return { suggestions: Object.keys(exported).map((name) => moduleItem(name, range)) };
+    const names = Object.keys(exported).map((name) => (specifier.startsWith("@") ? name : publicName(name)));
+    return { suggestions: names.map((name) => moduleItem(name, range)) };
   }
   const word = /(?:^|[^\w$.'"`/])([A-Za-z_$][\w$]*)$/.exec(before)?.[1];
   if (word === undefined || /^\s*(?:\/\/|\*|import\b)/.test(before)) return { suggestions: [] };
@@ -40,12 +42,15 @@ async function provideCompletionItems(
   const lesson = cellAt(model.uri)?.project.of.cells() ?? [];
   /** Names that the reader is likely to mean come first: those of packages that the lesson uses, then of whole packages. */
   const rankOf = (module: string) => {
-    const isUsed = lesson.some(({ source }) => source.includes(`"${module}"`));
+    const isUsed = lesson.some(({ source }) => source.includes(`${publicName(module)}"`));
     return isUsed ? 0 : module.split("/").length;
   };
+  // A new import is written like those of the lesson.
+  const hasOldNames = lesson.some(({ source }) => /["']@lightcone\//.test(source));
+  const written = (module: string) => (hasOldNames ? module : publicName(module));
   return {
     suggestions: Object.entries(exported).flatMap(([module, names]) =>
-      names.filter(isNew).map((each) => nameItem(each, { module, rank: rankOf(module) }, model, range)),
+      names.filter(isNew).map((each) => nameItem(each, { module: written(module), rank: rankOf(module) }, model, range)),
     ),
   };
 }
@@ -68,7 +73,7 @@ function nameItem(
   const { start, length, text } = importEdit(model.getValue(), { name, isType, module });
   const place = monaco.Range.fromPositions(model.getPositionAt(start), model.getPositionAt(start + length));
   return {
-    label: { label: name, description: module.replace("@lightcone/", "") },
+    label: { label: name, description: module.replace(/^@?lightcone\//, "") },
     kind: isType ? CompletionItemKind.Interface : CompletionItemKind.Function,
     detail: `import from "${module}"`,
     documentation: says,

@@ -1,3 +1,4 @@
+import { projectNeeds } from "@lightcone/notebook/module-names";
 import { isDoorFile } from "../../sources/imported-sources.ts";
 import type { Place, Project } from "../editor.ts";
 import { monaco, typescript } from "./load-monaco.ts";
@@ -108,7 +109,8 @@ function create(of: Project): VirtualProject {
 
 /** Adds a file to the virtual disk, once: all lessons share the sources of packages. */
 function addFile(path: string, text: string): void {
-  if (path in typescript.typescriptDefaults.getExtraLibs()) return;
+  if (typescript.typescriptDefaults.getExtraLibs()[path]?.content === text) return;
+  monaco.editor.getModel(monaco.Uri.parse(path))?.dispose(); // an author has changed a module whose source was shown
   typescript.typescriptDefaults.addExtraLib(text, path);
 }
 
@@ -118,7 +120,10 @@ async function addDoors({ doors, cells }: Project): Promise<void> {
     const [provided, sources] = await Promise.all([doors.provided(), doors.sourcesOf(cells())]);
     addFile("file:///provided.d.ts", provided);
     for (const [path, text] of Object.entries(sources)) {
-      addFile(`file:///${path}`, text);
+      if (path.startsWith(projectNeeds)) continue;
+      // Monaco reads every file as TypeScript.
+      if (path.endsWith(".json")) addFile(`file:///${path}.ts`, `export default ${text}`);
+      else addFile(`file:///${path}`, text);
       const door = /^node_modules\/@(.+)\/index\.ts$/.exec(path)?.[1];
       // Cells may also write its other name.
       if (door !== undefined && isDoorFile(path))

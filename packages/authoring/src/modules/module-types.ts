@@ -1,0 +1,76 @@
+/** Checks the types of a course's modules, and collects what the editor needs to know about them. */
+import { posix, sep } from "node:path";
+import type ts from "typescript";
+import type { Loaded } from "@lightcone/lessons/load";
+import { adviceFor, causeOf } from "../judge.ts";
+import { loadCompiler } from "../load-compiler.ts";
+import type { Memory } from "../memory/memory.ts";
+import { callWitness, type Testimony } from "../memory/witness.ts";
+import type { Problem } from "../problem.ts";
+import { openProgram } from "../type-program.ts";
+import { isPath, notImportable, packageOf, type Words } from "./advice.ts";
+import type { ModuleFiles } from "./module-files.ts";
+import { sourcesOf, type ModuleSources } from "./module-sources.ts";
+import { outside } from "./own-files.ts";
+import { findPackage } from "./packages.ts";
+
+type Typed = Loaded<ReadonlyMap<string, ModuleSources>>;
+type Remembered = { readonly typed: Typed; readonly testimony: Testimony };
+
+/** The sources of each module by its name, or the type errors. With a memory, the compiler starts only if a file has changed. */
+export function typesOfModules(files: ModuleFiles, answers: Memory | undefined): Typed {
+  const memory = answers?.about(["cli"]);
+  const disk = callWitness();
+  const roots = [...files.entries.values()];
+  const question = { modules: roots, shownAs: roots.map(files.nameOf) };
+  const known = memory?.recall(question) as Remembered | undefined;
+  if (known !== undefined && disk.confirms(known.testimony)) return known.typed;
+
+  const compiled = openProgram({ roots, modules: files.entries, disk });
+  const { program, importsOf } = compiled;
+  const own = program.getSourceFiles().filter(({ fileName }) => files.inside(fileName) !== null);
+  const problems = own.flatMap((file): Problem[] => {
+    const at = (start: number, words: Words) => {
+      const { line, character } = file.getLineAndCharacterOfPosition(start);
+      return { file: files.nameOf(file.fileName), line: line + 1, column: character + 1, ...words };
+    };
+    const syntax = program.getSyntacticDiagnostics(file).slice(0, 1);
+    const errors = (syntax.length > 0 ? syntax : program.getSemanticDiagnostics(file)).flatMap((error) => {
+      const words = wordsOf(error, file, files);
+      return words === null ? [] : [at(error.start ?? 0, words)];
+    });
+    // The bundler does not see imports of types.
+    const strays = importsOf(file).filter(({ specifier, target }) => isPath(specifier) && target && !own.includes(target));
+    return [...errors, ...strays.map(({ start }) => at(start, outside))];
+  });
+  const typed: Typed =
+    problems.length > 0
+      ? { ok: false, problems }
+      : { ok: true, value: new Map([...files.entries.keys()].map((name) => [name, sourcesOf(name, files, compiled)])) };
+  memory?.remember(question, { typed, testimony: disk.testimony() } satisfies Remembered);
+  return typed;
+}
+
+const [notFound, withoutTypes] = [2307, 7016];
+
+/** Null for an import from a package without types, whose names have the type `any`. */
+function wordsOf(
+  { code, messageText, start = 0, length = 0 }: ts.Diagnostic,
+  { text }: ts.SourceFile,
+  { folder }: ModuleFiles,
+): (Words & Pick<Problem, "details">) | null {
+  const marked = text.slice(start, start + length);
+  const specifier = marked.slice(1, -1);
+  if (code === notFound) return notImportable(specifier, findPackage(packageOf(specifier), folder) !== null);
+  if (code === withoutTypes) {
+    if (!/\*\s*from\s*$/.test(text.slice(0, start))) return null;
+    const hint = `List them: \`export { one, other } from "${specifier}";\`. Or install its types.`;
+    return { message: `the package \`${specifier}\` has no types, so its names are unknown`, hint };
+  }
+  const told = loadCompiler().flattenDiagnosticMessageText(messageText, "\n");
+  const [message = "", ...details] = told.replaceAll(`${posix.dirname(folder.replaceAll(sep, "/"))}/`, "").split("\n");
+  const advice = /^Cannot find name '(?:show|console)'/.test(message)
+    ? "Only a cell has outputs. Return the value, and let the cell show it."
+    : adviceFor({ code: `TS${code}`, message });
+  return { message: `TS${code}: ${advice === null ? message : causeOf(message)}`, hint: advice ?? "Correct the code.", details };
+}

@@ -1,0 +1,108 @@
+/** Starts the compiler with the options of cells, and finds the modules that they import. */
+import { createRequire } from "node:module";
+import { dirname, resolve, sep } from "node:path";
+import { fileURLToPath } from "node:url";
+import type ts from "typescript";
+import { moduleName } from "@lightcone/notebook/module-names";
+import { loadCompiler } from "./load-compiler.ts";
+import type { Disk } from "./memory/witness.ts";
+
+type Project = {
+  readonly roots: readonly string[];
+  /** The texts of files that are not on the disk, by their paths. */
+  readonly files?: ReadonlyMap<string, string>;
+  /** The paths of the course's own modules, by their names. */
+  readonly modules: ReadonlyMap<string, string>;
+  readonly disk: Disk;
+  readonly previous?: ts.Program | undefined;
+};
+
+/** `start` and `end` include the quotes. There is no target if the module has no types. */
+type Imported = { readonly specifier: string; readonly start: number; readonly end: number; readonly target: ts.SourceFile | undefined };
+
+export type Compiled = { readonly program: ts.Program; importsOf(file: ts.SourceFile): readonly Imported[] };
+
+const require = createRequire(import.meta.url);
+
+const optionsOf = ({
+  ScriptTarget,
+  ModuleKind,
+  ModuleDetectionKind,
+  ModuleResolutionKind,
+}: typeof ts): ts.CompilerOptions => ({
+  target: ScriptTarget.ESNext,
+  module: ModuleKind.ESNext,
+  moduleDetection: ModuleDetectionKind.Force,
+  moduleResolution: ModuleResolutionKind.Bundler,
+  lib: ["lib.es2023.d.ts"],
+  types: [],
+  strict: true,
+  noEmit: true,
+  skipLibCheck: true,
+  allowImportingTsExtensions: true,
+});
+
+/** The parsed files of earlier compilers. Parsing the declarations of the language takes half a second. */
+const parsed = new Map<string, ts.SourceFile>();
+
+export function openProgram({ roots, files = new Map(), modules, disk, previous }: Project): Compiled {
+    disk.readFile(require.resolve("typescript/package.json")); // the errors depend on the version too
+    const ts = loadCompiler();
+    const options = optionsOf(ts);
+    const host: ts.CompilerHost = {
+      ...ts.createCompilerHost(options),
+      ...disk,
+      fileExists: (path) => files.has(path) || disk.fileExists(path),
+      readFile: (path) => files.get(path) ?? disk.readFile(path),
+      getSourceFile(path, languageVersion) {
+        const parse = (text: string) => ts.createSourceFile(path, text, languageVersion);
+        const text = files.get(path);
+        if (text !== undefined) return parse(text);
+        const onDisk = disk.readFile(path);
+        if (onDisk === undefined) return undefined;
+        const known = parsed.get(path);
+        const file = known?.text === onDisk ? known : parse(onDisk);
+        parsed.set(path, file);
+        return file;
+      },
+    };
+  const find = resolverOf(ts, host, options);
+  const resolved = (text: string, from: string) => modules.has(text) ? { resolvedModule: { resolvedFileName: modules.get(text)!, extension: ".ts" } } : find(moduleName(text), from);
+  const literalsIn = new Map<string, readonly ts.StringLiteralLike[]>();
+  host.resolveModuleNameLiterals = (literals, from) => {
+    literalsIn.set(from, literals);
+    return literals.map(({ text }) => resolved(text, from));
+  };
+  const program = ts.createProgram(roots, options, host, previous);
+  const importsOf = (file: ts.SourceFile) =>
+    (literalsIn.get(file.fileName) ?? []).filter(({ pos }) => pos >= 0).map((literal) => {
+      const path = resolved(literal.text, file.fileName).resolvedModule?.resolvedFileName;
+      const target = path === undefined ? undefined : program.getSourceFile(path);
+      return { specifier: literal.text, start: literal.getStart(file), end: literal.end, target };
+    });
+  return { program, importsOf };
+}
+
+/** Whether a module was found with its types. */
+const isTyped = ({ resolvedModule }: ts.ResolvedModuleWithFailedLookupLocations) =>
+  resolvedModule !== undefined && /\.[cm]?tsx?$/.test(resolvedModule.resolvedFileName);
+
+/**
+ * Finds modules as usual or, if there is none, as this module and the compiler would: our packages are installed beside one of them, and a
+ * course may be in any folder.
+ */
+function resolverOf(
+  { createModuleResolutionCache, resolveModuleName }: typeof ts,
+  host: ts.CompilerHost,
+  options: ts.CompilerOptions,
+): (text: string, containing: string) => ts.ResolvedModuleWithFailedLookupLocations {
+  const cache = createModuleResolutionCache(host.getCurrentDirectory(), (name) => name, options);
+  const compiler = resolve(dirname(require.resolve("typescript/package.json")), "../../cell.ts");
+  const homes = [fileURLToPath(import.meta.url), compiler].map((path) => path.replaceAll(sep, "/"));
+  return (text, containing) => {
+      const find = (from: string) => resolveModuleName(text, from, options, host, cache);
+      const found = find(containing);
+      return isTyped(found) || !text.startsWith("@lightcone/") ? found : (homes.map(find).find(isTyped) ?? found);
+};
+}
+

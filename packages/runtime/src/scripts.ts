@@ -1,0 +1,46 @@
+/** Runs the course's own modules. They run anew for each chain, in the realm of its cells, so no run sees the state of another one. */
+import { freezeDeeply } from "./freeze.ts";
+import type { Exports, Script } from "./library.ts";
+import type { Prelude } from "./realm/prelude.ts";
+import type { Realm } from "./realm/realm.ts";
+import { allowProbes } from "./realm/probes.ts";
+
+type Context = {
+  readonly realm: Realm;
+  readonly doors: Readonly<Record<string, Exports>>;
+  readonly scripts: Readonly<Record<string, Script>>;
+};
+
+/** Returns a function that gives the exports of a module, and throws what the module throws. Each script runs at most once. */
+export function openScripts(prepared: Prelude, { realm, doors, scripts }: Context): (name: string) => Exports {
+  const modules = new Map<string, { exports: Exports }>();
+  const exportsOf = (name: string, date: unknown): Exports => {
+    if (Object.hasOwn(doors, name)) return doors[name]!;
+    if (!Object.hasOwn(scripts, name)) throw new Error(`There is no module "${name}" for cells.`);
+    if (!modules.has(name)) {
+      const module = { exports: {} };
+      const script = scripts[name]!; // as a method, it would get all scripts as `this`
+      modules.set(name, module);
+      script(module, (other) => exportsOf(other, date), date);
+      prepared.seed("module", 0);
+    }
+    return modules.get(name)!.exports;
+  };
+  return (name) => {
+    try {
+      prepared.seed("module", 0); // the constants of a module are the same for all cells
+      const exports = { ...(exportsOf(name, allowProbes(realm))["default"] as Exports) };
+      freezeDeeply([exports], prepared.intrinsics, (value) => isData(value, realm));
+      return exports;
+    } finally {
+      prepared.restore();
+    }
+  };
+}
+
+/** Only data is frozen. Packages keep caches in their functions and instances, and assign to properties of their prototypes. */
+const isData = (value: object, { Object: object }: Realm): boolean =>
+  Array.isArray(value) ||
+  value instanceof Map ||
+  value instanceof Set ||
+  [null, object.prototype, Object.prototype].includes(Reflect.getPrototypeOf(value));
