@@ -40,7 +40,9 @@ export function doorFiles(modules, standard) {
     if (sources !== null) exported[name] = sources.exports;
   }
   if (modules !== null) index.exports = put(JSON.stringify(exported), "json");
-  return files.set("notices.json", JSON.stringify(modules?.notices ?? [])).set("doors.json", JSON.stringify(index));
+  return files
+    .set("notices.json", JSON.stringify(modules?.notices ?? []))
+    .set("doors.json", JSON.stringify(index));
 }
 
 /**

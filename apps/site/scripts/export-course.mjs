@@ -4,20 +4,25 @@ import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { moveScripts } from "./base-path.mjs";
 import { compressFolder } from "./compress.mjs";
+import { openCourseDoors } from "./course-doors.mjs";
 import { exportPages } from "./export-pages.mjs";
 import { compiled } from "./folders.mjs";
 import { partsOf, startRenderer } from "./renderer.mjs";
 
+/** @typedef {(folder: string) => Promise<import("./course-doors.mjs").Modules | null>} ModulesOf Rejects with their mistakes. */
+
 /**
  * Exports the site of a course to a folder: the pages with their policies and headers, and compressed copies. The folder is
  * replaced only if the course has no mistakes.
- * @param {import("./renderer.mjs").Course & { out: string }} course
+ * @param {import("./renderer.mjs").Course & { out: string, modulesOf?: ModulesOf }} course
  * @param {(name: string, work: () => Promise<unknown>) => Promise<unknown>} [step] Runs each step, for example to measure its time.
  */
-export async function exportCourse({ out, ...course }, step = (_name, work) => work()) {
+export async function exportCourse({ out, modulesOf, ...course }, step = (_name, work) => work()) {
   const { basePath = "" } = course;
+  const modules = course.folder === undefined ? null : await modulesOf?.(course.folder);
+  const doors = modules ? openCourseDoors(modules) : null;
   await step("pages", async () => {
-    const renderer = await startRenderer({ ...course, stays: true });
+    const renderer = await startRenderer({ ...course, generated: doors?.generated, stays: true });
     try {
       await partsOf(renderer); // rejects with all mistakes
       await rm(out, { recursive: true, force: true });
@@ -25,10 +30,11 @@ export async function exportCourse({ out, ...course }, step = (_name, work) => w
     } finally {
       await renderer.close();
     }
-  });
+  }).finally(doors?.close);
   await step("scripts and sandbox", async () => {
     await cp(compiled.scripts, join(out, "_next/static"), { recursive: true });
     await cp(compiled.files, out, { recursive: true });
+    doors?.addTo(out);
     if (basePath !== "") await moveScripts(join(out, "_next/static/chunks"), basePath);
   });
   await step("compressed copies", () => compressFolder(out));

@@ -7,9 +7,11 @@
  *
  * The browser tests import `serveCourse`.
  */
+import { existsSync } from "node:fs";
 import { createServer } from "node:http";
 import { fileURLToPath } from "node:url";
 import sirv from "sirv";
+import { openCourseDoors } from "./course-doors.mjs";
 import { finishPage } from "./finish-page.mjs";
 import { compiled } from "./folders.mjs";
 import { headerRules, headersFor } from "./headers.mjs";
@@ -24,6 +26,8 @@ import { end, listen } from "./serve.mjs";
  * @property {() => Promise<string | null>} update Renders the open pages again, because the course has changed. Returns the reason
  *   why a page cannot be rendered; null if all can. Only for a live course.
  * @property {(problem: string | null) => void} note Shows other mistakes in the open pages, or removes them. Only for a live course.
+ * @property {(modules: import("./course-doors.mjs").Modules | null) => void} setModules Replaces the course's own modules. Only for a
+ *   live course.
  * @property {() => Promise<void>} close
  */
 
@@ -50,11 +54,17 @@ export async function serveCourse({
   reword = (text) => text,
   ...course
 } = {}) {
-  const renderer = await startRenderer(course);
+  const doors = isLive && existsSync(compiled.files) ? openCourseDoors(null) : null; // the renderer reports a missing site
+  const renderer = await startRenderer({ ...course, generated: doors?.generated });
   const live = openLive(renderer.render, reword);
   const kinds = { etag: true, brotli: true, gzip: true };
   const scripts = sirv(compiled.scripts, kinds);
-  const files = sirv(compiled.files, kinds);
+  const standard = sirv(compiled.files, kinds);
+  const own = doors && sirv(doors.root, { dev: true, etag: true });
+  /** @type {typeof standard} */
+  const files = own
+    ? (request, response, next) => own(request, response, () => standard(request, response, next))
+    : standard;
 
   /** @param {import("node:http").ServerResponse} response @param {string} path @param {number} status @param {{ html: string, policy: string }} page */
   const send = (response, path, status, { html, policy }) => {
@@ -112,10 +122,12 @@ export async function serveCourse({
     port: taken,
     update: live.update,
     note: live.note,
+    setModules: (modules) => doors?.replace(modules),
     async close() {
       live.close();
       await end(server);
       await renderer.close();
+      doors?.close();
     },
   };
 }

@@ -52,8 +52,7 @@ const platformName =
 
 /** The advice for code that exists elsewhere, but not in cells; null for other errors. */
 export function adviceFor({ code, message }: Pick<TypeProblem, "code" | "message">): string | null {
-  if (missingModule.includes(code))
-    return adviceOnImport(/'(.*?)'/.exec(message)?.[1] ?? "");
+  if (missingModule.includes(code)) return adviceOnImport(/'(.*?)'/.exec(message)?.[1] ?? "");
   return missingPlatform.includes(code) || platformName.test(message)
     ? "A cell has neither a page nor a machine, so that it gives the same output everywhere. Use the simulation instead."
     : null;

@@ -18,7 +18,12 @@ type Project = {
 };
 
 /** `start` and `end` include the quotes. There is no target if the module has no types. */
-type Imported = { readonly specifier: string; readonly start: number; readonly end: number; readonly target: ts.SourceFile | undefined };
+type Imported = {
+  readonly specifier: string;
+  readonly start: number;
+  readonly end: number;
+  readonly target: ts.SourceFile | undefined;
+};
 
 export type Compiled = { readonly program: ts.Program; importsOf(file: ts.SourceFile): readonly Imported[] };
 
@@ -46,28 +51,31 @@ const optionsOf = ({
 const parsed = new Map<string, ts.SourceFile>();
 
 export function openProgram({ roots, files = new Map(), modules, disk, previous }: Project): Compiled {
-    disk.readFile(require.resolve("typescript/package.json")); // the errors depend on the version too
-    const ts = loadCompiler();
-    const options = optionsOf(ts);
-    const host: ts.CompilerHost = {
-      ...ts.createCompilerHost(options),
-      ...disk,
-      fileExists: (path) => files.has(path) || disk.fileExists(path),
-      readFile: (path) => files.get(path) ?? disk.readFile(path),
-      getSourceFile(path, languageVersion) {
-        const parse = (text: string) => ts.createSourceFile(path, text, languageVersion);
-        const text = files.get(path);
-        if (text !== undefined) return parse(text);
-        const onDisk = disk.readFile(path);
-        if (onDisk === undefined) return undefined;
-        const known = parsed.get(path);
-        const file = known?.text === onDisk ? known : parse(onDisk);
-        parsed.set(path, file);
-        return file;
-      },
-    };
+  disk.readFile(require.resolve("typescript/package.json")); // the errors depend on the version too
+  const ts = loadCompiler();
+  const options = optionsOf(ts);
+  const host: ts.CompilerHost = {
+    ...ts.createCompilerHost(options),
+    ...disk,
+    fileExists: (path) => files.has(path) || disk.fileExists(path),
+    readFile: (path) => files.get(path) ?? disk.readFile(path),
+    getSourceFile(path, languageVersion) {
+      const parse = (text: string) => ts.createSourceFile(path, text, languageVersion);
+      const text = files.get(path);
+      if (text !== undefined) return parse(text);
+      const onDisk = disk.readFile(path);
+      if (onDisk === undefined) return undefined;
+      const known = parsed.get(path);
+      const file = known?.text === onDisk ? known : parse(onDisk);
+      parsed.set(path, file);
+      return file;
+    },
+  };
   const find = resolverOf(ts, host, options);
-  const resolved = (text: string, from: string) => modules.has(text) ? { resolvedModule: { resolvedFileName: modules.get(text)!, extension: ".ts" } } : find(moduleName(text), from);
+  const resolved = (text: string, from: string) =>
+    modules.has(text)
+      ? { resolvedModule: { resolvedFileName: modules.get(text)!, extension: ".ts" } }
+      : find(moduleName(text), from);
   const literalsIn = new Map<string, readonly ts.StringLiteralLike[]>();
   host.resolveModuleNameLiterals = (literals, from) => {
     literalsIn.set(from, literals);
@@ -75,11 +83,13 @@ export function openProgram({ roots, files = new Map(), modules, disk, previous 
   };
   const program = ts.createProgram(roots, options, host, previous);
   const importsOf = (file: ts.SourceFile) =>
-    (literalsIn.get(file.fileName) ?? []).filter(({ pos }) => pos >= 0).map((literal) => {
-      const path = resolved(literal.text, file.fileName).resolvedModule?.resolvedFileName;
-      const target = path === undefined ? undefined : program.getSourceFile(path);
-      return { specifier: literal.text, start: literal.getStart(file), end: literal.end, target };
-    });
+    (literalsIn.get(file.fileName) ?? [])
+      .filter(({ pos }) => pos >= 0)
+      .map((literal) => {
+        const path = resolved(literal.text, file.fileName).resolvedModule?.resolvedFileName;
+        const target = path === undefined ? undefined : program.getSourceFile(path);
+        return { specifier: literal.text, start: literal.getStart(file), end: literal.end, target };
+      });
   return { program, importsOf };
 }
 
@@ -100,9 +110,10 @@ function resolverOf(
   const compiler = resolve(dirname(require.resolve("typescript/package.json")), "../../cell.ts");
   const homes = [fileURLToPath(import.meta.url), compiler].map((path) => path.replaceAll(sep, "/"));
   return (text, containing) => {
-      const find = (from: string) => resolveModuleName(text, from, options, host, cache);
-      const found = find(containing);
-      return isTyped(found) || !text.startsWith("@lightcone/") ? found : (homes.map(find).find(isTyped) ?? found);
-};
+    const find = (from: string) => resolveModuleName(text, from, options, host, cache);
+    const found = find(containing);
+    return isTyped(found) || !text.startsWith("@lightcone/")
+      ? found
+      : (homes.map(find).find(isTyped) ?? found);
+  };
 }
-

@@ -18,7 +18,7 @@ type Context = {
   readonly realm: Realm;
   readonly seed: number;
   readonly doors: Readonly<Record<string, Exports>>;
- readonly scripts: Readonly<Record<string, Script>>;
+  readonly scripts: Readonly<Record<string, Script>>;
   /** The outputs of the last cell. */
   readonly outputs: Outputs;
   readonly budget: Budget;

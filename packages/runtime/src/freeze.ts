@@ -3,7 +3,11 @@
  * change maps and sets throw. Getters are not called. Objects in `kept` are left alone. Some things cannot be frozen:
  * numbers in typed arrays, private fields, and variables that a function closes over.
  */
-export function freezeDeeply(values: readonly unknown[], kept: Iterable<object>, mayFreeze: (value: object) => boolean = () => true): void {
+export function freezeDeeply(
+  values: readonly unknown[],
+  kept: Iterable<object>,
+  mayFreeze: (value: object) => boolean = () => true,
+): void {
   const seen = new Set<unknown>(kept);
   const waiting = [...values];
   while (waiting.length > 0) {

@@ -13,7 +13,11 @@ export type Exports = Readonly<Record<string, unknown>>;
  * A course's own module, or code that such modules share, in the form of CommonJS. Cells import the properties of its export
  * `default`. `date` takes the place of `Date`, so that `instanceof Date` works although there is no clock.
  */
-export type Script = (module: { exports: Exports }, require: (name: string) => Exports, date: unknown) => void;
+export type Script = (
+  module: { exports: Exports },
+  require: (name: string) => Exports,
+  date: unknown,
+) => void;
 
 /**
  * The modules that cells can import ("doors"), and how to draw their values. The course's library is in

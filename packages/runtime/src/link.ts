@@ -13,7 +13,7 @@ export type Linked =
 /** Looks up a cell's imports in the loaded modules. `names` are the names of all modules. */
 export function link(
   id: string,
- imports: readonly Import[],
+  imports: readonly Import[],
   doors: Modules,
   names: readonly string[] = Object.keys(doors),
 ): Linked {

@@ -30,9 +30,9 @@ export function prepare(
     const result = transpile(source);
     if (!result.ok) return { error: result.error };
     const { imports } = result.transpiled.cell;
-const ownImports = imports.filter(({ module }) => Object.hasOwn(scripts, module));
-const others = imports.filter((statement) => !ownImports.includes(statement));
-const linked = link(source.id, others, doors, names);
+    const ownImports = imports.filter(({ module }) => Object.hasOwn(scripts, module));
+    const others = imports.filter((statement) => !ownImports.includes(statement));
+    const linked = link(source.id, others, doors, names);
     if (!linked.ok) return { error: linked.error };
     const shares = (name: string) => source.privateNames?.includes(name) !== true;
     cells.push({ transpiled: result.transpiled, imported: linked.scope, ownImports, shares });

@@ -12,7 +12,10 @@ type Context = {
 };
 
 /** Returns a function that gives the exports of a module, and throws what the module throws. Each script runs at most once. */
-export function openScripts(prepared: Prelude, { realm, doors, scripts }: Context): (name: string) => Exports {
+export function openScripts(
+  prepared: Prelude,
+  { realm, doors, scripts }: Context,
+): (name: string) => Exports {
   const modules = new Map<string, { exports: Exports }>();
   const exportsOf = (name: string, date: unknown): Exports => {
     if (Object.hasOwn(doors, name)) return doors[name]!;

@@ -23,7 +23,9 @@ export function openDoors(core: Readonly<Record<string, Exports>>): Record<strin
     script(module, require);
     return module.exports;
   };
-  const opened = Object.entries(LIGHTCONE_DOORS).filter(([name]) => !isCourseModule(name)).map(([name, script]) => [name, open(script)]);
+  const opened = Object.entries(LIGHTCONE_DOORS)
+    .filter(([name]) => !isCourseModule(name))
+    .map(([name, script]) => [name, open(script)]);
   return { ...core, ...Object.fromEntries(opened) };
 }
 

@@ -3,7 +3,7 @@ import { Worker } from "node:worker_threads";
 import { libraryFile } from "../course-files.mjs";
 import type { Surroundings as All } from "../lightcone/lightcone.ts";
 import { inWordsOf } from "../lightcone/words.mjs";
-import type { FromRecorder, RecorderData, ToRecorder } from "./messages.ts";
+import type { FromRecorder, RecorderData, ToRecorder, Unrecorded } from "./messages.ts";
 
 type Surroundings = All & {
   /** The folder of the course. */
@@ -37,8 +37,13 @@ export async function dev({ port }: { readonly port: number }, surroundings: Sur
   const recorder = new Worker(new URL("./recorder.mjs", import.meta.url), { workerData: data });
   const record = (asked: ToRecorder) => recorder.postMessage(asked);
 
-  let problems: FromRecorder = [];
-  recorder.on("message", (found: FromRecorder) => {
+  let problems: Unrecorded = [];
+  recorder.on("message", (message: FromRecorder) => {
+    if ("modules" in message) {
+      served.setModules?.(message.modules);
+      return void update();
+    }
+    const found = message.problems;
     const before = new Map(problems);
     const now = new Map(found);
     for (const [slug, text] of now) if (before.get(slug) !== text) print(`✗ ${slug}\n\n${text}\n\n`);

@@ -1,4 +1,5 @@
 import type { Memory } from "../memory/memory.ts";
+import type { SiteModules } from "../modules/site-modules.ts";
 
 /** The data of the thread that records lessons. */
 export type RecorderData = {
@@ -16,4 +17,7 @@ export type RecorderData = {
 export type ToRecorder = readonly string[] | null;
 
 /** The slug and the problems of each lesson that could not be recorded. */
-export type FromRecorder = readonly (readonly [slug: string, problems: string])[];
+export type Unrecorded = readonly (readonly [slug: string, problems: string])[];
+
+/** The current problems, or a new version of the course's own modules. */
+export type FromRecorder = { readonly problems: Unrecorded } | { readonly modules: SiteModules | null };

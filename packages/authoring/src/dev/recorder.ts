@@ -7,18 +7,21 @@ import { parentPort, workerData } from "node:worker_threads";
 import { textsOf, type CourseLesson } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { notebook } from "@lightcone/notebook";
+import { coursePrefix, mayImport } from "@lightcone/notebook/module-names";
 import { asidesOf } from "../exercises/examine-exercises.ts";
 import { piecesOf } from "../exercises/judge-request.ts";
 import { recordLesson } from "../lesson.ts";
 import { openCourseAt } from "../load.ts";
 import { openMemory } from "../memory/memory.ts";
+import { examineModules } from "../modules/examine-modules.ts";
+import { concernsModules } from "../modules/module-files.ts";
 import { formatProblem } from "../problem.ts";
 import { createTypeCheck } from "../type-check.ts";
 import type { FromRecorder, RecorderData, ToRecorder } from "./messages.ts";
 
 const { course: root, cwd, library, stallSeconds, memory: source } = workerData as RecorderData;
 const memory = source === null ? undefined : openMemory(source.folder, source.codes);
-const typeCheck = createTypeCheck(memory);
+let typeCheck = createTypeCheck(memory);
 
 /** The folder of a lesson, from that of the course, with a slash at its end. */
 const folderOf = ({ path }: CourseLesson) => path.replace(/[^/]+$/, "");
@@ -32,10 +35,43 @@ async function isRecorded(reader: CourseReader, entry: CourseLesson): Promise<bo
 
 /** The problems of the lessons that could not be recorded, by their slugs. */
 const problems = new Map<string, string>();
-const tell = () => parentPort!.postMessage([...problems] satisfies FromRecorder);
+const post = (message: FromRecorder) => parentPort!.postMessage(message);
+const tell = () => post({ problems: [...problems] });
 
-async function record(changed: ToRecorder): Promise<void> {
+/** The changes that wait until the modules are correct again; null while they are. */
+let postponed: readonly ToRecorder[] | null = null;
+let hasModules = false;
+
+/** Renews the modules if they may have changed, and then records the lessons. */
+async function follow(changed: ToRecorder): Promise<void> {
   const reader = openCourseAt(root, { memory, cwd });
+  if (changed?.some(concernsModules) === false && postponed === null) return record(reader, changed);
+  const changes = [...(postponed ?? []), changed];
+  const modules = await examineModules(reader, { locate: () => library, stallSeconds, memory });
+  if (!modules.ok) {
+    postponed = changes;
+    return post({ problems: [...problems, ["modules/", modules.problems.map(formatProblem).join("\n\n")]] });
+  }
+  if (hasModules || modules.value !== null) post({ modules: modules.value });
+  if (postponed !== null) tell();
+  [hasModules, postponed] = [modules.value !== null, null];
+  typeCheck = createTypeCheck(memory); // it reads each file only once
+  if (changed !== null)
+    await record(
+      reader,
+      changes.flatMap((paths) => paths ?? []),
+      true,
+    );
+  if (changes.includes(null)) await record(reader, null);
+}
+
+async function usesModules(reader: CourseReader, entry: CourseLesson): Promise<boolean> {
+  const lesson = await reader.lesson(entry);
+  const code = lesson.ok ? [...piecesOf(lesson.value), ...asidesOf(lesson.value)] : [];
+  return code.some(({ source }) => mayImport(source, coursePrefix));
+}
+
+async function record(reader: CourseReader, changed: ToRecorder, hasNewModules = false): Promise<void> {
   const course = await reader.course();
   if (!course.ok) return;
   const slugs = textsOf(course.value).map(({ slug }) => slug);
@@ -43,7 +79,9 @@ async function record(changed: ToRecorder): Promise<void> {
   for (const slug of removed) problems.delete(slug);
   if (removed.length > 0) tell();
   for (const entry of textsOf(course.value)) {
-    const isChanged = changed?.some((path) => path.startsWith(folderOf(entry)));
+    const isChanged =
+      (hasNewModules && (await usesModules(reader, entry))) ||
+      changed?.some((path) => path.startsWith(folderOf(entry)));
     if (isChanged === false || (isChanged === undefined && (await isRecorded(reader, entry)))) continue;
     if (!(await reader.lesson(entry)).ok) continue; // the page reports its problems
     const bench = { root, typeCheck, stallSeconds, locate: () => library, memory, course: reader };
@@ -72,8 +110,8 @@ let last = Promise.resolve();
 parentPort!.on("message", (changed: ToRecorder) => {
   waiting.push(...(changed ?? []));
   last = last.then(async () => {
-    if (changed === null) return record(null);
+    if (changed === null) return follow(null);
     const all = waiting.splice(0);
-    if (all.length > 0) await record(all);
+    if (all.length > 0) await follow(all);
   });
 });

@@ -46,10 +46,7 @@ const headStartMs = 1_000;
  * it fails with the same error.
  * @throws {LibraryError} if the library does not load.
  */
-export async function execute(
-  asked: readonly RunRequest[],
-  options: ExecuteOptions,
-): Promise<CellResult[]> {
+export async function execute(asked: readonly RunRequest[], options: ExecuteOptions): Promise<CellResult[]> {
   const requests = asked.map((request) => withModules(request, options.modules));
   const results = new Map<RunRequest, CellResult>();
   /** The error of the newest run of each cell. */

@@ -11,7 +11,10 @@ export const isOurs = (specifier: string): boolean => moduleName(`${specifier}/`
 
 /** `@scope/name` of `@scope/name/part`. */
 export const packageOf = (specifier: string): string =>
-  specifier.split("/").slice(0, specifier.startsWith("@") ? 2 : 1).join("/");
+  specifier
+    .split("/")
+    .slice(0, specifier.startsWith("@") ? 2 : 1)
+    .join("/");
 
 export const inBrowser = "Cells run in the reader's browser, without Node.";
 const ours =
@@ -24,16 +27,32 @@ const fileFor = (specifier: string) =>
 export function notImportable(specifier: string, isInstalled: boolean): Words {
   const name = packageOf(specifier);
   if (isBuiltin(specifier))
-    return { message: `\`${specifier}\` is a part of Node`, hint: `${inBrowser} Remove the import; data can come from a JSON file in \`modules\`.` };
+    return {
+      message: `\`${specifier}\` is a part of Node`,
+      hint: `${inBrowser} Remove the import; data can come from a JSON file in \`modules\`.`,
+    };
   if (isPath(specifier))
-    return { message: `there is no file \`${specifier}\``, hint: "Correct the path, which begins at the folder of this file." };
+    return {
+      message: `there is no file \`${specifier}\``,
+      hint: "Correct the path, which begins at the folder of this file.",
+    };
   if (isOurs(specifier)) return { message: `there is no module \`${specifier}\` for cells`, hint: ours };
-  if (isCourseModule(specifier)) return { message: `there is no module \`${specifier}\``, hint: fileFor(specifier) };
+  if (isCourseModule(specifier))
+    return { message: `there is no module \`${specifier}\``, hint: fileFor(specifier) };
   if (specifier.includes(":"))
-    return { message: "a module cannot import from an address", hint: "Install the package with `npm install`, and import it by its name." };
+    return {
+      message: "a module cannot import from an address",
+      hint: "Install the package with `npm install`, and import it by its name.",
+    };
   return isInstalled
-    ? { message: `the package \`${name}\` has no module \`${specifier}\` for browsers`, hint: "Look up the names of its modules in its documentation." }
-    : { message: `the package \`${name}\` is not installed`, hint: `Correct the name, or run \`npm install ${name}\` in the folder of the course.` };
+    ? {
+        message: `the package \`${name}\` has no module \`${specifier}\` for browsers`,
+        hint: "Look up the names of its modules in its documentation.",
+      }
+    : {
+        message: `the package \`${name}\` is not installed`,
+        hint: `Correct the name, or run \`npm install ${name}\` in the folder of the course.`,
+      };
 }
 
 /** The advice for a cell that imports something that is not a module for cells. */

@@ -19,13 +19,24 @@ type Context = {
 export async function problemsOfFailure(errors: readonly Message[], context: Context): Promise<Problem[]> {
   const { files } = context;
   const own = errors.map((error) => ownProblem(error, context));
-  const problems = [...own.filter((problem) => problem !== null), ...(own.includes(null) ? await inPackages(context) : [])];
+  const problems = [
+    ...own.filter((problem) => problem !== null),
+    ...(own.includes(null) ? await inPackages(context) : []),
+  ];
   if (problems.length > 0) return problems;
   // For example, a file is unreadable, or package.json is not JSON.
   const [{ text, location }] = errors as [Message];
   const place = location === null ? "" : ` (${location.file}:${location.line})`;
   const file = files.nameOf([...files.entries.values()][0]!);
-  return [{ file, line: 1, column: 1, message: `the modules cannot be bundled: ${text}${place}`, hint: "Correct that file." }];
+  return [
+    {
+      file,
+      line: 1,
+      column: 1,
+      message: `the modules cannot be bundled: ${text}${place}`,
+      hint: "Correct that file.",
+    },
+  ];
 }
 
 const unresolved = ({ text }: Message) => /^Could not resolve "(.*)"$/.exec(text)?.[1] ?? null;
@@ -44,7 +55,10 @@ function wordsOf(error: Message, { folder }: ModuleFiles): Words {
   const specifier = unresolved(error);
   if (specifier !== null) return notImportable(specifier, findPackage(packageOf(specifier), folder) !== null);
   if (error.text.startsWith("Top-level await"))
-    return { message: "a module cannot use `await` outside a function", hint: "Remove it: cells and their modules are synchronous." };
+    return {
+      message: "a module cannot use `await` outside a function",
+      hint: "Remove it: cells and their modules are synchronous.",
+    };
   const meant = error.notes.find(({ text }) => text.startsWith("Did you mean"));
   return { message: error.text, hint: meant?.text ?? "Correct the code." };
 }
@@ -55,10 +69,14 @@ async function inPackages({ files, seen, errorsIn }: Context): Promise<Problem[]
   for (const { importer, specifier } of seen.imports.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))) {
     const name = packageOf(specifier);
     if (problems.has(name)) continue;
-    const errors = (await errorsIn(specifier)).filter(({ location }) => location?.file !== "<stdin>" && location?.file !== "../package.json");
+    const errors = (await errorsIn(specifier)).filter(
+      ({ location }) => location?.file !== "<stdin>" && location?.file !== "../package.json",
+    );
     if (errors.length === 0) continue;
     const text = seen.texts.get(importer)!;
-    const before = text.slice(0, Math.max(0, text.replaceAll("'", '"').indexOf(`"${specifier}"`))).split("\n");
+    const before = text
+      .slice(0, Math.max(0, text.replaceAll("'", '"').indexOf(`"${specifier}"`)))
+      .split("\n");
     const place = { file: files.nameOf(importer), line: before.length, column: before.at(-1)!.length + 1 };
     problems.set(name, { ...place, ...aboutPackage(name, errors) });
   }
@@ -69,8 +87,17 @@ function aboutPackage(name: string, errors: readonly Message[]): Words {
   const missing = errors.map(unresolved).filter((specifier) => specifier !== null);
   const ofNode = missing.find(isBuiltin);
   if (ofNode !== undefined)
-    return { message: `the package \`${name}\` needs Node: it imports \`${ofNode}\``, hint: `${inBrowser} Choose a package that works in browsers.` };
+    return {
+      message: `the package \`${name}\` needs Node: it imports \`${ofNode}\``,
+      hint: `${inBrowser} Choose a package that works in browsers.`,
+    };
   if (missing.length > 0)
-    return { message: `the package \`${name}\` imports \`${missing[0]}\`, which is not installed`, hint: "Run `npm install`. If that does not help, install the missing package too." };
-  return { message: `cells cannot use the package \`${name}\`: ${errors[0]!.text}`, hint: "Choose a package that consists of synchronous JavaScript." };
+    return {
+      message: `the package \`${name}\` imports \`${missing[0]}\`, which is not installed`,
+      hint: "Run `npm install`. If that does not help, install the missing package too.",
+    };
+  return {
+    message: `cells cannot use the package \`${name}\`: ${errors[0]!.text}`,
+    hint: "Choose a package that consists of synchronous JavaScript.",
+  };
 }

@@ -9,7 +9,12 @@ import type { CourseModules, ModuleScript } from "./course-modules.ts";
 import type { ModuleFiles } from "./module-files.ts";
 import { entryPrefix, ownFiles } from "./own-files.ts";
 
-const language = { target: "es2022", minifyWhitespace: true, legalComments: "none", logLevel: "silent" } as const;
+const language = {
+  target: "es2022",
+  minifyWhitespace: true,
+  legalComments: "none",
+  logLevel: "silent",
+} as const;
 
 const options = {
   ...language,
@@ -38,13 +43,18 @@ const options = {
 export async function bundleModules(files: ModuleFiles): Promise<Loaded<CourseModules>> {
   const { plugin, seen } = ownFiles(files);
   const here = { ...options, absWorkingDir: files.folder, plugins: [plugin] };
-  const entryPoints = [...files.entries.keys()].map((name) => ({ in: entryPrefix + name, out: name.slice(coursePrefix.length) }));
+  const entryPoints = [...files.entries.keys()].map((name) => ({
+    in: entryPrefix + name,
+    out: name.slice(coursePrefix.length),
+  }));
   try {
     const { outputFiles, metafile } = await build({ ...here, entryPoints });
     const outputs = Object.entries(metafile.outputs).filter(([path]) => path.endsWith(".js"));
     const texts = new Map(outputFiles.map(({ path, text }) => [basename(path), text]));
     const scripts = outputs.map(async ([path, { imports }]) => {
-      const needs = imports.flatMap(({ path, external }) => (external ? [path].filter(isOurs) : [scriptName(path)]));
+      const needs = imports.flatMap(({ path, external }) =>
+        external ? [path].filter(isOurs) : [scriptName(path)],
+      );
       return [scriptName(path), await scriptOf(texts.get(basename(path))!, [...new Set(needs)])] as const;
     });
     const packageFiles = outputs
@@ -55,7 +65,10 @@ export async function bundleModules(files: ModuleFiles): Promise<Loaded<CourseMo
     return { ok: true, value: { scripts: new Map(await Promise.all(scripts)), packageFiles } };
   } catch (error) {
     const errorsIn = (specifier: string) =>
-      build({ ...here, stdin: { contents: `import ${JSON.stringify(specifier)};`, resolveDir: files.folder } }).then(() => [], errorsOf);
+      build({
+        ...here,
+        stdin: { contents: `import ${JSON.stringify(specifier)};`, resolveDir: files.folder },
+      }).then(() => [], errorsOf);
     return { ok: false, problems: await problemsOfFailure(errorsOf(error), { files, seen, errorsIn }) };
   }
 }
@@ -70,7 +83,11 @@ const scriptName = (path: string) => coursePrefix + basename(path, ".js");
 
 /** Turns an ES module into a `Script` of the runtime. The bundler can share code only between ES modules. */
 async function scriptOf(text: string, needs: readonly string[]): Promise<ModuleScript> {
-  const { code } = await transform(text, { ...language, format: "cjs", supported: { "dynamic-import": false } });
+  const { code } = await transform(text, {
+    ...language,
+    format: "cjs",
+    supported: { "dynamic-import": false },
+  });
   const linked = code.replace(/\brequire\("(\.\/[^"]+)"\)/g, (call, path: string) =>
     needs.includes(scriptName(path)) ? `require("${scriptName(path)}")` : call,
   );

@@ -3,9 +3,10 @@ import type { CourseReader, Loaded } from "@lightcone/lessons/load";
 import { libraryFile } from "../course-files.mjs";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
+import { openCourseAt } from "../load.ts";
 import type { Locate } from "../locate.ts";
 import type { Memory } from "../memory/memory.ts";
-import type { Problem } from "../problem.ts";
+import { formatProblem, type Problem } from "../problem.ts";
 import { loadModules } from "./course-modules.ts";
 import { moduleFilesOf, type ModuleFiles } from "./module-files.ts";
 import { typesOfModules } from "./module-types.ts";
@@ -21,7 +22,10 @@ type Surroundings = {
  * Bundles the modules of a course, checks their types, and loads each once. The first step that finds problems is the last. The
  * value is null if the course has no modules.
  */
-export async function examineModules(course: CourseReader, surroundings: Surroundings): Promise<Loaded<SiteModules | null>> {
+export async function examineModules(
+  course: CourseReader,
+  surroundings: Surroundings,
+): Promise<Loaded<SiteModules | null>> {
   const { locate, stallSeconds } = surroundings;
   const memory = surroundings.memory ?? undefined;
   const files = moduleFilesOf(course);
@@ -34,14 +38,34 @@ export async function examineModules(course: CourseReader, surroundings: Surroun
   // A module fails together with those that it imports. These have fewer files, so the cause comes first.
   const sizeOf = (name: string) => Object.keys(typed.value.get(name)!.files).length;
   const names = [...files.entries.keys()].sort((a, b) => sizeOf(a) - sizeOf(b));
-  const problems = await loadingProblems(names, files, { library, stallSeconds, memory, modules: bundled.value });
-  return problems.length > 0 ? { ok: false, problems } : { ok: true, value: siteModules(bundled.value, typed.value, files.folder) };
+  const problems = await loadingProblems(names, files, {
+    library,
+    stallSeconds,
+    memory,
+    modules: bundled.value,
+  });
+  return problems.length > 0
+    ? { ok: false, problems }
+    : { ok: true, value: siteModules(bundled.value, typed.value, files.folder) };
 }
+
+/** Gives a build the modules of the course in a folder. Rejects with their problems, in the words of `check`. */
+export const modulesForSite =
+  (surroundings: Surroundings & { readonly cwd: string }) =>
+  async (folder: string): Promise<SiteModules | null> => {
+    const examined = await examineModules(openCourseAt(folder, { cwd: surroundings.cwd }), surroundings);
+    if (!examined.ok) throw new Error(examined.problems.map(formatProblem).join("\n\n"));
+    return examined.value;
+  };
 
 /** More events than a cell is likely to have. Each cell that imports a module pays for them from its own budget. */
 const budget = 10_000_000;
 
-async function loadingProblems(names: readonly string[], files: ModuleFiles, options: ExecuteOptions): Promise<Problem[]> {
+async function loadingProblems(
+  names: readonly string[],
+  files: ModuleFiles,
+  options: ExecuteOptions,
+): Promise<Problem[]> {
   const requests = names.map((id) => ({ chain: [{ id, source: `import "${id}";` }], seed: 1, budget }));
   const results = await execute(requests, options).catch((error: unknown) => {
     if (error instanceof LibraryError) return []; // the lessons report it
@@ -50,7 +74,9 @@ async function loadingProblems(names: readonly string[], files: ModuleFiles, opt
   const problems = new Map<string, Problem>();
   for (const { cell, error } of results) {
     if (error === null) continue;
-    const cause = error.message.replace(/^The module ".*?" fails while it loads: /, "").replace(/^The cell/, "It");
+    const cause = error.message
+      .replace(/^The module ".*?" fails while it loads: /, "")
+      .replace(/^The cell/, "It");
     if (problems.has(cause)) continue;
     problems.set(cause, {
       ...{ file: files.nameOf(files.entries.get(cell)!), line: 1, column: 1 },

@@ -27,7 +27,9 @@ export function moduleFilesOf(course: Pick<CourseReader, "folder" | "nameOf">): 
   const folder = realpathSync.native(join(course.folder, modulesFolder));
   const inside = (path: string) => {
     const steps = relative(folder, path).split(sep);
-    return steps[0] === ".." || isAbsolute(steps.join(sep)) || steps.includes("node_modules") ? null : steps.join("/");
+    return steps[0] === ".." || isAbsolute(steps.join(sep)) || steps.includes("node_modules")
+      ? null
+      : steps.join("/");
   };
   return { folder, entries, inside, nameOf: (path) => course.nameOf(`${modulesFolder}/${inside(path)}`) };
 }
@@ -38,15 +40,19 @@ export function entriesOf(course: string): ReadonlyMap<string, string> {
   if (!statSync(written, { throwIfNoEntry: false })?.isDirectory()) return new Map();
   const folder = realpathSync.native(written);
   return new Map(
-    readdirSync(folder).sort().flatMap((file) => {
-      const name = moduleFile.exec(file)?.[1];
-      const path = join(folder, file).replaceAll(sep, "/");
-      const isModule = name !== undefined && statSync(path, { throwIfNoEntry: false })?.isFile();
-      return isModule ? [[coursePrefix + name, path] as const] : [];
-    }),
+    readdirSync(folder)
+      .sort()
+      .flatMap((file) => {
+        const name = moduleFile.exec(file)?.[1];
+        const path = join(folder, file).replaceAll(sep, "/");
+        const isModule = name !== undefined && statSync(path, { throwIfNoEntry: false })?.isFile();
+        return isModule ? [[coursePrefix + name, path] as const] : [];
+      }),
   );
 }
 
 /** Whether a changed file of the course may change its modules. Installing a package changes the manifest or a lock file. */
 export const concernsModules = (path: string): boolean =>
-  [modulesFolder, "package.json", "package-lock.json", "pnpm-lock.yaml", "yarn.lock"].includes(path.split("/")[0]!);
+  [modulesFolder, "package.json", "package-lock.json", "pnpm-lock.yaml", "yarn.lock"].includes(
+    path.split("/")[0]!,
+  );

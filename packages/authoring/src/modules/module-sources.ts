@@ -24,7 +24,11 @@ export type ModuleSources = {
   readonly exports: readonly { readonly name: string; readonly isType: boolean; readonly says: string }[];
 };
 
-export function sourcesOf(name: string, { entries, inside }: ModuleFiles, { program, importsOf }: Compiled): ModuleSources {
+export function sourcesOf(
+  name: string,
+  { entries, inside }: ModuleFiles,
+  { program, importsOf }: Compiled,
+): ModuleSources {
   const checker = program.getTypeChecker();
   const entry = program.getSourceFile(entries.get(name)!)!;
   const files: Record<string, string> = {};
@@ -52,7 +56,8 @@ export function sourcesOf(name: string, { entries, inside }: ModuleFiles, { prog
         needs.add(moduleName(specifier));
         continue;
       }
-      if (isOwn && !isPath(specifier) && !isCourseModule(specifier)) packages.push({ specifier, hasTypes: target !== undefined });
+      if (isOwn && !isPath(specifier) && !isCourseModule(specifier))
+        packages.push({ specifier, hasTypes: target !== undefined });
       if (target === undefined) continue;
       reached.add(target);
       if (!isOwn) text = text.slice(0, start) + linkTo(placeOf(target), place) + text.slice(end);
@@ -81,10 +86,16 @@ function forwarding(link: string, exports: ts.SymbolTable): string {
 
 function exportsOf(file: ts.SourceFile, checker: ts.TypeChecker): ModuleSources["exports"] {
   const { SymbolFlags, displayPartsToString } = loadCompiler();
-  const named = checker.getExportsOfModule(checker.getSymbolAtLocation(file)!).filter(({ name }) => name !== "default");
+  const named = checker
+    .getExportsOfModule(checker.getSymbolAtLocation(file)!)
+    .filter(({ name }) => name !== "default");
   return named.map((symbol) => {
     const original = symbol.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
     const [says = ""] = displayPartsToString(original.getDocumentationComment(checker)).split(/(?<=\.)\s/);
-    return { name: symbol.name, isType: (original.flags & SymbolFlags.Value) === 0, says: says.replace(/\s+/g, " ") };
+    return {
+      name: symbol.name,
+      isType: (original.flags & SymbolFlags.Value) === 0,
+      says: says.replace(/\s+/g, " "),
+    };
   });
 }

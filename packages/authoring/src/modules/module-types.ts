@@ -40,13 +40,18 @@ export function typesOfModules(files: ModuleFiles, answers: Memory | undefined):
       return words === null ? [] : [at(error.start ?? 0, words)];
     });
     // The bundler does not see imports of types.
-    const strays = importsOf(file).filter(({ specifier, target }) => isPath(specifier) && target && !own.includes(target));
+    const strays = importsOf(file).filter(
+      ({ specifier, target }) => isPath(specifier) && target && !own.includes(target),
+    );
     return [...errors, ...strays.map(({ start }) => at(start, outside))];
   });
   const typed: Typed =
     problems.length > 0
       ? { ok: false, problems }
-      : { ok: true, value: new Map([...files.entries.keys()].map((name) => [name, sourcesOf(name, files, compiled)])) };
+      : {
+          ok: true,
+          value: new Map([...files.entries.keys()].map((name) => [name, sourcesOf(name, files, compiled)])),
+        };
   memory?.remember(question, { typed, testimony: disk.testimony() } satisfies Remembered);
   return typed;
 }
@@ -68,9 +73,15 @@ function wordsOf(
     return { message: `the package \`${specifier}\` has no types, so its names are unknown`, hint };
   }
   const told = loadCompiler().flattenDiagnosticMessageText(messageText, "\n");
-  const [message = "", ...details] = told.replaceAll(`${posix.dirname(folder.replaceAll(sep, "/"))}/`, "").split("\n");
+  const [message = "", ...details] = told
+    .replaceAll(`${posix.dirname(folder.replaceAll(sep, "/"))}/`, "")
+    .split("\n");
   const advice = /^Cannot find name '(?:show|console)'/.test(message)
     ? "Only a cell has outputs. Return the value, and let the cell show it."
     : adviceFor({ code: `TS${code}`, message });
-  return { message: `TS${code}: ${advice === null ? message : causeOf(message)}`, hint: advice ?? "Correct the code.", details };
+  return {
+    message: `TS${code}: ${advice === null ? message : causeOf(message)}`,
+    hint: advice ?? "Correct the code.",
+    details,
+  };
 }

@@ -39,7 +39,9 @@ export function ownFiles(files: ModuleFiles): { readonly plugin: Plugin; readonl
     if (isOurs(path) || /^(?:https?:)?\/\//.test(path)) return refuse(notImportable(path, false));
     if (namespace !== "entry" && !seen.texts.has(importer)) return null;
     if (isCourseModule(path))
-      return files.entries.has(path) ? { path: resolve(files.entries.get(path)!) } : refuse(notImportable(path, false));
+      return files.entries.has(path)
+        ? { path: resolve(files.entries.get(path)!) }
+        : refuse(notImportable(path, false));
     if (isPath(path)) return files.inside(resolve(resolveDir, path)) === null ? refuse(outside) : null;
     seen.imports.push({ importer, specifier: path });
     return null;

@@ -8,7 +8,11 @@ export type Package = { readonly folder: string; readonly name: string; readonly
 export type Notice = Omit<Package, "folder"> & { readonly license: string; readonly text: string };
 
 type Named = string | { readonly name?: string; readonly type?: string };
-type Manifest = Partial<Record<"name" | "version", string> & Record<"license" | "author", Named> & Record<"dependencies" | "devDependencies", Record<string, string>> & { licenses: readonly Named[] }>;
+type Manifest = Partial<
+  Record<"name" | "version", string> &
+    Record<"license" | "author", Named> &
+    Record<"dependencies" | "devDependencies", Record<string, string>> & { licenses: readonly Named[] }
+>;
 
 /** Empty if the folder has no readable manifest. */
 function manifestIn(folder: string): Manifest {
@@ -29,14 +33,18 @@ function packageIn(folder: string): Package {
 
 /** The package that code in a folder imports by this name; null if it is not installed. */
 export function findPackage(name: string, from: string): Package | null {
-  const folder = foldersFrom(from).map((each) => join(each, "node_modules", name)).find(existsSync);
+  const folder = foldersFrom(from)
+    .map((each) => join(each, "node_modules", name))
+    .find(existsSync);
   return folder === undefined ? null : packageIn(folder);
 }
 
 /** The package that contains a file. A linked package is not in `node_modules`. */
 export function packageAround(file: string): Package {
   const installed = /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+(?=[\\/])/.exec(file)?.[0];
-  return packageIn(installed ?? foldersFrom(dirname(file)).find((folder) => manifestIn(folder).name) ?? dirname(file));
+  return packageIn(
+    installed ?? foldersFrom(dirname(file)).find((folder) => manifestIn(folder).name) ?? dirname(file),
+  );
 }
 
 /**
@@ -51,7 +59,9 @@ export function requirementOf(name: string, from: string): string | null {
     .map(({ dependencies, devDependencies }) => dependencies?.[name] ?? devDependencies?.[name])
     .find((each) => each !== undefined);
   if (asked?.startsWith("npm:")) return `npm:${found.name}@${found.version}`;
-  return asked?.includes("/") || asked?.startsWith("file:") ? asked.replace(/(https?:\/\/)[^/]*@/, "$1") : found.version;
+  return asked?.includes("/") || asked?.startsWith("file:")
+    ? asked.replace(/(https?:\/\/)[^/]*@/, "$1")
+    : found.version;
 }
 
 /** The licenses of the packages that contain these files. */
@@ -64,8 +74,15 @@ function noticeOf({ folder, name, version }: Package): Notice {
   const { license, licenses, author } = manifestIn(folder);
   const told = (named?: Named) => (typeof named === "string" ? named : (named?.type ?? named?.name));
   const texts = readdirSync(folder, { withFileTypes: true })
-    .filter((file) => file.isFile() && /^(?:mit-|un)?(?:licen[cs]e|copying|notice|third-?party)/i.test(file.name))
+    .filter(
+      (file) => file.isFile() && /^(?:mit-|un)?(?:licen[cs]e|copying|notice|third-?party)/i.test(file.name),
+    )
     .map((file) => readFileSync(join(folder, file.name), "utf8").trim());
   const without = `The package contains no license file.${told(author) ? ` Its author is ${told(author)}.` : ""}`;
-  return { name, version, license: told(license ?? licenses?.[0]) ?? "not stated", text: texts.join("\n\n") || without };
+  return {
+    name,
+    version,
+    license: told(license ?? licenses?.[0]) ?? "not stated",
+    text: texts.join("\n\n") || without,
+  };
 }

@@ -18,14 +18,24 @@ export type SiteModules = {
 };
 
 /** `folder` is that of the modules. */
-export function siteModules(bundled: CourseModules, typed: ReadonlyMap<string, ModuleSources>, folder: string): SiteModules {
+export function siteModules(
+  bundled: CourseModules,
+  typed: ReadonlyMap<string, ModuleSources>,
+  folder: string,
+): SiteModules {
   const doors = [...bundled.scripts].map(([name, { code, needs: imports }]) => {
     const sources = typed.get(name);
     if (sources === undefined) return { name, code, imports, sources: null };
-    const files = { ...sources.files, [projectNeeds + name]: JSON.stringify(needsOfProject(sources, folder)) };
+    const files = {
+      ...sources.files,
+      [projectNeeds + name]: JSON.stringify(needsOfProject(sources, folder)),
+    };
     return { name, code, imports, sources: { files, needs: sources.needs, exports: sources.exports } };
   });
-  return { doors, notices: noticesOf([bundled, ...typed.values()].flatMap(({ packageFiles }) => packageFiles)) };
+  return {
+    doors,
+    notices: noticesOf([bundled, ...typed.values()].flatMap(({ packageFiles }) => packageFiles)),
+  };
 }
 
 /** The packages that a downloaded project installs for a module, and the imports that it must declare. */

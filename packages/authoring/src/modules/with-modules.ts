@@ -10,9 +10,12 @@ export function withModules(request: RunRequest, modules: CourseModules | undefi
   const all = [...(modules?.scripts ?? [])];
   const names = new Set(all.map(([name]) => name).filter((name) => mayUse(request, name)));
   for (const name of names) modules?.scripts.get(name)?.needs.forEach((need) => names.add(need));
-  return names.size === 0 ? request : { ...request, scripts: Object.fromEntries(all.filter(([name]) => names.has(name))) };
+  return names.size === 0
+    ? request
+    : { ...request, scripts: Object.fromEntries(all.filter(([name]) => names.has(name))) };
 }
 
 /** Whether the cells or the scripts of a request may import a module. */
 export const mayUse = ({ chain, scripts = {} }: FullRequest, module: string): boolean =>
-  chain.some(({ source }) => mayImport(source, module)) || Object.values(scripts).some(({ needs }) => needs.includes(module));
+  chain.some(({ source }) => mayImport(source, module)) ||
+  Object.values(scripts).some(({ needs }) => needs.includes(module));

@@ -86,7 +86,8 @@ export function openDoors(url: string): Doors {
       return Promise.all(codes.map(async ({ name, code }) => ({ name, code: await text(at(code)) })));
     },
     sourcesOf: async (cells) => sources((await mentioned(cells)).map(([name]) => name)),
-    allSources: async () => sources(Object.keys((await index()).doors).filter((name) => !isCourseModule(name))),
+    allSources: async () =>
+      sources(Object.keys((await index()).doors).filter((name) => !isCourseModule(name))),
     provided: async () => (await index()).provided,
     exports: async () => json(at((await index()).exports)),
   };

@@ -26,12 +26,12 @@ export type NotebookProps = {
 
 /** Holds the state of a lesson's cells and the one sandbox that runs them. Wraps the lesson's text. */
 export function Notebook(props: NotebookProps) {
-  // A lesson that its author has just changed gets a new notebook, like another lesson.
+  // A lesson whose code or modules its author has just changed gets a new notebook, like another lesson.
   const { cells, inputs = [], exercises = [] } = props.lesson;
   const version = hashOf(
     `${cells.map((cell) => `${cell.id}\n${cell.source}`).join("\n")}${JSON.stringify(inputs)}${JSON.stringify(exercises)}`,
   );
-  return <OpenNotebook key={`${props.lesson.slug} ${version}`} {...props} />;
+  return <OpenNotebook key={`${props.lesson.slug} ${version} ${props.urls.doors}`} {...props} />;
 }
 
 function OpenNotebook({ lesson, urls, tellsOfWork = true, children }: NotebookProps) {

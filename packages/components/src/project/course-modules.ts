@@ -7,9 +7,13 @@ type Needs = { readonly dependencies: Texts; readonly untyped: readonly string[]
 /** The course's own modules as files of a project, and the packages that they need. */
 export function courseModules(sources: Sources): { readonly files: Texts; readonly dependencies: Texts } {
   const under = (folder: string) =>
-    Object.entries(sources).flatMap(([path, text]) => (path.startsWith(folder) ? [[path.slice(folder.length), text] as const] : []));
+    Object.entries(sources).flatMap(([path, text]) =>
+      path.startsWith(folder) ? [[path.slice(folder.length), text] as const] : [],
+    );
   const needs = under(projectNeeds).map(([, text]) => JSON.parse(text) as Needs);
-  const untyped = [...new Set(needs.flatMap((each) => each.untyped))].map((name) => `declare module ${JSON.stringify(name)};\n`);
+  const untyped = [...new Set(needs.flatMap((each) => each.untyped))].map(
+    (name) => `declare module ${JSON.stringify(name)};\n`,
+  );
   return {
     files: {
       ...Object.fromEntries(under(courseSources).map(([path, text]) => [`modules/${path}`, text])),

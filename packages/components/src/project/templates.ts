@@ -27,7 +27,11 @@ export const tsconfigFile = json({
     strict: true,
     noEmit: true,
     skipLibCheck: true,
-    paths: { "lightcone/*": ["./lightcone/*/index.ts"], "@lightcone/*": ["./lightcone/*/index.ts"], "course/*": ["./modules/*.ts"] },
+    paths: {
+      "lightcone/*": ["./lightcone/*/index.ts"],
+      "@lightcone/*": ["./lightcone/*/index.ts"],
+      "course/*": ["./modules/*.ts"],
+    },
   },
   include: ["main.ts", "cells", "lightcone/*.ts"],
 });

@@ -22,14 +22,17 @@ export const importedSources = (
 /** The file to start with: the main file of the first package that a cell imports. */
 export function firstFile(sources: Sources, cells: readonly CellSource[]): Beginning | null {
   const paths = Object.keys(sources).filter((path) => !isDoorFile(path));
-  const named = cells.flatMap(({ source }) =>
-    [...source.matchAll(/["'](@?lightcone|course)\/([^"'\s]+)["']/g)],
-  );
+  const named = cells.flatMap(({ source }) => [
+    ...source.matchAll(/["'](@?lightcone|course)\/([^"'\s]+)["']/g),
+  ]);
   for (const [, owner, name = ""] of named) {
     const [main = "", ...inner] = name.split("/");
     const folder = [`node_modules/@lightcone/${main}/src`, ...inner].join("/");
-    const files = owner === "course" ? [`${courseSources}${name}.ts`] : [`${folder}/${inner.at(-1)}.ts`, `${folder}/index.ts`];
-const own = files.find((path) => paths.includes(path));
+    const files =
+      owner === "course"
+        ? [`${courseSources}${name}.ts`]
+        : [`${folder}/${inner.at(-1)}.ts`, `${folder}/index.ts`];
+    const own = files.find((path) => paths.includes(path));
     if (own !== undefined) return { path: own, line: null };
   }
   return paths[0] === undefined ? null : { path: paths[0], line: null };

@@ -50,7 +50,9 @@ async function provideCompletionItems(
   const written = (module: string) => (hasOldNames ? module : publicName(module));
   return {
     suggestions: Object.entries(exported).flatMap(([module, names]) =>
-      names.filter(isNew).map((each) => nameItem(each, { module: written(module), rank: rankOf(module) }, model, range)),
+      names
+        .filter(isNew)
+        .map((each) => nameItem(each, { module: written(module), rank: rankOf(module) }, model, range)),
     ),
   };
 }
