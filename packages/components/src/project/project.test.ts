@@ -21,6 +21,7 @@ function doors(): Record<string, string> {
     ]);
   return {
     ...Object.fromEntries(sources),
+    "node_modules/course/src/numbers.ts": 'export { half } from "lightcone/toys/halves";\n',
     "provided.d.ts": "declare function show(value: unknown): void;",
     "node_modules/@lightcone/simulation/index.ts": 'export * from "./src/index.ts";\n',
     "node_modules/@lightcone/toys/halves/index.ts": 'export * from "../src/halves.ts";\n',
@@ -37,7 +38,7 @@ const sources = {
     "const _own = 1;",
   ].join("\n"),
   values: [
-    'import { half } from "@lightcone/toys/halves";',
+    'import { half } from "course/numbers";',
     "const pair: Pair<number> = [half(3), new Box().size];",
     "const named: Named = { name: Role[Role.Leader]! };",
     "pair[0] + pair[1]; // the sum",
@@ -161,6 +162,13 @@ describe("the file of a cell", () => {
     const broken = { slug: "x", cells: [{ id: "broken", title: null, source: "const = " }] };
     expect(projectFiles(broken, {})["cells/broken.ts"]).toBe("const = \n");
   });
+});
+
+test("a project installs the packages of the course's modules", () => {
+  const needs = { dependencies: { sum: "1.2.3" }, untyped: ["sum"] };
+  const files = projectFiles(lesson, { "project/course/numbers": JSON.stringify(needs) });
+  expect(JSON.parse(files["package.json"]!).dependencies).toEqual({ sum: "1.2.3" });
+  expect(files["lightcone/untyped.d.ts"]).toBe('declare module "sum";\n');
 });
 
 test("the license is the repository's", () => {

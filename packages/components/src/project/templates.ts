@@ -83,7 +83,7 @@ function printRun(run: Run): void {
 
 export const readmeFile = (slug: string, ids: readonly string[]) => `# ${slug}
 
-This project contains a lesson of Lightcone: the code of its cells, with your changes, and the packages that they use.
+This project contains a lesson: the code of its cells, with your changes, and the packages that they use.
 
     npm install
     npm start        # runs all cells in order
@@ -115,7 +115,7 @@ Some things differ from the page:
 - If a cell fails, the others still run, except those that use its names. Some lessons have cells that fail on purpose or
   contain a type error on purpose.
 
-The code is under the MIT license, see LICENSE.
+Lightcone's packages are under the MIT license, see LICENSE. For the cells, see the page "Licenses" of the course.
 `;
 
 export const aboutModules = `
