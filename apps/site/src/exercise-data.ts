@@ -10,6 +10,15 @@ import {
 import { markdownHtml } from "@lightcone/lessons/compile";
 import { recordedVerdicts } from "./content.ts";
 
+/** These texts are data, so that pages without graded exercises do not load them. */
+const graded =
+  "This exercise is graded, so the page has no solution. When your answer passes, download the receipt and hand it in.";
+const notes = {
+  graded,
+  withFinalTest: `${graded} More tests follow then: your answer must solve the whole task, not only pass the checks here.`,
+};
+
+/** Everything that the site publishes of an exercise's files. */
 export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): Promise<ExerciseData> {
   const { id, title, seed, budget, usedBy, position, start, test, solution, hints, wrong } = exercise;
   const recorded = await recordedVerdicts(lesson, id);
@@ -23,7 +32,8 @@ export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): 
     start: start.text,
     test: test.text,
     testWordings: recorded?.test?.wordings ?? [],
-    solution: solution.text,
+    solution: (exercise.isGraded ? start : solution).text,
+    ...(exercise.isGraded && { gradedNote: exercise.finalTest ? notes.withFinalTest : notes.graded }),
     hintsHtml: hints.map(markdownHtml),
     wrong: wrong.flatMap(({ name, feedback }) => {
       const reason = recorded?.wrong?.[name];

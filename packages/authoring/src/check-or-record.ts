@@ -6,6 +6,7 @@ import { checkLesson, recordLesson, type Outcome } from "./lesson.ts";
 import { openCourseAt } from "./load.ts";
 import type { Locate } from "./locate.ts";
 import type { Memory } from "./memory/memory.ts";
+import { examineModules } from "./modules/examine-modules.ts";
 import { formatProblem, type Problem } from "./problem.ts";
 import { problemsBetween } from "./references/problems-between.ts";
 import { createTypeCheck } from "./type-check.ts";
@@ -42,6 +43,12 @@ export async function checkOrRecord(
     const { status, text } = refusal(`The course has no lesson "${slug}".`);
     print(text);
     return status;
+  }
+
+  const modules = only === "claims" ? null : await examineModules(reader, { locate, stallSeconds, memory });
+  if (modules?.ok === false) {
+    print(verdict("modules", modules.problems));
+    return 1;
   }
 
   const typeCheck = createTypeCheck(memory);

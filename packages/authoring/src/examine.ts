@@ -17,6 +17,7 @@ import { LibraryError } from "./execute/run-in-thread.ts";
 import { inCell, judgeInputs, judgeResults, judgeTypes } from "./judge.ts";
 import { inPlace, type Locate } from "./locate.ts";
 import type { Memory } from "./memory/memory.ts";
+import { modulesOf } from "./modules/course-modules.ts";
 import type { Problem } from "./problem.ts";
 import type { TypeCheck } from "./type-check.ts";
 
@@ -79,7 +80,12 @@ export async function examine(bench: OpenBench, lesson: LessonIR): Promise<Exami
   });
   try {
     const { locate = inPlace, stallSeconds, memory } = bench;
-    const options = { library: locate(join(course.folder, libraryFile)), stallSeconds, memory };
+    const options = {
+      library: locate(join(course.folder, libraryFile)),
+      stallSeconds,
+      memory,
+      modules: await modulesOf(course),
+    };
     const results = await execute(requests, options);
     const inCells = judgeResults(lesson, results);
     if (inCells.length > 0) return { ok: false, problems: inCells };

@@ -1,15 +1,17 @@
 import { createHash } from "node:crypto";
-import type { ExerciseSource, LessonExercise, LessonIR } from "@lightcone/lessons";
-import { feedbackOn, reasonsIn, testId } from "@lightcone/notebook/exercises";
+import type { LessonExercise, LessonIR } from "@lightcone/lessons";
+import { reasonsIn, testId } from "@lightcone/notebook/exercises";
 import type { CellResult } from "@lightcone/runtime";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { execute } from "../execute/execute.ts";
 import { codeBehindCells } from "../memory/code-behind.ts";
-import type { Memory } from "../memory/memory.ts";
+import { withModules } from "../modules/with-modules.ts";
 import type { Problem } from "../problem.ts";
 import type { Aside, TypeProblem } from "../type-check.ts";
+import { problemOf, variantsOf, type Variant } from "./answer-problem.ts";
+import { withFinalTest } from "./final-test.ts";
 import { judgeRequest, judgingNotebook } from "./judge-request.ts";
-import { complaintsOf, judgmentIn } from "./judgment.ts";
+import { judgmentIn } from "./judgment.ts";
 
 /** The verdicts on the author's answers to an exercise. */
 export type JudgedExercise = {
@@ -22,25 +24,16 @@ export type JudgedExercise = {
   readonly seal: string | null;
 };
 
-type Variant = ExerciseSource & {
-  readonly role: "start" | "solution" | "right" | "wrong";
-  readonly name: string;
-};
-
-const variantsOf = ({ start, solution, right, wrong }: LessonExercise): Variant[] => [
-  { ...start, role: "start", name: "start" },
-  { ...solution, role: "solution", name: "solution" },
-  ...right.map(({ file, text, name }) => ({ file, text, role: "right" as const, name })),
-  ...wrong.map(({ file, text, name }) => ({ file, text, role: "wrong" as const, name })),
-];
-
 const variantId = (exercise: LessonExercise, { role, name }: Variant): string =>
   role === "solution" ? exercise.id : `${exercise.id}/${role}/${name}`;
+
+const finalTestId = ({ id }: LessonExercise): string => `${id}/final-test`;
 
 /** The code to type-check in addition to the cells: tests, and all answers except the solutions, which are cells already. */
 export const asidesOf = ({ exercises }: LessonIR): readonly Aside[] =>
   exercises.flatMap((exercise) => [
     { id: testId(exercise.id), source: exercise.test.text },
+    ...(exercise.finalTest ? [{ id: finalTestId(exercise), source: exercise.finalTest.text }] : []),
     ...variantsOf(exercise)
       .filter(({ role }) => role !== "solution")
       .map((variant) => ({ id: variantId(exercise, variant), source: variant.text })),
@@ -71,7 +64,9 @@ export function judgeExerciseTypes(lesson: LessonIR, found: readonly TypeProblem
       });
       if (related.length > 0) return related;
       const inTest = test === null ? [] : typed(test, testId(exercise.id));
-      return [...typed(variant.file, variantId(exercise, variant)), ...inTest];
+      const inFinal =
+        test !== null && exercise.finalTest ? typed(exercise.finalTest.file, finalTestId(exercise)) : [];
+      return [...typed(variant.file, variantId(exercise, variant)), ...inTest, ...inFinal];
     }),
   );
 }
@@ -95,7 +90,7 @@ export async function judgeExercises(
   const open: Open[] = [];
   for (const exercise of lesson.exercises) {
     const one = await recorded(exercise.id);
-    if (one?.seal && one.seal === sealOf(lesson, exercise, one, options.memory)) known.push(one);
+    if (one?.seal && one.seal === sealOf(lesson, exercise, one, options)) known.push(one);
     else open.push({ exercise, before: isQuick ? one : null });
   }
   const fresh = await judgeAnew(lesson, open, options);
@@ -121,9 +116,13 @@ function sealOf(
   lesson: LessonIR,
   exercise: LessonExercise,
   { id, solution, wrong }: Verdicts,
-  memory: Memory | undefined,
+  { memory, modules: own }: ExecuteOptions,
 ): string | null {
-  const requests = variantsOf(exercise).map(({ text }) => judgeRequest(lesson, exercise, text));
+  const requests = [exercise, withFinalTest(exercise)].flatMap((tested) =>
+    tested === null
+      ? []
+      : variantsOf(exercise).map(({ text }) => withModules(judgeRequest(lesson, tested, text), own)),
+  );
   const modules = memory && requests.flatMap((request) => codeBehindCells(request, memory.modules));
   const code = memory?.about([...new Set(modules)]).code ?? null;
   if (code === null) return null;
@@ -144,21 +143,43 @@ async function judgeAnew(lesson: LessonIR, exercises: readonly Open[], options: 
       one.exercise === exercise ? [{ ...one, result: results[place]! }] : [],
     );
     const wrong = reasonsOf(exercise, own, before?.wrong);
-    const found = own.map(({ variant, result }) => problemOf(exercise, variant, result, wrong));
+    const decided = await afterFinalTest(lesson, exercise, own, options);
+    const found = decided.map((one) => problemOf(one.exercise, one.variant, one.result, wrong));
     problems.push(...found.filter((problem) => problem !== null));
     const solved = own.find(({ variant }) => variant.role === "solution")!;
     const solution = judgmentIn(solved.result)?.verdict ?? "";
     const verdicts = { id: exercise.id, solution, wrong };
-    const seal = before === null ? sealOf(lesson, exercise, verdicts, options.memory) : null;
+    const seal = before === null ? sealOf(lesson, exercise, verdicts, options) : null;
     judged.push({ ...verdicts, seal });
   }
   return { judged, problems };
 }
 
+type Tried = { readonly exercise: LessonExercise; readonly variant: Variant; readonly result: CellResult };
+
+/** If an answer passes the page's test, the final test decides. The initial code must already fail in the page. */
+async function afterFinalTest(
+  lesson: LessonIR,
+  exercise: LessonExercise,
+  tried: readonly Tried[],
+  options: ExecuteOptions,
+): Promise<readonly Tried[]> {
+  const final = withFinalTest(exercise);
+  if (final === null) return tried;
+  const passing = tried.filter(
+    ({ variant, result }) => variant.role !== "start" && judgmentIn(result)?.passes,
+  );
+  const requests = passing.map(({ variant }) => judgeRequest(lesson, final, variant.text));
+  const results = await execute(requests, options);
+  return tried.map((one) =>
+    passing.includes(one) ? { ...one, exercise: final, result: results[passing.indexOf(one)]! } : one,
+  );
+}
+
 /** The reason that each feedback explains: the first one for which its wrong answer fails now, or failed when it was recorded. */
 function reasonsOf(
   { wrong }: LessonExercise,
-  judged: readonly { readonly variant: Variant; readonly result: CellResult }[],
+  judged: readonly Tried[],
   before: Readonly<Record<string, string>> = {},
 ): Readonly<Record<string, string>> {
   const reasons = wrong
@@ -170,70 +191,3 @@ function reasonsOf(
     });
   return Object.fromEntries(reasons);
 }
-
-/** The problem with the verdict on one answer, if there is one. `wrong` has the reasons that the feedback explains. */
-function problemOf(
-  { id, test, wrong: answers }: LessonExercise,
-  { role, name, file }: Variant,
-  result: CellResult,
-  wrong: Readonly<Record<string, string>>,
-): Problem | null {
-  const judgment = judgmentIn(result);
-  const { error } = result;
-  const at = (place: string, message: string, hint: string, details: readonly string[] = []): Problem => ({
-    file: place,
-    line: error?.line ?? 1,
-    column: error?.column ?? 1,
-    message,
-    hint,
-    details,
-  });
-  if (error !== null) {
-    if (role === "start" && error.cell === id) return null; // unfinished code may throw
-    const place = error.cell === id ? file : test.file;
-    return at(
-      place,
-      `${nouns[role]} of \`${id}\` cannot be judged: ${error.message}`,
-      error.hint ?? "Correct it.",
-    );
-  }
-  if (judgment === null) {
-    const hint = 'End it with `judge({ "a sentence that should be true": () => ... })`.';
-    return at(test.file, `the test of \`${id}\` returns no judgment`, hint);
-  }
-  if (role === "solution" || role === "right")
-    return judgment.passes
-      ? null
-      : at(
-          file,
-          `${nouns[role]} of \`${id}\` fails`,
-          "Correct it, or correct the test.",
-          complaintsOf(judgment),
-        );
-  if (judgment.passes) {
-    const hint =
-      role === "start" ? "Leave something to do, or make the test stricter." : "Make the test stricter.";
-    return at(file, `${nouns[role]} of \`${id}\` passes`, hint);
-  }
-  if (role === "start") return null;
-  const { feedback, like } = answers.find((answer) => answer.name === name)!;
-  const known = Object.entries(wrong).map(([of, reason]) => ({ of, reason }));
-  const shown = feedbackOn(judgment.signature, known)?.of ?? null;
-  if (shown === (feedback === "" ? like : name)) return null;
-  const message =
-    shown === null
-      ? `readers who give this answer do not see the feedback of wrong-${like}.ts`
-      : `this wrong answer fails for the same reason as wrong-${shown}.ts, so readers would see the feedback of that file`;
-  const hint =
-    shown === null
-      ? "The two fail for different reasons. Write feedback for this answer, or `@evidence` if the evidence is enough."
-      : `Make the check give them different reasons. If that feedback is true here too, begin the file with \`/** @like wrong-${shown} */\`.`;
-  return at(file, message, hint, complaintsOf(judgment));
-}
-
-const nouns = {
-  start: "the initial code",
-  solution: "the solution",
-  right: "this right answer",
-  wrong: "this wrong answer",
-} as const;

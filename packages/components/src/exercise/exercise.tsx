@@ -81,15 +81,17 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
             {words.hint(Math.min(hints + 1, all), all)}
           </button>
         )}
-        <button
-          type="button"
-          className="lc-button"
-          disabled={!isAlive}
-          aria-expanded={isSolutionOpen}
-          onClick={() => setSolutionOpen(!isSolutionOpen)}
-        >
-          {isSolutionOpen ? words.hideSolution : words.showSolution}
-        </button>
+        {!exercise.gradedNote && (
+          <button
+            type="button"
+            className="lc-button"
+            disabled={!isAlive}
+            aria-expanded={isSolutionOpen}
+            onClick={() => setSolutionOpen(!isSolutionOpen)}
+          >
+            {isSolutionOpen ? words.hideSolution : words.showSolution}
+          </button>
+        )}
         {done !== undefined && done.receipt !== null && (
           <button
             type="button"
@@ -134,6 +136,7 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
           <views.VerdictView exercise={exercise} run={test.run} answer={answer} />
         </>
       )}
+      {exercise.gradedNote && <p className="lc-remark">{exercise.gradedNote}</p>}
       {isLessonEdited && test.run.phase === "ended" && <p className="lc-remark">{words.ownCells}</p>}
       {exercise.usedBy.length > 0 && (
         <p className="lc-remark">

@@ -8,7 +8,7 @@ import type { LessonExercise, RightAnswer, WrongAnswer } from "./types.ts";
 /** The texts in the folder `exercises` of a lesson, by their paths from the lesson: `exercises/vote-once/start.ts`. */
 export type ExerciseFiles = Readonly<Record<string, string>>;
 
-type Texts = Pick<LessonExercise, "start" | "test" | "solution" | "right" | "wrong" | "hints">;
+type Texts = Pick<LessonExercise, "start" | "test" | "finalTest" | "solution" | "right" | "wrong" | "hints">;
 
 const needed = {
   start: "the initial code of the reader",
@@ -71,7 +71,7 @@ export function readExerciseFolder(
         report(`there is no wrong-${like}.ts`, "Name a wrong answer of this exercise after `@like`.");
       const feedback = like === null && comment !== "@evidence" ? comment : "";
       wrong.push({ ...source, name: answer, feedback, like });
-    } else if (!/^(?:start|solution|test)\.ts$|^hints\.md$/.test(name))
+    } else if (!/^(?:start|solution|test|final-test)\.ts$|^hints\.md$/.test(name))
       report(
         `the exercise \`${id}\` does not use the file ${name}`,
         adviceFor(name, renamed.get(name) ?? null),
@@ -85,6 +85,7 @@ export function readExerciseFolder(
     texts: {
       start: sourceOf("start.ts"),
       test: sourceOf("test.ts"),
+      ...(own.includes("final-test.ts") && { finalTest: sourceOf("final-test.ts") }),
       solution: sourceOf("solution.ts"),
       right,
       wrong,

@@ -7,6 +7,8 @@ export function meantBy(name: string, own: readonly string[]): string | null {
   const [, kind, answer] = /^(right|wrong)[-_ ]?(.+)\.[a-z]+$/i.exec(name) ?? [];
   if (kind !== undefined) return `${kind.toLowerCase()}-${toKebabCase(answer!)}.ts`;
   const stem = name.replace(/\.[a-z]+$/i, "");
+  const isFinal = /final|hidden|secret|private/i.test(stem) && /test|^final$/i.test(stem);
+  if (isFinal) return own.includes("final-test.ts") ? null : "final-test.ts";
   const known = ["start.ts", "solution.ts", "test.ts", "hints.md"].filter((each) => !own.includes(each));
   return (
     known.find((each) =>

@@ -25,6 +25,7 @@ export const exerciseSchema = z.strictObject({
   formerIds: z
     .array(text(formerIdsHint).refine(isKebabCase, { error: formerIdsHint }), { error: formerIdsHint })
     .default([]),
+  graded: z.boolean({ error: "Write `graded` without a value, or remove it." }).default(false),
 });
 
 const kinds = ["single", "multiple", "order", "number"] as const;

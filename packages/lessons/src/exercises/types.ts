@@ -28,6 +28,10 @@ export type LessonExercise = {
   readonly budget: number;
   readonly start: ExerciseSource;
   readonly test: ExerciseSource;
+  /** Whether the site leaves out the solution. */
+  readonly isGraded?: boolean;
+  /** More checks for a graded exercise. The site never contains them. */
+  readonly finalTest?: ExerciseSource;
   readonly solution: ExerciseSource;
   readonly right: readonly RightAnswer[];
   readonly wrong: readonly WrongAnswer[];

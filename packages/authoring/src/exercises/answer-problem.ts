@@ -1,0 +1,86 @@
+/** The author's answers to an exercise, and the verdicts that they must get. */
+import type { ExerciseSource, LessonExercise } from "@lightcone/lessons";
+import { feedbackOn } from "@lightcone/notebook/exercises";
+import type { CellResult } from "@lightcone/runtime";
+import type { Problem } from "../problem.ts";
+import { complaintsOf, judgmentIn } from "./judgment.ts";
+
+export type Variant = ExerciseSource & {
+  readonly role: "start" | "solution" | "right" | "wrong";
+  readonly name: string;
+};
+
+export const variantsOf = ({ start, solution, right, wrong }: LessonExercise): Variant[] => [
+  { ...start, role: "start", name: "start" },
+  { ...solution, role: "solution", name: "solution" },
+  ...right.map(({ file, text, name }) => ({ file, text, role: "right" as const, name })),
+  ...wrong.map(({ file, text, name }) => ({ file, text, role: "wrong" as const, name })),
+];
+
+/** The problem with the verdict on one answer, if there is one. `wrong` has the reasons that the feedback explains. */
+export function problemOf(
+  { id, test, finalTest, wrong: answers }: LessonExercise,
+  { role, name, file }: Variant,
+  result: CellResult,
+  wrong: Readonly<Record<string, string>>,
+): Problem | null {
+  const judgment = judgmentIn(result);
+  const isFinal = test === finalTest;
+  const { error } = result;
+  const at = (place: string, message: string, hint: string, details: readonly string[] = []): Problem => ({
+    file: place,
+    line: error?.line ?? 1,
+    column: error?.column ?? 1,
+    message,
+    hint,
+    details,
+  });
+  if (error !== null) {
+    if (role === "start" && error.cell === id) return null; // unfinished code may throw
+    const place = error.cell === id ? file : test.file;
+    return at(
+      place,
+      `${nouns[role]} of \`${id}\` cannot be judged: ${error.message}`,
+      error.hint ?? "Correct it.",
+    );
+  }
+  if (judgment === null) {
+    const hint = 'End it with `judge({ "a sentence that should be true": () => ... })`.';
+    return at(test.file, `the test of \`${id}\` returns no judgment`, hint);
+  }
+  if (role === "solution" || role === "right")
+    return judgment.passes
+      ? null
+      : at(
+          file,
+          `${nouns[role]} of \`${id}\` fails${isFinal ? " the final test" : ""}`,
+          "Correct it, or correct the test.",
+          complaintsOf(judgment),
+        );
+  if (judgment.passes) {
+    const hint =
+      role === "start" ? "Leave something to do, or make the test stricter." : "Make the test stricter.";
+    return at(file, `${nouns[role]} of \`${id}\` passes`, hint);
+  }
+  if (role === "start" || isFinal) return null; // the page has no feedback on these
+  const { feedback, like } = answers.find((answer) => answer.name === name)!;
+  const known = Object.entries(wrong).map(([of, reason]) => ({ of, reason }));
+  const shown = feedbackOn(judgment.signature, known)?.of ?? null;
+  if (shown === (feedback === "" ? like : name)) return null;
+  const message =
+    shown === null
+      ? `readers who give this answer do not see the feedback of wrong-${like}.ts`
+      : `this wrong answer fails for the same reason as wrong-${shown}.ts, so readers would see the feedback of that file`;
+  const hint =
+    shown === null
+      ? "The two fail for different reasons. Write feedback for this answer, or `@evidence` if the evidence is enough."
+      : `Make the check give them different reasons. If that feedback is true here too, begin the file with \`/** @like wrong-${shown} */\`.`;
+  return at(file, message, hint, complaintsOf(judgment));
+}
+
+const nouns = {
+  start: "the initial code",
+  solution: "the solution",
+  right: "this right answer",
+  wrong: "this wrong answer",
+} as const;
