@@ -31,6 +31,8 @@ const command = {
   recorder: "src/dev/recorder.ts",
   thread: "src/execute/thread.ts",
   parts: "src/execute/parts.ts",
+  "answer-process": "src/contained/answer-process.mjs",
+  "answer-realm": "src/contained/answer-realm.mjs",
   "type-check": "src/type-check.ts",
   memory: "src/memory/memory.ts",
   compute: "src/reproduce/compute.ts",

@@ -1,7 +1,6 @@
-import type { Judgment } from "@lightcone/checkers/judge";
 import type { Receipt } from "@lightcone/notebook/exercises";
-import type { CellResult } from "@lightcone/runtime";
-import { complaintsOf, judgmentIn } from "./judgment.ts";
+import type { TestResult } from "../contained/run-contained.ts";
+import { complaintsOf, type Findings } from "./judgment.ts";
 import type { Changes } from "./receipt-changes.ts";
 
 /** The verdict on the answer in a receipt today. */
@@ -15,14 +14,9 @@ export type ReceiptVerdict = {
 };
 
 /** Compares a receipt with the result of judging its answer again. Reworded checks do not change a verdict. */
-export function verdictOn(receipt: Receipt, result: CellResult, changes: Changes): ReceiptVerdict {
-  const judgment = judgmentIn(result);
+export function verdictOn(receipt: Receipt, judgment: TestResult, changes: Changes): ReceiptVerdict {
   const fails = { passes: false, isSame: false, details: [] };
-  if (judgment === null)
-    return {
-      ...fails,
-      text: `cannot be judged: ${result.error?.message ?? "the test returns no judgment."}`,
-    };
+  if ("error" in judgment) return { ...fails, text: `cannot be judged: ${judgment.error}` };
   if (!judgment.passes)
     return {
       ...fails,
@@ -42,8 +36,17 @@ export function verdictOn(receipt: Receipt, result: CellResult, changes: Changes
   return { passes: true, isSame: true, text: "passes, with the same verdict.", details: [] };
 }
 
+/** The verdict on an answer that has passed the page's test, after the final test. */
+export function finalVerdict(before: ReceiptVerdict, final: TestResult): ReceiptVerdict {
+  if (!("error" in final) && final.passes)
+    return { ...before, text: `${before.text} It also passes the final test.` };
+  const complaints = "error" in final ? [`✗ ${final.error}`] : complaintsOf(final);
+  const details = complaints.map((complaint) => complaint.replace("✗ ", "✗ final test: "));
+  return { passes: false, isSame: false, text: "fails the final test.", details };
+}
+
 /** Explains why an answer with a receipt fails now. Nothing to add if it was edited: the list of changes says so. */
-function reasonsIn({ findings }: Judgment, changes: Changes): readonly string[] {
+function reasonsIn({ findings }: Findings, changes: Changes): readonly string[] {
   const { isAnswerEdited, isTestChanged, cells, sentences } = changes;
   if (isAnswerEdited) return [];
   const checks = findings.filter(({ passes }) => !passes).map(({ check }) => `the check "${check}"`);

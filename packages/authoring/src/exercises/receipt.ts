@@ -1,15 +1,9 @@
-import { join, resolve } from "node:path";
-import { libraryFile } from "../course-files.mjs";
-import { execute } from "../execute/execute.ts";
+import { resolve } from "node:path";
 import { LibraryError } from "../execute/run-in-thread.ts";
+import { judgeReceipts } from "../grade/judge-receipts.ts";
 import { openCourseAt } from "../load.ts";
 import type { Locate } from "../locate.ts";
-import { findExercise } from "./find-exercise.ts";
-import { judgeRequest } from "./judge-request.ts";
-import { packageVersions } from "./package-versions.ts";
 import { readReceipt } from "./read-receipt.ts";
-import { changesSince } from "./receipt-changes.ts";
-import { verdictOn } from "./receipt-verdict.ts";
 
 type Surroundings = {
   /** The folder of the course. */
@@ -29,15 +23,12 @@ export async function checkReceipt(file: string, surroundings: Surroundings): Pr
   const refuse = (reason: string) => (print(`✗ ${file}: ${reason}\n`), 2);
   const receipt = await readReceipt(resolve(cwd, file));
   if (typeof receipt === "string") return refuse(receipt);
-  const found = await findExercise(openCourseAt(course, { cwd }), receipt.lesson, receipt.exercise);
-  if (typeof found === "string") return refuse(found);
-
-  const { lesson, exercise } = found;
-  const request = judgeRequest(lesson, exercise, receipt.answer);
-  const changes = changesSince(receipt, found, request, packageVersions);
   try {
-    const [result] = await execute([request], { library: locate(join(course, libraryFile)), stallSeconds });
-    const { isSame, text, details } = verdictOn(receipt, result!, changes);
+    const bench = { course: openCourseAt(course, { cwd }), stallSeconds, locate, memory: undefined };
+    const judged = (await judgeReceipts([receipt], bench))[0]!;
+    if (typeof judged === "string") return refuse(judged);
+    const { lesson, exercise, changes } = judged;
+    const { isSame, text, details } = judged.verdict;
     const lines = [...details, ...changes.sentences].map((line) => `  ${line}\n`);
     const answer = `the answer to "${exercise.id}" of "${lesson.slug}"`;
     print(`${isSame ? "✓" : "✗"} ${file}: ${answer} ${text}\n${lines.join("")}`);

@@ -1,16 +1,18 @@
 import { join } from "node:path";
 import type { Receipt } from "@lightcone/notebook/exercises";
 import type { CourseReader } from "@lightcone/lessons/load";
-import type { RunRequest } from "@lightcone/runtime";
+import { runContained } from "../contained/run-contained.ts";
 import { libraryFile } from "../course-files.mjs";
-import { execute } from "../execute/execute.ts";
+import type { ExecuteOptions } from "../execute/execute.ts";
+import { withFinalTest } from "../exercises/final-test.ts";
 import { findExercise, type FoundExercise } from "../exercises/find-exercise.ts";
 import { judgeRequest } from "../exercises/judge-request.ts";
 import { packageVersions } from "../exercises/package-versions.ts";
 import { changesSince, type Changes } from "../exercises/receipt-changes.ts";
-import { verdictOn, type ReceiptVerdict } from "../exercises/receipt-verdict.ts";
+import { finalVerdict, verdictOn, type ReceiptVerdict } from "../exercises/receipt-verdict.ts";
 import type { Locate } from "../locate.ts";
 import type { Memory } from "../memory/memory.ts";
+import { modulesOf } from "../modules/course-modules.ts";
 
 export type Bench = {
   readonly course: CourseReader;
@@ -31,30 +33,47 @@ export async function judgeReceipts(
   { course, stallSeconds, locate, memory }: Bench,
 ): Promise<(JudgedReceipt | string)[]> {
   const exercises = new Map<string, Promise<FoundExercise | string>>();
-  const requests = new Map<string, RunRequest>();
-  const asked: (string | { readonly found: FoundExercise; readonly key: string })[] = [];
-  for (const { lesson, exercise, answer } of receipts) {
-    const name = JSON.stringify([lesson, exercise]);
-    const finding = exercises.get(name) ?? findExercise(course, lesson, exercise);
+  const asked: (string | Asked)[] = [];
+  for (const receipt of receipts) {
+    const name = JSON.stringify([receipt.lesson, receipt.exercise]);
+    const finding = exercises.get(name) ?? findExercise(course, receipt.lesson, receipt.exercise);
     exercises.set(name, finding);
     const found = await finding;
-    if (typeof found === "string") {
-      asked.push(found);
-      continue;
-    }
-    const key = JSON.stringify([found.lesson.slug, found.exercise.id, answer]);
-    if (!requests.has(key)) requests.set(key, judgeRequest(found.lesson, found.exercise, answer));
-    asked.push({ found, key });
+    asked.push(typeof found === "string" ? found : { ...found, receipt });
   }
 
-  const options = { library: locate(join(course.folder, libraryFile)), stallSeconds, memory };
-  const results = await execute([...requests.values()], options);
-  const resultOf = new Map([...requests.keys()].map((key, place) => [key, results[place]!]));
-  return asked.map((each, place) => {
-    if (typeof each === "string") return each;
-    const { found, key } = each;
-    const receipt = receipts[place]!;
-    const changes = changesSince(receipt, found, requests.get(key)!, packageVersions);
-    return { ...found, changes, verdict: verdictOn(receipt, resultOf.get(key)!, changes) };
+  const options = {
+    library: locate(join(course.folder, libraryFile)),
+    stallSeconds,
+    memory,
+    modules: await modulesOf(course),
+  };
+  const known = asked.filter((each) => typeof each !== "string");
+  const judged = await judgeAll(known, options);
+  return asked.map((each) => (typeof each === "string" ? each : judged[known.indexOf(each)]!));
+}
+
+type Asked = FoundExercise & { readonly receipt: Receipt };
+
+/** Runs the page's test on every answer, and then the final test on those that pass. */
+async function judgeAll(asked: readonly Asked[], options: ExecuteOptions): Promise<JudgedReceipt[]> {
+  const requests = asked.map(({ lesson, exercise, receipt }) =>
+    judgeRequest(lesson, exercise, receipt.answer),
+  );
+  const results = await runContained(requests, options);
+  const judged = asked.map((each, place) => {
+    const changes = changesSince(each.receipt, each, requests[place]!, packageVersions);
+    return { ...each, changes, verdict: verdictOn(each.receipt, results[place]!, changes) };
+  });
+  const open = judged.filter(({ exercise, verdict }) => verdict.passes && exercise.finalTest);
+  const finals = await runContained(
+    open.map(({ lesson, exercise, receipt }) =>
+      judgeRequest(lesson, withFinalTest(exercise)!, receipt.answer),
+    ),
+    options,
+  );
+  return judged.map((each) => {
+    const final = finals[open.indexOf(each)];
+    return final === undefined ? each : { ...each, verdict: finalVerdict(each.verdict, final) };
   });
 }

@@ -1,0 +1,68 @@
+/** A contained process may read no file, so it gets all its code as text. */
+import { dirname } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import type { Library } from "@lightcone/runtime";
+import { build, type BuildOptions } from "esbuild";
+import { LibraryError } from "../execute/run-in-thread.ts";
+import { mayUse, type FullRequest } from "../modules/with-modules.ts";
+
+/** The program of the process, and the script for the realm of an answer. */
+export type Bundle = { readonly program: string; readonly realm: string };
+
+/** Gives the code for a request, or rejects with a `LibraryError`. Requests with the same imports share their code. */
+export function openBundles(library: string): (request: FullRequest) => Promise<Bundle> {
+  const realms = new Map<string, Promise<string>>();
+  let program: Promise<string> | undefined;
+  return async (request) => {
+    try {
+      const doors = await doorsFor(library, request);
+      const realm = realms.get(doors.join()) ?? realmCode(library, doors);
+      realms.set(doors.join(), realm);
+      return { realm: await realm, program: await (program ??= processCode()) };
+    } catch (cause) {
+      throw new LibraryError((cause as Error).message, { cause });
+    }
+  };
+}
+
+const beside = (name: string) => fileURLToPath(new URL(name, import.meta.url));
+
+async function bundled(options: BuildOptions): Promise<string> {
+  const { outputFiles } = await build({
+    ...{ bundle: true, minifyWhitespace: true, tsconfigRaw: {}, logLevel: "silent" },
+    ...options,
+    write: false,
+  });
+  return outputFiles[0]!.text;
+}
+
+/** The program of the process. Only strict functions are hidden from the stack traces of an answer. */
+const processCode = async (): Promise<string> =>
+  `"use strict";${await bundled({ entryPoints: [beside("answer-process.mjs")], platform: "node", format: "iife" })}`;
+
+/** The modules of the library that a chain may import. No other name in an answer is ever looked up on the disk. */
+async function doorsFor(path: string, request: FullRequest): Promise<readonly string[]> {
+  const { library } = (await import(pathToFileURL(path).href)) as { library?: Library };
+  if (library === undefined) throw new Error("it does not export `library`");
+  const names = library.load === undefined ? [] : (library.names ?? []);
+  return names.filter((name) => mayUse(request, name));
+}
+
+/** The script for the realm of an answer: the runtime, the library, and some of its modules. */
+async function realmCode(library: string, doors: readonly string[]): Promise<string> {
+  const quoted = JSON.stringify;
+  const contents = `
+    import { offerJudge } from ${quoted(beside("answer-realm.mjs"))};
+    offerJudge(async () => {
+      ${doors.map((name) => `loadedDoors.set(${quoted(name)}, await import(${quoted(name)}));`).join("\n")}
+      const { library } = await import(${quoted(library)});
+      await library.load?.(${quoted(doors)});
+      return library;
+    });`;
+  const code = await bundled({
+    stdin: { contents, resolveDir: dirname(library) },
+    format: "esm",
+    supported: { "dynamic-import": false }, // `import(name)` in the library becomes a call of `require`
+  });
+  return `(() => { "use strict"; const loadedDoors = new Map(), require = (name) => loadedDoors.get(name);\n${code}\n})();`;
+}

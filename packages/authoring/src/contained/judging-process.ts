@@ -1,0 +1,83 @@
+import { spawn } from "node:child_process";
+import { createInterface } from "node:readline";
+import { mostMegabytes } from "../execute/limits.ts";
+import { openPatience } from "../execute/patience.ts";
+import { LibraryError } from "../execute/run-in-thread.ts";
+
+export type Task = {
+  /** The number of the script for the realm. Only the first task with this number has its `code`. */
+  readonly script: number;
+  readonly code?: string;
+  /** The chain to run, as JSON. */
+  readonly request: string;
+  readonly mostMs: number;
+};
+
+/** The second barrier, behind the realm: no files, programs or threads, and no new code in Node's own realm. */
+const barrier = [
+  process.allowedNodeEnvironmentFlags.has("--permission") ? "--permission" : "--experimental-permission",
+  "--disallow-code-generation-from-strings",
+  "--experimental-vm-modules", // without it, the process cannot choose how `import()` fails
+  `--max-old-space-size=${mostMegabytes}`,
+  "--no-warnings",
+];
+
+/** V8 optimizes each realm anew. Doing that only for the hottest functions halves the time of a test with a thousand runs. */
+const speed = [
+  process.version.startsWith("v20.") ? "--interrupt-budget=1000000" : "--invocation-count-for-turbofan=30000",
+  "--min-semi-space-size=16",
+  "--single-threaded-gc",
+];
+
+/** An answer that makes progress is stopped after this multiple of the time that it may stall. */
+const mostStalls = 10;
+
+export type JudgingProcess = {
+  /**
+   * Runs a request in a new realm with this code. Returns the result as JSON, or null if the process has ended.
+   * @throws {Stall} if the answer makes no progress.
+   * @throws {LibraryError} if the first realm cannot be made.
+   */
+  run(code: string, request: string): Promise<string | null>;
+  end(): void;
+};
+
+/** Starts `answer-process.mjs`, given as text, without permissions and with an empty environment. */
+export function startJudgingProcess(program: string, stallSeconds: number): JudgingProcess {
+  const child = spawn(process.execPath, [...barrier, ...speed, "--eval", program], {
+    env: {},
+    windowsHide: true,
+  });
+  let errors = "";
+  child.on("error", ({ message }) => (errors += message));
+  child.stderr.setEncoding("utf8").on("data", (text: string) => (errors += text));
+  child.stdin.on("error", () => {}); // `run` notices the end of the output
+  const closed = new Promise((resolve) => child.once("close", resolve));
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  const scripts: string[] = [];
+  let hasBegun = false;
+
+  async function result(onProgress: () => void): Promise<string | null> {
+    for (let line = await lines.next(); !line.done; line = await lines.next()) {
+      if (line.value !== "") return line.value;
+      hasBegun = true;
+      onProgress();
+    }
+    await closed;
+    if (!hasBegun) throw new LibraryError(errors.trim());
+    return null;
+  }
+
+  return {
+    end: () => void child.kill("SIGKILL"),
+    run(code, request) {
+      const script = scripts.includes(code)
+        ? { script: scripts.indexOf(code) }
+        : { script: scripts.push(code) - 1, code };
+      const task: Task = { ...script, request, mostMs: Math.ceil(mostStalls * stallSeconds * 1000) };
+      child.stdin.write(`${JSON.stringify(task)}\n`);
+      const patience = openPatience(stallSeconds);
+      return Promise.race([result(patience.renew), patience.lost]).finally(patience.end);
+    },
+  };
+}
