@@ -35,3 +35,6 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm test
+      # The proof runs the commands of the manual in a POSIX shell.
+      - if: runner.os == 'Linux'
+        run: npx nx run @lightcone/release:prove

@@ -4,8 +4,7 @@ import { join } from "node:path";
 
 /**
  * Adapts a page or script to a site that is served under a folder of its host. Our own addresses already contain the folder; Next
- * writes the others when it compiles the site. Only these complete strings may change: React's data in a page contains the lengths
- * of longer texts, and React cannot start on a page with a wrong length.
+ * writes the others when it compiles the site.
  * @param {string} text
  * @param {string} basePath
  */

@@ -3,6 +3,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
+import { hasPlaceholder } from "./draft-place.mjs";
 
 /** Files worth compressing. Fonts, pictures and the search index are already compressed. */
 const texts = /\.(css|html|js|json|svg|ttf|txt|xml)$/;
@@ -22,12 +23,18 @@ export async function compressFolder(folder) {
   const files = await readdir(folder, { recursive: true });
   const known = new Set(files);
   const waiting = files.filter((file) => texts.test(file) && !known.has(`${file}.br`));
-  await Promise.all(waiting.map((file) => compressFile(join(folder, file))));
+  // Node compresses in four threads. More files at once would only need more memory.
+  const queue = waiting.values();
+  const work = async () => {
+    for (const file of queue) await compressFile(join(folder, file));
+  };
+  await Promise.all(Array.from({ length: 4 }, work));
 }
 
 /** @param {string} file */
 async function compressFile(file) {
   const text = await readFile(file);
+  if (hasPlaceholder(text)) return; // this file of a draft is compressed when it has its addresses
   const [small, gzipped] = await Promise.all([inBrotli(text, brotli), inGzip(text)]);
   await Promise.all([writeFile(`${file}.br`, small), writeFile(`${file}.gz`, gzipped)]);
 }

@@ -1,5 +1,6 @@
 // @ts-check
 import { underBasePath } from "./base-path.mjs";
+import { changePage } from "./page-data.mjs";
 import { withScriptsAfterPaint } from "./paint-first.mjs";
 import { pagePolicy, withPolicy } from "./policy.mjs";
 
@@ -9,7 +10,8 @@ import { pagePolicy, withPolicy } from "./policy.mjs";
  * @param {string} basePath
  */
 export function finishPage(rendered, basePath) {
-  const page = withScriptsAfterPaint(underBasePath(rendered, basePath));
+  const moved = basePath === "" ? rendered : changePage(rendered, (text) => underBasePath(text, basePath));
+  const page = withScriptsAfterPaint(moved);
   const policy = pagePolicy(page);
   return { html: withPolicy(page, policy), policy };
 }

@@ -54,6 +54,27 @@ export function headerRules(pages, basePath) {
   ];
 }
 
+/**
+ * At most 100 rules, if possible, because Cloudflare Pages ignores the others. In a larger site, all lessons of a course share one
+ * rule, as the pages of the glossary do.
+ * @param {Rule[]} rules
+ * @returns {Rule[]}
+ */
+export function withinLimits(rules) {
+  if (rules.length <= 100) return rules;
+  /** @type {Rule["headers"]} */
+  const headers = [["Content-Security-Policy", "frame-ancestors 'none'"]];
+  const shared = rules.map((rule) => {
+    const pattern = rule.pattern.replace(/\/lessons\/[^/]+\/$/, "/lessons/*");
+    // The site or a course may itself be in a folder "lessons". Its sandbox must stay in its frame.
+    const isLesson =
+      pattern !== rule.pattern &&
+      !rules.some((other) => other.pattern.endsWith("*") && matches(pattern, other.pattern));
+    return isLesson ? { pattern, headers } : rule;
+  });
+  return [...new Map(shared.map((rule) => [rule.pattern, rule])).values()];
+}
+
 /** @param {Rule[]} rules */
 export function formatHeaders(rules) {
   const lines = rules.flatMap(({ pattern, headers }) => [

@@ -11,6 +11,8 @@ import { compiled, site } from "./folders.mjs";
  * @property {string | undefined} [folder] Holds `course.json`; this repository's `content` if it is left out.
  * @property {string} [basePath] The folder of the host under which the site is served, such as `/course`.
  * @property {string} [origin] Where the site will be published, such as `https://example.org`.
+ * @property {string} [allCourses] The address of the front page, if the site has several courses.
+ * @property {string | undefined} [generated] Replaces the folder "generated" of the compiled site.
  * @property {number} [lessons] Shows only the first lessons, up to this number.
  * @property {string} [shownAs] The folder in messages; by default, only its own name.
  * @property {boolean} [stays] The files do not change while the renderer runs: it reads them once.
@@ -30,7 +32,16 @@ import { compiled, site } from "./folders.mjs";
  * @param {Course} [course]
  * @returns {Promise<Renderer>}
  */
-export async function startRenderer({ folder, basePath = "", origin, lessons, shownAs, stays = false } = {}) {
+export async function startRenderer({
+  folder,
+  basePath = "",
+  origin,
+  allCourses,
+  generated,
+  lessons,
+  shownAs,
+  stays = false,
+} = {}) {
   if (!existsSync(compiled.notices) || !existsSync(compiled.files))
     throw new Error("The site is not compiled yet: `npx nx run-many -t compile doors` does it.");
   /** @type {NodeJS.ProcessEnv} */
@@ -40,8 +51,9 @@ export async function startRenderer({ folder, basePath = "", origin, lessons, sh
     NEXT_TELEMETRY_DISABLED: "1",
     LIGHTCONE_COURSE: resolve(folder ?? join(site, "../../content")),
     LIGHTCONE_BASE_PATH: basePath,
-    LIGHTCONE_GENERATED: join(compiled.files, "generated"),
+    LIGHTCONE_GENERATED: generated ?? join(compiled.files, "generated"),
     ...(origin !== undefined && { LIGHTCONE_ORIGIN: origin }),
+    ...(allCourses !== undefined && { LIGHTCONE_ALL_COURSES: allCourses }),
     ...(lessons !== undefined && { LIGHTCONE_LESSONS: String(lessons) }),
     ...(shownAs !== undefined && { LIGHTCONE_COURSE_SHOWN_AS: shownAs }),
     ...(stays && { LIGHTCONE_COURSE_STAYS: "yes" }),

@@ -6,6 +6,8 @@ import { inPlace, type Locate } from "./locate.ts";
 export type Surroundings = {
   /** The current folder. The command looks for the course here and in the folders above. */
   readonly cwd: string;
+  /** The folder of the course, if it is known already. */
+  readonly course?: string;
   readonly print: (text: string) => void;
   /** Seconds without a simulated event after which a cell is stopped. */
   readonly stallSeconds: number;
@@ -40,7 +42,7 @@ export async function main(
     const { checkHistory } = await import("./histories/check-history.ts");
     return checkHistory(command, cwd, print);
   }
-  const course = findCourse(cwd);
+  const course = surroundings.course ?? findCourse(cwd);
   if (course === null) {
     print(refusal("There is no course.json in this folder or in the folders above it.").text);
     return 2;

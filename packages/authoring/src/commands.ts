@@ -62,6 +62,8 @@ export type ReproduceCommand = {
 /** A command that only `lightcone` has. */
 export type OwnCommand =
   | { readonly name: "new-course"; readonly folder: string }
+  /** Adds a course to a site with several courses. */
+  | { readonly name: "add-course"; readonly title: string }
   | { readonly name: "new-lesson"; readonly title: string }
   | { readonly name: "new-exercise"; readonly lesson: string; readonly title: string }
   /** Shows the course that comes with Lightcone. */

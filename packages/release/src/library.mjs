@@ -10,7 +10,12 @@ import { made, root } from "./places.mjs";
 const require = createRequire(join(root, "packages/authoring/package.json"));
 
 /** Third-party packages that find their own files, so the package contains a copy of each, with only the files that run. */
-const whole = { esbuild: ["lib/main.js", "LICENSE.md"], tinypool: ["dist", "LICENSE"] };
+const whole = {
+  esbuild: ["lib/main.js", "LICENSE.md"],
+  tinypool: ["dist", "LICENSE"],
+  react: ["cjs/react.production.js", "cjs/react-jsx-runtime.production.js", "LICENSE"],
+  "react-dom": ["cjs/react-dom.production.js", "cjs/react-dom-server-legacy.node.production.js", "LICENSE"],
+};
 
 /** The dependencies of the package, which npm installs beside it. */
 const installed = ["typescript"];

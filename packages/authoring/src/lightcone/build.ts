@@ -1,20 +1,24 @@
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { relative, resolve, sep } from "node:path";
+import type { CourseList } from "@lightcone/lessons/load";
 import type { BuildCommand } from "../commands.ts";
+import { quoted } from "./new-course.ts";
 import type { Surroundings } from "./new-lesson.ts";
 
 /**
  * Writes the site of the course to a folder, which may contain an earlier one. The exit status is 1 if the course has mistakes, and
- * 2 if the folder contains other files.
+ * 2 if the folder contains other files. With a list, `course` is the folder of several courses.
  */
 export async function build(
   { out, basePath, origin }: BuildCommand,
   { course, cwd, print, installation }: Surroundings,
+  list?: CourseList,
 ): Promise<number> {
   const folder = resolve(cwd, out);
-  const { exportCourse, isExport } = await installation.loadSite();
-  const isFree = !existsSync(folder) || isExport(folder) || (await readdir(folder)).length === 0;
+  const { exportCourse, exportCourses, isExport } = await installation.loadSite();
+  const isFree =
+    !existsSync(folder) || isExport(folder) || (await readdir(folder).catch(() => null))?.length === 0;
   if (!isFree || !relative(folder, course).startsWith("..")) {
     print(`✗ ${out} contains other files, which the site would replace. Choose another folder with --out.\n`);
     return 2;
@@ -22,19 +26,17 @@ export async function build(
   const begun = performance.now();
   const shownAs = relative(cwd, course).replaceAll(sep, "/");
   try {
-    await exportCourse({
-      folder: course,
-      out: folder,
-      basePath,
-      shownAs,
-      ...(origin !== null && { origin }),
-    });
+    const options = { folder: course, out: folder, basePath, shownAs, ...(origin !== null && { origin }) };
+    const built = await (list === undefined ? exportCourse(options) : exportCourses(options, list));
+    if (built === "rewritten")
+      print("Only the address has changed, so the files of the last build were rewritten.\n");
   } catch (error) {
     print(`✗ The site was not built.\n${(error as Error).message}\n`);
     return 1;
   }
   const seconds = ((performance.now() - begun) / 1000).toFixed(1);
   const place = basePath === "" ? "the root of a host" : `${basePath}/ on a host`;
-  print(`✓ The site is in ${out}, for ${place} (${seconds} s). To see it, write \`npx lightcone start\`.\n`);
+  const start = `npx lightcone start${out === "out" ? "" : ` --out ${quoted(out)}`}`;
+  print(`✓ The site is in ${out}, for ${place} (${seconds} s). To see it, write \`${start}\`.\n`);
   return 0;
 }

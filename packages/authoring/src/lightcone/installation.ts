@@ -4,6 +4,8 @@ import type { Site } from "./site.ts";
 export type Installation = {
   /** The version that a new course depends on. */
   readonly version: string;
+  /** The tarball or git address from which Lightcone was installed. A new course then depends on it instead. */
+  readonly source?: string | undefined;
   /** The folder with the files that the command `new` copies. */
   readonly template: string;
   /** The folder of the course that comes with Lightcone. */

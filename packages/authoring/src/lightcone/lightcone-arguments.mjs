@@ -29,12 +29,28 @@ const optionsOf = /** @type {Readonly<Record<string, readonly string[]>>} */ ({
 });
 
 /**
+ * Separates the option `--course`, which every command has, from the other arguments. Its value is empty if the name is missing.
+ *
+ * @param {readonly string[]} all
+ * @returns {{ args: readonly string[], chosen: string | null }}
+ */
+export function takeCourse(all) {
+  const at = all.findIndex((arg) => /^--course(=|$)/.test(arg));
+  if (at < 0) return { args: all, chosen: null };
+  const inline = all[at]?.split("=")[1];
+  const chosen = (inline ?? all[at + 1] ?? "").replace(/^\.[\\/]|[\\/]$/g, ""); // as a shell completes a folder
+  return { args: all.toSpliced(at, inline === undefined ? 2 : 1), chosen };
+}
+
+/**
  * The command in the arguments, or a text to print instead.
  *
- * @param {readonly string[]} args
+ * @param {readonly string[]} all
  * @returns {Command | OwnCommand | Reply}
  */
-export function readLightcone(args) {
+export function readLightcone(all) {
+  const { args, chosen } = takeCourse(all);
+  if (chosen === "") return { status: 2, text: "The name is missing: write --course NAME.\n" };
   const first = args[0]?.startsWith("-") ? "" : (args[0] ?? "");
   if (args.includes("--help") || args.includes("-h") || first === "help")
     return { status: 0, text: lightconeHelp };
@@ -68,10 +84,12 @@ function readOwn(name, args) {
     if (name === "dev") return { name, port };
     if (name === "start") return { name, out, port };
     const basePath = base.replace(/\/+$/, "");
-    if (!/^(\/[^/\s?#]+)*$/.test(basePath)) return `--base must be like /course, but it is "${base}".`;
-    if (origin !== undefined && !/^https?:\/\/[^/\s]+\/?$/.test(origin))
+    if (!/^(\/(?!\.\.?(\/|$))[^/\s?#"'<>&*\\`]+)*$/.test(basePath))
+      return `--base must be like /course, but it is "${base}".`;
+    if (origin !== undefined && !/^https?:\/\/[^/\s?#"'<>&\\]+\/?$/.test(origin))
       return `--origin must be like https://example.org, but it is "${origin}".`;
-    return { name: "build", out, basePath, origin: origin?.replace(/\/$/, "") ?? null };
+    const encoded = basePath && new URL(basePath, "http://host").pathname; // as browsers send it
+    return { name: "build", out, basePath: encoded, origin: origin?.replace(/\/$/, "") ?? null };
   } catch (error) {
     return /** @type {Error} */ (error).message;
   }
@@ -84,6 +102,7 @@ function readOwn(name, args) {
 function readNew([first, ...names]) {
   if (first === undefined)
     return "The name is missing: write new FOLDER, new lesson NAME or new exercise LESSON NAME.";
+  if (first === "course" && names.length > 0) return { name: "add-course", title: names.join(" ") };
   if (first === "lesson") {
     if (names.length === 0) return "The name is missing: write new lesson NAME.";
     return { name: "new-lesson", title: names.join(" ") };

@@ -1,11 +1,13 @@
 import { existsSync } from "node:fs";
-import { resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { main as runCourse, type Surroundings as CourseSurroundings } from "../cli.ts";
-import type { OwnCommand } from "../commands.ts";
+import type { Command, OwnCommand } from "../commands.ts";
 import { findCourse } from "../course-files.mjs";
+import { inPlace } from "../locate.ts";
 import { installedMemory } from "../memory/installed-memory.ts";
+import { findList, readList } from "./course-list.ts";
 import type { Installation } from "./installation.ts";
-import { readLightcone } from "./lightcone-arguments.mjs";
+import { readLightcone, takeCourse } from "./lightcone-arguments.mjs";
 import { inWordsOf } from "./words.mjs";
 
 export type { Installation } from "./installation.ts";
@@ -15,6 +17,8 @@ export type Surroundings = CourseSurroundings & {
   /** Resolves when a command that serves pages should end. */
   readonly interrupted: () => Promise<unknown>;
 };
+
+export type InCourse = Surroundings & { readonly course: string };
 
 const interrupted = () =>
   new Promise((resolve) => {
@@ -26,30 +30,92 @@ const interrupted = () =>
  * problems, or 2 if the arguments are wrong.
  */
 export async function main(
-  args: readonly string[],
+  all: readonly string[],
   { print: write, ...given }: Partial<Surroundings> & Pick<Surroundings, "installation">,
 ): Promise<number> {
   const say = write ?? ((text: string) => void process.stdout.write(text));
   const print = (text: string) => say(inWordsOf(text));
-  const command = readLightcone(args);
+  const command = readLightcone(all);
   if ("text" in command) {
     say(command.text);
     return command.status;
   }
   const { cwd = process.cwd(), installation } = given;
-  const { memory = installedMemory(findCourse(cwd) ?? cwd, installation.version) } = given;
-  const locate = (module: string) => (existsSync(module) ? module : installation.library);
-  const surroundings = { stallSeconds: 30, locate, interrupted, ...given, cwd, memory, print };
-  return isOwn(command) ? runOwn(command, surroundings) : runCourse(args, surroundings);
+  const { locate: compiled = inPlace } = given;
+  const locate = (module: string) =>
+    existsSync(compiled(module)) ? compiled(module) : compiled(installation.library);
+  const surroundingsOf = (course: string): InCourse => {
+    const { memory = installedMemory(course, installation.version) } = given;
+    return { stallSeconds: 30, interrupted, ...given, locate, course, cwd, memory, print };
+  };
+  const { args, chosen } = takeCourse(all);
+  const run = (course: string) =>
+    isOwn(command) ? runOwn(command, surroundingsOf(course)) : runCourse(args, surroundingsOf(course));
+  if (withoutCourse.includes(command.name)) return run(cwd);
+
+  const top = findList(cwd);
+  if (top !== null) return runOnSeveral(command, { top, chosen, run, surroundingsOf });
+  const course = findCourse(cwd);
+  if (course !== null && chosen === null) return run(course);
+  print(
+    course === null
+      ? "There is no course.json in this folder or in the folders above it. To create a course, write `lightcone new FOLDER`.\n"
+      : "✗ This folder belongs to a single course. Remove --course, or use it in the folder with courses.json.\n",
+  );
+  return 2;
 }
 
-const own: readonly string[] = ["new-course", "new-lesson", "new-exercise", "show", "dev", "build", "start"];
+type Several = {
+  /** The folder with the list of courses. */
+  readonly top: string;
+  readonly chosen: string | null;
+  /** Runs the command on one course. */
+  readonly run: (course: string) => Promise<number>;
+  readonly surroundingsOf: (course: string) => InCourse;
+};
+
+async function runOnSeveral(
+  command: Command | OwnCommand,
+  { top, chosen, run, surroundingsOf }: Several,
+): Promise<number> {
+  if (command.name === "start") return run(top);
+  const surroundings = surroundingsOf(top);
+  const { cwd, print } = surroundings;
+  const list = await readList(top, cwd);
+  if (typeof list === "string") return (print(list), 1);
+  if (chosen === null && command.name === "build")
+    return (await import("./build.ts")).build(command, surroundings, list);
+  if (chosen === null && command.name === "dev")
+    return (await import("./dev-courses.ts")).devCourses(command, { top, list }, surroundingsOf);
+
+  const { chooseCourses } = await import("./choose-courses.ts");
+  const courses = await chooseCourses(command, list.courses, { chosen, cwd });
+  if (typeof courses === "string") return (print(`✗ ${courses}\n`), 2);
+  let worst = 0;
+  for (const { name } of courses) {
+    if (courses.length > 1) print(`${name}:\n`);
+    worst = Math.max(worst, await run(join(top, name)));
+  }
+  return worst;
+}
+
+const withoutCourse: readonly string[] = ["new-course", "add-course", "show", "check-history"];
+const own: readonly string[] = [
+  "new-course",
+  "add-course",
+  "new-lesson",
+  "new-exercise",
+  "show",
+  "dev",
+  "build",
+  "start",
+];
 const isOwn = (command: { readonly name: string }): command is OwnCommand => own.includes(command.name);
 
-async function runOwn(command: OwnCommand, surroundings: Surroundings): Promise<number> {
-  const { cwd, print, installation, interrupted: ended } = surroundings;
-  if (command.name === "new-course")
-    return (await import("./new-course.ts")).newCourse(command, surroundings);
+async function runOwn(command: OwnCommand, here: InCourse): Promise<number> {
+  const { cwd, print, installation, interrupted: ended } = here;
+  if (command.name === "new-course") return (await import("./new-course.ts")).newCourse(command, here);
+  if (command.name === "add-course") return (await import("./add-course.ts")).addCourse(command, here);
   if (command.name === "show") {
     const { serveCourse } = await installation.loadSite();
     const { url, close } = await serveCourse({
@@ -62,13 +128,6 @@ async function runOwn(command: OwnCommand, surroundings: Surroundings): Promise<
     await close();
     return 0;
   }
-  const course = findCourse(cwd);
-  if (course === null) {
-    const hint = "To create a course, write `lightcone new FOLDER`.";
-    print(`There is no course.json in this folder or in the folders above it. ${hint}\n`);
-    return 2;
-  }
-  const here = { ...surroundings, course };
   if (command.name === "new-lesson") return (await import("./new-lesson.ts")).newLesson(command, here);
   if (command.name === "new-exercise") return (await import("./new-exercise.ts")).newExercise(command, here);
   if (command.name === "build") return (await import("./build.ts")).build(command, here);

@@ -1,3 +1,5 @@
+import type { CourseList } from "@lightcone/lessons/load";
+
 /** The functions of `@lightcone/site/course`. The site is a later layer, so this package gets them when it is called. */
 export type Site = {
   /** Serves a course without an export: each request renders its page from the current files. */
@@ -7,6 +9,8 @@ export type Site = {
     readonly port: number;
     /** The folder of the course in messages. */
     readonly shownAs?: string;
+    /** The address of the front page, if the site has several courses. */
+    readonly allCourses?: string;
     /** Open pages follow the changes of the course, and show its mistakes. */
     readonly live?: boolean;
     /** The files do not change. */
@@ -15,13 +19,15 @@ export type Site = {
     readonly reword?: (message: string) => string;
   }): Promise<ServedCourse>;
   /** Writes the site of a course to a folder. Rejects with all mistakes of the course. */
-  exportCourse(options: {
-    readonly folder: string;
-    readonly out: string;
-    readonly basePath: string;
-    readonly origin?: string;
-    readonly shownAs?: string;
-  }): Promise<void>;
+  exportCourse(options: Export): Promise<Built | void>;
+  /** Does the same for several courses, and adds their front page. */
+  exportCourses(options: Export, list: CourseList): Promise<Built>;
+  /** Serves the front page of several courses. `open` gives the address of a course's own server. */
+  serveFront(options: {
+    readonly port: number;
+    readonly read: () => Promise<CourseList>;
+    readonly open: (name: string) => Promise<string>;
+  }): Promise<{ readonly url: string; close(): Promise<void> }>;
   /** Whether a folder contains an export. */
   isExport(folder: string): boolean;
   /** Serves an export as a static host does. */
@@ -35,6 +41,17 @@ export type Site = {
   /** Calls `listen` with the paths of changed files, from the folder. Returns a function that stops watching. */
   onChanges(folder: string, listen: (paths: readonly string[]) => void): () => void;
 };
+
+type Export = {
+  readonly folder: string;
+  readonly out: string;
+  readonly basePath: string;
+  readonly origin?: string;
+  readonly shownAs?: string;
+};
+
+/** If only the place of a site has changed, the files of its last build are rewritten. */
+type Built = "rendered" | "rewritten";
 
 export type ServedCourse = {
   readonly url: string;

@@ -30,6 +30,7 @@ export const lightconeHelp = `Writes, checks and publishes courses whose code ru
 
   lightcone                              shows the course on distributed systems that comes with Lightcone
   lightcone new FOLDER                   creates a course
+  lightcone new course NAME              adds a course to a site with several courses, or begins one here
   lightcone new lesson NAME              adds a lesson to the course
   lightcone new exercise LESSON NAME     adds an exercise to a lesson
   lightcone dev                          shows the course while you write it
@@ -45,6 +46,7 @@ export const lightconeHelp = `Writes, checks and publishes courses whose code ru
   --out FOLDER      another folder than "out" (build and start), or the file for the table (grade)
   --base /PATH      the folder of the host under which the site will be served (build)
   --origin ADDRESS  the address of the host, such as https://example.org, for search engines and previews (build)
+  --course NAME     only this course of a site with several courses
   --lesson SLUG     only this lesson (check and record)
   --lessons         only the lessons (check and record)
   --claims          only the claims (check and record)

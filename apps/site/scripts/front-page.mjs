@@ -1,0 +1,47 @@
+// @ts-check
+/** The two pages of a site with several courses that belong to no course. They use the styles of the first course. */
+import { inlineScripts, pagePolicy, withPolicy } from "./policy.mjs";
+
+/** @typedef {import("@lightcone/lessons/load").CourseList} CourseList */
+
+/**
+ * The page that lists the courses, and its policy.
+ * @param {CourseList} list
+ * @param {string} home The home page of the first course.
+ * @param {string} basePath
+ */
+export function frontPage({ title, description, courses }, home, basePath) {
+  const entries = courses.map(({ name, course }) => {
+    const count = course.parts.flatMap(({ lessons }) => lessons).length;
+    return `<h2><a href="${basePath}/${name}/">${escaped(course.title)}</a></h2>
+<p>${escaped(course.description)}</p><p class="source">${count} ${count === 1 ? "lesson" : "lessons"}</p>`;
+  });
+  const page = `<!doctype html><html lang="en"><head><meta charset="utf-8"/>
+<meta name="viewport" content="width=device-width, initial-scale=1"/>
+<title>${escaped(title)}</title><meta name="description" content="${escaped(description ?? title)}"/>
+${stylesOf(home)}</head>
+<body><main><div class="plain" style="padding-block-end:4rem;overflow-wrap:anywhere"><h1>${escaped(title)}</h1>
+${description === undefined ? "" : `<p>${escaped(description)}</p>`}
+${entries.join("\n")}</div></main></body></html>`;
+  const policy = pagePolicy(page);
+  return { html: withPolicy(page, policy), policy };
+}
+
+/** The page for unknown addresses. @type {typeof frontPage} */
+export function missingPage({ courses }, home, basePath) {
+  const description =
+    "The address may contain a typo, or the page may have moved. This site has the courses below.";
+  return frontPage({ title: "Page not found", description, courses }, home, basePath);
+}
+
+/** The styles and the icon of a page, and the script that chooses between light and dark. @param {string} html */
+function stylesOf(html) {
+  const [head = ""] = html.split("</head>");
+  const styles = head.match(/<link\b[^>]*\srel="stylesheet"[^>]*>|<style\b.*?<\/style>/gs) ?? [];
+  const icon = html.match(/<link\b[^>]*\srel="icon"[^>]*>/g) ?? [];
+  const scripts = inlineScripts(head).filter((script) => script.includes("themeChoice"));
+  return [...styles, ...icon, ...scripts.map((script) => `<script>${script}</script>`)].join("");
+}
+
+/** @param {string} text */
+const escaped = (text) => text.replace(/[&<>"]/g, (mark) => `&#${mark.charCodeAt(0)};`);

@@ -1,0 +1,26 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { readWorkFile, writeWorkFile } from "./work-file.ts";
+
+afterEach(() => vi.unstubAllGlobals());
+
+test.each([
+  [undefined, "lightcone", "lightcone-unsaved-1-"],
+  ["basics", "lightcone(basics)", "lightcone(basics)-unsaved-1-"],
+])(
+  "the course with the id %s has permanent names in the browser",
+  async (course, databaseName, notePrefix) => {
+    vi.resetModules();
+    vi.stubGlobal("document", { documentElement: { dataset: { course } } });
+    expect(await import("./may-have-work.ts")).toMatchObject({ databaseName, notePrefix });
+  },
+);
+
+test("a course opens its own files and those without an id, but not those of another course", () => {
+  const fileOf = (course?: string) =>
+    writeWorkFile({ edits: [], answers: [], progress: [] }, new Date(0), course);
+  expect(["basics", undefined, "advanced"].map((id) => readWorkFile(fileOf(id), "basics").ok)).toEqual([
+    true,
+    true,
+    false,
+  ]);
+});

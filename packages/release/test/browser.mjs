@@ -1,0 +1,60 @@
+// @ts-check
+import assert from "node:assert/strict";
+import { findBrowser } from "@lightcone/config/browser";
+import { chromium } from "@playwright/test";
+
+/** @typedef {import("@playwright/test").Page} Page */
+
+/** @type {Promise<import("@playwright/test").Browser> | undefined} */
+let browser;
+
+export const closeBrowser = async () => (await browser)?.close();
+
+/**
+ * Opens an address as a new reader. Fails if the browser reports an error, such as a missing file or a violated policy.
+ * @param {string} url
+ * @param {(page: Page) => Promise<unknown>} use
+ */
+export async function visit(url, use) {
+  const found = findBrowser();
+  assert(found !== null, "No Chromium was found: install one, or set CHROMIUM_PATH to its path.");
+  browser ??= chromium.launch({ executablePath: found.path, args: found.args });
+  const page = await (await browser).newPage();
+  page.setDefaultTimeout(180_000); // only a failure takes so long
+  /** @type {string[]} */
+  const errors = [];
+  page.on("pageerror", ({ message }) => errors.push(message));
+  page.on("console", (message) => {
+    if (message.type() === "error") errors.push(`${message.text()} (${message.location().url})`);
+  });
+  await page
+    .goto(url)
+    .then(() => use(page))
+    .catch(({ stack }) => errors.push(stack));
+  const report = errors.join("\n");
+  await page.close();
+  assert(report === "", `At ${url}:\n${report}`);
+}
+
+/** Runs a cell, and returns it when its output is current. @param {Page} page @param {string} id */
+export async function runCell(page, id) {
+  const cell = page.locator(`#cell-${id}`);
+  await cell.getByRole("button", { name: "Run", exact: true }).click();
+  await cell.locator("[data-standing]", { hasText: "up to date" }).waitFor();
+  return cell;
+}
+
+/** Goes from the home page of a new course to its first lesson, and runs a cell. @param {Page} page */
+export async function beginCourse(page) {
+  await page.locator("#contents a").first().click();
+  await runCell(page, "conversation");
+}
+
+/** Moves the slider of that lesson, and waits for an output that was not recorded. @param {Page} page */
+export async function moveSlider(page) {
+  await page.getByRole("slider", { name: "patience" }).fill("30");
+  await page.locator("#cell-conversation figcaption", { hasText: "Ada asks 4 times" }).waitFor();
+}
+
+/** Uses a new course as its first reader would. @param {string} url */
+export const readCourse = (url) => visit(url, (page) => beginCourse(page).then(() => moveSlider(page)));

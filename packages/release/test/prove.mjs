@@ -1,0 +1,165 @@
+// @ts-check
+/**
+ * Packs the package, installs it in empty folders outside of this repository, and uses it there. The README lists the parts and options.
+ * `dist` must be up to date: `npx nx run @lightcone/release:prove` does both.
+ */
+import assert from "node:assert/strict";
+import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { parseArgs } from "node:util";
+import { made, root } from "../src/places.mjs";
+import { writeBranch } from "../src/write-branch.mjs";
+import { closeBrowser, readCourse, runCell, visit } from "./browser.mjs";
+import { checkManifest, checkTypes, compileProgram, runProgram } from "./entry-points.mjs";
+import { cloudflare, hosts } from "./hosts.mjs";
+import { unusedBlocks } from "./manual.mjs";
+import { withHost } from "./static-host.mjs";
+import { quoted, terminalIn } from "./terminal.mjs";
+import { assertLocalSource, proveSeveral, proveTutorial } from "./tutorial.mjs";
+
+const pnpm = "pnpm@12.30.1";
+
+const { values, positionals } = parseArgs({
+  options: { nginx: { type: "string" }, keep: { type: "boolean" } },
+  allowPositionals: true,
+});
+const place = realpathSync(mkdtempSync(join(tmpdir(), "lightcone-")));
+process.once("exit", () => {
+  if (values.keep) console.log(`The files are in ${place}.`);
+  else rmSync(place, { recursive: true, force: true, maxRetries: 3 });
+});
+for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
+
+/** A terminal in an empty folder with a space in its name. Each proof would leave 150 MB in npm's usual cache. @param {string} name */
+const emptyFolder = (name) =>
+  terminalIn(mkdtempSync(join(place, `${name} `)), { npm_config_cache: join(place, "cache") });
+
+const tarball = once(async () => {
+  await step("npm packs the package", () =>
+    terminalIn(root).run(`npm pack --ignore-scripts --pack-destination ${quoted(place)}`),
+  );
+  return join(place, readdirSync(place).find((name) => name.endsWith(".tgz")) ?? "");
+});
+
+/** A terminal in the course that the tutorial makes. */
+const tutorial = once(async () => {
+  const [terminal, source] = [emptyFolder("tutorial"), await tarball()];
+  await step("the tutorial leads from the tarball to a site", () => proveTutorial(terminal, source));
+  return terminal;
+});
+
+/** @type {Record<string, () => Promise<unknown>>} */
+const parts = {
+  tutorial,
+  async hosts() {
+    const terminal = await tutorial();
+    for (const [name, publish] of Object.entries(hosts))
+      for (const base of /** @type {const} */ (["", "/course"]))
+        await step(`${name}, at ${base}/`, () =>
+          publish({ terminal, base, remote: emptyFolder("host").path(), nginx: values.nginx }),
+        );
+  },
+  async several() {
+    const source = await tarball();
+    await step("one site holds two courses", () => proveSeveral(emptyFolder("several"), source));
+  },
+  git: () =>
+    step("a course works with the branch `release`", async () => {
+      await terminalIn(place).run("git init --bare --initial-branch=release release.git");
+      writeBranch(join(place, "release.git"));
+      await installFromGit("release");
+    }),
+  async pnpm() {
+    const [tools, source] = [emptyFolder("tools"), await tarball()];
+    await step("a course works with pnpm", async () => {
+      // The script of pnpm puts its program in place, and npm 12 runs only allowed scripts.
+      writeFileSync(tools.path("package.json"), '{ "allowScripts": { "pnpm": true } }');
+      await tools.run(`npm install ${pnpm}`);
+      const program = quoted(tools.path("node_modules/.bin/pnpm"));
+      const registry = quoted((await tools.run("npm config get registry --loglevel=error")).trim());
+      const options = `--registry ${registry} --store-dir ${quoted(tools.path("store"))}`;
+      await installAndUse(emptyFolder("pnpm"), `${program} add ${options} ${quoted(source)}`);
+    });
+  },
+  async types() {
+    const [terminal, source] = [await tutorial(), await tarball()];
+    await step("a program imports every entry point", () => runProgram(terminal));
+    await step("TypeScript accepts the program", () => compileProgram(terminal));
+    await step("publint finds no mistake", () => checkManifest(terminal.path("node_modules/lightcone")));
+    await step("attw finds the types of every entry point", () => checkTypes(source));
+  },
+  async course() {
+    const terminal = terminalIn((await tutorial()).path());
+    const read = (/** @type {string} */ url) =>
+      visit(`${url}lessons/system-models/`, (page) => runCell(page, "timeouts"));
+    await step("`npx lightcone` shows this course", () => terminal.serve("npx lightcone", read));
+    await step("this course is built like any other", async () => {
+      cpSync(made.course, terminal.path("own"), { recursive: true });
+      await terminal.run("cd own");
+      await terminal.run("npx lightcone check --lesson system-models"); // `npm test` checks all lessons
+      await terminal.run("npx lightcone build");
+      await withHost({ ...cloudflare, folder: terminal.path("out") }, (origin) => read(`${origin}/`));
+      rmSync(terminal.path(), { recursive: true });
+    });
+  },
+  source: () =>
+    step("a course works with the unbuilt sources", async () => {
+      await terminalIn(place).run("git init --bare --initial-branch=source source.git");
+      await terminalIn(place).run(`git -C source.git fetch --depth=1 ${quoted(root)} HEAD:source`);
+      await installFromGit("source");
+    }),
+};
+
+try {
+  const names = Object.keys(parts);
+  for (const name of positionals)
+    assert(names.includes(name), `There is no part "${name}". The parts are ${names.join(", ")}.`);
+  const isAll = positionals.length === 0;
+  for (const name of names) if (isAll ? name !== "source" : positionals.includes(name)) await parts[name]?.();
+  if (isAll)
+    assert.deepEqual([...unusedBlocks], [], "The tutorial has commands that the proof does not run.");
+} catch (error) {
+  console.error(error);
+  process.exitCode = 1;
+} finally {
+  await closeBrowser();
+}
+
+/** @param {string} branch Its repository has the same name. */
+function installFromGit(branch) {
+  const address = `git+${pathToFileURL(join(place, `${branch}.git`)).href}#${branch}`;
+  return installAndUse(emptyFolder(branch), `npm install --allow-git=root ${quoted(address)}`); // npm 12 needs the permission
+}
+
+/** @param {import("./terminal.mjs").Terminal} terminal @param {string} install */
+async function installAndUse(terminal, install) {
+  writeFileSync(terminal.path("package.json"), '{ "private": true, "type": "module" }');
+  await terminal.run(install);
+  await runProgram(terminal);
+  const lightcone = quoted(terminal.path("node_modules/.bin/lightcone"));
+  await terminal.run(`${lightcone} new my-course`);
+  await terminal.run("cd my-course");
+  assertLocalSource(terminal);
+  await terminal.run(`${lightcone} check`);
+  await terminal.run(`${lightcone} build`);
+  await terminal.serve(`${lightcone} start`, readCourse);
+}
+
+/** @param {string} name @param {() => Promise<unknown>} work */
+async function step(name, work) {
+  const begun = performance.now();
+  await work().catch((error) => {
+    console.error(`✗ ${name}`);
+    throw error;
+  });
+  console.log(`✓ ${name} (${((performance.now() - begun) / 1000).toFixed(1)} s)`);
+}
+
+/** @template Result @param {() => Promise<Result>} make */
+function once(make) {
+  /** @type {Promise<Result> | undefined} */
+  let result;
+  return () => (result ??= make());
+}

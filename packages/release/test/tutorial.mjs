@@ -1,0 +1,71 @@
+// @ts-check
+/** Follows the tutorial from an empty folder to a site. */
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { beginCourse, moveSlider, readCourse, visit } from "./browser.mjs";
+import { section } from "./manual.mjs";
+import { quoted } from "./terminal.mjs";
+
+/** @typedef {import("./terminal.mjs").Terminal} Terminal */
+
+/**
+ * Types the commands of a section. Before `npm install`, npx gets the package from `source`, as the tutorial describes.
+ * @param {Terminal} terminal
+ * @param {string} heading
+ * @param {{ source?: string, use?: (url: string) => Promise<unknown> }} [options] `use` gets the address of each server.
+ */
+export async function follow(terminal, heading, { source, use = readCourse } = {}) {
+  let npx = source === undefined ? "npx" : `npx --yes --package=${quoted(source)}`;
+  for (const command of section(heading).commands()) {
+    if (command === "npm install") {
+      assertLocalSource(terminal);
+      npx = "npx";
+    }
+    if (/ (dev|start)$/.test(command)) await terminal.serve(command, use);
+    else await terminal.run(command.replace(/^npx/, () => npx));
+  }
+}
+
+/** A new course must depend on the package under test, not on one from a registry. @param {Terminal} terminal */
+export function assertLocalSource(terminal) {
+  const { dependencies } = JSON.parse(readFileSync(terminal.path("package.json"), "utf8"));
+  assert.match(dependencies.lightcone, /^(git\+)?file:/);
+}
+
+/** Leaves the terminal in the folder of the new course. @param {Terminal} terminal @param {string} source */
+export async function proveTutorial(terminal, source) {
+  /** @param {import("./browser.mjs").Page} page */
+  const write = async (page) => {
+    await beginCourse(page);
+    const lesson = terminal.path(section("Create it").codeAfter("text is in"));
+    const added = "A new sentence.\n\n```ts cell id=added\n111 * 111;\n```\n\n<Takeaways>";
+    writeFileSync(lesson, readFileSync(lesson, "utf8").replace("<Takeaways>", added));
+    await page.getByText("A new sentence.").waitFor();
+    await page.locator("#cell-added", { hasText: "12321" }).waitFor();
+  };
+  await follow(terminal, "Create it", { source, use: (url) => visit(url, write) });
+  await follow(terminal, "Add to it");
+  await follow(terminal, "Publish it");
+}
+
+/** @param {Terminal} terminal @param {string} source */
+export async function proveSeveral(terminal, source) {
+  await follow(terminal, "Several courses in one site", { source, use: (url) => visit(url, workInBoth) });
+  assert.match(await terminal.run("npx lightcone build --base /school"), /rewritten/);
+  await terminal.serve("npx lightcone start", (url) => visit(url, workInBoth));
+  await terminal.serve("npx lightcone dev", (url) => visit(url, workInBoth));
+}
+
+/** Both courses have the same lesson. A slider that the reader moves in one stays there. @param {import("./browser.mjs").Page} page */
+async function workInBoth(page) {
+  const choose = (/** @type {string} */ name) => page.getByRole("link", { name, exact: true }).click();
+  await choose("Basics");
+  await beginCourse(page);
+  await moveSlider(page);
+  for (const [title, value] of Object.entries({ Advanced: "60", Basics: "30" })) {
+    await choose("All courses");
+    await choose(title);
+    await beginCourse(page);
+    assert.equal(await page.getByRole("slider", { name: "patience" }).inputValue(), value);
+  }
+}
