@@ -54,6 +54,8 @@ export const inside = {
   recorder: "packages/authoring/src/dev/recorder.ts",
   thread: "packages/authoring/src/execute/thread.ts",
   parts: "packages/authoring/src/execute/parts.ts",
+  "answer-process": "packages/authoring/src/contained/answer-process.mjs",
+  "answer-realm": "packages/authoring/src/contained/answer-realm.mjs",
   compute: "packages/authoring/src/reproduce/compute.ts",
   "compute-entry": "packages/authoring/src/matrix/compute-entry.ts",
   server: "apps/site/scripts/server.mjs",

@@ -3,8 +3,9 @@ import { readdir } from "node:fs/promises";
 import { relative, resolve, sep } from "node:path";
 import type { CourseList } from "@lightcone/lessons/load";
 import type { BuildCommand } from "../commands.ts";
+import { modulesForSite } from "../modules/examine-modules.ts";
+import type { InCourse } from "./lightcone.ts";
 import { quoted } from "./new-course.ts";
-import type { Surroundings } from "./new-lesson.ts";
 
 /**
  * Writes the site of the course to a folder, which may contain an earlier one. The exit status is 1 if the course has mistakes, and
@@ -12,9 +13,10 @@ import type { Surroundings } from "./new-lesson.ts";
  */
 export async function build(
   { out, basePath, origin }: BuildCommand,
-  { course, cwd, print, installation }: Surroundings,
+  surroundings: InCourse,
   list?: CourseList,
 ): Promise<number> {
+  const { course, cwd, print, installation } = surroundings;
   const folder = resolve(cwd, out);
   const { exportCourse, exportCourses, isExport } = await installation.loadSite();
   const isFree =
@@ -26,7 +28,14 @@ export async function build(
   const begun = performance.now();
   const shownAs = relative(cwd, course).replaceAll(sep, "/");
   try {
-    const options = { folder: course, out: folder, basePath, shownAs, ...(origin !== null && { origin }) };
+    const options = {
+      folder: course,
+      out: folder,
+      basePath,
+      shownAs,
+      modulesOf: modulesForSite(surroundings),
+      ...(origin !== null && { origin }),
+    };
     const built = await (list === undefined ? exportCourse(options) : exportCourses(options, list));
     if (built === "rewritten")
       print("Only the address has changed, so the files of the last build were rewritten.\n");

@@ -88,7 +88,11 @@ test("build writes the site for a host, and reports mistakes in the course", asy
   const args = ["build", "--base", "/course", "--origin", "https://example.org"];
   expect(await lightcone(args, { exportCourse })).toMatchObject({ status: 0 });
   const options = { folder: course, out: join(course, "out"), basePath: "/course", shownAs: "" };
-  expect(exportCourse).toHaveBeenCalledWith({ ...options, origin: "https://example.org" });
+  expect(exportCourse).toHaveBeenCalledWith({
+    ...options,
+    modulesOf: expect.any(Function),
+    origin: "https://example.org",
+  });
 
   exportCourse.mockRejectedValue(new Error("Record it again: `npm run course -- record --lesson a`."));
   expect(await lightcone(["build"], { exportCourse })).toEqual({

@@ -91,11 +91,12 @@ test("receipts go to the course that they name", async () => {
   );
   const receipt = JSON.parse(await readFile(released, "utf8"));
   await lightcone("new lesson Method --course advanced");
+  await writeFile(join(top, "advanced/lessons/method/lesson.mdx"), "This lesson has no title.");
   await mkdir(join(top, "class"));
   for (const course of ["Basics", "Advanced", "Other"])
     await writeFile(join(top, `class/receipt-${course}.json`), JSON.stringify({ ...receipt, course }));
-  expect(await lightcone("receipt class/receipt-Basics.json")).toContain("no lesson");
-  expect(await lightcone("receipt class/receipt-Advanced.json")).toContain("no exercise");
+  expect(await lightcone("receipt class/receipt-Basics.json")).toContain("no exercise");
+  expect(await lightcone("receipt class/receipt-Advanced.json")).toContain("advanced/lessons/method");
   expect(await lightcone("receipt class/receipt-Other.json")).toContain("names no course of this site");
   expect(await lightcone("grade class")).toContain("has receipts of several courses: basics, advanced");
 });

@@ -1,4 +1,5 @@
 import type { CourseList } from "@lightcone/lessons/load";
+import type { SiteModules } from "../modules/site-modules.ts";
 
 /** The functions of `@lightcone/site/course`. The site is a later layer, so this package gets them when it is called. */
 export type Site = {
@@ -44,6 +45,8 @@ export type Site = {
 
 type Export = {
   readonly folder: string;
+  /** The own modules of the course in a folder. Rejects with their mistakes. */
+  readonly modulesOf?: (folder: string) => Promise<SiteModules | null>;
   readonly out: string;
   readonly basePath: string;
   readonly origin?: string;
@@ -57,6 +60,8 @@ export type ServedCourse = {
   readonly url: string;
   /** Renders the open pages again. Returns the reason why a page cannot be rendered; null if all can. */
   update(): Promise<string | null>;
+  /** Replaces the course's own modules. */
+  setModules?(modules: SiteModules | null): void;
   /** Shows other mistakes in the open pages, or removes them. */
   note(problem: string | null): void;
   close(): Promise<void>;
