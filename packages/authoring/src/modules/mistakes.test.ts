@@ -35,6 +35,7 @@ test.each<readonly [string | Buffer, string]>([
   [from("./b.ts"), `1:10  TS2305: Module '"./b.ts"' has no exported member 'x'`],
   ['export * from "untyped";', "1:15  the package `untyped` has no types"],
   ["export const é = ;", '1:18  Unexpected ";"'],
+  ["export const now = () => Date.now();", "1:26  a module cannot read the machine's clock"],
   ["await 1;", "1:1  a module cannot use `await`"],
   [Buffer.from("// é", "latin1"), "1:4  this file is not in UTF-8"],
   [Buffer.from("\uFEFF\r\nexport const x: string = 1;", "utf16le"), "2:14  TS2322: Type 'number'"],

@@ -43,7 +43,11 @@ export function typesOfModules(files: ModuleFiles, answers: Memory | undefined):
     const strays = importsOf(file).filter(
       ({ specifier, target }) => isPath(specifier) && target && !own.includes(target),
     );
-    return [...errors, ...strays.map(({ start }) => at(start, outside))];
+    return [
+      ...errors,
+      ...strays.map(({ start }) => at(start, outside)),
+      ...clockReadings(file, file).map((start) => at(start, noClock)),
+    ];
   });
   const typed: Typed =
     problems.length > 0
@@ -54,6 +58,19 @@ export function typesOfModules(files: ModuleFiles, answers: Memory | undefined):
         };
   memory?.remember(question, { typed, testimony: disk.testimony() } satisfies Remembered);
   return typed;
+}
+
+const noClock: Words = {
+  message: "a module cannot read the machine's clock",
+  hint: "Pass the time as an argument. In a protocol, read the node's `clock` in a handler.",
+};
+
+/** The places of `Date.now`. For the sake of packages it returns 0 instead of throwing, so an author would not notice the mistake. */
+function clockReadings(node: ts.Node, file: ts.SourceFile, found: number[] = []): number[] {
+  if (loadCompiler().isPropertyAccessExpression(node) && node.getText(file) === "Date.now")
+    found.push(node.getStart(file));
+  node.forEachChild((child) => void clockReadings(child, file, found));
+  return found;
 }
 
 const [notFound, withoutTypes] = [2307, 7016];

@@ -64,9 +64,9 @@ test("an answer cannot change the data that a test imports", async () => {
 });
 
 test("a CommonJS package may look for a machine, but finds none", async () => {
-  const code = `const found = [typeof process, typeof Buffer, typeof global.setTimeout, process.env.HOME], now = Date.now;
+  const code = `const found = [typeof process, typeof Buffer, typeof global.setTimeout, process.env.HOME], begun = Date.now();
     try { require("fs"); } catch { found.push("no files"); }
-    exports.look = () => found.concat({} instanceof Date).join(); exports.now = () => now();`;
+    exports.look = () => found.concat({} instanceof Date).join(); exports.now = () => new Date(begun);`;
   const files = {
     ...installed("old", { "index.js": code }),
     "modules/a.ts": 'export * from "old";',

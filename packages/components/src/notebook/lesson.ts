@@ -39,7 +39,10 @@ export type ExerciseData = Pick<
   readonly test: string;
   /** The hashes of the test in other wordings. An answer that passed one of them has passed this test. */
   readonly testWordings?: readonly string[];
+  /** The reference solution. For a graded exercise, it is the initial code. */
   readonly solution: string;
+  /** Tells students how a graded exercise is judged. Other exercises have no such note. */
+  readonly gradedNote?: string;
   readonly hintsHtml: readonly string[];
   /** Feedback on known reasons for failure, which are written as `reasonsIn` returns them. */
   readonly wrong: readonly { readonly reason: string; readonly feedbackHtml: string }[];
