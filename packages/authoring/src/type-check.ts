@@ -2,6 +2,7 @@ import { posix, resolve, sep } from "node:path";
 import type ts from "typescript";
 import { declareGlobals, moduleText, type Notebook } from "@lightcone/notebook";
 import { findCourse } from "./course-files.mjs";
+import { adviceFor } from "./judge.ts";
 import { loadCompiler } from "./load-compiler.ts";
 import type { Memory } from "./memory/memory.ts";
 import { callWitness, type Testimony } from "./memory/witness.ts";
@@ -105,7 +106,7 @@ const problemsOf = (
         code: `TS${code}`,
         message: message!,
         details,
-        hint: null,
+        hint: adviceFor({ code: `TS${code}`, message: message! }),
       };
     });
   });

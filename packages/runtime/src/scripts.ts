@@ -1,4 +1,4 @@
-/** Runs the course's own modules. They run anew for each chain, in the realm of its cells, so no run sees the state of another one. */
+/** Runs the course's own modules. They run again for each chain, in the realm of its cells, so no run sees the state of another one. */
 import { freezeDeeply } from "./freeze.ts";
 import type { Exports, Script } from "./library.ts";
 import type { Prelude } from "./realm/prelude.ts";

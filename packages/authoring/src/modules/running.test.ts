@@ -47,7 +47,7 @@ test("code that modules share exists once, and keeps its names", async () => {
   expect(await run(files, cell)).toContain("true Ring");
 });
 
-test("state and random numbers start anew in each run", async () => {
+test("state and random numbers start again in each run", async () => {
   const files = { "modules/a.ts": "let count = Math.random(); export const next = () => ++count;" };
   const next = 'import { next } from "course/a";';
   expect(await run(files, `${next} const first = next();`, `${next} Math.floor(first) + next()`)).toMatch(

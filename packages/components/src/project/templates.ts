@@ -2,15 +2,28 @@
 
 const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
 
+const scripts = { start: "tsx main.ts", check: "tsc" };
+const typescript = "~6.0.3";
+
+/** Node cannot import all names of a CommonJS package. So a project with packages is bundled, as it is for the page. */
+const bundled = {
+  scripts: {
+    ...scripts,
+    start:
+      "esbuild main.ts --bundle --splitting --format=esm --keep-names --sourcemap --log-level=error --outdir=out && node --enable-source-maps out/main.js",
+  },
+  devDependencies: { esbuild: "^0.28.2", typescript },
+};
+
 export const manifestFile = (slug: string, dependencies: Readonly<Record<string, string>>) =>
   json({
     name: slug,
     private: true,
     type: "module",
-    scripts: { start: "tsx main.ts", check: "tsc" },
+    scripts,
     engines: { node: ">=20.19" },
-    ...(Object.keys(dependencies).length > 0 && { dependencies }),
-    devDependencies: { tsx: "^4.23.0", typescript: "~6.0.3" },
+    devDependencies: { tsx: "^4.23.0", typescript },
+    ...(Object.keys(dependencies).length > 0 && { ...bundled, dependencies }),
   });
 
 /** `paths` maps our package names to their sources in the project, for tsx and the compiler. */
@@ -122,7 +135,8 @@ export const aboutModules = `
 ## The course's own modules
 
 The cells also import files in \`modules/\`, as \`course/NAME\`. These files belong to the authors of the course, and LICENSE
-does not cover them. If they use other packages, \`package.json\` lists those, and the cells run only after \`npm install\`.
+does not cover them. If they use other packages, \`package.json\` lists those, and esbuild takes the place of tsx. The cells
+then run only after \`npm install\`, and only if none of them has a syntax error.
 `;
 
 /**
