@@ -12,7 +12,9 @@ delays every message, so **the order of events** is the same in every run, but t
 \`\`\`ts cell id=${id}\n${code}\n\`\`\`\n`;
 
 /** @param {number} number */
-const program = (number) => `import { asynchronous, defineProtocol, effects, simulate, systemModel } from "lightcone/simulation";
+const program = (
+  number,
+) => `import { asynchronous, defineProtocol, effects, links, simulate, systemModel } from "lightcone/simulation";
 
 type Message = { type: "Token"; hops: number };
 const { send } = effects<Message, never>();
@@ -30,7 +32,7 @@ const ring = (hops: number) =>
       ],
     },
   });
-const model = systemModel({ timing: asynchronous() });
+const model = systemModel({ timing: asynchronous(), links: links({ loss: 0 }) });
 const travel = (hops: number, seed = ${number}) => simulate(ring(hops), { nodes, model, seed });`;
 
 /** The text of a lesson. It contains `word`, and a cell prints `output` in capitals. @param {number} number */
@@ -65,7 +67,7 @@ const test = (laps) => `import { judge } from "lightcone/checkers/judge";
 judge({
   "every node sees the token once in each lap": () =>
     Array.from({ length: 100 }, (_, seed) => travel(hopsFor(${laps}), seed)).every((run) =>
-      run.worldAt(run.metrics.events).nodes.every((node) => node.state?.seen === ${laps}),
+      run.worldAt(run.metrics.events - 1).nodes.every((node) => node.state?.seen === ${laps}),
     ),
 });
 `;
@@ -87,19 +89,29 @@ export async function writeCourse(folder, count) {
   const numbers = Array.from({ length: count }, (_, place) => place + 1);
   const lessons = numbers.map((number) => ({ slug: `ring-${number}`, path: lessonFile(number) }));
   const parts = [{ title: "Rings", summary: "Tokens travel.", lessons }];
-  await save(join(folder, "course.json"), JSON.stringify({ title: "Rings", description: "Generated.", parts }));
+  await save(
+    join(folder, "course.json"),
+    JSON.stringify({ title: "Rings", description: "Generated.", parts }),
+  );
   await mkdir(join(folder, "node_modules")); // an installed command keeps its results here
   const files = { start: answer("laps"), solution: answer("3 * laps"), test: test(2), "final-test": test(5) };
   for (const number of numbers) {
     const file = join(folder, lessonFile(number));
     await save(file, lessonText(number));
-    for (const [name, text] of Object.entries(files)) await save(join(file, `../exercises/laps/${name}.ts`), text);
+    for (const [name, text] of Object.entries(files))
+      await save(join(file, `../exercises/laps/${name}.ts`), text);
   }
 }
 
 /** Writes receipts whose answers are all right and all different. @param {string} folder @param {number} count */
 export async function writeReceipts(folder, count) {
-  const shared = { format: "lightcone-receipt", version: 1, lesson: "ring-1", exercise: "laps", fingerprint: "" };
+  const shared = {
+    format: "lightcone-receipt",
+    version: 1,
+    lesson: "ring-1",
+    exercise: "laps",
+    fingerprint: "",
+  };
   const run = { cells: [], seed: 1, budget: 1_000_000, packages: {} };
   for (let student = 1; student <= count; student++) {
     const receipt = { ...shared, ...run, answer: answer(`${student + 3} * laps - ${student} * laps`) };

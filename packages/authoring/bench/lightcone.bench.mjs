@@ -32,7 +32,8 @@ function readArguments() {
     const parts = values.parts.split(",");
     const sizes = [...new Set(values.lessons.split(",").map(Number))].sort((a, b) => a - b);
     const receipts = Number(values.receipts);
-    if (!existsSync(path)) throw new Error("Name the file of the command, such as node_modules/.bin/lightcone.");
+    if (!existsSync(path))
+      throw new Error("Name the file of the command, such as node_modules/.bin/lightcone.");
     if (!parts.every((part) => allParts.includes(part))) throw new Error("One of the parts is unknown.");
     if (![...sizes, receipts].every((count) => Number.isInteger(count) && count > 0))
       throw new Error("Lessons and receipts need positive whole numbers.");
@@ -53,7 +54,9 @@ function report(name, { seconds, cpuSeconds, megabytes = 0 }, mostSeconds = Infi
   if (!isMet) process.exitCode = 1;
   const limit = mostSeconds === Infinity ? "" : `limit ${mostSeconds.toFixed(0)} s`;
   const used = cpuSeconds === undefined ? "" : `${cpuSeconds.toFixed(1)} CPU s, ${megabytes.toFixed(0)} MB`;
-  console.log(`${isMet ? "✓" : "✗"} ${name.padEnd(30)}${seconds.toFixed(2).padStart(8)} s  ${limit.padEnd(14)}${used}`);
+  console.log(
+    `${isMet ? "✓" : "✗"} ${name.padEnd(30)}${seconds.toFixed(2).padStart(8)} s  ${limit.padEnd(14)}${used}`,
+  );
 }
 
 /** The seconds of each command for one lesson of the smallest course. @type {Map<string, number>} */
@@ -97,7 +100,8 @@ async function measureClass(folder) {
 const root = await mkdtemp(join(tmpdir(), "lightcone-bench-"));
 try {
   if (parts.includes("grade")) await measureClass(join(root, "class"));
-  if (parts.some((part) => part !== "grade")) for (const size of sizes) await measureCourse(join(root, String(size)), size);
+  if (parts.some((part) => part !== "grade"))
+    for (const size of sizes) await measureCourse(join(root, String(size)), size);
 } finally {
   if (keep) console.log(`\nThe courses are in ${root}.`);
   else await rm(root, { recursive: true });

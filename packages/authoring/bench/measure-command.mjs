@@ -31,6 +31,9 @@ export async function measureCommand(command, cwd) {
   const [status] = await once(child, "close").finally(() => clearInterval(timer));
   if (status !== 0) throw new Error(`${command.join(" ")} has failed:\n${printed.slice(-3000)}`);
   const times = [...printed.matchAll(/(\d+)m([\d.]+)s/g)].slice(-2); // user and system time of the shell's children
-  const cpuSeconds = times.reduce((sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds), 0);
+  const cpuSeconds = times.reduce(
+    (sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds),
+    0,
+  );
   return { seconds: (performance.now() - begun) / 1000, cpuSeconds, megabytes };
 }

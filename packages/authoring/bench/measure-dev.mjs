@@ -16,7 +16,10 @@ const page = "/lessons/ring-1/";
  */
 export async function measureDev([program = "", ...args], cwd) {
   const begun = performance.now();
-  const child = spawn(program, [...args, "dev", "--port", "0"], { cwd, stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn(program, [...args, "dev", "--port", "0"], {
+    cwd,
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   const closed = once(child, "close");
   const signal = AbortSignal.timeout(600_000);
   try {

@@ -1,0 +1,92 @@
+/** An instructor publishes a graded exercise, a student solves it, and the instructor grades the receipt. */
+import { execFile } from "node:child_process";
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { brotliDecompressSync, gunzipSync } from "node:zlib";
+import { serve } from "@lightcone/site/course";
+import { Course, expect, test } from "./course.ts";
+
+const command = fileURLToPath(new URL("../../../packages/authoring/bin/lightcone.mjs", import.meta.url));
+const judging = (check: string) =>
+  `import { judge } from "lightcone/checkers/judge";\njudge({ ${check} });\n`;
+
+/** No encoding changes a plain word, so each file has one that shows whether the site contains it. */
+const files = {
+  "course.json": JSON.stringify({
+    title: "Arithmetic",
+    description: "Numbers.",
+    parts: [{ title: "All", summary: "All.", lessons: [{ slug: "twice", path: "twice/lesson.mdx" }] }],
+  }),
+  "twice/lesson.mdx": [
+    "---\ntitle: Twice\nsummary: Doubling.\nobjectives: [double]\n---",
+    '<Exercise id="double" title="Double" graded>\n\nDouble every number.\n\n</Exercise>',
+    "<Takeaways>\n\n- A double is even.\n\n</Takeaways>\n",
+  ].join("\n\n"),
+  "twice/exercises/double/start.ts": "const double = (canarystart: number) => canarystart;\n",
+  "twice/exercises/double/test.ts": judging("canarytest: () => double(1) === 2"),
+  "twice/exercises/double/final-test.ts": judging("canaryfinal: () => double(50) === 100"),
+  "twice/exercises/double/solution.ts": "const double = (canarysolution: number) => 2 * canarysolution;\n",
+  "twice/exercises/double/right-sum.ts":
+    "const double = (canaryright: number) => canaryright + canaryright;\n",
+  "twice/exercises/double/wrong-two.ts":
+    "/** canaryfeedback */\nconst double = (canarywrong: number) => 2;\n",
+};
+
+/** The words that begin with "canary" in all files of a folder, compressed or not. */
+async function canariesIn(folder: string): Promise<string[]> {
+  const found = new Set<string>();
+  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
+    if (!entry.isFile()) continue;
+    const bytes = await readFile(join(entry.parentPath, entry.name));
+    const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
+    const plain = entry.name.endsWith(".br")
+      ? brotliDecompressSync(bytes)
+      : isGzip
+        ? gunzipSync(bytes)
+        : bytes;
+    for (const [word] of plain.toString("latin1").matchAll(/canary[a-z]+/g)) found.add(word);
+  }
+  return [...found].sort();
+}
+
+test.use({ isLight: true });
+
+test(
+  "the site has no secret of a graded exercise, and its receipt is graded",
+  { tag: "@deep" },
+  async ({ page }) => {
+    const cwd = await mkdtemp(join(tmpdir(), "class-"));
+    const lightcone = (...args: string[]) => promisify(execFile)("node", [command, ...args], { cwd });
+    for (const [name, text] of Object.entries(files)) {
+      await mkdir(dirname(join(cwd, name)), { recursive: true });
+      await writeFile(join(cwd, name), text);
+    }
+    await lightcone("record");
+    await lightcone("build");
+    expect(await canariesIn(join(cwd, "out"))).toEqual(["canarystart", "canarytest"]);
+
+    const served = await serve({ dir: join(cwd, "out"), port: 0, basePath: "" });
+    const course = new Course(page, served.url);
+    await course.open("lessons/twice/");
+    const exercise = page.locator("#exercise-double");
+    await expect(exercise).toContainText("More tests follow");
+    await expect(exercise.getByRole("button", { name: "Show the solution" })).toHaveCount(0);
+    await course.cell("double").write("const double = (n: number) => n * 2;");
+    await exercise.getByRole("button", { name: "Check" }).click();
+    await exercise.getByRole("button", { name: "Download receipt" }).click();
+    await exercise.getByLabel("Your name").fill("Zoë Ångström");
+    const downloading = page.waitForEvent("download");
+    await page.keyboard.press("Enter");
+    const receipt = join(cwd, "class/receipt.json");
+    await (await downloading).saveAs(receipt);
+    expect(JSON.parse(await readFile(receipt, "utf8"))).toMatchObject({ course: "Arithmetic" });
+    expect((await lightcone("grade", "class")).stdout).toMatch(
+      /^Zoë Ångström,double,passes,,twice,\d{4}-\d\d-\d\d,/m,
+    );
+    await served.close();
+    await rm(cwd, { recursive: true });
+  },
+);

@@ -1,0 +1,73 @@
+/** Answers that misbehave, one after another in the same process. */
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { compiledFile } from "../fixtures/compiled.ts";
+import { startJudgingProcess } from "./judging-process.ts";
+import { runContained } from "./run-contained.ts";
+
+const library = compiledFile(
+  join(import.meta.dirname, "../exercises/fixtures/arithmetic/content/library.ts"),
+);
+const folder = mkdtempSync(join(tmpdir(), "contained-"));
+const file = join(folder, "written");
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** Runs each text as the body of a check. Gives "passes", the text that the check returns, or the error. */
+async function outcomes(bodies: readonly string[], stallSeconds = 120) {
+  const requests = bodies.map((body) => {
+    const source = `import { judge } from "lightcone/checkers/judge";\njudge({ it: () => { ${body} } });`;
+    return { chain: [{ id: "answer", source }], seed: 1, budget: 100 };
+  });
+  const results = await runContained(requests, { library, stallSeconds, division: { sideBySide: 1 } });
+  return results.map((one) => ("error" in one ? one.error : one.passes ? "passes" : one.findings[0]!.says));
+}
+
+test("an answer reaches nothing of Node, and leaves nothing for the next answer", async () => {
+  const write = `import("node:fs").then((fs) => fs.writeFileSync(${JSON.stringify(file)}, ""))`;
+  const table = [
+    ["return [typeof require, typeof Buffer, typeof takeJudge].join();", "undefined,undefined,undefined"],
+    [
+      "return [globalThis.constructor, judge, structuredClone].every((f) => f.constructor === Function);",
+      "passes",
+    ],
+    [
+      `Error.prepareStackTrace = (_, frames) => frames;
+       return new Error().stack.every((frame) => frame.getThis() === undefined && frame.getFunction() === undefined);`,
+      "passes",
+    ],
+    [`Function(${JSON.stringify(write)})(); return true;`, "passes"],
+    ["Promise.resolve().then(() => { for (;;); }); Promise.reject(1); return true;", "passes"],
+    ['Object.defineProperty(Array.prototype, "left", { value: 1 }); return typeof [].left;', "number"],
+    ["return typeof [].left;", "undefined"],
+    [
+      'Object.defineProperty(Object.prototype, "toJSON", { value() { throw 1; } }); return true;',
+      expect.stringContaining("without a result"),
+    ],
+    ['return "red\\x1b[31m";', "red [31m"],
+    ['return new TextDecoder().decode(structuredClone(new TextEncoder().encode("Zoë")));', "Zoë"],
+  ] as const;
+  expect(await outcomes(table.map(([body]) => body))).toEqual(table.map(([, outcome]) => outcome));
+  expect(existsSync(file)).toBe(false);
+});
+
+test("an endless loop is stopped", async () => {
+  expect(await outcomes(["for (;;);"], 0.2)).toEqual([
+    expect.stringMatching(/was stopped|too much memory or time/),
+  ]);
+});
+
+test("outside of the realm, the process has no files, programs, new code or environment either", async () => {
+  const program = `
+    const refusal = (attempt) => { try { attempt(); } catch (error) { return error.code ?? error.name; } };
+    console.log(JSON.stringify([
+      refusal(() => require("fs").readdirSync(${JSON.stringify(folder)})),
+      refusal(() => require("fs").writeFileSync(${JSON.stringify(file)}, "")),
+      refusal(() => require("child_process").execFileSync(process.execPath, ["--version"])),
+      refusal(() => Function("")),
+      "VITEST" in process.env,
+    ]));`;
+  const printed = await startJudgingProcess(program, 120).run("", "");
+  expect(JSON.parse(printed!)).toEqual([...Array(3).fill("ERR_ACCESS_DENIED"), "EvalError", false]);
+});
