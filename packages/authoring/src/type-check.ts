@@ -70,6 +70,11 @@ export function createTypeCheck(answers?: Memory): TypeCheck {
     const known = memory?.recall(question) as Remembered | undefined;
     if (known !== undefined && disk.confirms(known.testimony)) return known.found;
 
+    if (previous?.getSourceFile(globalsPath(folder)) === undefined) {
+      // Otherwise the record of each lesson would name the folders of all lessons before it.
+      disk.beginAgain();
+      previous = undefined;
+    }
     previous = openProgram({ roots: [...files.keys()], files, modules: own, disk, previous }).program;
     const found = [...problemsOf(loadCompiler(), previous, modules), ...clashes(previous, notebook, folder)];
     memory?.remember(question, { found, testimony: disk.testimony() } satisfies Remembered);

@@ -18,6 +18,8 @@ export type Testimony = Readonly<Record<string, string | boolean | null>>;
 /** Reads the disk, once for each question, and keeps a record of all questions and answers. */
 export type Witness = Disk & {
   testimony(): Testimony;
+  /** Begins an empty record. The disk is still not read twice. */
+  beginAgain(): void;
   /** Whether the answers are still the same. If so, a computation that asked only these questions has the same result. */
   confirms(testimony: Testimony): boolean;
 };
@@ -37,22 +39,33 @@ function textOf(bytes: Buffer): string {
 
 export function callWitness(): Witness {
   const answers = new Map<string, string | boolean | undefined>();
+  /** Every lesson depends on the same megabytes of declarations, so each text is hashed once. */
+  const statements = new Map<string, Testimony[string]>();
+  const asked = new Set<string>();
+  const answerTo = (question: string) => {
+    const space = question.indexOf(" ");
+    if (!answers.has(question))
+      answers.set(question, disk[question.slice(0, space) as keyof Disk](question.slice(space + 1)));
+    return answers.get(question);
+  };
+  const statementOn = (question: string) => {
+    if (!statements.has(question)) statements.set(question, told(answerTo(question)));
+    return statements.get(question) ?? null;
+  };
   const ask = (kind: keyof Disk, path: string) => {
     const question = `${kind} ${path}`;
-    if (!answers.has(question)) answers.set(question, disk[kind](path));
-    return answers.get(question);
+    asked.add(question);
+    return answerTo(question);
   };
   return {
     fileExists: (path) => ask("fileExists", path) as boolean,
     directoryExists: (path) => ask("directoryExists", path) as boolean,
     realpath: (path) => ask("realpath", path) as string,
     readFile: (path) => ask("readFile", path) as string | undefined,
-    testimony: () => Object.fromEntries([...answers].map(([question, answer]) => [question, told(answer)])),
+    testimony: () => Object.fromEntries([...asked].map((question) => [question, statementOn(question)])),
+    beginAgain: () => asked.clear(),
     confirms: (testimony) =>
-      Object.entries(testimony).every(([question, answer]) => {
-        const space = question.indexOf(" ");
-        return told(ask(question.slice(0, space) as keyof Disk, question.slice(space + 1))) === answer;
-      }),
+      Object.entries(testimony).every(([question, answer]) => statementOn(question) === answer),
   };
 }
 
