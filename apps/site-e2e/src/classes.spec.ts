@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { serve } from "@lightcone/site/course";
-import { Course, expect, test } from "./course.ts";
+import { Course, expect, saveData, test } from "./course.ts";
 
 const command = fileURLToPath(new URL("../../../packages/authoring/bin/lightcone.mjs", import.meta.url));
 const judging = (check: string) =>
@@ -52,8 +52,6 @@ async function canariesIn(folder: string): Promise<string[]> {
   return [...found].sort();
 }
 
-test.use({ isLight: true });
-
 test(
   "the site has no secret of a graded exercise, and its receipt is graded",
   { tag: "@deep" },
@@ -69,6 +67,7 @@ test(
     expect(await canariesIn(join(cwd, "out"))).toEqual(["canarystart", "canarytest"]);
 
     const served = await serve({ dir: join(cwd, "out"), port: 0, basePath: "" });
+    await page.addInitScript(saveData); // for the light editor
     const course = new Course(page, served.url);
     await course.open("lessons/twice/");
     const exercise = page.locator("#exercise-double");

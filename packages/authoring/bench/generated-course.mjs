@@ -33,7 +33,7 @@ const ring = (hops: number) =>
     },
   });
 const model = systemModel({ timing: asynchronous(), links: links({ loss: 0 }) });
-const travel = (hops: number, seed = ${number}) => simulate(ring(hops), { nodes, model, seed });`;
+const travel = (hops: number, seed = ${number}) => simulate(ring(hops), { nodes, model, seed, until: { timeMs: 1e8 } });`;
 
 /** The text of a lesson. It contains `word`, and a cell prints `output` in capitals. @param {number} number */
 export const lessonText = (number, word = "first", output = "first") => `---
