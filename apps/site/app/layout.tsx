@@ -2,10 +2,13 @@ import type { Metadata, Viewport } from "next";
 import type { ReactNode } from "react";
 import { preload } from "react-dom";
 import { address } from "../src/address.ts";
+import { assetAddress } from "../src/assets.ts";
 import { course } from "../src/content.ts";
 import { farCodeScript } from "../src/far-code-script.ts";
+import { mediaType } from "../src/media-type.ts";
 import { origin } from "../src/origin.ts";
 import { themeScript } from "../src/theme-script.ts";
+import { themeStyle } from "../src/theme-style.ts";
 import "@lightcone/components/styles.css";
 import "../styles/theme.css";
 import "../styles/fonts.css";
@@ -22,19 +25,23 @@ import "../styles/print.css";
 export const dynamic = "force-dynamic";
 
 /** The two fonts that every page needs first. */
-const firstFonts = [
-  new URL(
+const firstFonts = {
+  text: new URL(
     "@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2",
     import.meta.url,
   ),
-  new URL("@fontsource-variable/source-sans-3/files/source-sans-3-latin-wght-normal.woff2", import.meta.url),
-];
+  interface: new URL(
+    "@fontsource-variable/source-sans-3/files/source-sans-3-latin-wght-normal.woff2",
+    import.meta.url,
+  ),
+};
 
 export async function generateMetadata(): Promise<Metadata> {
-  const { title, subtitle, description } = await course();
+  const { title, subtitle, description, theme } = await course();
   return {
     title: { default: subtitle === undefined ? title : `${title}: ${subtitle}`, template: `%s · ${title}` },
     description,
+    ...(theme.icon && { icons: [{ url: assetAddress(theme.icon), type: mediaType(theme.icon.name) }] }),
     metadataBase: new URL(origin()),
     openGraph: {
       type: "website",
@@ -47,23 +54,31 @@ export async function generateMetadata(): Promise<Metadata> {
   };
 }
 
-export const viewport: Viewport = {
-  themeColor: [
-    { media: "(prefers-color-scheme: light)", color: "#fdfcf9" },
-    { media: "(prefers-color-scheme: dark)", color: "#15161a" },
-  ],
-};
+export async function generateViewport(): Promise<Viewport> {
+  const { light, dark } = (await course()).theme.colors;
+  return {
+    themeColor: [
+      { media: "(prefers-color-scheme: light)", color: light.paper },
+      { media: "(prefers-color-scheme: dark)", color: dark.paper },
+    ],
+  };
+}
 
 export default async function Layout({ children }: { children: ReactNode }) {
-  for (const { pathname } of firstFonts)
-    preload(pathname, { as: "font", type: "font/woff2", crossOrigin: "" });
-  const { id } = await course();
+  const { id, theme } = await course();
+  for (const [role, { pathname }] of Object.entries(firstFonts)) {
+    const own = theme.fonts.find((font) => font.role === role && font.face === "regular");
+    const at = own ? assetAddress(own.file) : pathname;
+    preload(at, { as: "font", type: mediaType(at), crossOrigin: "" });
+  }
+  const style = themeStyle(theme);
   return (
     // The script in the head changes this element before React does.
     <html lang="en" data-course={id} suppressHydrationWarning>
       <head>
         <script dangerouslySetInnerHTML={{ __html: themeScript }} />
         <script dangerouslySetInnerHTML={{ __html: farCodeScript }} />
+        {style !== "" && <style dangerouslySetInnerHTML={{ __html: style }} />}
       </head>
       <body>{children}</body>
     </html>

@@ -50,8 +50,8 @@ export default async function Home() {
           <section className="home-paths" aria-labelledby="paths">
             <h2 id="paths">Where to start</h2>
             <p>
-              The lessons build on each other, and the first one needs no prior knowledge. If you have less
-              time or a particular question, take one of these paths. Each contains everything that it needs.
+              The lessons build on each other. If you have less time or a particular question, take one of
+              these paths. Each contains everything that it needs.
             </p>
             <div>
               <Paths paths={paths} lessons={lessons} />

@@ -2,7 +2,7 @@
 import type { CellResult } from "@lightcone/components";
 import type { Course, Definition, LessonIR, LessonReading, RecordedClaim, Work } from "@lightcone/lessons";
 import { successorsIn } from "@lightcone/lessons";
-import { loadWhole, openCourse, readRecording } from "@lightcone/lessons/load";
+import { loadWhole, openCourse, readRecording, type WholeCourse } from "@lightcone/lessons/load";
 import { cache } from "react";
 import { memory } from "./memory.ts";
 import { report } from "./report.ts";
@@ -14,13 +14,14 @@ import { report } from "./report.ts";
 const changes = import.meta.glob("../public/generated/changes.json");
 
 /** `course.json`, with the lessons in place of their paths. */
-export type ReadCourse = Omit<Course, "opening" | "parts"> & {
-  readonly opening: LessonIR | null;
-  readonly parts: readonly ReadPart[];
-  readonly data: ReferenceData;
-  /** The lessons that may have the parts of a renamed or split lesson, by its earlier slug; the one that still has it first. */
-  readonly successors: ReadonlyMap<string, readonly LessonIR[]>;
-};
+export type ReadCourse = Omit<Course, "opening" | "parts"> &
+  Pick<WholeCourse, "theme" | "bundles"> & {
+    readonly opening: LessonIR | null;
+    readonly parts: readonly ReadPart[];
+    readonly data: ReferenceData;
+    /** The lessons that may have the parts of a renamed or split lesson, by its earlier slug; the one that still has it first. */
+    readonly successors: ReadonlyMap<string, readonly LessonIR[]>;
+  };
 export type ReadPart = Omit<Course["parts"][number], "lessons"> & { readonly lessons: readonly LessonIR[] };
 
 /** The works, terms and claims that lessons refer to, by their ids. */
@@ -59,10 +60,12 @@ async function read(): Promise<ReadCourse> {
   if (process.env.NODE_ENV === "development") for (const load of Object.values(changes)) await load();
   const loaded = await loadWhole(open(), Number(process.env["LIGHTCONE_LESSONS"] ?? Infinity));
   if (!loaded.ok) throw new Error(report(loaded.problems));
-  const { course, texts, references } = loaded.value;
+  const { course, texts, references, theme, bundles } = loaded.value;
   const textOf = ({ slug }: { readonly slug: string }) => texts.find((text) => text.slug === slug)!;
   return {
     ...course,
+    theme,
+    bundles,
     opening: course.opening && textOf(course.opening),
     parts: course.parts.map((part) => ({ ...part, lessons: part.lessons.map(textOf) })),
     successors: new Map(

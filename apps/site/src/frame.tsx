@@ -1,10 +1,11 @@
 import type { ReactNode } from "react";
 import { address } from "./address.ts";
 import { course } from "./content.ts";
-import { Mark } from "./mark.tsx";
+import { Logo } from "./logo.tsx";
 import { otherPages, otherPagesOf } from "./pages.ts";
 import { Search } from "./search/search.tsx";
 import { ThemeChoice } from "./theme-choice.tsx";
+import { isInThisRepository } from "./this-repository.ts";
 
 /** The frame of every page: a link that skips the header, the header, and the footer. `path` is the address of the page. */
 export async function Frame({
@@ -16,10 +17,11 @@ export async function Frame({
   title: string;
   children: ReactNode;
 }) {
-  const { title: name, repository, reportUrl, textLicense, data } = await course();
+  const { title: name, repository, reportUrl, textLicense, theme, data } = await course();
   const pages = otherPagesOf(data);
   /** The address of the front page, if the site has several courses. */
   const allCourses = process.env["LIGHTCONE_ALL_COURSES"];
+  const code = isInThisRepository({ repository }) ? "code MIT, " : "";
   const report = reportUrl
     ?.replaceAll("{title}", encodeURIComponent(`Mistake in “${title}”`))
     .replaceAll("{path}", encodeURIComponent(path));
@@ -30,7 +32,7 @@ export async function Frame({
       </a>
       <header className="site-header">
         <a className="home" href={address("/")}>
-          <Mark />
+          <Logo {...theme} />
           <span>{name}</span>
         </a>
         <Search base={address("/").slice(0, -1)} />
@@ -71,7 +73,7 @@ export async function Frame({
           )}
           <li>
             <a href={address("/licenses/")}>
-              {textLicense === undefined ? "Licenses" : `Licenses: code MIT, text ${textLicense.name}`}
+              {textLicense === undefined ? "Licenses" : `Licenses: ${code}text ${textLicense.name}`}
             </a>
           </li>
         </ul>

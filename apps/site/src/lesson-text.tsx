@@ -12,6 +12,7 @@ import { exerciseData, questionData } from "./exercise-data.ts";
 import { generated } from "./generated.ts";
 import { boundTo, LessonReferences } from "./lesson-references.tsx";
 import { memory } from "./memory.ts";
+import { ownElements } from "./own-components/own-elements.tsx";
 import { packageVersions } from "./package-versions.ts";
 import { lessonPath } from "./pages.ts";
 
@@ -76,6 +77,7 @@ export async function LessonText({
       {children}
     </grammar.Exercise>
   );
+  const own = await ownElements(lesson);
   const evaluate = new Function("React", "ReactDOM", "_jsx_runtime", code) as Evaluate;
   const { default: Text } = evaluate(React, ReactDOM, runtime);
   return (
@@ -94,6 +96,7 @@ export async function LessonText({
       urls={{ sandbox, doors }}
       tellsOfWork={!isOpening}
     >
+      {own.style}
       <div className={isOpening ? "opening" : "prose"}>
         {!isOpening && (
           <grammar.Objectives>
@@ -109,6 +112,7 @@ export async function LessonText({
             {
               ...grammar,
               ...boundTo(data),
+              ...own.elements,
               Cell: BoundCell,
               Choice: isOpening ? grammar.ChoiceButtons : grammar.Choice,
               Exercise: BoundExercise,

@@ -1,16 +1,7 @@
 import type { LessonIR } from "@lightcone/lessons";
 import { fileOf, type ReadCourse } from "./content.ts";
+import { mediaType } from "./media-type.ts";
 import { lessonPath } from "./pages.ts";
-
-const types: Readonly<Record<string, string>> = {
-  avif: "image/avif",
-  gif: "image/gif",
-  jpeg: "image/jpeg",
-  jpg: "image/jpeg",
-  png: "image/png",
-  svg: "image/svg+xml",
-  webp: "image/webp",
-};
 
 const textsOf = ({ opening, parts }: Pick<ReadCourse, "opening" | "parts">): readonly LessonIR[] => [
   ...(opening === null ? [] : [opening]),
@@ -33,6 +24,5 @@ export async function pictureIn(course: ReadCourse, slug: string, path: string) 
   const lesson = textsOf(course).find((text) => text.slug === slug);
   if (!lesson?.pictures.some((picture) => picture.path === path)) return null;
   const content = await fileOf(lesson, path);
-  const ending = /\.(\w+)$/.exec(path)?.[1]?.toLowerCase() ?? "";
-  return content && { content, type: types[ending] ?? "application/octet-stream" };
+  return content && { content, type: mediaType(path) };
 }

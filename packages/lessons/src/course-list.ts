@@ -23,7 +23,9 @@ const schema = z.strictObject(
     title: text('Write `"title"`, the name of the site.'),
     description: text('Write `"description"`, one sentence about the site.').optional(),
     courses: z
-      .array(z.string({ error: aName }).regex(/^[a-z0-9]+(?:-[a-z0-9]+)*$/, { error: aName }), { error: aList })
+      .array(z.string({ error: aName }).regex(/^[a-z0-9]+(?:-[a-z0-9]+)*$/, { error: aName }), {
+        error: aList,
+      })
       .min(1, { error: aList }),
   },
   { error: "Write one object with title and courses." },
@@ -35,7 +37,8 @@ export async function loadCourseList(path: string, shownAs?: string): Promise<Lo
   const file = folder.nameOf("courses.json");
   if (await folder.hasFile("course.json")) {
     const message = "this folder has both courses.json and course.json";
-    const hint = "Move course.json and the other files of its course into a folder, and list that folder here.";
+    const hint =
+      "Move course.json and the other files of its course into a folder, and list that folder here.";
     return { ok: false, problems: [{ file, line: 1, column: 1, message, hint }] };
   }
   const json = await textOf(folder, "courses.json");
@@ -50,7 +53,10 @@ export async function loadCourseList(path: string, shownAs?: string): Promise<Lo
     if (list.value.courses.indexOf(name) < i)
       report({ message: `"${name}" is listed twice`, hint: "Remove it here." });
     else if (!(await folder.hasFile(table)))
-      report({ message: `there is no file ${table}`, hint: "Correct the name of the folder, or remove it here." });
+      report({
+        message: `there is no file ${table}`,
+        hint: "Correct the name of the folder, or remove it here.",
+      });
     else {
       const contents = await textOf(folder, table);
       const read = contents.ok ? readCourse(contents.value, folder.nameOf(table)) : contents;

@@ -145,6 +145,7 @@ function keysAt(schema: z.ZodType, path: Path): string[] {
     if (here instanceof z.ZodObject) here = here.shape[String(step)];
     else if (here instanceof z.ZodArray) here = here.element;
     else if (here instanceof z.ZodRecord) here = here.valueType;
+    if (here instanceof z.ZodOptional) here = here.unwrap();
   }
   return here instanceof z.ZodObject ? Object.keys(here.shape) : [];
 }

@@ -1,5 +1,6 @@
 /** Elements of a lesson's text that the page could not show, or would show without a part of them. */
 import { visit } from "unist-util-visit";
+import { importedNames } from "./components/read-imports.ts";
 import { allElements, isBlock, isHtmlElement, isVoid } from "./element-names.ts";
 import type { MdxElement } from "./elements.ts";
 import type { LessonProblem } from "./ir.ts";
@@ -37,6 +38,7 @@ type Placed = { readonly position?: TreeNode["position"] };
 
 export function elementProblems(tree: Tree, file: string): LessonProblem[] {
   const problems: LessonProblem[] = [];
+  const imported = importedNames(tree);
   const inDrawings = new Set<TreeNode>();
   visit(tree, (node, _, parent) => {
     if ("name" in node && node.name === "svg") visit(node, (inner) => void inDrawings.add(inner));
@@ -46,7 +48,7 @@ export function elementProblems(tree: Tree, file: string): LessonProblem[] {
       problems.push({ file, line, column, message, hint });
     };
     const { name } = node;
-    if (name === null) return;
+    if (name === null || imported.includes(name)) return;
     if (Object.hasOwn(rules, name)) checkOwn(node, rules[name]!, parent, report);
     else if (!allElements.includes(name))
       checkHtml(node, name, { isInDrawing: inDrawings.has(node), parent }, report);

@@ -14,11 +14,12 @@ type Expression = { readonly type: string; readonly [property: string]: unknown 
 
 /**
  * Reads the attributes of an element: text, or in braces a number, a text, `true`, `false`, or a list of these. Reports values
- * that only the running page could compute, and attributes that occur twice.
+ * that only the running page could compute, and attributes that occur twice. `allowsObjects` adds objects and `null`.
  */
 export function readElement(
   element: MdxElement,
   file: string,
+  { allowsObjects = false } = {},
 ): Attributes & { readonly problems: readonly LessonProblem[] } {
   const values: Record<string, unknown> = {};
   const places: Record<string, Position> = {};
@@ -39,11 +40,12 @@ export function readElement(
       const [statement] = value.data?.estree?.body ?? [];
       const read = literal(
         statement?.type === "ExpressionStatement" ? (statement.expression as never) : null,
+        allowsObjects,
       );
       if (read === null) {
         report(
           `the value of \`${name}\` is computed`,
-          `Write a number, a text, \`true\`, \`false\` or a list of these in the braces: \`${name}={1}\`.`,
+          `Write a number, a text, \`true\`, \`false\`${allowsObjects ? ", an object" : ""} or a list of these in the braces: \`${name}={1}\`.`,
         );
       } else values[name] = read.value;
     }
@@ -52,9 +54,10 @@ export function readElement(
 }
 
 /** The value of a literal expression; null if it would have to be computed. */
-function literal(expression: Expression | null): { readonly value: unknown } | null {
+function literal(expression: Expression | null, allowsObjects = false): { readonly value: unknown } | null {
   switch (expression?.type) {
     case "Literal":
+      if (allowsObjects && expression["raw"] === "null") return { value: null };
       return ["number", "string", "boolean"].includes(typeof expression["value"])
         ? { value: expression["value"] }
         : null;
@@ -69,12 +72,26 @@ function literal(expression: Expression | null): { readonly value: unknown } | n
         : null;
     }
     case "ArrayExpression": {
-      const items = (expression["elements"] as readonly (Expression | null)[]).map(literal);
+      const items = (expression["elements"] as readonly (Expression | null)[]).map((item) =>
+        literal(item, allowsObjects),
+      );
       return items.every((item) => item !== null) ? { value: items.map(({ value }) => value) } : null;
+    }
+    case "ObjectExpression": {
+      const entries = (expression["properties"] as readonly Expression[]).map(entryOf);
+      return allowsObjects && entries.every((entry) => entry !== null)
+        ? { value: Object.fromEntries(entries) }
+        : null;
     }
     default:
       return null;
   }
+}
+
+/** The key and the value of a property; null if one of them would have to be computed. */
+function entryOf({ type, computed, key, value }: Expression): readonly [string, unknown] | null {
+  const read = type === "Property" && computed !== true ? literal(value as Expression, true) : null;
+  return read && [String((key as Expression)["name"] ?? (key as Expression)["value"]), read.value];
 }
 
 /** The advice for a number in quotes; null for other mistakes. */

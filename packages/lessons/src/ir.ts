@@ -1,4 +1,5 @@
 /** The parsed lesson, which the site and the `course` command use instead of the MDX text. */
+import type { LessonComponents } from "./components/types.ts";
 import type { LessonExercise, LessonQuestion } from "./exercises/types.ts";
 import type { Tree } from "./tree.ts";
 
@@ -113,6 +114,8 @@ export type LessonIR = {
   readonly mentions: readonly Mention[];
   readonly links: readonly LessonLink[];
   readonly pictures: readonly LessonPicture[];
+  /** Missing if the lesson imports no files. */
+  readonly components?: LessonComponents;
   readonly numbers: readonly ProseNumber[];
   /** The MDX body, without front matter. */
   readonly body: string;

@@ -2,6 +2,7 @@
  * Reads the folder of a course. The site and the `course` command both use this reader, so that `course check` reports
  * everything that would make a build of the site fail, in the same words.
  */
+import type { Bundle } from "./components/bundle.ts";
 import { courseProblems, nameProblems } from "./course-problems.ts";
 import { textsOf, type CourseLesson, readCourse } from "./course.ts";
 import { openFolder, type CourseFolder } from "./course-folder.ts";
@@ -15,7 +16,12 @@ import { parseLesson, type LessonReading } from "./parse-lesson.ts";
 import { placeNeeds } from "./order.ts";
 import type { Loaded } from "./problem.ts";
 import { readReferences, type References } from "./references.ts";
+import { readTheme, type Theme } from "./theme/read-theme.ts";
 
+export type { Asset } from "./assets.ts";
+export type { Bundle } from "./components/bundle.ts";
+export { standardColors } from "./theme/colors.ts";
+export type { Theme, ThemeFont } from "./theme/read-theme.ts";
 export { sitePages } from "./addresses.ts";
 export { loadCourseList, type CourseList } from "./course-list.ts";
 export { courseProblems, nameProblems } from "./course-problems.ts";
@@ -47,6 +53,10 @@ export type CourseReader = {
   lesson(entry: CourseLesson): Promise<Loaded<LessonIR>>;
   /** The bibliography, the glossary, the further reading and the recorded claims. A course may lack any of them. */
   references(): Promise<Loaded<References>>;
+  /** `theme.json`, with its files. A course may lack it. */
+  theme(): Promise<Loaded<Theme>>;
+  /** The components of the lessons that have been read and import any, by slug. */
+  readonly bundles: ReadonlyMap<string, Bundle>;
   /** The name of a file in messages, such as `content/course.json`. */
   nameOf(path: string): string;
   /** The path on this machine of a file that has this name in messages. */
@@ -63,6 +73,8 @@ export type WholeCourse = {
   /** The text of the home page, then the lessons in their order. */
   readonly texts: readonly LessonIR[];
   readonly references: References;
+  readonly theme: Theme;
+  readonly bundles: CourseReader["bundles"];
 };
 
 /** Opens the course in a folder. Nothing is read yet. `shownAs` is the folder in messages; by default, only its own name. */
@@ -74,6 +86,8 @@ export function openCourse(
   const folder = typeof place === "string" ? openFolder(place, shownAs) : place;
   const table = folder.nameOf("course.json");
   const lessons = new Map<string, Promise<Loaded<LessonIR>>>();
+  const bundles = new Map<string, Bundle>();
+  let theme: Promise<Loaded<Theme>> | undefined;
   let course: Promise<Loaded<Course>> | undefined;
   let references: Promise<Loaded<References>> | undefined;
 
@@ -105,9 +119,15 @@ export function openCourse(
     );
     if (!reading.ok) return reading;
     placeNeeds(reading.lesson, text);
-    const { pictures } = reading.lesson;
+    const { pictures, components } = reading.lesson;
     const found = await Promise.all(pictures.map((picture) => folder.hasFile(base + picture.path)));
     const problems = pictures.flatMap((picture, place) => (found[place] ? [] : [noPicture(file, picture)]));
+    if (components !== undefined) {
+      const { loadComponents } = await import("./components/load-components.ts"); // most courses need no bundler
+      const bundle = await loadComponents(folder, path, components);
+      if (bundle.ok) bundles.set(slug, bundle.value);
+      else problems.push(...bundle.problems);
+    }
     return problems.length === 0 ? { ok: true, value: reading.lesson } : { ok: false, problems };
   }
 
@@ -119,6 +139,8 @@ export function openCourse(
       return lesson;
     },
     references: () => (references ??= readReferences(folder)),
+    theme: () => (theme ??= readTheme(folder)),
+    bundles,
     folder: folder.path,
     nameOf: folder.nameOf,
     pathOf: folder.pathOf,
@@ -155,12 +177,19 @@ export async function loadWhole(reader: CourseReader, count = Infinity): Promise
   const course = firstLessons(table.value, count);
   const loaded = await Promise.all(textsOf(course).map(reader.lesson));
   const texts = loaded.flatMap((lesson) => (lesson.ok ? [lesson.value] : []));
+  const theme = await reader.theme();
   const problems = [
+    ...(theme.ok ? [] : theme.problems),
     ...loaded.flatMap((lesson) => (lesson.ok ? [] : lesson.problems)),
     ...texts.flatMap((lesson) => nameProblems(lesson, table.value, references.value)),
     ...courseProblems(course, texts, references.value, reader.nameOf),
   ];
-  return problems.length > 0
-    ? { ok: false, problems }
-    : { ok: true, value: { course, texts, references: references.value } };
+  // Lessons that share a component share its problems too.
+  const distinct = new Map(problems.map((problem) => [JSON.stringify(problem), problem]));
+  return problems.length > 0 || !theme.ok
+    ? { ok: false, problems: [...distinct.values()] }
+    : {
+        ok: true,
+        value: { course, texts, references: references.value, theme: theme.value, bundles: reader.bundles },
+      };
 }

@@ -58,6 +58,10 @@ const synonyms: Readonly<Record<string, string>> = {
   checkbox: "Toggle",
   select: "Choice",
   input: "Slider",
+  primary: "accent",
+  background: "paper",
+  foreground: "ink",
+  favicon: "icon",
 };
 
 /** The known name that was probably meant; null if every name differs in more than half of the letters. */

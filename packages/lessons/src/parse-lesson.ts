@@ -1,4 +1,5 @@
 import { readCells } from "./cells.ts";
+import { readComponents } from "./components/read-components.ts";
 import type { ExerciseFiles } from "./exercises/exercise-files.ts";
 import { readExercises } from "./exercises/read-exercises.ts";
 import { formerAnchorProblems } from "./former-anchors.ts";
@@ -48,6 +49,7 @@ export function parseLesson(
   const asked = readExercises(tree, rest, { file, cells, files });
   const { mentions, problems: inMentions } = readMentions(tree, file);
   const { pictures, problems: inPictures } = readPictures(tree, file);
+  const { components, problems: inComponents } = readComponents(tree, file);
   const { formerAnchors = {} } = frontMatter ?? {};
   const parts = { headings, formerAnchors, cells, ...asked };
   const problems = [...inFrontMatter, ...inFences];
@@ -60,6 +62,7 @@ export function parseLesson(
       ...asked.problems,
       ...inMentions,
       ...inPictures,
+      ...inComponents,
       ...formulaProblems(tree, file),
     );
     const anchors = anchorsOf(parts);
@@ -79,6 +82,7 @@ export function parseLesson(
     mentions,
     links: readLinks(tree),
     pictures,
+    ...(components && { components }),
     numbers: proseNumbers(tree),
     body,
     tree,

@@ -13,7 +13,9 @@ test("text that MDX reads as code is reported before a page fails because of it"
     "2:5 there is no element `Two`",
     "1:9 MDX reads text in braces as code, and `a` is not defined",
   ]);
-  expect(problemsOf('import x from "./x.ts"')).toEqual(["1:1 the text of a lesson cannot import modules"]);
+  expect(problemsOf('import x from "x"')).toEqual([
+    "1:1 the text of a lesson can import only components from files of the course",
+  ]);
 });
 
 test("code that the page can evaluate is accepted", () => {

@@ -1,4 +1,5 @@
 import { visit } from "unist-util-visit";
+import { importedNames, importsFile } from "./components/read-imports.ts";
 import { readElsewhere } from "./element-names.ts";
 import type { LessonProblem, Position } from "./ir.ts";
 import { didYouMean } from "./nearest.ts";
@@ -9,12 +10,14 @@ import type { Tree } from "./tree.ts";
  * The names in a lesson's text that would stop its page from being rendered: unknown elements, such as `<Note>`, and unknown
  * names in braces, such as `{a, b}`. Both are easily written by accident, and MDX finds them only when the page is rendered.
  */
-export function unknownNames(tree: Tree, elements: readonly string[], file: string): LessonProblem[] {
+export function unknownNames(tree: Tree, standard: readonly string[], file: string): LessonProblem[] {
+  const imported = importedNames(tree);
+  const elements = [...standard, ...imported];
   const problems: LessonProblem[] = [];
   const names: { readonly used: readonly string[]; readonly at: Position }[] = [];
   const bound = new Set<string>();
   const element = (name: string, { line, column }: Position) => {
-    if (!/^[A-Z]/.test(name) || elements.includes(name)) return;
+    if (!/^[A-Z]/.test(name) || elements.includes(name) || imported.includes(name.split(".")[0]!)) return;
     const hint = `${didYouMean(name, elements)}If this is text, write \`\\<\` for the angle bracket.`;
     problems.push({ file, line, column, message: `there is no element \`${name}\``, hint });
   };
@@ -26,6 +29,17 @@ export function unknownNames(tree: Tree, elements: readonly string[], file: stri
       for (const name of found.bound) bound.add(name);
       names.push({ used: found.used, at });
       for (const name of found.elements) element(name, at);
+      const own = [...found.used, ...found.elements].find(
+        (name) => /^[A-Z]/.test(name) && imported.includes(name),
+      );
+      if (own === undefined) return;
+      const hint = `Write \`<${own} />\` directly in the text, or move this code into a component.`;
+      problems.push({
+        file,
+        ...at,
+        message: `code in a lesson's text cannot use the component \`${own}\``,
+        hint,
+      });
     };
     if (node.type === "mdxFlowExpression" || node.type === "mdxTextExpression") {
       const [statement] = (node.data?.estree?.body ?? []) as unknown as readonly CodeNode[];
@@ -43,13 +57,22 @@ export function unknownNames(tree: Tree, elements: readonly string[], file: stri
       const hint = "Remove `export default`: the text itself is what the page shows.";
       problems.push({ file, ...at, message: "this would replace the text of the lesson", hint });
     }
-    if (node.type === "mdxjsEsm" && node.data?.estree?.body.some((part) => "source" in part && part.source)) {
-      const hint = "Import it in a cell. If this is prose, begin the line with another word.";
-      problems.push({ file, ...at, message: "the text of a lesson cannot import modules", hint });
+    if (
+      node.type === "mdxjsEsm" &&
+      node.data?.estree?.body.some((part) => "source" in part && part.source && !importsFile(part))
+    ) {
+      const hint =
+        "Import a package in a cell or in a component. The path of a component begins with `./` or `../`.";
+      problems.push({
+        file,
+        ...at,
+        message: "the text of a lesson can import only components from files of the course",
+        hint,
+      });
     }
     if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
     if (node.name !== null) element(node.name, at);
-    if (readElsewhere.some((name) => name === node.name)) return;
+    if ([...readElsewhere, ...imported].some((name) => name === node.name)) return;
     for (const attribute of node.attributes) {
       if (attribute.type === "mdxJsxExpressionAttribute") read(attribute.data?.estree);
       else if (typeof attribute.value === "object") read(attribute.value?.data?.estree);
@@ -83,6 +106,7 @@ function namesIn(program: CodeNode | null | undefined): Names {
     }
     for (const [key, child] of Object.entries(node)) {
       const isLabel =
+        (node.type === "ImportSpecifier" && key === "imported") ||
         (node.type === "MemberExpression" && key === "property") ||
         (node.type === "Property" && key === "key");
       if (isLabel && node["computed"] !== true) continue;

@@ -4,6 +4,7 @@ import { ClaimList } from "../../src/claim-list.tsx";
 import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
 import { otherPages } from "../../src/pages.ts";
+import { isInThisRepository } from "../../src/this-repository.ts";
 
 export const metadata = otherPages["/claims/"];
 
@@ -18,10 +19,24 @@ export default async function Claims() {
         <h1>Claims and their checks</h1>
         <p>
           The course does not just repeat published results but computes them again: {claims.length} claims
-          with {figures} figures. To compute them on your machine, run <code>npm run reproduce</code>. With
-          your own parameters, run <code>npm run reproduce -- wars --n 5</code>. The tests of the course fail
-          if a claim no longer holds. A few figures{" "}
-          <a href={address("/does-not-reproduce/")}>do not reproduce</a>, and their claims say so.
+          with {figures} figures. To compute them on your machine, run{" "}
+          {isInThisRepository(read) ? (
+            <>
+              <code>npm run reproduce</code>. With your own parameters, run{" "}
+              <code>npm run reproduce -- wars --n 5</code>
+            </>
+          ) : (
+            <>
+              <code>npx lightcone reproduce</code> in the folder of the course
+            </>
+          )}
+          . The tests of the course fail if a claim no longer holds.{" "}
+          {claims.some(({ doesNotReproduce }) => doesNotReproduce) && (
+            <>
+              A few figures <a href={address("/does-not-reproduce/")}>do not reproduce</a>, and their claims
+              say so.
+            </>
+          )}
         </p>
         <p>
           A check with “1,000 seeds” is a sample, so it may have missed an exception. An “exhaustive” check

@@ -5,8 +5,8 @@ export const dynamic = "force-dynamic";
 const line = "-".repeat(78);
 
 /** The full text of every license, ours first. The licenses require this for copies of the packages. */
-export function GET() {
-  const { ours, packages } = readNotices();
+export async function GET() {
+  const { ours, packages } = await readNotices();
   const notices = packages.map(
     ({ name, version, license, text }) => `${line}\n${name} ${version} (${license})\n${line}\n\n${text}`,
   );

@@ -3,29 +3,38 @@ import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
 import { readNotices } from "../../src/notices.ts";
 import { otherPages } from "../../src/pages.ts";
+import { isInThisRepository } from "../../src/this-repository.ts";
 
 export const metadata = otherPages["/licenses/"];
 
 export default async function Licenses() {
-  const { textLicense } = await course();
+  const { textLicense, repository } = await course();
+  const { packages } = await readNotices();
   return (
     <Frame path="/licenses/" title="Licenses">
       <div className="plain">
         <h1>Licenses</h1>
-        {textLicense === undefined ? (
-          <p>
-            The <strong>program</strong> that shows this course, and the protocols that its cells import, are
-            under the MIT license: use them for any purpose, and keep the notice. The lessons belong to their
-            authors.
-          </p>
-        ) : (
-          <p>
-            The <strong>code</strong> of the course, in its cells and around them, is under the MIT license:
-            use it for any purpose, and keep the notice. The <strong>text and figures</strong> of the lessons
-            are under <a href={textLicense.url}>{textLicense.name}</a>
-            {textLicense.summary === undefined ? "" : `: ${textLicense.summary}`}.
-          </p>
-        )}
+        <p>
+          {isInThisRepository({ repository }) ? (
+            <>
+              The <strong>code</strong> of the course, in its cells and around them, is under the MIT license:
+              use it for any purpose, and keep the notice.
+            </>
+          ) : (
+            <>
+              The <strong>program</strong> that shows this course, and the protocols that come with it, are
+              under the MIT license: use them for any purpose, and keep the notice. The lessons belong to
+              their authors.
+            </>
+          )}{" "}
+          {textLicense !== undefined && (
+            <>
+              The <strong>text and figures</strong> of the lessons are under{" "}
+              <a href={textLicense.url}>{textLicense.name}</a>
+              {textLicense.summary === undefined ? "" : `: ${textLicense.summary}`}.
+            </>
+          )}
+        </p>
         <h2>Third-party packages</h2>
         <p>
           The site contains these packages, or parts of them. Their full licenses are in{" "}
@@ -40,8 +49,8 @@ export default async function Licenses() {
             </tr>
           </thead>
           <tbody>
-            {readNotices().packages.map(({ name, version, license }) => (
-              <tr key={name}>
+            {packages.map(({ name, version, license }) => (
+              <tr key={name + version}>
                 <td>{name}</td>
                 <td>{version}</td>
                 <td>{license}</td>

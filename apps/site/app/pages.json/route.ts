@@ -1,3 +1,4 @@
+import { assetPath, assetsOf } from "../../src/assets.ts";
 import { course } from "../../src/content.ts";
 import { movedPages } from "../../src/moved.tsx";
 import { pagesOf } from "../../src/pages.ts";
@@ -19,6 +20,7 @@ export async function GET(): Promise<Response> {
       "/cards/course.png",
       ...cards,
       ...picturesOf(read),
+      ...new Set(assetsOf(read).map(assetPath)),
     ];
     return Response.json({ pages: [...pagesOf(read), ...movedPages(read)], files });
   } catch (error) {

@@ -10,7 +10,9 @@ export async function problemsBetween(reader: CourseReader): Promise<readonly Pr
   const loaded = await Promise.all(textsOf(course.value).map(reader.lesson));
   const texts = loaded.flatMap((lesson) => (lesson.ok ? [lesson.value] : []));
   const isComplete = texts.length === loaded.length; // an unreadable lesson may cite any work
+  const theme = await reader.theme();
   return [
+    ...(theme.ok ? [] : theme.problems),
     ...courseProblems(course.value, texts, references.value, reader.nameOf),
     ...(isComplete ? uncitedWorks(texts, references.value, reader.nameOf) : []),
   ];

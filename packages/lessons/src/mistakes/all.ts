@@ -1,5 +1,6 @@
 /** All mistakes, by the part of a course in which they are. */
 import { cells } from "./cells.ts";
+import { components } from "./components.ts";
 import { course } from "./course.ts";
 import { elements } from "./elements.ts";
 import { exercises } from "./exercises.ts";
@@ -11,6 +12,7 @@ import { metadata } from "./metadata.ts";
 import { questions } from "./questions.ts";
 import { references } from "./references.ts";
 import { syntax } from "./syntax.ts";
+import { theme } from "./theme.ts";
 
 export const mistakes = {
   syntax,
@@ -25,4 +27,6 @@ export const mistakes = {
   course,
   references,
   files,
+  theme,
+  components,
 } as const;

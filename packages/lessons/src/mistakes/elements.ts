@@ -101,7 +101,7 @@ export const elements: readonly Mistake[] = [
     broken: 'import { chunk } from "lodash"',
     fixed: "Text.",
     message:
-      "7:1 the text of a lesson cannot import modules — Import it in a cell. If this is prose, begin the line with another word.",
+      "7:1 the text of a lesson can import only components from files of the course — Import a package in a cell or in a component. The path of a component begins with `./` or `../`.",
   },
   {
     name: "an unknown work",

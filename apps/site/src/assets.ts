@@ -1,0 +1,12 @@
+import type { Asset, WholeCourse } from "@lightcone/lessons/load";
+import { address } from "./address.ts";
+
+export const assetPath = ({ name }: Asset) => `/assets/${name}` as const;
+export const assetAddress = (asset: Asset): string => address(assetPath(asset));
+
+/** The files of a course's theme and components. A file with several uses occurs several times. */
+export const assetsOf = ({ theme, bundles }: Pick<WholeCourse, "theme" | "bundles">): readonly Asset[] =>
+  [
+    ...[theme.logo, theme.darkLogo, theme.icon, ...theme.fonts.map(({ file }) => file)],
+    ...[...bundles.values()].flatMap(({ script, style, fonts }) => [script, style, ...fonts]),
+  ].filter((asset) => asset !== null);

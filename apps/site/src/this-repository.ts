@@ -1,0 +1,5 @@
+import type { Course } from "@lightcone/lessons";
+
+/** Whether a course's sources are in this repository. Only then may pages say that its scripts and its license apply to the course. */
+export const isInThisRepository = ({ repository }: Pick<Course, "repository">): boolean =>
+  repository === "https://github.com/lightcone-course/lightcone";

@@ -1,0 +1,34 @@
+import type { CourseFolder } from "../course-folder.ts";
+import type { LessonProblem } from "../ir.ts";
+import type { Loaded } from "../problem.ts";
+import { bundleOf, type Bundle, type FoundImport } from "./bundle.ts";
+import { findFile } from "./course-files-plugin.ts";
+import { tryComponents } from "./try-components.ts";
+import type { LessonComponents } from "./types.ts";
+
+/** The last trial of each lesson. It is repeated only if the lesson or its bundle has changed. */
+const trials = new WeakMap<LessonComponents, { bundle: Bundle; problems: readonly LessonProblem[] }>();
+
+/** Bundles and tries the components of the lesson whose file has this path in the course. */
+export async function loadComponents(
+  folder: CourseFolder,
+  path: string,
+  components: LessonComponents,
+): Promise<Loaded<Bundle>> {
+  const file = folder.nameOf(path);
+  const imports: FoundImport[] = [];
+  const missing: LessonProblem[] = [];
+  for (const { source, names, position } of components.imports) {
+    const found = await findFile(folder, path, source);
+    if (typeof found === "string") imports.push({ path: found, names, place: { file, ...position } });
+    else missing.push({ file, ...position, ...found });
+  }
+  if (missing.length > 0) return { ok: false, problems: missing };
+  const made = await bundleOf(folder, imports);
+  if (!made.ok) return made;
+  const [bundle, last] = [made.value, trials.get(components)];
+  const problems =
+    last?.bundle === bundle ? last.problems : tryComponents(bundle, components, { file, folder });
+  trials.set(components, { bundle, problems });
+  return problems.length > 0 ? { ok: false, problems } : made;
+}
