@@ -1,7 +1,9 @@
+import { graded } from "./graded.ts";
 import type { Mistake } from "./mistake.ts";
 import { exercise, head, lesson, task } from "./texts.ts";
 
 export const exercises: readonly Mistake[] = [
+  ...graded,
   {
     name: "an exercise without a folder",
     broken: task,
@@ -158,7 +160,7 @@ export const exercises: readonly Mistake[] = [
     broken: exercise({}, task.replace("title", "titel")),
     fixed: exercise({}),
     message:
-      "7:21 `Exercise` has no attribute `titel` — Did you mean `title`? Possible names are id, title, seed, budget and formerIds.",
+      "7:21 `Exercise` has no attribute `titel` — Did you mean `title`? Possible names are id, title, seed, budget, formerIds and graded.",
   },
   {
     name: "an exercise without an id",
