@@ -48,9 +48,9 @@ type Remembered = { readonly found: readonly TypeProblem[]; readonly testimony: 
 
 /**
  * A compiler that reads each file once, even if it checks many lessons. With a memory, it does not start at all for cells that it
- * has checked before, as long as the files that they import are the same.
+ * has checked before, as long as the files that they import are the same. `onTestimony` learns these files for each notebook.
  */
-export function createTypeCheck(answers?: Memory): TypeCheck {
+export function createTypeCheck(answers?: Memory, onTestimony?: (testimony: Testimony) => void): TypeCheck {
   const memory = answers?.about(["type-check"]);
   const disk = callWitness();
   let previous: ts.Program | undefined;
@@ -68,7 +68,10 @@ export function createTypeCheck(answers?: Memory): TypeCheck {
     const own = entriesOf(findCourse(folder) ?? folder);
     const question = { types: [...files], own: [...own] };
     const known = memory?.recall(question) as Remembered | undefined;
-    if (known !== undefined && disk.confirms(known.testimony)) return known.found;
+    if (known !== undefined && disk.confirms(known.testimony)) {
+      onTestimony?.(known.testimony);
+      return known.found;
+    }
 
     if (previous?.getSourceFile(globalsPath(folder)) === undefined) {
       // Otherwise the record of each lesson would name the folders of all lessons before it.
@@ -78,6 +81,7 @@ export function createTypeCheck(answers?: Memory): TypeCheck {
     previous = openProgram({ roots: [...files.keys()], files, modules: own, disk, previous }).program;
     const found = [...problemsOf(loadCompiler(), previous, modules), ...clashes(previous, notebook, folder)];
     memory?.remember(question, { found, testimony: disk.testimony() } satisfies Remembered);
+    onTestimony?.(disk.testimony());
     return found;
   };
 }

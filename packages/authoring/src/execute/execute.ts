@@ -26,6 +26,8 @@ export type ExecuteOptions = {
   readonly memory?: Memory | undefined;
   /** How to divide long work of a cell, such as a sweep. The results do not depend on it. */
   readonly division?: Partial<Division>;
+  /** Keeps the threads for later calls with the same options. The caller ends them. */
+  readonly lanes?: Lane[] | undefined;
 };
 
 export type Division = Pick<DividedOptions, "eventsPerPart"> & {
@@ -58,7 +60,8 @@ export async function execute(asked: readonly RunRequest[], options: ExecuteOpti
   const memoryOf = ({ memory }: ExecuteOptions, request: RunRequest) =>
     memory?.about(codeBehindCells(request, memory.modules));
   const { sideBySide = availableParallelism() } = options.division ?? {};
-  const lanes = Array.from({ length: sideBySide }, () => new Lane(options));
+  const { lanes = [] } = options;
+  while (lanes.length < sideBySide) lanes.push(new Lane(options));
   const begunAt = performance.now();
   try {
     // A chain needs only shorter ones, so chains of equal length can run at the same time.
@@ -92,7 +95,7 @@ export async function execute(asked: readonly RunRequest[], options: ExecuteOpti
       await Promise.all(helpers);
     }
   } finally {
-    await Promise.all(lanes.map((lane) => lane.end()));
+    if (options.lanes === undefined) await Promise.all(lanes.map((lane) => lane.end()));
   }
   return requests.map((request) => results.get(request)!);
 }
@@ -101,7 +104,7 @@ export async function execute(asked: readonly RunRequest[], options: ExecuteOpti
 const hasBroken = ({ error }: CellResult): boolean => isStall(error) || error?.kind === "crashed";
 
 /** Runs chains one after another. It starts its threads when it needs them, and replaces them if a chain has broken them. */
-class Lane {
+export class Lane {
   private readonly options: ExecuteOptions;
   private threads: Threads | null = null;
 
