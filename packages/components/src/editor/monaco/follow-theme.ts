@@ -16,6 +16,7 @@ const colors: Readonly<Record<string, string>> = {
   "editorSuggestWidget.background": "--paper",
   "editorSuggestWidget.foreground": "--ink",
   "editorSuggestWidget.highlightForeground": "--accent",
+  "editorSuggestWidget.focusHighlightForeground": "--accent",
   "editorSuggestWidget.selectedBackground": "--rule",
   "editorSuggestWidget.selectedForeground": "--ink",
   "input.background": "--paper",
