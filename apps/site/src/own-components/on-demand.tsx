@@ -1,5 +1,8 @@
 "use client";
-import { lazy } from "react";
-
 /** Every lesson loads this module, so it contains nothing else. */
-export const OnDemand = lazy(() => import("./own-component.tsx"));
+import { type ComponentProps, lazy } from "react";
+
+const Own = lazy(() => import("./own-component.tsx"));
+
+/** The browser gets each export of a client module as a lazy component, and React rejects one that is lazy twice. */
+export const OnDemand = (props: ComponentProps<typeof Own>) => <Own {...props} />;
