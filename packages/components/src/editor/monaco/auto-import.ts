@@ -27,11 +27,15 @@ async function provideCompletionItems(
   const exported = await doors?.exports().catch(() => null);
   if (exported == null || model.isDisposed()) return { suggestions: [] };
   const before = model.getLineContent(lineNumber).slice(0, column - 1);
+  const lesson = cellAt(model.uri)?.project.of.cells() ?? [];
+  // A new import is written like those of the lesson.
+  const hasOldNames = lesson.some(({ source }) => /["']@lightcone\//.test(source));
+  const written = (module: string) => (hasOldNames ? module : publicName(module));
 
   const specifier = /\b(?:from|import)\s*["']([^"']*)$/.exec(before)?.[1];
   if (specifier !== undefined) {
     const range = new monaco.Range(lineNumber, column - specifier.length, lineNumber, column);
-    const names = Object.keys(exported).map((name) => (specifier.startsWith("@") ? name : publicName(name)));
+    const names = Object.keys(exported).map((name) => (specifier.startsWith("@") ? name : written(name)));
     return { suggestions: names.map((name) => moduleItem(name, range)) };
   }
   const word = /(?:^|[^\w$.'"`/])([A-Za-z_$][\w$]*)$/.exec(before)?.[1];
@@ -39,15 +43,11 @@ async function provideCompletionItems(
   const range = new monaco.Range(lineNumber, column - word.length, lineNumber, column);
   const has = importedNames(model.getValue());
   const isNew = ({ name }: Exported) => !has.has(name);
-  const lesson = cellAt(model.uri)?.project.of.cells() ?? [];
   /** Names that the reader is likely to mean come first: those of packages that the lesson uses, then of whole packages. */
   const rankOf = (module: string) => {
     const isUsed = lesson.some(({ source }) => source.includes(`${publicName(module)}"`));
     return isUsed ? 0 : module.split("/").length;
   };
-  // A new import is written like those of the lesson.
-  const hasOldNames = lesson.some(({ source }) => /["']@lightcone\//.test(source));
-  const written = (module: string) => (hasOldNames ? module : publicName(module));
   return {
     suggestions: Object.entries(exported).flatMap(([module, names]) =>
       names
