@@ -26,14 +26,6 @@ export function readComponents(
       const hint = "Export this part under a name of its own, and import that.";
       problems.push({ file, line, column, message: "the name of a component cannot contain a dot", hint });
     }
-    if (isElement(node) && (node.name === "Quiz" || node.name === "Predict"))
-      for (const { name, position } of usesIn(children)) {
-        const words = {
-          message: `\`${name}\` cannot be inside a question`,
-          hint: `Put it before \`<${node.name}>\`.`,
-        };
-        problems.push({ file, ...position, ...words });
-      }
     return [{ tag: isParagraph ? "p" : node.type === "list" ? "ul" : "span", children }];
   }
 

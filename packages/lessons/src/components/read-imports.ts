@@ -1,4 +1,5 @@
 /** The imports of components in a lesson's text. */
+import { visit } from "unist-util-visit";
 import { allElements } from "../element-names.ts";
 import type { LessonProblem } from "../ir.ts";
 import type { Tree, TreeNode } from "../tree.ts";
@@ -12,8 +13,12 @@ type Import = Extract<Statement, { type: "ImportDeclaration" }>;
 export const importsFile = (statement: Statement): boolean =>
   statement.type === "ImportDeclaration" && /^\.\.?\//.test(String(statement.source.value));
 
-const modulesOf = (tree: Tree): readonly Module[] =>
-  tree.children.flatMap((node) => (node.type === "mdxjsEsm" ? (node.data?.estree ?? []) : []));
+/** An import may also be between the tags of an element. */
+function modulesOf(tree: Tree): readonly Module[] {
+  const modules: Module[] = [];
+  visit(tree, "mdxjsEsm", ({ data }) => void (data?.estree && modules.push(data.estree)));
+  return modules;
+}
 
 const importsOf = (tree: Tree): readonly Import[] =>
   modulesOf(tree).flatMap(({ body }) => body.filter((statement) => statement.type === "ImportDeclaration"));

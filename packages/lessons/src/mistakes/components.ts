@@ -6,6 +6,9 @@ const styled = (css: string) => ({
   "lessons/clocks/dial.css": css,
 });
 
+const quiz = (question: string) =>
+  `<Quiz id="q">\n\n${question}\n\n- [x] One\n\n  Yes.\n\n- [ ] Two\n\n  No.\n\n</Quiz>`;
+
 export const components: readonly Mistake[] = [
   {
     name: "a misspelled file",
@@ -99,6 +102,13 @@ export const components: readonly Mistake[] = [
     fixed: withDial(),
     message:
       "9:1 code in a lesson's text cannot use the component `Dial` — Write `<Dial />` directly in the text, or move this code into a component.",
+  },
+  {
+    name: "a component in a question",
+    broken: withDial({ text: quiz("Which? <Dial />") }),
+    fixed: withDial({ text: `<Dial />\n\n${quiz("Which?")}` }),
+    message:
+      "11:8 `Dial` cannot be inside a question — Write only Markdown, `<Cite>`, `<Term>` and `<Claim>` between the tags of a question.",
   },
   {
     name: "a syntax error",
