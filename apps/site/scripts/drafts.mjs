@@ -19,7 +19,8 @@ export const isExport = (folder) =>
  * Writes a site to `out`. If only the place has changed since the last build, the draft of that build is rewritten. A build for the
  * same place always renders, because a course may import files outside of its folder, whose changes this function does not see.
  * @param {{ folder: string, out: string } & import("./place-draft.mjs").Place} site
- * @param {(draft: string) => Promise<unknown>} render Writes the draft to a folder. If it rejects, `out` stays as it is.
+ * @param {(draft: string, earlier: string) => Promise<unknown>} render Writes the draft to a folder; `earlier` may hold the last one.
+ *   If it rejects, `out` stays as it is.
  * @returns {Promise<"rendered" | "rewritten">}
  */
 export async function buildFromDraft({ out, basePath = "", origin, ...site }, render) {
@@ -39,8 +40,9 @@ export async function buildFromDraft({ out, basePath = "", origin, ...site }, re
     const last = JSON.parse(await readFile(note, "utf8").catch(() => "{}"));
     const isMove = last.sources === now.sources && last.place !== now.place;
     if (!isMove) {
-      await rm(taken, { recursive: true, force: true });
-      await render(draft);
+      const earlier = join(own, "earlier");
+      if (existsSync(draft)) await rename(draft, earlier);
+      await render(draft, earlier);
     }
     await placeDraft(draft, out, { basePath, origin });
     await writeFile(note, JSON.stringify(now));

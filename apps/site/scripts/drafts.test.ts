@@ -101,3 +101,13 @@ test("titles stay text on the front page", () => {
   expect(html).toContain('<a href="/school/a/">&#60;b&#62;</a>');
   expect(html).not.toContain("<b>");
 });
+
+test("only an unchanged file gets the compressed copies of an earlier build", async () => {
+  await mkdir(join(folder, "out"));
+  for (const [name, text] of Object.entries({ "same.js": "old", "changed.js": "new" })) {
+    for (const ending of ["", ".br", ".gz"]) await writeFile(join(folder, name + ending), "old");
+    await writeFile(join(folder, "out", name), text);
+  }
+  await compressFolder(join(folder, "out"), [folder]);
+  expect([await read("same.js.gz"), gunzipSync(await read("changed.js.gz"))].map(String)).toEqual(["old", "new"]);
+});

@@ -2,6 +2,7 @@
 /** The exports that `lightcone build` makes: of one course, or of several with a front page. */
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
+import { compressFolder } from "./compress.mjs";
 import { draftPlace } from "./draft-place.mjs";
 import { buildFromDraft } from "./drafts.mjs";
 import { exportCourse as renderCourse } from "./export-course.mjs";
@@ -13,7 +14,7 @@ import { formatHeaders, headerRules, parseHeaders } from "./headers.mjs";
 
 /** Exports the site of a course to a folder, which is replaced only if the course has no mistakes. @param {Export} course */
 export const exportCourse = (course) =>
-  buildFromDraft(withDefaults(course), (out) => renderCourse({ ...course, ...draftPlace, out }));
+  buildFromDraft(withDefaults(course), (out, earlier) => renderDraft({ ...course, ...draftPlace, out }, [earlier]));
 
 /**
  * Exports each course of a list under its name, and the front page.
@@ -21,11 +22,12 @@ export const exportCourse = (course) =>
  * @param {import("./front-page.mjs").CourseList} list
  */
 export const exportCourses = (site, list) =>
-  buildFromDraft(withDefaults(site), async (draft) => {
+  buildFromDraft(withDefaults(site), async (draft, earlier) => {
     /** @type {string[]} */
     const mistakes = [];
-    for (const { name } of list.courses)
-      await renderCourse({
+    const first = join(draft, list.courses[0]?.name ?? "");
+    for (const { name } of list.courses) {
+      const course = {
         ...site,
         folder: join(site.folder, name),
         shownAs: posix.join(site.shownAs ?? "", name),
@@ -33,10 +35,20 @@ export const exportCourses = (site, list) =>
         origin: draftPlace.origin,
         basePath: `${draftPlace.basePath}/${name}`,
         allCourses: `${draftPlace.basePath}/`,
-      }).catch(({ message }) => mistakes.push(message));
+      };
+      await renderDraft(course, [join(earlier, name), first]).catch(({ message }) => mistakes.push(message));
+    }
     if (mistakes.length > 0) throw new Error(mistakes.join("\n\n"));
     await joinCourses(draft, list);
   });
+
+/**
+ * Compressing the scripts takes half of a small course's build, so this step takes the copies of similar exports.
+ * @param {Export} course
+ * @param {string[]} similar
+ */
+const renderDraft = (course, similar) =>
+  renderCourse(course, (step, work) => (step === "compressed copies" ? compressFolder(course.out, similar) : work()));
 
 /** @param {Export} site */
 const withDefaults = (site) => ({

@@ -13,6 +13,7 @@ import { made, root } from "../src/places.mjs";
 import { writeBranch } from "../src/write-branch.mjs";
 import { closeBrowser, readCourse, runCell, visit } from "./browser.mjs";
 import { checkManifest, checkTypes, compileProgram, runProgram } from "./entry-points.mjs";
+import { proveExtras } from "./extras.mjs";
 import { cloudflare, hosts } from "./hosts.mjs";
 import { unusedBlocks } from "./manual.mjs";
 import { withHost } from "./static-host.mjs";
@@ -60,6 +61,10 @@ const parts = {
         await step(`${name}, at ${base}/`, () =>
           publish({ terminal, base, remote: emptyFolder("host").path(), nginx: values.nginx }),
         );
+  },
+  async extras() {
+    const terminal = await tutorial();
+    await step("a theme, a component, a module and a graded exercise work", () => proveExtras(terminal));
   },
   async several() {
     const source = await tarball();
