@@ -27,7 +27,11 @@ export async function compressFolder(folder, similar = []) {
   // Node compresses in four threads. More files at once would only need more memory.
   const queue = waiting.values();
   const work = async () => {
-    for (const file of queue) await compressFile(join(folder, file), similar.map((other) => join(other, file)));
+    for (const file of queue)
+      await compressFile(
+        join(folder, file),
+        similar.map((other) => join(other, file)),
+      );
   };
   await Promise.all(Array.from({ length: 4 }, work));
 }

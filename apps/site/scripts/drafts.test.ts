@@ -109,5 +109,8 @@ test("only an unchanged file gets the compressed copies of an earlier build", as
     await writeFile(join(folder, "out", name), text);
   }
   await compressFolder(join(folder, "out"), [folder]);
-  expect([await read("same.js.gz"), gunzipSync(await read("changed.js.gz"))].map(String)).toEqual(["old", "new"]);
+  expect([await read("same.js.gz"), gunzipSync(await read("changed.js.gz"))].map(String)).toEqual([
+    "old",
+    "new",
+  ]);
 });

@@ -14,7 +14,9 @@ import { formatHeaders, headerRules, parseHeaders } from "./headers.mjs";
 
 /** Exports the site of a course to a folder, which is replaced only if the course has no mistakes. @param {Export} course */
 export const exportCourse = (course) =>
-  buildFromDraft(withDefaults(course), (out, earlier) => renderDraft({ ...course, ...draftPlace, out }, [earlier]));
+  buildFromDraft(withDefaults(course), (out, earlier) =>
+    renderDraft({ ...course, ...draftPlace, out }, [earlier]),
+  );
 
 /**
  * Exports each course of a list under its name, and the front page.
@@ -48,7 +50,9 @@ export const exportCourses = (site, list) =>
  * @param {string[]} similar
  */
 const renderDraft = (course, similar) =>
-  renderCourse(course, (step, work) => (step === "compressed copies" ? compressFolder(course.out, similar) : work()));
+  renderCourse(course, (step, work) =>
+    step === "compressed copies" ? compressFolder(course.out, similar) : work(),
+  );
 
 /** @param {Export} site */
 const withDefaults = (site) => ({

@@ -111,7 +111,9 @@ async function trySite(origin, base, hasHeaders) {
   const pages = [await lesson.text(), await missing.text()];
   assert.match(pages[1] ?? "", /Page not found/);
   const search = await (await fetch(`${origin}${base}/search.json`)).text();
-  for (const path of new Set([...pages, search].join().match(/(?<= href="| src="|"url":")\/[^"#]*/g))) {
+  for (const path of new Set(
+    [...pages, search].join().match(/(?<=(?<!"preconnect") href="| src="|"url":")\/[^"#]*/g),
+  )) {
     const { status } = await fetch(origin + path, { method: "HEAD" });
     assert(
       status === 200 && path.startsWith(`${base}/`),

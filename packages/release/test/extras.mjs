@@ -1,0 +1,93 @@
+// @ts-check
+/** Adds the optional parts to the course of the tutorial, and uses them under a sub-path. */
+import assert from "node:assert/strict";
+import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { runCell, visit } from "./browser.mjs";
+import { withHost } from "./static-host.mjs";
+
+/** @typedef {import("./terminal.mjs").Terminal} Terminal */
+
+const exercise = "lessons/first-lesson/exercises/patient-enough";
+const secret = "Only the instructor reads this";
+
+/** @param {Terminal} terminal */
+export async function proveExtras(terminal) {
+  addExtras(terminal);
+  for (const command of ["record", "check", "build --base /course"])
+    await terminal.run(`npx lightcone ${command}`);
+  const folder = terminal.path("out");
+  await withHost({ folder, under: "/course", missing: "/course/404.html" }, async (origin) => {
+    await visit(`${origin}/course/lessons/own-components/`, useComponent);
+    await visit(`${origin}/course/lessons/own-modules/`, async (page) => {
+      assert.match(await (await runCell(page, "own")).innerText(), /42 true true/);
+    });
+  });
+  assert.match(readFileSync(join(folder, "licenses.txt"), "utf8"), /The license of tiny-sum/);
+  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
+    const file = join(entry.parentPath, entry.name);
+    assert(
+      !entry.isFile() || !readFileSync(file).includes(secret),
+      `${file} contains a solution or a final test.`,
+    );
+  }
+  await gradeReceipts(terminal);
+}
+
+/** @param {Terminal} terminal */
+function addExtras({ path }) {
+  /** @param {string} file @param {(text: string) => string} change */
+  const edit = (file, change) => writeFileSync(path(file), change(readFileSync(path(file), "utf8")));
+  for (const name of ["look", "modules"])
+    cpSync(join(import.meta.dirname, "fixtures", name), path(), { recursive: true });
+  renameSync(path("tiny-sum"), path("node_modules/tiny-sum"));
+  edit("course.json", (text) => {
+    const course = JSON.parse(text);
+    for (const slug of ["own-components", "own-modules"])
+      course.parts[0].lessons.push({ slug, path: `lessons/${slug}/lesson.mdx` });
+    return JSON.stringify(course);
+  });
+  edit("lessons/first-lesson/lesson.mdx", (text) => text.replace("<Exercise ", "<Exercise graded "));
+  edit(`${exercise}/solution.ts`, (text) => `${text}// ${secret}\n`);
+  writeFileSync(
+    path(`${exercise}/final-test.ts`),
+    `import { judge } from "lightcone/checkers/judge";\njudge({ "${secret}": () => patienceFor(1000) > 2000 || "She is hasty." });\n`,
+  );
+}
+
+/** @param {import("./browser.mjs").Page} page */
+async function useComponent(page) {
+  assert.match(await (await fetch(page.url())).text(), /Turns: <!-- -->3/);
+  await page.waitForFunction(() => {
+    const dial = /** @type {HTMLElement} */ (document.querySelector(".dial"));
+    dial.click();
+    return dial.textContent !== "Turns: 3";
+  });
+  assert.equal(
+    await page.locator(".dial").evaluate((dial) => getComputedStyle(dial).color),
+    "rgb(140, 21, 21)",
+  );
+  await page.locator("img.logo").evaluate((/** @type {HTMLImageElement} */ logo) => logo.decode());
+}
+
+/** Both answers pass the test of the page, but only one passes the final test. @param {Terminal} terminal */
+async function gradeReceipts({ path, run }) {
+  mkdirSync(path("handed-in"));
+  for (const [student, value] of Object.entries({ Ada: "3 * ms", Ben: "Math.min(3 * ms, 600)" })) {
+    const receipt = {
+      ...{
+        format: "lightcone-receipt",
+        version: 2,
+        lesson: "first-lesson",
+        exercise: "patient-enough",
+        student,
+      },
+      ...{ cells: [], seed: 1, budget: 1, packages: {}, verdict: "" },
+      answer: `const patienceFor = (ms: number) => ${value};`,
+    };
+    writeFileSync(path(`handed-in/receipt-${student}.json`), JSON.stringify(receipt));
+  }
+  const table = await run("npx lightcone grade handed-in; test $? = 1");
+  assert.match(table, /^Ada,patient-enough,passes/m);
+  assert.match(table, /^Ben,patient-enough,fails.*She is hasty/m);
+}
