@@ -78,6 +78,7 @@ async function measureCourse(folder, size) {
     await scaling("check");
   }
   if (parts.includes("word")) {
+    if (!parts.includes("check")) await measureCommand([...command, "check"], folder);
     await writeFile(join(folder, lessonFile(1)), lessonText(1, "second"));
     report("check after one changed word", await measureCommand([...command, "check"], folder), 2);
   }

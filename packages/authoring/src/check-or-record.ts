@@ -2,11 +2,14 @@ import { type CourseLesson, textsOf } from "@lightcone/lessons";
 import { refusal } from "./arguments.mjs";
 import type { LessonCommand } from "./commands.ts";
 import { hasClaims } from "./course-files.mjs";
-import { checkLesson, recordLesson, type Outcome } from "./lesson.ts";
+import type { OpenBench } from "./examine.ts";
+import type { Lane } from "./execute/execute.ts";
+import { recordLesson } from "./lesson.ts";
 import { openCourseAt } from "./load.ts";
 import type { Locate } from "./locate.ts";
 import type { Memory } from "./memory/memory.ts";
 import { examineModules } from "./modules/examine-modules.ts";
+import { openLessonCheck, type Summary } from "./passed-lessons.ts";
 import { formatProblem, type Problem } from "./problem.ts";
 import { problemsBetween } from "./references/problems-between.ts";
 import { createTypeCheck } from "./type-check.ts";
@@ -53,12 +56,7 @@ export async function checkOrRecord(
 
   const typeCheck = createTypeCheck(memory);
   const bench = { root: folder, typeCheck, stallSeconds, locate, memory, again, quick, course: reader };
-  let isSound = true;
-  for (const lesson of lessons) {
-    const outcome = await (isCheck ? checkLesson : recordLesson)(bench, lesson);
-    print(progress(lesson, outcome));
-    isSound &&= outcome.ok;
-  }
+  let isSound = lessons.length === 0 || (await examineAll(lessons, bench, isCheck, print));
   if (slug === null) {
     const between = isCheck && only !== "claims" ? await problemsBetween(reader) : [];
     if (between.length > 0) print(verdict("the course as a whole", between));
@@ -77,12 +75,37 @@ export async function checkOrRecord(
   }
 }
 
+/** Checks or records the lessons, and prints each outcome. They share their threads, because starting one takes longer than most lessons. */
+async function examineAll(
+  lessons: readonly CourseLesson[],
+  given: OpenBench,
+  isCheck: boolean,
+  print: Surroundings["print"],
+): Promise<boolean> {
+  const lanes: Lane[] = [];
+  const bench = { ...given, lanes };
+  const examine = isCheck
+    ? await openLessonCheck(bench)
+    : (lesson: CourseLesson) => recordLesson(bench, lesson);
+  let isSound = true;
+  try {
+    for (const lesson of lessons) {
+      const outcome = await examine(lesson);
+      print(progress(lesson, outcome));
+      isSound &&= outcome.ok;
+    }
+  } finally {
+    await Promise.all(lanes.map((lane) => lane.end()));
+  }
+  return isSound;
+}
+
 const verdict = (name: string, problems: readonly Problem[]): string =>
   problems.length === 0
     ? `✓ ${name}\n`
     : `✗ ${name}  ${counted(problems.length, "problem")}\n${report(problems)}`;
 
-function progress({ slug }: CourseLesson, outcome: Outcome): string {
+function progress({ slug }: CourseLesson, outcome: Summary): string {
   if (!outcome.ok) return verdict(slug, outcome.problems);
   const events = outcome.results.reduce((sum, result) => sum + result.events, 0);
   return `✓ ${slug}  ${counted(outcome.results.length, "cell")}, ${counted(events, "event")}\n`;

@@ -4,7 +4,7 @@ import type { CourseReader } from "@lightcone/lessons/load";
 import { notebook, type Notebook } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
 import { libraryFile } from "./course-files.mjs";
-import { execute } from "./execute/execute.ts";
+import { execute, type Lane } from "./execute/execute.ts";
 import {
   asidesOf,
   judgeExercises,
@@ -32,6 +32,8 @@ export type Bench = {
   readonly locate?: Locate;
   /** The results of earlier calls. Without a memory, every cell runs. */
   readonly memory?: Memory | undefined;
+  /** The threads that all lessons share; by default, each run starts its own. */
+  readonly lanes?: Lane[];
   /** Judges every exercise, even if nothing that it depends on has changed since it was recorded. */
   readonly again?: boolean;
   /** Judges only some answers to the exercises that have changed. */
@@ -79,11 +81,12 @@ export async function examine(bench: OpenBench, lesson: LessonIR): Promise<Exami
     return { chain, seed, budget };
   });
   try {
-    const { locate = inPlace, stallSeconds, memory } = bench;
+    const { locate = inPlace, stallSeconds, memory, lanes } = bench;
     const options = {
       library: locate(join(course.folder, libraryFile)),
       stallSeconds,
       memory,
+      lanes,
       modules: await modulesOf(course),
     };
     const results = await execute(requests, options);

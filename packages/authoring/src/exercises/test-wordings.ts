@@ -15,8 +15,9 @@ export type TestWordings = {
 
 /** The wordings of a test. Recorded wordings are kept if only texts have changed since. */
 export function wordingsOf(test: string, recorded: TestWordings | undefined): TestWordings {
-  const code = hashOf(codeIn(test));
   const now = hashOf(test);
+  if (recorded?.code && recorded.wordings?.at(-1) === now) return recorded; // loading the compiler takes a third of a second
+  const code = hashOf(codeIn(test));
   const earlier = recorded?.code === code ? recorded.wordings.filter((hash) => hash !== now) : [];
   return { code, wordings: [...earlier, now] };
 }
