@@ -1,8 +1,9 @@
 // @ts-check
 /** Measures `dev` like an open page: it listens for changes and then asks for the lesson again. The time to paint is left out. */
 import { spawn } from "node:child_process";
-import { once } from "node:events";
+import { on, once } from "node:events";
 import { writeFile } from "node:fs/promises";
+import { get } from "node:http";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { lessonFile, lessonText } from "./generated-course.mjs";
@@ -28,8 +29,8 @@ export async function measureDev([program = "", ...args], cwd) {
     const shows = async (text) => (await (await fetch(origin + page, { signal })).text()).includes(text);
     if (!(await shows("Ring 1"))) throw new Error("`dev` does not show the first lesson.");
     const firstPage = (performance.now() - begun) / 1000;
-    const messages = (await fetch(`${origin}/lightcone/messages?page=${page}`, { signal })).body?.getReader();
-    await messages?.read();
+    const [messages] = await once(get(`${origin}/lightcone/messages?page=${page}`), "response");
+    await once(messages, "data"); // from now on, messages without a listener are dropped
 
     /** @param {(word: string) => readonly [lesson: string, expected: string]} edit */
     const median = async (edit) => {
@@ -37,17 +38,19 @@ export async function measureDev([program = "", ...args], cwd) {
       for (const word of ["amber", "beige", "coral", "denim", "ebony"]) {
         await pause(2000); // the author types
         const [lesson, expected] = edit(word);
+        const changes = on(messages, "data", { signal });
         const saved = performance.now();
         await writeFile(join(cwd, lessonFile(1)), lesson);
-        do await messages?.read();
+        do await changes.next();
         while (!(await shows(expected)));
         times.push((performance.now() - saved) / 1000);
+        await changes.return?.();
       }
       return times.sort((a, b) => a - b)[2] ?? NaN;
     };
     const savedLesson = await median((word) => [lessonText(1, word), `the ${word} version`]);
     const freshOutputs = await median((word) => [lessonText(1, "last", word), `${word.toUpperCase()} `]);
-    await messages?.cancel();
+    messages.destroy();
     return { firstPage, savedLesson, freshOutputs };
   } finally {
     child.kill();

@@ -14,6 +14,7 @@ export type Summary =
   | { readonly ok: true; readonly results: readonly { readonly events: number }[] }
   | Extract<Outcome, { ok: false }>;
 
+/** It is kept as JSON, which is read faster than the format of the memory. */
 type Passed = { readonly summary: Summary; readonly testimony: Testimony };
 
 /**
@@ -36,13 +37,13 @@ export async function openLessonCheck(bench: OpenBench): Promise<(entry: CourseL
   return async (entry) => {
     const recorded = hashesIn(join(course.folder, dirname(entry.path), "recorded"));
     const question = { passed: await course.lesson(entry), recorded, shared };
-    const known = memory.recall(question) as Passed | undefined;
-    if (known !== undefined && disk.confirms(known.testimony)) return known.summary;
+    const known = JSON.parse(String(memory.recall(question) ?? null)) as Passed | null;
+    if (known !== null && disk.confirms(known.testimony)) return known.summary;
     testimony = {};
     const outcome = await checkLesson({ ...bench, typeCheck }, entry);
     if (!outcome.ok) return outcome;
     const summary = { ok: true, results: outcome.results.map(({ events }) => ({ events })) } as const;
-    if (recorded !== null) memory.remember(question, { summary, testimony } satisfies Passed);
+    if (recorded !== null) memory.remember(question, JSON.stringify({ summary, testimony } satisfies Passed));
     return summary;
   };
 }

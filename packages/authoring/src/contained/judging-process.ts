@@ -22,12 +22,16 @@ const barrier = [
   "--no-warnings",
 ];
 
-/** V8 optimizes each realm anew. Doing that only for the hottest functions halves the time of a test with a thousand runs. */
-const speed = [
-  process.version.startsWith("v20.") ? "--interrupt-budget=1000000" : "--invocation-count-for-turbofan=30000",
-  "--min-semi-space-size=16",
-  "--single-threaded-gc",
-];
+/**
+ * V8 optimizes each realm anew. Doing that only for the hottest functions halves the time of a test with a thousand runs. Node does
+ * not start with a flag that its V8 has dropped, so other versions than these get none.
+ */
+const optimizeLater = {
+  "20": "--interrupt-budget=1000000",
+  "22": "--invocation-count-for-turbofan=30000",
+  "24": "--invocation-count-for-turbofan=30000",
+}[process.versions.node.split(".")[0]!];
+const speed = optimizeLater ? [optimizeLater, "--min-semi-space-size=16", "--single-threaded-gc"] : [];
 
 /** An answer that makes progress is stopped after this multiple of the time that it may stall. */
 const mostStalls = 10;
