@@ -23,7 +23,7 @@ const barrier = [
 ];
 
 /**
- * V8 optimizes each realm anew. Doing that only for the hottest functions halves the time of a test with a thousand runs. Node does
+ * V8 optimizes each realm again. Doing that only for the hottest functions halves the time of a test with a thousand runs. Node does
  * not start with a flag that its V8 has dropped, so other versions than these get none.
  */
 const optimizeLater = {
