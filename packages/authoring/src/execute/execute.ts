@@ -9,6 +9,8 @@ import {
 } from "@lightcone/runtime";
 import { codeBehindCells } from "../memory/code-behind.ts";
 import type { Memory } from "../memory/memory.ts";
+import type { CourseModules } from "../modules/course-modules.ts";
+import { withModules } from "../modules/with-modules.ts";
 import { openPatience, Stall } from "./patience.ts";
 import { startPool, type Pool } from "./pool.ts";
 import { LibraryError, startThread, type Thread } from "./run-in-thread.ts";
@@ -16,12 +18,16 @@ import { LibraryError, startThread, type Thread } from "./run-in-thread.ts";
 export type ExecuteOptions = {
   /** The path of the module that exports `library`. */
   readonly library: string;
+  /** The course's own modules. */
+  readonly modules?: CourseModules;
   /** The seconds without a simulated event after which a run is stopped. This ends loops that use no budget. */
   readonly stallSeconds: number;
   /** The results of earlier calls. Without a memory, every chain runs. */
   readonly memory?: Memory | undefined;
   /** How to divide long work of a cell, such as a sweep. The results do not depend on it. */
   readonly division?: Partial<Division>;
+  /** Keeps the threads for later calls with the same options. The caller ends them. */
+  readonly lanes?: Lane[] | undefined;
 };
 
 export type Division = Pick<DividedOptions, "eventsPerPart"> & {
@@ -42,10 +48,8 @@ const headStartMs = 1_000;
  * it fails with the same error.
  * @throws {LibraryError} if the library does not load.
  */
-export async function execute(
-  requests: readonly RunRequest[],
-  options: ExecuteOptions,
-): Promise<CellResult[]> {
+export async function execute(asked: readonly RunRequest[], options: ExecuteOptions): Promise<CellResult[]> {
+  const requests = asked.map((request) => withModules(request, options.modules));
   const results = new Map<RunRequest, CellResult>();
   /** The error of the newest run of each cell. */
   const errors = new Map<string, CellResult["error"]>();
@@ -56,7 +60,8 @@ export async function execute(
   const memoryOf = ({ memory }: ExecuteOptions, request: RunRequest) =>
     memory?.about(codeBehindCells(request, memory.modules));
   const { sideBySide = availableParallelism() } = options.division ?? {};
-  const lanes = Array.from({ length: sideBySide }, () => new Lane(options));
+  const { lanes = [] } = options;
+  while (lanes.length < sideBySide) lanes.push(new Lane(options));
   const begunAt = performance.now();
   try {
     // A chain needs only shorter ones, so chains of equal length can run at the same time.
@@ -90,7 +95,7 @@ export async function execute(
       await Promise.all(helpers);
     }
   } finally {
-    await Promise.all(lanes.map((lane) => lane.end()));
+    if (options.lanes === undefined) await Promise.all(lanes.map((lane) => lane.end()));
   }
   return requests.map((request) => results.get(request)!);
 }
@@ -99,7 +104,7 @@ export async function execute(
 const hasBroken = ({ error }: CellResult): boolean => isStall(error) || error?.kind === "crashed";
 
 /** Runs chains one after another. It starts its threads when it needs them, and replaces them if a chain has broken them. */
-class Lane {
+export class Lane {
   private readonly options: ExecuteOptions;
   private threads: Threads | null = null;
 

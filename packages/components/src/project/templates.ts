@@ -2,14 +2,28 @@
 
 const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
 
-export const manifestFile = (slug: string) =>
+const scripts = { start: "tsx main.ts", check: "tsc" };
+const typescript = "~6.0.3";
+
+/** Node cannot import all names of a CommonJS package. So a project with packages is bundled, as it is for the page. */
+const bundled = {
+  scripts: {
+    ...scripts,
+    start:
+      "esbuild main.ts --bundle --splitting --format=esm --keep-names --sourcemap --log-level=error --outdir=out && node --enable-source-maps out/main.js",
+  },
+  devDependencies: { esbuild: "^0.28.2", typescript },
+};
+
+export const manifestFile = (slug: string, dependencies: Readonly<Record<string, string>>) =>
   json({
     name: slug,
     private: true,
     type: "module",
-    scripts: { start: "tsx main.ts", check: "tsc" },
+    scripts,
     engines: { node: ">=20.19" },
-    devDependencies: { tsx: "^4.23.0", typescript: "~6.0.3" },
+    devDependencies: { tsx: "^4.23.0", typescript },
+    ...(Object.keys(dependencies).length > 0 && { ...bundled, dependencies }),
   });
 
 /** `paths` maps our package names to their sources in the project, for tsx and the compiler. */
@@ -26,7 +40,11 @@ export const tsconfigFile = json({
     strict: true,
     noEmit: true,
     skipLibCheck: true,
-    paths: { "lightcone/*": ["./lightcone/*/index.ts"], "@lightcone/*": ["./lightcone/*/index.ts"] },
+    paths: {
+      "lightcone/*": ["./lightcone/*/index.ts"],
+      "@lightcone/*": ["./lightcone/*/index.ts"],
+      "course/*": ["./modules/*.ts"],
+    },
   },
   include: ["main.ts", "cells", "lightcone/*.ts"],
 });
@@ -78,7 +96,7 @@ function printRun(run: Run): void {
 
 export const readmeFile = (slug: string, ids: readonly string[]) => `# ${slug}
 
-This project contains a lesson of Lightcone: the code of its cells, with your changes, and the packages that they use.
+This project contains a lesson: the code of its cells, with your changes, and the packages that they use.
 
     npm install
     npm start        # runs all cells in order
@@ -110,7 +128,15 @@ Some things differ from the page:
 - If a cell fails, the others still run, except those that use its names. Some lessons have cells that fail on purpose or
   contain a type error on purpose.
 
-The code is under the MIT license, see LICENSE.
+Lightcone's packages are under the MIT license, see LICENSE. For the cells, see the page "Licenses" of the course.
+`;
+
+export const aboutModules = `
+## The course's own modules
+
+The cells also import files in \`modules/\`, as \`course/NAME\`. These files belong to the authors of the course, and LICENSE
+does not cover them. If they use other packages, \`package.json\` lists those, and esbuild takes the place of tsx. The cells
+then run only after \`npm install\`, and only if none of them has a syntax error.
 `;
 
 /**
