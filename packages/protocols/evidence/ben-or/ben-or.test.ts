@@ -88,7 +88,7 @@ describe("Ben-Or", () => {
 
   it("asks for more coins if too few were dealt", () => {
     expect(() =>
-      simulate(benOr({ inputs: [0, 1], f: 1, coin: [] }), { nodes: 2, model, until }),
+      simulate(benOr({ inputs: [0, 1], f: 0, coin: [] }), { nodes: 2, model, until }),
     ).toThrowError("Phase 1 needs a coin, but only 0 were dealt: give the option coin more.");
   });
 
