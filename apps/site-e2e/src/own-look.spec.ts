@@ -74,7 +74,6 @@ test("a theme and a component work, follow saves, and a failure leaves the lesso
   await expect(dial).toHaveCSS("color", "rgb(0, 255, 0)");
   await expect(dial).toHaveText("Turns: 4");
 
-  expect(await own.change("dial.tsx", "(start)", "(window.start)")).toContain("dial.tsx:4:42");
   expect(await own.change("dial.tsx", "Turns:", "Spins:")).toBeNull();
   await expect(dial).toHaveText("Spins: 3");
   expect(messages).toEqual([]);
@@ -82,6 +81,9 @@ test("a theme and a component work, follow saves, and a failure leaves the lesso
   await dial.dblclick();
   await expect(page.getByText("This part of the page (Dial) does not work.")).toBeVisible();
   await expect(page.getByText("twice")).toBeVisible();
+
+  // This comes last, because requests that are still on their way fail while the course has a mistake.
+  expect(await own.change("dial.tsx", "(start)", "(window.start)")).toContain("dial.tsx:4:42");
 });
 
 test("no page of another course tells of this one", { tag: "@deep" }, async ({ own }) => {
