@@ -1,4 +1,4 @@
-import { readdir, readFile, stat } from "node:fs/promises";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 
 /**
@@ -29,9 +29,9 @@ export function openFolder(path: string, shownAs?: string): CourseFolder {
     path: folder,
     nameOf: (path) => prefix + path,
     pathOf: (name) => join(/* turbopackIgnore: true */ folder, name.slice(prefix.length)),
-    read: (path) => unlessMissing(readFile(/* turbopackIgnore: true */ join(folder, path)), null),
+    read: (path) => unlessMissing(() => readFileSync(/* turbopackIgnore: true */ join(folder, path)), null),
     async hasFile(path) {
-      const found = await unlessMissing(stat(/* turbopackIgnore: true */ join(folder, path)), null);
+      const found = await unlessMissing(() => statSync(/* turbopackIgnore: true */ join(folder, path)), null);
       return found?.isFile() === true;
     },
     list: (path) => filesIn(folder, path),
@@ -42,7 +42,7 @@ export function openFolder(path: string, shownAs?: string): CourseFolder {
 async function filesIn(folder: string, path: string): Promise<readonly string[]> {
   const place = join(/* turbopackIgnore: true */ folder, path);
   const entries = await unlessMissing(
-    readdir(/* turbopackIgnore: true */ place, { withFileTypes: true }),
+    () => readdirSync(/* turbopackIgnore: true */ place, { withFileTypes: true }),
     [],
   );
   const found = entries.map(async (entry) => {
@@ -53,12 +53,13 @@ async function filesIn(folder: string, path: string): Promise<readonly string[]>
   return (await Promise.all(found)).flat().sort();
 }
 
+/** `dev` reads all lessons for every page. With thousands of small files, synchronous calls take a fraction of the time. */
 async function unlessMissing<Result, Missing>(
-  reading: Promise<Result>,
+  read: () => Result,
   missing: Missing,
 ): Promise<Result | Missing> {
   try {
-    return await reading;
+    return read();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "ENOENT" || code === "ENOTDIR" || code === "EISDIR") return missing;
