@@ -114,7 +114,9 @@ export function openLive(render, reword) {
     /** The course has changed. Returns the reason why a page cannot be rendered; null if all can. */
     async update() {
       changes++;
-      const reasons = new Map([["/", await reasonAt("/")]]);
+      if (pages.size === 0) return reasonAt("/"); // every page reads the whole course, so any one finds its mistakes
+      /** @type {Map<string, string | null>} */
+      const reasons = new Map();
       for (const [page, path] of pages) {
         const reason = reasons.has(path) ? (reasons.get(path) ?? null) : await reasonAt(path);
         reasons.set(path, reason);

@@ -11,6 +11,7 @@ type Props = {
 /** The headings of the lesson, in a column beside the text or, on narrow screens, in a folded list above it. */
 export function OnThisPage({ headings, mark }: Props) {
   const current = useCurrent(headings);
+  if (headings.length === 0) return null;
   const list = (
     <ol>
       {headings.map(({ id, depth, text }) => (

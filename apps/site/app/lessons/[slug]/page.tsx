@@ -42,7 +42,7 @@ export default async function LessonPage({ params }: Props) {
           <h1>{title}</h1>
           <p className="summary">{summary}</p>
           <p className="facts">
-            {readingMinutes} min read · {cells.length} live cells
+            {readingMinutes} min read · {cells.length} live {cells.length === 1 ? "cell" : "cells"}
             {exercises.length > 0 && (
               <>
                 {" · "}
