@@ -39,7 +39,7 @@ test("after a change, each open page learns whether it can be rendered again", a
   expect(version).not.toBe(before);
   expect(first.messages.at(-1)).toEqual({ version, renders: true, problem: null });
   expect(second.messages.at(-1)).toEqual({ version, renders: false, problem: "A MISTAKE IN /B/" });
-  expect(rendered).toEqual(["/", "/a/", "/b/"]);
+  expect(rendered).toEqual(["/a/", "/b/"]);
   broken.clear();
   expect(await live.update()).toBeNull();
 });
