@@ -66,26 +66,25 @@ const parts = {
     const terminal = await tutorial();
     await step("a theme, a component, a module and a graded exercise work", () => proveExtras(terminal));
   },
-  async several() {
-    const source = await tarball();
-    await step("one site holds two courses", () => proveSeveral(emptyFolder("several"), source));
-  },
   git: () =>
     step("a course works with the branch `release`", async () => {
-      await terminalIn(place).run("git init --bare --initial-branch=release release.git");
+      await terminalIn(place).run(
+        "git init --bare --initial-branch=release release.git && git -C release.git config core.compression 0",
+      );
       writeBranch(join(place, "release.git"));
       await installFromGit("release");
     }),
   async pnpm() {
     const [tools, source] = [emptyFolder("tools"), await tarball()];
-    await step("a course works with pnpm", async () => {
+    await step("pnpm installs the package, and one site holds two courses", async () => {
       // The script of pnpm puts its program in place, and npm 12 runs only allowed scripts.
       writeFileSync(tools.path("package.json"), '{ "allowScripts": { "pnpm": true } }');
       await tools.run(`npm install ${pnpm}`);
       const program = quoted(tools.path("node_modules/.bin/pnpm"));
       const registry = quoted((await tools.run("npm config get registry --loglevel=error")).trim());
       const options = `--registry ${registry} --store-dir ${quoted(tools.path("store"))}`;
-      await installAndUse(emptyFolder("pnpm"), `${program} add ${options} ${quoted(source)}`);
+      const terminal = await installed("pnpm", `${program} add ${options} ${quoted(source)}`);
+      await proveSeveral(terminal, `${program} install ${options}`);
     });
   },
   async types() {
@@ -132,17 +131,19 @@ try {
   await closeBrowser();
 }
 
-/** @param {string} branch Its repository has the same name. */
-function installFromGit(branch) {
-  const address = `git+${pathToFileURL(join(place, `${branch}.git`)).href}#${branch}`;
-  return installAndUse(emptyFolder(branch), `npm install --allow-git=root ${quoted(address)}`); // npm 12 needs the permission
-}
-
-/** @param {import("./terminal.mjs").Terminal} terminal @param {string} install */
-async function installAndUse(terminal, install) {
+/** A terminal in a new project with the package. @param {string} name @param {string} install */
+async function installed(name, install) {
+  const terminal = emptyFolder(name);
   writeFileSync(terminal.path("package.json"), '{ "private": true, "type": "module" }');
   await terminal.run(install);
   await runProgram(terminal);
+  return terminal;
+}
+
+/** @param {string} branch Its repository has the same name. */
+async function installFromGit(branch) {
+  const address = `git+${pathToFileURL(join(place, `${branch}.git`)).href}#${branch}`;
+  const terminal = await installed(branch, `npm install --allow-git=root ${quoted(address)}`); // npm 12 needs the permission
   const lightcone = quoted(terminal.path("node_modules/.bin/lightcone"));
   await terminal.run(`${lightcone} new my-course`);
   await terminal.run("cd my-course");

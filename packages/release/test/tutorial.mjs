@@ -2,6 +2,7 @@
 /** Follows the tutorial from an empty folder to a site. */
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
+import { expect } from "@playwright/test";
 import { beginCourse, moveSlider, readCourse, visit } from "./browser.mjs";
 import { section } from "./manual.mjs";
 import { quoted } from "./terminal.mjs";
@@ -12,16 +13,17 @@ import { quoted } from "./terminal.mjs";
  * Types the commands of a section. Before `npm install`, npx gets the package from `source`, as the tutorial describes.
  * @param {Terminal} terminal
  * @param {string} heading
- * @param {{ source?: string, use?: (url: string) => Promise<unknown> }} [options] `use` gets the address of each server.
+ * @param {{ source?: string, install?: string, use?: (url: string) => Promise<unknown> }} [options] `install` replaces `npm install`.
+ *   `use` gets the address of each server.
  */
-export async function follow(terminal, heading, { source, use = readCourse } = {}) {
+export async function follow(terminal, heading, { source, install = "npm install", use = readCourse } = {}) {
   let npx = source === undefined ? "npx" : `npx --yes --package=${quoted(source)}`;
   for (const command of section(heading).commands()) {
     if (command === "npm install") {
       assertLocalSource(terminal);
       npx = "npx";
-    }
-    if (/ (dev|start)$/.test(command)) await terminal.serve(command, use);
+      await terminal.run(install);
+    } else if (/ (dev|start)$/.test(command)) await terminal.serve(command, use);
     else await terminal.run(command.replace(/^npx/, () => npx));
   }
 }
@@ -48,9 +50,9 @@ export async function proveTutorial(terminal, source) {
   await follow(terminal, "Publish it");
 }
 
-/** @param {Terminal} terminal @param {string} source */
-export async function proveSeveral(terminal, source) {
-  await follow(terminal, "Several courses in one site", { source, use: (url) => visit(url, workInBoth) });
+/** @param {Terminal} terminal In a project that has the package. @param {string} install */
+export async function proveSeveral(terminal, install) {
+  await follow(terminal, "Several courses in one site", { install, use: (url) => visit(url, workInBoth) });
   assert.match(await terminal.run("npx lightcone build --base /school"), /rewritten/);
   await terminal.serve("npx lightcone start", (url) => visit(url, workInBoth));
   await terminal.serve("npx lightcone dev", (url) => visit(url, workInBoth));
@@ -66,6 +68,6 @@ async function workInBoth(page) {
     await choose("All courses");
     await choose(title);
     await beginCourse(page);
-    assert.equal(await page.getByRole("slider", { name: "patience" }).inputValue(), value);
+    await expect(page.getByRole("slider", { name: "patience" })).toHaveValue(value, { timeout: 180_000 });
   }
 }

@@ -2,8 +2,7 @@ import type { Message } from "esbuild";
 import type { CourseFolder } from "../course-folder.ts";
 import type { LessonProblem } from "../ir.ts";
 import { missingPackage, namespace } from "./course-files-plugin.ts";
-
-export type Place = Pick<LessonProblem, "file" | "line" | "column">;
+import type { Place } from "./place.ts";
 
 /** Turns a message of esbuild into a problem. `imports` has the place in the lesson for each line of the bundle's first module. */
 export function bundleProblem(

@@ -4,7 +4,8 @@ import { build, type BuildFailure, type BuildOptions, type Message } from "esbui
 import { assetOf, type Asset } from "../assets.ts";
 import type { CourseFolder } from "../course-folder.ts";
 import type { Loaded } from "../problem.ts";
-import { bundleProblem, type Place } from "./bundle-problem.ts";
+import { bundleProblem } from "./bundle-problem.ts";
+import type { Place } from "./place.ts";
 import { courseFiles, mediaLoaders } from "./course-files-plugin.ts";
 import { evaluate, type Evaluate } from "./evaluate.ts";
 import { packageNotices, type PackageNotice } from "./package-notices.ts";
