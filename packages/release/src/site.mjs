@@ -32,6 +32,7 @@ export async function copySite() {
   });
   const server = join(made.site, relative(compiled.root, compiled.server));
   await rm(join(server, "server.js")); // `server.mjs` starts the server instead
+  await writeFile(join(server, "package.json"), '{ "type": "module" }\n'); // its exports name files of this repository
   await forgetBuilder(join(server, ".next/required-server-files.json"));
 }
 
