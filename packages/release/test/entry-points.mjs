@@ -46,7 +46,12 @@ export async function checkManifest(installed) {
 /** The package has only ES modules, so it does not matter how older systems of modules would see it. @param {string} tarball */
 export async function checkTypes(tarball) {
   const entrypoints = names.map((name) => `./${name}`);
-  const result = await checkPackage(createPackageFromTarballData(readFileSync(tarball)), { entrypoints });
+  const files = createPackageFromTarballData(readFileSync(tarball));
+  // attw asks for the same folders again and again, and searches all files each time. That would take minutes.
+  const exists = files.directoryExists.bind(files);
+  const known = new Map();
+  files.directoryExists = (path) => known.get(path) ?? known.set(path, exists(path)).get(path);
+  const result = await checkPackage(files, { entrypoints });
   if (!result.types) throw new Error("The package has no types.");
   const older = ["node10", "node16-cjs"];
   const problems = result.problems.filter(
