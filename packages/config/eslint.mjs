@@ -67,10 +67,11 @@ const engineDependent =
     .map((property) => ({ object: "Math", property, message: rounding }));
 
 /** @returns {import("eslint").Linter.RulesRecord} */
-const boundaries = (/** @type {boolean} */ development) => ({
+const boundaries = (/** @type {boolean} */ development, /** @type {string[]} */ allow = []) => ({
   "@nx/enforce-module-boundaries": [
     "error",
     {
+      allow,
       depConstraints: constraints({ development }),
       // Sources may import only packages that their own package.json declares. Tests get theirs through `config`.
       banTransitiveDependencies: !development,
@@ -101,6 +102,8 @@ export default defineConfig(
   },
   // The test of an exercise uses its definitions, but in another cell.
   { files: ["**/exercises/*/*.ts"], rules: { "@typescript-eslint/no-unused-vars": "off" } },
+  // Templates become files of a course, which imports the published package.
+  { files: ["**/template/**/*.ts"], rules: boundaries(true, ["lightcone/**"]) },
   { files: shippedIn(() => true), rules: boundaries(false) },
   {
     files: shippedIn(({ platform }) => platform === "pure"),

@@ -4,7 +4,13 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 
-/** @typedef {import("../src/notices.ts").Notices["packages"][number]} Notice */
+/**
+ * @typedef {object} Notice
+ * @property {string} name
+ * @property {string} version
+ * @property {string} license An SPDX expression.
+ * @property {string} text The full text of the package's license files.
+ */
 
 /**
  * @typedef {object} Manifest

@@ -1,18 +1,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Notice } from "../scripts/notices.mjs";
 import { course } from "./content.ts";
 
 export type Notices = {
   /** The full text of our license. */
   readonly ours: string;
-  readonly packages: readonly {
-    readonly name: string;
-    readonly version: string;
-    /** An SPDX expression. */
-    readonly license: string;
-    /** The full text of the package's license files. */
-    readonly text: string;
-  }[];
+  readonly packages: readonly Notice[];
 };
 
 /** The licenses of everything in the site: those that `scripts/notices.mjs` has collected, and those of the course's own packages. */
