@@ -37,6 +37,10 @@ const quiet = [
   "--disable-component-update",
   "--disable-sync",
   "--no-first-run",
+  // Pages need no graphics card. Without an emulated one and its process, browser tests take less processor time.
+  "--disable-gpu",
+  "--disable-software-rasterizer",
+  "--in-process-gpu",
   "--site-per-process", // as for readers; without windows, Chromium would run a sandboxed frame in its page's process
 ];
 
