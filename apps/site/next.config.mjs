@@ -33,7 +33,14 @@ export default {
     "monaco-editor", // needed only in the browser; bundling it for the server would be the longest part of a build
   ],
   typescript: { ignoreBuildErrors: true }, // the `typecheck` target checks them
-  experimental: { isrFlushToDisk: false }, // the server must not change the compiled site
+  experimental: {
+    isrFlushToDisk: false, // the server must not change the compiled site
+    // The compiled site does not use the 22 MB of source maps of its server.
+    ...(process.env.NODE_ENV === "production" && {
+      turbopackSourceMaps: false,
+      turbopackInputSourceMaps: false,
+    }),
+  },
   agentRules: false, // otherwise, `next dev` would write files into the repository
   devIndicators: false,
 };

@@ -42,14 +42,14 @@ test("the editor knows the types of the simulation, F12 opens the source, and Es
   await expect(cell.locator.locator(".monaco-editor").first()).toHaveClass(/focused/);
 });
 
-test("axe finds no problem in an edited cell with output", async ({ sharedTab }) => {
+test("axe finds no problem in an edited cell with output @deep", async ({ sharedTab }) => {
   const cell = sharedTab.cell("gst");
   await cell.write("console.log('hello'); undefinedName;");
   await cell.run(/failed/);
   expect(await barriersInBothPalettes(sharedTab.page, "#cell-gst")).toEqual([]);
 });
 
-test("Stop ends a run immediately", async ({ sharedTab }) => {
+test("Stop ends a run immediately @deep", async ({ sharedTab }) => {
   const cell = sharedTab.cell("gst");
   await cell.write("while (true) {}");
   await cell.button("Run").click();
@@ -127,7 +127,7 @@ test(
 test.describe("in the light editor", () => {
   test.use({ isLight: true });
 
-  test("protocols and checkers can be imported, and an endless exploration ends when the budget is used up", async ({
+  test("protocols and checkers can be imported, and an endless exploration ends when the budget is used up @deep", async ({
     course,
   }) => {
     await course.open();

@@ -69,7 +69,7 @@ test.describe("in the light editor", () => {
     await expect(cell.value).toHaveText(recordedValue("after-gst"));
   });
 
-  test("an edit of one cell changes a later one, and a picture shows a crash and a lost message", async ({
+  test("an edit of one cell changes a later one, and a picture shows a crash and a lost message @deep", async ({
     course,
   }) => {
     await course.open();

@@ -208,6 +208,6 @@ test("the result is always the same as in a fresh realm", () => {
         expect(standing).toEqual(requests.map(run));
       },
     ),
-    { numRuns: deep(12, 120) },
+    { numRuns: deep(6, 120) },
   );
 });

@@ -1,3 +1,4 @@
+import { deep } from "@lightcone/config/covered";
 import { strFromU8, unzipSync } from "fflate";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -83,7 +84,8 @@ describe("a lesson as a project", () => {
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  test("passes the type check, across cells and packages", () => {
+  // Only in the full test, because it checks the whole library again, and the next test runs the project.
+  test.runIf(deep(false, true))("passes the type check, across cells and packages", () => {
     expect(run("typescript/bin/tsc").stdout).toBe(
       "cells/mistyped.ts(4,7): error TS2322: Type 'number' is not assignable to type 'string'.\n",
     );

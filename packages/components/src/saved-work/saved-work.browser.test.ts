@@ -1,4 +1,5 @@
 /** Saved work in a real browser: database, tabs and storage limits. */
+import { deep } from "@lightcone/config/covered";
 import type { Download } from "@playwright/test";
 import { unzipSync } from "fflate";
 import { readFile } from "node:fs/promises";
@@ -41,7 +42,8 @@ describe("an edit", () => {
     await expect.poll(() => cell("vote").code()).toContain("votes = 9");
   });
 
-  test("survives a crash of the tab after a pause", async () => {
+  // Only in the full test, because other tests reload and close the page.
+  test.runIf(deep(false, true))("survives a crash of the tab after a pause", async () => {
     const reader = await newReader();
     const lesson = await openLesson(reader);
     await lesson.cell("vote").write(newVote);

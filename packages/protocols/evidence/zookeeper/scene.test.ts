@@ -54,11 +54,15 @@ describe("in every order of events", () => {
     expect(exhausted(deep(alone, moving))).toBe(deep(9_634, 276_326));
   });
 
-  it("the same holds if the leader changes and the client's server closes the connection", () => {
-    const scene: Scene = { znodes, at: { c1: "A" }, leaders: ["C", "B"], asks: { c1: [set(1)] } };
-    const going: Scene = { ...scene, asks: { c1: [set(1), get] }, moves: { c1: 1 } };
-    expect(exhausted(deep(scene, going))).toBe(deep(25_915, 2_156_975));
-  });
+  // Only in the full test, because random trials change the leader, too.
+  it.runIf(deep(false, true))(
+    "the same holds if the leader changes and the client's server closes the connection",
+    () => {
+      const scene: Scene = { znodes, at: { c1: "A" }, leaders: ["C", "B"], asks: { c1: [set(1)] } };
+      const going: Scene = { ...scene, asks: { c1: [set(1), get] }, moves: { c1: 1 } };
+      expect(exhausted(deep(scene, going))).toBe(deep(25_915, 2_156_975));
+    },
+  );
 
   it("a client gets the event of a watch before it sees a later state", () => {
     expect(exhausted(watching)).toBe(8_396);

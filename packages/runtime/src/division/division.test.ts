@@ -84,7 +84,7 @@ describe("a chain with divided work", () => {
         const request = requestOf(cells, budget);
         expect((await byCrew(request, division)).result).toEqual(executeChain(request, host));
       }),
-      { numRuns: deep(60, 300) },
+      { numRuns: deep(20, 300) },
     );
   });
 

@@ -126,7 +126,10 @@ describe("I2 FLP", () => {
     ["look at the clock", "asynchronous"],
     ["know what the others begin with", "a node knows its own input only"],
   ] as const)("%s: drops that it is %s", (name, hypothesis) => {
-    expect(flp(dropping[name], { configurations: 2_000 })).toMatchObject({ kind: "drops", hypothesis });
+    expect(flp(dropping[name], { configurations: deep(300, 2_000) })).toMatchObject({
+      kind: "drops",
+      hypothesis,
+    });
   });
 
   it.each(deep([], ["refutes a protocol that is correct only if nodes are %s or never"]))(

@@ -1,4 +1,5 @@
 /** Links from a cell in Monaco, in a real browser: to another cell and to a package's source; and automatic imports. */
+import { deep } from "@lightcone/config/covered";
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { editedCell, inEditor, readers } from "../../../test/in-editor.ts";
@@ -99,7 +100,8 @@ describe("Go to definition", () => {
     await expect.poll(() => cell("use").root.locator(".squiggly-error").count()).toBe(0);
   });
 
-  test("shows the source of a package; Escape returns to the editor", async () => {
+  // Only in the full test, because a test of the site does the same.
+  test.runIf(deep(false, true))("shows the source of a package; Escape returns to the editor", async () => {
     await cell("share").open();
     await cell("share").goTo(3, 30); // quarter
     await pressUntil("F12", async () => (await dialog().count()) > 0);
@@ -114,7 +116,8 @@ describe("Go to definition", () => {
     await expect.poll(() => cell("share").text()).toContain("xquarter(n)");
   });
 
-  test("works with Ctrl and a click", async () => {
+  // Only in the full test, because the key takes the same path.
+  test.runIf(deep(false, true))("works with Ctrl and a click", async () => {
     await cell("share").open();
     const name = cell("share")
       .root.locator(".view-line span", { hasText: /^quarter$/ })
