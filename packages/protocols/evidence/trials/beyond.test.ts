@@ -91,3 +91,8 @@ it("Bitcoin names the torn write that took a block from its chain", () => {
   const draw = new Map(stepsBeyond(named("Bitcoin"))).get("torn writes");
   expect(() => runOf(named("Bitcoin"), draw(30))).toThrow("no crash tears a write to disk");
 });
+
+it("Dynamo says that its replicas cannot converge if a node stays down", () => {
+  const draw = new Map(stepsBeyond(named("Dynamo"))).get("omissions");
+  expect(runOf(named("Dynamo"), draw(21)).missingAssumptions).toEqual(["crashed nodes come back"]);
+});

@@ -9,7 +9,7 @@
  * node that replaces another one also answers reads for it.
  */
 import { defineProtocol, type NodeId } from "@lightcone/simulation";
-import { benignFaults, noOmissions } from "../assumptions.ts";
+import { benignFaults, noOmissions, plans } from "../assumptions.ts";
 import { antiEntropy, antiEntropyTimer } from "./anti-entropy.ts";
 import { coordinator, serve } from "./coordinator.ts";
 import { change, firstMembers, gossipTimer, markReachable, membership } from "./membership.ts";
@@ -76,7 +76,12 @@ export function dynamo(given: Partial<Options> = {}, rules: Rules = standardRule
 
   return defineProtocol<State, Message, Timer>({
     name: "Dynamo",
-    assumes: { ...benignFaults, ...noOmissions },
+    assumes: {
+      ...benignFaults,
+      ...noOmissions,
+      // Otherwise its replicas stay behind, and others keep their hints for it.
+      "crashed nodes come back": (run) => !plans(run, "crash", "cutShort") || plans(run, "restart"),
+    },
 
     init: ({ cluster }) => [
       started({ members: firstMembers(cluster, self.options.spare), writes: 0, stored: {}, kept: {} }),
