@@ -1,3 +1,4 @@
+// @reads packages/components/README.md#code
 import { readFile } from "node:fs/promises";
 import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";

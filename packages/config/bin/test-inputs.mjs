@@ -17,6 +17,10 @@ const isCourse = (/** @type {string} */ path) =>
   isLesson(path) || /^packages\/protocols\/(src|evidence)\/[^/]+\//.test(path);
 const isCode = (/** @type {string} */ path) => /\.(ts|tsx|mjs)$/.test(path);
 
+const onlyCode = "#code";
+/** A code block, with the short line that may connect it to the next one, such as "It prints:". */
+const codeBlock = /^```[^]*?^```(?:\s+.{0,20}\s+(?=^```))?/gm;
+
 /** Files that affect every test. */
 const forAll = [
   "package-lock.json",
@@ -34,9 +38,9 @@ const reading = /^(esbuild|eslint|next|playwright-core|@playwright\/test|tinypoo
 /**
  * The inputs of a test are the files that it imports and the files in its folder that are not code. If one of the imported
  * modules can read other files, through Node or a tool, all files of the test's project and of the projects that it may import
- * are inputs too, except lessons, protocols and the READMEs of other projects. A module can name its inputs instead, in a comment `@reads PLACE ...`. A
+ * are inputs too, except lessons, protocols and READMEs. A module can name its inputs instead, in a comment `@reads PLACE ...`. A
  * place is a file or folder from the root, `.` for the test's folder, `START*END` for the paths that begin and end so, or `*`
- * for the whole workspace.
+ * for the whole workspace. `PLACE#code` means only the code blocks of these Markdown files.
  *
  * @param {string} root
  * @returns {TestFile[]}
@@ -79,16 +83,18 @@ export function inputsOf(test, files, importsOf) {
     for (const place of reads ?? []) named.add(place);
     if (reads === null && readsMore) for (const project of projectsOf(test)) guessed.add(project);
   }
-  const own = layerOf(test)?.name;
-  /** Tests read the READMEs of other projects only if they name them. */
-  const isForeignReadme = (/** @type {string} */ path) =>
-    path.endsWith("/README.md") && layerOf(path)?.name !== own;
-  for (const place of named)
-    for (const path of filesIn(files, String(place), folder))
-      if (path === place || String(place).includes("*") || !isForeignReadme(path)) read.add(path);
+  /** Tests read READMEs outside of their folder only if they name them. */
+  const isReadme = (/** @type {string} */ path) =>
+    path.endsWith("/README.md") && !path.includes("/fixtures/");
+  for (const name of named) {
+    const part = String(name).endsWith(onlyCode) ? onlyCode : "";
+    const place = String(name).replace(onlyCode, "");
+    for (const path of filesIn(files, place, folder))
+      if (path === place || place.includes("*") || !isReadme(path)) read.add(path + part);
+  }
   for (const place of guessed)
     for (const path of filesIn(files, String(place), folder))
-      if (!isCourse(path) && !isForeignReadme(path)) read.add(path);
+      if (!isCourse(path) && !isReadme(path)) read.add(path);
   for (const path of filesIn(files, folder, folder))
     if (!isLesson(path) && (guessed.size > 0 || !isCode(path))) read.add(path);
   return read;
@@ -146,9 +152,12 @@ function hashes(root) {
 }
 
 /** @param {string} path */
-function hashFile(path) {
+export function hashFile(path) {
   try {
-    return createHash("sha1").update(readFileSync(path)).digest("base64url");
+    const content = path.endsWith(onlyCode)
+      ? String(readFileSync(path.slice(0, -onlyCode.length), "utf8").match(codeBlock))
+      : readFileSync(path);
+    return createHash("sha1").update(content).digest("base64url");
   } catch {
     return "missing"; // tracked, but deleted in the work tree; or a folder that is a repository of its own
   }

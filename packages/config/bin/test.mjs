@@ -28,10 +28,10 @@ if (chosen.length > 0) {
   const { createVitest } = await import("vitest/node");
   const config = fileURLToPath(new URL("../vitest.mjs", import.meta.url));
   const reporters = ["default", rememberPassed(root, new Map(chosen.map(({ file, key }) => [file, key])))];
-  // A worker takes seconds to start, longer than a few quick tests take. A third worker helps only if some tests wait for a browser.
+  // A worker takes seconds to start and to load what a few quick tests could share. A third worker helps only if some tests wait for a browser.
   const expectedMs = chosen.reduce((sum, { file }) => sum + (passed[file]?.ms ?? Infinity), 0);
   const waits = chosen.some(({ file }) => file.includes(".browser."));
-  const workers = expectedMs < 3_000 ? { maxWorkers: 1 } : waits ? {} : { maxWorkers: 2 };
+  const workers = expectedMs < 25_000 ? { maxWorkers: 1 } : waits ? {} : { maxWorkers: 2 };
   const vitest = await createVitest("test", { root, config, reporters, watch: false, ...workers });
   await vitest.start(chosen.map(({ file }) => file));
   await vitest.close();

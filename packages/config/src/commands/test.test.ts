@@ -1,9 +1,9 @@
 /** Tests which changes make a test file run again. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { inputsOf } from "../../bin/test-inputs.mjs";
+import { hashFile, inputsOf } from "../../bin/test-inputs.mjs";
 import { rememberPassed, readPassed } from "../../bin/passed-tests.mjs";
 
 /** A workspace: its files by path, each with its imports and the places that it names with `@reads`. */
@@ -100,4 +100,21 @@ test("stores what a passed file covered, and removes a file that fails", () => {
   end(false);
   expect(readPassed(memory)).toEqual({});
   rmSync(root, { recursive: true });
+});
+
+test("a test that reads the code of a page depends on its examples and their outputs, but not on its prose", () => {
+  const reads = () => ({ inside: [], outside: [], reads: ["README.md#code"] });
+  expect([...inputsOf("content/claims.test.ts", files, reads)]).toEqual([
+    "content/claims.test.ts",
+    "README.md#code",
+  ]);
+  const folder = mkdtempSync(join(tmpdir(), "lightcone-page-"));
+  const page = "Before.\n\n```ts\none()\n```\n\nIt prints:\n\n```text\ntwo\n```\n\nAfter.\n";
+  const hashOf = (text) => {
+    writeFileSync(join(folder, "page.md"), text);
+    return hashFile(join(folder, "page.md#code"));
+  };
+  const matters = (word) => hashOf(page.replace(word, "other")) !== hashOf(page);
+  expect(["Before", "one", "prints", "two", "After"].filter(matters)).toEqual(["one", "prints", "two"]);
+  rmSync(folder, { recursive: true });
 });
