@@ -1,17 +1,10 @@
-import { anchorsOf, findSuccessors } from "@lightcone/lessons";
-import { openCourse } from "@lightcone/lessons/load";
+import { anchorsOf } from "@lightcone/lessons";
 import { fileURLToPath } from "node:url";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { course } from "./content.ts";
 import released from "./released-anchors.json" with { type: "json" };
 
-// @reads content/course.json content/lessons
-const reader = openCourse(fileURLToPath(new URL("../../../content", import.meta.url)));
-
-async function readLesson(entry) {
-  const lesson = await reader.lesson(entry);
-  if (!lesson.ok) throw new Error(JSON.stringify(lesson.problems));
-  return lesson.value;
-}
+// @reads content/*.json content/lessons
 
 /** The ids of the parts of a lesson that links and saved work use. */
 function partsOf(lesson) {
@@ -27,10 +20,12 @@ function partsOf(lesson) {
 }
 
 test("every part of a released lesson can still be found under its old address, also if the lesson was renamed or split", async () => {
-  const course = await reader.course();
-  if (!course.ok) throw new Error(JSON.stringify(course.problems));
+  // The site's reader parses each lesson once for this test and for those of the search.
+  vi.stubEnv("LIGHTCONE_COURSE", fileURLToPath(new URL("../../../content", import.meta.url)));
+  const { parts: all, successors: renamed } = await course();
+  const lessons = all.flatMap((part) => part.lessons);
   for (const [slug, parts] of Object.entries(released)) {
-    const successors = await Promise.all(findSuccessors(course.value, slug).map(readLesson));
+    const successors = renamed.get(slug) ?? lessons.filter((lesson) => lesson.slug === slug);
     const today = successors.map(partsOf);
     for (const [kind, ids] of Object.entries(parts)) {
       const missing = ids.filter((id) => !today.some((lesson) => lesson[kind].includes(id)));

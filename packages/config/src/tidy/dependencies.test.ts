@@ -1,8 +1,11 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import semver from "semver";
 import { expect, test } from "vitest";
-import { workspaceFiles } from "../workspace.ts";
+import { root } from "../root.ts";
 import { lockProblems, nodeProblems, pinProblems } from "./dependencies.ts";
 
+// @reads package.json package-lock.json
 const json = (path: string, value: unknown) => ({ path, text: JSON.stringify(value) });
 
 test("reports a version other than the pinned one, with the reason for the pin", () => {
@@ -35,8 +38,7 @@ test("reports an .nvmrc that differs from package.json", () => {
 });
 
 test("package.json accepts exactly the Node versions that all dependencies accept", () => {
-  const files = workspaceFiles();
-  const read = (path) => JSON.parse(files.find((file) => file.path === path).text);
+  const read = (path) => JSON.parse(readFileSync(join(root, path), "utf8"));
   const ranges = Object.entries(read("package-lock.json").packages)
     // One package is for 32-bit Windows, which has no newer Node; npm skips it elsewhere.
     .filter(([place, { engines }]) => place !== "" && engines?.node && !place.endsWith("win32-ia32"))

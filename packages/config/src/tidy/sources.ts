@@ -21,8 +21,11 @@ const skipped =
 
 /** No test is focused. A skipped test needs a comment with "because" on its line or the line above. */
 export function skippedProblems(files: readonly File[]): string[] {
-  const suspects = files.filter(({ text }) => focused.test(text) || skipped.test(text));
-  return lines(suspects, /\.(test|spec)\.tsx?$/).flatMap(({ where, line, above }) => {
+  const isTest = /\.(test|spec)\.tsx?$/;
+  const suspects = files.filter(
+    ({ path, text }) => isTest.test(path) && (focused.test(text) || skipped.test(text)),
+  );
+  return lines(suspects, isTest).flatMap(({ where, line, above }) => {
     if (focused.test(line)) return [`${where}: a focused test; remove it, because other tests do not run`];
     const reason = /\/\/.*\bbecause\b/;
     const excused = reason.test(line) || reason.test(above);
