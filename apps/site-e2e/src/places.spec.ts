@@ -10,16 +10,43 @@ test.use({ viewport: { width: 390, height: 844 } });
 test("an address with a place opens the lesson there", async ({ course, page }) => {
   await course.open("lessons/system-models/#an-election");
   await expect.poll(() => topOf(page, "an-election")).toBe(24);
-  expect(await page.locator("[data-far-code]").count()).toBe(0);
+  expect(await page.locator("[data-layout], [data-skipped]").count()).toBe(0);
 });
 
-test("a link to a place leads there once the code above it has its final height", async ({
+test("a link to a place leads there once the text above it has its final height", async ({
   course,
   page,
 }) => {
   await course.open("lessons/system-models/");
   await expect(page.locator(".lc-listing > pre").first()).toBeVisible();
-  await expect(page.locator(".lc-listing > pre[style]")).toHaveCount(0);
+  await expect(page.locator("[data-layout], [data-skipped], .lc-listing > pre[style]")).toHaveCount(0);
   await page.evaluate(() => (location.hash = "#an-election"));
   await expect.poll(() => topOf(page, "an-election")).toBe(24);
+});
+
+test("a link to a place also leads there while blocks above it are still skipped", async ({
+  course,
+  page,
+}) => {
+  await page.addInitScript(() => addEventListener("load", (event) => event.stopImmediatePropagation()));
+  await course.open("lessons/system-models/");
+  expect(await page.locator("[data-skipped]").count()).toBeGreaterThan(10);
+  const link = page.locator(".contents-fold a[href='#an-election']");
+  await link.dispatchEvent("click");
+  await expect.poll(() => topOf(page, "an-election")).toBe(24);
+  expect(await page.locator("[data-layout], [data-skipped]").count()).toBe(0);
+});
+
+test("the browser is asked to prepare the next lesson only when the reader comes near its link", async ({
+  course,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 200 }); // the lesson is short
+  await course.open("lessons/first-run/");
+  const [rules, next] = [page.locator("head > script[type=speculationrules]"), page.locator("a[rel=next]")];
+  await expect(course.cell("rounds").button("Run")).toBeEnabled();
+  expect(await rules.count()).toBe(0);
+  await next.scrollIntoViewIfNeeded();
+  const [{ where }] = JSON.parse((await rules.textContent())!).prerender;
+  await expect(page.locator(where.selector_matches)).toHaveAttribute("href", "/lessons/system-models/");
 });

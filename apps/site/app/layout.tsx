@@ -4,7 +4,6 @@ import { preload } from "react-dom";
 import { address } from "../src/address.ts";
 import { assetAddress } from "../src/assets.ts";
 import { course } from "../src/content.ts";
-import { farCodeScript } from "../src/far-code-script.ts";
 import { mediaType } from "../src/media-type.ts";
 import { origin } from "../src/origin.ts";
 import { themeScript } from "../src/theme-script.ts";
@@ -77,7 +76,6 @@ export default async function Layout({ children }: { children: ReactNode }) {
     <html lang="en" data-course={id} suppressHydrationWarning>
       <head>
         <script dangerouslySetInnerHTML={{ __html: themeScript }} />
-        <script dangerouslySetInnerHTML={{ __html: farCodeScript }} />
         {style !== "" && <style dangerouslySetInnerHTML={{ __html: style }} />}
       </head>
       <body>{children}</body>

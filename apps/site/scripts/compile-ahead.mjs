@@ -7,13 +7,17 @@ import { parse } from "acorn";
  * Makes browsers compile the modules of a page while they load it, outside of the main thread. A bundle is one call that gets all
  * its modules as functions. V8 compiles a function when it is first called, except a function in parentheses, which it compiles at
  * once because it expects an immediate call. The bundler writes these parentheses, and its minifier removes them.
+ *
+ * Each page calls most functions of React and Next while it starts. A comment asks V8 to compile all of them ahead.
  * @param {string} folder the bundles
+ * @param {readonly string[]} ofEveryPage the names of the bundles that every page starts with
  */
-export async function compileAhead(folder) {
+export async function compileAhead(folder, ofEveryPage) {
   for (const name of await readdir(folder)) {
     if (!name.endsWith(".js")) continue;
     const file = join(folder, name);
-    await writeFile(file, withParentheses(await readFile(file, "utf8")));
+    const hint = ofEveryPage.includes(name) ? "//# allFunctionsCalledOnLoad\n" : "";
+    await writeFile(file, hint + withParentheses(await readFile(file, "utf8")));
   }
 }
 

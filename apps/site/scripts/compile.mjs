@@ -4,9 +4,9 @@
  * together with the scripts and styles of the pages and their compressed copies.
  */
 import { spawn } from "node:child_process";
-import { cp } from "node:fs/promises";
+import { cp, readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { compileAhead } from "./compile-ahead.mjs";
 import { compressFolder } from "./compress.mjs";
 import { compiled, site } from "./folders.mjs";
@@ -20,7 +20,14 @@ await unlessMade(compiled.root, async () => {
     await cp(join(site, ".next/static"), compiled.scripts, { recursive: true });
     await writeNotices(site, compiled.notices);
   });
-  await step("modules compiled ahead", () => compileAhead(join(compiled.scripts, "chunks")));
+  await step("modules compiled ahead", async () => {
+    /** @type {{ rootMainFiles: string[] }} */
+    const { rootMainFiles } = JSON.parse(await readFile(join(site, ".next/build-manifest.json"), "utf8"));
+    await compileAhead(
+      join(compiled.scripts, "chunks"),
+      rootMainFiles.map((path) => basename(path)),
+    );
+  });
   await step("compressed copies", () => compressFolder(compiled.scripts));
 });
 

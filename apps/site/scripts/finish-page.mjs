@@ -1,8 +1,20 @@
 // @ts-check
 import { underBasePath } from "./base-path.mjs";
-import { changePage } from "./page-data.mjs";
+import { withLayoutInSteps } from "./layout-in-steps.mjs";
+import { withNextPagePrepared } from "./next-page.mjs";
+import { changePage, withDataInParts } from "./page-data.mjs";
 import { withScriptsAfterPaint } from "./paint-first.mjs";
+import { withParserPauses } from "./parser-pauses.mjs";
 import { pagePolicy, withPolicy } from "./policy.mjs";
+
+/** The changes that make a page appear sooner and respond while it loads, in their order. */
+const speedUps = [
+  withParserPauses,
+  withDataInParts,
+  withScriptsAfterPaint,
+  withLayoutInSteps,
+  withNextPagePrepared,
+];
 
 /**
  * Turns a page that the compiled site has rendered into the page that is served. Returns it with its policy.
@@ -11,7 +23,7 @@ import { pagePolicy, withPolicy } from "./policy.mjs";
  */
 export function finishPage(rendered, basePath) {
   const moved = basePath === "" ? rendered : changePage(rendered, (text) => underBasePath(text, basePath));
-  const page = withScriptsAfterPaint(moved);
+  const page = speedUps.reduce((html, change) => change(html), moved);
   const policy = pagePolicy(page);
   return { html: withPolicy(page, policy), policy };
 }

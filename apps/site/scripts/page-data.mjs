@@ -3,22 +3,58 @@
  * Changes texts in a rendered page, including React's data in it. Next cuts this data into scripts at any place, and the data contains
  * the length of each long text. React cannot start on a page with a wrong length.
  */
+import { pause } from "./parser-pauses.mjs";
 
-const dataScript = /<script>self\.__next_f\.push\((\[1,".*?"\])\)<\/script>/s;
+/** A piece of the data, as Next writes it or as `withDataInParts` does. */
+const dataScript =
+  /<script(?:>self\.__next_f\.push\(\[1,| type="application\/json" data-part>)(".*?")(?:\]\))?<\/script>/s;
 
 /**
- * Applies a change to the markup of a page and to each row of its data. The data is in one script afterwards.
+ * Applies a change to the markup of a page and to each row of its data.
  * @param {string} html
  * @param {(text: string) => string} change
  */
 export function changePage(html, change) {
-  const parts = html.split(dataScript);
-  if (parts.length === 1) return change(html);
-  const markup = parts.filter((_, i) => i % 2 === 0).map((part) => change(part));
-  const data = parts.flatMap((part, i) => (i % 2 === 1 ? [JSON.parse(part)[1]] : [])).join("");
-  const json = JSON.stringify([1, changeRows(data, change)]).replaceAll("<", "\\u003c");
-  return markup.toSpliced(-1, 0, `<script>self.__next_f.push(${json})</script>`).join("");
+  const { markup, data } = readPage(html);
+  if (data === null) return change(html);
+  const write = html.includes("<script>self.__next_f.push([1,") ? asOneScript : asParts;
+  return markup
+    .map((part) => change(part))
+    .toSpliced(-1, 0, write(changeRows(data, change)))
+    .join("");
 }
+
+/**
+ * Turns the data of a page into short blocks of JSON, which `instrumentation-client.ts` passes to Next. A browser reads and runs a
+ * script in one task, and the data of a lesson can have 500 kB. Blocks of JSON need no hashes in the page's policy.
+ * @param {string} html
+ */
+export function withDataInParts(html) {
+  const { markup, data } = readPage(html);
+  return data === null ? html : markup.toSpliced(-1, 0, asParts(data)).join("");
+}
+
+/** @param {string} html @returns {{ markup: string[], data: string | null }} */
+function readPage(html) {
+  const parts = withoutPauses(html).split(dataScript);
+  const data = parts.flatMap((part, i) => (i % 2 === 1 ? [JSON.parse(part)] : []));
+  return { markup: parts.filter((_, i) => i % 2 === 0), data: data.length === 0 ? null : data.join("") };
+}
+
+/** Removes the pauses that `asParts` has written. @param {string} html */
+const withoutPauses = (html) => html.replaceAll(`"</script>${pause}`, '"</script>');
+
+/** @param {string} text */
+const quoted = (text) => JSON.stringify(text).replaceAll("<", "\\u003c");
+
+/** @param {string} data */
+const asOneScript = (data) => `<script>self.__next_f.push([1,${quoted(data)}])</script>`;
+
+/** The flag `u` keeps both halves of a surrogate pair in one part. @param {string} data */
+const asParts = (data) =>
+  (data.match(/[^]{1,40000}/gu) ?? [])
+    .map((part) => `<script type="application/json" data-part>${quoted(part)}</script>${pause}`)
+    .join("");
 
 /**
  * A row is a line, or `ID:TLENGTH,` and a text of that many bytes. Both numbers are hexadecimal.

@@ -2,11 +2,14 @@
 
 /**
  * A browser does not load or run the content of a template until it moves into the page. The second move finds an empty template.
- * The first paint may be only a background, so the scripts wait for the first text.
- * The timer is for pages in background tabs, which are not painted, and for browsers that do not report the first paint.
+ * The first paint may be only a background, so the scripts wait for the first text, and then for the page's data at its end.
+ * The timer is for pages in background tabs, which are not painted, and for browsers that do not report the first paint. A page that
+ * the browser only prepares (`next-page.mjs`) runs nothing until the reader opens it.
  */
-const mover = `{const{content}=document.currentScript.previousSibling,load=()=>document.head.append(content);
-setTimeout(load,3e3);new PerformanceObserver(seen=>seen.getEntriesByName("first-contentful-paint")[0]&&load()).observe({type:"paint",buffered:true})}`;
+const mover = `{const{content}=document.currentScript.previousSibling,move=()=>document.head.append(content),
+load=()=>document.readyState=="loading"?addEventListener("DOMContentLoaded",move):move(),wait=()=>setTimeout(load,3e3);
+document.prerendering?document.addEventListener("prerenderingchange",wait):wait();
+new PerformanceObserver(seen=>seen.getEntriesByName("first-contentful-paint")[0]&&load()).observe({type:"paint",buffered:true})}`;
 
 /**
  * Makes browsers paint a page before they load its scripts. Next requests the scripts at the top of a page, and on a slow connection

@@ -5,10 +5,10 @@
  */
 import { createHash } from "node:crypto";
 
-/** The bodies of a page's inline scripts, in order. @param {string} html */
+/** The bodies of a page's inline scripts, in order. Blocks of JSON never run, and are left out. @param {string} html */
 export function inlineScripts(html) {
   return [...html.matchAll(/<script\b([^>]*)>([\s\S]*?)<\/script>/gi)]
-    .filter(([, attributes = ""]) => !/\ssrc\s*=/i.test(attributes))
+    .filter(([, attributes = ""]) => !/\ssrc\s*=|\stype="application\/json"/i.test(attributes))
     .map(([, , body = ""]) => body);
 }
 
