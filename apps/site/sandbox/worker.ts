@@ -3,5 +3,6 @@
 import { kernel } from "@lightcone/content/kernel";
 import { libraryOf } from "@lightcone/content/library";
 import { courseScripts, openDoors, startWorker } from "@lightcone/sandbox/worker";
+import { samples } from "./samples.ts";
 
-startWorker({ ...libraryOf(openDoors(kernel)), scripts: courseScripts() });
+startWorker({ ...libraryOf(openDoors(kernel)), scripts: courseScripts() }, samples);

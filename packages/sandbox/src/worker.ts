@@ -1,6 +1,5 @@
 import {
   attemptChain,
-  executeChain,
   type Library,
   openStanding,
   reachWork,
@@ -9,8 +8,16 @@ import {
 import { removeGlobals } from "./removed-globals.ts";
 import type { FromWorker, ToHelper, ToResident, ToWorker } from "./messages.ts";
 import { outputGate } from "./output-gate.ts";
+import { warmUp } from "./warm-up.ts";
 
 export { courseScripts, openDoors } from "./open-doors.ts";
+
+/**
+ * Nobody calls this. Because of the `import()`, the bundler gives each module of the worker a function of its own.
+ * Otherwise one function would initialize them all, including a table of 65,536 letters in Sucrase. WebKit takes that
+ * loop as a reason to optimize the whole function, which keeps a core busy for about a second in every new worker.
+ */
+export const separateModules = (): Promise<unknown> => import("./worker.ts");
 
 /** The time between two progress reports, in milliseconds. Each one restarts the page's time limit. */
 const progressMs = 100;
@@ -25,14 +32,17 @@ type Task<Type extends ToWorker["type"]> = Extract<ToWorker, { type: Type }>;
  * It communicates only through the port that it receives with its task, and the learner's code cannot reach that port.
  * Only a closure refers to it, its `postMessage` is bound before any cell runs, and the frame ignores the worker's
  * global `postMessage`. The result is posted before any promise of a cell can run.
+ *
+ * @param samples The sources of typical cells. The worker runs them while it waits for its task; see `warmUp`.
  */
-export function startWorker(library: Library): void {
+export function startWorker(library: Library, samples: readonly string[] = []): void {
   if (self.origin !== "null")
     throw new Error("Cells run only in the sandbox document: this document has a real origin.");
   const now = performance.now.bind(performance); // the runtime hides the clock from cells
 
   const start = ({ data: task, ports: [port] }: MessageEvent<ToWorker>) => {
     if (port === undefined) return;
+    endWarmUp();
     const post: Post = port.postMessage.bind(port);
     const host = { library, realm: globalThis, onProgress: throttled(post, now) };
     if (task.type === "attempt") attempt(task, host, post);
@@ -41,15 +51,8 @@ export function startWorker(library: Library): void {
   };
   addEventListener("message", start, { once: true });
   removeGlobals(self);
-  // Engines compile a function when it is first called. This cell calls them before a learner waits for a result.
-  executeChain(warmUp, { library, realm: globalThis });
+  const endWarmUp = warmUp(samples, { library, realm: globalThis });
 }
-
-const warmUp: RunRequest = {
-  chain: [{ id: "first", source: "const first: number = 1; first;" }],
-  seed: 1,
-  budget: 1,
-};
 
 function throttled(post: Post, now: () => number) {
   let reportedAt = now();

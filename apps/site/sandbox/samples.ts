@@ -1,0 +1,47 @@
+/**
+ * Cells that a waiting worker runs, so that its code is compiled before the reader presses Run. Together they use the
+ * syntax and the parts of the kernel that most cells of a course use.
+ */
+const counter = `import {
+  closedLoop, constant, defineProtocol, effects, links, partiallySynchronous, simulate, sweep, synchronous, systemModel,
+} from "@lightcone/simulation";
+
+type State = { readonly count: number; readonly heard: readonly string[] };
+type Message = { readonly type: "Ping"; readonly count: number } | { readonly type: "Pong" };
+const { send, broadcast, setTimer, reply } = effects<Message, "tick">();
+
+/** Each node counts the pings of the others. */
+function counted(state: State, from: string): State {
+  if (state.heard.includes(from)) return { ...state, count: state.count + 1 };
+  return { count: state.count > 0 ? state.count : 1, heard: [...state.heard, from] };
+}
+
+const counter = defineProtocol<State, Message, "tick">({
+  name: "counter",
+  init: () => [{ count: 0, heard: [] }, setTimer("tick", { afterMs: 10 })],
+  onTimer: { tick: (state, { peers }) => [state, ...broadcast(peers, { type: "Ping", count: state.count })] },
+  onMessage: {
+    Ping: (state, _, { from }) => [counted(state, from), send(from, { type: "Pong" })],
+    Pong: (state) => [state],
+  },
+  onRequest: (state, { id }) => [state, reply(id, state.count)],
+  always: { "no count is negative": (nodes) => nodes.every(({ state }) => state.count >= 0) },
+});
+`;
+
+export const samples: readonly string[] = [
+  `${counter}
+const model = systemModel({ timing: synchronous({ deltaMs: 10 }) });
+const workload = closedLoop({ clients: 1, operations: 2, mix: [{ operation: { f: "read" } }] });
+show(simulate(counter, { nodes: 3, model, workload, seed: 1, until: { timeMs: 100 } }), "A run");`,
+
+  `${counter}
+const model = systemModel({
+  timing: partiallySynchronous({ gstMs: 20, deltaMs: 10 }),
+  links: links({ latency: constant({ ms: 5 }) }),
+});
+const options = { nodes: 3, model, until: { timeMs: 100 } };
+show(sweep(counter, options, { from: 1, count: 2, measure: ({ metrics }) => ({ messages: metrics.sent }) }));
+for (const seed of [1, 2]) console.log(\`Seed \${seed}:\`, simulate(counter, { ...options, seed }).metrics);
+({ nodes: ["A", "B"].map((name, index) => ({ name, index })) });`,
+];
