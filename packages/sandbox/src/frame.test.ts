@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from "vitest";
-import { serve } from "./frame.ts";
+import { helpersFor, serve } from "./frame.ts";
 import { fromFrame, read, type ToFrame } from "./messages.ts";
 
 /** A fake worker, controlled by the test. */
@@ -80,6 +80,13 @@ function listen(port: MessagePort | undefined) {
     return heard.shift();
   };
 }
+
+test("WORK-5 a device with little memory has fewer helpers than cores", () => {
+  expect(helpersFor({ hardwareConcurrency: 4 })).toBe(4);
+  expect(helpersFor({ hardwareConcurrency: 32, deviceMemory: 32 })).toBe(8);
+  expect(helpersFor({ hardwareConcurrency: 8, deviceMemory: 2 })).toBe(2);
+  expect(helpersFor({ hardwareConcurrency: 8, deviceMemory: 0.5 })).toBe(1);
+});
 
 describe("the frame", () => {
   test("DOOR-2 the waiting worker has the doors of the latest run, and is replaced if a run needs others", async () => {

@@ -13,7 +13,7 @@ import { type Run, startRun } from "./run.ts";
 export function startFrame(workerCode: string): void {
   if (self.origin !== "null" || parent === self) return;
 
-  const helpers = Math.min(mostHelpers, navigator.hardwareConcurrency);
+  const helpers = helpersFor(navigator);
   const accept = ({ source, data, ports: [port] }: MessageEvent) => {
     if (source !== parent || data !== hello || port === undefined) return;
     removeEventListener("message", accept);
@@ -24,6 +24,13 @@ export function startFrame(workerCode: string): void {
 
 /** More workers would use more memory for little benefit. */
 const mostHelpers = 8;
+
+/** `deviceMemory` is in gigabytes. Only Chromium reports it. */
+type Device = { readonly hardwareConcurrency: number; readonly deviceMemory?: number };
+
+/** The number of workers for long work: one for each core, but only one for each gigabyte of memory. */
+export const helpersFor = ({ hardwareConcurrency, deviceMemory = mostHelpers }: Device): number =>
+  Math.max(1, Math.min(mostHelpers, hardwareConcurrency, Math.floor(deviceMemory)));
 
 /** Starts workers with the given doors. The blob of the latest program is kept and used again. */
 function spawner(workerCode: string): Spawn {

@@ -1,11 +1,12 @@
 import type { EditorKind } from "./editor.ts";
 
-type Connection = { readonly saveData?: boolean };
+/** Only Chromium reports these. The memory is in gigabytes. */
+type Device = { readonly connection?: { readonly saveData?: boolean }; readonly deviceMemory?: number };
 
-/** Whether to use the light editor: Monaco does not support touch screens and weighs 2.5 MB. */
+/** Whether to use the light editor: Monaco does not support touch screens, weighs 2.5 MB, and runs a compiler. */
 export function prefersLightEditor(): boolean {
-  const { connection } = navigator as Navigator & { readonly connection?: Connection };
-  return connection?.saveData === true || matchMedia("(pointer: coarse)").matches;
+  const { connection, deviceMemory = 8 } = navigator as Device;
+  return connection?.saveData === true || deviceMemory <= 2 || matchMedia("(pointer: coarse)").matches;
 }
 
 const light = async (): Promise<EditorKind> => (await import("./light/light-editor.ts")).lightEditor;

@@ -1,5 +1,6 @@
 import type { Doors } from "../doors/doors.ts";
 import { offerFile } from "../offer-file.ts";
+import { postponeReminder } from "../saved-work/copies.ts";
 import type { Work } from "../saved-work/work.ts";
 import { writeWorkFile } from "../saved-work/work-file.ts";
 import { sourcesSeenBy } from "./environment.ts";
@@ -10,6 +11,7 @@ export async function exportWork(everything: () => Promise<Work>): Promise<void>
   const now = new Date();
   const name = `lightcone-saved-work-${now.toISOString().slice(0, 10)}.json`;
   offerFile(name, writeWorkFile(await everything(), now), "application/json");
+  postponeReminder(now.getTime());
 }
 
 /**

@@ -1,6 +1,7 @@
 import { openDoors, type Doors } from "../doors/doors.ts";
 import type { Project } from "../editor/editor.ts";
 import { once } from "../once.ts";
+import { deletesUnusedStorage } from "../saved-work/copies.ts";
 import { localJournal } from "../saved-work/journal.ts";
 import { pageLife } from "../saved-work/page-life.ts";
 import { broadcastTabs } from "../saved-work/tabs.ts";
@@ -35,8 +36,24 @@ export function openNotebook(
     page: pageLife,
     hasLoaded,
   });
+  const attach = () => {
+    const ends = [session.attach(), watchForLoss(session)];
+    return () => ends.forEach((end) => end());
+  };
   const about = { statusOf, announcement, oldOutputText, shownOutput };
-  return { session, project: projectOf(session, doors, sources), sources, about, isAlive: true };
+  const project = projectOf(session, doors, sources);
+  return { session: { ...session, attach }, project, sources, about, isAlive: true };
+}
+
+/** Starts the reminder to keep a copy, if this browser deletes old work. Returns a function that ends it. */
+function watchForLoss(session: Session): () => void {
+  if (!deletesUnusedStorage(navigator)) return () => {};
+  const ended = new AbortController();
+  import("./copy-reminder.ts").then(
+    ({ remindOfCopy }) => remindOfCopy(session, ended.signal),
+    () => {}, // the next page tries again
+  );
+  return () => ended.abort();
 }
 
 function projectOf({ lesson, store, open }: Session, doors: Doors, sources: SourceView): Project {

@@ -78,7 +78,8 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
       store.dispatch({ type: "ended", cell: cell.id, result, chain }, when);
     const fail = (error: CellError) => end({ cell: cell.id, outputs: [], error, events: 0 });
 
-    if (superseded === null) store.dispatch({ type: "started", cell: cell.id });
+    // The request leaves first, so that the worker computes while the page shows the start.
+    if (superseded === null) store.dispatch({ type: "started", cell: cell.id }, "later");
     const loaded = await Promise.race([load(now).catch(() => null), whenAborted(stopped)]);
     if (isSilenced()) return;
     if (stopped.aborted) return fail(error(cell.id, "stopped", "You stopped the run.", null));

@@ -121,7 +121,7 @@ export function createSession(given: Lesson, parts: SessionParts): Session {
   async function relate() {
     const notebook = await parts.notebook().catch(() => null);
     if (notebook === null || store.get().ancestors === null) return;
-    store.dispatch({ type: "related", needs: needsNow(notebook, lesson.cells, store.get()) });
+    store.dispatch({ type: "related", needs: needsNow(notebook, lesson.cells, store.get()) }, "later");
   }
 
   return {

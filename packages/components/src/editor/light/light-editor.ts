@@ -1,9 +1,10 @@
 import { tokens } from "../../highlight/tokens.ts";
 import { columnsOf, inlineText, type Editor, type EditorKind, type Mark } from "../editor.ts";
+import { keepAboveKeyboard } from "./above-keyboard.ts";
 
 /**
  * A text area over a colored copy of its text. The keyboards, selection handles and magnifier of touch screens need a
- * text area; readers who save data get this editor too.
+ * text area; readers who save data or have little memory get this editor too.
  */
 export const lightEditor: EditorKind = {
   leaving: "Tab or Escape leaves the editor.",
@@ -58,6 +59,7 @@ export const lightEditor: EditorKind = {
         indent(event, area);
     });
     draw();
+    const endWatching = keepAboveKeyboard(area, copy);
 
     return {
       setValue(text) {
@@ -67,7 +69,10 @@ export const lightEditor: EditorKind = {
       },
       mark: (marks) => lines.replaceChildren(...marks.map((mark) => markElement(mark, area.value))),
       focus: () => area.focus(),
-      dispose: () => frame.remove(),
+      dispose() {
+        endWatching();
+        frame.remove();
+      },
     };
   },
 };

@@ -1,0 +1,66 @@
+/** Safari deletes the storage of sites that a reader has not used for a week. The page recognizes it by its vendor. */
+import { readFile } from "node:fs/promises";
+import type { Page } from "@playwright/test";
+import { barriersInBothPalettes } from "./barriers.ts";
+import { type Course, expect, test } from "./course.ts";
+import { savedEdits } from "./saved-work.ts";
+
+test.use({ isLight: true });
+
+const asSafari = () => Object.defineProperty(navigator, "vendor", { value: "Apple Computer, Inc." });
+const reminderIn = (page: Page) => page.getByRole("region", { name: "Keep your work" });
+
+/** Changes a cell, and waits until the change is saved and has run. */
+async function work(course: Course, text: string): Promise<void> {
+  const cell = course.cell("timeouts");
+  await cell.write(`"${text}";`);
+  await cell.run();
+  await expect.poll(async () => JSON.stringify(await savedEdits(course.page))).toContain(text);
+}
+
+test("Safari's readers hear of the limit with their first edit, and one click saves a copy", async ({
+  course,
+  page,
+}) => {
+  await page.addInitScript(asSafari);
+  await course.open();
+  const editor = course.cell("timeouts").locator.getByRole("textbox");
+  await course.cell("timeouts").button("Edit").click();
+  await expect(page.locator(".lc-reminder")).toHaveText("");
+  await editor.fill('"my own words";');
+  await expect(reminderIn(page).getByRole("status")).toContainText("seven days");
+  await expect(editor).toBeFocused();
+
+  const layout = () => page.evaluate(() => [scrollY, document.documentElement.scrollHeight]);
+  const withReminder = await layout();
+  const download = page.waitForEvent("download");
+  await reminderIn(page).getByRole("button", { name: "Save a copy" }).click();
+  const file: unknown = JSON.parse(await readFile(await (await download).path(), "utf8"));
+  expect(file).toMatchObject({ format: "lightcone-saved-work", edits: [{ source: '"my own words";' }] });
+  await expect(reminderIn(page)).toHaveCount(0);
+  await expect(editor).toBeFocused();
+  expect(await layout()).toEqual(withReminder);
+});
+
+test("the reminder is accessible, and returns only after a week with new work @deep", async ({ course, page }) => {
+  await page.addInitScript(asSafari);
+  await course.open();
+  await work(course, "first");
+  await expect(reminderIn(page)).toBeVisible();
+  expect(await barriersInBothPalettes(page, ".lc-reminder")).toEqual([]);
+  await reminderIn(page).getByRole("button", { name: "Not now" }).press("Enter");
+
+  await page.reload();
+  await work(course, "second");
+  await expect(page.locator(".lc-reminder")).toHaveText("");
+
+  await page.clock.setFixedTime(Date.now() + 8 * 24 * 3_600_000);
+  await page.reload();
+  await expect(reminderIn(page)).toBeVisible();
+});
+
+test("other browsers show no reminder @deep", async ({ course, page }) => {
+  await course.open();
+  await work(course, "first");
+  await expect(page.locator(".lc-reminder")).toHaveCount(0);
+});

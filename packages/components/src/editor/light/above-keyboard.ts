@@ -1,0 +1,81 @@
+/**
+ * Keeps an editor usable under an on-screen keyboard. Phones do not shrink the page for a keyboard. They shrink only the
+ * visual viewport, and the style sheet cannot see that.
+ */
+
+/** A smaller loss of height comes from a browser's toolbar, not from a keyboard (CSS pixels). */
+const leastKeyboardHeight = 100;
+
+/** The space between the caret's line and the edge of the visible part (CSS pixels). */
+const gap = 8;
+
+/**
+ * Holds the cell's bar above the keyboard, and the caret above the bar. `copy` has the same text and layout as `area`.
+ * Returns a function that ends this.
+ */
+export function keepAboveKeyboard(area: HTMLTextAreaElement, copy: HTMLElement): () => void {
+  const code = area.closest<HTMLElement>(".lc-code");
+  const bar = code?.parentElement?.querySelector<HTMLElement>(":scope > .lc-bar");
+  const view = visualViewport;
+  if (!code || !bar || !view) return () => {};
+  const ended = new AbortController();
+  const listening = { signal: ended.signal };
+  const isKeyboardOpen = () => view.height * view.scale < innerHeight - leastKeyboardHeight;
+  const isBarFloating = () => bar.getBoundingClientRect().top < code.getBoundingClientRect().bottom - 1;
+
+  const placeBar = () => {
+    const covered = isKeyboardOpen() ? innerHeight - view.offsetTop - view.height : 0;
+    bar.style.setProperty("--covered", `${Math.max(0, covered)}px`);
+    document.documentElement.toggleAttribute("data-keyboard", isKeyboardOpen());
+  };
+
+  const revealCaret = () => {
+    if (document.activeElement !== area || area.selectionStart !== area.selectionEnd) return;
+    if (!isKeyboardOpen() && !isBarFloating()) return; // the browser does this itself
+    const caret = placeOfLetter(copy, area.selectionStart);
+    if (caret === null) return;
+    const below = caret.bottom + gap - (view.offsetTop + view.height - bar.offsetHeight);
+    const above = caret.top - gap - view.offsetTop;
+    if (below > 0) scrollBy({ top: below, behavior: "instant" });
+    else if (above < 0) scrollBy({ top: above, behavior: "instant" });
+  };
+
+  /** The result of a run and the menu may be under the keyboard, or far below a floating bar. */
+  const revealResult = ({ target }: Event) => {
+    if ((target as Element).closest(".lc-run, .lc-menu-button") === null) return;
+    if (!isKeyboardOpen() && !isBarFloating()) return;
+    const top = code.getBoundingClientRect().bottom - (view.offsetTop + view.height / 3);
+    area.blur(); // closes the keyboard: Safari does not move the focus to a button
+    if (top > 0) scrollBy({ top, behavior: "instant" });
+  };
+
+  bar.dataset["floats"] = "";
+  view.addEventListener("resize", placeBar, listening);
+  view.addEventListener("scroll", placeBar, listening);
+  view.addEventListener("resize", revealCaret, listening);
+  area.addEventListener("input", revealCaret, listening);
+  document.addEventListener("selectionchange", revealCaret, listening);
+  bar.addEventListener("click", revealResult, listening);
+  placeBar();
+  return () => {
+    ended.abort();
+    delete bar.dataset["floats"];
+    document.documentElement.removeAttribute("data-keyboard");
+  };
+}
+
+/** The rectangle of the character with this index in an element's text; null if the text is shorter. */
+function placeOfLetter(element: HTMLElement, index: number): DOMRect | null {
+  const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+  let offset = index;
+  for (let text = texts.nextNode(); text instanceof Text; text = texts.nextNode()) {
+    if (offset < text.length) {
+      const range = new Range();
+      range.setStart(text, offset);
+      range.setEnd(text, offset + 1);
+      return range.getClientRects()[0] ?? null;
+    }
+    offset -= text.length;
+  }
+  return null;
+}
