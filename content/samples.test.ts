@@ -7,7 +7,10 @@ import { samples } from "./samples.ts";
 test("the samples that warm up a worker run to their end, and show a run and a sweep", async () => {
   await library.load(["@lightcone/simulation"]);
   const results = samples.map((source) =>
-    executeChain({ chain: [{ id: "sample", source }], seed: 1, budget: 10_000 }, { library, realm: globalThis }),
+    executeChain(
+      { chain: [{ id: "sample", source }], seed: 1, budget: 10_000 },
+      { library, realm: globalThis },
+    ),
   );
   expect(results.map(({ error }) => error)).toEqual([null, null]);
   const shown = results.flatMap(({ outputs }) => outputs.filter((output) => output.kind === "shown"));

@@ -42,7 +42,10 @@ test("Safari's readers hear of the limit with their first edit, and one click sa
   expect(await layout()).toEqual(withReminder);
 });
 
-test("the reminder is accessible, and returns only after a week with new work @deep", async ({ course, page }) => {
+test("the reminder is accessible, and returns only after a week with new work @deep", async ({
+  course,
+  page,
+}) => {
   await page.addInitScript(asSafari);
   await course.open();
   await work(course, "first");

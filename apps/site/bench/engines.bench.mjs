@@ -35,7 +35,8 @@ async function prepare() {
     postMessage.call(this, message, transfer);
   };
   while (document.querySelector(".lc-run:disabled")) await new Promise(requestAnimationFrame);
-  for (const button of document.querySelectorAll(".lc-cover button")) /** @type {HTMLElement} */ (button).click();
+  for (const button of document.querySelectorAll(".lc-cover button"))
+    /** @type {HTMLElement} */ (button).click();
 }
 
 /** In the page: scrolls to the bar of a cell. */

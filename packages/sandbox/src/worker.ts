@@ -1,10 +1,4 @@
-import {
-  attemptChain,
-  type Library,
-  openStanding,
-  reachWork,
-  type RunRequest,
-} from "@lightcone/runtime";
+import { attemptChain, type Library, openStanding, reachWork, type RunRequest } from "@lightcone/runtime";
 import { removeGlobals } from "./removed-globals.ts";
 import type { FromWorker, ToHelper, ToResident, ToWorker } from "./messages.ts";
 import { outputGate } from "./output-gate.ts";

@@ -18,7 +18,10 @@ export async function swipe(page: Page, ...paths: readonly (readonly [from: Poin
       x: from.x + ((to.x - from.x) * step) / steps,
       y: from.y + ((to.y - from.y) * step) / steps,
     }));
-    await screen.send("Input.dispatchTouchEvent", { type: step === 0 ? "touchStart" : "touchMove", touchPoints });
+    await screen.send("Input.dispatchTouchEvent", {
+      type: step === 0 ? "touchStart" : "touchMove",
+      touchPoints,
+    });
   }
   await screen.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
   await screen.detach();
@@ -58,10 +61,14 @@ export const awkwardControls = (page: Page): Promise<string[]> =>
     const named = (each: Element) => each.outerHTML.slice(0, 120);
     const small = shown("main :is(.lc-button, .lc-icon-button, select, [type=number])").filter((each) => {
       const { width, height } = each.getBoundingClientRect();
-      return Math.min(width, height) < 40;
+      // Inputs may cover only a quarter of the screen, so their Reset has the smallest size that WCAG allows.
+      return Math.min(width, height) < (each.matches(".lc-input-reset") ? 24 : 40);
     });
     const zooming = shown("textarea, select, input:not([type=range], [type=checkbox], [type=radio])").filter(
       (each) => parseFloat(getComputedStyle(each).fontSize) < 16,
     );
-    return [...small.map((each) => `small: ${named(each)}`), ...zooming.map((each) => `zooms: ${named(each)}`)];
+    return [
+      ...small.map((each) => `small: ${named(each)}`),
+      ...zooming.map((each) => `zooms: ${named(each)}`),
+    ];
   });

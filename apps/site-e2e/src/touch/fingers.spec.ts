@@ -5,7 +5,10 @@ for (const [name, device] of Object.entries(devices))
   test.describe(`on a ${name} @deep`, () => {
     test.use(device);
 
-    test("a finger moves a slider and steps through seeds, and the picture follows", async ({ course, page }) => {
+    test("a finger moves a slider and steps through seeds, and the picture follows", async ({
+      course,
+      page,
+    }) => {
       await course.open();
       const cell = course.cell("gst").locator;
       const slider = cell.getByRole("slider", { name: "GST" });
@@ -51,7 +54,7 @@ for (const [name, device] of Object.entries(devices))
       page,
     }) => {
       await course.open("lessons/first-run/");
-      await expect(page.getByRole("spinbutton")).toBeEnabled();
+      await expect(course.cell("rounds").button("Run")).toBeEnabled();
       expect(await awkwardControls(page)).toEqual([]);
       await page.getByRole("button", { name: "Search" }).tap();
       await expect(page.getByRole("dialog").locator("input")).toBeVisible();

@@ -5,7 +5,10 @@ import { savedEdits } from "../saved-work.ts";
 const heapMegabytes = 64;
 const { path, args } = findBrowser()!;
 test.use({
-  launchOptions: { executablePath: path, args: [...args, `--js-flags=--max-old-space-size=${heapMegabytes}`] },
+  launchOptions: {
+    executablePath: path,
+    args: [...args, `--js-flags=--max-old-space-size=${heapMegabytes}`],
+  },
 });
 
 test.beforeEach(({ context }) =>
@@ -29,7 +32,8 @@ test("a device with little memory gets the light editor, and one helper for a lo
   const changes: number[] = [];
   await page.exposeFunction("countWorkers", (change: number) => void changes.push(change));
   await page.addInitScript(() => {
-    const count = (change: number) => (Reflect.get(globalThis, "countWorkers") as (by: number) => void)(change);
+    const count = (change: number) =>
+      (Reflect.get(globalThis, "countWorkers") as (by: number) => void)(change);
     globalThis.Worker = class extends Worker {
       #isAlive = true;
       constructor(url: string | URL) {

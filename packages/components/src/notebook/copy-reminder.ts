@@ -43,11 +43,18 @@ export function remindOfCopy({ store, savedWork }: Session, ended: AbortSignal):
 
   function update() {
     const { storageTrouble } = store.get(); // that warning is more urgent, and offers the same export
-    const times = { workedAt: lastWorkedAt(store.get()), postponedAt: reminderPostponedAt(), now: Date.now() };
+    const times = {
+      workedAt: lastWorkedAt(store.get()),
+      postponedAt: reminderPostponedAt(),
+      now: Date.now(),
+    };
     const isDue = storageTrouble === null && isReminderDue(times);
     if (isDue === choices.isConnected) return;
     status.textContent = isDue ? words.warning : "";
-    Object.assign(region, isDue ? { role: "region", ariaLabel: words.label } : { role: null, ariaLabel: null });
+    Object.assign(
+      region,
+      isDue ? { role: "region", ariaLabel: words.label } : { role: null, ariaLabel: null },
+    );
     if (isDue) return region.append(choices);
     if (region.contains(document.activeElement) && before instanceof HTMLElement)
       before.focus({ preventScroll: true });

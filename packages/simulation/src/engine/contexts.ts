@@ -52,11 +52,14 @@ export function surroundingsOf(
   clock: NodeClock,
   now: () => number,
 ): Surroundings {
+  // WebKit is slow to freeze an array and to read a frozen one, so equal lists are shared.
+  const isNode = nodes.includes(self);
+  const peers = isNode ? Object.freeze(nodes.filter((node) => node !== self)) : nodes;
   return {
     self,
-    peers: Object.freeze(nodes.filter((node) => node !== self)),
+    peers,
     cluster: nodes,
-    neighbors: Object.freeze(nodes.includes(self) ? neighborsUnder(model.topology, nodes, self) : [...nodes]),
+    neighbors: isNode && model.topology ? Object.freeze(neighborsUnder(model.topology, nodes, self)) : peers,
     sign: (value) => ({ by: self, value }),
     nodeClock: clock,
     now,

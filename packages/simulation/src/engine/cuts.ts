@@ -17,12 +17,12 @@ export type CutRecord = {
 export class Cuts {
   readonly records: CutRecord[] = [];
   private open: OpenCut[] = [];
-  private readonly places: ReadonlyMap<NodeId, number>;
+  /** Created for the first partition, because most runs have none. */
+  private places: ReadonlyMap<NodeId, number> | null = null;
   private readonly names: readonly NodeId[];
 
   constructor(names: readonly NodeId[]) {
     this.names = names;
-    this.places = new Map(names.map((name, place) => [name, place]));
   }
 
   get areOpen(): boolean {
@@ -61,6 +61,7 @@ export class Cuts {
   }
 
   private link(from: NodeId, to: NodeId): number {
+    this.places ??= new Map(this.names.map((name, place) => [name, place]));
     return this.places.get(from)! * this.names.length + this.places.get(to)!;
   }
 }

@@ -5,6 +5,8 @@
 export const kinds = { fault: 0, start: 1, message: 2, timer: 3, synced: 4, wake: 5 } as const;
 export type Kind = (typeof kinds)[keyof typeof kinds];
 
+const firstSlots = Int32Array.from({ length: 16 }, (_, slot) => slot);
+
 /**
  * The pending events, earliest first. Events at the same time are ordered by (target, source, index), so the order
  * depends only on the events themselves. The queue is a binary heap of (time, slot) in typed arrays. The other columns
@@ -26,7 +28,7 @@ export class EventQueue {
   now = 0;
   /** By position in the heap. Unused positions are infinite, so a missing child is never earlier than an existing one. */
   private times = new Float64Array(17).fill(Infinity);
-  private slots = Int32Array.from({ length: 16 }, (_, slot) => slot);
+  private slots = firstSlots.slice();
   /** Whether the root is empty after a pop. Positions 0 to `size` are then in use. */
   private hasHole = false;
 

@@ -105,7 +105,7 @@ export class Network {
       delay: this.chance(from, to, "delay"),
       loss: this.chance(from, to, "loss"),
       duplication: this.chance(from, to, "duplication"),
-      faults: this.faults.get(linkName(from, to)),
+      faults: this.faults.size === 0 ? undefined : this.faults.get(linkName(from, to)),
       sent: 0,
       lastArrival: 0,
       freeAt: 0,

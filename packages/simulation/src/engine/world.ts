@@ -54,16 +54,14 @@ export class World {
     const { nodes, clients, model, seed, faults, byzantine } = options;
     const names = [...nodes, ...clients];
     const traitors = Object.keys(byzantine);
+    const correct = withOwnHandlersOnly(protocol);
     const client = options.workload
-      ? (options.workload.client ?? builtInClient(options.workload, clients))
-      : protocol;
+      ? withOwnHandlersOnly(options.workload.client ?? builtInClient(options.workload, clients))
+      : correct;
+    const ofNode = (name: NodeId) =>
+      Object.hasOwn(byzantine, name) ? withOwnHandlersOnly(byzantine[name]!) : correct;
     this.entities = names.map((name, place) =>
-      this.entity(
-        name,
-        place,
-        names,
-        place < nodes.length ? (Object.hasOwn(byzantine, name) ? byzantine[name]! : protocol) : client,
-      ),
+      this.entity(name, place, names, place < nodes.length ? ofNode(name) : client),
     );
     this.places = new Map(names.map((name, place) => [name, place]));
     this.network = new Network(model, names, seed, faults);
@@ -98,7 +96,7 @@ export class World {
     return {
       place,
       name,
-      record: versions ? versions[0]! : withOwnHandlersOnly(record),
+      record: versions ? versions[0]! : record,
       versions,
       isClient: place >= options.nodes.length,
       isByzantine: Object.hasOwn(options.byzantine, name),

@@ -132,6 +132,7 @@ function checkBound(
       `The model lets f = ${failures.f} nodes fail, but there are only ${nodes.length}: choose a smaller f.`,
     );
   if (failures.kind === "crashRecovery") return; // the number of nodes that are down at once is known only during the run
+  if (faults.length + byzantine.length === 0) return;
   const struck = faults.flatMap((fault) =>
     makesFaulty(fault) && "node" in fault && typeof fault.node === "string" ? [fault.node] : [],
   );
