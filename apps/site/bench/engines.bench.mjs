@@ -3,7 +3,7 @@
  * Measures warm runs of a real lesson in each installed browser. The browsers take turns, so that a busy machine slows
  * all of them alike. The baseline is Chromium. Needs an exported site: the last build, or the folder in the argument.
  */
-import { engines, isInstalled, missingLine, startBrowser } from "@lightcone/config/engines";
+import { engines, startBrowser } from "@lightcone/config/engines";
 import { resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { serve } from "../scripts/serve.mjs";
@@ -82,10 +82,11 @@ const browsers = [];
 /** @type {({ engine: string, id: string } & Awaited<ReturnType<typeof timeRun>>)[]} */
 const runs = [];
 try {
-  for (const engine of engines) {
-    if (isInstalled(engine)) browsers.push(await startBrowser(engine));
-    else console.log(missingLine(engine));
-  }
+  for (const engine of engines)
+    await startBrowser(engine).then(
+      (browser) => browsers.push(browser),
+      (cause) => console.log(`The table leaves out ${engine}, which did not start: ${cause}`),
+    );
   await Promise.all(browsers.map((each) => each.open(site.url + lesson).then(() => each.evaluate(prepare))));
   for (const id of Object.keys(cells)) {
     for (const browser of browsers) await browser.evaluate(scrollToCell, id);

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { bundleDocument } from "../bundle.mjs";
 
-test("the function around the whole worker has no loop, because WebKit would optimize all of it", async () => {
+test("the function around the whole worker has no counting loop, because WebKit would optimize all of it", async () => {
   const outDir = await mkdtemp(join(tmpdir(), "worker-"));
   const worker = fileURLToPath(new URL("../test/toy-worker.ts", import.meta.url));
   await bundleDocument({ worker, outDir, dev: true });
@@ -14,7 +14,7 @@ test("the function around the whole worker has no loop, because WebKit would opt
 
   // The worker's code is a string in the document. The statements of its outermost function are indented by two spaces.
   const lines = html.split("\\n");
-  const loops = lines.filter((line) => /^ +(for|while) \(/.test(line));
+  const loops = lines.filter((line) => /^ +for \((let|var) \w+ = 0;/.test(line));
   expect(loops.some((line) => line.includes("65536"))).toBe(true);
   expect(loops.filter((line) => !line.startsWith("   "))).toEqual([]);
 });

@@ -40,7 +40,7 @@ for (const [name, device] of Object.entries(devices))
       // Playwright's own tap would scroll to the button first.
       const { x, y, width, height } = (await cell.button("Run").boundingBox())!;
       await page.touchscreen.tap(x + width / 2, y + height / 2);
-      await expect(cell.failure).toContainText("Line 39: too early");
+      await expect(cell.failure).toContainText("Line 39: Error: too early");
       await expect(editor).not.toBeFocused();
       expect(await isInReach(cell.failure)).toBe(true);
       await showKeyboard(page, 0);

@@ -65,12 +65,11 @@ test("a tab that the system discards in the background keeps the last words that
   context,
   page,
 }) => {
-  await page.clock.install();
   await course.open();
   const cell = course.cell("timeouts");
   await cell.button("Edit").click();
   await expect(cell.locator.getByRole("textbox")).toBeFocused();
-  await page.clock.pauseAt(Date.now() + 3_600_000); // the pause after typing never ends
+  await page.evaluate(() => void Object.assign(globalThis, { setTimeout: () => 0 })); // the pause after typing never ends
   await cell.locator.getByRole("textbox").fill('"my last words";');
 
   // A phone hides the tab, and later ends its process without any event.
@@ -83,7 +82,6 @@ test("a tab that the system discards in the background keeps the last words that
   void (await context.newCDPSession(page)).send("Page.crash").catch(() => {});
   await crashed;
 
-  await context.clock.resume();
   const next = await context.newPage();
   await next.goto(page.url());
   await expect(next.locator("#cell-timeouts .lc-code")).toContainText("my last words");
