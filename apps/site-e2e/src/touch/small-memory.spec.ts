@@ -48,7 +48,7 @@ test("a device with little memory gets the light editor, and one helper for a lo
     };
   });
   await course.open();
-  const cell = course.cell("after-gst");
+  const cell = course.cell("tight-timeout"); // an exercise has a budget that is large enough
   await cell.button("Edit").click();
   await cell.locator.locator(".lc-light-input").fill(longSweep);
   await cell.run();
