@@ -14,7 +14,7 @@ test("the function around the whole worker has no counting loop, because WebKit 
 
   // The worker's code is a string in the document. The statements of its outermost function are indented by two spaces.
   const lines = html.split("\\n");
-  const loops = lines.filter((line) => /^ +for \((let|var) \w+ = 0;/.test(line));
+  const loops = lines.filter((line) => /^ +for \((let|var) \w+ = \d+;/.test(line));
   expect(loops.some((line) => line.includes("65536"))).toBe(true);
   expect(loops.filter((line) => !line.startsWith("   "))).toEqual([]);
 });
