@@ -13,6 +13,8 @@ export type Canary = { readonly url: string; readonly requests: string[] };
 type OfTest = {
   /** Uses the light editor, which readers with a data saver get. It opens immediately. */
   readonly isLight: boolean;
+  /** Lets the page store itself for offline use. Otherwise the browser has no service workers, and a test sees every request. */
+  readonly hasServiceWorker: boolean;
   readonly course: Course;
   readonly sharedTab: Course;
   readonly canary: Canary;
@@ -25,6 +27,13 @@ export const test = base.extend<OfTest, OfWorker>({
   basePathSite: [async ({}, use) => withSite("course", use), { scope: "worker" }],
 
   isLight: [false, { option: true }],
+
+  hasServiceWorker: [false, { option: true }],
+
+  context: async ({ context, hasServiceWorker }, use) => {
+    if (!hasServiceWorker) await context.addInitScript(withoutServiceWorkers);
+    await use(context);
+  },
 
   canary: async ({}, use) => {
     const requests: string[] = [];
@@ -53,6 +62,7 @@ export const test = base.extend<OfTest, OfWorker>({
   workerTab: [
     async ({ browser, site }, use) => {
       const context = await browser.newContext({ viewport: { width: 1280, height: 900 } });
+      await context.addInitScript(withoutServiceWorkers);
       const course = new Course(await context.newPage(), site.url);
       await course.open();
       await use(course);
@@ -74,6 +84,9 @@ export const test = base.extend<OfTest, OfWorker>({
 
 /** With a data saver, the reader gets the light editor, which accepts a text immediately. */
 export const saveData = () => Object.defineProperty(navigator, "connection", { value: { saveData: true } });
+
+/** A browser behaves like this on plain HTTP. Playwright's own option would write a warning to the console. */
+const withoutServiceWorkers = () => void Reflect.deleteProperty(Navigator.prototype, "serviceWorker");
 
 /** The actions of a reader on the page of a lesson. */
 export class Course {

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Builds the sandbox document and the modules that cells may import, with compressed copies. If you edit a protocol, nothing else of
- * the site changes.
+ * Builds the sandbox document, the modules that cells may import and the service worker, with compressed copies. If you edit a
+ * protocol, nothing else of the site changes.
  */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,6 +9,7 @@ import { buildDoors } from "./build-doors.mjs";
 import { buildSandbox } from "./build-sandbox.mjs";
 import { compressFolder } from "./compress.mjs";
 import { compiled } from "./folders.mjs";
+import { buildServiceWorker } from "./offline/build-worker.mjs";
 import { step } from "./step.mjs";
 import { unlessMade } from "./unless-made.mjs";
 
@@ -16,7 +17,11 @@ await unlessMade(compiled.files, () =>
   step("sandbox and doors", async () => {
     await rm(compiled.files, { recursive: true, force: true });
     const outDir = join(compiled.files, "generated");
-    await Promise.all([buildSandbox({ outDir: join(outDir, "sandbox") }), buildDoors({ outDir })]);
+    await Promise.all([
+      buildSandbox({ outDir: join(outDir, "sandbox") }),
+      buildDoors({ outDir }),
+      buildServiceWorker({ outDir }),
+    ]);
     await compressFolder(compiled.files);
   }),
 );

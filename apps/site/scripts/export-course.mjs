@@ -7,6 +7,7 @@ import { compressFolder } from "./compress.mjs";
 import { openCourseDoors } from "./course-doors.mjs";
 import { exportPages } from "./export-pages.mjs";
 import { compiled } from "./folders.mjs";
+import { prepareOffline } from "./offline/manifests.mjs";
 import { partsOf, startRenderer } from "./renderer.mjs";
 
 /** @typedef {(folder: string) => Promise<import("./course-doors.mjs").Modules | null>} ModulesOf Rejects with their mistakes. */
@@ -21,22 +22,28 @@ export async function exportCourse({ out, modulesOf, ...course }, step = (_name,
   const { basePath = "" } = course;
   const modules = course.folder === undefined ? null : await modulesOf?.(course.folder);
   const doors = modules ? openCourseDoors(modules) : null;
-  await step("pages", async () => {
-    const renderer = await startRenderer({ ...course, generated: doors?.generated, stays: true });
-    try {
-      await partsOf(renderer); // rejects with all mistakes
-      await rm(out, { recursive: true, force: true });
-      await exportPages(renderer, out, basePath);
-    } finally {
-      await renderer.close();
-    }
-  }).finally(doors?.close);
-  await step("scripts and sandbox", async () => {
+  const addScripts = async () => {
     await cp(compiled.scripts, join(out, "_next/static"), { recursive: true });
     await cp(compiled.files, out, { recursive: true });
     doors?.addTo(out);
     if (basePath !== "") await moveScripts(join(out, "_next/static/chunks"), basePath);
-  });
+  };
+  await step("scripts, sandbox and pages", async () => {
+    const renderer = await startRenderer({
+      ...course,
+      generated: doors?.generated,
+      stays: true,
+      isExport: true,
+    });
+    try {
+      await partsOf(renderer); // rejects with all mistakes
+      await rm(out, { recursive: true, force: true });
+      await addScripts(); // the manifest of each page lists some of them
+      await exportPages(renderer, out, basePath, await prepareOffline(out, basePath));
+    } finally {
+      await renderer.close();
+    }
+  }).finally(doors?.close);
   await step("compressed copies", () => compressFolder(out));
 }
 

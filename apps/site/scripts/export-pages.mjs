@@ -13,25 +13,30 @@ const missing = { file: "404.html", rendered: "/no-such-page/" };
  * @param {import("./renderer.mjs").Renderer} renderer
  * @param {string} out the export's folder
  * @param {string} basePath
- * @param {(file: string) => void} [onSaved]
+ * @param {(page: import("./offline/manifests.mjs").Page) => Promise<string>} [forOffline] Changes each page that has an address.
  */
-export async function exportPages(renderer, out, basePath, onSaved = () => {}) {
+export async function exportPages(renderer, out, basePath, forOffline = async ({ html }) => html) {
   /** @param {string} path @param {string | Buffer} content */
   const save = async (path, content) => {
     const file = join(out, path);
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, content);
-    onSaved(file);
   };
   const { pages, files } = await partsOf(renderer);
   const all = [...pages.map((page) => ({ file: `${page.slice(1)}index.html`, rendered: page })), missing];
+  /** @type {Map<string, Buffer>} */
+  const contents = new Map();
+  for (const file of files) contents.set(file, (await renderer.render(file)).body);
+  for (const [file, content] of contents) await save(decodeURI(file.slice(1)), content);
   const closed = [];
-  for (const { file, rendered } of all) {
-    const { html, policy } = finishPage(String((await renderer.render(rendered)).body), basePath);
+  for (const [place, { file, rendered: path }] of all.entries()) {
+    const text = String((await renderer.render(path)).body);
+    const page =
+      file === missing.file ? text : await forOffline({ html: text, path, place, files: contents });
+    const { html, policy } = finishPage(page, basePath);
     await save(file, html);
     closed.push({ address: basePath + addressOf(file), policy });
   }
-  for (const file of files) await save(decodeURI(file.slice(1)), (await renderer.render(file)).body);
   await writeFile(join(out, ".nojekyll"), ""); // GitHub Pages would leave out folders that begin with an underscore
   await writeFile(join(out, "_headers"), formatHeaders(headerRules(closed, basePath)));
 }

@@ -35,7 +35,7 @@ export function missingPage({ courses }, home, basePath) {
 }
 
 /** The styles and the icon of a page, and the script that chooses between light and dark. @param {string} html */
-function stylesOf(html) {
+export function stylesOf(html) {
   const [head = ""] = html.split("</head>");
   const styles = head.match(/<link\b[^>]*\srel="stylesheet"[^>]*>|<style\b.*?<\/style>/gs) ?? [];
   const icon = html.match(/<link\b[^>]*\srel="icon"[^>]*>/g) ?? [];

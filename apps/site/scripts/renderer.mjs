@@ -15,6 +15,7 @@ import { compiled, site } from "./folders.mjs";
  * @property {string | undefined} [generated] Replaces the folder "generated" of the compiled site.
  * @property {number} [lessons] Shows only the first lessons, up to this number.
  * @property {string} [shownAs] The folder in messages; by default, only its own name.
+ * @property {boolean} [isExport] The pages name generated files as an export does.
  * @property {boolean} [stays] The files do not change while the renderer runs: it reads them once.
  */
 
@@ -40,6 +41,7 @@ export async function startRenderer({
   generated,
   lessons,
   shownAs,
+  isExport = false,
   stays = false,
 } = {}) {
   if (!existsSync(compiled.notices) || !existsSync(compiled.files))
@@ -56,6 +58,7 @@ export async function startRenderer({
     ...(allCourses !== undefined && { LIGHTCONE_ALL_COURSES: allCourses }),
     ...(lessons !== undefined && { LIGHTCONE_LESSONS: String(lessons) }),
     ...(shownAs !== undefined && { LIGHTCONE_COURSE_SHOWN_AS: shownAs }),
+    ...(isExport && { LIGHTCONE_EXPORT: "yes" }),
     ...(stays && { LIGHTCONE_COURSE_STAYS: "yes" }),
   };
   const program = join(dirname(fileURLToPath(import.meta.url)), "server.mjs");

@@ -5,12 +5,14 @@ import { address } from "./address.ts";
 
 /**
  * The address of a generated file that a page loads on demand. It contains a hash of the file, so that browsers never use an old
- * version from their cache, and an open page notices a new version in development.
+ * version from their cache, and an open page notices a new version in development. In an export, the hash is part of the file's name
+ * (`scripts/offline/versioned-files.mjs`), because a host ignores the query and would give a new file to an old page.
  */
 export async function generated(path: "sandbox/index.html" | "doors.json"): Promise<string> {
   const folder =
     process.env["LIGHTCONE_GENERATED"] ?? join(/* turbopackIgnore: true */ process.cwd(), "public/generated");
   const text = await readFile(/* turbopackIgnore: true */ join(/* turbopackIgnore: true */ folder, path));
   const mark = createHash("sha256").update(text).digest("hex").slice(0, 12);
-  return `${address(`/generated/${path}`)}?${mark}`;
+  const at = address(`/generated/${path}`);
+  return process.env["LIGHTCONE_EXPORT"] ? at.replace(/\.\w+$/, `.${mark}$&`) : `${at}?${mark}`;
 }

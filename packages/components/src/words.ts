@@ -15,11 +15,12 @@ export const words = {
   inputsOf: (cell: string) => `Inputs of ${cell}`,
   folded: "Show and change the program",
   loading: "Loading…",
-  notLoaded: "This could not be loaded. Check your connection and try again. Your work is not lost.",
+  notLoaded:
+    "This could not be loaded. Check your connection and try again. If that does not help, reload the page. Your work is not lost.",
 
   cannotDraw: "This page cannot draw this output.",
   drawingNotLoaded:
-    "The code that draws this picture could not be loaded. Check your connection and run the cell again.",
+    "The code that draws this picture could not be loaded. Check your connection and run the cell again. If that does not help, reload the page.",
 
   yourWork: "Your work",
   yourWorkLead:

@@ -14,13 +14,15 @@ export const closeBrowser = async () => (await browser)?.close();
  * Opens an address as a new reader. Fails if the browser reports an error, such as a missing file or a violated policy.
  * @param {string} url
  * @param {(page: Page) => Promise<unknown>} use
+ * @param {{ hasServiceWorker?: boolean }} [options] Storing the page for offline use would slow down the other visits.
  */
-export async function visit(url, use) {
+export async function visit(url, use, { hasServiceWorker = false } = {}) {
   const found = findBrowser();
   assert(found !== null, "No Chromium was found: install one, or set CHROMIUM_PATH to its path.");
   browser ??= chromium.launch({ executablePath: found.path, args: found.args });
   const page = await (await browser).newPage();
   page.setDefaultTimeout(180_000); // only a failure takes so long
+  if (!hasServiceWorker) await page.addInitScript("delete Navigator.prototype.serviceWorker");
   /** @type {string[]} */
   const errors = [];
   page.on("pageerror", ({ message }) => errors.push(message));
@@ -58,3 +60,14 @@ export async function moveSlider(page) {
 
 /** Uses a new course as its first reader would. @param {string} url */
 export const readCourse = (url) => visit(url, (page) => beginCourse(page).then(() => moveSlider(page)));
+
+/** Waits until the open page is available offline. @param {Page} page */
+export async function whenStored(page) {
+  const state = await page.locator("script[data-offline][data-state]").getAttribute("data-state");
+  assert.equal(state, "stored", `${page.url()} was not stored.`);
+}
+
+/** Empties the browser's own cache, so that only the service worker can answer. @param {Page} page */
+export async function clearHttpCache(page) {
+  await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+}

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runCell, visit } from "./browser.mjs";
+import { clearHttpCache, runCell, visit, whenStored } from "./browser.mjs";
+import { cloudflare } from "./hosts.mjs";
 import { withHost } from "./static-host.mjs";
 
 /** @typedef {import("./terminal.mjs").Terminal} Terminal */
@@ -18,11 +19,12 @@ export async function proveExtras(terminal) {
     await terminal.run(`npx lightcone ${command}`);
   const folder = terminal.path("out");
   await withHost({ folder, under: "/course", missing: "/course/404.html" }, async (origin) => {
-    await visit(`${origin}/course/lessons/own-components/`, useComponent);
-    await visit(`${origin}/course/lessons/own-modules/`, async (page) => {
-      assert.match(await (await runCell(page, "own")).innerText(), /42 true true/);
-    });
+    const withComponent = `${origin}/course/lessons/own-components/`;
+    assert.match(await (await fetch(withComponent)).text(), /Turns: <!-- -->3/);
+    await visit(withComponent, useComponent);
+    await visit(`${origin}/course/lessons/own-modules/`, useModule);
   });
+  await readOffline(folder);
   assert.match(readFileSync(join(folder, "licenses.txt"), "utf8"), /The license of tiny-sum/);
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     const file = join(entry.parentPath, entry.name);
@@ -32,6 +34,27 @@ export async function proveExtras(terminal) {
     );
   }
   await gradeReceipts(terminal);
+}
+
+/** A reader only opens both lessons, and uses them after the host has stopped. This host redirects the sandbox document. @param {string} folder */
+const readOffline = (folder) =>
+  withHost({ ...cloudflare, folder, under: "/course" }, (origin, stop) => {
+    const uses = Object.entries({ "own-components": useComponent, "own-modules": useModule });
+    /** @param {import("./browser.mjs").Page} page */
+    const read = async (page) => {
+      for (const [slug] of uses)
+        await page.goto(`${origin}/course/lessons/${slug}/`).then(() => whenStored(page));
+      stop();
+      await clearHttpCache(page);
+      for (const [slug, use] of uses)
+        await page.goto(`${origin}/course/lessons/${slug}/`).then(() => use(page));
+    };
+    return visit("about:blank", read, { hasServiceWorker: true });
+  });
+
+/** @param {import("./browser.mjs").Page} page */
+async function useModule(page) {
+  assert.match(await (await runCell(page, "own")).innerText(), /42 true true/);
 }
 
 /** @param {Terminal} terminal */
@@ -57,7 +80,6 @@ function addExtras({ path }) {
 
 /** @param {import("./browser.mjs").Page} page */
 async function useComponent(page) {
-  assert.match(await (await fetch(page.url())).text(), /Turns: <!-- -->3/);
   await page.waitForFunction(() => {
     const dial = /** @type {HTMLElement} */ (document.querySelector(".dial"));
     dial.click();

@@ -64,7 +64,9 @@ const parts = {
   },
   async extras() {
     const terminal = await tutorial();
-    await step("a theme, a component, a module and a graded exercise work", () => proveExtras(terminal));
+    await step("a theme, a component, a module and a graded exercise work, also offline", () =>
+      proveExtras(terminal),
+    );
   },
   git: () =>
     step("a course works with the branch `release`", async () => {

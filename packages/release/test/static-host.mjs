@@ -27,7 +27,11 @@ const types = {
   ".png": "image/png",
 };
 
-/** Serves a folder while `use` runs. @param {Host} host @param {(origin: string) => Promise<unknown>} use */
+/**
+ * Serves a folder while `use` runs, or until it calls `stop`.
+ * @param {Host} host
+ * @param {(origin: string, stop: () => void) => Promise<unknown>} use
+ */
 export async function withHost(host, use) {
   const { folder, under = "", keyOf = (path) => path } = host;
   const files = new Map(
@@ -58,10 +62,12 @@ export async function withHost(host, use) {
     return response.writeHead(found ? 200 : 404).end(readFileSync(gzipped ?? file));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
+  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+  const stop = () => server.close().closeAllConnections();
   try {
-    await use(`http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}`);
+    await use(`http://127.0.0.1:${port}`, stop);
   } finally {
-    server.close().closeAllConnections();
+    stop();
   }
 }
 

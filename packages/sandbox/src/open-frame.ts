@@ -12,18 +12,31 @@ export type Frame = {
  * unchecked, and `undefined` for a message that could not be deserialized.
  */
 export function openFrame(url: string, hear: (received: unknown) => void): Frame {
-  const element = document.createElement("iframe");
-  element.sandbox.add("allow-scripts"); // nothing else: allow-same-origin would defeat the sandbox
-  element.src = url;
-  hide(element);
-
   const { port1: port, port2: theirs } = new MessageChannel();
   port.onmessage = (event) => hear(event.data);
   port.onmessageerror = () => hear(undefined);
-  // An opaque origin cannot be specified as the target. Any document there receives only the reader's own cells.
-  const connect = () => element.contentWindow?.postMessage(hello, "*", [theirs]);
-  element.addEventListener("load", connect, { once: true });
-  document.body.append(element);
+
+  const load = (isolation: Isolation): HTMLIFrameElement => {
+    const frame = document.createElement("iframe");
+    if (isolation === "attribute") isolate(frame);
+    frame.src = url;
+    hide(frame);
+    frame.addEventListener("load", () => connect(isolation), { once: true });
+    document.body.append(frame);
+    return frame;
+  };
+  const connect = (isolation: Isolation) => {
+    if (isolation === "header" && element.contentDocument !== null) {
+      // The page can read the document, so the header was missing. The document refuses to work like this.
+      element.remove();
+      element = load("attribute");
+      return;
+    }
+    isolate(element); // a header applies to one document, the attribute also to every later one in this frame
+    // An opaque origin cannot be specified as the target. Any document there receives only the reader's own cells.
+    element.contentWindow?.postMessage(hello, "*", [theirs]);
+  };
+  let element = load(navigator.serviceWorker?.controller ? "header" : "attribute");
 
   return {
     post: (message) => port.postMessage(message),
@@ -34,6 +47,16 @@ export function openFrame(url: string, hear: (received: unknown) => void): Frame
     },
   };
 }
+
+/**
+ * The source of the frame's opaque origin. Browsers do not let a service worker serve a frame with the attribute `sandbox`,
+ * so such a frame cannot load offline. The site's service worker sends the same restrictions in the header
+ * `Content-Security-Policy: sandbox allow-scripts` instead.
+ */
+type Isolation = "attribute" | "header";
+
+/** Allows scripts and nothing else: allow-same-origin would defeat the sandbox. */
+const isolate = (element: HTMLIFrameElement) => element.sandbox.add("allow-scripts");
 
 /** Hides the frame but keeps it in the layout, because browsers slow down frames with `display: none`. */
 function hide(element: HTMLIFrameElement) {

@@ -9,17 +9,28 @@ import { setStage, type Stage } from "../test/stage.ts";
 
 let stage: Stage;
 let page: Page;
+let controlled: Page;
 let unsandboxed: Page;
 beforeAll(async () => {
   stage = await setStage("../test/raw-worker.ts");
   page = await stage.open();
+  controlled = await stage.openControlled("/with-header.js");
   unsandboxed = await stage.open("/plain");
 });
 afterAll(() => stage.close());
 beforeEach(() => void stage.seen());
 
-/** Runs code in the sandbox as the only cell. It can use CANARY and SITE, the addresses of the two servers. */
-const inSandbox = (snippet: string): Promise<string> =>
+/**
+ * Runs code in the sandbox as the only cell. It can use CANARY and SITE, the addresses of the two servers. The result must
+ * be the same if a service worker serves the document.
+ */
+async function inSandbox(snippet: string): Promise<string> {
+  const [direct, served] = await Promise.all([runIn(page, snippet), runIn(controlled, snippet)]);
+  expect(served).toBe(direct);
+  return direct;
+}
+
+const runIn = (page: Page, snippet: string): Promise<string> =>
   page.evaluate(async (source) => {
     const { outputs } = await globalThis.sandbox.run({ chain: [{ id: "cell", source }], seed: 1, budget: 1 });
     return outputs.map((output) => (output.kind === "value" ? output.text : output.kind)).join();
@@ -120,10 +131,12 @@ describe("WALL-3 a cell cannot reach the page", () => {
     ["local storage", "localStorage.length"],
     ["an image", "const image = new Image(); image.src = CANARY; image.decode()"],
   ])("even the frame's own thread cannot use: %s", async (_, code) => {
-    const outcome = page.frames()[1]?.evaluate(`const CANARY = "${stage.canary}"; ${code}`);
-    await expect(outcome).rejects.toThrow();
-    expect(page.url()).toBe(`${stage.site}/`);
-    expect(page.context().pages()).toEqual([page]);
+    for (const each of [page, controlled]) {
+      const outcome = each.frames()[1]?.evaluate(`const CANARY = "${stage.canary}"; ${code}`);
+      await expect(outcome).rejects.toThrow();
+      expect(each.url()).toBe(`${stage.site}/`);
+      expect(each.context().pages()).toEqual([each]);
+    }
     expect(stage.seen()).toEqual([]);
   });
 });

@@ -40,7 +40,22 @@ export type Stage = {
    * `inEveryFrame` runs in the page and its frames before any other script.
    */
   open(path?: string, inEveryFrame?: () => void): Promise<Page>;
+  /** Opens `/` under a service worker that serves the sandbox document, with or without the header that isolates it. */
+  openControlled(worker: keyof typeof serviceWorkers): Promise<Page>;
   close(): Promise<void>;
+};
+
+const serviceWorker = (headers: Readonly<Record<string, string>>) => `
+  onactivate = (event) => event.waitUntil(clients.claim());
+  const headers = ${JSON.stringify({ "Content-Type": "text/html", ...headers })};
+  onfetch = (event) => {
+    if (event.request.url.endsWith("/sandbox/index.html"))
+      event.respondWith(fetch(event.request.url).then(({ body }) => new Response(body, { headers })));
+  };`;
+
+const serviceWorkers = {
+  "/with-header.js": serviceWorker({ "Content-Security-Policy": "sandbox allow-scripts" }),
+  "/without-header.js": serviceWorker({}),
 };
 
 /** @param worker The module that runs in the sandbox's worker; `more`: additional documents that the site serves. */
@@ -56,6 +71,9 @@ export async function setStage(worker: string, more: Readonly<Record<string, str
     "/sandbox/alone.html": { ...html(sandbox), headers: csp("sandbox allow-scripts") },
     "/sandbox/index.html": { ...html(sandbox), headers: { "X-Frame-Options": "SAMEORIGIN" } },
     ...Object.fromEntries(Object.entries(more).map(([path, body]) => [path, html(body)])),
+    ...Object.fromEntries(
+      Object.entries(serviceWorkers).map(([path, body]) => [path, { type: "text/javascript", body }]),
+    ),
   };
 
   const strays: string[] = [];
@@ -73,6 +91,12 @@ export async function setStage(worker: string, more: Readonly<Record<string, str
       pages.push(page);
       await page.addInitScript(inEveryFrame);
       await page.goto(site.address + path);
+      return page;
+    },
+    async openControlled(worker) {
+      const page = await this.open();
+      await page.evaluate((worker) => navigator.serviceWorker.register(worker).then(() => {}), worker);
+      await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
       return page;
     },
     async close() {

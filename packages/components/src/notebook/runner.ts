@@ -104,7 +104,8 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
       whenAborted(stopped),
     ]);
     if (stopped.aborted) return unanswered(interrupted);
-    if (loaded === null) return unanswered(`${notLoaded} Check your connection and try again.`);
+    if (loaded === null)
+      return unanswered(`${notLoaded} Check your connection and try again, or reload the page.`);
     const [notebook, { run }, doors] = loaded;
     const chain = chainShown(notebook, cells, store, cell.id);
     if (chain === null) return unanswered("The cells that produced this picture cannot run any more.");
@@ -199,7 +200,8 @@ const interrupted = "Another run interrupted this. Try again.";
 const quietMs = 300;
 
 const notLoaded = "The code that runs cells could not be loaded.";
-const tryAgain = "Check your connection and run the cell again. Your code is not lost.";
+const tryAgain =
+  "Check your connection and run the cell again. If that does not help, reload the page: the course may have a new version. Your code is not lost.";
 
 const error = (cell: string, kind: CellError["kind"], message: string, hint: string | null): CellError => ({
   kind,

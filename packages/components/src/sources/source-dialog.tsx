@@ -9,7 +9,7 @@ const texts = {
   file: "File",
   close: "Close",
   loading: "Loading…",
-  notLoaded: "The source code could not be loaded. Check your connection and try again.",
+  notLoaded: "The source code could not be loaded. Check your connection and try again, or reload the page.",
   nothing: "No cell of this lesson imports one of the course’s packages.",
 } as const;
 

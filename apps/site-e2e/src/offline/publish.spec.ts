@@ -1,0 +1,113 @@
+/** The host replaces all its files while a page is open. */
+import { cp, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { serveCourse } from "@lightcone/site/course";
+import { Course, expect } from "../course.ts";
+import { savedEdits } from "../saved-work.ts";
+import { nextMark } from "./host.ts";
+import {
+  clearHttpCache,
+  editAndRun,
+  expectState,
+  goOffline,
+  onlyRead,
+  storedAddresses,
+  test,
+} from "./reader.ts";
+
+const [oldText, newText] = ["Two nodes exchange", "Two peers exchange"];
+
+test("an open page keeps its version, a reload shows the new one, and the old files go when no page needs them @deep", async ({
+  course,
+  host,
+  page,
+  context,
+}) => {
+  const oldFiles = async () =>
+    (await storedAddresses(page)).filter(
+      (address) => /chunks|generated/.test(address) && !address.includes(nextMark),
+    );
+  const other = new Course(await context.newPage(), host.url);
+  await onlyRead(other, "lessons/first-run/");
+  await onlyRead(course);
+  await host.publish(oldText, newText);
+  await clearHttpCache(page);
+
+  await other.page.reload();
+  await expect(other.page.getByText(newText)).toBeVisible();
+  await expectState(other.page, "stored");
+
+  const asked: string[] = [];
+  page.on("request", (request) => asked.push(request.url()));
+  await page.bringToFront();
+  await editAndRun(course);
+  expect(asked.join()).toContain("/generated/doors/");
+  expect(asked.join()).not.toContain(nextMark);
+  expect(await oldFiles()).not.toEqual([]);
+
+  // The reader never opens this lesson online again.
+  await other.page.close();
+  await onlyRead(course, "lessons/first-run/");
+  expect(await oldFiles()).toEqual([]);
+  await goOffline(course, host);
+  await course.open();
+  await course.cell("timeouts").run();
+  await expect(course.cell("timeouts").value).toContainText("function 42");
+});
+
+test.describe("without service workers", () => {
+  test.use({ hasServiceWorker: false, isLight: true });
+
+  test("an old page gets no new module, says what to do, and loses no work @deep", async ({
+    course,
+    host,
+    page,
+  }) => {
+    await course.open();
+    await expectState(page, "unsupported");
+    const cell = course.cell("timeouts");
+    await cell.write("1;");
+    await cell.run();
+    await host.publish(oldText, newText);
+
+    await cell.locator
+      .locator("textarea")
+      .fill('import { raft } from "lightcone/protocols/raft"; typeof raft;');
+    await cell.run(/^failed/);
+    await expect(cell.locator).toContainText("reload the page: the course may have a new version");
+    await expect.poll(async () => JSON.stringify(await savedEdits(page))).toContain("typeof raft");
+    await page.reload();
+    await cell.run();
+    await expect(cell.value).toContainText("function");
+  });
+});
+
+test("a development server at the address of a stored course shows its own pages, and the worker leaves @deep", async ({
+  host,
+  page,
+}) => {
+  await host.addRootCourse();
+  const course = new Course(page, new URL("/", host.url).href);
+  await onlyRead(course, "lessons/first-run/");
+  await host.stop();
+
+  const folder = await mkdtemp(join(tmpdir(), "course-"));
+  await cp(fileURLToPath(new URL("../../course/content", import.meta.url)), folder, { recursive: true });
+  const served = await serveCourse({ folder, shownAs: "", live: true, port: host.port });
+  try {
+    await page.reload();
+    await expect(page.locator("script[data-messages]")).toBeAttached();
+    await course.cell("rounds").run();
+    await expect
+      .poll(() =>
+        page.evaluate(async () => [await navigator.serviceWorker.getRegistrations(), await caches.keys()]),
+      )
+      .toEqual([[], []]);
+    expect(course.messages).toEqual([]);
+  } finally {
+    await served.close();
+    await rm(folder, { recursive: true });
+  }
+});

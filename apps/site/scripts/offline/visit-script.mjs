@@ -1,0 +1,32 @@
+// @ts-check
+
+export const workerFile = "service-worker.js";
+
+/**
+ * Tells the service worker about the visit when the page is loaded, shown and idle, and again when the connection returns.
+ * Afterwards the script's `data-state` is "stored" or "failed". A browser without service workers gets "unsupported".
+ * Safari has no `requestIdleCallback`.
+ */
+const script = `{const{dataset:d}=document.currentScript,tell=async()=>{try{const all=navigator.serviceWorker;
+if(!all)return d.state="unsupported";
+const own=await all.register(d.worker).catch(()=>all.getRegistration());
+const worker=own.active??own.waiting??own.installing,{port1,port2}=new MessageChannel;
+if(worker.scriptURL!=new URL(d.worker,location).href)throw 0;
+while(worker.state!="activated"){if(worker.state=="redundant")throw 0;await new Promise(go=>worker.addEventListener("statechange",go,{once:true}))}
+port1.onmessage=({data})=>d.state=data?"stored":"failed";
+worker.postMessage({manifest:d.offline,loaded:performance.getEntriesByType("resource").map(each=>each.name),savesData:!!navigator.connection?.saveData,isControlled:all.controller==worker},[port2])}catch{d.state="failed"}},
+whenIdle=()=>document.prerendering?document.addEventListener("prerenderingchange",whenIdle,{once:true}):self.requestIdleCallback?requestIdleCallback(tell,{timeout:5e3}):setTimeout(tell,1e3);
+addEventListener("pageshow",()=>{whenIdle();addEventListener("online",whenIdle)})}`;
+
+/**
+ * Adds the script to a page. React ignores it.
+ * @param {string} html
+ * @param {string} manifest The path of the page's manifest, from the home page.
+ * @param {string} basePath
+ */
+export const withVisitScript = (html, manifest, basePath) =>
+  html.replace(
+    "</head>",
+    () =>
+      `<script data-offline="${manifest}" data-worker="${basePath}/${workerFile}">${script}</script></head>`,
+  );

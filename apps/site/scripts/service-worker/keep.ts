@@ -1,0 +1,72 @@
+/** Stores the pages that a reader opens, and removes the files that no page needs any more. */
+import { storeAll } from "./download.ts";
+import { filesOf, type Manifest, manifestIn, type Visit } from "./manifest.ts";
+import { files, headersOf, manifestHeader, manifestOf, noteTab, pages, tabs } from "./stores.ts";
+import { home, pagePathOf, pathOf, type Tab, worker } from "./worker.ts";
+
+/** Visits are handled one after another, so that one never removes the files that another has just stored. */
+let queue: Promise<unknown> = Promise.resolve();
+
+/** Handles the visit of a page, and returns whether the page is now available offline. It never rejects. */
+export async function keepVisit(tab: Tab, visit: Visit): Promise<boolean> {
+  const page = pagePathOf(tab.url);
+  if (page === null) return false;
+  await noteTab(tab.id, visit.manifest).catch(() => {});
+  const turn = queue.then(async () => {
+    await keep(tab, page, visit).catch(() => {}); // without a network or without space, the stored pages stay as they are
+    await removeUnused().catch(() => {});
+  });
+  queue = turn;
+  await turn;
+  return (await pages.get(page)) !== undefined;
+}
+
+async function keep(tab: Tab, page: string, { manifest: own, loaded, savesData }: Visit) {
+  // The open page comes first. It may be older than the page that the host has now.
+  await storeAll([own]);
+  const open = await manifestOf(tabs, tab.id);
+  if (open !== null) await storeAll(open.needed);
+  const current = await keepPage(page, savesData);
+  if (open !== null) {
+    const used = new Set(loaded.map(pathOf));
+    await storeAll(filesOf(open).filter((path) => used.has(path)));
+    if (open.editor.some((path) => used.has(path))) await storeAll(open.editor);
+  }
+  if (current === null || savesData) return;
+  // A page of an earlier version would keep all files of that version in the cache.
+  for (const other of await pages.paths())
+    if ((await manifestOf(pages, other))?.version !== current.version) await keepPage(other, savesData);
+}
+
+/** Stores the host's current version of a page, and returns its manifest. If a needed file is missing, the old version stays. */
+async function keepPage(page: string, savesData: boolean): Promise<Manifest | null> {
+  const response = await fetch(home + page, { cache: "no-cache", priority: "low" });
+  if (response.status === 404) await pages.remove(page);
+  const html = await response.text();
+  const path = response.ok ? manifestIn(html) : null;
+  if (path === null || !(await storeAll([path]))) return null;
+  const manifest = (await (await files.get(path))!.json()) as Manifest;
+  if (!(await storeAll(manifest.needed))) return null;
+  if (manifest.movedTo !== null && (await keepPage(manifest.movedTo, savesData)) === null) return null;
+  const headers = headersOf(response);
+  headers.set(manifestHeader, path);
+  await pages.put(page, new Response(html, { headers }));
+  if (!savesData) await storeAll(manifest.extras);
+  return manifest;
+}
+
+/** Removes the files that belong neither to a stored page nor to an open tab. */
+async function removeUnused() {
+  const open = (await worker.clients.matchAll({ includeUncontrolled: true })).filter(
+    ({ url, frameType }) => frameType !== "nested" && pathOf(url) !== null,
+  );
+  const manifests = await Promise.all([
+    ...open.map(({ id }) => manifestOf(tabs, id)),
+    ...(await pages.paths()).map((page) => manifestOf(pages, page)),
+  ]);
+  // A tab that has not reported its visit yet may need any file.
+  if (!manifests.every((manifest) => manifest !== null)) return;
+  const used = new Set(manifests.flatMap((manifest) => [manifest.path, ...filesOf(manifest)]));
+  for (const path of await files.paths()) if (!used.has(path)) await files.remove(path);
+  for (const id of await tabs.paths()) if (!open.some((tab) => tab.id === id)) await tabs.remove(id);
+}
