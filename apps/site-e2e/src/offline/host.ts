@@ -35,7 +35,7 @@ export async function openHost() {
     port,
     /** Closes the port and all connections. */
     stop,
-    /** Replaces all files by those of a version whose text has `to` in place of `from`. */
+    /** Replaces all files by those of a version whose text has `to` in place of `from`. Both have the same length. */
     async publish(from: string, to: string) {
       const folder = await newFolder();
       await writeNextVersion(folder, from, to);

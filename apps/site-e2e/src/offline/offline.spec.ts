@@ -1,7 +1,15 @@
 /** Lessons that a reader has opened work after the server has stopped. */
 import { expect } from "../course.ts";
 import { playOn } from "../hostile/play.ts";
-import { editAndRun, expectState, goOffline, onlyRead, storedAddresses, test } from "./reader.ts";
+import {
+  clearHttpCache,
+  editAndRun,
+  expectState,
+  goOffline,
+  onlyRead,
+  storedAddresses,
+  test,
+} from "./reader.ts";
 
 test("a reader who has only read two lessons can read, edit and run them offline", async ({
   course,
@@ -84,6 +92,7 @@ test("Monaco is stored only after a reader has used it, and then works offline @
     },
     editor.find((address) => address.includes("turbopack-worker"))!,
   );
+  await clearHttpCache(page);
   await page.reload();
   await cell.write("1;");
   await expect(cell.locator.locator(".lc-light-input")).toBeVisible();
@@ -140,7 +149,7 @@ test.describe("with a data saver", () => {
     page,
   }) => {
     await page.addInitScript(() => {
-      Object.assign(document, { prerendering: true });
+      Object.defineProperty(document, "prerendering", { value: true, writable: true });
       window.requestIdleCallback = (run) => (run({ didTimeout: false, timeRemaining: () => 50 }), 0);
       navigator.serviceWorker.register = new Proxy(navigator.serviceWorker.register, {
         apply: (...call) => ((document.documentElement.dataset["registered"] = ""), Reflect.apply(...call)),

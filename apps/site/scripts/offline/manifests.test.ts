@@ -1,0 +1,122 @@
+import { existsSync } from "node:fs";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { filesOf, type Manifest, manifestIn } from "../service-worker/manifest.ts";
+import { prepareOffline } from "./manifests.mjs";
+import { hashOf } from "./versioned-files.mjs";
+
+const door = (name: string, more: object = {}) => ({
+  code: `doors/${name}.js?c0de`,
+  sources: `doors/${name}.json?5005`,
+  needs: [],
+  ...more,
+});
+const index = JSON.stringify({
+  exports: "doors/exports.json?e0",
+  doors: {
+    "@lightcone/raft": door("raft", { needs: ["@lightcone/log"] }),
+    "@lightcone/log": door("log"),
+    "@lightcone/paxos": door("paxos"),
+  },
+});
+const compiled = {
+  "_next/static/chunks/page.js":
+    'load(["static/chunks/run.js"]); load(["static/chunks/monaco.js","static/chunks/shared.js"])',
+  "_next/static/chunks/run.js": 'load(["static/chunks/shared.js"])',
+  "_next/static/chunks/shared.js": "",
+  "_next/static/chunks/monaco.js": 'MonacoEnvironment = worker("static/chunks/typescript.js")',
+  "_next/static/chunks/typescript.js": "",
+  "_next/static/chunks/old-browsers.js": "",
+  "_next/static/chunks/style.css":
+    "url(../media/text.woff2) url(../media/KaTeX_Main.woff2) url(../media/KaTeX_Main.ttf)",
+  "generated/service-worker.js": "",
+  "generated/sandbox/index.html": "sandbox",
+  "generated/doors.json": index,
+  "generated/doors/exports.json": "",
+  ...Object.fromEntries(
+    ["raft", "log", "paxos"].flatMap((name) =>
+      ["js", "json"].map((ending) => [`generated/doors/${name}.${ending}`, ""]),
+    ),
+  ),
+};
+const sandbox = `generated/sandbox/index.${hashOf("sandbox")}.html`;
+const files = new Map(
+  Object.entries({
+    "/search.json": "[]",
+    "/lessons/raft/log.svg": "log",
+    "/lessons/paxos/ballot.svg": "ballot",
+    "/assets/dial.css": "url(font.woff2)",
+    "/assets/font.woff2": "",
+    "/assets/unused.js": "",
+  }).map(([path, text]) => [path, Buffer.from(text)]),
+);
+
+/** Exports one page with this body under /course. */
+async function exported(path: string, body: string) {
+  const out = await mkdtemp(join(tmpdir(), "offline-"));
+  onTestFinished(() => rm(out, { recursive: true }));
+  for (const [file, text] of Object.entries(compiled)) {
+    await mkdir(dirname(join(out, file)), { recursive: true });
+    await writeFile(join(out, file), text);
+  }
+  const head = `<link rel="stylesheet" href="/_next/static/chunks/style.css"/><script src="/_next/static/chunks/page.js"></script>
+    <script src="/_next/static/chunks/old-browsers.js" noModule=""></script>`;
+  const forOffline = await prepareOffline(out, "/course");
+  const html = await forOffline({ html: `<head>${head}</head>${body}`, path, place: 3, files });
+  const read = (file: string) => readFile(join(out, file), "utf8");
+  return { out, html, read, manifest: JSON.parse(await read(manifestIn(html)!)) as Manifest };
+}
+
+const lesson = `<h1>Raft &amp; <em>logs</em></h1><link href="/course/assets/dial.css"/>${sandbox} import "lightcone/raft"`;
+
+test("a lesson needs its lazy scripts, its pictures, the sandbox and its modules, but not Monaco", async () => {
+  const { manifest } = await exported("/lessons/raft/", lesson);
+  expect(manifest).toMatchObject({
+    lesson: { title: "Raft &amp; logs", place: 3 },
+    needed: [
+      manifest.offlinePage,
+      ...["page.js", "run.js", "shared.js", "style.css"].map((name) => `_next/static/chunks/${name}`),
+      "_next/static/media/text.woff2",
+      sandbox,
+      `generated/doors.${hashOf(index)}.json`,
+      "generated/doors/raft.c0de.js",
+      `lessons/raft/log.svg?${hashOf("log")}`,
+      "assets/dial.css",
+      "assets/font.woff2",
+    ],
+    extras: [
+      ...["exports.e0.json", "raft.5005.json", "log.5005.json", "log.c0de.js", "paxos.c0de.js"].map(
+        (name) => `generated/doors/${name}`,
+      ),
+      `search.json?${hashOf("[]")}`,
+    ],
+    editor: ["_next/static/chunks/monaco.js", "_next/static/chunks/typescript.js"],
+    onUse: ["generated/doors/paxos.5005.json", "_next/static/media/KaTeX_Main.woff2"],
+  });
+});
+
+test("the index of the modules names the renamed files, and the worker is at the top of the site", async () => {
+  const { out, html, read, manifest } = await exported("/lessons/raft/", lesson);
+  const generated = filesOf(manifest).filter((path) => path.startsWith("generated/"));
+  expect(generated.filter((path) => existsSync(join(out, path)))).toHaveLength(9);
+  const { doors } = JSON.parse(await read(`generated/doors.${hashOf(index)}.json`));
+  expect(doors["@lightcone/raft"].code).toBe("doors/raft.c0de.js");
+  expect(html).toContain('data-worker="/course/service-worker.js"');
+  expect(existsSync(join(out, "service-worker.js"))).toBe(true);
+  expect(await read(manifest.offlinePage)).toContain('href="/course/_next/static/chunks/style.css"');
+});
+
+test("a page with a formula and without cells needs the fonts of formulas, but no sandbox", async () => {
+  const { manifest } = await exported("/glossary/", '<h1>Glossary</h1><span class="katex"></span>');
+  expect(manifest.lesson).toBeNull();
+  expect(manifest.needed).toContain("_next/static/media/KaTeX_Main.woff2");
+  expect(filesOf(manifest).join()).not.toContain("generated/");
+});
+
+test("the old address of a lesson names the new one, and is not listed as a lesson", async () => {
+  const body = '<meta http-equiv="refresh" content="0; url=/course/lessons/raft/"/><h1>Moved</h1>';
+  const { manifest } = await exported("/lessons/old/", body);
+  expect(manifest).toMatchObject({ lesson: null, movedTo: "lessons/raft/" });
+});
