@@ -1,13 +1,19 @@
 import { findBrowser } from "@lightcone/config/browser";
+import { installedEngines } from "@lightcone/config/engines";
 import { defineConfig } from "@playwright/test";
+import type { EngineOptions } from "./src/engines/fixtures.ts";
 
 const found = findBrowser();
 if (!found) throw new Error("No Chromium was found: install one, or set CHROMIUM_PATH to its path.");
 
 /** The tests that visit the real course. */
 const lessons = ["lessons.spec.ts", "answers.spec.ts"];
+const recorded = "engines/recorded.spec.ts";
 
-export default defineConfig({
+/** Tests with the tag @deep run only if LIGHTCONE_DEEP is set. */
+const depth = process.env["LIGHTCONE_DEEP"] ? {} : { grepInvert: /@deep/ };
+
+export default defineConfig<object, EngineOptions>({
   testDir: "src",
   // These limits only end tests that hang. Slow tests are normal on a busy machine.
   timeout: 600_000,
@@ -17,14 +23,22 @@ export default defineConfig({
   forbidOnly: true,
   reporter: [["list"]],
   projects: [
-    // The site with the test course in `course/`. Tests with the tag @deep run only if LIGHTCONE_DEEP is set.
-    {
-      name: "site",
-      testIgnore: lessons,
-      ...(process.env["LIGHTCONE_DEEP"] ? {} : { grepInvert: /@deep/ }),
-    },
+    // The site with the test course in `course/`.
+    { name: "site", testIgnore: [...lessons, "engines/*"], ...depth },
     // The lessons of the real course.
-    { name: "lessons", testMatch: lessons },
+    { name: "lessons", testMatch: lessons, testIgnore: "engines/*" },
+    // The same two sites in every installed engine.
+    ...installedEngines().flatMap((engine) => [
+      {
+        name: `site-${engine}`,
+        testMatch: "engines/*.spec.ts",
+        testIgnore: recorded,
+        use: { engine },
+        ...depth,
+      },
+      // The project `lessons` already runs every cell in Chromium.
+      ...(engine === "chromium" ? [] : [{ name: `lessons-${engine}`, testMatch: recorded, use: { engine } }]),
+    ]),
   ],
   use: {
     browserName: "chromium",

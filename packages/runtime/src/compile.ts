@@ -1,5 +1,5 @@
 import type { Realm } from "./realm/realm.ts";
-import { frameOf, sourceUrl } from "./stack.ts";
+import { frameOf, innermost, sourceUrl } from "./stack.ts";
 
 /** Runs a cell with a value for each of its parameters. Throws what the cell throws. */
 export type Body = (
@@ -21,4 +21,15 @@ export function linesBefore(realm: Realm): number {
     return (frameOf(error, 0)?.line ?? 1) - 1;
   }
   return 0;
+}
+
+/** Whether the engine's stacks have positions in the code of cells. Those of WebKit do not. */
+export function hasPositions(realm: Realm): boolean {
+  try {
+    functionIn(realm, [], "null.x;", 0)();
+  } catch (error) {
+    const { stack, line } = error as Record<string, unknown>;
+    return typeof line !== "number" || innermost(String(stack)) !== null;
+  }
+  return true;
 }

@@ -3,6 +3,7 @@ import { failureOf, isOverflow, overBudget, type Failure } from "./failure.ts";
 import { freezeDeeply } from "./freeze.ts";
 import type { Exports, Script } from "./library.ts";
 import { link } from "./link.ts";
+import type { Marks } from "./locate/marks.ts";
 import type { Budget } from "./meter.ts";
 import { openOutputs, type Outputs } from "./outputs.ts";
 import type { Prepared } from "./prepare.ts";
@@ -28,6 +29,10 @@ type Context = {
   works(): number;
   /** Whether the chain has stopped because its work continues elsewhere. */
   isSuspended(): boolean;
+  /** Not null if the chain runs again to find the position of its error. */
+  readonly marks: Marks | null;
+  /** Called if the run ends because code of a cell has thrown. */
+  onThrow(): void;
 };
 
 /** Prepares a realm, runs cells in it in order, and restores it. Returns the error that ended the run, or null. */
@@ -66,10 +71,10 @@ function evaluateIn(prepared: Prelude, cells: readonly Prepared[], context: Cont
 }
 
 function runCells(prepared: Prelude, cells: readonly Prepared[], context: Context): CellError | null {
-  const { realm, seed, outputs, budget, standing, works, isSuspended } = context;
+  const { realm, seed, outputs, budget, standing, works, isSuspended, marks } = context;
   const functionOf: typeof functionIn = (realm, ...code) =>
-    standing === null ? functionIn(realm, ...code) : standing.body(...code);
-  const memory = standing?.memory(cells, seed) ?? null;
+    standing === null || marks !== null ? functionIn(realm, ...code) : standing.body(...code);
+  const memory = marks === null ? (standing?.memory(cells, seed) ?? null) : null;
   const above = linesBefore(realm);
   const defined = new Map<string, unknown>();
   const share = ({ shares }: Prepared, names: Readonly<Record<string, unknown>>) => {
@@ -79,6 +84,10 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
     const cell = cells[frame?.cell ?? place] ?? cells[place]!;
     const { line, column } = positionOf(frame, above, cell.transpiled);
     return { ...failure, cell: cell.transpiled.id, line, column: isOverflow(failure) ? null : column };
+  };
+  const failAt = (failure: Failure, error: unknown, place: number): CellError => {
+    context.onThrow();
+    return fail(failure, marks === null ? frameOf(error, place) : marks.frameOf(error), place);
   };
 
   for (const [place, cell] of cells.entries()) {
@@ -93,7 +102,9 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
     }
     const before = { events: budget.spent(), works: works() };
     const scope = scopeOf(transpiled, [imported, defined, provided(isLast ? outputs : silent())]);
-    const body = attempt(() => functionOf(realm, [...scope.keys()], transpiled.code, place));
+    marks?.scope.forEach((value, name) => scope.set(name, value));
+    const code = () => marks?.mark(transpiled.code, place, above) ?? transpiled.code;
+    const body = attempt(() => functionOf(realm, [...scope.keys()], code(), place));
     if ("thrown" in body) return fail({ ...failureOf(body.thrown), kind: "syntax" }, null, place);
 
     const values = [...scope.values()];
@@ -103,8 +114,8 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
 
     if (isSuspended()) return null;
     const exhaustion = budget.exhaustion();
-    if (exhaustion !== null) return fail(overBudget(budget), frameOf(exhaustion, place), place);
-    if ("thrown" in outcome) return fail(failureOf(outcome.thrown), frameOf(outcome.thrown, place), place);
+    if (exhaustion !== null) return failAt(overBudget(budget), exhaustion, place);
+    if ("thrown" in outcome) return failAt(failureOf(outcome.thrown), outcome.thrown, place);
     const { 0: value, 1: names } = outcome.value; // by index, because the cell may have replaced the iterator
     if (isLast) outputs.value(value);
     else freezeDeeply(Object.values(names), prepared.intrinsics);

@@ -1,9 +1,11 @@
+import { hasPositions } from "./compile.ts";
 import { openDivider } from "./division/divider.ts";
 import type { Answer, Divide, Work } from "./division/work.ts";
 import { evaluate } from "./evaluate.ts";
 import { failureOf, overBudget } from "./failure.ts";
 import { inspect } from "./inspect/inspect.ts";
 import type { Library, Meter } from "./library.ts";
+import { type Marks, openMarks } from "./locate/marks.ts";
 import { openBudget, type Budget } from "./meter.ts";
 import { type Asking, openOutputs } from "./outputs.ts";
 import { prepare } from "./prepare.ts";
@@ -40,13 +42,40 @@ export type Stage = {
   spendFrom(meter: Meter): void;
 };
 
+type Begin = <Result>(stage: Stage, work: Work<Result>, place: number) => Result;
+
 /** Runs a chain. The first works have answers; `begin` does the others. */
 export function runChain(
   request: RunRequest,
   host: Host,
   answers: readonly Answer[],
-  begin: <Result>(stage: Stage, work: Work<Result>, place: number) => Result,
+  begin: Begin,
 ): CellResult {
+  const { result, hasThrown } = runOnce(request, host, answers, begin, null);
+  const { error, events } = result;
+  if (error === null || !hasThrown) return result;
+  try {
+    if (hasPositions(host.realm)) return result;
+    // The second run shows nothing. It only tells the host that the chain is still at work.
+    const onProgress = () => host.onProgress?.(events);
+    onProgress();
+    const quiet = { ...host, emit() {}, onProgress };
+    const again = runOnce(request, quiet, answers, (_, work) => work.compute(0, work.count), openMarks());
+    const found = again.hasThrown && again.result.error?.kind === error.kind ? again.result.error : null;
+    const { cell, line, column } = found ?? { cell: error.cell, line: null, column: null };
+    return { ...result, error: { ...error, cell, line, column } };
+  } catch {
+    return result; // the cell has broken built-in objects for good
+  }
+}
+
+function runOnce(
+  request: RunRequest,
+  host: Host,
+  answers: readonly Answer[],
+  begin: Begin,
+  marks: Marks | null,
+): { readonly result: CellResult; readonly hasThrown: boolean } {
   const outputs = openOutputs(host.library, (output) => host.emit?.(output), askingOf(request, host));
   const budget = openBudget(request.budget, (events, status) => host.onProgress?.(events, status));
   let meter: Meter = budget;
@@ -71,18 +100,16 @@ export function runChain(
   };
   const current: Meter = { spend: (events, status) => meter.spend(events, status) };
   const doors = () => (host.standing ?? host.library).doors(current, divide);
+  let hasThrown = false;
   const error = run(request, host, doors, {
-    ...{ outputs, budget },
+    ...{ outputs, budget, marks },
+    onThrow: () => void (hasThrown = true),
     works: () => works,
     isSuspended: () => suspension !== null,
   });
   budget.close();
-  return {
-    cell: request.chain.at(-1)?.id ?? "",
-    outputs: outputs.close(),
-    error,
-    events: budget.spent(),
-  };
+  const cell = request.chain.at(-1)?.id ?? "";
+  return { result: { cell, outputs: outputs.close(), error, events: budget.spent() }, hasThrown };
 }
 
 /** Answers the question of a request. The answer has its own budget, because it is not part of the chain. */
@@ -110,7 +137,10 @@ function run(
   { chain, seed }: RunRequest,
   host: Host,
   openDoors: () => ReturnType<Library["doors"]>,
-  context: Pick<Parameters<typeof evaluate>[1], "outputs" | "budget" | "works" | "isSuspended">,
+  context: Pick<
+    Parameters<typeof evaluate>[1],
+    "outputs" | "budget" | "works" | "isSuspended" | "marks" | "onThrow"
+  >,
 ): CellError | null {
   try {
     const doors = openDoors();

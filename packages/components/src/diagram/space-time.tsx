@@ -36,6 +36,8 @@ export const SpaceTime = memo(function SpaceTime({ execution, caption }: SpaceTi
   // The live picture replaces the served one, at any time, and the focus moves to the same event. State is part of
   // the render that makes this change; a ref would miss the reader's last step.
   const [focused, setFocused] = useState<number | null>(null);
+  // WebKit does not tell the live picture that a resting pointer is over it.
+  const [hovered, setHovered] = useState<number | null>(null);
   // An event that the reader clicked before the code loaded: the time cursor will be there.
   const [clicked, setClicked] = useState<number | null>(null);
   const eventAt = (target: EventTarget): number | null => {
@@ -49,11 +51,15 @@ export const SpaceTime = memo(function SpaceTime({ execution, caption }: SpaceTi
       aria-labelledby={caption === undefined ? undefined : captionId}
       onFocus={({ target }) => !isLive && setFocused(eventAt(target))}
       onBlur={() => !isLive && setFocused(null)}
+      onPointerMove={({ target, pointerType }) =>
+        !isLive && pointerType !== "touch" && setHovered(eventAt(target))
+      }
+      onPointerLeave={() => !isLive && setHovered(null)}
       onClick={({ target }) => !isLive && setClicked(eventAt(target))}
     >
       {caption !== undefined && <figcaption id={captionId}>{caption}</figcaption>}
       {isLive ? (
-        <live.LivePictures data={execution} {...{ orientation, focused, clicked }} />
+        <live.LivePictures data={execution} {...{ orientation, focused, hovered, clicked }} />
       ) : (
         <StillPictures data={execution} />
       )}

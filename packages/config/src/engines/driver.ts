@@ -53,5 +53,5 @@ export const hangMs = 600_000;
 export const callOf = (run: (...values: never) => unknown, values: readonly unknown[]): string =>
   `(async () => JSON.stringify({ value: await (${run.toString()})(...${JSON.stringify(values)}) }))()`;
 
-export const resultOf = <Result>(json: unknown): Result =>
-  (JSON.parse(String(json)) as { value: Result }).value;
+export const resultOf = <Result>(json: unknown): Awaited<Result> =>
+  (JSON.parse(String(json)) as { value: Awaited<Result> }).value;

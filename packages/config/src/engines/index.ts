@@ -1,11 +1,17 @@
 /** Starts Chromium, Firefox or WebKit behind one interface. */
+import { missingEngines } from "../../bin/find-engines.mjs";
 import { openDeadEnd } from "./dead-end.ts";
-import type { Driver, Engine } from "./driver.ts";
+import { type Driver, type Engine, engines } from "./driver.ts";
 import { startChromium, startFirefox } from "./puppeteer.ts";
 import { startWebKit } from "./webkit.ts";
 
 export { type Driver, type Engine, engines, type Key, type Point } from "./driver.ts";
-export { isInstalled, missingLine } from "./installed.ts";
+
+/** The engines in which tests can run on this machine. */
+export function installedEngines(): Engine[] {
+  const missing: readonly Engine[] = missingEngines();
+  return engines.filter((engine) => !missing.includes(engine));
+}
 
 const starters: Record<Engine, (proxyPort: number) => Promise<Driver>> = {
   chromium: startChromium,

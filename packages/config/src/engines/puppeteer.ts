@@ -3,7 +3,7 @@ import { type KeyInput, launch, type LaunchOptions } from "puppeteer-core";
 import { findBrowser } from "../../bin/find-browser.mjs";
 import { ownHosts } from "./dead-end.ts";
 import { callOf, type Driver, type Engine, hangMs, resultOf, viewport } from "./driver.ts";
-import { findFirefox, missingLine } from "./installed.ts";
+import { findFirefox, missingLines } from "../../bin/find-engines.mjs";
 
 /** Without a window, Chromium may report that it has no pointer. */
 const finePointer =
@@ -11,7 +11,7 @@ const finePointer =
 
 export async function startChromium(proxyPort: number): Promise<Driver> {
   const found = findBrowser();
-  if (!found) throw new Error(missingLine("chromium"));
+  if (!found) throw new Error(missingLines.chromium);
   const proxy = [
     `--proxy-server=127.0.0.1:${proxyPort}`,
     `--proxy-bypass-list=<-loopback>;${ownHosts.join(";")}`,
@@ -25,7 +25,7 @@ export async function startChromium(proxyPort: number): Promise<Driver> {
 
 export async function startFirefox(proxyPort: number): Promise<Driver> {
   const executablePath = findFirefox();
-  if (executablePath === undefined) throw new Error(missingLine("firefox"));
+  if (executablePath === undefined) throw new Error(missingLines.firefox);
   const extraPrefsFirefox = {
     "network.proxy.type": 1,
     "network.proxy.http": "127.0.0.1",

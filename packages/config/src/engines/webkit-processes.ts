@@ -13,13 +13,13 @@ import type { Readable } from "node:stream";
 import { setTimeout as pause } from "node:timers/promises";
 import { openDeadEnd } from "./dead-end.ts";
 import { viewport } from "./driver.ts";
-import { findWebKit, missingLine } from "./installed.ts";
+import { findWebKit, missingLines } from "../../bin/find-engines.mjs";
 
 export type WebKitServer = { readonly url: string; stop(): Promise<void> };
 
 export async function startWebKitServer(): Promise<WebKitServer> {
   const programs = findWebKit();
-  if (programs === undefined) throw new Error(missingLine("webkit"));
+  if (programs === undefined) throw new Error(missingLines.webkit);
   const home = mkdtempSync(join(tmpdir(), "lightcone-webkit-"));
   const children: ChildProcess[] = [];
   const end = () => children.forEach((child) => child.kill());

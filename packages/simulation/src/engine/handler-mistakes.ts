@@ -114,7 +114,11 @@ export function impure(error: TypeError, where: string): Mistake {
     `${where} changed what it was given (${error.message}): states and messages must not change, so that you can look at every moment of a run later. Return a changed copy: { ...state, field: value }, [...list, item].`,
     { cause: error },
   );
-  const frames = error.stack?.slice(error.stack.indexOf(error.message) + error.message.length) ?? "";
+  // Only V8 begins a stack with the message.
+  const { stack = "", message } = error;
+  const frames = stack.includes(message)
+    ? stack.slice(stack.indexOf(message) + message.length)
+    : `\n${stack}`;
   mistake.stack = `Mistake: ${mistake.message}${frames}`;
   return mistake;
 }

@@ -10,6 +10,7 @@ export type ForkableRunProps = {
   readonly execution: Execution;
   readonly orientation: Orientation;
   readonly focused: number | null;
+  readonly hovered: number | null;
   readonly clicked: number | null;
 };
 
@@ -17,7 +18,7 @@ export type ForkableRunProps = {
  * A run that the reader can change: at any event, its messages can be lost, delayed or delivered twice, and its node
  * can crash. The changed run appears under the original, and both mark the differences.
  */
-export function ForkableRun({ execution, orientation, focused, clicked }: ForkableRunProps) {
+export function ForkableRun({ execution, orientation, focused, hovered, clicked }: ForkableRunProps) {
   const ask = useContext(AskRunContext);
   const forking = useFork(ask, execution.fingerprint);
   const { fork, pending, change } = forking;
@@ -27,6 +28,7 @@ export function ForkableRun({ execution, orientation, focused, clicked }: Forkab
         execution={execution}
         orientation={orientation}
         focused={focused}
+        hovered={hovered}
         clicked={clicked}
         differences={fork?.inOriginal ?? noDifferences}
         faultControls={

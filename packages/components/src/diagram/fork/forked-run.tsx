@@ -59,6 +59,7 @@ export function ForkedRun({ original, fork, forking, orientation }: ForkedRunPro
         execution={execution}
         orientation={orientation}
         focused={null}
+        hovered={null}
         clicked={null}
         differences={inFork}
         faultControls={(event) => (

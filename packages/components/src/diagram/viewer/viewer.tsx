@@ -40,6 +40,8 @@ export type ViewerProps = {
   readonly orientation: Orientation;
   /** An event that had the focus in the served picture and keeps it. */
   readonly focused: number | null;
+  /** An event that the pointer was over there. */
+  readonly hovered: number | null;
   /** An event that was clicked there: the time cursor starts at it. */
   readonly clicked: number | null;
   /** The differences from another run. */
@@ -57,6 +59,7 @@ export function Viewer({
   execution,
   orientation,
   focused,
+  hovered,
   clicked,
   differences,
   faultControls,
@@ -65,7 +68,7 @@ export function Viewer({
   const viewport = useViewport(execution, orientation);
   const { layout, drawn, isPassing, scroller, view } = viewport;
   const drawing = useMemo(() => draw(layout, { window: drawn, most }), [layout, drawn]);
-  const pointing = usePointing({ drawing, stage, scroller, wasFocused: focused });
+  const pointing = usePointing({ drawing, stage, scroller, wasFocused: focused, wasHovered: hovered });
   const cursor = useCursor(layout, clicked);
   const { moment } = cursor;
   const [keepsCone, setKeepsCone] = useState(false);

@@ -1,0 +1,56 @@
+import { parse } from "acorn";
+import { absentGlobals } from "../realm/absent.ts";
+
+/** An expression that may run code of the library. All three numbers are offsets in the code. */
+export type Site = {
+  readonly start: number;
+  readonly end: number;
+  /** The position that V8 and Firefox report for it: the name after the last dot, or else its start. */
+  readonly at: number;
+};
+
+type Node = { readonly type: string; readonly start: number; readonly end: number } & Record<string, unknown>;
+
+/**
+ * The calls, property reads and absent globals in the body of a function. Each can become the argument of another call
+ * without a change in its meaning. Outer sites come before inner ones.
+ */
+export function sitesOf(code: string): Site[] {
+  const sites: Site[] = [];
+  const visit = (node: Node, role: string, isLink: boolean) => {
+    if (!isLink && isSite(node, role)) sites.push({ start: node.start, end: node.end, at: reportedAt(node) });
+    for (const [key, value] of Object.entries(node)) {
+      // The links of `a?.b.c()` stay together, because `?.` skips them all. In `new a.b.C()`, a call would end the name.
+      const begins = node.type === "ChainExpression" || (node.type === "NewExpression" && key === "callee");
+      const continues = begins || (isLink && ["object", "callee", "tag"].includes(key));
+      const name = node["operator"] === "delete" ? "delete" : `${node.type}.${key}`;
+      for (const child of [value].flat().filter(isNode)) visit(child, name, continues);
+    }
+  };
+  visit(
+    parse(code, { ecmaVersion: "latest", allowReturnOutsideFunction: true }) as unknown as Node,
+    "",
+    false,
+  );
+  return sites;
+}
+
+const isNode = (value: unknown): value is Node =>
+  typeof value === "object" && value !== null && typeof (value as Node).type === "string";
+
+/** The roles in which only the value of an expression counts. A callee also gives `this`, and a target is assigned to. */
+const valueRole =
+  /\.(?:arguments|body|discriminant|expression|expressions|init|object|right|test|consequent|alternate)$|^(?:Return|Throw|Spread|Unary)\w+\.argument$|^(?:Binary|Logical)Expression\.left$|^ArrayExpression\./;
+
+function isSite(node: Node, role: string): boolean {
+  if (node.type === "CallExpression" || node.type === "NewExpression") return true;
+  const isAbsent = node.type === "Identifier" && absentGlobals.has(node["name"] as string);
+  const isRead = isAbsent || node.type === "MemberExpression" || node.type === "ChainExpression";
+  return isRead && valueRole.test(role);
+}
+
+function reportedAt(node: Node): number {
+  if (node.type === "ChainExpression") return reportedAt(node["expression"] as Node);
+  if (node.type === "CallExpression") return reportedAt(node["callee"] as Node);
+  return node.type === "MemberExpression" ? (node["property"] as Node).start : node.start;
+}
