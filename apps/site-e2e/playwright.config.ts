@@ -28,17 +28,24 @@ export default defineConfig<object, EngineOptions>({
     // The lessons of the real course.
     { name: "lessons", testMatch: lessons, testIgnore: "engines/*" },
     // The same two sites in every installed engine.
-    ...installedEngines().flatMap((engine) => [
-      {
+    ...installedEngines().flatMap((engine) => {
+      // The two projects above already run the hostile cells and the real lessons in Chromium.
+      const testIgnore = engine === "chromium" ? [recorded, "engines/hostile.spec.ts"] : recorded;
+      const site = {
         name: `site-${engine}`,
         testMatch: "engines/*.spec.ts",
-        testIgnore: recorded,
+        testIgnore,
         use: { engine },
         ...depth,
-      },
-      // The project `lessons` already runs every cell in Chromium.
-      ...(engine === "chromium" ? [] : [{ name: `lessons-${engine}`, testMatch: recorded, use: { engine } }]),
-    ]),
+      };
+      const real = {
+        name: `lessons-${engine}`,
+        testMatch: recorded,
+        testIgnore: engine === "chromium" ? "*" : [],
+        use: { engine },
+      };
+      return [site, real];
+    }),
   ],
   use: {
     browserName: "chromium",

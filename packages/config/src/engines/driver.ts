@@ -30,9 +30,9 @@ export type Driver = {
   reload(): Promise<void>;
   /** Calls a function in the page. It sees only its arguments, and both they and its result must be JSON. */
   evaluate<Values extends unknown[], Result>(
-    run: (...values: Values) => Result,
+    run: (...values: Values) => Result | Promise<Result>,
     ...values: Values
-  ): Promise<Awaited<Result>>;
+  ): Promise<Result>;
   moveTo(point: Point): Promise<void>;
   clickAt(point: Point): Promise<void>;
   type(text: string): Promise<void>;
@@ -53,5 +53,5 @@ export const hangMs = 600_000;
 export const callOf = (run: (...values: never) => unknown, values: readonly unknown[]): string =>
   `(async () => JSON.stringify({ value: await (${run.toString()})(...${JSON.stringify(values)}) }))()`;
 
-export const resultOf = <Result>(json: unknown): Awaited<Result> =>
-  (JSON.parse(String(json)) as { value: Awaited<Result> }).value;
+export const resultOf = <Result>(json: unknown): Result =>
+  (JSON.parse(String(json)) as { value: Result }).value;

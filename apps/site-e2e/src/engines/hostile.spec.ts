@@ -1,0 +1,49 @@
+/** The table of hostile cells in Firefox and WebKit. `../hostile.spec.ts` runs it in Chromium. */
+import type { Hostile } from "../hostile/hostile.ts";
+import { escapes } from "../hostile/escapes.ts";
+import { endlessLoops, lateLoops, recursions, refusedWaits } from "../hostile/loops.ts";
+import { tricks } from "../hostile/tricks.ts";
+import { values } from "../hostile/values.ts";
+import { expect, test } from "./fixtures.ts";
+
+/**
+ * Floods and requests for memory are left out, because they test the limits of V8. Each endless loop takes the whole time
+ * limit, so one of them runs.
+ */
+const table: Readonly<Record<string, readonly Hostile[]>> = {
+  "loops and waiting": [endlessLoops[0]!, ...lateLoops, ...refusedWaits],
+  recursion: recursions,
+  "hostile values": values,
+  "attacks on the code that runs cells": tricks,
+  "attempts to leave the sandbox": escapes,
+};
+
+/** Messages that the engine writes itself: the words of V8, and those of Firefox and WebKit. */
+const otherWords: Readonly<Record<string, RegExp>> = {
+  "Cannot read properties of null": /of null|null is not an object/,
+  "Cannot read properties of undefined": /is undefined|undefined is not an object/,
+  "Illegal invocation": /does not implement interface MessagePort|on instances of MessagePort/,
+  "Maximum call stack size exceeded": /too many (?:function )?arguments|Maximum call stack size exceeded/,
+};
+
+for (const [kind, hostiles] of Object.entries(table))
+  test(`${kind} @deep`, async ({ tab, canary }) => {
+    await tab.open();
+    await tab.saveData();
+    for (const { name, source, status, seen } of hostiles)
+      await test.step(name, async () => {
+        await tab.enter("gst", source.replaceAll("CANARY", canary.url));
+        await tab.status("gst").toMatch(/^(?:up to date|failed)/);
+        const [ended, output] = await tab.texts("#cell-gst [data-standing], #cell-gst .lc-output");
+        expect.soft(ended, name).toContain(status);
+        expect
+          .soft(output, name)
+          .toMatch(typeof seen === "string" ? (otherWords[seen] ?? literally(seen)) : seen);
+      });
+    await tab.enter("gst", "6 * 7;");
+    await tab.output("gst").toBe("42");
+    expect(canary.requests).toEqual([]);
+    await tab.driver.takeErrors(); // the browser reports what it has forbidden to cells
+  });
+
+const literally = (text: string) => new RegExp(text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));

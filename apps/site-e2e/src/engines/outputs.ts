@@ -1,0 +1,50 @@
+import { expect } from "@playwright/test";
+import { shortcutKey, type Tab } from "./tab.ts";
+
+/** All cells except those of exercises, which need an answer. */
+const cells = ".lc-cell:not(.lc-exercise *)";
+
+type Outputs = Record<string, { readonly text: string; readonly pictures: readonly string[] }>;
+
+/** Runs every cell of the open lesson. Each must show the text and the pictures that the server drew from its recording. */
+export async function expectRecordedOutputs(tab: Tab): Promise<void> {
+  const { driver } = tab;
+  const covers = ".lc-cover button";
+  for (let left = (await tab.texts(covers)).length; left > 0; left--) {
+    await tab.click([covers, "Show it anyway"]);
+    await tab.count(covers).toBe(left - 1);
+  }
+  const recorded = await driver.evaluate(outputsOf, cells);
+  expect(Object.values(recorded).some(({ text }) => text !== "")).toBe(true);
+
+  await driver.evaluate(() => document.querySelector<HTMLElement>(".lc-run")!.focus());
+  await driver.press(shortcutKey, "Shift", "Enter");
+  const statuses = () => tab.texts(`${cells} [data-standing]`);
+  const hasEnded = async () => (await statuses()).every((status) => /^(?:up to date|failed)/.test(status));
+  await expect.poll(hasEnded, { timeout: 540_000, intervals: [100, 250] }).toBe(true);
+  await expect.poll(() => driver.evaluate(outputsOf, cells)).toEqual(recorded);
+  expect(await statuses()).toEqual(Object.keys(recorded).map(() => "up to date"));
+}
+
+/** Runs in the page. A picture is the list of its elements with their sorted attributes. */
+function outputsOf(cells: string): Outputs {
+  const describe = (element: Element) =>
+    [element.tagName, ...[...element.attributes].map(({ name, value }) => `${name}=${value}`).sort()].join(
+      " ",
+    );
+  return Object.fromEntries(
+    [...document.querySelectorAll(cells)].map((cell) => {
+      const output = cell.querySelector(".lc-output")!;
+      const pictures = [...output.querySelectorAll("svg")]
+        .filter(
+          (svg) => svg.closest("button, details, .lc-time-bar") === null && svg.getClientRects().length > 0,
+        )
+        .map((svg) => [...[...svg.querySelectorAll("*")].map(describe), svg.textContent].join("\n"));
+      const words = output.cloneNode(true) as Element;
+      words
+        .querySelectorAll("svg, button, details, .lc-time-bar, [role=status]")
+        .forEach((part) => part.remove());
+      return [cell.id, { text: words.textContent.replace(/\s+/g, " "), pictures }];
+    }),
+  );
+}

@@ -1,0 +1,156 @@
+import type { Driver, Point } from "@lightcone/config/engines";
+import { expect } from "@playwright/test";
+
+/** The first visible element that matches a CSS selector and, if there is a text, whose own text begins with it. */
+export type Target = string | readonly [selector: string, text: string];
+
+const poll = <Value>(read: () => Promise<Value>, message: string) =>
+  expect.poll(read, { message, intervals: [20, 50, 100, 250] });
+
+/** The actions of a reader, in any engine. Each one waits until the page is ready for it. */
+export class Tab {
+  readonly driver: Driver;
+  private readonly site: string;
+
+  constructor(driver: Driver, site: string) {
+    this.driver = driver;
+    this.site = site;
+  }
+
+  /** Opens a page with cells, and waits until they can run. */
+  async open(path = "lessons/system-models/"): Promise<void> {
+    await this.driver.open(new URL(path, this.site).href);
+    await this.count(".lc-run:enabled").toBeGreaterThan(0);
+  }
+
+  async reload(): Promise<void> {
+    await this.driver.reload();
+    await this.count(".lc-run:enabled").toBeGreaterThan(0);
+  }
+
+  /** Until the next page loads, the reader has a data saver and gets the light editor. */
+  saveData = (): Promise<void> =>
+    this.driver.evaluate(
+      () => void Object.defineProperty(navigator, "connection", { value: { saveData: true } }),
+    );
+
+  /** The text of each matching element, with single spaces. */
+  texts = (selector: string): Promise<string[]> =>
+    this.driver.evaluate(
+      (selector) =>
+        [...document.querySelectorAll<HTMLElement>(selector)].map((each) =>
+          (each.innerText ?? each.textContent).replace(/\s+/g, " ").trim(),
+        ),
+      selector,
+    );
+
+  /** An assertion that waits, about the text of all matching elements. */
+  text = (selector: string) => poll(async () => (await this.texts(selector)).join(" "), selector);
+
+  /** An assertion that waits, about the number of matching elements. */
+  count = (selector: string) =>
+    poll(() => this.driver.evaluate((all) => document.querySelectorAll(all).length, selector), selector);
+
+  /** Scrolls to an element, and returns its middle once nothing covers it. */
+  async pointOf(target: Target): Promise<Point> {
+    const [selector, text] = typeof target === "string" ? [target, ""] : target;
+    let point: Point | null = null;
+    await poll(
+      async () => (point = await this.driver.evaluate(aimAt, selector, text)),
+      String(target),
+    ).not.toBeNull();
+    return point!;
+  }
+
+  /** Clicks with the real pointer. If the element has moved away in the meantime, it tries again. */
+  async click(target: Target): Promise<void> {
+    await poll(
+      async () => {
+        const point = await this.pointOf(target);
+        await this.driver.evaluate(guardClick);
+        await this.driver.clickAt(point);
+        // A click that leads to another page may leave no verdict behind.
+        return this.driver.evaluate(() => window.clickVerdict?.() ?? true);
+      },
+      `a click on ${String(target)}`,
+    ).toBe(true);
+  }
+
+  press = (cell: string, button: string): Promise<void> => this.click([`#cell-${cell} button`, button]);
+
+  status = (cell: string) => this.text(`#cell-${cell} [data-standing]`);
+  output = (cell: string) => this.text(`#cell-${cell} .lc-output`);
+
+  async run(cell: string, status = /^up to date/): Promise<void> {
+    await this.press(cell, "Run");
+    await this.status(cell).toMatch(status);
+  }
+
+  /** Replaces the code of a cell in the light editor, as pasting does. The editor keeps the focus. */
+  async write(cell: string, source: string): Promise<void> {
+    const editor = `#cell-${cell} .lc-light-input`;
+    if ((await this.texts(editor)).length === 0) await this.press(cell, "Edit");
+    await this.count(editor).toBe(1);
+    await this.driver.evaluate(
+      (editor, source) => {
+        const area = document.querySelector<HTMLTextAreaElement>(editor)!;
+        area.focus();
+        area.value = source;
+        area.dispatchEvent(new InputEvent("input", { bubbles: true, inputType: "insertFromPaste" }));
+      },
+      editor,
+      source,
+    );
+  }
+
+  /** Writes the code of a cell, and runs it by keyboard. */
+  async enter(cell: string, source: string): Promise<void> {
+    await this.write(cell, source);
+    await this.status(cell).not.toMatch(/^(?:up to date|failed|recorded)/);
+    await this.driver.press(shortcutKey, "Enter");
+  }
+}
+
+export const shortcutKey = process.platform === "darwin" ? "Meta" : "Control";
+
+declare global {
+  interface Window {
+    clickTarget?: Element;
+    clickVerdict?: () => boolean;
+  }
+}
+
+/** Runs in the page. */
+function aimAt(selector: string, text: string): Point | null {
+  const element = [...document.querySelectorAll(selector)].find(
+    (each) => each.getClientRects().length > 0 && each.textContent.trim().startsWith(text),
+  );
+  if (element === undefined || element.matches(":disabled")) return null;
+  const middle = () => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return { x: Math.round(x + width / 2), y: Math.round(y + height / 2) };
+  };
+  const isFree = ({ x, y }: Point) => element.contains(document.elementFromPoint(x, y));
+  if (!isFree(middle())) element.scrollIntoView({ block: "center", behavior: "instant" });
+  window.clickTarget = element;
+  return isFree(middle()) ? middle() : null;
+}
+
+/** Runs in the page. It discards the next click if that misses its target. */
+function guardClick(): void {
+  const listening = new AbortController();
+  let hasHit = false;
+  const judge = (event: Event) => {
+    const isOnTarget = window.clickTarget!.contains(event.target as Node);
+    if (isOnTarget && event.type === "click") hasHit = true;
+    if (isOnTarget || hasHit) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  for (const type of ["pointerdown", "mousedown", "click"])
+    addEventListener(type, judge, { capture: true, signal: listening.signal });
+  window.clickVerdict = () => {
+    listening.abort();
+    return hasHit;
+  };
+}

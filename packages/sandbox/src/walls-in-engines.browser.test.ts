@@ -1,0 +1,96 @@
+/**
+ * The isolation of cells in Firefox and WebKit; `walls.browser.test.ts` tests it in Chromium. The worker keeps all globals,
+ * and each attempt also runs in a worker of the site's own origin, where it must succeed.
+ */
+import { deep } from "@lightcone/config/covered";
+import { type Driver, installedEngines, startBrowser } from "@lightcone/config/engines";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { setStage, type Stage } from "../test/stage.ts";
+import { absentNames, requestAttempts, storageAttempts } from "../test/wall-attempts.ts";
+
+const others = installedEngines().filter((engine) => engine !== "chromium");
+
+// `npm test` skips these tests because Firefox takes seconds to start.
+describe.runIf(deep(false, others.length > 0)).each(others.length > 0 ? others : (["firefox"] as const))(
+  "%s",
+  (engine) => {
+    let stage: Stage;
+    let driver: Driver;
+    let shown = "";
+    beforeAll(async () => {
+      stage = await setStage("../test/raw-worker.ts");
+      driver = await startBrowser(engine);
+    }, 600_000);
+    afterAll(async () => {
+      await driver.close();
+      await stage.close();
+    });
+    beforeEach(() => void stage.seen());
+
+    const show = async (path: string) => {
+      if (shown !== path) await driver.open(stage.site + (shown = path));
+    };
+    const withAddresses = (snippet: string) =>
+      `const CANARY = "${stage.canary}", SITE = "${stage.site}"; ${snippet}`;
+
+    async function inSandbox(snippet: string): Promise<string> {
+      await show("/");
+      return driver.evaluate(async (source) => {
+        const { outputs } = await globalThis.sandbox.run({
+          chain: [{ id: "cell", source }],
+          seed: 1,
+          budget: 1,
+        });
+        return outputs.map((output) => (output.kind === "value" ? output.text : output.kind)).join();
+      }, withAddresses(snippet));
+    }
+
+    async function unguarded(snippet: string): Promise<string> {
+      await show("/plain");
+      return driver.evaluate((source) => {
+        const answer = `(value) => postMessage("got " + value), (error) => postMessage("failed: " + error)`;
+        const code = new Blob([`(async () => { ${source} })().then(${answer})`], { type: "text/javascript" });
+        const worker = new Worker(URL.createObjectURL(code));
+        return new Promise<string>((resolve) => {
+          worker.onmessage = ({ data }) => {
+            worker.terminate();
+            resolve(data);
+          };
+        });
+      }, withAddresses(snippet));
+    }
+
+    test.each(requestAttempts)("WALL-1 a cell can send no request: %s", async (_, snippet) => {
+      expect(await inSandbox(snippet)).toMatch(/^failed/);
+      expect(stage.seen()).toEqual([]);
+      await unguarded(snippet);
+      expect(stage.seen()).not.toEqual([]);
+    });
+
+    test.each(storageAttempts)("WALL-2 a cell can read and store nothing: %s", async (_, snippet) => {
+      expect(await inSandbox(snippet)).toMatch(/^failed/);
+      expect(await unguarded(snippet)).toMatch(/^got/);
+    });
+
+    test.each(absentNames)("WALL-3 a cell cannot reach the page: %s does not exist", async (name) => {
+      expect(await inSandbox(`return typeof ${name}`)).toBe("got undefined");
+    });
+
+    test("WALL-3 the origin is opaque", async () => {
+      expect(await inSandbox("return self.origin")).toBe("got null");
+      expect(await unguarded("return self.origin")).toBe(`got ${stage.site}`);
+    });
+
+    test("WALL-3 setting the location has no effect", async () => {
+      await inSandbox(`try { location = CANARY; } catch {} try { location.href = CANARY; } catch {}`);
+      expect(await driver.evaluate(() => location.href)).toBe(`${stage.site}/`);
+      expect(stage.seen()).toEqual([]);
+    });
+
+    test("WALL-4 a message outside the port does not reach the page", async () => {
+      const forge = `postMessage({ type: "output", output: { kind: "value", text: "forged" } }); return "true"`;
+      expect(await inSandbox(forge)).toBe("got true");
+      expect(await unguarded(forge)).toMatchObject({ output: { text: "forged" } });
+    });
+  },
+);
