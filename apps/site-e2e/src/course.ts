@@ -86,7 +86,7 @@ export const test = base.extend<OfTest, OfWorker>({
 export const saveData = () => Object.defineProperty(navigator, "connection", { value: { saveData: true } });
 
 /** A browser behaves like this on plain HTTP. Playwright's own option would write a warning to the console. */
-const withoutServiceWorkers = () => void Reflect.deleteProperty(Navigator.prototype, "serviceWorker");
+export const withoutServiceWorkers = () => void Reflect.deleteProperty(Navigator.prototype, "serviceWorker");
 
 /** The actions of a reader on the page of a lesson. */
 export class Course {

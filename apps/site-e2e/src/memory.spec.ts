@@ -6,7 +6,7 @@ import { createServer } from "node:net";
 import type { AddressInfo } from "node:net";
 import { findBrowser } from "@lightcone/config/browser";
 import { type Browser, chromium, type Page } from "@playwright/test";
-import { type Canary, expect, saveData, test } from "./course.ts";
+import { type Canary, expect, saveData, test, withoutServiceWorkers } from "./course.ts";
 import { endless, type Hostile } from "./hostile/hostile.ts";
 import { playOn } from "./hostile/play.ts";
 import { bombs } from "./hostile/table.ts";
@@ -44,12 +44,15 @@ async function attack(
   site: string,
   canary: Canary,
   isOver: (page: Page) => Promise<unknown>,
+  hasServiceWorker = false,
 ): Promise<void> {
   await withBrowser(async (connect) => {
     const first = await connect();
     const page = await first.contexts()[0]!.newPage();
     await page.addInitScript(saveData);
+    if (!hasServiceWorker) await page.addInitScript(withoutServiceWorkers);
     await page.goto(new URL("lessons/system-models/", site).href);
+    if (hasServiceWorker) await expect(page.locator("script[data-state=stored]")).toBeAttached();
     await playOn(page, canary.url).begin(hostile, note);
     await isOver(page);
     await first.close();
@@ -75,12 +78,23 @@ for (const hostile of bombs)
     });
   });
 
-test("the process of the frame ends", { tag: "@deep" }, async ({ site, canary }) => {
-  const [loop] = endless(["a loop that says so", `console.log("begun"); for (;;);`]) as [Hostile];
-  await attack(loop, site.url, canary, async (page) => {
-    await expect(page.locator("#cell-gst .lc-output")).toContainText("begun");
-    const frame = page.frames().find((each) => each !== page.mainFrame())!;
-    const process = await page.context().newCDPSession(frame); // the frame has its own process
-    await Promise.all([page.waitForEvent("crash"), process.send("Page.crash").catch(() => null)]);
-  });
-});
+for (const hasServiceWorker of [false, true])
+  test(
+    `the process of the frame ends${hasServiceWorker ? ", under the service worker" : ""}`,
+    { tag: "@deep" },
+    async ({ site, canary }) => {
+      const [loop] = endless(["a loop that says so", `console.log("begun"); for (;;);`]) as [Hostile];
+      await attack(
+        loop,
+        site.url,
+        canary,
+        async (page) => {
+          await expect(page.locator("#cell-gst .lc-output")).toContainText("begun");
+          const frame = page.frames().find((each) => each !== page.mainFrame())!;
+          const process = await page.context().newCDPSession(frame); // the frame has its own process
+          await Promise.all([page.waitForEvent("crash"), process.send("Page.crash").catch(() => null)]);
+        },
+        hasServiceWorker,
+      );
+    },
+  );

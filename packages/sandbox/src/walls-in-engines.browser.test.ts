@@ -1,6 +1,7 @@
 /**
  * The isolation of cells in Firefox and WebKit; `walls.browser.test.ts` tests it in Chromium. The worker keeps all globals,
- * and each attempt also runs in a worker of the site's own origin, where it must succeed.
+ * and each attempt also runs in a worker of the site's own origin, where it must succeed. The sandbox document comes from the
+ * host or from a service worker.
  */
 import { deep } from "@lightcone/config/covered";
 import { type Driver, installedEngines, startBrowser } from "@lightcone/config/engines";
@@ -9,17 +10,28 @@ import { setStage, type Stage } from "../test/stage.ts";
 import { absentNames, requestAttempts, storageAttempts } from "../test/wall-attempts.ts";
 
 const others = installedEngines().filter((engine) => engine !== "chromium");
+const cases = (others.length > 0 ? others : (["firefox"] as const)).flatMap((engine) =>
+  ["host", "service worker"].map((source) => [engine, source] as const),
+);
 
 // `npm test` skips these tests because Firefox takes seconds to start.
-describe.runIf(deep(false, others.length > 0)).each(others.length > 0 ? others : (["firefox"] as const))(
-  "%s",
-  (engine) => {
+describe.runIf(deep(false, others.length > 0)).each(cases)(
+  "%s, with the document from the %s",
+  (engine, source) => {
     let stage: Stage;
     let driver: Driver;
     let shown = "";
     beforeAll(async () => {
       stage = await setStage("../test/raw-worker.ts");
       driver = await startBrowser(engine);
+      if (source === "host") return;
+      await show("/");
+      await driver.evaluate(() => navigator.serviceWorker.register("/with-header.js").then(() => {}));
+      await driver.evaluate(
+        () =>
+          navigator.serviceWorker.controller !== null ||
+          new Promise((resolve) => (navigator.serviceWorker.oncontrollerchange = () => resolve(true))),
+      );
     }, 600_000);
     afterAll(async () => {
       await driver.close();

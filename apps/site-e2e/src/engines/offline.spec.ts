@@ -1,0 +1,44 @@
+/** The service worker in every engine. `../offline/` has the details, in Chromium. */
+import { openHost } from "../offline/host.ts";
+import { expect, test } from "./fixtures.ts";
+import { Tab } from "./tab.ts";
+
+test("a lesson that was only read works after a new version, and after the server has stopped @deep", async ({
+  driver,
+}) => {
+  const host = await openHost();
+  const tab = new Tab(driver, host.url);
+  const isStored = () => tab.count("script[data-offline][data-state=stored]").toBe(1);
+  const editAndRun = async (number: number) => {
+    await tab.enter("timeouts", `import { ping } from "lightcone/protocols/ping"; typeof ping + ${number};`);
+    await tab.output("timeouts").toContain(`function${number}`);
+  };
+  try {
+    for (const path of ["lessons/first-run/", "lessons/system-models/"]) {
+      await tab.open(path);
+      await isStored();
+    }
+    // The host no longer has Monaco, so the light editor opens.
+    await host.publish("three networks", "other networks");
+    await editAndRun(1);
+    await tab.reload();
+    await tab.text("main").toContain("other networks");
+    await isStored();
+
+    await host.stop();
+    await tab.reload();
+    await tab.run("gst");
+    await editAndRun(2);
+    expect(await driver.evaluate(() => document.querySelector("iframe")!.contentDocument)).toBeNull();
+
+    await driver.open(`${host.url}map/`);
+    await tab.text("h1").toBe("You are offline");
+    await tab.count("li").toBe(2);
+    await tab.open("lessons/first-run/");
+    await tab.run("rounds");
+  } finally {
+    await host.close();
+    await driver.open("about:blank");
+    await driver.takeErrors(); // the browser reports each request that failed
+  }
+});
