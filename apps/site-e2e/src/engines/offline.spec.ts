@@ -26,14 +26,14 @@ test("a lesson that was only read works after a new version, and after the serve
     await isStored();
 
     await host.stop();
-    await tab.reload();
+    await driver.open(`${host.url}map/`);
+    await tab.text("h1").toBe("You are offline");
+    await tab.count("li").toBe(2);
+    await tab.open();
     await tab.run("gst");
     await editAndRun(2);
     expect(await driver.evaluate(() => document.querySelector("iframe")!.contentDocument)).toBeNull();
 
-    await driver.open(`${host.url}map/`);
-    await tab.text("h1").toBe("You are offline");
-    await tab.count("li").toBe(2);
     await tab.open("lessons/first-run/");
     await tab.run("rounds");
   } finally {
