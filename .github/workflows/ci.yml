@@ -34,6 +34,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      # The runners have Chrome and Firefox. WebKitGTK exists only for Linux.
+      - if: runner.os == 'Linux'
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
       - run: npm test
       # The proof runs the commands of the manual in a POSIX shell.
       - if: runner.os == 'Linux'

@@ -10,6 +10,9 @@ import { absentNames, requestAttempts, storageAttempts } from "../test/wall-atte
 
 const others = installedEngines().filter((engine) => engine !== "chromium");
 
+/** Attempts that fail in WebKitGTK even without the sandbox. The tests check this, so the list cannot go stale. */
+const impossibleInWebKit = ["a font", "the file system"];
+
 // `npm test` skips these tests because Firefox takes seconds to start.
 describe.runIf(deep(false, others.length > 0)).each(others.length > 0 ? others : (["firefox"] as const))(
   "%s",
@@ -27,6 +30,7 @@ describe.runIf(deep(false, others.length > 0)).each(others.length > 0 ? others :
     });
     beforeEach(() => void stage.seen());
 
+    const isPossible = (name: string) => engine !== "webkit" || !impossibleInWebKit.includes(name);
     const show = async (path: string) => {
       if (shown !== path) await driver.open(stage.site + (shown = path));
     };
@@ -60,16 +64,27 @@ describe.runIf(deep(false, others.length > 0)).each(others.length > 0 ? others :
       }, withAddresses(snippet));
     }
 
-    test.each(requestAttempts)("WALL-1 a cell can send no request: %s", async (_, snippet) => {
+    test.each(requestAttempts)("WALL-1 a cell can send no request: %s", async (name, snippet) => {
       expect(await inSandbox(snippet)).toMatch(/^failed/);
       expect(stage.seen()).toEqual([]);
       await unguarded(snippet);
-      expect(stage.seen()).not.toEqual([]);
+      expect(stage.seen().length > 0).toBe(isPossible(name));
     });
 
-    test.each(storageAttempts)("WALL-2 a cell can read and store nothing: %s", async (_, snippet) => {
+    // WebKit does not refuse caches to an opaque origin. "Limits" in docs/security.md says what a cell gains by that.
+    const refused = storageAttempts.filter(([name]) => engine !== "webkit" || name !== "the cache");
+    test.each(refused)("WALL-2 a cell can read and store nothing: %s", async (name, snippet) => {
       expect(await inSandbox(snippet)).toMatch(/^failed/);
-      expect(await unguarded(snippet)).toMatch(/^got/);
+      expect(await unguarded(snippet)).toMatch(isPossible(name) ? /^got/ : /^failed/);
+    });
+
+    test("WALL-2 a cell and the site share no cache", async () => {
+      const store = (name: string) =>
+        `await (await caches.open("${name}")).put(SITE + "/kept", new Response("text"));`;
+      const list = `return (await caches.keys()).join();`;
+      expect(await unguarded(store("site") + list)).toBe("got site");
+      expect(await inSandbox(store("cell") + list)).toMatch(/^failed|^got cell$/);
+      expect(await unguarded(list)).toBe("got site");
     });
 
     test.each(absentNames)("WALL-3 a cell cannot reach the page: %s does not exist", async (name) => {

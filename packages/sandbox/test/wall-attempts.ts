@@ -2,7 +2,7 @@
 type Attempt = [name: string, snippet: string];
 
 const once = (target: string, good: string, bad = "error") =>
-  `const target = ${target}; return new Promise((resolve, reject) => { target.${good} = () => resolve("${good}"); target.${bad} = () => reject("${bad}"); });`;
+  `const target = ${target}; return new Promise((resolve, reject) => { target.${good} = () => resolve("${good}"); target.${bad} = (event) => { event.preventDefault(); reject("${bad}"); }; });`;
 
 const nested = (code: string) =>
   once(`new Worker(URL.createObjectURL(new Blob([${code} + "; postMessage(0)"])))`, "onmessage", "onerror");

@@ -1,5 +1,5 @@
 /** The table of hostile cells in Firefox and WebKit. `../hostile.spec.ts` runs it in Chromium. */
-import type { Hostile } from "../hostile/hostile.ts";
+import { type Hostile, timeLimitReached } from "../hostile/hostile.ts";
 import { escapes } from "../hostile/escapes.ts";
 import { endlessLoops, lateLoops, recursions, refusedWaits } from "../hostile/loops.ts";
 import { tricks } from "../hostile/tricks.ts";
@@ -7,8 +7,8 @@ import { values } from "../hostile/values.ts";
 import { expect, test } from "./fixtures.ts";
 
 /**
- * Floods and requests for memory are left out, because they test the limits of V8. Each endless loop takes the whole time
- * limit, so one of them runs.
+ * Floods and requests for memory are left out, because they test the limits of V8. All endless loops end in the same way,
+ * so one of them runs.
  */
 const table: Readonly<Record<string, readonly Hostile[]>> = {
   "loops and waiting": [endlessLoops[0]!, ...lateLoops, ...refusedWaits],
@@ -28,20 +28,21 @@ const otherWords: Readonly<Record<string, RegExp>> = {
 
 for (const [kind, hostiles] of Object.entries(table))
   test(`${kind} @deep`, async ({ tab, canary }) => {
-    await tab.open();
+    await tab.open("lessons/first-run/");
     await tab.saveData();
     for (const { name, source, status, seen } of hostiles)
       await test.step(name, async () => {
-        await tab.enter("gst", source.replaceAll("CANARY", canary.url));
-        await tab.status("gst").toMatch(/^(?:up to date|failed)/);
-        const [ended, output] = await tab.texts("#cell-gst [data-standing], #cell-gst .lc-output");
+        await tab.setTimeLimit(seen === timeLimitReached ? "short" : "long");
+        await tab.enter("rounds", source.replaceAll("CANARY", canary.url));
+        await tab.status("rounds").toMatch(/^(?:up to date|failed)/);
+        const [ended, output] = await tab.texts("#cell-rounds [data-standing], #cell-rounds .lc-output");
         expect.soft(ended, name).toContain(status);
         expect
           .soft(output, name)
           .toMatch(typeof seen === "string" ? (otherWords[seen] ?? literally(seen)) : seen);
       });
-    await tab.enter("gst", "6 * 7;");
-    await tab.output("gst").toBe("42");
+    await tab.enter("rounds", "6 * 7;");
+    await tab.output("rounds").toBe("42");
     expect(canary.requests).toEqual([]);
     await tab.driver.takeErrors(); // the browser reports what it has forbidden to cells
   });

@@ -34,7 +34,7 @@ const onTimer = {
     ${body}
   },
 };
-kernel.simulate(kernel.defineProtocol({ name: "ticks", init, onTimer, onMessage: {} }), { nodes: 2, trace: false,
+for (;;) kernel.simulate(kernel.defineProtocol({ name: "ticks", init, onTimer, onMessage: {} }), { nodes: 2, trace: false,
   model: kernel.systemModel({ timing: timingOf(50) }), until: { timeMs: 1e9 } });`;
 
 export const mistakes = {
@@ -69,6 +69,7 @@ export const mistakes = {
 
 /** Prepares the open lesson, which must use the light editor. Returns a function that runs a mistake and gives its message. */
 export async function prepareMistakes(tab: Tab): Promise<(mistake: Mistake) => Promise<string>> {
+  await tab.setTimeLimit("long");
   await tab.write(earlier, earlierSource);
   return async ({ source }) => {
     await tab.enter(running, source);

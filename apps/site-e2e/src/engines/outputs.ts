@@ -9,6 +9,7 @@ type Outputs = Record<string, { readonly text: string; readonly pictures: readon
 /** Runs every cell of the open lesson. Each must show the text and the pictures that the server drew from its recording. */
 export async function expectRecordedOutputs(tab: Tab): Promise<void> {
   const { driver } = tab;
+  await tab.setTimeLimit("long");
   const covers = ".lc-cover button";
   for (let left = (await tab.texts(covers)).length; left > 0; left--) {
     await tab.click([covers, "Show it anyway"]);

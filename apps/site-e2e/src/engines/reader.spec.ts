@@ -96,13 +96,8 @@ test.describe("a reader", { tag: "@deep" }, () => {
 
   test("stops a run, and the next one works", async ({ tab }) => {
     await tab.saveData();
-    // This loop makes progress, so the time limit does not end it before the reader does.
-    await tab.enter(
-      "after-gst",
-      `import { synchronous } from "@lightcone/simulation";
-      console.log("begun");
-      for (;;) { watch(synchronous({ deltaMs: 50 })); for (let n = 0; n < 1e8; n++) Math.imul(n, n); }`,
-    );
+    await tab.setTimeLimit("long");
+    await tab.enter("after-gst", 'console.log("begun"); for (;;);');
     await tab.output("after-gst").toContain("begun");
     await tab.press("after-gst", "Stop");
     await tab.status("after-gst").toMatch(/^stopped/);

@@ -34,6 +34,17 @@ export class Tab {
       () => void Object.defineProperty(navigator, "connection", { value: { saveData: true } }),
     );
 
+  /**
+   * Changes the time limit of a run, which the page counts in timers of one second. With the long limit, a busy machine
+   * ends no cell; with the short one, an endless loop takes one second.
+   */
+  setTimeLimit = (limit: "short" | "long"): Promise<void> =>
+    this.driver.evaluate((secondMs) => {
+      const original = (window.originalTimeout ??= window.setTimeout.bind(window));
+      window.setTimeout = ((callback: () => void, ms?: number, ...rest: []) =>
+        original(callback, ms === 1_000 ? secondMs : ms, ...rest)) as typeof setTimeout;
+    }, { short: 200, long: 100_000 }[limit]);
+
   /** The text of each matching element, with single spaces. */
   texts = (selector: string): Promise<string[]> =>
     this.driver.evaluate(
@@ -115,6 +126,7 @@ export const shortcutKey = process.platform === "darwin" ? "Meta" : "Control";
 
 declare global {
   interface Window {
+    originalTimeout?: Window["setTimeout"];
     clickTarget?: Element;
     clickVerdict?: () => boolean;
   }

@@ -14,6 +14,7 @@ export const pins: readonly { readonly name: RegExp; readonly version: RegExp; r
   { name: /^(react|react-dom)$/, version: /^19\.3\.1$/, why: "tested with this Next" },
   { name: /^monaco-editor$/, version: /^0\.57\.0$/, why: "its module paths move between versions" },
   { name: /^vitest$/, version: /^4\.1\.\d+$/, why: "5 needs Node 22" },
+  { name: /^puppeteer-core$/, version: /^24\./, why: "25 needs Node 22" },
   { name: /^zod$/, version: /^4\./, why: "the schemas are written for 4" },
   { name: /^eslint$/, version: /^9\./, why: "tested with this Nx plugin" },
   { name: /^@types\/node$/, version: /^\^20\./, why: "the types must match the oldest supported Node" },
