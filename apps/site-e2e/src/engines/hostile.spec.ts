@@ -22,6 +22,7 @@ const table: Readonly<Record<string, readonly Hostile[]>> = {
 const otherWords: Readonly<Record<string, RegExp>> = {
   "Cannot read properties of null": /of null|null is not an object/,
   "Cannot read properties of undefined": /is undefined|undefined is not an object/,
+  "The cell's worker broke down: Uncaught Error: mine": /The cell's worker broke down: Error: mine/,
   "Illegal invocation": /does not implement interface MessagePort|on instances of MessagePort/,
   "Maximum call stack size exceeded": /too many (?:function )?arguments|Maximum call stack size exceeded/,
 };

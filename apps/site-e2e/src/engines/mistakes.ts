@@ -69,7 +69,6 @@ export const mistakes = {
 
 /** Prepares the open lesson, which must use the light editor. Returns a function that runs a mistake and gives its message. */
 export async function prepareMistakes(tab: Tab): Promise<(mistake: Mistake) => Promise<string>> {
-  await tab.setTimeLimit("long");
   await tab.write(earlier, earlierSource);
   return async ({ source }) => {
     await tab.enter(running, source);

@@ -9,7 +9,6 @@ type Outputs = Record<string, { readonly text: string; readonly pictures: readon
 /** Runs every cell of the open lesson. Each must show the text and the pictures that the server drew from its recording. */
 export async function expectRecordedOutputs(tab: Tab): Promise<void> {
   const { driver } = tab;
-  await tab.setTimeLimit("long");
   const covers = ".lc-cover button";
   for (let left = (await tab.texts(covers)).length; left > 0; left--) {
     await tab.click([covers, "Show it anyway"]);
@@ -21,10 +20,21 @@ export async function expectRecordedOutputs(tab: Tab): Promise<void> {
   await driver.evaluate(() => document.querySelector<HTMLElement>(".lc-run")!.focus());
   await driver.press(shortcutKey, "Shift", "Enter");
   const statuses = () => tab.texts(`${cells} [data-standing]`);
-  const hasEnded = async () => (await statuses()).every((status) => /^(?:up to date|failed)/.test(status));
-  await expect.poll(hasEnded, { timeout: 540_000, intervals: [100, 250] }).toBe(true);
-  await expect.poll(() => driver.evaluate(outputsOf, cells)).toEqual(recorded);
+  const unfinished = async () => (await statuses()).filter((status) => !/^(?:up to date|failed)/.test(status));
+  await expect.poll(unfinished, { timeout: 540_000, intervals: [100, 250] }).toEqual([]);
+  await expect.poll(async () => differences(recorded, await driver.evaluate(outputsOf, cells))).toEqual([]);
   expect(await statuses()).toEqual(Object.keys(recorded).map(() => "up to date"));
+}
+
+/** The first line that differs in each cell. A diff of whole pictures would take minutes. */
+function differences(recorded: Outputs, shown: Outputs): object[] {
+  const linesOf = (output: Outputs[string] | undefined) =>
+    output === undefined ? [] : [output.text, ...output.pictures.flatMap((picture) => picture.split("\n"))];
+  return Object.keys({ ...recorded, ...shown }).flatMap((cell) => {
+    const [was, is] = [linesOf(recorded[cell]), linesOf(shown[cell])];
+    const line = (was.length > is.length ? was : is).findIndex((_, at) => was[at] !== is[at]);
+    return line < 0 ? [] : [{ cell, line, recorded: was[line], shown: is[line] }];
+  });
 }
 
 /** Runs in the page. A picture is the list of its elements with their sorted attributes. */

@@ -79,7 +79,7 @@ test.describe("a reader", { tag: "@deep" }, () => {
     await tab.count("#cell-after-gst .lc-light-input:focus").toBe(1);
     await tab.driver.press(shortcutKey, "a");
     await tab.driver.type("6 * 7;");
-    await tab.run("after-gst");
+    await tab.press("after-gst", "Run");
     await tab.output("after-gst").toBe("42");
     await expectSaved(tab, "edits", "6 * 7;");
 
@@ -96,7 +96,6 @@ test.describe("a reader", { tag: "@deep" }, () => {
 
   test("stops a run, and the next one works", async ({ tab }) => {
     await tab.saveData();
-    await tab.setTimeLimit("long");
     await tab.enter("after-gst", 'console.log("begun"); for (;;);');
     await tab.output("after-gst").toContain("begun");
     await tab.press("after-gst", "Stop");

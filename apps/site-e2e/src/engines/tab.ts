@@ -20,11 +20,16 @@ export class Tab {
   /** Opens a page with cells, and waits until they can run. */
   async open(path = "lessons/system-models/"): Promise<void> {
     await this.driver.open(new URL(path, this.site).href);
-    await this.count(".lc-run:enabled").toBeGreaterThan(0);
+    await this.settle();
   }
 
   async reload(): Promise<void> {
     await this.driver.reload();
+    await this.settle();
+  }
+
+  private async settle(): Promise<void> {
+    await this.setTimeLimit("long");
     await this.count(".lc-run:enabled").toBeGreaterThan(0);
   }
 
@@ -35,22 +40,23 @@ export class Tab {
     );
 
   /**
-   * Changes the time limit of a run, which the page counts in timers of one second. With the long limit, a busy machine
-   * ends no cell; with the short one, an endless loop takes one second.
+   * Changes the time limit of a run, which the page counts in timers of one second. Every page begins with the long
+   * limit, so that a busy machine ends no cell. With the short one, an endless loop takes one second. The 20 seconds in
+   * which the sandbox must start become ten minutes.
    */
   setTimeLimit = (limit: "short" | "long"): Promise<void> =>
     this.driver.evaluate((secondMs) => {
       const original = (window.originalTimeout ??= window.setTimeout.bind(window));
       window.setTimeout = ((callback: () => void, ms?: number, ...rest: []) =>
-        original(callback, ms === 1_000 ? secondMs : ms, ...rest)) as typeof setTimeout;
+        original(callback, { 1_000: secondMs, 20_000: 600_000 }[ms ?? 0] ?? ms, ...rest)) as typeof setTimeout;
     }, { short: 200, long: 100_000 }[limit]);
 
-  /** The text of each matching element, with single spaces. */
+  /** The text of each matching element, with single spaces. An element that is not drawn has no `innerText`. */
   texts = (selector: string): Promise<string[]> =>
     this.driver.evaluate(
       (selector) =>
         [...document.querySelectorAll<HTMLElement>(selector)].map((each) =>
-          (each.innerText ?? each.textContent).replace(/\s+/g, " ").trim(),
+          (each.innerText || each.textContent).replace(/\s+/g, " ").trim(),
         ),
       selector,
     );
