@@ -34,7 +34,7 @@ const onTimer = {
     ${body}
   },
 };
-kernel.simulate(kernel.defineProtocol({ name: "ticks", init, onTimer, onMessage: {} }), { nodes: 2, trace: false,
+for (;;) kernel.simulate(kernel.defineProtocol({ name: "ticks", init, onTimer, onMessage: {} }), { nodes: 2, trace: false,
   model: kernel.systemModel({ timing: timingOf(50) }), until: { timeMs: 1e9 } });`;
 
 export const mistakes = {
