@@ -20,7 +20,8 @@ export async function expectRecordedOutputs(tab: Tab): Promise<void> {
   await driver.evaluate(() => document.querySelector<HTMLElement>(".lc-run")!.focus());
   await driver.press(shortcutKey, "Shift", "Enter");
   const statuses = () => tab.texts(`${cells} [data-standing]`);
-  const unfinished = async () => (await statuses()).filter((status) => !/^(?:up to date|failed)/.test(status));
+  const unfinished = async () =>
+    (await statuses()).filter((status) => !/^(?:up to date|failed)/.test(status));
   await expect.poll(unfinished, { timeout: 540_000, intervals: [100, 250] }).toEqual([]);
   await expect.poll(async () => differences(recorded, await driver.evaluate(outputsOf, cells))).toEqual([]);
   expect(await statuses()).toEqual(Object.keys(recorded).map(() => "up to date"));
