@@ -30,9 +30,9 @@ export type Driver = {
   reload(): Promise<void>;
   /** Calls a function in the page. It sees only its arguments, and both they and its result must be JSON. */
   evaluate<Values extends unknown[], Result>(
-    run: (...values: Values) => Result,
+    run: (...values: Values) => Result | Promise<Result>,
     ...values: Values
-  ): Promise<Awaited<Result>>;
+  ): Promise<Result>;
   moveTo(point: Point): Promise<void>;
   clickAt(point: Point): Promise<void>;
   type(text: string): Promise<void>;
