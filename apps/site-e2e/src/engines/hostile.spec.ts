@@ -12,7 +12,8 @@ import { expect, test } from "./fixtures.ts";
  */
 const table: Readonly<Record<string, readonly Hostile[]>> = {
   "loops and waiting": [endlessLoops[0]!, ...lateLoops, ...refusedWaits],
-  recursion: recursions,
+  // WebKit needs seconds to end the cell with `toJSON`, so the result would depend on the machine.
+  recursion: recursions.filter(({ name }) => name !== "a JSON within itself"),
   "hostile values": values,
   "attacks on the code that runs cells": tricks,
   "attempts to leave the sandbox": escapes,

@@ -17,10 +17,17 @@ export async function expectRecordedOutputs(tab: Tab): Promise<void> {
   const recorded = await driver.evaluate(outputsOf, cells);
   expect(Object.values(recorded).some(({ text }) => text !== "")).toBe(true);
 
-  await driver.evaluate(() => document.querySelector<HTMLElement>(".lc-run")!.focus());
+  // The button of a folded cell does not take the focus.
+  const focusRun = () =>
+    [...document.querySelectorAll<HTMLElement>(".lc-run")].some((run) => {
+      run.focus();
+      return document.activeElement === run;
+    });
+  await expect.poll(() => driver.evaluate(focusRun)).toBe(true);
   await driver.press(shortcutKey, "Shift", "Enter");
   const statuses = () => tab.texts(`${cells} [data-standing]`);
-  const unfinished = async () => (await statuses()).filter((status) => !/^(?:up to date|failed)/.test(status));
+  const unfinished = async () =>
+    (await statuses()).filter((status) => !/^(?:up to date|failed)/.test(status));
   await expect.poll(unfinished, { timeout: 540_000, intervals: [100, 250] }).toEqual([]);
   await expect.poll(async () => differences(recorded, await driver.evaluate(outputsOf, cells))).toEqual([]);
   expect(await statuses()).toEqual(Object.keys(recorded).map(() => "up to date"));

@@ -11,7 +11,7 @@ test("a reader points at a picture, runs a lesson, and sees the line of a mistak
     const point = await tab.pointOf("#cell-slow-or-dead [data-event='9']");
     await tab.driver.moveTo(point);
     await tab.text(".lc-inspector").toContain("waitingFor");
-    await tab.driver.moveTo({ x: 2, y: point.y });
+    await tab.driver.moveTo({ x: 40, y: point.y });
     await tab.count(".lc-inspector").toBe(0);
   });
 

@@ -48,7 +48,11 @@ export class Tab {
     this.driver.evaluate((secondMs) => {
       const original = (window.originalTimeout ??= window.setTimeout.bind(window));
       window.setTimeout = ((callback: () => void, ms?: number, ...rest: []) =>
-        original(callback, { 1_000: secondMs, 20_000: 600_000 }[ms ?? 0] ?? ms, ...rest)) as typeof setTimeout;
+        original(
+          callback,
+          { 1_000: secondMs, 20_000: 600_000 }[ms ?? 0] ?? ms,
+          ...rest,
+        )) as typeof setTimeout;
     }, { short: 200, long: 100_000 }[limit]);
 
   /** The text of each matching element, with single spaces. An element that is not drawn has no `innerText`. */

@@ -1,6 +1,5 @@
 import type { Drawing } from "@lightcone/diagrams/executions";
 import {
-  useEffect,
   useLayoutEffect,
   useRef,
   useState,
@@ -46,12 +45,12 @@ export function usePointing({ drawing, stage, scroller, wasFocused, wasHovered }
   const chosen = isDrawn(hovered) ? hovered : isDrawn(focused) ? focused : null;
 
   // The pointer never entered the live picture, so the browser may not report that it leaves.
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (wasHovered === null) return;
     const onMove = ({ target }: Event) => {
       if (!stage.current?.contains(target as Node)) setHovered(null);
     };
-    addEventListener("pointermove", onMove, { once: true });
+    addEventListener("pointermove", onMove);
     return () => removeEventListener("pointermove", onMove);
   }, [stage, wasHovered]);
 
