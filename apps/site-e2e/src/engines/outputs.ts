@@ -17,7 +17,13 @@ export async function expectRecordedOutputs(tab: Tab): Promise<void> {
   const recorded = await driver.evaluate(outputsOf, cells);
   expect(Object.values(recorded).some(({ text }) => text !== "")).toBe(true);
 
-  await driver.evaluate(() => document.querySelector<HTMLElement>(".lc-run")!.focus());
+  // The button of a folded cell does not take the focus.
+  const focusRun = () =>
+    [...document.querySelectorAll<HTMLElement>(".lc-run")].some((run) => {
+      run.focus();
+      return document.activeElement === run;
+    });
+  await expect.poll(() => driver.evaluate(focusRun)).toBe(true);
   await driver.press(shortcutKey, "Shift", "Enter");
   const statuses = () => tab.texts(`${cells} [data-standing]`);
   const unfinished = async () =>
