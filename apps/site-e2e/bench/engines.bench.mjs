@@ -2,13 +2,12 @@
 /**
  * Measures warm runs of a real lesson in each installed browser. The browsers take turns, so that a busy machine slows
  * all of them alike. The baseline is Chromium. Needs an exported site: the last build, or the folder in the argument.
- *
- *     npx tsx apps/site-e2e/bench/engines.bench.mjs
  */
 import { engines, startBrowser } from "@lightcone/config/engines";
 import { serve } from "@lightcone/site/serve";
 import { resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { median } from "./median.mjs";
 
 const lesson = "lessons/method/";
 const cells = { "own-coin": "a value", "two-tickets": "a picture", "thousand-mornings": "1,000 seeds" };
@@ -104,7 +103,6 @@ try {
   await Promise.all([site, ...browsers].map((each) => each.close()));
 }
 
-const median = (/** @type {number[]} */ values) => values.sort((a, b) => a - b)[values.length >> 1] ?? NaN;
 const row = (/** @type {string} */ name, /** @type {string[]} */ columns) =>
   console.log(name.padEnd(14) + columns.map((column) => column.padStart(20)).join(""));
 const measured = browsers.map(({ engine }) => engine);

@@ -10,7 +10,7 @@ const measure = async (/** @type {string} */ what) => {
 
 const paint = await measure("paint");
 const rows = /** @type {const} */ ([
-  ["warmRun", "from Run to its output, warm; goal: below 50"],
+  ["warmRun", "from Run to its output, warm; goal: below 30"],
   ["chain", "the same for a chain of 10 cells; goal: below 150"],
   ["respawn", "from Stop in an endless loop to the result of the next run"],
   ["longRun", "a run with 100,000 events, without drawing"],

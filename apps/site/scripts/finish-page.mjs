@@ -1,5 +1,6 @@
 // @ts-check
 import { underBasePath } from "./base-path.mjs";
+import { withControlsNotRestored } from "./disabled-controls.mjs";
 import { withLayoutInSteps } from "./layout-in-steps.mjs";
 import { withNextPagePrepared } from "./next-page.mjs";
 import { changePage, withDataInParts } from "./page-data.mjs";
@@ -23,7 +24,7 @@ const speedUps = [
  */
 export function finishPage(rendered, basePath) {
   const moved = basePath === "" ? rendered : changePage(rendered, (text) => underBasePath(text, basePath));
-  const page = speedUps.reduce((html, change) => change(html), moved);
+  const page = speedUps.reduce((html, change) => change(html), withControlsNotRestored(moved));
   const policy = pagePolicy(page);
   return { html: withPolicy(page, policy), policy };
 }

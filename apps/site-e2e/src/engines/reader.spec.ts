@@ -94,6 +94,25 @@ test.describe("a reader", { tag: "@deep" }, () => {
     await tab.output("after-gst").toBe(recorded);
   });
 
+  test("cannot press Run after a reload before the page reacts to it", async ({ tab }) => {
+    await tab.driver.reload();
+    const deaf = await tab.driver.evaluate(
+      () =>
+        [...document.querySelectorAll(".lc-run:enabled")].filter(
+          (run) => !Object.keys(run).some((key) => key.startsWith("__reactProps")),
+        ).length,
+    );
+    expect(deaf).toBe(0);
+    await tab.run("after-gst");
+  });
+
+  test("is asked to keep a copy of an edit only in WebKit", async ({ tab, engine }) => {
+    await tab.saveData();
+    await tab.enter("after-gst", "6 * 7;");
+    await expectSaved(tab, "edits", "6 * 7;");
+    await tab.count(".lc-reminder[role=region]").toBe(engine === "webkit" ? 1 : 0);
+  });
+
   test("stops a run, and the next one works", async ({ tab }) => {
     await tab.saveData();
     await tab.enter("after-gst", 'console.log("begun"); for (;;);');
