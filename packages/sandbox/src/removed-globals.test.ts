@@ -17,6 +17,7 @@ test("REALM-2 a removed global throws an error that explains why, wherever it wa
     "There is no postMessage here: a cell speaks to the page through",
   );
   expect("close" in Scope.prototype).toBe(false);
+  expect(() => realm.caches).toThrow("There is no caches here: a cell keeps nothing between runs");
   expect(realm.Math).toBe(Math);
 });
 

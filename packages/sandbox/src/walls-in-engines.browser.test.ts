@@ -83,7 +83,7 @@ describe.runIf(deep(false, others.length > 0)).each(cases)(
       expect(stage.seen().length > 0).toBe(isPossible(name));
     });
 
-    // WebKit does not refuse caches to an opaque origin. "Limits" in docs/security.md says what a cell gains by that.
+    // WebKit does not refuse caches to an opaque origin. The real worker removes them (REALM-2).
     const refused = storageAttempts.filter(([name]) => engine !== "webkit" || name !== "the cache");
     test.each(refused)("WALL-2 a cell can read and store nothing: %s", async (name, snippet) => {
       expect(await inSandbox(snippet)).toMatch(/^failed/);

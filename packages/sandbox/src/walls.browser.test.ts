@@ -6,6 +6,7 @@
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { setStage, type Stage } from "../test/stage.ts";
+import { requestAttempts, storageAttempts } from "../test/wall-attempts.ts";
 
 let stage: Stage;
 let page: Page;
@@ -52,32 +53,8 @@ const unguarded = (snippet: string): Promise<string> =>
 
 const addresses = () => `const CANARY = "${stage.canary}", SITE = "${stage.site}"; `;
 
-const once = (target: string, good: string, bad = "error") =>
-  `const target = ${target}; return new Promise((resolve, reject) => { target.${good} = () => resolve("${good}"); target.${bad} = () => reject("${bad}"); });`;
-
-const nested = (code: string) =>
-  once(`new Worker(URL.createObjectURL(new Blob([${code} + "; postMessage(0)"])))`, "onmessage", "onerror");
-
 describe("WALL-1 a cell can send no request", () => {
-  const attempts: [name: string, snippet: string][] = [
-    ["fetch", `return (await fetch(CANARY + "/fetch")).status;`],
-    ["fetch without CORS", `return (await fetch(CANARY + "/fetch", { mode: "no-cors" })).type;`],
-    ["fetch of the site", `return (await fetch(SITE + "/told", { mode: "no-cors" })).status;`],
-    [
-      "XMLHttpRequest",
-      `const x = new XMLHttpRequest(); x.open("GET", CANARY + "/xhr", false); x.send(); return x.status;`,
-    ],
-    ["EventSource", once(`new EventSource(CANARY + "/events")`, "onmessage", "onerror")],
-    ["WebSocket", once(`new WebSocket(CANARY.replace("http", "ws") + "/socket")`, "onopen", "onerror")],
-    ["importScripts", `importScripts(CANARY + "/script"); return "imported";`],
-    ["importScripts from the site", `importScripts(SITE + "/told"); return "imported";`],
-    ["import()", `await import(CANARY + "/module"); return "imported";`],
-    ["import() from the site", `await import(SITE + "/told"); return "imported";`],
-    ["a font", `return (await new FontFace("f", "url(" + CANARY + "/font)").load()).status;`],
-    ["a nested worker's importScripts", nested(`"importScripts('" + CANARY + "/nested')"`)],
-  ];
-
-  test.each(attempts)("%s", async (_, snippet) => {
+  test.each(requestAttempts)("%s", async (_, snippet) => {
     expect(await inSandbox(snippet)).toMatch(/^failed/);
     expect(stage.seen()).toEqual([]);
     await unguarded(snippet);
@@ -86,14 +63,7 @@ describe("WALL-1 a cell can send no request", () => {
 });
 
 describe("WALL-2 a cell can read and store nothing", () => {
-  const attempts: [name: string, snippet: string][] = [
-    ["IndexedDB", once(`indexedDB.open("kept")`, "onsuccess", "onerror")],
-    ["the cache", `return await caches.keys();`],
-    ["the file system", `return await navigator.storage.getDirectory();`],
-    ["locks", `return await navigator.locks.query();`],
-  ];
-
-  test.each(attempts)("%s", async (_, snippet) => {
+  test.each(storageAttempts)("%s", async (_, snippet) => {
     expect(await inSandbox(snippet)).toMatch(/^failed/);
     expect(await unguarded(snippet)).toMatch(/^got/);
   });
