@@ -28,6 +28,7 @@ function reachLink() {
 
 /** In the page: waits until the lesson has loaded and has its final height. */
 async function settle() {
+  dispatchEvent(new Event("scroll"));
   while (document.querySelector("[data-layout], .lc-run:disabled")) await new Promise(requestAnimationFrame);
 }
 

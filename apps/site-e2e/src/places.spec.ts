@@ -19,6 +19,7 @@ test("a link to a place leads there once the text above it has its final height"
 }) => {
   await course.open("lessons/system-models/");
   await expect(page.locator(".lc-listing > pre").first()).toBeVisible();
+  await page.mouse.move(5, 5);
   await expect(page.locator("[data-layout], [data-skipped], .lc-listing > pre[style]")).toHaveCount(0);
   await page.evaluate(() => (location.hash = "#an-election"));
   await expect.poll(() => topOf(page, "an-election")).toBe(24);
@@ -28,7 +29,6 @@ test("a link to a place also leads there while blocks above it are still skipped
   course,
   page,
 }) => {
-  await page.addInitScript(() => addEventListener("load", (event) => event.stopImmediatePropagation()));
   await course.open("lessons/system-models/");
   expect(await page.locator("[data-skipped]").count()).toBeGreaterThan(10);
   const link = page.locator(".contents-fold a[href='#an-election']");

@@ -16,8 +16,11 @@ export async function compileAhead(folder, ofEveryPage) {
   for (const name of await readdir(folder)) {
     if (!name.endsWith(".js")) continue;
     const file = join(folder, name);
-    const hint = ofEveryPage.includes(name) ? "//# allFunctionsCalledOnLoad\n" : "";
-    await writeFile(file, hint + withParentheses(await readFile(file, "utf8")));
+    const script = await readFile(file, "utf8");
+    const hinted = ofEveryPage.includes(name)
+      ? `//# allFunctionsCalledOnLoad\n${withPlainSentinels(script)}`
+      : script;
+    await writeFile(file, withParentheses(hinted));
   }
 }
 
@@ -32,6 +35,27 @@ export function withParentheses(script) {
   return [0, ...places]
     .map((from, i) => script.slice(from, places[i]) + (i === places.length ? "" : i % 2 === 0 ? "(" : ")"))
     .join("");
+}
+
+/**
+ * Gives no stack to the errors that a module creates while it starts. React has five, which it throws and catches as signals. While
+ * DevTools or Lighthouse watches a page, V8 parses the whole module again for such a stack, which triples the time of React's start.
+ * @param {string} script
+ */
+export function withPlainSentinels(script) {
+  const callees = parse(script, { ecmaVersion: "latest" })
+    .body.flatMap((statement) => modulesOf(statement))
+    .flatMap(({ body }) => (body.type === "BlockStatement" ? body.body : []))
+    .flatMap((statement) => (statement.type === "VariableDeclaration" ? statement.declarations : []))
+    .flatMap(({ init }) =>
+      init?.type === "CallExpression" && init.arguments.length === 1 ? [init.callee] : [],
+    )
+    .filter((callee) => callee.type === "Identifier" && callee.name === "Error");
+  return callees.reduceRight(
+    (text, { start, end }) =>
+      `${text.slice(0, start)}(message=>({__proto__:Error.prototype,message}))${text.slice(end)}`,
+    script,
+  );
 }
 
 /**

@@ -1,11 +1,12 @@
 // @ts-check
 
 /**
- * Marks each block of the lesson's text as the parser adds it, and removes the marks later, for 6 ms at a time. `lesson.css` and
+ * Marks each block of the lesson's text as the parser adds it, and removes the marks once the reader scrolls or points, for 6 ms at a time. `lesson.css` and
  * `code.css` of the components let browsers skip marked blocks and code that are far away.
  *
  * Browsers only guess the height of a skipped block, so a jump to a place below it would lead beside that place. Therefore nothing is
- * skipped if the address names a place or the browser restores one, and the reader's first click or key ends the skipping.
+ * skipped if the address names a place or the browser restores one, and a key or a click on a link ends the skipping. Any other click frees
+ * its own block, which would cut off a menu.
  */
 const script = `(()=>{const visit=performance.getEntriesByType("navigation")[0],root=document.documentElement;
 if(location.hash||!visit||visit.name.includes("#")||/reload|back/.test(visit.type))return;
@@ -17,11 +18,13 @@ const end=()=>{parser.disconnect();delete root.dataset.layout;for(const block of
 const step=()=>{for(const until=performance.now()+6;performance.now()<until;root.offsetHeight){
 const next=root.dataset.layout&&document.querySelector("[data-skipped],.lc-listing>pre[style]");if(!next)return end();
 next.removeAttribute("skipped"in next.dataset?"data-skipped":"style")}setTimeout(step,20)};
-addEventListener("load",()=>setTimeout(step));
-for(const sign of["click","keydown","hashchange"])addEventListener(sign,()=>root.dataset.layout&&end(),true)})()`;
+let isBegun;const begin=()=>{isBegun||setTimeout(step);isBegun=true},on=(signs,hear)=>signs.forEach(sign=>addEventListener(sign,hear,{capture:true,passive:true}));
+on(["scroll","pointermove","pointerdown"],()=>document.readyState=="loading"?on(["DOMContentLoaded"],begin):begin());
+on(["keydown","hashchange"],()=>root.dataset.layout&&end());
+on(["click"],({target})=>target.closest?.("a,dialog")?root.dataset.layout&&end():target.closest?.("[data-skipped]")?.removeAttribute("data-skipped"))})()`;
 
 /**
- * Makes browsers lay out a lesson in short tasks once it has loaded. All at once, it would block a phone for half a second. Skipped
+ * Makes browsers lay out a lesson in short tasks. All at once, it would block a phone for half a second. Skipped
  * blocks stay available to the browser's search and to screen readers.
  * @param {string} html
  */
