@@ -1,4 +1,3 @@
-import { prefetchEditor } from "../editor/choose-editor.ts";
 import { Menu } from "../menu.tsx";
 import { useIsAlive, useNotebook } from "../notebook/context.ts";
 import type { useDownloads } from "../notebook/use-downloads.ts";
@@ -89,4 +88,9 @@ export function Bar({ id, name, recorded, actions, downloads, onPanel }: BarProp
       </span>
     </div>
   );
+}
+
+/** Starts to load the editor because the reader seems about to open it. */
+function prefetchEditor(): void {
+  import("../editor/choose-editor.ts").then(({ loadEditor }) => loadEditor()).catch(() => {}); // the editor itself reports a failure when it opens
 }

@@ -16,8 +16,3 @@ const monaco = async (): Promise<EditorKind> => (await import("./monaco/monaco-e
 export function loadEditor(): Promise<EditorKind> {
   return prefersLightEditor() ? light() : monaco().catch(light);
 }
-
-/** Starts to load the editor because the reader seems about to open it. */
-export function prefetchEditor(): void {
-  loadEditor().catch(() => {}); // the editor itself reports a failure when it opens
-}
