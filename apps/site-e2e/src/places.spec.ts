@@ -8,7 +8,7 @@ const topOf = (page: Page, id: string) =>
 test.use({ viewport: { width: 390, height: 844 } });
 
 test("an address with a place opens the lesson there", async ({ course, page }) => {
-  await course.open("lessons/system-models/#an-election");
+  await course.arrive("lessons/system-models/#an-election");
   await expect.poll(() => topOf(page, "an-election")).toBe(24);
   expect(await page.locator("[data-layout], [data-skipped]").count()).toBe(0);
 });
@@ -17,7 +17,7 @@ test("a link to a place leads there once the text above it has its final height"
   course,
   page,
 }) => {
-  await course.open("lessons/system-models/");
+  await course.arrive("lessons/system-models/");
   await expect(page.locator(".lc-listing > pre").first()).toBeVisible();
   await page.mouse.move(5, 5);
   await expect(page.locator("[data-layout], [data-skipped], .lc-listing > pre[style]")).toHaveCount(0);
@@ -29,7 +29,7 @@ test("a link to a place also leads there while blocks above it are still skipped
   course,
   page,
 }) => {
-  await course.open("lessons/system-models/");
+  await course.arrive("lessons/system-models/");
   expect(await page.locator("[data-skipped]").count()).toBeGreaterThan(10);
   const link = page.locator(".contents-fold a[href='#an-election']");
   await link.dispatchEvent("click");
@@ -42,7 +42,7 @@ test("the browser is asked to prepare the next lesson only when the reader comes
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 200 }); // the lesson is short
-  await course.open("lessons/first-run/");
+  await course.arrive("lessons/first-run/");
   const [rules, next] = [page.locator("head > script[type=speculationrules]"), page.locator("a[rel=next]")];
   await expect(course.cell("rounds").button("Run")).toBeEnabled();
   expect(await rules.count()).toBe(0);

@@ -6,10 +6,10 @@
  *
  * Browsers only guess the height of a skipped block, so a jump to a place below it would lead beside that place. Therefore nothing is
  * skipped if the address names a place or the browser restores one, and a key or a click on a link ends the skipping. Any other click frees
- * its own block, which would cut off a menu.
+ * its own block, which would cut off a menu. A browser without scroll anchoring skips nothing, because its text would jump.
  */
 const script = `(()=>{const visit=performance.getEntriesByType("navigation")[0],root=document.documentElement;
-if(location.hash||!visit||visit.name.includes("#")||/reload|back/.test(visit.type))return;
+if(location.hash||!visit||visit.name.includes("#")||/reload|back/.test(visit.type)||!CSS.supports("overflow-anchor:auto"))return;
 root.dataset.layout="in-steps";let text;
 const parser=new MutationObserver(()=>{if(!text){if(!(text=document.querySelector(".prose")))return;parser.disconnect();parser.observe(text,{childList:true})}
 for(const block of text.children)block.toggleAttribute("data-skipped",true)});parser.observe(root,{childList:true,subtree:true});

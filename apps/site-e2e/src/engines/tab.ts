@@ -1,5 +1,6 @@
 import type { Driver, Point } from "@lightcone/config/engines";
 import { expect } from "@playwright/test";
+import { layOutAll } from "../course.ts";
 
 /** The first visible element that matches a CSS selector and, if there is a text, whose own text begins with it. */
 export type Target = string | readonly [selector: string, text: string];
@@ -30,6 +31,7 @@ export class Tab {
 
   private async settle(): Promise<void> {
     await this.setTimeLimit("long");
+    await this.driver.evaluate(layOutAll);
     await this.count(".lc-run:enabled").toBeGreaterThan(0);
   }
 
