@@ -13,11 +13,13 @@ import { compiled, site } from "./folders.mjs";
 import { writeNotices } from "./notices.mjs";
 import { step } from "./step.mjs";
 import { unlessMade } from "./unless-made.mjs";
+import { separateWorkerAddresses } from "./worker-addresses.mjs";
 
 await unlessMade(compiled.root, async () => {
   await step("server and scripts", async () => {
     await nextBuild();
     await cp(join(site, ".next/static"), compiled.scripts, { recursive: true });
+    await separateWorkerAddresses(join(compiled.scripts, "chunks"));
     await writeNotices(site, compiled.notices);
   });
   await step("modules compiled ahead", async () => {

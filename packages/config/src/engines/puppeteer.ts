@@ -9,6 +9,9 @@ import { findFirefox, missingLines } from "../../bin/find-engines.mjs";
 const finePointer =
   "--blink-settings=primaryHoverType=2,availableHoverTypes=2,primaryPointerType=4,availablePointerTypes=4";
 
+/** Puppeteer loses its tab if a page that Chromium has prepared replaces the current one. */
+const noPrerendering = "--disable-features=Prerender2";
+
 export async function startChromium(proxyPort: number): Promise<Driver> {
   const found = findBrowser();
   if (!found) throw new Error(missingLines.chromium);
@@ -19,7 +22,7 @@ export async function startChromium(proxyPort: number): Promise<Driver> {
   return drive("chromium", {
     executablePath: found.path,
     headless: /headless.shell/.test(found.path) ? "shell" : true,
-    args: [...found.args, ...proxy, finePointer],
+    args: [...found.args, ...proxy, finePointer, noPrerendering],
   });
 }
 
