@@ -175,7 +175,8 @@ test.describe("a reader", { tag: "@deep" }, () => {
     await tab.click(".search-button");
     await tab.count(".search-field input:focus").toBe(1);
     await tab.driver.type("system models");
-    await tab.click("[role=option][aria-label='System models, Models']");
+    // `tab.click` would ask the page about the click while that page is leaving.
+    await tab.driver.clickAt(await tab.pointOf("[role=option][aria-label='System models, Models']"));
     await expect(() => tab.text("h1").toBe("System models")).toPass(); // a page that is leaving answers no question
   });
 });
