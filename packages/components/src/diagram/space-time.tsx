@@ -32,7 +32,7 @@ export const SpaceTime = memo(function SpaceTime({ execution, caption }: SpaceTi
   const wasServed = useWasServed() && execution === first;
   const orientation = useOrientation(figure, wasServed);
   const live = useLive(drawing, wasServed);
-  const isLive = live !== null && live !== "failed";
+  const isLive = live !== null && live !== "failed" && orientation !== null;
   // The live picture replaces the served one, at any time, and the focus moves to the same event. State is part of
   // the render that makes this change; a ref would miss the reader's last step.
   const [focused, setFocused] = useState<number | null>(null);
@@ -81,10 +81,11 @@ const narrow = 600;
 
 /**
  * The orientation that fits the available width, known before the browser paints a new picture. The served picture
- * already fits, and measuring it at once would force a layout just as the page hydrates.
+ * already fits, and measuring it at once would force a layout just as the page hydrates. Its orientation is null
+ * while the browser skips its layout; a live picture with a guessed one would have the wrong height.
  */
-function useOrientation(place: RefObject<HTMLElement | null>, wasServed: boolean): Orientation {
-  const [orientation, setOrientation] = useState<Orientation>("horizontal");
+function useOrientation(place: RefObject<HTMLElement | null>, wasServed: boolean): Orientation | null {
+  const [orientation, setOrientation] = useState<Orientation | null>(null);
   useLayoutEffect(() => {
     const element = place.current!;
     const fit = () => {
@@ -96,5 +97,5 @@ function useOrientation(place: RefObject<HTMLElement | null>, wasServed: boolean
     observer.observe(element);
     return () => observer.disconnect();
   }, [place, wasServed]);
-  return orientation;
+  return orientation ?? (wasServed ? null : "horizontal");
 }
