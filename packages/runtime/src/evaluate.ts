@@ -37,13 +37,14 @@ type Context = {
 
 /** Prepares a realm, runs cells in it in order, and restores it. Returns the error that ended the run, or null. */
 export function evaluate(cells: readonly Prepared[], context: Context): CellError | null {
-  if (context.standing !== null) return evaluateIn(context.standing.prepared, cells, context);
-  const prepared = prelude(context.realm, context.seed);
+  const { standing } = context;
+  const prepared = standing?.prepared ?? prelude(context.realm, context.seed);
   try {
-    freezeDeeply([context.doors], prepared.intrinsics);
+    if (standing === null) freezeDeeply([context.doors], prepared.intrinsics);
     return evaluateIn(prepared, cells, context);
   } finally {
-    prepared.remove();
+    if (standing === null) prepared.remove();
+    else prepared.restore(); // reading an error may have run the cell's code again
   }
 }
 

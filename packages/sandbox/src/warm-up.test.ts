@@ -6,11 +6,15 @@ afterEach(() => void vi.useRealTimers());
 
 function begin(...samples: readonly string[]) {
   const values: string[] = [];
-  const cancel = warmUp(samples, {
-    library: { names: [], doors: () => ({}), present: () => null },
-    realm: globalThis,
-    emit: (output) => void (output.kind === "value" && values.push(output.text)),
-  });
+  const cancel = warmUp(
+    samples,
+    {
+      library: { names: [], doors: () => ({}), present: () => null },
+      realm: globalThis,
+      emit: (output) => void (output.kind === "value" && values.push(output.text)),
+    },
+    globalThis,
+  );
   return { values, cancel };
 }
 

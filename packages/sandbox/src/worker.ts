@@ -1,4 +1,11 @@
-import { attemptChain, type Library, openStanding, reachWork, type RunRequest } from "@lightcone/runtime";
+import {
+  attemptChain,
+  type Library,
+  openStanding,
+  reachWork,
+  type RunRequest,
+  type Standing,
+} from "@lightcone/runtime";
 import { removeGlobals } from "./removed-globals.ts";
 import type { FromWorker, ToHelper, ToResident, ToWorker } from "./messages.ts";
 import { outputGate } from "./output-gate.ts";
@@ -32,20 +39,25 @@ type Task<Type extends ToWorker["type"]> = Extract<ToWorker, { type: Type }>;
 export function startWorker(library: Library, samples: readonly string[] = []): void {
   if (self.origin !== "null")
     throw new Error("Cells run only in the sandbox document: this document has a real origin.");
-  const now = performance.now.bind(performance); // the runtime hides the clock from cells
+  // The runtime hides the clock and the timers from cells.
+  const now = performance.now.bind(performance);
+  const timers = { setTimeout: setTimeout.bind(self), clearTimeout: clearTimeout.bind(self) };
+  removeGlobals(self);
+  // Preparing the realm and freezing the library take longer than a short run, so the worker does both while it waits.
+  const prepared = { library, realm: globalThis, standing: openStanding(library, globalThis) };
 
   const start = ({ data: task, ports: [port] }: MessageEvent<ToWorker>) => {
     if (port === undefined) return;
     endWarmUp();
     const post: Post = port.postMessage.bind(port);
-    const host = { library, realm: globalThis, onProgress: throttled(post, now) };
-    if (task.type === "attempt") attempt(task, host, post);
-    else if (task.type === "stay") stay(task, host, post, port);
-    else help(task, host, post, port);
+    const host = { ...prepared, onProgress: throttled(post, now) };
+    if (task.type === "stay") return stay(task, host, post, port);
+    if (task.type === "help") return help(task, host, post, port);
+    attempt(task, host, post);
+    host.standing.prepared.remove();
   };
   addEventListener("message", start, { once: true });
-  removeGlobals(self);
-  const endWarmUp = warmUp(samples, { library, realm: globalThis });
+  const endWarmUp = warmUp(samples, prepared, timers);
 }
 
 function throttled(post: Post, now: () => number) {
@@ -57,7 +69,7 @@ function throttled(post: Post, now: () => number) {
   };
 }
 
-type Host = Omit<Parameters<typeof attemptChain>[1], "emit">;
+type Host = Omit<Parameters<typeof attemptChain>[1], "emit"> & { readonly standing: Standing };
 
 function attempt(
   { request, answers, sentOutputs }: Omit<Task<"attempt">, "type">,
@@ -86,11 +98,9 @@ function stay({ request }: ToResident, host: Host, post: Post, port: MessagePort
   // The original getter, from before any cell runs; see `help`.
   const dataOf = Object.getOwnPropertyDescriptor(MessageEvent.prototype, "data")!.get!;
   const { apply } = Reflect;
-  const standing = openStanding(host.library, host.realm);
-  const run = (request: RunRequest) =>
-    attempt({ request, answers: [], sentOutputs: 0 }, { ...host, standing }, post);
+  const run = (request: RunRequest) => attempt({ request, answers: [], sentOutputs: 0 }, host, post);
   port.onmessage = (event) => {
-    standing.prepared.restore();
+    host.standing.prepared.restore();
     run((apply(dataOf, event, []) as ToResident).request);
   };
   run(request);

@@ -41,7 +41,8 @@ export function reachWork(request: RunRequest, host: Host, answers: readonly Ans
   });
   const compute = parts as Reached["compute"] | null; // the compiler does not know that the callback has run
   if (compute === null) return null;
-  const { restore, remove } = prelude(host.realm, request.seed);
+  const { seed, restore, remove } = host.standing?.prepared ?? prelude(host.realm, request.seed);
+  seed("", request.seed);
   return {
     compute(from, count) {
       const part = compute(from, count);

@@ -1,6 +1,7 @@
 import {
   defineProperty,
   deleteProperty,
+  descriptorOf,
   is,
   ownKeys,
   ownProperty,
@@ -12,9 +13,12 @@ type Memory = {
   readonly object: object;
   readonly prototype: object | null;
   readonly keys: readonly PropertyKey[];
-  /** By key. The object has no prototype, so it contains nothing else. */
-  readonly properties: Readonly<Record<PropertyKey, PropertyDescriptor>>;
+  /** In the order of the keys. */
+  readonly properties: readonly Property[];
 };
+
+/** Every property has the same fields, so reading them is fast and never reaches `Object.prototype`. */
+type Property = Readonly<Record<keyof PropertyDescriptor, unknown>> & { readonly isData: boolean };
 
 /**
  * Remembers the current state of these objects, and returns a function that restores it: their prototypes and all
@@ -22,33 +26,64 @@ type Memory = {
  * that a cell can have replaced.
  */
 export function remember(objects: readonly object[]): () => void {
+  const read = reader();
   const memories = objects.map((object): Memory => {
     const keys = ownKeys(object);
-    const properties = { __proto__: null } as unknown as Record<PropertyKey, PropertyDescriptor>;
-    for (const key of keys) properties[key] = ownProperty(object, key)!;
+    const properties = keys.map((key): Property => {
+      const descriptor = read(object, key)!;
+      const { value, writable, get, set, enumerable, configurable } = descriptor;
+      return { isData: "value" in descriptor, value, writable, get, set, enumerable, configurable };
+    });
     return { object, prototype: prototypeOf(object), keys, properties };
   });
   return () => {
-    for (let at = 0; at < memories.length; at += 1) restore(memories[at]!);
+    for (let at = 0; at < memories.length; at += 1) restore(memories[at]!, reader());
   };
 }
 
-function restore({ object, prototype, keys, properties }: Memory): void {
+type Read = (object: object, key: PropertyKey) => PropertyDescriptor | null | undefined;
+
+/**
+ * A descriptor inherits the fields that it lacks from `Object.prototype`, to which a cell may have added them. Removing
+ * its prototype prevents that, but takes most of the time, so it is done only then.
+ */
+function reader(): Read {
+  const plain = {};
+  return "value" in plain || "writable" in plain || "get" in plain || "set" in plain
+    ? ownProperty
+    : descriptorOf;
+}
+
+function restore({ object, prototype, keys, properties }: Memory, read: Read): void {
   if (prototypeOf(object) !== prototype) setPrototypeOf(object, prototype);
-  const present = ownKeys(object);
-  for (let at = 0; at < present.length; at += 1)
-    if (properties[present[at]!] === undefined) deleteProperty(object, present[at]!);
+  removeNewKeys(object, keys);
   for (let at = 0; at < keys.length; at += 1) {
-    const remembered = properties[keys[at]!]!;
-    if (!isSame(ownProperty(object, keys[at]!), remembered)) defineProperty(object, keys[at]!, remembered);
+    const now = read(object, keys[at]!);
+    const then = properties[at]!;
+    const isSame =
+      now &&
+      is(now.value, then.value) &&
+      now.get === then.get &&
+      now.set === then.set &&
+      now.writable === then.writable &&
+      now.enumerable === then.enumerable &&
+      now.configurable === then.configurable;
+    if (!isSame) defineProperty(object, keys[at]!, descriptorFor(then));
   }
 }
 
-const isSame = (a: PropertyDescriptor | null, b: PropertyDescriptor): boolean =>
-  a !== null &&
-  is(a.value, b.value) &&
-  a.get === b.get &&
-  a.set === b.set &&
-  a.writable === b.writable &&
-  a.enumerable === b.enumerable &&
-  a.configurable === b.configurable;
+function removeNewKeys(object: object, keys: readonly PropertyKey[]): void {
+  const present = ownKeys(object);
+  let same = 0;
+  while (same < present.length && same < keys.length && present[same] === keys[same]) same += 1;
+  if (same === present.length) return;
+  const known = { __proto__: null } as Record<PropertyKey, unknown>;
+  for (let at = same; at < keys.length; at += 1) known[keys[at]!] = true;
+  for (let at = same; at < present.length; at += 1)
+    if (known[present[at]!] !== true) deleteProperty(object, present[at]!);
+}
+
+const descriptorFor = ({ isData, value, writable, get, set, enumerable, configurable }: Property) =>
+  (isData
+    ? { __proto__: null, value, writable, enumerable, configurable }
+    : { __proto__: null, get, set, enumerable, configurable }) as PropertyDescriptor;
