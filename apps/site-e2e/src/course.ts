@@ -122,6 +122,15 @@ export class Course {
     await this.cell(id).button("Show it anyway").click();
   }
 
+  /** Shows all outputs that wait for a prediction. A search by role would take a second in a long lesson. */
+  async showAll(): Promise<void> {
+    const covers = this.page.locator(".lc-cover button");
+    for (let left = await covers.count(); left > 0; left--) {
+      await covers.first().click();
+      await expect(covers).toHaveCount(left - 1);
+    }
+  }
+
   cell(id: string): Cell {
     return new Cell(this.page, this.page.locator(`#cell-${id}`));
   }

@@ -6,10 +6,9 @@ for (const { slug } of lessons)
   test(`the cells of a lesson have the recorded outputs: ${slug}`, async ({ course }) => {
     await course.open(`lessons/${slug}/`);
     const { page } = course;
-    const first = page.getByRole("button", { name: "Run", exact: true }).first();
+    const first = page.locator(".lc-run:visible").first();
     await expect(first).toBeEnabled();
-    const covers = page.getByRole("button", { name: "Show it anyway" });
-    while ((await covers.count()) > 0) await covers.first().click();
+    await course.showAll();
     const recorded = await textsOf(course);
     expect(Object.values(recorded).join("")).not.toBe("");
 

@@ -1,16 +1,18 @@
 import { readFileSync } from "node:fs";
-import { gzipSync } from "node:zlib";
+import { brotliCompressSync, gzipSync } from "node:zlib";
 import type { Response } from "@playwright/test";
 import { firstLoads } from "@lightcone/site/measure";
 import { expect, test } from "./course.ts";
 import { folderOf } from "./sites.ts";
 
-/**
- * The most bytes of script that a lesson may load before the reader does anything, in addition to a page without cells, gzipped. Such a
- * page loads 1.7 kB more than an empty one with the same version of Next (`npm run measure` builds one for comparison). So a lesson loads
- * at most 20 kB more than an empty page.
- */
+/** The most bytes of script files that a lesson may load before the reader does anything, in addition to a page without cells, gzipped. */
 const most = 18_300;
+
+/**
+ * The same with Brotli, as the site is served, and including the scripts inside the lesson's HTML. A page without cells loads at most
+ * 2 kB more than an empty one (`npm run measure` builds one for comparison). So a lesson loads at most 20 kB more than an empty page.
+ */
+const mostServed = 18_000;
 
 test("a lesson first loads only a little more script than a page without cells", async () => {
   const loads = await firstLoads(folderOf("root"), "");
@@ -39,14 +41,22 @@ test("a lesson loads no more in the background before the reader begins to use i
       await expect(run).toBeEnabled();
     await page.waitForLoadState("networkidle");
     page.off("response", note);
-    return [...scripts].reduce(
-      (sum, path) => sum + gzipSync(readFileSync(folderOf("root") + path)).length,
-      0,
-    );
+    return [...scripts].map((path) => readFileSync(folderOf("root") + path, "utf8"));
   };
   const plain = await loaded("glossary/");
-  expect(plain).toBeGreaterThan(100_000);
-  expect((await loaded("lessons/system-models/")) - plain).toBeLessThan(most);
+  const lesson = await loaded("lessons/system-models/");
+  const html = readFileSync(`${folderOf("root")}/lessons/system-models/index.html`, "utf8");
+  const inline = html.match(/<script(?![^>]* (?:src|type)=)[^>]*>[^]*?<\/script>/g)!.join("");
+  const sizeOf = (scripts: string[], compress: (text: string) => Buffer) =>
+    scripts.reduce((sum, text) => sum + compress(text).length, 0);
+  const own = lesson.filter((script) => !plain.includes(script));
+  const spared = plain.filter((script) => !lesson.includes(script));
+
+  expect(sizeOf(plain, gzipSync)).toBeGreaterThan(100_000);
+  expect(sizeOf(own, gzipSync) - sizeOf(spared, gzipSync)).toBeLessThan(most);
+  expect(sizeOf([...own, inline], brotliCompressSync) - sizeOf(spared, brotliCompressSync)).toBeLessThan(
+    mostServed,
+  );
 });
 
 test("a lesson is painted before its scripts load", async ({ course, page }) => {

@@ -25,10 +25,10 @@ export async function expectRecordedOutputs(tab: Tab): Promise<void> {
     });
   await expect.poll(() => driver.evaluate(focusRun)).toBe(true);
   await driver.press(shortcutKey, "Shift", "Enter");
-  const statuses = () => tab.texts(`${cells} [data-standing]`);
+  const statuses = () => driver.evaluate(statusesOf, cells);
   const unfinished = async () =>
     (await statuses()).filter((status) => !/^(?:up to date|failed)/.test(status));
-  await expect.poll(unfinished, { timeout: 540_000, intervals: [100, 250] }).toEqual([]);
+  await expect.poll(unfinished, { timeout: 540_000, intervals: [100, 250, 500] }).toEqual([]);
   await expect.poll(async () => differences(recorded, await driver.evaluate(outputsOf, cells))).toEqual([]);
   expect(await statuses()).toEqual(Object.keys(recorded).map(() => "up to date"));
 }
@@ -43,6 +43,10 @@ function differences(recorded: Outputs, shown: Outputs): object[] {
     return line < 0 ? [] : [{ cell, line, recorded: was[line], shown: is[line] }];
   });
 }
+
+/** Runs in the page. Reading `innerText` instead would lay out the whole lesson at every look. */
+const statusesOf = (cells: string): string[] =>
+  [...document.querySelectorAll(`${cells} [data-standing]`)].map((status) => status.textContent);
 
 /** Runs in the page. A picture is the list of its elements with their sorted attributes. */
 function outputsOf(cells: string): Outputs {

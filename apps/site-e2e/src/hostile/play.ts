@@ -8,17 +8,22 @@ const hostileId = "gst";
 const otherId = "timeouts";
 
 /**
- * Counts the frames that the page draws, and lets a test shorten the time limit for a run, which the page counts in seconds. It must run
- * in the page before all other scripts.
+ * Lets a test shorten the time limit for a run, which the page counts in seconds. It must run in the page before all other scripts.
  */
-export function countFrames(): void {
+export function allowShortLimit(): void {
   if (window !== top) return;
   const { setTimeout } = window;
   window.setTimeout = ((callback: () => void, ms?: number, ...rest: []) =>
     setTimeout(callback, window.hasShortLimit && ms === 1_000 ? 200 : ms, ...rest)) as typeof setTimeout;
+}
+
+/** Runs in the page. It counts only until the short limit ends, because drawing all the time would keep a core busy. */
+function beginShortLimit(): void {
+  window.hasShortLimit = true;
+  window.framesDrawn = 0;
   const draw = () => {
-    window.framesDrawn = (window.framesDrawn ?? 0) + 1;
-    requestAnimationFrame(draw);
+    window.framesDrawn! += 1;
+    if (window.hasShortLimit) requestAnimationFrame(draw);
   };
   draw();
 }
@@ -35,7 +40,6 @@ export function playOn(page: Page, canary: string) {
   const cell = (id: string) => page.locator(`#cell-${id}`);
   const editor = (id: string) => cell(id).locator("textarea");
   const run = (id: string) => editor(id).press("ControlOrMeta+Enter");
-  const framesDrawn = () => page.evaluate(() => window.framesDrawn ?? 0);
   const sourceOf = ({ source }: Hostile) => source.replaceAll("CANARY", canary);
 
   async function write(id: string, source: string) {
@@ -60,13 +64,13 @@ export function playOn(page: Page, canary: string) {
     /** Runs the cell to its end, and checks that the page draws frames in the meantime. */
     async attack(hostile: Hostile, note: string) {
       const isEndless = hostile.seen === timeLimitReached;
-      await page.evaluate((isEndless) => void (window.hasShortLimit = isEndless), isEndless);
-      const before = await framesDrawn();
+      if (isEndless) await page.evaluate(beginShortLimit);
       await this.begin(hostile, note);
       await this.ends(hostile);
+      if (!isEndless) return;
       await page.evaluate(() => void (window.hasShortLimit = false));
       // If the loop ran in the thread of the page, there would be no frames.
-      if (isEndless) expect((await framesDrawn()) - before).toBeGreaterThan(3);
+      expect(await page.evaluate(() => window.framesDrawn)).toBeGreaterThan(3);
     },
     /** The page shows the output or the reason in the table. */
     async explains({ seen }: Hostile) {

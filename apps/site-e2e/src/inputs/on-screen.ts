@@ -12,8 +12,7 @@ export const screens = {
 export async function openLesson(course: Course, path: string): Promise<void> {
   await course.open(path);
   await expect(course.page.locator(".lc-run").first()).toBeEnabled();
-  const covers = course.page.getByRole("button", { name: "Show it anyway" });
-  while ((await covers.count()) > 0) await covers.first().click();
+  await course.showAll();
 }
 
 /** The inputs of a page with their labels and cells. An input without a cell stays in the text, because no output depends on it. */
