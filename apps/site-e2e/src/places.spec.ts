@@ -37,6 +37,21 @@ test("a link to a place also leads there while blocks above it are still skipped
   expect(await page.locator("[data-layout], [data-skipped]").count()).toBe(0);
 });
 
+test("a picture in a skipped block stays as it was served until its width is known", async ({
+  course,
+  page,
+}) => {
+  await course.arrive("lessons/system-models/");
+  const served = (cell: string) => page.locator(`#cell-${cell} .lc-space-time .lc-still`);
+  await course
+    .cell("slow-or-dead")
+    .locator.evaluate((cell) => cell.closest("[data-skipped]")!.removeAttribute("data-skipped"));
+  await expect(course.cell("timeouts").button("Run")).toBeEnabled();
+  await page.dispatchEvent("body", "focusin"); // loads the drawing code, and lays nothing out
+  await expect(served("slow-or-dead")).toHaveCount(0);
+  expect(await served("elected").count()).toBeGreaterThan(0);
+});
+
 test("the browser is asked to prepare the next lesson only when the reader comes near its link", async ({
   course,
   page,
