@@ -10,7 +10,7 @@ import { everyTime, table, untested } from "./hostile/table.ts";
 test.use({ isLight: true });
 
 /** The number of cells on one page: most of the time of a test is for the page. */
-const together = 5;
+const together = deep(5, 12);
 const chosen = Object.entries(deep(everyTime, table)).flatMap(([kind, hostiles]) =>
   hostiles.map((hostile) => ({ kind, hostile })),
 );

@@ -5,13 +5,15 @@ import { fromFrame, read, type ToFrame } from "./messages.ts";
 /** A fake worker, controlled by the test. */
 class FakeWorker {
   readonly tasks: unknown[] = [];
+  readonly hints: unknown[] = [];
   isTerminated = false;
   onerror: ((event: { message: string }) => void) | null = null;
   private take = (_port: MessagePort) => {};
   /** The port that is sent with its task. */
   readonly port = new Promise<MessagePort>((resolve) => (this.take = resolve));
 
-  postMessage(task: unknown, [port]: [MessagePort]) {
+  postMessage(task: unknown, [port]: MessagePort[] = []) {
+    if (port === undefined) return void this.hints.push(task);
     this.tasks.push(task);
     this.take(port);
   }
@@ -93,13 +95,13 @@ describe("the frame", () => {
     const { workers, asked, post, hears } = stage();
     const doors = [{ name: "@toys/dice", code: "function () {}" }];
     await hears(ready);
-    for (const wanted of [doors, doors, []]) {
+    for (const wanted of [doors, doors, null, []]) {
       post({ type: "run", request, doors: wanted, stays: false });
       post({ type: "end" });
       await hears(ready);
     }
-    expect(asked).toEqual(["", "@toys/dice", "@toys/dice", "@toys/dice", "", ""]);
-    expect(workers.map((worker) => worker.isTerminated)).toEqual([true, true, true, true, true, false]);
+    expect(asked).toEqual(["", "@toys/dice", "@toys/dice", "@toys/dice", "@toys/dice", "", ""]);
+    expect(workers.map((worker) => worker.isTerminated)).toEqual([true, true, true, true, true, true, false]);
   });
 
   test("RUN-3 a new worker waits from the start and after each run", async () => {
@@ -110,6 +112,19 @@ describe("the frame", () => {
     post({ type: "end" });
     await hears(ready);
     expect(workers.map((worker) => worker.isTerminated)).toEqual([true, false]);
+  });
+
+  test("RUN-6 the next worker hears of the cells of a finished run, but not of a stopped one", async () => {
+    const { workers, post, hears } = stage();
+    post({ type: "run", request, doors: [], stays: false });
+    await hears(ready);
+    (await workers[0]!.port).postMessage(done);
+    await hears(done);
+    post({ type: "end" });
+    post({ type: "run", request, doors: null, stays: false });
+    post({ type: "end" });
+    await hears(ready, ready);
+    expect(workers.map(({ hints }) => hints)).toEqual([[], [{ type: "expect", chain: request.chain }], []]);
   });
 
   test("it forwards the messages of the worker until the run ends", async () => {

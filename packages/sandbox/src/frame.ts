@@ -1,5 +1,13 @@
 import type { RunRequest } from "@lightcone/runtime";
-import { type DoorCode, type FromFrame, hello, read, toFrame } from "./messages.ts";
+import {
+  areSameDoors,
+  type DoorCode,
+  type FromFrame,
+  hello,
+  read,
+  toFrame,
+  type ToSpare,
+} from "./messages.ts";
 import { openResident } from "./resident.ts";
 import { type Run, startRun } from "./run.ts";
 
@@ -36,7 +44,7 @@ export const helpersFor = ({ hardwareConcurrency, deviceMemory = mostHelpers }: 
 function spawner(workerCode: string): Spawn {
   let made: { readonly doors: readonly DoorCode[]; readonly url: string } | null = null;
   return (doors) => {
-    if (made === null || !areSame(made.doors, doors)) {
+    if (made === null || !areSameDoors(made.doors, doors)) {
       if (made !== null) URL.revokeObjectURL(made.url);
       const blob = new Blob([programOf(workerCode, doors)], { type: "text/javascript" });
       made = { doors, url: URL.createObjectURL(blob) };
@@ -56,21 +64,22 @@ const programOf = (workerCode: string, doors: readonly DoorCode[]): string =>
 
 type Spawn = (doors: readonly DoorCode[]) => Worker;
 
-const areSame = (some: readonly DoorCode[], others: readonly DoorCode[]) =>
-  some.length === others.length &&
-  some.every(({ name, code }, place) => name === others[place]!.name && code === others[place]!.code);
-
 /**
  * Runs the page's requests in new workers, and starts the next worker before it is needed. A worker is kept only for
  * runs that ask for it (`stays`), until a run comes that does not.
  */
 export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
   let doors: readonly DoorCode[] = []; // those of the latest run, because the next one probably needs the same
+  let latest: RunRequest["chain"] = [];
+  let finished: RunRequest["chain"] | null = null; // the latest cells, if they ran without an error
   let spare: Worker | null = null;
   let run: Run | null = null;
   const resident = openResident();
 
-  const send = (message: FromFrame) => page.postMessage(message);
+  const send = (message: FromFrame) => {
+    if (message.type === "done" && message.error === null) finished = latest;
+    page.postMessage(message);
+  };
 
   const prepare = () => {
     try {
@@ -79,6 +88,7 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
         spare?.terminate();
         spare = null;
       };
+      if (finished !== null) spare.postMessage({ type: "expect", chain: finished } satisfies ToSpare);
     } catch {
       spare = null; // the run that needs one will report the error
     }
@@ -112,9 +122,11 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
     if (message?.type === "run") {
       const { request, stays } = message;
       run?.end();
-      const isOther = !areSame(doors, message.doors);
+      [latest, finished] = [request.chain, null];
+      const wanted = message.doors ?? doors;
+      const isOther = !areSameDoors(doors, wanted);
       if (isOther) {
-        doors = message.doors;
+        doors = wanted;
         spare?.terminate();
         spare = null;
       }

@@ -34,6 +34,20 @@ describe("a run", () => {
     expect(await happened()).toBe("close, result: stopped");
   });
 
+  test("DOOR-1 sends the doors only if the document does not have them", () => {
+    const { sandbox, say, sayGarbage, sentDoors } = stage();
+    const dice = (code: string) => [{ name: "dice", code }];
+    const runWith = (code: string) => {
+      void sandbox.run(request(), {}, dice(code));
+      say(ready);
+      say(done);
+    };
+    for (const code of ["old", "old", "new", "new"]) runWith(code);
+    sayGarbage("removes the document");
+    runWith("new");
+    expect(sentDoors).toEqual([dice("old"), null, dice("new"), null, dice("new")]);
+  });
+
   test("RUN-1 reports outputs and progress immediately", () => {
     const { sandbox, say } = stage();
     const reported: unknown[] = [];

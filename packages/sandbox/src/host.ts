@@ -2,7 +2,7 @@ import type { CellResult, Output, RunRequest } from "@lightcone/runtime";
 import * as failures from "./failures.ts";
 import type { Failure } from "./failures.ts";
 import { limits, sizeOf } from "./limits.ts";
-import { type DoorCode, type FromFrame, fromFrame, read, toFrame } from "./messages.ts";
+import { areSameDoors, type DoorCode, type FromFrame, fromFrame, read, toFrame } from "./messages.ts";
 import type { Frame } from "./open-frame.ts";
 import type { RunListener, Sandbox } from "./sandbox.ts";
 
@@ -44,6 +44,7 @@ const stallParts = 5;
  */
 export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox {
   let frame: Frame | null = null;
+  let sentDoors: readonly DoorCode[] | null = null; // copying them to the frame would delay every run
   let isReady = false;
   let run: Run | null = null;
   let cancelTimer = () => {};
@@ -55,6 +56,7 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
 
   const connect = () => {
     frame = open(hear);
+    sentDoors = null;
     setTimer(openSeconds, () => discard(failures.unreachable(openSeconds)));
   };
 
@@ -68,7 +70,9 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
   };
 
   const begin = ({ request, doors, stays }: Run) => {
-    frame?.post({ type: "run", request, doors, stays });
+    const isKnown = sentDoors !== null && areSameDoors(sentDoors, doors);
+    frame?.post({ type: "run", request, doors: isKnown ? null : doors, stays });
+    sentDoors = [...doors];
     setTimer(openSeconds, () => end(failures.unreachable(openSeconds)));
   };
 

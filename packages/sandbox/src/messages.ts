@@ -25,16 +25,20 @@ export const hello = "lightcone:connect";
  */
 export type DoorCode = { readonly name: string; readonly code: string };
 
+export const areSameDoors = (some: readonly DoorCode[], others: readonly DoorCode[]): boolean =>
+  some.length === others.length &&
+  some.every(({ name, code }, place) => name === others[place]!.name && code === others[place]!.code);
+
 /**
  * From the page to the frame. `run` includes the code of the doors that its cells import, because the frame has no
- * network. With `stays`, it uses a worker that is kept for the next such run. `end` means that the run is over: the
+ * network; null stands for the doors of the previous run. With `stays`, it uses a worker that is kept for the next such run. `end` means that the run is over: the
  * frame kills its worker and starts a new one.
  */
 export type ToFrame =
   | {
       readonly type: "run";
       readonly request: RunRequest;
-      readonly doors: readonly DoorCode[];
+      readonly doors: readonly DoorCode[] | null;
       readonly stays: boolean;
     }
   | { readonly type: "end" };
@@ -53,6 +57,9 @@ export type ToWorker =
     }
   | { readonly type: "help"; readonly request: RunRequest; readonly answers: readonly Answer[] }
   | { readonly type: "stay"; readonly request: RunRequest };
+
+/** From the frame to a worker that has no task yet: the cells of the latest run, which the next one probably has too. */
+export type ToSpare = { readonly type: "expect"; readonly chain: readonly CellSource[] };
 
 /** From the frame to a resident worker, on its port: another chain to run. */
 export type ToResident = { readonly request: RunRequest };
@@ -157,7 +164,7 @@ export const fromWorker = z.discriminatedUnion("type", [
 ]) satisfies z.ZodMiniType<FromWorker>;
 
 export const toFrame = z.discriminatedUnion("type", [
-  z.object({ type: z.literal("run"), request, doors: z.array(door), stays: z.boolean() }),
+  z.object({ type: z.literal("run"), request, doors: z.nullable(z.array(door)), stays: z.boolean() }),
   z.object({ type: z.literal("end") }),
 ]) satisfies z.ZodMiniType<ToFrame>;
 

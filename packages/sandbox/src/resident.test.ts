@@ -9,7 +9,8 @@ class FakeWorker {
   isTerminated = false;
   onerror: ((event: { message: string }) => void) | null = null;
 
-  postMessage(task: unknown, [port]: [MessagePort]) {
+  postMessage(task: unknown, [port]: MessagePort[] = []) {
+    if (port === undefined) return; // only a hint
     this.asked.push(task);
     this.port = port;
     port.onmessage = ({ data }) => this.asked.push(data);

@@ -6,7 +6,7 @@ afterEach(() => void vi.useRealTimers());
 
 function begin(...samples: readonly string[]) {
   const values: string[] = [];
-  const cancel = warmUp(
+  const warming = warmUp(
     samples,
     {
       library: { names: [], doors: () => ({}), present: () => null },
@@ -15,7 +15,7 @@ function begin(...samples: readonly string[]) {
     },
     globalThis,
   );
-  return { values, cancel };
+  return { values, cancel: warming.end, expectCells: warming.expect };
 }
 
 test("RUN-5 a waiting worker runs every sample, even after one that fails", () => {
@@ -31,4 +31,17 @@ test("RUN-5 a task waits for no sample that has not begun", () => {
   cancel();
   vi.runAllTimers();
   expect(values).toEqual(["1"]);
+});
+
+test("RUN-6 a waiting worker parses the expected cells that are not long, and runs none of them", () => {
+  const { values, expectCells } = begin();
+  vi.runAllTimers();
+  expectCells([
+    { id: "short", source: "2;" },
+    { id: "long", source: "3;".repeat(5_001) },
+    { id: "broken", source: "const" },
+  ]);
+  let steps = 0;
+  for (; vi.getTimerCount() > 0; steps += 1) vi.advanceTimersToNextTimer();
+  expect({ steps, values }).toEqual({ steps: 2, values: ["1"] });
 });

@@ -7,7 +7,7 @@ import {
   type Standing,
 } from "@lightcone/runtime";
 import { removeGlobals } from "./removed-globals.ts";
-import type { FromWorker, ToHelper, ToResident, ToWorker } from "./messages.ts";
+import type { FromWorker, ToHelper, ToResident, ToSpare, ToWorker } from "./messages.ts";
 import { outputGate } from "./output-gate.ts";
 import { warmUp } from "./warm-up.ts";
 
@@ -46,9 +46,11 @@ export function startWorker(library: Library, samples: readonly string[] = []): 
   // Preparing the realm and freezing the library take longer than a short run, so the worker does both while it waits.
   const prepared = { library, realm: globalThis, standing: openStanding(library, globalThis) };
 
-  const start = ({ data: task, ports: [port] }: MessageEvent<ToWorker>) => {
+  const start = ({ data: task, ports: [port] }: MessageEvent<ToWorker | ToSpare>) => {
+    if (task.type === "expect") return warming.expect(task.chain);
     if (port === undefined) return;
-    endWarmUp();
+    removeEventListener("message", start);
+    warming.end();
     const post: Post = port.postMessage.bind(port);
     const host = { ...prepared, onProgress: throttled(post, now) };
     if (task.type === "stay") return stay(task, host, post, port);
@@ -56,8 +58,8 @@ export function startWorker(library: Library, samples: readonly string[] = []): 
     attempt(task, host, post);
     host.standing.prepared.remove();
   };
-  addEventListener("message", start, { once: true });
-  const endWarmUp = warmUp(samples, prepared, timers);
+  addEventListener("message", start);
+  const warming = warmUp(samples, prepared, timers);
 }
 
 function throttled(post: Post, now: () => number) {

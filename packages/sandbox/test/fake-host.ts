@@ -39,6 +39,7 @@ function fakeClock() {
 export function stage() {
   const clock = fakeClock();
   const log: string[] = [];
+  const sentDoors: unknown[] = [];
   let hear: ((received: unknown) => void) | null = null;
   const sandbox = createHost({
     open(listener) {
@@ -46,7 +47,10 @@ export function stage() {
       log.push("open");
       hear = listener;
       return {
-        post: (message) => log.push(message.type),
+        post(message) {
+          log.push(message.type);
+          if (message.type === "run") sentDoors.push(message.doors);
+        },
         close() {
           log.push("close");
           hear = null;
@@ -60,6 +64,7 @@ export function stage() {
   return {
     clock,
     log,
+    sentDoors,
     sandbox,
     say: (message: FromFrame) => say(message),
     sayGarbage: say,

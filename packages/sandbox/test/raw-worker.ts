@@ -19,6 +19,10 @@ const run = async ({ data, ports: [port] }: MessageEvent<Task>) => {
   port?.postMessage({ type: "output", output: { kind: "value", text } });
   port?.postMessage({ type: "done", error: null, events: 0 });
 };
-addEventListener("message", run, { once: true });
+addEventListener("message", function start(event) {
+  if (event.ports.length === 0) return; // only a hint
+  removeEventListener("message", start);
+  void run(event);
+});
 
 export {};

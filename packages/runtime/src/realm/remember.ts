@@ -84,6 +84,9 @@ function removeNewKeys(object: object, keys: readonly PropertyKey[]): void {
 }
 
 const descriptorFor = ({ isData, value, writable, get, set, enumerable, configurable }: Property) =>
-  (isData
-    ? { __proto__: null, value, writable, enumerable, configurable }
-    : { __proto__: null, get, set, enumerable, configurable }) as PropertyDescriptor;
+  ({
+    __proto__: null,
+    ...(isData ? { value, writable } : { get, set }),
+    enumerable,
+    configurable,
+  }) as PropertyDescriptor;
