@@ -15,7 +15,12 @@ import { openDeadEnd } from "./dead-end.ts";
 import { viewport } from "./driver.ts";
 import { findWebKit, missingLines } from "../../bin/find-engines.mjs";
 
-export type WebKitServer = { readonly url: string; stop(): Promise<void> };
+export type WebKitServer = {
+  readonly url: string;
+  /** Aborts some time after the browser has ended. WebKitWebDriver may not notice that, and would never answer. */
+  readonly browserGone: AbortSignal;
+  stop(): Promise<void>;
+};
 
 export async function startWebKitServer(): Promise<WebKitServer> {
   const programs = findWebKit();
@@ -38,6 +43,8 @@ export async function startWebKitServer(): Promise<WebKitServer> {
     const options = ["-displayfd", "1", "-screen", "0", screen, "-nolisten", "tcp", "-terminate", "30"];
     const display = spawn(programs.display, options, { stdio: ["ignore", "pipe", "ignore"] });
     children.push(display);
+    const gone = new AbortController();
+    display.once("exit", () => gone.abort());
     const env = environment(home, await firstLine(display.stdout));
 
     const port = await freePort();
@@ -51,7 +58,7 @@ export async function startWebKitServer(): Promise<WebKitServer> {
       if (hasEnded(server)) throw new Error("WebKitWebDriver ended before it answered.");
       await pause(20);
     }
-    return { url, stop };
+    return { url, browserGone: gone.signal, stop };
   } catch (error) {
     await stop();
     throw error;

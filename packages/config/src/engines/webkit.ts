@@ -3,7 +3,7 @@ import { request } from "node:http";
 import { json } from "node:stream/consumers";
 import { ownHosts } from "./dead-end.ts";
 import { callOf, type Driver, hangMs, type Key, type Point, resultOf, viewport } from "./driver.ts";
-import { startWebKitServer } from "./webkit-processes.ts";
+import { startWebKitServer, type WebKitServer } from "./webkit-processes.ts";
 
 /** From the table "Keyboard actions" of the WebDriver specification. */
 const codes: Readonly<Record<string, string>> = {
@@ -23,11 +23,13 @@ const codes: Readonly<Record<string, string>> = {
   Tab: "\uE004",
 } satisfies Record<Key, string>;
 
-export async function startWebKit(proxyPort: number): Promise<Driver> {
+/** In rare cases the browser ends while it starts, before any page is open. It then gets up to two more attempts. */
+export async function startWebKit(proxyPort: number, attempts = 3): Promise<Driver> {
   const server = await startWebKitServer();
   try {
-    const session = await openSession(server.url, proxyPort);
-    const post = <Value = void>(path: string, body: object = {}) => send<Value>("POST", session + path, body);
+    const session = await openSession(server, proxyPort);
+    const post = <Value = void>(path: string, body: object = {}) =>
+      send<Value>(server, "POST", session + path, body);
     const pointer = (...actions: object[]) =>
       post("/actions", { actions: [{ type: "pointer", id: "mouse", actions }] });
     const keyboard = (actions: object[]) =>
@@ -53,10 +55,12 @@ export async function startWebKit(proxyPort: number): Promise<Driver> {
       type: (text) => keyboard([...text].flatMap((letter) => chord([letter === "\n" ? "Enter" : letter]))),
       press: (...keys) => keyboard(chord(keys)),
       takeErrors: () => collect().then(() => errors.splice(0)),
-      close: () => send<void>("DELETE", session).finally(server.stop),
+      close: () => send<void>(server, "DELETE", session).finally(server.stop),
     };
   } catch (error) {
+    const hasEnded = server.browserGone.aborted;
     await server.stop();
+    if (hasEnded && attempts > 1) return startWebKit(proxyPort, attempts - 1);
     throw error;
   }
 }
@@ -80,17 +84,17 @@ function heardErrors(): string[] {
   return [];
 }
 
-/** Starts the browser, and returns the address of its session. */
-async function openSession(server: string, proxyPort: number): Promise<string> {
+/** Starts the browser, and returns the path of its session. */
+async function openSession(server: WebKitServer, proxyPort: number): Promise<string> {
   const proxy = `127.0.0.1:${proxyPort}`;
   const alwaysMatch = {
     proxy: { proxyType: "manual", httpProxy: proxy, sslProxy: proxy, noProxy: ownHosts },
     timeouts: { script: hangMs, pageLoad: hangMs },
   };
-  const { sessionId } = await send<{ sessionId: string }>("POST", `${server}/session`, {
+  const { sessionId } = await send<{ sessionId: string }>(server, "POST", "/session", {
     capabilities: { alwaysMatch },
   });
-  return `${server}/session/${sessionId}`;
+  return `/session/${sessionId}`;
 }
 
 const moveTo = ({ x, y }: Point) => ({
@@ -109,18 +113,21 @@ function chord(keys: readonly string[]): object[] {
 }
 
 /** Sends one command. `fetch` would give up after five minutes without an answer. */
-function send<Value>(method: string, url: string, body: object = {}): Promise<Value> {
+function send<Value>(server: WebKitServer, method: string, path: string, body: object = {}): Promise<Value> {
+  const { browserGone: signal } = server;
   return new Promise((resolve, reject) => {
     const text = method === "POST" ? JSON.stringify(body) : "";
     const headers = { "Content-Type": "application/json", "Content-Length": Buffer.byteLength(text) };
-    request(url, { method, headers, agent: false }, (response) => {
+    request(server.url + path, { method, headers, signal, agent: false }, (response) => {
       json(response).then((answer) => {
         const { value } = answer as { value: Value & { error?: string; message?: string } };
         if (response.statusCode === 200) resolve(value);
-        else reject(new Error(`WebKit refused ${method} ${url}: ${value.error}: ${value.message}`));
+        else reject(new Error(`WebKit refused ${method} ${path}: ${value.error}: ${value.message}`));
       }, reject);
     })
-      .on("error", reject)
+      .on("error", (error) =>
+        reject(signal.aborted ? new Error(`WebKit ended before it answered ${method} ${path}.`) : error),
+      )
       .end(text);
   });
 }

@@ -89,4 +89,4 @@ const descriptorFor = ({ isData, value, writable, get, set, enumerable, configur
     ...(isData ? { value, writable } : { get, set }),
     enumerable,
     configurable,
-  }) as PropertyDescriptor;
+  }) as object;
