@@ -16,8 +16,8 @@ export function useSolved(lesson: string, former: readonly string[] = []): DoneI
   useEffect(() => {
     let isGone = false;
     const lessons = slugs.split(" ");
+    let end = () => {};
     const look = async () => {
-      await inOwnTask();
       if (!(await mayHaveWork())) return;
       const { idbStore } = await import("../saved-work/idb-store.ts");
       const store = idbStore();
@@ -26,10 +26,12 @@ export function useSolved(lesson: string, former: readonly string[] = []): DoneI
     };
     // If the saved work cannot be read, there are no marks. The lesson itself reports the problem.
     const refresh = () => void look().catch(() => {});
-    const end = broadcastTabs().listen(
-      (changed) => changed.some((slug) => lessons.includes(slug)) && refresh(),
-    );
-    refresh();
+    // Opening a channel takes a millisecond, and the home page has this for every lesson.
+    void inOwnTask().then(() => {
+      if (isGone) return;
+      end = broadcastTabs().listen((changed) => changed.some((slug) => lessons.includes(slug)) && refresh());
+      refresh();
+    });
     return () => {
       isGone = true;
       end();
