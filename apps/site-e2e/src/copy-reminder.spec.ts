@@ -31,15 +31,24 @@ test("Safari's readers hear of the limit with their first edit, and one click sa
   await expect(reminderIn(page).getByRole("status")).toContainText("seven days");
   await expect(editor).toBeFocused();
 
-  const layout = () => page.evaluate(() => [scrollY, document.documentElement.scrollHeight]);
-  const withReminder = await layout();
+  // Both heights are measured in one task, because notices about the edit can appear at any time.
+  const roomOfReminder = await reminderIn(page).evaluate((reminder) => {
+    const withReminder = document.documentElement.scrollHeight;
+    reminder.style.display = "none";
+    const without = document.documentElement.scrollHeight;
+    reminder.style.display = "";
+    return withReminder - without;
+  });
+  expect(roomOfReminder).toBe(0);
+  const editorTop = () => editor.evaluate((element) => element.getBoundingClientRect().top);
+  const topBefore = await editorTop();
   const download = page.waitForEvent("download");
   await reminderIn(page).getByRole("button", { name: "Save a copy" }).click();
   const file: unknown = JSON.parse(await readFile(await (await download).path(), "utf8"));
   expect(file).toMatchObject({ format: "lightcone-saved-work", edits: [{ source: '"my own words";' }] });
   await expect(reminderIn(page)).toHaveCount(0);
   await expect(editor).toBeFocused();
-  expect(await layout()).toEqual(withReminder);
+  expect(await editorTop()).toBe(topBefore);
 });
 
 test("the reminder is accessible, and returns only after a week with new work @deep", async ({

@@ -49,4 +49,12 @@ for (const [kind, hostiles] of Object.entries(table))
     await tab.driver.takeErrors(); // the browser reports what it has forbidden to cells
   });
 
+test("an endless tail call ends, although WebKit needs no stack for it @deep", async ({ tab, engine }) => {
+  await tab.open("lessons/first-run/");
+  await tab.saveData();
+  await tab.setTimeLimit(engine === "webkit" ? "short" : "long");
+  await tab.enter("rounds", "const again = () => again();\nagain();");
+  await tab.output("rounds").toContain(engine === "webkit" ? timeLimitReached : "A function calls itself");
+});
+
 const literally = (text: string) => new RegExp(text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
