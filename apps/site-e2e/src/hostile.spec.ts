@@ -4,7 +4,7 @@
  */
 import { deep } from "@lightcone/config/covered";
 import { expect, test } from "./course.ts";
-import { allowShortLimit, playOn } from "./hostile/play.ts";
+import { controlTimeLimit, playOn } from "./hostile/play.ts";
 import { everyTime, table, untested } from "./hostile/table.ts";
 
 test.use({ isLight: true });
@@ -20,7 +20,7 @@ for (let from = 0; from < chosen.length; from += together) {
   const kinds = [...new Set(some.map(({ kind }) => kind))].join(", ");
   const what = some.length === 1 ? some[0]!.hostile.name : `cells ${from + 1} to ${from + some.length}`;
   test(`${kinds}: ${what}`, async ({ page, course, canary }) => {
-    await page.addInitScript(allowShortLimit);
+    await page.addInitScript(controlTimeLimit);
     await course.open();
     const play = playOn(page, canary.url);
     for (const [place, { hostile }] of some.entries())

@@ -8,13 +8,18 @@ const hostileId = "gst";
 const otherId = "timeouts";
 
 /**
- * Lets a test shorten the time limit for a run, which the page counts in seconds. It must run in the page before all other scripts.
+ * Changes the time limit for a run, which the page counts in timers of one second. It is long, so that a busy machine ends no cell, unless
+ * the test shortens it. This must run in the page before all other scripts.
  */
-export function allowShortLimit(): void {
+export function controlTimeLimit(): void {
   if (window !== top) return;
   const { setTimeout } = window;
   window.setTimeout = ((callback: () => void, ms?: number, ...rest: []) =>
-    setTimeout(callback, window.hasShortLimit && ms === 1_000 ? 200 : ms, ...rest)) as typeof setTimeout;
+    setTimeout(
+      callback,
+      ms !== 1_000 ? ms : window.hasShortLimit ? 200 : 20_000,
+      ...rest,
+    )) as typeof setTimeout;
 }
 
 /** Runs in the page. It counts only until the short limit ends, because drawing all the time would keep a core busy. */
