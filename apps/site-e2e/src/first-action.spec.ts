@@ -115,6 +115,7 @@ test("a file with work under an earlier slug of the lesson can be imported", asy
   arrive();
   await page.getByRole("button", { name: "Import", exact: true }).click();
   await expect(course.cell("rounds").locator.locator(".lc-listing")).toHaveText('"mine";');
+  await expect(page.getByText("Imported.")).toBeVisible();
 });
 
 test("a shortcut runs a cell", async ({ course, page }) => {

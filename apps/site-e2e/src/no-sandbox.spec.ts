@@ -44,6 +44,7 @@ test("with a blocked frame, a run fails with the reason, and Stop works before t
   await course.open();
   const cell = course.cell("timeouts");
   await cell.button("Run").click();
+  await expect(page.getByTitle("Cell sandbox")).toBeAttached(); // an earlier Stop would only withdraw the request
   await cell.button("Stop").click();
   await expect(cell.status).toHaveText("stopped");
   await cell.button("Run").click();

@@ -1,6 +1,5 @@
 import { testId } from "@lightcone/notebook/exercises";
 import { inputId } from "@lightcone/notebook/inputs";
-import type { WorkFile } from "../saved-work/work-file.ts";
 import type { Json } from "../saved-work/work.ts";
 import { createSourceView } from "../sources/source-view.tsx";
 import { words } from "../words.ts";
@@ -57,13 +56,14 @@ export function atRest(given: Lesson, open: () => Promise<NotebookParts>): Noteb
       savedWork: {
         // Only an open notebook has editors, panels and verdicts, which use these.
         ...{ type: idle, choose: idle, discard: idle, setInput: idle, complete: idle, save: idle },
-        ...{ change: never, placed: (file: WorkFile) => file, attach: () => idle },
-        ...{ studentName: never, rememberStudentName: idle },
+        ...{ studentName: never, rememberStudentName: idle, attach: () => idle },
         answer(id, given) {
           showAnswer(id, given);
           void answer(id, given);
         },
         everything: later(({ session }) => session.savedWork.everything),
+        placed: later(({ session }) => session.savedWork.placed),
+        change: later(({ session }) => session.savedWork.change),
       },
       open: later(({ session }) => session.open),
       prepare: () => void open().then(({ session }) => session.prepare(), idle), // nobody waits for it

@@ -29,7 +29,7 @@ export type SavedWork = StudentName & {
   /** All saved work of every lesson. If the store cannot be read, only this lesson's work, from the page itself. */
   everything(): Promise<Work>;
   /** An imported file, with the work on parts that this lesson has got from a former one as its own. */
-  placed(file: WorkFile): WorkFile;
+  placed(file: WorkFile): WorkFile | Promise<WorkFile>;
   /** Applies an import, which may change any lesson. Resolves when the store has accepted or refused it. */
   change(changes: readonly Change[]): Promise<void>;
   /** Loads the saved work and starts to save. Returns a function that ends this. */

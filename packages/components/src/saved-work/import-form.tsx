@@ -12,7 +12,7 @@ export type ImportFormProps = {
   readonly file: Blob;
   readonly everything: () => Promise<Work>;
   /** Gives the work on a former lesson to the lesson that has its parts today. */
-  readonly placed: (file: WorkFile) => WorkFile;
+  readonly placed: (file: WorkFile) => WorkFile | Promise<WorkFile>;
   readonly change: (changes: readonly Change[]) => Promise<void>;
   readonly onClose: () => void;
 };
@@ -36,7 +36,8 @@ export function ImportForm({ file, everything, placed, change, onClose }: Import
     box.current!.focus();
     void look(file, everything, placed).then((found) => isOutdated || setStage(found));
     return () => void (isOutdated = true);
-  }, [file, everything, placed]);
+    // The functions change when the notebook opens. Looking again then could replace a finished import and its Undo.
+  }, [file]);
 
   const carryOut = (plan: ImportPlan, kept: Work) => {
     const changes = importChanges(plan, theirs);
@@ -106,7 +107,7 @@ async function look(
   const reading = readWorkFile(text);
   if (!reading.ok) return { at: "refused", problems: reading.problems };
   const kept = await everything();
-  return { at: "planned", plan: planImport(kept, placed(reading.file), newId), kept };
+  return { at: "planned", plan: planImport(kept, await placed(reading.file), newId), kept };
 }
 
 const mostProblems = 10;
