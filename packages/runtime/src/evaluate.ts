@@ -88,7 +88,11 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
   };
   const failAt = (failure: Failure, error: unknown, place: number): CellError => {
     context.onThrow();
-    return fail(failure, marks === null ? frameOf(error, place) : marks.frameOf(error), place);
+    return fail(
+      failure,
+      marks === null ? frameOf(error, place, isOverflow(failure)) : marks.frameOf(error),
+      place,
+    );
   };
 
   for (const [place, cell] of cells.entries()) {

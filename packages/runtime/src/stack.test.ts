@@ -60,3 +60,16 @@ describe("the innermost position in a cell", () => {
       expect(frameOf(thrown, 0)).toBeNull();
   });
 });
+
+test("an overflow is at the recursive call, even if the engine noticed it at the head of the function", () => {
+  const [head, call, top] = [
+    "deeper (lightcone-cell-0:3:16)",
+    "deeper (lightcone-cell-0:4:10)",
+    "lightcone-cell-0:6:1",
+  ];
+  const lineOf = (...frames: string[]) =>
+    frameOf({ stack: ["RangeError", ...frames].join("\n    at ") }, 0, true)?.line;
+  expect(lineOf(head, call, call, call)).toBe(4);
+  expect(lineOf(call, call, call)).toBe(4);
+  expect(lineOf(head, top)).toBe(3); // no recursion, such as too many arguments
+});

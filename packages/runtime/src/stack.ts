@@ -27,14 +27,24 @@ export function innermost(stack: string): Frame | null {
 }
 
 /**
+ * The innermost frame in the code of a cell that occurs again, or null. In a recursion, this is a call. The innermost
+ * frame itself is a call or the head of the function, depending on what the engine has optimized.
+ */
+function recursiveCall(stack: string): Frame | null {
+  const lines = stack.split("\n", 100);
+  return innermost(lines.filter((line, at) => lines.includes(line, at + 1)).join("\n"));
+}
+
+/**
  * The position at which an error was created, from its stack. WebKit does not name functions that were made from text,
  * but the error has the innermost `line`, which then belongs to the running cell. Reading an error may run code of the
  * cell; if that throws, the position is unknown.
  */
-export function frameOf(error: unknown, running: number): Frame | null {
+export function frameOf(error: unknown, running: number, isOverflow = false): Frame | null {
   try {
     const { stack, sourceURL, line, column } = error as Record<string, unknown>;
-    const found = typeof stack === "string" ? innermost(stack) : null;
+    const found =
+      typeof stack === "string" ? ((isOverflow ? recursiveCall(stack) : null) ?? innermost(stack)) : null;
     if (found !== null || typeof line !== "number" || (sourceURL ?? "") !== "") return found;
     return { cell: running, line, column: typeof column === "number" ? column : null };
   } catch {
