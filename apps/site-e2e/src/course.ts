@@ -122,7 +122,7 @@ export class Course {
     await this.cell(id).button("Show it anyway").click();
   }
 
-  /** Shows all outputs that wait for a prediction. A search by role would take a second in a long lesson. */
+  /** Shows all outputs that wait for a prediction. A search by role would examine the whole lesson each time. */
   async showAll(): Promise<void> {
     const covers = this.page.locator(".lc-cover button");
     for (let left = await covers.count(); left > 0; left--) {

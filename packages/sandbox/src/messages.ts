@@ -31,8 +31,8 @@ export const areSameDoors = (some: readonly DoorCode[], others: readonly DoorCod
 
 /**
  * From the page to the frame. `run` includes the code of the doors that its cells import, because the frame has no
- * network; null stands for the doors of the previous run. With `stays`, it uses a worker that is kept for the next such run. `end` means that the run is over: the
- * frame kills its worker and starts a new one.
+ * network; null stands for the doors of the previous run. With `stays`, it uses a worker that is kept for the next
+ * such run. `end` means that the run is over: the frame kills its worker and starts a new one.
  */
 export type ToFrame =
   | {

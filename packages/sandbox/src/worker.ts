@@ -56,7 +56,7 @@ export function startWorker(library: Library, samples: readonly string[] = []): 
     if (task.type === "stay") return stay(task, host, post, port);
     if (task.type === "help") return help(task, host, post, port);
     attempt(task, host, post);
-    host.standing.prepared.remove();
+    host.standing.prepared.remove(); // promises of a cell now see the real globals, so tests can try the policy itself
   };
   addEventListener("message", start);
   const warming = warmUp(samples, prepared, timers);

@@ -26,7 +26,7 @@ export function useSolved(lesson: string, former: readonly string[] = []): DoneI
     };
     // If the saved work cannot be read, there are no marks. The lesson itself reports the problem.
     const refresh = () => void look().catch(() => {});
-    // Opening a channel takes a millisecond, and the home page has this for every lesson.
+    // The home page opens a channel for every lesson, so each one gets a task of its own.
     void inOwnTask().then(() => {
       if (isGone) return;
       end = broadcastTabs().listen((changed) => changed.some((slug) => lessons.includes(slug)) && refresh());
