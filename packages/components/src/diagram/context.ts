@@ -1,4 +1,5 @@
 import type { ForkQuestion } from "@lightcone/diagrams/executions";
+import type { PictureFaults } from "@lightcone/lessons/notebook";
 import { createContext } from "react";
 import type { CellSource, Shown } from "../result.ts";
 
@@ -24,3 +25,12 @@ export const AskRunContext = createContext<AskRun | null>(null);
 export type AskPicture = (shown: number, question: unknown) => Promise<Shown>;
 
 export const AskPictureContext = createContext<AskPicture | null>(null);
+
+/** The index of a picture among those of its cell, starting at 0. */
+export const PictureIndexContext = createContext(0);
+
+/** Keeps the faults that the reader adds under "Break it". Null on a page that forgets them. */
+export const KeptFaultsContext = createContext<{
+  get(cell: string, picture: number): PictureFaults | undefined;
+  set(cell: string, picture: number, faults: PictureFaults | null): void;
+} | null>(null);
