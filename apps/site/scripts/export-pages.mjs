@@ -13,7 +13,7 @@ const missing = { file: "404.html", rendered: "/no-such-page/" };
  * @param {import("./renderer.mjs").Renderer} renderer
  * @param {string} out the export's folder
  * @param {string} basePath
- * @param {(page: import("./offline/manifests.mjs").Page) => Promise<string>} [forOffline] Changes each page that has an address.
+ * @param {(page: import("./offline/manifests.mjs").Page) => Promise<string>} [forOffline] Changes each page that works offline.
  */
 export async function exportPages(renderer, out, basePath, forOffline = async ({ html }) => html) {
   /** @param {string} path @param {string | Buffer} content */
@@ -31,8 +31,8 @@ export async function exportPages(renderer, out, basePath, forOffline = async ({
   const closed = [];
   for (const [place, { file, rendered: path }] of all.entries()) {
     const text = String((await renderer.render(path)).body);
-    const page =
-      file === missing.file ? text : await forOffline({ html: text, path, place, files: contents });
+    const isStored = file !== missing.file && !path.startsWith("/embed/"); // an embed must not download the course
+    const page = !isStored ? text : await forOffline({ html: text, path, place, files: contents });
     const { html, policy } = finishPage(page, basePath);
     await save(file, html);
     closed.push({ address: basePath + addressOf(file), policy });

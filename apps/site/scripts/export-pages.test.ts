@@ -48,6 +48,19 @@ test("every page is saved with the policy for its own scripts, in the page and i
   expect(await htmlFiles(out)).toHaveLength(3);
 });
 
+test("an embed page does not store the course for offline use", async () => {
+  const out = await folder();
+  const answers = { "/lessons/a/": html("a()"), "/embed/a/cell/": html("cell()") };
+  const pages = JSON.stringify({ pages: Object.keys(answers), files: [] });
+  const stored: string[] = [];
+  await exportPages(siteOf({ ...answers, "/pages.json": pages }), out, "", async (page) => {
+    stored.push(page.path);
+    return page.html;
+  });
+  expect(stored).toEqual(["/lessons/a/"]);
+  expect(await readFile(join(out, "embed/a/cell/index.html"), "utf8")).toContain(scriptHash("cell()"));
+});
+
 test("a course with problems is not exported, and all of them are said", async () => {
   const problem = "The content has 2 problems:\ncontent/a.mdx:3:1 one\ncontent/b.mdx:4:1 another";
   const site = siteOf({ "/pages.json": JSON.stringify({ problem }) });

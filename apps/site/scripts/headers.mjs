@@ -8,16 +8,28 @@
 
 const browserFeatures = ["camera", "geolocation", "microphone", "payment", "usb", "serial", "midi"];
 
+/** Cloudflare Pages ignores all later rules. */
+const mostRules = 100;
+
+const unframed = "frame-ancestors 'none'";
+
+/** The folders with so many pages that they share one rule. */
+const sharedFolders = ["glossary", "docs"];
+
+/** @param {string} pattern @param {string} policy @returns {Rule} */
+const policyRule = (pattern, policy) => ({ pattern, headers: [["Content-Security-Policy", policy]] });
+
 /**
- * The rules for an export. Some hosts read only the first 100, so the pages of the glossary share one. They have their policies in
- * their `meta` elements, like all pages; only `frame-ancestors` must be in a header.
+ * The rules for an export. Some hosts read only the first 100, so the pages of the glossary, of the reference and of embeds share one
+ * each. They have their policies in their `meta` elements, like all pages; only `frame-ancestors` must be in a header.
  * @param {{ address: string, policy: string }[]} pages every page's address, with the base path, and its policy
  * @param {string} basePath
  * @returns {Rule[]}
  */
 export function headerRules(pages, basePath) {
-  const glossary = `${basePath}/glossary/`;
-  const isInGlossary = (/** @type {{ address: string }} */ { address }) => address.startsWith(glossary);
+  /** @param {string} folder */
+  const isIn = (folder) => (/** @type {{ address: string }} */ page) =>
+    page.address.startsWith(`${basePath}/${folder}/`);
   return [
     {
       pattern: `${basePath}/*`,
@@ -25,7 +37,7 @@ export function headerRules(pages, basePath) {
         ["X-Content-Type-Options", "nosniff"],
         ["Referrer-Policy", "strict-origin-when-cross-origin"],
         ["Permissions-Policy", browserFeatures.map((feature) => `${feature}=()`).join(", ")],
-        // For the sandbox document, which has no policy below: only this site may embed it.
+        // For all addresses without `frame-ancestors` below, such as unknown ones: no other site may frame them.
         ["X-Frame-Options", "SAMEORIGIN"],
       ],
     },
@@ -33,46 +45,47 @@ export function headerRules(pages, basePath) {
       pattern: `${basePath}/_next/static/*`,
       headers: [["Cache-Control", "public, max-age=31536000, immutable"]],
     },
-    ...(pages.some(isInGlossary)
-      ? [
-          {
-            pattern: `${glossary}*`,
-            headers: /** @type {[string, string][]} */ ([
-              ["Content-Security-Policy", "frame-ancestors 'none'"],
-            ]),
-          },
-        ]
-      : []),
+    ...(pages.some(isIn("embed")) ? embedRules(basePath) : []),
+    ...sharedFolders
+      .filter((folder) => pages.some(isIn(folder)))
+      .map((folder) => policyRule(`${basePath}/${folder}/*`, unframed)),
     ...pages
-      .filter((page) => !isInGlossary(page))
-      .map(({ address, policy }) => ({
-        pattern: address,
-        headers: /** @type {[string, string][]} */ ([
-          ["Content-Security-Policy", `${policy}; frame-ancestors 'none'`],
-        ]),
-      })),
+      .filter((page) => !["embed", ...sharedFolders].some((folder) => isIn(folder)(page)))
+      .map(({ address, policy }) => policyRule(address, `${policy}; ${unframed}`)),
   ];
 }
 
 /**
- * At most 100 rules, if possible, because Cloudflare Pages ignores the others. In a larger site, all lessons of a course share one
- * rule, as the pages of the glossary do.
+ * Lets any site frame the embed pages and the sandbox document inside them. Browsers ignore `X-Frame-Options` if a response has
+ * `frame-ancestors`, so no rule has to remove that header. `file:` is for a page that its author tries out from a disk.
+ * @param {string} basePath
+ */
+export const embedRules = (basePath) =>
+  ["embed", "generated/sandbox"].map((folder) =>
+    policyRule(`${basePath}/${folder}/*`, "frame-ancestors * file:"),
+  );
+
+/**
+ * At most 100 rules, if possible. In a larger site, all lessons of a course share one rule, as the pages of the glossary do. If that is
+ * not enough, the last rules with `frame-ancestors 'none'` are left out: `X-Frame-Options` still keeps other sites from framing their
+ * pages, but embeds do not work without their rules.
  * @param {Rule[]} rules
  * @returns {Rule[]}
  */
 export function withinLimits(rules) {
-  if (rules.length <= 100) return rules;
-  /** @type {Rule["headers"]} */
-  const headers = [["Content-Security-Policy", "frame-ancestors 'none'"]];
+  if (rules.length <= mostRules) return rules;
   const shared = rules.map((rule) => {
     const pattern = rule.pattern.replace(/\/lessons\/[^/]+\/$/, "/lessons/*");
     // The site or a course may itself be in a folder "lessons". Its sandbox must stay in its frame.
     const isLesson =
       pattern !== rule.pattern &&
       !rules.some((other) => other.pattern.endsWith("*") && matches(pattern, other.pattern));
-    return isLesson ? { pattern, headers } : rule;
+    return isLesson ? policyRule(pattern, unframed) : rule;
   });
-  return [...new Map(shared.map((rule) => [rule.pattern, rule])).values()];
+  const fewer = [...new Map(shared.map((rule) => [rule.pattern, rule])).values()];
+  const optional = fewer.filter(({ headers }) => headers.some(([, value]) => value.endsWith(unframed)));
+  const leftOut = new Set(optional.reverse().slice(0, Math.max(0, fewer.length - mostRules)));
+  return fewer.filter((rule) => !leftOut.has(rule));
 }
 
 /** @param {Rule[]} rules */

@@ -14,7 +14,7 @@ import sirv from "sirv";
 import { openCourseDoors } from "./course-doors.mjs";
 import { finishPage } from "./finish-page.mjs";
 import { compiled } from "./folders.mjs";
-import { headerRules, headersFor } from "./headers.mjs";
+import { embedRules, headerRules, headersFor } from "./headers.mjs";
 import { addresses, openLive, problemPage, reasonOf, script, withScript } from "./live.mjs";
 import { startRenderer } from "./renderer.mjs";
 import { end, listen } from "./serve.mjs";
@@ -30,6 +30,11 @@ import { end, listen } from "./serve.mjs";
  *   live course.
  * @property {() => Promise<void>} close
  */
+
+const rulesForFiles = [...headerRules([], ""), ...embedRules("")];
+
+/** The document at an earlier address of an embed is complete as it is. @param {string} path */
+const isEmbedForward = (path) => /^\/embed\/.*\/index\.html$/.test(path);
 
 /** The headers with which Next asks for a new version of an open page. */
 const aboutRefresh = /^(?:rsc|next-.*)$/;
@@ -90,7 +95,8 @@ export async function serveCourse({
     const version = live.version(); // the course may change while the page is rendered
     const { status, type, location, body } = await renderer.render(path);
     if (location !== null) return response.writeHead(status, { Location: location }).end();
-    if (!type.startsWith("text/html")) return response.writeHead(status, { "Content-Type": type }).end(body);
+    const isPage = type.startsWith("text/html") && !isEmbedForward(path);
+    if (!isPage) return response.writeHead(status, { "Content-Type": type }).end(body);
     send(response, path, status, finishPage(isLive ? withScript(String(body), version) : String(body), ""));
   };
 
@@ -102,7 +108,7 @@ export async function serveCourse({
 
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? "/", "http://host");
-    for (const [name, value] of headersFor(headerRules([], ""), pathname)) response.setHeader(name, value);
+    for (const [name, value] of headersFor(rulesForFiles, pathname)) response.setHeader(name, value);
     if (isLive && pathname === addresses.messages) return void live.connect(request, response);
     if (isLive && pathname === addresses.script)
       return response.writeHead(200, { "Content-Type": "text/javascript; charset=utf-8" }).end(script);

@@ -36,7 +36,7 @@ export function openFrame(url: string, hear: (received: unknown) => void): Frame
     // An opaque origin cannot be specified as the target. Any document there receives only the reader's own cells.
     element.contentWindow?.postMessage(hello, "*", [theirs]);
   };
-  let element = load(navigator.serviceWorker?.controller ? "header" : "attribute");
+  let element = load(hasServiceWorker() ? "header" : "attribute");
 
   return {
     post: (message) => port.postMessage(message),
@@ -54,6 +54,15 @@ export function openFrame(url: string, hear: (received: unknown) => void): Frame
  * `Content-Security-Policy: sandbox allow-scripts` instead.
  */
 type Isolation = "attribute" | "header";
+
+/** Whether a service worker controls the page. In a frame whose storage is blocked, even asking throws. */
+function hasServiceWorker(): boolean {
+  try {
+    return Boolean(navigator.serviceWorker?.controller);
+  } catch {
+    return false;
+  }
+}
 
 /** Allows scripts and nothing else: allow-same-origin would defeat the sandbox. */
 const isolate = (element: HTMLIFrameElement) => element.sandbox.add("allow-scripts");

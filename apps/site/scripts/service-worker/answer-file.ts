@@ -40,5 +40,6 @@ export async function answerChangingFile({ request, clientId }: FetchEvent, path
 export async function answerSandbox({ request }: FetchEvent, path: string): Promise<Response> {
   const response = copyOf((await files.get(path)) ?? (await fetch(request.url)));
   response.headers.append("Content-Security-Policy", "sandbox allow-scripts");
+  response.headers.delete("X-Frame-Options"); // a copy that is older than the host's rules for embeds would be refused in them
   return response;
 }

@@ -31,6 +31,7 @@ function answerTo(event: FetchEvent): Promise<Response> | null {
   const path = pathOf(url);
   if (method !== "GET" || path === null) return null;
   if (mode === "navigate" && path.startsWith("generated/sandbox/")) return answerSandbox(event, path);
+  if (mode === "navigate" && path.startsWith("embed/")) return null; // embeds are never stored
   if (mode === "navigate") return answerPage(event, pagePathOf(url) ?? path);
   if (/^(?:_next\/static|generated|assets)\//.test(path)) return answerFixedFile(event, path);
   return destination === "image" || path === "search.json" ? answerChangingFile(event, path) : null;
