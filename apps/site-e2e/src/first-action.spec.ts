@@ -91,8 +91,9 @@ test("the menu runs all cells, and the lesson can be downloaded", async ({ cours
   const downloading = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download the lesson as a project" }).click();
   await page.getByRole("button", { name: /^More actions/ }).click();
-  await page.getByRole("menuitem", { name: "Run all cells" }).click();
+  await expect(page.locator(".lc-menu-items")).toHaveText("Loading…");
   arrive();
+  await page.getByRole("menuitem", { name: "Run all cells" }).click();
   expect((await downloading).suggestedFilename()).toBe("first-run.zip");
   await expect(course.cell("rounds").status).toHaveText("up to date");
 });

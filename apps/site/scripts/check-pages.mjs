@@ -4,7 +4,7 @@
  * so an edited lesson costs one page and not an export.
  */
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { compiled, site } from "./folders.mjs";
@@ -44,12 +44,13 @@ function recall() {
 
 /**
  * @param {readonly string[]} pages
- * @returns {Map<string, string>} A key for each page. A lesson and its card depend on the lesson's folder. The definition of a
- *   term can be rendered or not regardless of the lessons. All other pages depend on the whole course.
+ * @returns {Map<string, string>} A key for each page. A lesson, its card and its embeds depend on the lesson's folder. The definition of a
+ *   term can be rendered or not regardless of the lessons, and so can the docs. All other pages depend on the whole course.
  */
 function keysOf(pages) {
   const shared = hashOfShared();
   const all = hashOf(content);
+  const guides = hashOf(compiled.guides);
   /** @type {{ parts: { lessons: { slug: string, path: string }[] }[] }} */
   const { parts } = JSON.parse(readFileSync(join(content, "course.json"), "utf8"));
   const folders = new Map(
@@ -57,18 +58,47 @@ function keysOf(pages) {
   );
   return new Map(
     pages.map((page) => {
-      const folder = folders.get(/^\/(?:lessons|cards)\/([^/.]+)/.exec(page)?.[1] ?? "");
+      const folder = folders.get(/^\/(?:lessons|cards|embed)\/([^/.]+)/.exec(page)?.[1] ?? "");
       if (folder !== undefined) return [page, `${shared} ${hashOf(join(content, folder))}`];
+      if (page.startsWith("/docs/")) return [page, `${shared} ${docsInputs(page, guides)}`];
       return [page, /^\/glossary\/./.test(page) ? shared : `${shared} ${all}`];
     }),
   );
+}
+
+/**
+ * A guide depends on its own file, an entry point on the doc comments, and the lists on all of them.
+ * @param {string} page
+ * @param {string} guides A hash of all guides.
+ */
+function docsInputs(page, guides) {
+  const guide = join(compiled.guides, `${page.slice("/docs/".length, -1)}.md`);
+  const isGuide = existsSync(guide);
+  const text = readFileSync(isGuide ? guide : join(compiled.files, "generated/reference.json"));
+  const isList = page === "/docs/" || page.endsWith(".json");
+  return createHash("sha256")
+    .update(text)
+    .update(isList ? guides : "")
+    .digest("base64url");
+}
+
+/**
+ * Keeps the first and the last embed of each lesson: a cell, and an exercise if there is one. The lesson's page renders all their parts.
+ * @param {readonly string[]} addresses
+ */
+function withFewEmbeds(addresses) {
+  const lessons = addresses.map((address) => /^\/embed\/([^/]+)/.exec(address)?.[1]);
+  return addresses.filter((_, at) => {
+    const lesson = lessons[at];
+    return lesson === undefined || lesson !== lessons[at - 1] || lesson !== lessons[at + 1];
+  });
 }
 
 async function checkPages() {
   const renderer = await startRenderer({ stays: true });
   try {
     const { pages, files } = await partsOf(renderer);
-    const keys = keysOf([...pages, ...files]);
+    const keys = keysOf([...withFewEmbeds(pages), ...withFewEmbeds(files)]);
     const before = recall();
     const changed = [...keys].filter(([page, key]) => before[page] !== key);
     console.log(`${changed.length} of ${keys.size} pages have to be rendered.`);

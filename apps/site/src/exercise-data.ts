@@ -18,9 +18,13 @@ const notes = {
   withFinalTest: `${graded} More tests follow then: your answer must solve the whole task, not only pass the checks here.`,
 };
 
+/** The site never has the solution of a graded exercise. Its initial code takes that place. */
+export const publishedSolution = ({ isGraded, start, solution }: LessonExercise): string =>
+  (isGraded ? start : solution).text;
+
 /** Everything that the site publishes of an exercise's files. */
 export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): Promise<ExerciseData> {
-  const { id, title, seed, budget, usedBy, position, start, test, solution, hints, wrong } = exercise;
+  const { id, title, seed, budget, usedBy, position, start, test, hints, wrong } = exercise;
   const recorded = await recordedVerdicts(lesson, id);
   return {
     id,
@@ -32,7 +36,7 @@ export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): 
     start: start.text,
     test: test.text,
     testWordings: recorded?.test?.wordings ?? [],
-    solution: (exercise.isGraded ? start : solution).text,
+    solution: publishedSolution(exercise),
     ...(exercise.isGraded && { gradedNote: exercise.finalTest ? notes.withFinalTest : notes.graded }),
     hintsHtml: hints.map(markdownHtml),
     wrong: wrong.flatMap(({ name, feedback }) => {

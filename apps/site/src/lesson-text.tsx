@@ -1,26 +1,16 @@
 import * as grammar from "@lightcone/components";
 import type { FormerLesson, LessonIR } from "@lightcone/lessons";
-import { compileLesson, highlight } from "@lightcone/lessons/compile";
+import { compileLesson } from "@lightcone/lessons/compile";
 import type { TextElement } from "@lightcone/lessons/load";
-import * as React from "react";
-import type { ComponentProps, ComponentType, ReactNode } from "react";
-import * as ReactDOM from "react-dom";
-import * as runtime from "react/jsx-runtime";
-import { address } from "./address.ts";
+import type { ReactNode } from "react";
 import { recorded, type ReferenceData } from "./content.ts";
 import { exerciseData, questionData } from "./exercise-data.ts";
 import { generated } from "./generated.ts";
-import { boundTo, LessonReferences } from "./lesson-references.tsx";
-import { memory } from "./memory.ts";
+import { LessonReferences } from "./lesson-references.tsx";
+import { listing } from "./listings.ts";
 import { ownElements } from "./own-components/own-elements.tsx";
 import { packageVersions } from "./package-versions.ts";
-import { lessonPath } from "./pages.ts";
-
-const listings = memory<Promise<string>>();
-
-type Evaluate = (...libraries: readonly unknown[]) => {
-  readonly default: ComponentType<{ readonly components: Readonly<Record<string, unknown>> }>;
-};
+import { evaluateText, textElements } from "./text-elements.tsx";
 
 /**
  * The text of a lesson, with the code and the recorded output of its cells. The MDX is compiled and evaluated here, on the server, so
@@ -49,18 +39,10 @@ export async function LessonText({
     generated("doors.json"),
     compileLesson(isOpening ? { ...lesson, inputs: [] } : lesson),
     recorded(lesson),
-    Promise.all(
-      listed.map(({ id, source }) => listings(`${lesson.slug} ${id}`, source, () => highlight(source))),
-    ),
+    Promise.all(listed.map(({ id, source }) => listing(lesson.slug, id, source))),
     Promise.all(lesson.exercises.map((exercise) => exerciseData(lesson, exercise))),
     packageVersions(),
   ]);
-  /** A picture. The text names those in the folder of the lesson by relative addresses, but the home page is in another folder. */
-  const Picture = ({ src, alt = "", ...rest }: ComponentProps<"img">) => {
-    const isOwn = typeof src === "string" && !/^(?:[a-z][a-z\d+.-]*:|\/)/i.test(src);
-    const at = isOwn ? address(`${lessonPath(lesson.slug)}${src.replace(/^(?:\.\/)+/, "")}`) : src;
-    return <img src={at} alt={alt} loading="lazy" {...rest} />;
-  };
   const html = new Map(listed.map(({ id }, place) => [id, highlighted[place]]));
   const BoundCell = ({ id, children }: { id: string; children?: ReactNode }) => (
     <grammar.Cell
@@ -78,8 +60,7 @@ export async function LessonText({
     </grammar.Exercise>
   );
   const own = await ownElements(lesson);
-  const evaluate = new Function("React", "ReactDOM", "_jsx_runtime", code) as Evaluate;
-  const { default: Text } = evaluate(React, ReactDOM, runtime);
+  const Text = evaluateText(code);
   return (
     <grammar.Notebook
       key={sandbox} // a new sandbox needs a new notebook
@@ -110,15 +91,11 @@ export async function LessonText({
         <Text
           components={
             {
-              ...grammar,
-              ...boundTo(data),
+              ...textElements(lesson, data),
               ...own.elements,
               Cell: BoundCell,
               Choice: isOpening ? grammar.ChoiceButtons : grammar.Choice,
               Exercise: BoundExercise,
-              a: Link,
-              img: Picture,
-              table: grammar.Table,
             } satisfies Record<TextElement | "Cell" | "a" | "img" | "table", unknown>
           }
         />
@@ -126,9 +103,4 @@ export async function LessonText({
       </div>
     </grammar.Notebook>
   );
-}
-
-/** A link in the lesson. Addresses in the site get the folder in which it is served. */
-function Link({ href = "", ...rest }: ComponentProps<"a">) {
-  return <a href={/^\/(?!\/)/.test(href) ? address(href as `/${string}`) : href} {...rest} />;
 }

@@ -36,7 +36,9 @@ async function press(...keys: readonly string[]) {
 describe("the menu", () => {
   beforeEach(async () => {
     await cell.write("const votes = 9;");
-    await more().focus();
+    await more().click();
+    await menu().waitFor(); // its code is loaded at the first use
+    await press("Escape");
   });
 
   test("opens with arrow keys, Enter and Space, at the first or last item", async () => {
@@ -73,6 +75,11 @@ describe("the menu", () => {
     await more().click();
     await expect.poll(() => menu().isVisible()).toBe(true);
     await page.getByRole("heading", { name: "Votes" }).click();
+    await expect.poll(() => menu().count()).toBe(0);
+  });
+
+  test("goes back to its button with Shift+Tab", async () => {
+    expect(await press("ArrowDown", "Shift+Tab")).toBe("More actions for vote");
     await expect.poll(() => menu().count()).toBe(0);
   });
 
@@ -114,6 +121,7 @@ const complaints = () => barriers(page);
 test("axe finds no problems in the menu, the panels and the import", async () => {
   await cell.write("const votes = 9;\nvotes >= quorum;");
   await more().click();
+  await menu().waitFor();
   expect(await complaints()).toEqual([]);
   await press("Escape");
   await cell.choose("Compare with the lesson’s code");

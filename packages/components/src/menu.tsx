@@ -1,5 +1,5 @@
-import { useId, useLayoutEffect, useRef, useState, type FocusEvent, type KeyboardEvent } from "react";
-import { useIsAlive } from "./notebook/context.ts";
+import { useLayoutEffect, useRef, useState, type KeyboardEvent } from "react";
+import { MenuButton, type MenuButtonProps, type OpenMenu } from "./menu-button.tsx";
 
 export type MenuItem = {
   readonly label: string;
@@ -7,87 +7,57 @@ export type MenuItem = {
   readonly onChoose: () => void;
 };
 
-export type MenuProps = {
-  /** The text on the button. */
-  readonly text: string;
-  /** The accessible name. It starts with the text on the button. */
-  readonly label: string;
-  readonly items: readonly MenuItem[];
-};
+export type MenuProps = Pick<MenuButtonProps, "text" | "label"> & { readonly items: readonly MenuItem[] };
 
 /** A menu button after the WAI-ARIA pattern: arrow keys, Home, End, first letters and Escape work. */
 export function Menu({ text, label, items }: MenuProps) {
-  const isAlive = useIsAlive();
-  const id = useId();
-  const root = useRef<HTMLDivElement>(null);
-  const [openAt, setOpenAt] = useState<number | null>(null);
-  const isOpen = openAt !== null;
+  return (
+    <MenuButton text={text} label={label}>
+      {(menu) => <MenuList {...menu} items={items} />}
+    </MenuButton>
+  );
+}
+
+/** The items of an open menu. One of them has the focus. */
+export function MenuList({ id, label, start, close, items }: OpenMenu & Pick<MenuProps, "items">) {
+  const list = useRef<HTMLUListElement>(null);
+  const [at, setAt] = useState((start + items.length) % items.length);
 
   useLayoutEffect(() => {
-    if (openAt !== null)
-      root.current?.querySelectorAll<HTMLElement>("[role=menuitem]")[openAt]?.focus({ preventScroll: true });
-  }, [openAt]);
+    list.current?.querySelectorAll<HTMLElement>("[role=menuitem]")[at]?.focus({ preventScroll: true });
+  }, [at]);
 
-  const close = () => {
-    setOpenAt(null);
-    root.current?.querySelector("button")?.focus();
-  };
   const choose = ({ isDisabled, onChoose }: MenuItem) => {
     if (isDisabled) return;
     close();
     onChoose();
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    const at = isOpen ? moved(event.key, openAt, items) : opened(event.key, items);
-    if (at !== null) setOpenAt(at);
-    else if (isOpen && event.key === "Escape") close();
-    else if (isOpen && (event.key === "Enter" || event.key === " ")) choose(items[openAt]!);
+    const next = moved(event.key, at, items);
+    if (next !== null) setAt(next);
+    else if (event.key === "Enter" || event.key === " ") choose(items[at]!);
+    else if (event.key === "Tab" && event.shiftKey) close();
     else return;
     event.preventDefault();
     event.stopPropagation();
   };
-  const onBlur = ({ relatedTarget }: FocusEvent) => {
-    if (!root.current?.contains(relatedTarget)) setOpenAt(null);
-  };
 
   return (
-    <div className="lc-menu" ref={root} onKeyDown={onKeyDown} onBlur={onBlur}>
-      <button
-        type="button"
-        className="lc-button lc-menu-button"
-        disabled={!isAlive}
-        aria-haspopup="menu"
-        aria-expanded={isOpen}
-        aria-controls={isOpen ? id : undefined}
-        aria-label={label}
-        onClick={() => setOpenAt(isOpen ? null : 0)}
-      >
-        {text}
-      </button>
-      {isOpen && (
-        <ul className="lc-menu-items" id={id} role="menu" aria-label={label}>
-          {items.map((item, place) => (
-            <li
-              key={item.label}
-              role="menuitem"
-              tabIndex={-1}
-              aria-disabled={item.isDisabled ?? false}
-              onClick={() => choose(item)}
-              onPointerMove={() => setOpenAt(place)}
-            >
-              {item.label}
-            </li>
-          ))}
-        </ul>
-      )}
-    </div>
+    <ul className="lc-menu-items" ref={list} id={id} role="menu" aria-label={label} onKeyDown={onKeyDown}>
+      {items.map((item, place) => (
+        <li
+          key={item.label}
+          role="menuitem"
+          tabIndex={-1}
+          aria-disabled={item.isDisabled ?? false}
+          onClick={() => choose(item)}
+          onPointerMove={() => setAt(place)}
+        >
+          {item.label}
+        </li>
+      ))}
+    </ul>
   );
-}
-
-/** The item that a key on the button opens. Enter and Space arrive as clicks. */
-function opened(key: string, items: readonly MenuItem[]): number | null {
-  if (key === "ArrowDown") return 0;
-  return key === "ArrowUp" ? items.length - 1 : null;
 }
 
 /** The item that a key moves to; null if the key does nothing. */

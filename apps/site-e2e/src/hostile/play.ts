@@ -12,7 +12,7 @@ const otherId = "timeouts";
  * the test shortens it. This must run in the page before all other scripts.
  */
 export function controlTimeLimit(): void {
-  if (window !== top) return;
+  if (self.origin === "null") return; // the sandbox
   const { setTimeout } = window;
   window.setTimeout = ((callback: () => void, ms?: number, ...rest: []) =>
     setTimeout(

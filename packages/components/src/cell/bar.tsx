@@ -1,4 +1,6 @@
-import { Menu } from "../menu.tsx";
+import { useState, type ReactNode } from "react";
+import { lazily, useLive } from "../diagram/drawing-code.ts";
+import { MenuButton } from "../menu-button.tsx";
 import { useIsAlive, useNotebook } from "../notebook/context.ts";
 import type { useDownloads } from "../notebook/use-downloads.ts";
 import type { CellResult } from "../result.ts";
@@ -6,6 +8,7 @@ import { isEdited, setAside } from "../saved-work/cell-work.ts";
 import type { PanelOf } from "../saved-work/panel.tsx";
 import { words } from "../words.ts";
 import type { CellActions } from "./cell-keys.ts";
+import type { CellMenuProps } from "./cell-menu.tsx";
 import { WithLinks } from "./with-links.tsx";
 
 export type BarProps = {
@@ -18,75 +21,72 @@ export type BarProps = {
 };
 
 /** The buttons of a cell, its menu, and its state in words. */
-export function Bar({ id, name, recorded, actions, downloads, onPanel }: BarProps) {
-  const { session, project, sources, about, state } = useNotebook();
+export function Bar(props: BarProps) {
+  const { id, name, recorded, actions } = props;
+  const { session, about, state } = useNotebook();
+  const [note, setNote] = useState<ReactNode>(null);
   const isAlive = useIsAlive();
   const cell = state.cells[id]!;
   const edited = isEdited(cell);
   const aside = setAside(cell);
   const { kind, text } = about.statusOf(state, id, recorded);
-  const openSources = () => {
-    const own = [{ id, source: cell.source }];
-    import("../sources/imported-sources.ts").then(
-      ({ importedSources }) => sources.open(importedSources(project.doors, own, project.cells())),
-      () => {}, // like the view itself, which opens only if its code can be loaded
-    );
-  };
   return (
-    <div className="lc-bar">
-      {/* One button for Run and Stop, so that it keeps the focus. */}
-      <button
-        type="button"
-        className="lc-button lc-run"
-        disabled={!isAlive}
-        aria-keyshortcuts={actions.stop === null ? "Control+Enter Meta+Enter" : undefined}
-        onClick={(event) => {
-          if (actions.stop === null) actions.run();
-          else if (event.detail < 2) actions.stop(); // the second click of a double click on Run must not stop it
-        }}
-      >
-        {actions.stop === null ? "Run" : "Stop"}
-      </button>
-      <button
-        type="button"
-        className="lc-button"
-        disabled={!isAlive}
-        onClick={actions.edit}
-        onPointerEnter={prefetchEditor}
-        onFocus={prefetchEditor}
-      >
-        Edit
-      </button>
-      <button
-        type="button"
-        className="lc-button lc-reset"
-        disabled={!isAlive}
-        hidden={!edited && aside.length === 0}
-        onClick={() => (actions.reset === null ? session.savedWork.choose(id, aside[0]!) : actions.reset())}
-      >
-        {edited ? words.reset : words.undoReset}
-      </button>
-      <Menu
-        text={words.menu}
-        label={words.menuOf(name)}
-        items={[
-          { label: words.compare, isDisabled: !edited, onChoose: () => actions.compare?.() },
-          { label: words.resetLong, isDisabled: !edited, onChoose: () => actions.reset?.() },
-          {
-            label: words.versions(aside.length),
-            isDisabled: aside.length === 0,
-            onChoose: () => onPanel({ kind: "versions" }),
-          },
-          { label: words.runAll, onChoose: actions.runAll },
-          { label: words.sources, onChoose: openSources },
-          { label: words.download, onChoose: downloads.downloadLesson },
-          { label: words.exportAll, onChoose: downloads.exportWork },
-        ]}
-      />
-      <span className={`lc-standing lc-standing-${kind}`} data-standing={kind}>
-        <WithLinks text={text} />
-      </span>
-    </div>
+    <>
+      <div className="lc-bar">
+        {/* One button for Run and Stop, so that it keeps the focus. */}
+        <button
+          type="button"
+          className="lc-button lc-run"
+          disabled={!isAlive}
+          aria-keyshortcuts={actions.stop === null ? "Control+Enter Meta+Enter" : undefined}
+          onClick={(event) => {
+            if (actions.stop === null) actions.run();
+            else if (event.detail < 2) actions.stop(); // the second click of a double click on Run must not stop it
+          }}
+        >
+          {actions.stop === null ? "Run" : "Stop"}
+        </button>
+        <button
+          type="button"
+          className="lc-button"
+          disabled={!isAlive}
+          onClick={actions.edit}
+          onPointerEnter={prefetchEditor}
+          onFocus={prefetchEditor}
+        >
+          Edit
+        </button>
+        <button
+          type="button"
+          className="lc-button lc-reset"
+          disabled={!isAlive}
+          hidden={!edited && aside.length === 0}
+          onClick={() => (actions.reset === null ? session.savedWork.choose(id, aside[0]!) : actions.reset())}
+        >
+          {edited ? words.reset : words.undoReset}
+        </button>
+        <MenuButton text={words.menu} label={words.menuOf(name)} onNear={prefetchMenu}>
+          {(menu) => <LoadedMenu {...props} menu={menu} onNote={setNote} />}
+        </MenuButton>
+        <span className={`lc-standing lc-standing-${kind}`} data-standing={kind}>
+          <WithLinks text={text} />
+        </span>
+      </div>
+      {note}
+    </>
+  );
+}
+
+const menuCode = lazily(() => import("./cell-menu.tsx"));
+const prefetchMenu = () => void menuCode.load().catch(() => {}); // the menu itself reports a failure when it opens
+
+function LoadedMenu(props: CellMenuProps) {
+  const loaded = useLive(menuCode, false);
+  if (loaded !== null && loaded !== "failed") return <loaded.CellMenu {...props} />;
+  return (
+    <p className="lc-menu-items" id={props.menu.id} role="status">
+      {loaded === null ? words.loading : words.notLoaded}
+    </p>
   );
 }
 

@@ -1,0 +1,113 @@
+import { Choice, Exercise, Notebook, SeedStepper, Slider, Toggle } from "@lightcone/components";
+import { EmbeddedCell, embedsOf, OpenInCourse, type EmbeddedLesson } from "@lightcone/components/embed";
+import type { LessonIR, LessonInput } from "@lightcone/lessons";
+import { compileLesson } from "@lightcone/lessons/compile";
+import type { ReactNode } from "react";
+import { address } from "../address.ts";
+import { recorded, type ReadCourse, type ReferenceData } from "../content.ts";
+import { exerciseData, publishedSolution } from "../exercise-data.ts";
+import { generated } from "../generated.ts";
+import { LessonReferences } from "../lesson-references.tsx";
+import { listing } from "../listings.ts";
+import { ownElements } from "../own-components/own-elements.tsx";
+import { packageVersions } from "../package-versions.ts";
+import { lessonPath } from "../pages.ts";
+import { evaluateText, textElements } from "../text-elements.tsx";
+import type { Embed } from "./pages.ts";
+import { taskOf } from "./task.ts";
+
+/** A cell or an exercise with its inputs and its footer. The cells that it depends on are in the page, but not shown. */
+export async function Embedded({ embed, course }: { readonly embed: Embed; readonly course: ReadCourse }) {
+  const { lesson, id } = embed;
+  const { cells, inputs, controls } = partOf(lesson, id);
+  const exercise = lesson.exercises.find((each) => each.id === id);
+  const [sandbox, doors] = await Promise.all([generated("sandbox/index.html"), generated("doors.json")]);
+  const ofExercise = exercise && {
+    exercises: [{ ...(await exerciseData(lesson, exercise)), usedBy: [] }],
+    packages: await packageVersions(),
+  };
+  return (
+    <Notebook
+      key={sandbox} // a new sandbox needs a new notebook
+      lesson={{ slug: lesson.slug, course: course.title, cells, inputs, ...ofExercise }}
+      urls={{ sandbox, doors }}
+      tellsOfWork={false}
+      keepsWork={false}
+    >
+      {exercise === undefined ? (
+        <LessonCell lesson={lesson} id={id}>
+          {controls.length === 0 ? undefined : controls.map(controlOf)}
+        </LessonCell>
+      ) : (
+        <LessonExercise lesson={lesson} exercise={exercise} controls={controls} data={course.data} />
+      )}
+      <OpenInCourse
+        id={id}
+        lesson={address(lessonPath(lesson.slug))}
+        source={`${lesson.title} · ${course.title}`}
+      />
+    </Notebook>
+  );
+}
+
+/** The cells of a lesson are parsed once for all its embeds. */
+const parsed = new WeakMap<LessonIR, (id: string) => EmbeddedLesson>();
+
+function partOf(lesson: LessonIR, id: string): EmbeddedLesson {
+  if (!parsed.has(lesson)) {
+    const exercises = lesson.exercises.map((each) => ({ ...each, solution: publishedSolution(each) }));
+    parsed.set(lesson, embedsOf({ ...lesson, exercises }));
+  }
+  return parsed.get(lesson)!(id);
+}
+
+const controlsByKind = { slider: Slider, choice: Choice, toggle: Toggle, seed: SeedStepper } as const;
+
+function controlOf({ kind, name }: LessonInput) {
+  const Control = controlsByKind[kind];
+  return <Control key={name} name={name} />;
+}
+
+type CellProps = { readonly lesson: LessonIR; readonly id: string; readonly children?: ReactNode };
+
+async function LessonCell({ lesson, id, children }: CellProps) {
+  const cell = lesson.cells.find((each) => each.id === id)!;
+  const result = (await recorded({ ...lesson, cells: [cell] })).get(id) ?? null;
+  // Without its code, a cell that has no output would show nothing.
+  const isFolded = cell.isFolded === true && (result?.outputs.length ?? 0) > 0;
+  return (
+    <EmbeddedCell
+      id={id}
+      recorded={result}
+      highlighted={await listing(lesson.slug, id, cell.source)}
+      isFolded={isFolded}
+    >
+      {children}
+    </EmbeddedCell>
+  );
+}
+
+type ExerciseProps = {
+  readonly lesson: LessonIR;
+  readonly exercise: LessonIR["exercises"][number];
+  readonly controls: readonly LessonInput[];
+  readonly data: ReferenceData;
+};
+
+async function LessonExercise({ lesson, exercise, controls, data }: ExerciseProps) {
+  const { tree, contains } = taskOf(lesson, exercise);
+  const Task = evaluateText(await compileLesson({ tree, formerAnchors: {} }));
+  const own = await ownElements(lesson);
+  const Cell = ({ id }: { readonly id: string }) => <LessonCell lesson={lesson} id={id} />;
+  const mentions = lesson.mentions.filter(contains);
+  return (
+    <>
+      {own.style}
+      <Exercise id={exercise.id} highlighted={await listing(lesson.slug, exercise.id, exercise.start.text)}>
+        <Task components={{ ...textElements(lesson, data), ...own.elements, Cell }} />
+        {controls.filter((input) => !contains(input)).map(controlOf)}
+      </Exercise>
+      {mentions.length > 0 && <LessonReferences mentions={mentions} data={data} />}
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+import type { LessonIR } from "@lightcone/lessons";
+import { expect, test } from "vitest";
+import { embedAddresses, movedEmbeds } from "./pages.ts";
+
+const lesson = (slug: string, cells: readonly string[], exercises: readonly object[] = []) =>
+  ({ slug, cells: cells.map((id) => ({ id, title: null })), exercises }) as unknown as LessonIR;
+
+// The lesson "time" was split, and an exercise got another id.
+const time = lesson("time", ["drift"]);
+const clocks = lesson("clocks", ["drift", "vector"], [{ id: "merge", title: "Merge", formerIds: ["join"] }]);
+const course = {
+  parts: [{ title: "", summary: "", lessons: [time, clocks] }],
+  successors: new Map([["time", [time, clocks]]]),
+};
+
+test("every cell and exercise has a page and an oEmbed file", () => {
+  const paths = [
+    "/embed/time/drift/",
+    "/embed/clocks/drift/",
+    "/embed/clocks/vector/",
+    "/embed/clocks/merge/",
+  ];
+  const { pages, files } = embedAddresses(course);
+  expect(pages).toEqual(["/embed/notebook/", ...paths]);
+  expect(files.filter((file) => file.endsWith(".json"))).toEqual(paths.map((path) => `${path}oembed.json`));
+});
+
+test("earlier addresses lead to today's, unless an embed still has them", () => {
+  expect(Object.fromEntries([...movedEmbeds(course)].map(([from, { path }]) => [from, path]))).toEqual({
+    "/embed/time/vector/": "/embed/clocks/vector/",
+    "/embed/clocks/join/": "/embed/clocks/merge/",
+    "/embed/time/merge/": "/embed/clocks/merge/",
+    "/embed/time/join/": "/embed/clocks/merge/",
+  });
+  expect(embedAddresses(course).files).toContain("/embed/time/vector/index.html");
+});

@@ -1,0 +1,54 @@
+/** Every cell and exercise of a lesson has an embed page. */
+import { embedPath } from "@lightcone/components/embed/linking";
+import type { LessonIR } from "@lightcone/lessons";
+import type { ReadCourse } from "../content.ts";
+
+type Lessons = Pick<ReadCourse, "parts" | "successors">;
+
+/** A cell or an exercise, with the path of its embed page. */
+export type Embed = {
+  readonly lesson: LessonIR;
+  readonly id: string;
+  readonly title: string;
+  readonly path: `/${string}`;
+};
+
+const lessonsOf = ({ parts }: Lessons) => parts.flatMap(({ lessons }) => lessons);
+
+const embedsIn = (lesson: LessonIR): readonly Embed[] =>
+  [...lesson.cells, ...lesson.exercises].map(({ id, title }) => {
+    return { lesson, id, title: title ?? id, path: embedPath(lesson.slug, id) };
+  });
+
+/** The embed at an address; undefined if there is none. */
+export function findEmbed(course: Lessons, slug: string, id: string): Embed | undefined {
+  const lesson = lessonsOf(course).find((each) => each.slug === slug);
+  return lesson && embedsIn(lesson).find((embed) => embed.id === id);
+}
+
+/** The embeds of renamed lessons and exercises, by their earlier paths. Other sites may still have these. */
+export function movedEmbeds(course: Lessons): ReadonlyMap<string, Embed> {
+  const lessons = lessonsOf(course);
+  const current = new Set<string>(lessons.flatMap(embedsIn).map(({ path }) => path));
+  const moved = new Map<string, Embed>();
+  for (const embed of lessons.flatMap(embedsIn)) {
+    const { lesson, id } = embed;
+    const slugs = [...course.successors].flatMap(([slug, heirs]) => (heirs.includes(lesson) ? [slug] : []));
+    const ids = [id, ...(lesson.exercises.find((exercise) => exercise.id === id)?.formerIds ?? [])];
+    for (const path of [lesson.slug, ...slugs].flatMap((slug) => ids.map((each) => embedPath(slug, each))))
+      if (!current.has(path) && !moved.has(path)) moved.set(path, embed);
+  }
+  return moved;
+}
+
+/** The addresses of the embed pages, of their oEmbed files, and of the documents at their earlier addresses. */
+export function embedAddresses(course: Lessons): { pages: readonly string[]; files: readonly string[] } {
+  const paths = lessonsOf(course)
+    .flatMap(embedsIn)
+    .map(({ path }) => path);
+  const forwards = [...movedEmbeds(course).keys()].map((path) => `${path}index.html`);
+  return {
+    pages: ["/embed/notebook/", ...paths],
+    files: [...paths.map((path) => `${path}oembed.json`), ...forwards],
+  };
+}

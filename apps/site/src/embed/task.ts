@@ -1,0 +1,29 @@
+import type { LessonExercise, LessonIR, Position } from "@lightcone/lessons";
+
+type Tree = NonNullable<LessonIR["tree"]>;
+type Node = Tree["children"][number];
+
+/** The task of an exercise as a text of its own, and a test of whether a part of the lesson is in it. */
+export function taskOf({ tree, file }: LessonIR, { id }: Pick<LessonExercise, "id">) {
+  const nodes = (tree?.children ?? []).flatMap(withDescendants);
+  const element = nodes.find(
+    (node): node is Extract<Node, { type: "mdxJsxFlowElement" }> =>
+      node.type === "mdxJsxFlowElement" &&
+      node.name === "Exercise" &&
+      node.attributes.some((one) => one.type === "mdxJsxAttribute" && one.name === "id" && one.value === id),
+  );
+  if (element?.position === undefined) throw new Error(`${file} has no element for the exercise “${id}”.`);
+  const { start, end } = element.position;
+  // Links and footnotes in the task may be defined anywhere in the lesson.
+  const definitions = nodes.filter(({ type }) => type === "definition" || type === "footnoteDefinition");
+  return {
+    tree: { type: "root", children: [...element.children, ...definitions] } satisfies Tree,
+    contains: ({ position: { line } }: { readonly position: Position }) =>
+      line >= start.line && line <= end.line,
+  };
+}
+
+const withDescendants = (node: Node): Node[] => [
+  node,
+  ...("children" in node ? (node.children as Node[]).flatMap(withDescendants) : []),
+];
