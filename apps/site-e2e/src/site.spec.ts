@@ -6,6 +6,7 @@ const pages = {
   lesson: "lessons/system-models/",
   "another lesson": "lessons/first-run/",
   map: "map/",
+  notebook: "notebook/",
   glossary: "glossary/",
   term: "glossary/gst/",
   claims: "claims/",

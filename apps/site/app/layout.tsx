@@ -73,7 +73,7 @@ export default async function Layout({ children }: { children: ReactNode }) {
   const style = themeStyle(theme);
   return (
     // The script in the head changes this element before React does.
-    <html lang="en" data-course={id} suppressHydrationWarning>
+    <html lang="en" data-course={id} data-base={address("/")} suppressHydrationWarning>
       <head>
         <script dangerouslySetInnerHTML={{ __html: themeScript }} />
         {style !== "" && <style dangerouslySetInnerHTML={{ __html: style }} />}

@@ -8,11 +8,18 @@ import { address } from "./address.ts";
  * version from their cache, and an open page notices a new version in development. In an export, the hash is part of the file's name
  * (`scripts/offline/versioned-files.mjs`), because a host ignores the query and would give a new file to an old page.
  */
-export async function generated(path: "sandbox/index.html" | "doors.json"): Promise<string> {
+export async function generated(path: Generated): Promise<string> {
+  const mark = await markOf(path);
+  const at = address(`/generated/${path}`);
+  return process.env["LIGHTCONE_EXPORT"] ? at.replace(/\.\w+$/, `.${mark}$&`) : `${at}?${mark}`;
+}
+
+type Generated = "sandbox/index.html" | "doors.json";
+
+/** The hash of a generated file. */
+export async function markOf(path: Generated): Promise<string> {
   const folder =
     process.env["LIGHTCONE_GENERATED"] ?? join(/* turbopackIgnore: true */ process.cwd(), "public/generated");
   const text = await readFile(/* turbopackIgnore: true */ join(/* turbopackIgnore: true */ folder, path));
-  const mark = createHash("sha256").update(text).digest("hex").slice(0, 12);
-  const at = address(`/generated/${path}`);
-  return process.env["LIGHTCONE_EXPORT"] ? at.replace(/\.\w+$/, `.${mark}$&`) : `${at}?${mark}`;
+  return createHash("sha256").update(text).digest("hex").slice(0, 12);
 }

@@ -6,6 +6,10 @@ export const otherPages = {
     title: "Map of the course",
     description: "How the lessons build on each other, and shorter paths through the course.",
   },
+  "/notebook/": {
+    title: "Notebook",
+    description: "Write a protocol of your own, run it, break it, and share it as a link.",
+  },
   "/glossary/": {
     title: "Glossary",
     description: "The terms of the field, each in one or two sentences.",

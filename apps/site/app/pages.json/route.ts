@@ -1,7 +1,9 @@
 import { assetPath, assetsOf } from "../../src/assets.ts";
 import { course } from "../../src/content.ts";
+import { docsAddresses } from "../../src/docs/pages.ts";
+import { embedAddresses } from "../../src/embed/pages.ts";
 import { movedPages } from "../../src/moved.tsx";
-import { pagesOf } from "../../src/pages.ts";
+import { lessonPath, pagesOf } from "../../src/pages.ts";
 import { picturesOf } from "../../src/pictures.ts";
 
 export const dynamic = "force-dynamic";
@@ -11,6 +13,10 @@ export async function GET(): Promise<Response> {
   try {
     const read = await course();
     const cards = read.parts.flatMap(({ lessons }) => lessons.map(({ slug }) => `/cards/${slug}.png`));
+    const [docs, embeds] = [await docsAddresses(), embedAddresses(read)];
+    const notebooks = read.parts.flatMap(({ lessons }) =>
+      lessons.map(({ slug }) => `${lessonPath(slug)}notebook.json`),
+    );
     const files = [
       "/sitemap.xml",
       "/robots.txt",
@@ -19,10 +25,14 @@ export async function GET(): Promise<Response> {
       "/search.json",
       "/cards/course.png",
       ...cards,
+      ...notebooks,
       ...picturesOf(read),
+      ...docs.files,
+      ...embeds.files,
       ...new Set(assetsOf(read).map(assetPath)),
     ];
-    return Response.json({ pages: [...pagesOf(read), ...movedPages(read)], files });
+    const pages = [...pagesOf(read), ...movedPages(read), ...docs.pages, ...embeds.pages];
+    return Response.json({ pages, files });
   } catch (error) {
     return Response.json({ problem: error instanceof Error ? error.message : String(error) });
   }

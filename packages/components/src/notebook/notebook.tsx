@@ -21,6 +21,8 @@ export type NotebookProps = {
   readonly urls: Urls;
   /** Whether the end of the page explains how work is saved and offers downloads; true by default. */
   readonly tellsOfWork?: boolean;
+  /** Whether the page reads and saves the reader's work; true by default. If not, it uses no storage at all. */
+  readonly keepsWork?: boolean;
   readonly children: ReactNode;
 };
 
@@ -34,7 +36,7 @@ export function Notebook(props: NotebookProps) {
   return <OpenNotebook key={`${props.lesson.slug} ${version} ${props.urls.doors}`} {...props} />;
 }
 
-function OpenNotebook({ lesson, urls, tellsOfWork = true, children }: NotebookProps) {
+function OpenNotebook({ lesson, urls, tellsOfWork = true, keepsWork = true, children }: NotebookProps) {
   const open = useRef<() => Promise<NotebookParts>>(null);
   const [context, setContext] = useState(() => atRest(lesson, () => open.current!()));
   // All controls change with the notebook. As a transition, this leaves the page responsive.
@@ -47,7 +49,7 @@ function OpenNotebook({ lesson, urls, tellsOfWork = true, children }: NotebookPr
     const openOnce = once(async () => {
       const { openNotebook } = await import("./open-notebook.ts");
       if (isGone) return new Promise<never>(() => {});
-      const opened = openNotebook(lesson, urls, context.sources, hasNews);
+      const opened = openNotebook(lesson, urls, context.sources, hasNews, keepsWork);
       leave = opened.session.attach();
       show(opened);
       return opened;
@@ -57,15 +59,16 @@ function OpenNotebook({ lesson, urls, tellsOfWork = true, children }: NotebookPr
     const prepare = () => openOnce().then(ignore, ignore);
     const begin = async () => {
       await inOwnTask();
-      if (await mayHaveWork()) await prepare();
+      if (keepsWork && (location.hash.startsWith("#work=") || (await mayHaveWork()))) await prepare();
       if (!isGone) show((now) => (now.isAlive ? now : { ...now, isAlive: true }));
     };
     void begin();
     void firstMove().then(prepare);
-    const endListening = broadcastTabs().listen(() => {
+    const onNews = () => {
       hasNews = true;
       void prepare();
-    });
+    };
+    const endListening = keepsWork ? broadcastTabs().listen(onNews) : ignore;
     return () => {
       isGone = true;
       endListening();

@@ -2,48 +2,53 @@ import { openDoors, type Doors } from "../doors/doors.ts";
 import type { Project } from "../editor/editor.ts";
 import { once } from "../once.ts";
 import { deletesUnusedStorage } from "../saved-work/copies.ts";
-import { localJournal } from "../saved-work/journal.ts";
 import { pageLife } from "../saved-work/page-life.ts";
-import { broadcastTabs } from "../saved-work/tabs.ts";
-import { newId } from "../saved-work/versions.ts";
+import { inBrowser, inMemory } from "../saved-work/places.ts";
 import type { SourceView } from "../sources/source-view.tsx";
 import { cellAnchor } from "./anchors.ts";
 import type { NotebookParts } from "./context.ts";
 import { sourcesSeenBy } from "./environment.ts";
 import type { Lesson, Urls } from "./lesson.ts";
+import type { RunnerParts } from "./runner.ts";
 import { createSession, type Session } from "./session.ts";
 import { shownOutput } from "./shown-output.ts";
 import { announcement, oldOutputText, statusOf } from "./words.ts";
 
 /**
  * Makes a lesson interactive: its cells run, and the reader's work is saved. `sources` shows source code, perhaps
- * already. `hasLoaded`: another tab has saved work since the page appeared.
+ * already. `hasLoaded`: another tab has saved work since the page appeared. Without `keepsWork`, work stays in memory.
  */
 export function openNotebook(
   lesson: Lesson,
   urls: Urls,
   sources: SourceView,
   hasLoaded: boolean,
+  keepsWork = true,
 ): NotebookParts {
   const doors = openDoors(urls.doors);
   const session = createSession(lesson, {
-    notebook: once(() => import("@lightcone/notebook")),
-    sandbox: async () => (await import("@lightcone/sandbox")).createSandbox({ url: urls.sandbox }),
-    doors: doors.codeOf,
-    store: once(async () => (await import("../saved-work/idb-store.ts")).idbStore()),
-    tabs: broadcastTabs(),
-    journal: localJournal(newId()),
+    ...runnerParts(urls, doors),
+    ...(keepsWork ? inBrowser() : inMemory()),
     page: pageLife,
     hasLoaded,
   });
   const attach = () => {
-    const ends = [session.attach(), watchForLoss(session)];
+    const ends = [session.attach(), ...(keepsWork ? [watchForLoss(session)] : [])];
+    if (keepsWork && location.hash.startsWith("#work="))
+      void import("../embed/receive-work.ts").then(({ receiveWork }) => receiveWork(session));
     return () => ends.forEach((end) => end());
   };
   const about = { statusOf, announcement, oldOutputText, shownOutput };
   const project = projectOf(session, doors, sources);
   return { session: { ...session, attach }, project, sources, about, isAlive: true };
 }
+
+/** The code that runs cells. It is loaded at the first use. */
+export const runnerParts = (urls: Urls, doors: Doors): RunnerParts => ({
+  notebook: once(() => import("@lightcone/notebook")),
+  sandbox: async () => (await import("@lightcone/sandbox")).createSandbox({ url: urls.sandbox }),
+  doors: doors.codeOf,
+});
 
 /** Starts the reminder to keep a copy, if this browser deletes old work. Returns a function that ends it. */
 function watchForLoss(session: Session): () => void {
@@ -56,10 +61,12 @@ function watchForLoss(session: Session): () => void {
   return () => ended.abort();
 }
 
-function projectOf({ lesson, store, open }: Session, doors: Doors, sources: SourceView): Project {
-  const cells = () => sourcesSeenBy(lesson.cells, store.get(), null);
+/** What the editors of a session need. */
+export function projectOf(session: Session, doors: Doors, sources: SourceView): Project {
+  const { store, open } = session;
+  const cells = () => sourcesSeenBy(session.lesson.cells, store.get(), null);
   return {
-    slug: lesson.slug,
+    slug: session.lesson.slug,
     doors,
     cells,
     subscribe: store.subscribe,

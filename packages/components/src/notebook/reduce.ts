@@ -1,8 +1,10 @@
 /** How the state of a lesson changes when the reader acts or a cell runs. Pure: `reduce(state, action) -> state`. */
+import type { LessonCell, LessonInput } from "@lightcone/lessons";
 import type { CellResult, CellSource } from "../result.ts";
 import { edit } from "../saved-work/cell-steps.ts";
-import type { CellWork } from "../saved-work/cell-work.ts";
+import { untouched, type CellWork } from "../saved-work/cell-work.ts";
 import type { Need } from "./chain.ts";
+import { inputsById } from "./inputs.ts";
 import type { CellState, LessonState, Run } from "./lesson-state.ts";
 import type { Progress } from "./progress.ts";
 import { shownOutput } from "./shown-output.ts";
@@ -23,10 +25,20 @@ export type Action =
     }
   | { readonly type: "related"; readonly needs: Readonly<Record<string, Need>> }
   | { readonly type: "linked"; readonly ancestors: Readonly<Record<string, readonly string[]>> }
+  /** The reader's own notebook has changed: these are all its cells and inputs. */
+  | {
+      readonly type: "restructured";
+      readonly cells: readonly LessonCell[];
+      readonly inputs: readonly LessonInput[];
+    }
   | { readonly type: "storage"; readonly trouble: string | null };
 
 export function reduce(state: LessonState, action: Action): LessonState {
   if (action.type === "related") return { ...state, needs: action.needs };
+  if (action.type === "restructured") {
+    const cells = action.cells.map(({ id, source }) => [id, withSource(state, id, source)] as const);
+    return { ...state, cells: Object.fromEntries(cells), inputs: inputsById(action.inputs) };
+  }
   if (action.type === "linked") return { ...state, ancestors: action.ancestors };
   if (action.type === "storage")
     return state.storageTrouble === action.trouble ? state : { ...state, storageTrouble: action.trouble };
@@ -39,6 +51,12 @@ export function reduce(state: LessonState, action: Action): LessonState {
     shownOutput(state, action.cell).from === "recording";
   const after = reduceCell(before, action, isRecordingShown);
   return after === before ? state : { ...state, cells: { ...state.cells, [action.cell]: after } };
+}
+
+/** A cell of the reader's own notebook. It has no original code, and it keeps its run and its editor. */
+function withSource({ cells }: LessonState, id: string, source: string): CellState {
+  if (!Object.hasOwn(cells, id)) return { ...untouched(""), source, editing: false, run: { phase: "none" } };
+  return cells[id]!.source === source ? cells[id]! : { ...cells[id]!, source };
 }
 
 /** The result to show until a new run produces output. A run that has shown nothing passes on the one before it. */

@@ -39,7 +39,10 @@ export type Runner = {
   dispose(): void;
 };
 
-/** Runs the cells of a lesson in one sandbox, one run at a time. A new run stops the one before it. */
+/**
+ * Runs the cells of a lesson in one sandbox, one run at a time. A new run stops the one before it. The
+ * reader's own notebook changes the list `cells`, so a cell may be gone when its turn comes.
+ */
 export function createRunner(cells: readonly LessonCell[], store: Store, parts: RunnerParts): Runner {
   let sandbox: Promise<Sandbox> | null = null;
   let live: Sandbox | null = null;
@@ -72,6 +75,7 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
     const isSilenced = () => superseded !== null && (stopped.aborted ? !isSeen() : superseded.aborted);
     const now = sourcesSeenBy(cells, store.get(), cell.id);
     const own = now.filter(({ id }) => id === cell.id);
+    if (own.length === 0) return;
     // While the reader moves an input, the worker computes the next result as the page draws this one.
     const when = superseded === null ? "now" : "later";
     const end = (result: CellResult, chain: readonly CellSource[] = own) =>
@@ -108,7 +112,7 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
     if (loaded === null)
       return unanswered(`${notLoaded} Check your connection and try again, or reload the page.`);
     const [notebook, { run }, doors] = loaded;
-    const chain = chainShown(notebook, cells, store, cell.id);
+    const chain = cells.some(({ id }) => id === cell.id) ? chainShown(notebook, cells, store, cell.id) : null;
     if (chain === null) return unanswered("The cells that produced this picture cannot run any more.");
     const { outputs, error } = await run({ chain, seed: cell.seed, budget: cell.budget, ask }, {}, doors);
     const [output] = outputs;

@@ -1,4 +1,5 @@
 /** Texts of panels: differences, merges, other versions, imports. */
+import { shelfSlug } from "./shelf-slug.ts";
 import { inputNameOf } from "@lightcone/notebook/inputs";
 import { isStudentName } from "./student-name.ts";
 
@@ -56,7 +57,8 @@ export const panelWords = {
   importDisputes: (number: number) =>
     `${count(number, "item differs", "items differ")} from your saved work in this browser. ` +
     "Code that you do not choose is kept under “Other versions” of its cell.",
-  importCell: (lesson: string, cell: string) => `Cell “${cell}” of “${lesson}”`,
+  importCell: (lesson: string, cell: string) =>
+    lesson === shelfSlug ? "One of your notebooks" : `Cell “${cell}” of “${lesson}”`,
   importAnswer: (lesson: string, id: string) => {
     if (isStudentName(lesson, id)) return "Your name on receipts";
     const input = inputNameOf(id);

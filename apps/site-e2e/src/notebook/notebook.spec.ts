@@ -1,0 +1,104 @@
+import { barriersInBothPalettes } from "../barriers.ts";
+import { expect, test } from "../course.ts";
+import { addCode, button, choose, downloaded } from "./notebook.ts";
+
+test.use({ isLight: true });
+
+test("a reader adds, moves, deletes and restores cells, and finds the notebook after a reload", async ({
+  course,
+  page,
+}) => {
+  await course.arrive("notebook/");
+  await page.getByRole("textbox", { name: "Name of the notebook" }).fill("Sums");
+  await addCode(page, "amount + 1;");
+  await choose(button(page, "Add input"), "Slider");
+  await button(page, "Add text").click();
+  await page.keyboard.insertText("Some **bold** words and $x^2$.");
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".lc-block .katex")).toBeVisible();
+
+  const cell = course.cell("code-1");
+  await cell.run();
+  await cell.locator.getByRole("slider").fill("7");
+  await expect(cell.value).toHaveText("8");
+  await choose(button(page, "More about cell 1"), "Move down");
+  await expect(button(cell.locator, "More about cell 2")).toBeFocused();
+  await choose(button(page, "More about cell 2"), "Delete");
+  await expect(cell.locator).toHaveCount(0);
+  await page.keyboard.press("ControlOrMeta+z");
+  await expect(cell.locator).toContainText("amount + 1;");
+  expect(await barriersInBothPalettes(page)).toEqual([]);
+
+  await page.reload();
+  await expect(page.locator(".lc-block strong")).toHaveText("bold");
+  await cell.run();
+  await expect(cell.value).toHaveText("8");
+  await choose(button(page, "File"), "New, or open another");
+  await page.getByRole("searchbox", { name: "Search your notebooks" }).fill("amount");
+  await page.getByRole("link", { name: "Sums", exact: true }).click();
+  await expect(cell.locator).toBeVisible();
+});
+
+test("a stranger's text stays text, and a cut link gets one message", async ({ course, page, canary }) => {
+  await course.arrive("notebook/");
+  const texts = [
+    `<img src="${canary.url}/tag" onerror="alert(1)" />`,
+    "[x](javascript:alert(1))",
+    "{alert(1)}",
+  ];
+  for (const text of [...texts, `![A picture](${canary.url}/picture)`]) {
+    await button(page, "Add text").click();
+    await page.keyboard.insertText(text);
+    await page.keyboard.press("Escape");
+  }
+  await button(page, "Share").click();
+  const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
+  await page.goto(link);
+  await expect(page.getByText("Somebody else wrote this notebook")).toBeVisible();
+  await expect(page.locator(".lc-plain-text")).toHaveText(texts);
+  await expect(page.locator("main :is(img, script, a[href^=javascript])")).toHaveCount(0);
+  expect(canary.requests).toEqual([]);
+
+  await page.goto(link.slice(0, -20));
+  await expect(page.locator("main").getByRole("alert")).toContainText("link");
+  await expect(page.locator(".lc-block")).toHaveCount(0);
+});
+
+test("a cell and a lesson open in a notebook with the reader's edits @deep", async ({ course, page }) => {
+  for (const [item, hasText] of [
+    ["Open in notebook", false],
+    ["Open the lesson in a notebook", true],
+  ] as const) {
+    await course.open();
+    const cell = course.cell("timeouts");
+    await cell.write("6 * 7;");
+    await choose(cell.locator.locator(".lc-menu-button"), item);
+    await expect(page).toHaveURL(/\/notebook\/#my\//);
+    await cell.run();
+    await expect(cell.value).toHaveText("42");
+    expect((await page.locator(".lc-block .prose").count()) > 0).toBe(hasText);
+  }
+});
+
+test("every export of a template can be imported again, under a base path @deep", async ({
+  course,
+  page,
+  basePathSite,
+}) => {
+  await course.arrive(`${basePathSite.url}notebook/#my/template/protocol`);
+  const cell = course.cell("run");
+  await cell.run();
+  const fingerprint = await cell.locator.locator(".lc-fingerprint code").textContent();
+  for (const item of ["lesson", "Jupyter", "Node project", "Markdown"]) {
+    const file = await downloaded(page, () => choose(button(page, "File"), item));
+    await page.locator("input[type=file]").setInputFiles({ ...file, mimeType: "application/octet-stream" });
+    await expect(cell.status, item).toHaveText("not run yet");
+    await cell.run();
+    await expect(cell.locator.locator(".lc-fingerprint code"), item).toHaveText(fingerprint!);
+  }
+  await page
+    .locator("input[type=file]")
+    .setInputFiles({ name: "a.ipynb", mimeType: "text/plain", buffer: Buffer.from("{") });
+  await expect(page.locator("main").getByRole("alert")).toContainText("a.ipynb");
+  await expect(cell.status).toHaveText("up to date");
+});

@@ -1,0 +1,18 @@
+import { NotebookPage } from "@lightcone/components/own-notebook";
+import "@lightcone/components/own-notebook.css";
+import "katex/dist/katex.min.css";
+import { Frame } from "../../src/frame.tsx";
+import { generated } from "../../src/generated.ts";
+import { otherPages } from "../../src/pages.ts";
+import { release } from "../../src/release.ts";
+
+export const metadata = otherPages["/notebook/"];
+
+export default async function OwnNotebook() {
+  const [sandbox, doors] = await Promise.all([generated("sandbox/index.html"), generated("doors.json")]);
+  return (
+    <Frame path="/notebook/" title="Notebook">
+      <NotebookPage urls={{ sandbox, doors }} release={await release()} />
+    </Frame>
+  );
+}

@@ -1,0 +1,118 @@
+/** Saves the open notebook after every pause, and follows what other tabs save. */
+import { edit, reconcile, save } from "../saved-work/cell-steps.ts";
+import { untouched } from "../saved-work/cell-work.ts";
+import { afterPause, type Later, type PageLife } from "../saved-work/page-life.ts";
+import { shelfSlug } from "../saved-work/shelf-slug.ts";
+import { isLive, newId, put, remove } from "../saved-work/versions.ts";
+import type { Version } from "../saved-work/work.ts";
+import type { DraftStore } from "./draft-store.ts";
+import { readStored, type Shelf } from "./shelf.ts";
+import { storedText, versionOf } from "./stored.ts";
+
+export type Autosave = {
+  /** Saves unsaved changes now. */
+  save(): void;
+  /** Saves the notebook although the reader has not changed it. */
+  keep(): void;
+  /** Turns each other version into a notebook of its own. */
+  separate(): Promise<void>;
+  /** Starts to save. Returns a function that ends this. */
+  attach(): () => void;
+};
+
+/** What the page shows about the saved notebook. */
+export type Saved = {
+  /** Null until the notebook is saved for the first time. */
+  readonly id: string | null;
+  /** The number of versions that another tab wrote at the same time, or that an import has set aside. */
+  readonly others: number;
+};
+
+export type AutosaveParts = {
+  readonly shelf: Shelf;
+  /** The stored versions of the notebook, the open one first. A new notebook has none. */
+  readonly versions: readonly Version[];
+  readonly page: PageLife;
+  readonly onSaved: (saved: Saved) => void;
+  readonly later?: Later;
+};
+
+export function createAutosave(draft: DraftStore, parts: AutosaveParts): Autosave {
+  const { shelf, versions, page, onSaved, later = afterPause } = parts;
+  const id = versions[0]?.cell ?? newId();
+  let work = reconcile(untouched(""), versions, true);
+  /** The text of the notebook when it was last saved or opened. */
+  let known = storedText(draft.content());
+  let cancel = () => {};
+  const tell = () => onSaved({ id: work.seen.length > 0 ? id : null, others: work.others.length });
+
+  function write(text: string) {
+    known = text;
+    const step = save(edit(work, text), ({ source }) => versionOf(id, source));
+    work = step.work;
+    void shelf.keep(step.changes);
+    tell();
+  }
+
+  function saveChanges() {
+    cancel();
+    const text = storedText(draft.content());
+    if (text !== known) write(text);
+  }
+
+  async function refresh() {
+    saveChanges();
+    const stored = await shelf.read(shelfSlug).catch(() => null); // the next write reports the problem
+    if (stored === null || storedText(draft.content()) !== known) return;
+    const mine = stored.edits.filter(({ cell }) => cell === id);
+    // Another tab has deleted the notebook. It stays open here, and the next change saves it again.
+    if (!mine.some(isLive)) return;
+    const next = reconcile(work, mine, false);
+    if (next.source !== work.source) {
+      const content = readStored(next.source);
+      if (content === null) return;
+      draft.replace(content);
+      known = storedText(draft.content());
+    }
+    work = next;
+    tell();
+  }
+
+  return {
+    save: saveChanges,
+    keep: () => write(storedText(draft.content())),
+    async separate() {
+      const { others } = work;
+      work = { ...work, others: [] };
+      const copies = others.map(({ source }) => put(versionOf(newId(), asOtherVersion(source))));
+      await shelf.keep([...others.map(remove), ...copies]);
+      tell();
+    },
+    attach() {
+      const leave = () => {
+        saveChanges();
+        shelf.leave();
+      };
+      const ends = [
+        draft.subscribe(() => {
+          cancel();
+          cancel = later(saveChanges);
+        }),
+        shelf.listen((lessons) => void (lessons.includes(shelfSlug) && refresh())),
+        page.watch({ left: leave, seen: () => void refresh() }),
+      ];
+      tell();
+      return () => {
+        ends.forEach((end) => end());
+        leave();
+      };
+    },
+  };
+}
+
+function asOtherVersion(source: string): string {
+  const content = readStored(source);
+  if (content === null) return source;
+  const title = `${content.notebook.title.slice(0, 100)} (other version)`;
+  return storedText({ ...content, notebook: { ...content.notebook, title } });
+}

@@ -1,0 +1,93 @@
+import type { Block } from "@lightcone/lessons/notebook";
+import { Menu, type MenuItem } from "../menu.tsx";
+import { CodeCell } from "./code-cell.tsx";
+import { newCode, newInput, type InputKind } from "./draft.ts";
+import { ProseBlock } from "./prose-block.tsx";
+import type { Structure } from "./use-structure.ts";
+import { useWorkbench } from "./workbench.ts";
+
+const emptyText: Block = { kind: "text", source: "" };
+
+/** The cells of the notebook, each with its menu. */
+export function BlockList({ structure }: { readonly structure: Structure }) {
+  const { draft, now } = useWorkbench();
+  const { add, move, remove, focus } = structure;
+  return now.entries.map(({ key, block }, at) => {
+    const menu = (items: readonly MenuItem[]) => (
+      <Menu
+        text="More"
+        label={`More about cell ${at + 1}`}
+        items={[
+          ...items,
+          { label: "Insert code below", onChoose: () => add(at + 1, newCode(draft.blocks())) },
+          { label: "Insert text below", onChoose: () => add(at + 1, emptyText) },
+          { label: "Move up", isDisabled: at === 0, onChoose: () => move(at, at - 1) },
+          { label: "Move down", isDisabled: at === now.entries.length - 1, onChoose: () => move(at, at + 1) },
+          { label: "Delete", onChoose: () => remove(at) },
+        ]}
+      />
+    );
+    const props = { entry: key, menu, focus };
+    return (
+      <div key={key} className="lc-block" data-entry={key}>
+        {block.kind === "code" ? (
+          <CodeCell block={block} {...props} />
+        ) : (
+          <ProseBlock block={block} {...props} />
+        )}
+      </div>
+    );
+  });
+}
+
+const inputKinds: Readonly<Record<InputKind, string>> = {
+  slider: "Slider",
+  choice: "Choice",
+  toggle: "Switch",
+  seed: "Seed",
+};
+
+/** The buttons below the last cell, and the news about the last change. */
+export function AddBar({ structure }: { readonly structure: Structure }) {
+  const { draft, now } = useWorkbench();
+  const { news, canRestore, isNewsSeen, travel, dismiss } = structure;
+  const add = (block: Block) => structure.add(now.entries.length, block);
+  return (
+    <>
+      <div className="lc-bar lc-add-bar">
+        <button
+          type="button"
+          className="lc-button"
+          data-add-code
+          onClick={() => add(newCode(draft.blocks()))}
+        >
+          Add code
+        </button>
+        <button type="button" className="lc-button" onClick={() => add(emptyText)}>
+          Add text
+        </button>
+        <Menu
+          text="Add input"
+          label="Add input"
+          items={Object.entries(inputKinds).map(([kind, label]) => ({
+            label,
+            onChoose: () => add(newInput(draft.blocks(), kind as InputKind)),
+          }))}
+        />
+      </div>
+      <div className={canRestore || isNewsSeen ? "lc-news" : "lc-unseen"}>
+        <p role="status">{news}</p>
+        {canRestore && (
+          <button type="button" className="lc-button" onClick={() => travel("undo")}>
+            Restore it
+          </button>
+        )}
+        {(canRestore || isNewsSeen) && (
+          <button type="button" className="lc-button" onClick={dismiss}>
+            Close
+          </button>
+        )}
+      </div>
+    </>
+  );
+}

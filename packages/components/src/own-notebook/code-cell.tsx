@@ -1,0 +1,129 @@
+import type { CodeBlock } from "@lightcone/lessons/notebook";
+import { useRef, useState } from "react";
+import { onCellKey, onCellKeyCapture, type CellActions } from "../cell/cell-keys.ts";
+import { CellOutput } from "../cell/cell-output.tsx";
+import { Code } from "../cell/code.tsx";
+import { RunButton } from "../cell/run-button.tsx";
+import { WithLinks } from "../cell/with-links.tsx";
+import { prefetchDrawing } from "../diagram/drawing-code.ts";
+import { cellAnchor } from "../notebook/anchors.ts";
+import { useNotebook } from "../notebook/context.ts";
+import { goToCell } from "../shortcuts/shortcuts.tsx";
+import type { BlockProps } from "./block-props.ts";
+import { CellSettings } from "./cell-settings.tsx";
+import { compare, currentResult, fingerprintOf } from "./comparison.ts";
+import { InputControl } from "./input-control.tsx";
+import { useWorkbench } from "./workbench.ts";
+
+/** A code cell of a notebook. It has the parts of a lesson's cell, but no code of a lesson to go back to. */
+export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
+  const { session, project, sources, about, state } = useNotebook();
+  const { draft, shareCell } = useWorkbench();
+  const { id, source, title } = block;
+  const name = title ?? id;
+  const cell = state.cells[id]!;
+  const section = useRef<HTMLElement>(null);
+  const [hasSettings, setSettings] = useState(false);
+  const focus = (selector: string) => section.current?.querySelector<HTMLElement>(selector)?.focus();
+  const isRunning = cell.run.phase === "running";
+  const actions: CellActions = {
+    run: () => session.run(id),
+    runAll: session.runAll,
+    stop: isRunning ? session.stop : null,
+    next: () => goToCell(1, section.current),
+    edit: () => (cell.editing ? focus(".lc-editor textarea, .lc-editor [role=textbox]") : session.open(id)),
+    reset: null,
+    compare: null,
+  };
+  const showSources = async () => {
+    const { importedSources } = await import("../sources/imported-sources.ts");
+    sources.open(importedSources(project.doors, [{ id, source }], project.cells()));
+  };
+  const status = about.statusOf(state, id, null);
+  const inputs = Object.values(state.inputs).filter((input) => input.cell === id);
+  return (
+    <section
+      ref={section}
+      className="lc-cell"
+      id={cellAnchor(id)}
+      aria-label={`Cell: ${name}`}
+      aria-busy={isRunning}
+      onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
+      onKeyDown={(event) => onCellKey(event, actions)}
+      onFocus={() => prefetchDrawing(source)}
+    >
+      <p className="lc-title">{name}</p>
+      <Code id={id} name={name} highlighted="" onLeave={() => focus(".lc-run")} />
+      <div className="lc-bar">
+        <RunButton actions={actions} />
+        <button type="button" className="lc-button" onClick={actions.edit}>
+          Edit
+        </button>
+        {shareCell !== null &&
+          menu([
+            { label: "Title, seed and budget", onChoose: () => setSettings(true) },
+            { label: "Link to this cell", onChoose: () => shareCell(id) },
+            { label: "Show the imported sources", onChoose: () => void showSources() },
+          ])}
+        <span className={`lc-standing lc-standing-${status.kind}`} data-standing={status.kind}>
+          <WithLinks text={status.text} />
+        </span>
+      </div>
+      {hasSettings && (
+        <CellSettings
+          block={block}
+          onClose={(changes) => {
+            if (changes !== null) draft.update(entry, { ...block, ...changes });
+            setSettings(false);
+            focus(".lc-menu-button");
+            // The output belongs to the old seed and budget.
+            const isOther =
+              changes !== null && (changes.seed !== block.seed || changes.budget !== block.budget);
+            if (isOther && cell.run.phase !== "none") actions.run();
+          }}
+        />
+      )}
+      <div className="lc-result">
+        {inputs.length > 0 && (
+          <div className="lc-controls" role="group" aria-label={`Inputs of ${name}`}>
+            {inputs.map((input) => (
+              <InputControl key={input.name} input={input} />
+            ))}
+          </div>
+        )}
+        <Fingerprint id={id} />
+        <CellOutput id={id} recorded={null} />
+      </div>
+      <p role="status" className="lc-unseen">
+        {about.announcement(state, id)}
+      </p>
+    </section>
+  );
+}
+
+/** The fingerprint of the output, and whether it is that of the shared run. */
+function Fingerprint({ id }: { readonly id: string }) {
+  const { state } = useNotebook();
+  const { draft, shared, release, replayed } = useWorkbench();
+  const result = currentResult(state, id);
+  const hasOutput = result !== null && result.outputs.length > 0;
+  const fingerprint = hasOutput ? fingerprintOf(result) : null;
+  const comparisons =
+    shared && hasOutput ? compare(state, id, { shared, release, replayed, blocks: draft.blocks() }) : [];
+  return (
+    <div className="lc-fingerprint">
+      <div role="status">
+        {comparisons.map(({ kind, text }, place) => (
+          <p key={place} className={`lc-comparison-${kind}`}>
+            {text}
+          </p>
+        ))}
+      </div>
+      {fingerprint !== null && (
+        <p>
+          Fingerprint <code>{fingerprint}</code>
+        </p>
+      )}
+    </div>
+  );
+}

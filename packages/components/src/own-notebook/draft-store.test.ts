@@ -1,0 +1,60 @@
+import type { Block } from "@lightcone/lessons/notebook";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { createDraftStore } from "./draft-store.ts";
+import { contentOf, newCode, newInput } from "./draft.ts";
+
+const text = (source): Block => ({ kind: "text", source });
+const open = (...sources) => createDraftStore(contentOf({ title: "Notes", blocks: sources.map(text) }));
+const sourcesOf = (draft) => draft.blocks().map(({ source }) => source);
+
+test("undo and redo pass through every earlier order of the cells", () => {
+  const step = fc.tuple(fc.constantFrom("add", "delete", "move"), fc.nat(), fc.nat());
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
+      const draft = open("a", "b");
+      const seen = [sourcesOf(draft)];
+      for (const [count, [kind, first, second]] of steps.entries()) {
+        const { length } = draft.blocks();
+        if (kind === "add" || length === 0) draft.splice(first % (length + 1), 0, [text(`new ${count}`)]);
+        else if (kind === "delete") draft.splice(first % length, 1, []);
+        else draft.move(first % length, second % length);
+        seen.push(sourcesOf(draft));
+      }
+      const back = steps.map(() => (draft.undo(), sourcesOf(draft)));
+      expect(back).toEqual(seen.slice(0, -1).reverse());
+      expect(draft.undo()).toBeNull();
+      expect(steps.map(() => (draft.redo(), sourcesOf(draft)))).toEqual(seen.slice(1));
+    }),
+  );
+});
+
+test("undo keeps what the reader has typed since, and redo brings back what it took away", () => {
+  const draft = open("a", "b");
+  draft.splice(0, 1, []);
+  draft.update(draft.get().entries[0].key, text("b, edited"));
+  const [added] = draft.splice(1, 0, [text("")]);
+  draft.update(added.key, text("typed"));
+  draft.undo();
+  draft.undo();
+  expect(sourcesOf(draft)).toEqual(["a", "b, edited"]);
+  draft.redo();
+  draft.redo();
+  expect(sourcesOf(draft)).toEqual(["b, edited", "typed"]);
+});
+
+test("the faults of a deleted cell are not saved, and return with the cell", () => {
+  const draft = createDraftStore(contentOf({ title: "Notes", blocks: [newCode([])] }));
+  const faults = { cell: "code-1", picture: 0, edits: [], without: [], of: "a", fingerprint: "b" };
+  draft.setFaults("code-1", 0, faults);
+  draft.splice(0, 1, []);
+  expect(draft.content().faults).toEqual([]);
+  draft.undo();
+  expect(draft.content().faults).toEqual([faults]);
+});
+
+test("new cells and inputs get names that are free", () => {
+  const blocks = [newCode([]), newInput([], "seed")];
+  expect(newCode(blocks).id).toBe("code-2");
+  expect(newInput(blocks, "seed").input.name).toBe("seed2");
+});

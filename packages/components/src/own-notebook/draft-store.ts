@@ -1,0 +1,94 @@
+/** The open notebook, with its history of edits. */
+import type { Block, PictureFaults } from "@lightcone/lessons/notebook";
+import { applyEdit, codeIn, untitled, type Content, type Edit, type Entry } from "./draft.ts";
+
+export type Draft = {
+  readonly title: string;
+  readonly entries: readonly Entry[];
+  readonly faults: readonly PictureFaults[];
+  readonly undos: readonly Edit[];
+  readonly redos: readonly Edit[];
+};
+
+export type DraftStore = {
+  get(): Draft;
+  subscribe(listener: () => void): () => void;
+  blocks(): readonly Block[];
+  /** The notebook as it is saved. Faults of deleted cells are left out. */
+  content(): Content;
+  /** Replaces `count` blocks from the index `at`, and returns the new entries. The reader can undo it. */
+  splice(at: number, count: number, blocks: readonly Block[]): readonly Entry[];
+  move(from: number, to: number): void;
+  /** Both return the edit that they made; null if there was none. */
+  undo(): Edit | null;
+  redo(): Edit | null;
+  /** Changes a block in place, as typing does. Editors have their own undo. */
+  update(key: number, block: Block): void;
+  rename(title: string): void;
+  setFaults(cell: string, picture: number, faults: PictureFaults | null): void;
+  /** Shows another version of the notebook, such as that of another tab. The history ends. */
+  replace(content: Content): void;
+};
+
+export function createDraftStore(first: Content): DraftStore {
+  let lastKey = 0;
+  let base = first;
+  const entryOf = (block: Block): Entry => ({ key: (lastKey += 1), block });
+  const draftOf = ({ notebook: { title, blocks }, faults }: Content): Draft => ({
+    ...{ title, entries: blocks.map(entryOf), faults },
+    ...{ undos: [], redos: [] },
+  });
+  let draft = draftOf(first);
+  const listeners = new Set<() => void>();
+  const set = (changes: Partial<Draft>) => {
+    draft = { ...draft, ...changes };
+    for (const listener of listeners) listener();
+  };
+  const blocks = () => draft.entries.map(({ block }) => block);
+
+  function edit(made: Edit) {
+    const { entries, inverse } = applyEdit(draft.entries, made);
+    set({ entries, undos: [...draft.undos, inverse], redos: [] });
+  }
+
+  function travel(from: "undos" | "redos", to: "undos" | "redos"): Edit | null {
+    const made = draft[from].at(-1);
+    if (made === undefined) return null;
+    const { entries, inverse } = applyEdit(draft.entries, made);
+    set({ entries, [from]: draft[from].slice(0, -1), [to]: [...draft[to], inverse] });
+    return made;
+  }
+
+  return {
+    get: () => draft,
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    blocks,
+    content() {
+      const cells = new Set(codeIn(blocks()).map(({ id }) => id));
+      const notebook = { ...base.notebook, title: draft.title.trim() || untitled, blocks: blocks() };
+      return { ...base, notebook, faults: draft.faults.filter(({ cell }) => cells.has(cell)) };
+    },
+    splice(at, count, added) {
+      const entries = added.map(entryOf);
+      edit({ kind: "splice", at, count, entries });
+      return entries;
+    },
+    move: (from, to) => edit({ kind: "move", from, to }),
+    undo: () => travel("undos", "redos"),
+    redo: () => travel("redos", "undos"),
+    update: (key, block) =>
+      set({ entries: draft.entries.map((entry) => (entry.key === key ? { key, block } : entry)) }),
+    rename: (title) => set({ title }),
+    setFaults(cell, picture, faults) {
+      const others = draft.faults.filter((kept) => kept.cell !== cell || kept.picture !== picture);
+      set({ faults: faults === null ? others : [...others, faults] });
+    },
+    replace(content) {
+      base = content;
+      set(draftOf(content));
+    },
+  };
+}

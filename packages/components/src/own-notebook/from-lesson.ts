@@ -1,0 +1,80 @@
+/** "Open in notebook": a lesson, or one of its cells, as the reader has it now. */
+import type { LessonCell, LessonInput } from "@lightcone/lessons";
+import type { Block, NotebookDocument } from "@lightcone/lessons/notebook";
+import * as notebook from "@lightcone/notebook";
+import { inputId } from "@lightcone/notebook/inputs";
+import { chainFor } from "../notebook/chain.ts";
+import { sourcesSeenBy } from "../notebook/environment.ts";
+import { valueOf } from "../notebook/inputs.ts";
+import type { Session } from "../notebook/session.ts";
+import { isEdited } from "../saved-work/cell-work.ts";
+import { inBrowser } from "../saved-work/places.ts";
+import { newId, put } from "../saved-work/versions.ts";
+import { contentOf } from "./draft.ts";
+import { pageAddress, savedHash } from "./routes.ts";
+import { storedText, versionOf } from "./stored.ts";
+
+/** Saves a new notebook and goes there. With `cell` null, it has the whole lesson. Rejects with a sentence. */
+export async function openInNotebook(session: Session, cell: string | null): Promise<void> {
+  const made = cell === null ? await wholeLesson(session) : oneCell(session, cell);
+  const id = newId();
+  try {
+    await (await inBrowser().store()).write([put(versionOf(id, storedText(contentOf(made))))]);
+  } catch {
+    return location.assign(await linkTo(made)); // the browser refuses to store
+  }
+  location.assign(pageAddress(`notebook/${savedHash(id)}`));
+}
+
+/** A share link to a cell with its dependencies. */
+export const notebookAddress = (session: Session, cell: string): Promise<string> =>
+  linkTo(oneCell(session, cell));
+
+async function linkTo(made: NotebookDocument): Promise<string> {
+  const { encodeLink } = await import("@lightcone/lessons/notebook-link");
+  return pageAddress(
+    `notebook/#${encodeLink({ notebook: made, release: "", fingerprints: {}, faults: [] })}`,
+  );
+}
+
+export function oneCell({ lesson, store }: Session, cell: string): NotebookDocument {
+  const state = store.get();
+  const chain = chainFor(notebook, sourcesSeenBy(lesson.cells, state, cell), cell).cells;
+  const sources = new Map(chain.map(({ id, source }) => [id, source]));
+  const inputs = Object.entries(state.inputs).filter(([id]) => sources.has(id));
+  const cells = lesson.cells.filter(({ id }) => sources.has(id));
+  return {
+    title: cells.find(({ id }) => id === cell)?.title ?? cell,
+    blocks: [
+      ...inputs.map(([id, input]) => inputBlock(input, valueOf(input, state.answers[id]))),
+      ...cells.map((each) => codeBlock(each, sources.get(each.id)!)),
+    ],
+  };
+}
+
+async function wholeLesson({ lesson, store }: Session): Promise<NotebookDocument> {
+  const response = await fetch(pageAddress(`lessons/${lesson.slug}/notebook.json`)).catch(() => null);
+  if (!response?.ok)
+    throw new Error("The text of the lesson could not be loaded. Check your connection and try again.");
+  const written = (await response.json()) as NotebookDocument;
+  const { cells, inputs, answers } = store.get();
+  const blocks = written.blocks.map((block): Block => {
+    if (block.kind === "text") return block;
+    if (block.kind === "code") {
+      const own = cells[block.id];
+      return own !== undefined && isEdited(own) ? { ...block, source: own.source } : block;
+    }
+    const id = inputId(block.input.name);
+    return inputs[id] === undefined ? block : inputBlock(inputs[id], valueOf(inputs[id], answers[id]));
+  });
+  return { ...written, blocks };
+}
+
+const inputBlock = ({ position: _, cell: __, ...input }: LessonInput, value: LessonInput["value"]) =>
+  ({ kind: "input", input: { ...input, value } }) as Block;
+
+const codeBlock = ({ position: _, ...cell }: LessonCell, source: string): Block => ({
+  kind: "code",
+  ...cell,
+  source,
+});

@@ -1,0 +1,2 @@
+export { EmbeddedNotebook } from "./embedded-notebook.tsx";
+export { NotebookPage, type NotebookPageProps } from "./notebook-page.tsx";

@@ -1,0 +1,83 @@
+import { textTree, type TextNode } from "@lightcone/lessons/notebook";
+import { createElement, memo, useEffect, useRef, type ElementType, type ReactNode } from "react";
+import * as boxes from "../grammar/boxes.tsx";
+import { pageAddress } from "./routes.ts";
+
+/** The text of a notebook. It may be a stranger's, so it is drawn from data and never becomes markup. */
+export const RichText = memo(function RichText({ source }: { readonly source: string }) {
+  const tree = textTree(source);
+  if (tree.ok) return tree.value.map(elementOf);
+  return (
+    <>
+      <p className="lc-plain-text">{source}</p>
+      <Problems
+        lead="This text is shown as it was typed, because it has a mistake."
+        problems={tree.problems}
+      />
+    </>
+  );
+});
+
+type Problem = { readonly line: number; readonly message: string; readonly hint: string };
+
+export function Problems({
+  lead,
+  problems,
+}: {
+  readonly lead: string;
+  readonly problems: readonly Problem[];
+}) {
+  return (
+    <div className="lc-notice lc-text-problems" role="status">
+      <p>{lead}</p>
+      {problems.slice(0, 5).map(({ line, message, hint }, place) => (
+        <p key={place}>
+          <b>Line {line}:</b> {message}. {hint}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+const { Experiment, Figure, Finding, Misconception, Question, Sidenote, Table, Takeaways } = boxes;
+const components = new Map<string, ElementType>(
+  Object.entries({
+    ...{ Experiment, Figure, Finding, Misconception, Question, Sidenote, Takeaways, Formula },
+    table: Table,
+    h1: "h2" as const, // the title of the notebook is the first heading
+  }),
+);
+
+function elementOf(node: TextNode, key: number): ReactNode {
+  if (typeof node === "string") return node;
+  const { tag, props, children } = node;
+  const more = tag === "a" ? linkTo(String(props["href"] ?? "")) : {};
+  const content = children.length === 0 ? undefined : children.map(elementOf);
+  return createElement(components.get(tag) ?? tag, { ...props, ...more, key }, content);
+}
+
+/** A link opens a new tab, so that the outputs stay. An address in the course gets the folder in which that is served. */
+const linkTo = (href: string) => ({
+  href: /^\/[\w#]/.test(href) ? pageAddress(href.slice(1)) : href,
+  rel: "nofollow noopener noreferrer ugc",
+  target: "_blank",
+});
+
+/** Shows the TeX until KaTeX has loaded. KaTeX trusts nothing by default, so a formula cannot link or load anything. */
+function Formula({ tex, isBlock }: { readonly tex: string; readonly isBlock: boolean }) {
+  const place = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    const element = place.current!;
+    let isGone = false;
+    element.textContent = tex;
+    const options = { displayMode: isBlock, strict: false, maxSize: 20, maxExpand: 200 };
+    import("katex")
+      .then(({ default: katex }) => isGone || katex.render(tex, element, options))
+      .catch(() => {
+        element.textContent = tex;
+        element.title = "This formula cannot be shown. Check its TeX.";
+      });
+    return () => void (isGone = true);
+  }, [tex, isBlock]);
+  return <span ref={place} className="lc-formula" />;
+}

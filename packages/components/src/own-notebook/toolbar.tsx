@@ -1,0 +1,95 @@
+import type { ExportFormat } from "../exchange/export-notebook.ts";
+import { Menu } from "../menu.tsx";
+import { useNotebook } from "../notebook/context.ts";
+import { Shortcuts } from "../shortcuts/shortcuts.tsx";
+import { untitled } from "./draft.ts";
+import { pageAddress } from "./routes.ts";
+import type { Structure } from "./use-structure.ts";
+import { useWorkbench } from "./workbench.ts";
+
+export type ToolbarProps = {
+  readonly structure: Structure;
+  /** Says whether the notebook is saved. */
+  readonly status: string;
+  readonly onShare: () => void;
+  readonly onExport: (format: ExportFormat) => void;
+  readonly onImport: () => void;
+};
+
+const formats: Readonly<Record<ExportFormat, string>> = {
+  mdx: "Save as a lesson (.mdx)",
+  ipynb: "Save for Jupyter (.ipynb)",
+  project: "Save as a Node project (.zip)",
+  markdown: "Save as Markdown with results",
+};
+
+/** The name of the notebook, and the actions on all of it. */
+export function Toolbar({ structure, status, onShare, onExport, onImport }: ToolbarProps) {
+  const { session } = useNotebook();
+  const { draft, now } = useWorkbench();
+  return (
+    <header className="lc-notebook-head">
+      <h1 className="lc-unseen">Notebook: {now.title}</h1>
+      <input
+        className="lc-notebook-title"
+        aria-label="Name of the notebook"
+        placeholder={untitled}
+        maxLength={120}
+        value={now.title === untitled ? "" : now.title}
+        onChange={({ currentTarget }) => draft.rename(currentTarget.value)}
+      />
+      <div className="lc-bar">
+        <Menu
+          text="File"
+          label="File"
+          items={[
+            { label: "New, or open another", onChoose: () => void (location.hash = "") },
+            { label: "Import a file", onChoose: onImport },
+            ...Object.entries(formats).map(([format, label]) => ({
+              label,
+              onChoose: () => onExport(format as ExportFormat),
+            })),
+          ]}
+        />
+        {(["undo", "redo"] as const).map((way) => (
+          <button
+            key={way}
+            type="button"
+            className="lc-button"
+            aria-disabled={now[`${way}s`].length === 0}
+            onClick={() => structure.travel(way, true)}
+          >
+            {way === "undo" ? "Undo" : "Redo"}
+          </button>
+        ))}
+        <RunAll />
+        <button
+          type="button"
+          className="lc-button"
+          aria-haspopup="dialog"
+          onClick={onShare}
+          onFocus={session.savedWork.save}
+        >
+          Share
+        </button>
+        <span className="lc-standing">{status}</span>
+      </div>
+      <p className="lc-notebook-help">
+        <a href={pageAddress("docs/")} target="_blank">
+          Guides and API reference
+        </a>
+        <Shortcuts />
+      </p>
+    </header>
+  );
+}
+
+export function RunAll() {
+  const { session } = useNotebook();
+  if (session.lesson.cells.length < 2) return null;
+  return (
+    <button type="button" className="lc-button" onClick={() => void session.runAll()}>
+      Run all
+    </button>
+  );
+}

@@ -1,0 +1,87 @@
+import type { PictureFaults } from "@lightcone/lessons/notebook";
+import { useEffect, useMemo, useState, type ContextType, type ReactNode } from "react";
+import { KeptFaultsContext } from "../diagram/context.ts";
+import { openDoors } from "../doors/doors.ts";
+import { NotebookContext, type CellWords, type NotebookParts } from "../notebook/context.ts";
+import type { Urls } from "../notebook/lesson.ts";
+import { projectOf, runnerParts } from "../notebook/open-notebook.ts";
+import { shownOutput } from "../notebook/shown-output.ts";
+import { announcement, oldOutputText, statusOf } from "../notebook/words.ts";
+import { createSourceView, SourceHost } from "../sources/source-view.tsx";
+import { hasSameFaults } from "./comparison.ts";
+import type { DraftStore } from "./draft-store.ts";
+import { createOwnSession, type OwnSessionParts } from "./own-session.ts";
+import { WorkbenchContext, type Workbench } from "./workbench.ts";
+
+export type WorkbenchProviderProps = Omit<Workbench, "replayed"> &
+  Pick<OwnSessionParts, "save" | "everything"> & { readonly urls: Urls; readonly children: ReactNode };
+
+/** Runs one notebook. Another notebook needs another `key`. */
+export function WorkbenchProvider(props: WorkbenchProviderProps) {
+  const { draft, urls, save, everything, release, shared, shareCell, children } = props;
+  const [parts] = useState((): NotebookParts => {
+    const [doors, sources] = [openDoors(urls.doors), createSourceView()];
+    const session = createOwnSession(draft, { ...runnerParts(urls, doors), save, everything });
+    return { session, sources, project: projectOf(session, doors, sources), about, isAlive: true };
+  });
+  useEffect(() => parts.session.attach(), [parts]);
+  useEffect(scrollToAnchors, []);
+  const [replayed, setReplayed] = useState<readonly PictureFaults[]>([]);
+  const [keptFaults] = useState(() => faultsOf(draft, setReplayed));
+  const workbench = useMemo(
+    () => ({ draft, release, shared, replayed, shareCell }),
+    [draft, release, shared, replayed, shareCell],
+  );
+  return (
+    <NotebookContext value={parts}>
+      <WorkbenchContext value={workbench}>
+        <KeptFaultsContext value={keptFaults}>{children}</KeptFaultsContext>
+      </WorkbenchContext>
+      <SourceHost view={parts.sources} />
+    </NotebookContext>
+  );
+}
+
+/** A notebook has no recorded outputs, so a cell that has not run is not "edited". */
+const about: CellWords = {
+  ...{ announcement, oldOutputText, shownOutput },
+  statusOf: (state, id) =>
+    state.cells[id]!.run.phase === "none" ? { kind: "idle", text: "not run yet" } : statusOf(state, id, null),
+};
+
+type Replace = (change: (before: readonly PictureFaults[]) => readonly PictureFaults[]) => void;
+
+function faultsOf(
+  draft: DraftStore,
+  setReplayed: Replace,
+): NonNullable<ContextType<typeof KeptFaultsContext>> {
+  const get = (cell: string, picture: number) =>
+    draft.get().faults.find((kept) => kept.cell === cell && kept.picture === picture);
+  return {
+    get,
+    set(cell, picture, faults) {
+      setReplayed((before) => [
+        ...before.filter((each) => each.cell !== cell || each.picture !== picture),
+        ...(faults === null ? [] : [faults]),
+      ]);
+      // A replay of the saved faults does not change the notebook.
+      const kept = get(cell, picture);
+      const isReplay = kept && faults && kept.of === faults.of && hasSameFaults(kept, faults);
+      if (!isReplay) draft.setFaults(cell, picture, faults);
+    },
+  };
+}
+
+/** The part of the address after `#` names the notebook, so a link to a place in the page must leave it alone. */
+function scrollToAnchors(): () => void {
+  const follow = (event: MouseEvent) => {
+    const href = event.target instanceof Element ? event.target.closest("a")?.getAttribute("href") : null;
+    const place = href?.startsWith("#") ? document.getElementById(href.slice(1)) : null;
+    if (place === null) return;
+    event.preventDefault();
+    place.scrollIntoView();
+    (place.matches("[tabindex]") ? place : place.querySelector("button"))?.focus({ preventScroll: true });
+  };
+  document.addEventListener("click", follow);
+  return () => document.removeEventListener("click", follow);
+}

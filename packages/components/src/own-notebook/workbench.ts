@@ -1,0 +1,24 @@
+/** What the components of the notebook page share, beyond the parts that lessons have too. */
+import type { PictureFaults, SharedNotebook } from "@lightcone/lessons/notebook";
+import { createContext, useContext, useSyncExternalStore } from "react";
+import type { Draft, DraftStore } from "./draft-store.ts";
+
+export type Workbench = {
+  readonly draft: DraftStore;
+  /** The release of this page. */
+  readonly release: string;
+  /** What the link contained; null if the notebook did not come from a link in this visit. */
+  readonly shared: SharedNotebook | null;
+  /** The faults that pictures have shown in this visit, with today's fingerprints. */
+  readonly replayed: readonly PictureFaults[];
+  /** Opens the link for one cell with its dependencies. Null in an embed, where readers only edit and run. */
+  readonly shareCell: ((cell: string) => void) | null;
+};
+
+export const WorkbenchContext = createContext<Workbench | null>(null);
+
+export function useWorkbench(): Workbench & { readonly now: Draft } {
+  const workbench = useContext(WorkbenchContext)!;
+  const { subscribe, get } = workbench.draft;
+  return { ...workbench, now: useSyncExternalStore(subscribe, get, get) };
+}
