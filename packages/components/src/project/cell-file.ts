@@ -1,4 +1,5 @@
 import { parseCell, type Declaration, type NotebookCell } from "@lightcone/notebook";
+import { seedCall } from "./seeded-random.ts";
 
 export type ProjectCell = {
   readonly id: string;
@@ -6,14 +7,16 @@ export type ProjectCell = {
   readonly source: string;
   /** The lesson's own code, if the reader may have changed the cell. */
   readonly original?: string | undefined;
+  /** The seed of `Math.random` in this cell. Without it, the cell gets Node's own random numbers. */
+  readonly seed?: number | undefined;
 };
 
 /**
  * Makes a file from a cell: it imports the names that other cells define, shows its last expression and exports its
  * own names. A cell with a syntax error stays as it is.
  */
-export function cellFile({ id, title, source }: ProjectCell, cells: readonly NotebookCell[]): string {
-  const heading = title === null ? "" : `// ${title}\n`;
+export function cellFile({ id, title, source, seed }: ProjectCell, cells: readonly NotebookCell[]): string {
+  const heading = title === null ? "" : `${commentOf(title)}\n`;
   const parsed = parseCell(source);
   if (!parsed.ok) return `${heading}${source}\n`;
   const { declares, imports, references, lastExpression } = parsed.cell;
@@ -34,9 +37,14 @@ export function cellFile({ id, title, source }: ProjectCell, cells: readonly Not
   const body = shown(source, lastExpression, isOwn("show") ? "_show" : "show");
   if (usesShow || body !== source)
     lines.unshift(`import { show${isOwn("show") ? " as _show" : ""} } from "../lightcone/show.ts";\n`);
+  if (seed !== undefined)
+    lines.push(`import { _seedRandom } from "../lightcone/random.ts";\n${seedCall(id, seed)}\n`);
   const head = lines.join("");
   return `${heading}${head}${head === "" ? "" : "\n"}${body}\n\n${exportsOf(declares)}`;
 }
+
+/** A text as a comment of one line. */
+export const commentOf = (text: string): string => `// ${text.replace(/[\n\r\u2028\u2029]+/g, " ")}`;
 
 const named =
   (name: string) =>

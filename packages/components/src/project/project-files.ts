@@ -2,8 +2,10 @@ import { inputNameOf, notebook } from "@lightcone/notebook";
 import { strToU8, zipSync } from "fflate";
 import { cellFile, type ProjectCell } from "./cell-file.ts";
 import { courseModules } from "./course-modules.ts";
+import { seededRandom } from "./seeded-random.ts";
 import {
   aboutModules,
+  denoFile,
   license,
   mainFile,
   manifestFile,
@@ -15,6 +17,8 @@ import {
 
 export type ProjectLesson = {
   readonly slug: string;
+  /** The word for it in the README. The default is "lesson". */
+  readonly kind?: "lesson" | "notebook";
   /** Its inputs, which have no run of their own, and its cells. */
   readonly cells: readonly ProjectCell[];
 };
@@ -33,27 +37,32 @@ export function projectFiles(
   const ids = lesson.cells.map(({ id }) => id).filter((id) => inputNameOf(id) === null);
   const sources = Object.entries(doors).filter(([path]) => path.startsWith(packages));
   const own = courseModules(doors);
+  const library = sources.map(([path, text]) => [`lightcone/${path.slice(packages.length)}`, text] as const);
+  const isSeeded = lesson.cells.some(({ seed }) => seed !== undefined);
   return {
-    "README.md": readmeFile(lesson.slug, ids) + (Object.keys(own.files).length > 0 ? aboutModules : ""),
+    "README.md":
+      readmeFile(lesson.slug, ids, lesson.kind ?? "lesson") +
+      (Object.keys(own.files).length > 0 ? aboutModules : ""),
     LICENSE: license,
     "package.json": manifestFile(lesson.slug, own.dependencies),
     "tsconfig.json": tsconfigFile,
+    "deno.json": denoFile([...library.map(([path]) => path), ...Object.keys(own.files)], own.dependencies),
     "main.ts": mainFile(ids),
     ...Object.fromEntries(lesson.cells.map((cell) => [`cells/${cell.id}.ts`, cellFile(cell, cells)])),
     ...own.files,
     "lightcone/show.ts": showFile,
     "lightcone/console.d.ts": consoleFile,
-    ...Object.fromEntries(
-      sources.map(([path, source]) => [`lightcone/${path.slice(packages.length)}`, source]),
-    ),
+    ...(isSeeded && { "lightcone/random.ts": `export ${seededRandom}` }),
+    ...Object.fromEntries(library),
   };
 }
 
 /** The project as a zip, whose files are in a folder with the lesson's name. */
-export function projectZip(
-  lesson: ProjectLesson,
-  doors: Readonly<Record<string, string>>,
-): Uint8Array<ArrayBuffer> {
-  const files = Object.entries(projectFiles(lesson, doors));
-  return zipSync(Object.fromEntries(files.map(([path, text]) => [`${lesson.slug}/${path}`, strToU8(text)])));
+export const projectZip = (lesson: ProjectLesson, doors: Readonly<Record<string, string>>) =>
+  zipOf(lesson.slug, projectFiles(lesson, doors));
+
+/** A zip with one folder that contains these files. */
+export function zipOf(folder: string, files: Readonly<Record<string, string>>): Uint8Array<ArrayBuffer> {
+  const entries = Object.entries(files).map(([path, text]) => [`${folder}/${path}`, strToU8(text)] as const);
+  return zipSync(Object.fromEntries(entries));
 }

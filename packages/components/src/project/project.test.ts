@@ -146,7 +146,7 @@ describe("the file of a cell", () => {
       "// Longest delay\nconst delta: number = 80;\n\nexport { delta };\n",
     );
     expect(files["cells/wait.ts"]).toContain('import { delta } from "./input.delta.ts";\n');
-    expect(files["main.ts"]).toContain('const cells = ["wait"];');
+    expect(files["main.ts"]).toContain('const cells: string[] = ["wait"];');
   });
 
   test("imports the lesson's definition, not one that the reader made for a single cell", () => {

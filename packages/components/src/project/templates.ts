@@ -49,9 +49,21 @@ export const tsconfigFile = json({
   include: ["main.ts", "cells", "lightcone/*.ts"],
 });
 
+/** Deno has no patterns for names, so its map lists each entry point and each module of the course among these paths. */
+export function denoFile(paths: readonly string[], dependencies: Readonly<Record<string, string>>): string {
+  const entries = paths.flatMap((path) => {
+    const entryPoint = /^(lightcone\/(?!.*\/src\/).+)\/index\.ts$/.exec(path)?.[1];
+    const module = /^modules\/([\w-]+)\.ts$/.exec(path)?.[1];
+    const names = entryPoint ? [entryPoint, `@${entryPoint}`] : module ? [`course/${module}`] : [];
+    return names.map((name) => [name, `./${path}`]);
+  });
+  const packages = Object.entries(dependencies).map(([name, version]) => [name, `npm:${name}@${version}`]);
+  return json({ imports: Object.fromEntries([...entries, ...packages]) });
+}
+
 /** Runs the cells in order. A cell that another one imported is not evaluated again. */
-export const mainFile = (ids: readonly string[]) => `// Runs the cells of the lesson in order.
-const cells = ${JSON.stringify(ids)};
+export const mainFile = (ids: readonly string[]) => `// Runs the cells in order.
+const cells: string[] = ${JSON.stringify(ids)};
 const failed: string[] = [];
 
 for (const cell of cells) {
@@ -94,9 +106,14 @@ function printRun(run: Run): void {
 }
 `;
 
-export const readmeFile = (slug: string, ids: readonly string[]) => `# ${slug}
+const aboutRandom = {
+  lesson: `\`Math.random\` and \`Date\` are Node's own, so code that uses them gives other values in every run.`,
+  notebook: `\`Date\` is Node's own. \`Math.random\` draws from the seed of the cell, as on the page.`,
+};
 
-This project contains a lesson: the code of its cells, with your changes, and the packages that they use.
+export const readmeFile = (slug: string, ids: readonly string[], kind: "lesson" | "notebook") => `# ${slug}
+
+This project contains a ${kind}: the code of its cells, with your changes, and the packages that they use.
 
     npm install
     npm start        # runs all cells in order
@@ -107,28 +124,29 @@ cells without installing, use \`npx tsx main.ts\`.
 
 | path              | content                                                  |
 | ----------------- | -------------------------------------------------------- |
-| \`cells/\`        | one file for each cell and each input of the lesson      |
+| \`cells/\`        | one file for each cell and each input                    |
 | \`main.ts\`       | runs the cells                                           |
 | \`lightcone/\`    | the source of the packages, and \`show\`, which prints   |
 | \`tsconfig.json\` | maps names such as \`lightcone/simulation\` to that source |
+| \`deno.json\`     | does the same for Deno and its Jupyter kernel            |
 
 The cells, in order: ${ids.join(", ")}.
 
 On the page, all cells share their names. Here, each cell is a module. Its file imports the names that it uses from other
 cells and exports the names that it declares. If its last line is a value, the file passes that value to \`show\`. If two
-cells define the same name, the others use the lesson's definition, or else the first one.
+cells define the same name, the others use ${kind === "lesson" ? "the lesson's definition, or else " : ""}the first one.
 
 Some things differ from the page:
 
 - \`show\` prints a run as text. There are no pictures.
 - No budget stops a long run: press Ctrl+C.
-- \`Math.random\` and \`Date\` are Node's own, so code that uses them gives other values in every run. Simulations use
+- ${aboutRandom[kind]} Simulations use
   their own seeds and give the same runs as on the page, down to the fingerprint.
 - Values that one cell passes to another are not frozen.
 - If a cell fails, the others still run, except those that use its names. Some lessons have cells that fail on purpose or
   contain a type error on purpose.
 
-Lightcone's packages are under the MIT license, see LICENSE. For the cells, see the page "Licenses" of the course.
+Lightcone's packages are under the MIT license, see LICENSE. For cells from the course, see its page "Licenses".
 `;
 
 export const aboutModules = `

@@ -1,0 +1,15 @@
+import { limits, looseBlocks, readNotebook, type Block } from "@lightcone/lessons/notebook";
+import type { Head, Report } from "./draft.ts";
+import { withoutPictureData } from "./drafts-of.ts";
+import { tooLong } from "./refusal.ts";
+
+export type Reading = { readonly head: Partial<Head>; readonly blocks: readonly Block[] };
+
+/** Reads the file of a notebook exactly. Of a lesson that is not one, it keeps what a notebook allows. */
+export function readLesson(text: string, report: Report): Reading {
+  const strict = readNotebook(text, "notebook.mdx");
+  if (!strict.ok && withoutPictureData(text).length > limits.characters) throw tooLong();
+  const { blocks, leftOut, ...head } = strict.ok ? { ...strict.value, leftOut: [] } : looseBlocks(text);
+  leftOut.forEach(report);
+  return { head, blocks };
+}

@@ -1,0 +1,84 @@
+/** Reads Markdown whose code blocks are cells: plain files, those of Srcbook and Jupytext, and our own export. */
+import { isScript, type Report, type Section } from "./draft.ts";
+import { noteIn, type Note } from "./note.ts";
+import { refuseMany } from "./refusal.ts";
+
+/** The lines of a code block at the left margin, or one other line. */
+type Item = { readonly text: string; readonly info?: string; readonly code?: string };
+
+function* itemsOf(text: string): Generator<Item> {
+  const lines = text.split("\n");
+  for (let at = 0; at < lines.length; at += 1) {
+    const [, indent, marker, info = ""] =
+      /^([ \t]*(?:(?:[-*+]|\d+[.)]) +)?)(`{3,}(?!.*`)|~{3,})(.*)/.exec(lines[at]!.slice(0, 500)) ?? [];
+    if (marker === undefined) {
+      yield { text: lines[at]! };
+      continue;
+    }
+    const first = at;
+    const closes = (line: string) => line.trim().startsWith(marker) && /^(?:`+|~+)$/.test(line.trim());
+    for (at += 1; at < lines.length && !closes(lines[at]!);) at += 1;
+    const code = lines.slice(first + 1, at).join("\n");
+    yield { text: lines.slice(first, at + 1).join("\n"), ...(indent === "" && { info, code }) };
+  }
+}
+
+/** `ts`, `{ts}`, `typescript title="a"` and MyST's `{code-cell} typescript` all name a language. */
+const languageOf = (info: string) => /^\s*(?:\{code-cell\}\s*|\{\.?)?([\w-]*)/.exec(info)![1]!.toLowerCase();
+
+/** Whether a text has a cell in the syntax of a lesson. */
+export function hasLessonCell(text: string): boolean {
+  if (!/^(?:```|~~~).{0,20}\bcell\b/m.test(text)) return false;
+  for (const { info = "" } of itemsOf(text)) if (/^\s*ts\s+cell\b/.test(info)) return true;
+  return false;
+}
+
+const srcbookMark = /^\s*<!--\s*srcbook:.*\n?/;
+
+export function readMarkdown(whole: string, report: Report): readonly Section[] {
+  const isSrcbook = srcbookMark.test(whole);
+  const sections: Section[] = [];
+  let lines: string[] = [];
+  let note: Note | undefined;
+  const add = (section: Section) => refuseMany(sections.push(section));
+  const endText = () => {
+    const source = lines.join("\n").replace(/^\n+/, "").trimEnd();
+    const isOfCode = note?.cell !== undefined || note?.input !== undefined;
+    if (source !== "" || note?.head) add({ language: "markdown", source, note: isOfCode ? undefined : note });
+    lines = [];
+    if (!isOfCode) note = undefined;
+  };
+  for (const { text, info, code } of itemsOf(whole.replace(srcbookMark, ""))) {
+    const next = noteIn(text);
+    if (next !== null) {
+      endText();
+      note = next;
+      continue;
+    }
+    const language = info === undefined ? "" : languageOf(info);
+    const file = isSrcbook && info !== undefined ? fileBefore(lines) : undefined;
+    // In our export, the listings of a text block are not cells.
+    const isListing = note?.added !== undefined || /```|~~~/.test(note?.text ?? "");
+    if (code === undefined || (isSrcbook ? file === undefined : isListing || !isScript(language))) {
+      if (!isSrcbook && /^(?:py|python|r|julia)$/.test(language) && !isListing)
+        report(`Code in \`${language}\` is now a listing in the text, because cells run only TypeScript.`);
+      lines.push(text);
+      continue;
+    }
+    endText();
+    if (file === "package.json")
+      report("`package.json` was left out, because cells cannot use npm packages.");
+    else add({ language, source: code, note, file });
+    note = undefined;
+  }
+  endText();
+  return sections;
+}
+
+/** In Srcbook, a cell is a code block after a heading with its file name. This function removes the heading from the lines. */
+function fileBefore(lines: string[]): string | undefined {
+  const place = lines.findLastIndex((line) => line.trim() !== "");
+  const file = /^###### +(\S+)\s*$/.exec(lines[place] ?? "")?.[1];
+  if (file !== undefined) lines.length = place;
+  return file;
+}

@@ -1,0 +1,40 @@
+import { freshNames, namesOf, renamed, someEffort } from "./top-names.ts";
+
+export type Separated = {
+  readonly source: string;
+  /** The new names by the old ones. */
+  readonly renamed: Readonly<Record<string, string>>;
+};
+
+/**
+ * On the page, imports and names like `_x` belong to one cell. In Jupyter, all cells share them, so a later cell would change
+ * what the functions of an earlier one use. This function renames those that would collide.
+ */
+export function separateNames(sources: readonly string[]): readonly Separated[] {
+  const effort = someEffort();
+  const fresh = freshNames(sources);
+  const cells = sources.map((source) => namesOf(source, effort));
+  const shared = cells.flatMap((cell) => cell?.declares ?? []).filter(({ name }) => !name.startsWith("_"));
+  /** What each name means in Jupyter. */
+  const meanings = new Map(shared.map(({ name }) => [name, "shared"]));
+  return sources.map((original, place) => {
+    const { declares = [], imports = [] } = cells[place] ?? {};
+    const own = [
+      ...declares.filter(({ name }) => name.startsWith("_")).map(({ name }) => [name, `${place}`] as const),
+      ...imports.flatMap(({ module, names }) =>
+        names.map(({ local, imported }) => [local, `${imported} from ${module.replace(/^@/, "")}`] as const),
+      ),
+    ];
+    let source = original;
+    const changes: (readonly [string, string])[] = [];
+    for (const [name, meaning] of own) {
+      if (!meanings.has(name)) meanings.set(name, meaning);
+      if (meanings.get(name) === meaning) continue;
+      const other = fresh(name);
+      const changed = renamed(source, name, other, effort);
+      if (changed !== null) changes.push([name, other]);
+      source = changed ?? source;
+    }
+    return { source, renamed: Object.fromEntries(changes) };
+  });
+}

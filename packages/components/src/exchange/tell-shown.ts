@@ -1,0 +1,135 @@
+/** The pictures of the page as Markdown and SVG. */
+import {
+  chartSentence,
+  chartTable,
+  describeCall,
+  draw,
+  grouped,
+  historyDiagram,
+  historyTable,
+  layOut,
+  loopSentence,
+  readChart,
+  readExecution,
+  readExploration,
+  readShownHistory,
+  readSweep,
+  standaloneChartSvg,
+  standaloneHistorySvg,
+  standaloneSvg,
+  sweepReport,
+  table,
+  tellExploration,
+  tellSteps,
+} from "@lightcone/diagrams";
+import type { Shown } from "../result.ts";
+import { escaped, tableOf, type Table } from "./markdown-syntax.ts";
+
+/** Markdown, or a picture with a sentence that describes it. */
+export type Told = string | { readonly text: string; readonly svg: string };
+
+/** A longer run or history is too dense for a picture without zoom, so it becomes a table. */
+const mostDrawnEvents = 500;
+const mostRows = 40;
+
+const tellers: Readonly<Record<string, (data: unknown) => readonly Told[] | null>> = {
+  chart: tellChart,
+  execution: tellExecution,
+  exploration: tellSearch,
+  history: tellHistory,
+  sweep: tellSweep,
+  table: tellTable,
+};
+
+export function tellShown({ type, data }: Shown): readonly Told[] {
+  const cannot = ["This file cannot show this result. Run the cell in Lightcone to see it."];
+  try {
+    return (Object.hasOwn(tellers, type) ? tellers[type]!(data) : null) ?? cannot;
+  } catch {
+    return cannot; // a cell can show data that has the right form and is still invalid
+  }
+}
+
+const listOf = (items: readonly string[]): string[] =>
+  items.length === 0 ? [] : [items.map((item) => `- ${escaped(item)}`).join("\n")];
+
+const firstRows = ({ columns, rows }: Table, count: number): string[] => [
+  tableOf({ columns, rows: rows.slice(0, mostRows) }),
+  ...(count > mostRows ? [`The table has the first ${mostRows} of ${grouped(count)} rows.`] : []),
+];
+
+function tellExecution(data: unknown): Told[] | null {
+  const execution = readExecution(data);
+  if (execution === null) return null;
+  const { summary } = draw(layOut(execution, { orientation: "horizontal", width: 960 }), { most: 0 });
+  const violated = [...new Set(execution.violations.map(({ property }) => `Violated: ${property}`))];
+  const facts = listOf([...violated.slice(0, mostRows), `Fingerprint: ${execution.fingerprint}`]);
+  const { length } = execution.events;
+  if (length <= mostDrawnEvents) return [{ text: summary, svg: standaloneSvg(execution) }, ...facts];
+  const { columns, rows } = table(execution, { count: mostRows });
+  return [
+    escaped(summary),
+    ...firstRows({ columns, rows: rows.map(({ cells }) => cells) }, length),
+    ...facts,
+  ];
+}
+
+function tellSearch(data: unknown): Told[] | null {
+  const exploration = readExploration(data);
+  if (exploration === null) return null;
+  const { mark, headline, checked, facts, gaps } = tellExploration(exploration);
+  const told = [
+    `**${mark}** ${escaped(headline)}`,
+    ...listOf([checked, ...facts.map(({ name, value }) => `${name}: ${value}`), ...gaps]),
+  ];
+  if (exploration.verdict.kind !== "illegal") return told;
+  const { counterexample } = exploration.verdict;
+  const rows = tellSteps(counterexample).map(({ step, label, fields }) => [
+    String(step),
+    label,
+    fields.map(({ name, after }) => `${name}: ${after ?? "gone"}`).join("; "),
+  ]);
+  const loop = loopSentence(counterexample);
+  return [
+    ...told,
+    ...firstRows({ columns: ["Step", "What happened", "State"], rows }, rows.length),
+    ...(loop === null ? [] : [loop]),
+    ...(tellExecution(counterexample.execution) ?? []),
+  ];
+}
+
+function tellHistory(data: unknown): Told[] | null {
+  const shown = readShownHistory(data);
+  if (shown === null) return null;
+  const { history, verdict } = shown;
+  const { summary } = historyDiagram(history, verdict);
+  const { columns, rows } = historyTable(history, verdict, describeCall);
+  return [
+    history.length <= mostDrawnEvents
+      ? { text: summary, svg: standaloneHistorySvg(history, verdict) }
+      : escaped(summary),
+    ...firstRows({ columns, rows: rows.map(({ cells }) => cells) }, rows.length),
+  ];
+}
+
+function tellSweep(data: unknown): Told[] | null {
+  const sweep = readSweep(data);
+  if (sweep === null) return null;
+  const { headline, shares, measures } = sweepReport(sweep);
+  return [escaped(headline), ...listOf([...shares, ...measures].map(({ sentence }) => sentence))];
+}
+
+function tellTable(data: unknown): Told[] {
+  type Line = readonly (string | number | { readonly text: string })[];
+  const { columns, rows } = data as { readonly columns: Line; readonly rows: readonly Line[] };
+  const texts = (line: Line) => line.map((cell) => String(typeof cell === "object" ? cell.text : cell));
+  return [tableOf({ columns: texts(columns), rows: rows.map(texts) })];
+}
+
+function tellChart(data: unknown): Told[] {
+  const chart = readChart(data);
+  if ("mistake" in chart) return [escaped(chart.mistake)];
+  const { note, ...rows } = chartTable(chart, mostRows);
+  const picture = { text: chartSentence(chart), svg: standaloneChartSvg(chart) };
+  return [picture, tableOf(rows), ...(note === null ? [] : [note])];
+}

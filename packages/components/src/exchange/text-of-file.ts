@@ -1,0 +1,34 @@
+import { Refusal } from "./refusal.ts";
+
+/**
+ * The text of a file, without a byte order mark and with `\n` at the end of each line. A lesson's check stops at every doubtful
+ * character, but an import goes on and reports its guess, because the reader can correct the text afterwards.
+ */
+export function textOfFile(bytes: Uint8Array, report: (sentence: string) => void): string {
+  const encoding = encodingOf(bytes);
+  let text = new TextDecoder(encoding).decode(bytes);
+  if (text.includes("\0") || text.startsWith("%PDF-"))
+    throw new Refusal("is neither text nor a zip. Choose a notebook, a Markdown file or a TypeScript file.");
+  if (encoding === "utf-8" && text.includes("\uFFFD") && !isUtf8(bytes)) {
+    text = new TextDecoder("windows-1252").decode(bytes);
+    report(
+      "The file is not in UTF-8, so it was read as Windows-1252. If letters look wrong, save it as UTF-8 and import it again.",
+    );
+  }
+  return text.replace(/^\uFEFF+/, "").replace(/\r\r?\n|\r/g, "\n");
+}
+
+/** Only UTF-16 has a zero byte beside each Latin letter. */
+function encodingOf([first, second]: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
+  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return "utf-16le";
+  return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0) ? "utf-16be" : "utf-8";
+}
+
+function isUtf8(bytes: Uint8Array): boolean {
+  try {
+    new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+    return true;
+  } catch {
+    return false;
+  }
+}

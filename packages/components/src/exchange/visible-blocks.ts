@@ -1,0 +1,59 @@
+/** Blocks as Jupyter and Markdown viewers can show them, each with the note that restores it. */
+import { writeBlock, type Block, type NotebookDocument } from "@lightcone/lessons/notebook";
+import { inputCell } from "@lightcone/notebook";
+import { commentOf } from "../project/cell-file.ts";
+import type { Head } from "./draft.ts";
+import { escaped } from "./markdown-syntax.ts";
+import type { Note } from "./note.ts";
+
+export type Visible = { readonly source: string; readonly note: Note };
+
+export function visibleHead({ title, summary, objectives }: NotebookDocument): Visible {
+  const head: Head = { title, ...(summary !== undefined && { summary }), ...(objectives && { objectives }) };
+  return { source: `# ${escaped(title) || "Notebook"}`, note: { head } };
+}
+
+export function visibleBlock(block: Block): Visible {
+  if (block.kind === "code") {
+    const { source, ...cell } = block;
+    return { source, note: { cell } };
+  }
+  if (block.kind === "input") {
+    const { input } = block;
+    const unit = input.kind === "slider" && input.unit !== null ? ` (${input.unit})` : "";
+    return { source: `${inputCell(input).source} ${commentOf(input.label + unit)}`, note: { input } };
+  }
+  const source = withoutElements(writeBlock(block));
+  return { source, note: source === block.source && !/```|~~~/.test(source) ? {} : { text: block.source } };
+}
+
+/** The words that introduce the content of each element. */
+const leads: Readonly<Record<string, string>> = {
+  Sidenote: "Note",
+  Misconception: "A common mistake",
+  Question: "Question",
+  Experiment: "Experiment",
+  Finding: "Finding",
+  Takeaways: "Takeaways",
+  Figure: "Figure",
+};
+
+/** Code and escapes, which stay as they are, or else a tag. */
+const codeOrTag = new RegExp(
+  `(\`+|~{3,})[^]*?\\1|\\\\.|<(/?)(${Object.keys(leads).join("|")})(\\s(?:"[^"]*"|'[^']*'|[^<>"'])*)?>`,
+  "g",
+);
+
+/** Other tools would hide our elements together with their attributes, so these become words. */
+function withoutElements(text: string): string {
+  const replace = (whole: string, _: unknown, slash: string, name?: string, attributes = "") => {
+    if (name === undefined) return whole;
+    if (name === "Sidenote") return slash ? ")" : `(${leads[name]}: `;
+    if (slash) return "";
+    const [, double, single] = /\s(?:ask|wrong|caption)=\{?(?:"([^"]*)"|'([^']*)')/.exec(attributes) ?? [];
+    const words = escaped(double ?? single ?? "");
+    return words === "" ? `**${leads[name]}:** ` : `**${leads[name]}:** ${words}\n\n`;
+  };
+  const tight = text.replace(/^<Sidenote>\n+([^`]*?)\n+<\/Sidenote>$/gm, "**Note:** $1");
+  return tight.replace(codeOrTag, replace).trimEnd();
+}

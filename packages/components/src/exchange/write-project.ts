@@ -1,0 +1,47 @@
+/** A notebook as a Node project that contains the library. */
+import { writeNotebook, type NotebookDocument } from "@lightcone/lessons/notebook";
+import type { Doors, Sources } from "../doors/doors.ts";
+import type { ProjectCell } from "../project/cell-file.ts";
+import { projectFiles, zipOf } from "../project/project-files.ts";
+import { packageName } from "./file-name.ts";
+import { hashOfText } from "./note.ts";
+import { hashesPath, notebookPath } from "./project-paths.ts";
+import { codeOf, runOrder } from "./run-order.ts";
+
+const aboutNotebook = `
+## Back to Lightcone
+
+\`${notebookPath}\` is the notebook with its text. To take changes back, pack this folder as a zip, without \`node_modules\`, and
+open the zip on the page \`/notebook/\`. Lightcone reads \`${notebookPath}\` and the files in \`cells/\`, and nothing else.
+`;
+
+export async function writeProject(notebook: NotebookDocument, doors: Doors): Promise<Uint8Array> {
+  const seeds = new Map(runOrder(notebook.blocks).map(({ place, seed }) => [place, seed]));
+  const cells = notebook.blocks.flatMap((block, place): ProjectCell[] => {
+    if (block.kind === "text") return [];
+    const title = block.kind === "code" ? block.title : block.input.label;
+    return [{ ...codeOf(block), title, seed: seeds.get(place) }];
+  });
+  const slug = packageName(notebook.title);
+  const files = projectFiles({ slug, kind: "notebook", cells }, await librarySources(cells, doors));
+  const hashes = cells.map(({ id, source }) => [
+    id,
+    [hashOfText(files[`cells/${id}.ts`]!), hashOfText(source)],
+  ]);
+  return zipOf(slug, {
+    ...files,
+    "README.md": files["README.md"] + aboutNotebook,
+    [notebookPath]: writeNotebook(notebook),
+    [hashesPath]: `${JSON.stringify(Object.fromEntries(hashes))}\n`,
+  });
+}
+
+async function librarySources(cells: readonly ProjectCell[], doors: Doors): Promise<Sources> {
+  try {
+    return Object.assign({}, ...(await Promise.all([doors.allSources(), doors.sourcesOf(cells)]))) as Sources;
+  } catch (cause) {
+    throw new Error("The library for the project could not be loaded. Check your connection and try again.", {
+      cause,
+    });
+  }
+}
