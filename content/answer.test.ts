@@ -5,6 +5,7 @@ import {
   drop,
   effects,
   type Edit,
+  executionOf,
   isolate,
   readExecution,
   restart,
@@ -102,7 +103,35 @@ describe("a run that the reader edits", () => {
     const question = { kind: "fork", edits: [], without: [] };
     expect(answer(run, question, meter)).not.toBeNull();
     expect(answer([1], question, meter)).toBeNull();
-    for (const other of [null, 7, {}, { ...question, kind: "x" }, { ...question, edits: [{ at: 1 }] }])
+    for (const other of [null, 7, {}, { ...question, kind: "x" }, { ...question, kind: "seeds" }])
       expect(answer(run, other, meter)).toBeNull();
+    expect(answer(executionOf(run), question, meter)).toMatchObject({
+      data: { message: expect.stringContaining("cannot run again") },
+    });
+  });
+
+  const good = { at: first, edit: crash("C", { afterEvents: first + 1 }) };
+  it.each([
+    null,
+    { at: 1 },
+    { ...good, at: -1 },
+    { at: 1, edit: { kind: "crash", node: "C" } },
+    { at: 1, edit: { ...good.edit, on: null } },
+    { at: 1, edit: { ...good.edit, node: ["C"] } },
+    { at: 1, edit: { ...good.edit, nth: 1 } },
+    { at: 1, edit: { kind: "input", workload: { clients: 1e9 } } },
+    { at: 1, edit: { kind: "constructor" } },
+  ])("refuses the malformed edit %j with a sentence", (entry) => {
+    expect(ask([good, entry as never], everything)!.data).toEqual({
+      message: expect.stringMatching(/^Fault 2 is not one that a picture can add\./),
+      assumption: null,
+    });
+  });
+
+  it("refuses unknown assumptions and too many edits", () => {
+    expect(ask([good], ["time passes"])!.data).toMatchObject({ message: expect.stringMatching(/not know/) });
+    expect(ask(Array.from({ length: 101 }, () => good))!.data).toMatchObject({
+      message: expect.stringMatching(/at most 100 /),
+    });
   });
 });

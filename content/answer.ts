@@ -1,4 +1,4 @@
-/** Answers questions of the page about a run that a cell has shown: how would it continue after an edit? `@lightcone/diagrams` defines the formats. */
+/** Answers questions of the page about a run that a cell has shown: how would it continue after an edit, or with other seeds? `@lightcone/diagrams` defines the formats. */
 import {
   compare,
   crashRecovery,
@@ -9,36 +9,55 @@ import {
   Run,
   type SystemModel,
 } from "@lightcone/simulation";
+import { continued, type Prefix, violates } from "@lightcone/simulation/continuation";
 import { present } from "./present.ts";
 
-/** An assumption of the model that the reader can drop, to see why it matters. */
-type Assumption = "nodes stay up" | "messages arrive" | "messages arrive once";
+/** The assumptions of the model that the reader can drop, to see why they matter. */
+const assumptions = ["nodes stay up", "messages arrive", "messages arrive once"] as const;
+type Assumption = (typeof assumptions)[number];
 
 /** Each edit changes the run that results from the edits before it, and takes effect after the event `at`. */
-type ForkQuestion = {
-  readonly kind: "fork";
+type Changes = {
   readonly edits: readonly { readonly at: number; readonly edit: Edit }[];
   readonly without: readonly Assumption[];
 };
 
+/** `fork` asks for the changed run. `seeds` asks how many seeds violate a property after a prefix of the changed run. */
+type Question = Changes & ({ readonly kind: "fork" } | SeedsQuestion);
+type SeedsQuestion = Prefix & { readonly kind: "seeds"; readonly property: string };
+
 type Answer = { readonly type: string; readonly data: unknown };
 
-/** Answers a question about a value that `present` can draw. Null if it is not a valid question about a run. */
+/** Answers a question about a value that `present` draws as an execution. Null for other values and other questions. */
 export function answer(value: unknown, question: unknown, meter: Meter): Answer | null {
-  if (!(value instanceof Run) || !isFork(question)) return null;
+  if (!isQuestion(question)) return null;
+  if (!(value instanceof Run)) return present(value)?.type === "execution" ? refusal(noRun) : null;
+  const problem = problemIn(question);
+  if (problem !== null) return refusal(problem);
   try {
-    return { type: "fork", data: forked(value, question, meter) };
+    const model = weakened(value.options.model, question.without, value.nodes.length);
+    let end: Run = value;
+    for (const { at, edit } of question.edits) end = fork(end, { at, edits: [edit], model }, meter);
+    return question.kind === "fork"
+      ? { type: "fork", data: differences(value, end) }
+      : { type: "seeds", data: failingSeeds(end, question, meter) };
   } catch (cause) {
     if (!(cause instanceof Mistake)) throw cause;
-    const assumption = assumptionAgainst(question.edits.at(-1)?.edit, question.without);
-    return { type: "refused", data: { message: cause.message, assumption } };
+    return refusal(cause.message, assumptionAgainst(question.edits.at(-1)?.edit, question.without));
   }
 }
 
-function forked(run: Run, { edits, without }: ForkQuestion, meter: Meter): unknown {
-  const model = weakened(run.options.model, without, run.nodes.length);
-  const end = edits.reduce((before, { at, edit }) => fork(before, { at, edits: [edit], model }, meter), run);
+const noRun =
+  "This picture shows an execution that cannot run again. Show the result of simulate to change it or to try other seeds.";
+
+const refusal = (message: string, assumption: Assumption | null = null): Answer => ({
+  type: "refused",
+  data: { message, assumption },
+});
+
+function differences(run: Run, end: Run): unknown {
   const { common, onlyInA, onlyInB, changed, indistinguishableTo } = compare(run, end);
+  const [before, after] = [run.options.model, end.options.model];
   return {
     execution: present(end)!.data,
     common,
@@ -46,7 +65,44 @@ function forked(run: Run, { edits, without }: ForkQuestion, meter: Meter): unkno
     added: onlyInB,
     changed: { before: changed.map(({ a }) => a), after: changed.map(({ b }) => b) },
     indistinguishableTo,
+    weakening: {
+      failures: after.failures === before.failures ? null : after.failures,
+      loss: after.links.loss !== before.links.loss,
+      duplication: after.links.duplication !== before.links.duplication,
+    },
   };
+}
+
+/** The number of seeds to try, and the least number that gives an answer if the budget ends first. */
+const seeds = { most: 40, least: 10 };
+
+/** Counts the seeds that violate the property. A seed under which the protocol or a fault throws is not counted. */
+function failingSeeds(run: Run, { events, hasLaterFaults, property }: SeedsQuestion, meter: Meter) {
+  const count = { failed: 0, of: 0 };
+  let isUsedUp = false;
+  const watched: Meter = {
+    spend(spent) {
+      isUsedUp = true; // until the meter has accepted the events
+      meter.spend(spent);
+      isUsedUp = false;
+    },
+  };
+  for (let tried = 1; tried <= seeds.most; tried++) {
+    const seed = tried === run.options.seed ? 0 : tried;
+    try {
+      if (violates(continued(run, { events, hasLaterFaults, seed, property }, watched), property))
+        count.failed++;
+      count.of++;
+    } catch (cause) {
+      if (!isUsedUp) continue;
+      if (count.of < seeds.least) throw cause;
+      break;
+    }
+  }
+  if (count.of >= seeds.least) return count;
+  throw new Mistake(
+    `Only ${count.of} of ${seeds.most} other seeds run without an error. Run the cell with another seed to see the error.`,
+  );
 }
 
 /** The model without these assumptions. Everything else stays the same, including all random choices. */
@@ -79,16 +135,57 @@ function assumptionAgainst(edit: Edit | undefined, without: readonly Assumption[
   return assumption === null || without.includes(assumption) ? null : assumption;
 }
 
-/** Checks only the form of the question. The kernel checks the edits themselves, and explains why it rejects one. */
-const isFork = (question: unknown): question is ForkQuestion => {
-  const { kind, edits, without } = (question ?? {}) as Partial<ForkQuestion>;
-  return (
-    kind === "fork" &&
-    Array.isArray(without) &&
-    Array.isArray(edits) &&
-    edits.every((entry: unknown) => {
-      const { at, edit } = (entry ?? {}) as { at?: unknown; edit?: unknown };
-      return typeof at === "number" && typeof edit === "object" && edit !== null;
-    })
-  );
-};
+function isQuestion(question: unknown): question is Question {
+  const { kind, edits, without, events, property } = (question ?? {}) as Readonly<Record<string, unknown>>;
+  const isSeeds = kind === "seeds" && isCount(events) && isText(property);
+  return (kind === "fork" || isSeeds) && Array.isArray(edits) && Array.isArray(without);
+}
+
+/** The largest number of edits, because each one costs a whole run. */
+const mostEdits = 100;
+
+/** Checks the form of changes, which may come from a stranger's link. The kernel checks whether the model allows them. */
+function problemIn({ edits, without }: Changes): string | null {
+  const advice = "Discard the faults and add them again under “Break it”.";
+  if (edits.length > mostEdits)
+    return `A picture can have at most ${mostEdits} added faults, but this one has ${edits.length}. Write them as code.`;
+  if (!without.every((assumption) => assumptions.includes(assumption)))
+    return `The faults give up an assumption that this page does not know. ${advice}`;
+  const place = [...edits].findIndex((entry) => !isEntry(entry));
+  return place === -1 ? null : `Fault ${place + 1} is not one that a picture can add. ${advice}`;
+}
+
+type Check = (value: unknown) => boolean;
+
+const isText: Check = (value) => typeof value === "string";
+const isCount: Check = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
+const isTime: Check = (value) => Number.isFinite(value);
+const is =
+  (expected: unknown): Check =>
+  (value) =>
+    value === expected;
+
+/** Accepts a record with these fields and no others. */
+const exactly =
+  (fields: Readonly<Record<string, Check>>): Check =>
+  (value) =>
+    typeof value === "object" &&
+    value !== null &&
+    Object.keys(value).length === Object.keys(fields).length &&
+    Object.entries(fields).every(([key, check]) => check((value as Readonly<Record<string, unknown>>)[key]));
+
+const message = { from: isText, to: isText, nth: isCount };
+const on = exactly({ afterEvents: isCount });
+
+/** The faults that a picture offers. The page can write each of them as code. */
+const faults = [
+  exactly({ kind: is("drop"), ...message }),
+  exactly({ kind: is("duplicate"), ...message, againAfterMs: is(1) }),
+  exactly({ kind: is("delay"), ...message, forMs: isTime }),
+  exactly({ kind: is("crash"), node: isText, on, disk: is("any") }),
+  exactly({ kind: is("restart"), node: isText, on }),
+  exactly({ kind: is("pause"), node: isText, on, forMs: isTime }),
+  exactly({ kind: is("partition"), cut: exactly({ isolate: isText }), on, forMs: isTime }),
+];
+
+const isEntry = exactly({ at: isCount, edit: (edit) => faults.some((isFault) => isFault(edit)) });

@@ -20,7 +20,16 @@ export {
 } from "@lightcone/simulation";
 export { type Cone, coneOf, type Members } from "./cone.ts";
 export { comparison, type Comparison } from "./comparison.ts";
-export { delayOf, type Disturbable, disturbableAt, type ForkEdit, onMessage, onNode } from "./fork/edits.ts";
+export { type FaultCode, faultCode } from "./fork/code.ts";
+export {
+  delayOf,
+  describeFault,
+  type Disturbable,
+  disturbableAt,
+  type ForkEdit,
+  onMessage,
+  onNode,
+} from "./fork/edits.ts";
 export {
   type Difference,
   type Differences,
@@ -30,7 +39,17 @@ export {
   noDifferences,
   readForkAnswer,
   type Refusal,
+  type Weakening,
 } from "./fork/fork.ts";
+export {
+  findPointOfNoReturn,
+  type PointOfNoReturn,
+  pointSentence,
+  type SeedsQuestion,
+} from "./fork/no-return.ts";
+export { overlaid, type Overlaid } from "./fork/overlaid.ts";
+export { overlaySvg } from "./fork/overlay-svg.ts";
+export { sharedViewSentence } from "./fork/shared-view.ts";
 export { differenceSentence, forkSentence, verdictSentences } from "./fork/words.ts";
 export { type Overview, overviewOf } from "./space-time/density.ts";
 export type * from "./space-time/drawing.ts";

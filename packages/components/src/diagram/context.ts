@@ -1,4 +1,4 @@
-import type { ForkQuestion } from "@lightcone/diagrams/executions";
+import type { ForkQuestion, SeedsQuestion } from "@lightcone/diagrams/executions";
 import type { PictureFaults } from "@lightcone/lessons/notebook";
 import { createContext } from "react";
 import type { CellSource, Shown } from "../result.ts";
@@ -13,10 +13,10 @@ export const ShownByContext = createContext<{
 } | null>(null);
 
 /**
- * Asks the run of a picture what would have happened after some changes. Never rejects: the answer says what went
+ * Asks the run of a picture what would have happened after some changes or with other seeds. Never rejects: the answer says what went
  * wrong.
  */
-export type AskRun = (question: ForkQuestion) => Promise<Shown>;
+export type AskRun = (question: ForkQuestion | SeedsQuestion) => Promise<Shown>;
 
 /** Connects a picture with its run; null if only the picture exists. */
 export const AskRunContext = createContext<AskRun | null>(null);

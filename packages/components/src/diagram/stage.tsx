@@ -23,6 +23,8 @@ export type StageProps = {
   readonly cone: Cone | null;
   /** The differences from another run. */
   readonly differences?: Differences;
+  /** Takes the place of the drawing's own picture. */
+  readonly picture?: ReactNode;
   readonly scroller?: Ref<HTMLDivElement>;
   /** Elements over the picture, in its coordinates. */
   readonly children?: ReactNode;
@@ -38,6 +40,7 @@ export function Stage({
   cone,
   differences = noDifferences,
   isPassing = false,
+  picture,
   scroller,
   children,
 }: StageProps) {
@@ -59,7 +62,7 @@ export function Stage({
       <div className="lc-canvas">
         {isLong && <Header drawing={drawing} start={layout.frame.start} />}
         <div className="lc-window" style={place}>
-          <Picture {...{ drawing, cone, differences, isPassing }} />
+          {picture ?? <Picture {...{ drawing, cone, differences, isPassing }} />}
         </div>
         {children}
       </div>

@@ -4,8 +4,11 @@
  * code.
  */
 import { draw, readExecution } from "@lightcone/diagrams/executions";
+import { useContext } from "react";
 import { words } from "../words.ts";
+import { AskRunContext } from "./context.ts";
 import { EventTable } from "./event-table.tsx";
+import { NoReturn } from "./fork/point-of-no-return.tsx";
 import { layoutFor, most } from "./measures.ts";
 import { View, type ViewKind } from "./shown/views.tsx";
 import { Stage } from "./stage.tsx";
@@ -16,6 +19,7 @@ import { firstDrawn } from "./viewer/use-viewport.ts";
 export type StillProps = { readonly data: unknown };
 
 export function StillPictures({ data }: StillProps) {
+  const ask = useContext(AskRunContext);
   const execution = readExecution(data);
   if (execution === null) return <div className="lc-still">{words.cannotDraw}</div>;
   const layouts = (["horizontal", "vertical"] as const).map((orientation) =>
@@ -45,6 +49,7 @@ export function StillPictures({ data }: StillProps) {
       <Stopped execution={execution} />
       <MissingAssumptions execution={execution} />
       <Faults execution={execution} onGo={null} />
+      {ask !== null && <NoReturn execution={execution} />}
     </div>
   );
 }

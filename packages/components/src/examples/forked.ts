@@ -1,4 +1,4 @@
-import type { Execution, ForkQuestion } from "@lightcone/diagrams/executions";
+import type { Execution, ForkQuestion, SeedsQuestion } from "@lightcone/diagrams/executions";
 import type { Shown } from "../result.ts";
 import { greeting } from "./greeting.ts";
 
@@ -21,7 +21,10 @@ const unheard: Execution = {
 };
 
 /** Answers questions about the greeting, under a model in which all messages arrive. */
-export async function askGreeting({ edits, without }: ForkQuestion): Promise<Shown> {
+export async function askGreeting(question: ForkQuestion | SeedsQuestion): Promise<Shown> {
+  if (question.kind === "seeds")
+    return { type: "seeds", data: { failed: question.events > 3 ? 38 : 4, of: 40 } };
+  const { edits, without } = question;
   if (!without.includes("messages arrive"))
     return {
       type: "refused",

@@ -67,6 +67,22 @@ export const onNode = {
     nodeEdit(execution, event, (node, on) => isolate(node, { ...on, forMs }), `is cut off for ${forMs} ms`),
 };
 
+/** Describes a fault of `onMessage` or `onNode` without the times and messages of a particular run. */
+export function describeFault(fault: Fault): string {
+  if ("nth" in fault) {
+    const message = `message ${fault.nth} from ${fault.from} to ${fault.to}`;
+    if (fault.kind === "delay") return `${message} takes ${fault.forMs} ms`;
+    return `${message} ${fault.kind === "drop" ? "is lost" : "arrives twice"}`;
+  }
+  const when = "on" in fault && "afterEvents" in fault.on ? ` after event ${fault.on.afterEvents}` : "";
+  if (fault.kind === "crash") return `${String(fault.node)} crashes${when}`;
+  if (fault.kind === "restart") return `${String(fault.node)} comes back${when}`;
+  if (fault.kind === "pause") return `${String(fault.node)} pauses for ${fault.forMs} ms${when}`;
+  if (fault.kind === "partition" && "isolate" in fault.cut)
+    return `${String(fault.cut.isolate)} is cut off for ${fault.forMs} ms${when}`;
+  return `a fault strikes${when}`;
+}
+
 /** The delay of a message in milliseconds; null if it never arrives. */
 export function delayOf({ envelopes }: Execution, envelope: number): number | null {
   const { sentAt, arrivesAt } = envelopes[envelope]!;

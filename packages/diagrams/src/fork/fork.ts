@@ -1,5 +1,5 @@
-import { type Execution, readExecution } from "@lightcone/simulation";
-import { isInteger, isText, listOf, orNull, record } from "../shown/shape.ts";
+import { type Execution, type Failures, readExecution } from "@lightcone/simulation";
+import { isBoolean, isInteger, isText, listOf, orAbsent, orNull, record } from "../shown/shape.ts";
 import type { ForkEdit } from "./edits.ts";
 
 /** A request to change a run. Each edit applies to the run that results from the previous edits. */
@@ -34,6 +34,16 @@ export type Fork = {
   readonly inFork: Differences;
   /** The nodes that cannot distinguish the two runs. */
   readonly indistinguishableTo: readonly string[];
+  readonly weakening: Weakening;
+};
+
+/** How the model of a fork differs from the original's, because the reader gave up assumptions. */
+export type Weakening = {
+  /** The new failures; null if they are the same. */
+  readonly failures: Exclude<Failures, { kind: "none" }> | null;
+  /** Whether the links can now lose or repeat the messages that faults name. */
+  readonly loss: boolean;
+  readonly duplication: boolean;
 };
 
 /**
@@ -52,6 +62,13 @@ const isForked = record({
   added: events,
   changed: record({ before: events, after: events }),
   indistinguishableTo: listOf(isText),
+  weakening: orAbsent(
+    record({
+      failures: orNull(record({ kind: isText, f: isInteger })),
+      loss: isBoolean,
+      duplication: isBoolean,
+    }),
+  ),
 });
 const isRefusal = record({
   message: isText,
@@ -72,7 +89,7 @@ export function readForkAnswer({
   }
   const execution = type === "fork" && isForked(data) ? readExecution((data as Raw).execution) : null;
   if (execution === null) return { kind: "refused", message: noAnswer, assumption: null };
-  const { common, gone, added, changed, indistinguishableTo } = data as Raw;
+  const { common, gone, added, changed, indistinguishableTo, weakening } = data as Raw;
   return {
     kind: "fork",
     execution,
@@ -80,6 +97,7 @@ export function readForkAnswer({
     inOriginal: differences({ gone, changed: changed.before }),
     inFork: differences({ added, changed: changed.after }),
     indistinguishableTo,
+    weakening: weakening ?? { failures: null, loss: false, duplication: false },
   };
 }
 
@@ -92,6 +110,7 @@ type Raw = {
   readonly added: readonly number[];
   readonly changed: { readonly before: readonly number[]; readonly after: readonly number[] };
   readonly indistinguishableTo: readonly string[];
+  readonly weakening?: Weakening;
 };
 
 const differences = (lists: Partial<Readonly<Record<Difference, readonly number[]>>>): Differences =>

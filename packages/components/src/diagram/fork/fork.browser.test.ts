@@ -99,24 +99,48 @@ test("a picture without a run offers no changes", async () => {
 test.each([
   ["light", 1_000],
   ["dark", 360],
-] as const)("axe finds no problems, and nothing is too wide: %s, %i pixels", async (colorScheme, width) => {
-  const isPhone = width < 600;
-  await open("disturbed", {
-    colorScheme,
-    viewport: { width, height: 740 },
-    hasTouch: isPhone,
-    reducedMotion: "reduce",
-  });
-  const press = (target: ReturnType<typeof button>) => (isPhone ? target.tap() : target.click());
-  await press(original(3));
-  await press(button("Crash B"));
-  await giveUp().waitFor();
-  const found = () => barriers(page);
-  await expect.poll(found).toEqual([]);
-  await press(giveUp());
-  await fork().waitFor();
-  await expect.poll(found).toEqual([]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)).toBe(false);
-  const animation = await fork().evaluate((section) => getComputedStyle(section).animationName);
-  expect(animation).toBe("none");
-});
+] as const)(
+  "every tool of a changed run works, axe finds no problems, and nothing is too wide: %s, %i pixels",
+  async (colorScheme, width) => {
+    const isPhone = width < 600;
+    await open("disturbed", {
+      colorScheme,
+      viewport: { width, height: 740 },
+      hasTouch: isPhone,
+      reducedMotion: "reduce",
+    });
+    const press = (target: ReturnType<typeof button>) => (isPhone ? target.tap() : target.click());
+    await press(original(3));
+    await press(button("Crash B"));
+    await giveUp().waitFor();
+    const found = () => barriers(page);
+    await expect.poll(found).toEqual([]);
+    await press(giveUp());
+    await fork().waitFor();
+
+    await press(button("Find the point of no return"));
+    await expect
+      .poll(() => fork().locator(".lc-no-return p").textContent())
+      .toMatch(/^The point of no return is event 4: .* 4 of 40 other seeds .* after it, 38 of 40\.$/);
+    expect(await fork().locator(".lc-landmark").textContent()).toBe("point of no return");
+    await expect
+      .poll(() => fork().getByRole("slider").getAttribute("aria-valuetext"))
+      .toBe("20 ms, event 4 of 5");
+
+    await press(button("Overlay both runs"));
+    const overlay = page.getByRole("group", { name: "Two runs in one picture" });
+    expect(await overlay.textContent()).toContain("C cannot distinguish the two runs: all its 2 steps");
+    await overlay.getByLabel("As seen by").selectOption("B");
+    expect(await overlay.getByRole("img").textContent()).toContain("shared view ends");
+
+    // This picture has no cell, so the reader gets the code to copy.
+    await press(button("Turn into code"));
+    expect(await page.getByRole("group", { name: "Your faults as code" }).textContent()).toContain(
+      'crash("B", { afterEvents: 4 }),',
+    );
+    await expect.poll(found).toEqual([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)).toBe(false);
+    const animation = await fork().evaluate((section) => getComputedStyle(section).animationName);
+    expect(animation).toBe("none");
+  },
+);

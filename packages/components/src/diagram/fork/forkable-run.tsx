@@ -1,10 +1,13 @@
 import { type Execution, noDifferences, type Orientation } from "@lightcone/diagrams/executions";
-import { useContext } from "react";
+import { useContext, useEffect, useRef, useState } from "react";
 import { AskRunContext } from "../context.ts";
-import { Viewer } from "../viewer/viewer.tsx";
 import { FaultControls } from "./fault-controls.tsx";
+import { ForkNotes } from "./fork-notes.tsx";
 import { ForkedRun } from "./forked-run.tsx";
-import { type Forking, useFork } from "./use-fork.ts";
+import { OverlayWithPictures } from "./overlay-button.tsx";
+import { SearchingViewer } from "./point-of-no-return.tsx";
+import { useFork } from "./use-fork.ts";
+import { useIntoCode } from "./use-into-code.ts";
 
 export type ForkableRunProps = {
   readonly execution: Execution;
@@ -22,9 +25,22 @@ export function ForkableRun({ execution, orientation, focused, hovered, clicked 
   const ask = useContext(AskRunContext);
   const forking = useFork(ask, execution.fingerprint);
   const { fork, pending, change } = forking;
+  const intoCode = useIntoCode(forking, execution.fingerprint);
+  const notes = useRef<HTMLDivElement>(null);
+  const leaving = (action: () => void) => () => {
+    notes.current!.focus();
+    action();
+  };
+  // The run of the new code may replace this picture, and with it the element that has the focus.
+  const [isSuccessor] = useState(intoCode.note !== null);
+  useEffect(() => {
+    if (isSuccessor && document.activeElement === document.body)
+      notes.current?.focus({ preventScroll: true });
+  }, [isSuccessor]);
   return (
     <>
-      <Viewer
+      <SearchingViewer
+        changes={noChanges}
         execution={execution}
         orientation={orientation}
         focused={focused}
@@ -40,34 +56,26 @@ export function ForkableRun({ execution, orientation, focused, hovered, clicked 
                   execution={execution}
                   event={event}
                   isBusy={pending !== null}
-                  onChange={(edit) => change(edit, false)}
+                  onChange={(edit) => {
+                    intoCode.close();
+                    change(edit, false);
+                  }}
                 />
               )
         }
       />
-      {ask !== null && <ChangeStatus forking={forking} />}
-      {fork !== null && <ForkedRun original={execution} fork={fork} {...{ forking, orientation }} />}
+      {ask !== null && <ForkNotes ref={notes} {...{ forking, intoCode, leaving }} />}
+      {fork !== null && (
+        <ForkedRun
+          original={execution}
+          fork={fork}
+          onIntoCode={intoCode.turn}
+          {...{ forking, orientation, leaving }}
+        />
+      )}
+      <OverlayWithPictures execution={execution} orientation={orientation} />
     </>
   );
 }
 
-/** The status of the last change: pending or refused. */
-function ChangeStatus({ forking: { pending, refused, giveUpAssumption } }: { readonly forking: Forking }) {
-  return (
-    <div role="status" className={refused === null ? "lc-unseen" : "lc-refused"}>
-      {pending !== null && `Running again with this change: ${pending.words}.`}
-      {refused !== null && (
-        <>
-          <p>
-            <b>The model does not allow this.</b> {refused.message}
-          </p>
-          {refused.assumption !== null && (
-            <button type="button" className="lc-button" onClick={giveUpAssumption}>
-              Try without “{refused.assumption}”
-            </button>
-          )}
-        </>
-      )}
-    </div>
-  );
-}
+const noChanges = { edits: [], without: [] };

@@ -7,8 +7,9 @@ import {
 } from "@lightcone/diagrams/executions";
 import { useEffect, useRef, useState } from "react";
 import { EventTable } from "../event-table.tsx";
-import { Viewer } from "../viewer/viewer.tsx";
 import { FaultControls } from "./fault-controls.tsx";
+import { OverlayButton } from "./overlay-button.tsx";
+import { SearchingViewer } from "./point-of-no-return.tsx";
 import type { Forking } from "./use-fork.ts";
 
 export type ForkedRunProps = {
@@ -16,17 +17,21 @@ export type ForkedRunProps = {
   readonly fork: Fork;
   readonly forking: Forking;
   readonly orientation: Orientation;
+  readonly onIntoCode: () => void;
+  /** Returns an action that first moves the focus out of the changed run, which then disappears. */
+  readonly leaving: (action: () => void) => () => void;
 };
 
 /** The changed run under the original: the changes, the differences, and its own picture. */
-export function ForkedRun({ original, fork, forking, orientation }: ForkedRunProps) {
-  const { edits, pending, change, undo, discard } = forking;
+export function ForkedRun({ original, fork, forking, orientation, onIntoCode, leaving }: ForkedRunProps) {
+  const { edits, isReplayed, pending, change, undo, discard } = forking;
   const [isTableOpen, setTableOpen] = useState(false);
   const { execution, inFork } = fork;
   const head = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    head.current!.scrollIntoView({ block: "nearest" }); // on a phone, it opens far below the picture
-  }, [fork]);
+    // On a phone, it opens far below the picture.
+    if (!isReplayed) head.current!.scrollIntoView({ block: "nearest" });
+  }, [fork, isReplayed]);
   return (
     <section className="lc-fork" aria-label="Your changed run">
       <div className="lc-fork-head" ref={head}>
@@ -34,12 +39,20 @@ export function ForkedRun({ original, fork, forking, orientation }: ForkedRunPro
           <b>Your run.</b> {edits.map(({ words }) => words).join("; ")}.
         </p>
         <span>
+          <button
+            type="button"
+            className="lc-button"
+            aria-disabled={pending !== null}
+            onClick={pending === null ? leaving(onIntoCode) : undefined}
+          >
+            Turn into code
+          </button>
           {edits.length > 1 && (
-            <button type="button" className="lc-button" onClick={undo}>
+            <button type="button" className="lc-button" onClick={edits.length === 2 ? leaving(undo) : undo}>
               Undo the last change
             </button>
           )}
-          <button type="button" className="lc-button" onClick={discard}>
+          <button type="button" className="lc-button" onClick={leaving(discard)}>
             Discard your run
           </button>
         </span>
@@ -55,7 +68,8 @@ export function ForkedRun({ original, fork, forking, orientation }: ForkedRunPro
         <li className="lc-key-changed">different</li>
         <li className="lc-key-gone">only in the original run</li>
       </ul>
-      <Viewer
+      <SearchingViewer
+        changes={forking}
         execution={execution}
         orientation={orientation}
         focused={null}
@@ -71,6 +85,12 @@ export function ForkedRun({ original, fork, forking, orientation }: ForkedRunPro
             onChange={(edit) => change(edit, true)}
           />
         )}
+      />
+      <OverlayButton
+        text="Overlay both runs"
+        run={{ name: "the original run", execution: original }}
+        others={[{ name: "your run", execution }]}
+        orientation={orientation}
       />
       <details className="lc-as-table" onToggle={({ currentTarget }) => setTableOpen(currentTarget.open)}>
         <summary>Show your run as table</summary>

@@ -1,5 +1,5 @@
 import { nodeClass, travelersAt, wholeOf, type Layout } from "@lightcone/diagrams/executions";
-import { memo } from "react";
+import { memo, type ReactNode } from "react";
 import { placeOf, type Moment } from "./moment.ts";
 
 /** The time cursor over a drawing: a line, dots for messages in transit, and a ring around the latest event. */
@@ -10,30 +10,13 @@ export const Overlay = memo(function Overlay({
   readonly layout: Layout;
   readonly cursor: Moment;
 }) {
-  const { orientation, width, height, axis } = layout.frame;
+  const { orientation, width, axis } = layout.frame;
   const isHorizontal = orientation === "horizontal";
   const along = placeOf(layout, cursor);
-  // The overlay covers only the surroundings of the cursor: an element as long as the drawing would be slow to paint.
-  const whole = wholeOf(layout).to;
-  const from = Math.max(0, along - 40);
-  const length = Math.min(80, whole - from);
-  const box = isHorizontal
-    ? { left: from, top: 0, width: length, height }
-    : { left: 0, top: from, width, height: length };
   const event = cursor.event;
   const spot = event === null || !layout.shows.event(event) ? null : event;
   return (
-    <svg
-      className="lc-diagram lc-cursor"
-      aria-hidden="true"
-      viewBox={`${box.left} ${box.top} ${box.width} ${box.height}`}
-      style={{
-        left: `${(box.left / width) * 100}%`,
-        top: `${(box.top / height) * 100}%`,
-        width: `${(box.width / width) * 100}%`,
-        height: `${(box.height / height) * 100}%`,
-      }}
-    >
+    <Around layout={layout} along={along} className="lc-cursor">
       {isHorizontal ? (
         <line className="lc-now" x1={along} x2={along} y1={22} y2={axis} />
       ) : (
@@ -43,9 +26,42 @@ export const Overlay = memo(function Overlay({
         <circle key={envelope} className={`lc-traveler ${nodeClass(sender)}`} cx={at.x} cy={at.y} r={4} />
       ))}
       {spot !== null && <Ring layout={layout} event={spot} />}
-    </svg>
+    </Around>
   );
 });
+
+type AroundProps = {
+  readonly layout: Layout;
+  readonly along: number;
+  readonly className: string;
+  readonly children: ReactNode;
+};
+
+/** A layer over the drawing. It covers only the surroundings of a place, because a long element is slow to paint. */
+export function Around({ layout, along, className, children }: AroundProps) {
+  const { orientation, width, height } = layout.frame;
+  const from = Math.max(0, along - 40);
+  const length = Math.min(80, wholeOf(layout).to - from);
+  const box =
+    orientation === "horizontal"
+      ? { left: from, top: 0, width: length, height }
+      : { left: 0, top: from, width, height: length };
+  return (
+    <svg
+      className={`lc-diagram ${className}`}
+      aria-hidden="true"
+      viewBox={`${box.left} ${box.top} ${box.width} ${box.height}`}
+      style={{
+        left: `${(box.left / width) * 100}%`,
+        top: `${(box.top / height) * 100}%`,
+        width: `${(box.width / width) * 100}%`,
+        height: `${(box.height / height) * 100}%`,
+      }}
+    >
+      {children}
+    </svg>
+  );
+}
 
 function Ring({ layout: { frame, spots }, event }: { readonly layout: Layout; readonly event: number }) {
   const [along, across] = [spots.along[event]!, spots.across[event]!];

@@ -9,6 +9,8 @@ import {
 } from "@lightcone/diagrams/executions";
 import {
   useContext,
+  useEffect,
+  useEffectEvent,
   useMemo,
   useRef,
   useState,
@@ -24,6 +26,7 @@ import { neighbor, wayOfKey } from "../navigation.ts";
 import { Stage } from "../stage.tsx";
 import { Faults, MissingAssumptions, Stopped } from "./faults.tsx";
 import { Filter } from "./filter.tsx";
+import { type Landmark, LandmarkMark } from "./landmark.tsx";
 import { momentAfter, placeOf, type Moment } from "./moment.ts";
 import { MomentPanel } from "./moment-panel.tsx";
 import { Overlay } from "./overlay.tsx";
@@ -48,6 +51,10 @@ export type ViewerProps = {
   readonly differences: Differences;
   /** The changes that the reader can make at an event; null if there are none. */
   readonly faultControls: ((event: number) => ReactNode) | null;
+  /** An event to point out. The time cursor moves there whenever this is a new object. */
+  readonly landmark?: Landmark | null;
+  /** More controls, below the faults. */
+  readonly children?: ReactNode;
 };
 
 /**
@@ -63,6 +70,8 @@ export function Viewer({
   clicked,
   differences,
   faultControls,
+  landmark = null,
+  children,
 }: ViewerProps) {
   const stage = useRef<HTMLDivElement>(null);
   const viewport = useViewport(execution, orientation);
@@ -85,6 +94,10 @@ export function Viewer({
     player.pause();
     go(momentAfter(layout, event), message);
   };
+  const visit = useEffectEvent((event: number) => goTo(event));
+  useEffect(() => {
+    if (landmark !== null) visit(landmark.event);
+  }, [landmark]);
   useGestures({ scroller, orientation, zoomAt: viewport.zoomAt });
 
   const kept = keepsCone ? (moment?.event ?? null) : null;
@@ -124,6 +137,7 @@ export function Viewer({
       <div ref={stage} className="lc-stage" {...pointing.handlers} onClick={onClick} onKeyDown={onKeyDown}>
         <div className="lc-views">
           <Stage {...{ layout, drawing, cone, differences, isPassing, scroller }}>
+            {landmark !== null && <LandmarkMark layout={layout} {...landmark} />}
             {moment !== null && <Overlay layout={layout} cursor={moment} />}
           </Stage>
           {drawing.dense !== null && <Dense dense={drawing.dense} onZoom={() => viewport.zoomBy(4)} />}
@@ -153,6 +167,7 @@ export function Viewer({
       <Stopped execution={execution} />
       <MissingAssumptions execution={execution} />
       <Faults execution={execution} onGo={goTo} />
+      {children}
       <p role="status" className="lc-unseen">
         {told}
       </p>
@@ -179,7 +194,12 @@ export function Viewer({
 }
 
 /** Zoom factors by key; "all" shows the whole run. */
-const zoomKeys: Readonly<Record<string, number | "all">> = { "+": 1.6, "=": 1.6, "-": 1 / 1.6, "0": "all" };
+export const zoomKeys: Readonly<Record<string, number | "all">> = {
+  "+": 1.6,
+  "=": 1.6,
+  "-": 1 / 1.6,
+  "0": "all",
+};
 
 export type DenseProps = {
   readonly dense: NonNullable<Drawing["dense"]>;

@@ -1,0 +1,32 @@
+import type { PictureFaults } from "@lightcone/lessons/notebook";
+import { useContext } from "react";
+import { KeptFaultsContext, PictureIndexContext, ShownByContext } from "../context.ts";
+import { perPicture } from "./per-picture.ts";
+
+export type Faults = Omit<PictureFaults, "cell" | "picture">;
+
+/** The faults that the reader has added to this picture. */
+export type KeptFaults = {
+  readonly faults: Faults | undefined;
+  readonly keep: (faults: Faults | null) => void;
+  /** Whether the page saves them. A lesson forgets them when it closes. */
+  readonly isSaved: boolean;
+};
+
+const useRemembered = perPicture<Faults>();
+
+export function useKeptFaults(): KeptFaults {
+  const page = useContext(KeptFaultsContext);
+  const cell = useContext(ShownByContext)?.cell;
+  const picture = useContext(PictureIndexContext);
+  const remembered = useRemembered();
+  const isSaved = page !== null && cell !== undefined;
+  return {
+    isSaved,
+    faults: isSaved ? page.get(cell, picture) : remembered.own,
+    keep(faults) {
+      if (isSaved) page.set(cell, picture, faults && { ...faults, cell, picture });
+      remembered.set(faults ?? undefined); // this also renders the picture again
+    },
+  };
+}

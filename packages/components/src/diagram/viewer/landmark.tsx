@@ -1,0 +1,30 @@
+import type { Layout } from "@lightcone/diagrams/executions";
+import { Around } from "./overlay.tsx";
+
+/** An event that the picture points out. */
+export type Landmark = { readonly event: number; readonly label: string };
+
+/** Half the side of the frame around the event, and the space that the label needs (pixels). */
+const [half, room] = [13, 120];
+
+/** A frame around the event, and a line from it to the label at the edge of the picture. */
+export function LandmarkMark({ layout, event, label }: Landmark & { readonly layout: Layout }) {
+  const { frame, spots, shows } = layout;
+  if (!shows.event(event)) return null;
+  const [along, across] = [spots.along[event]!, spots.across[event]!];
+  const isHorizontal = frame.orientation === "horizontal";
+  const [x, y] = isHorizontal ? [along, across] : [across, along];
+  const side = x + half + room > frame.width ? -1 : 1;
+  const [textX, textY] = isHorizontal ? [x + 5 * side, 15] : [x + (half + 4) * side, y - 7];
+  return (
+    <Around layout={layout} along={along} className="lc-landmark-layer">
+      <g className="lc-landmark">
+        <path d={`M${x - half} ${y - half} h${2 * half} v${2 * half} h${-2 * half} z`} />
+        {isHorizontal && <path d={`M${x} 6 V${y - half}`} />}
+        <text className={`lc-label lc-anchor-${side === 1 ? "start" : "end"}`} x={textX} y={textY}>
+          {label}
+        </text>
+      </g>
+    </Around>
+  );
+}
