@@ -83,6 +83,26 @@ describe("the picture", () => {
     expect(present({ ...table, rows: Array.from({ length: 101 }, () => ["etcd", 50]) })).toBeNull();
   });
 
+  it("of a chart is plain data, also if the chart has a mistake", () => {
+    const chart = { chart: "line", x: "Time", y: { label: "Size" }, points: [[0, 1]] };
+    expect(present(chart)).toEqual({ type: "chart", data: chart });
+    const cycle: unknown[] = [];
+    cycle.push(cycle);
+    const odd = present({ chart: "pie", x: undefined, points: [NaN, -0, () => 1, 1n, cycle] });
+    expect(JSON.stringify(odd!.data)).toBe('{"chart":"pie","points":[null,0,{},{},[[[[{}]]]]]}');
+  });
+
+  it("of a chart has 100,000 points, and no data if there is far more", () => {
+    const dataOf = (points: unknown[]) => present({ chart: "line", points })!.data;
+    expect(dataOf(new Array(100_000).fill([1, 2]))).toHaveProperty("points.length", 100_000);
+    expect(dataOf(new Array(4e9))).toEqual({ isTooLarge: true });
+  });
+
+  it("of a record that only has a field chart does not exist", () => {
+    for (const value of [{ chart: "line" }, { chart: "top ten", x: 1, points: 7 }, { chart: 1, series: [] }])
+      expect(present(value)).toBeNull();
+  });
+
   it("of any other value does not exist", () => {
     for (const value of [null, undefined, 7, "text", [], [1], {}, { history: [] }, { summary: {} }, () => 1])
       expect(present(value)).toBeNull();

@@ -7,6 +7,7 @@ import {
   type Summary,
   summaryToJson,
 } from "@lightcone/simulation";
+import { isChart, presentChart } from "./present-chart.ts";
 
 type Shown = { readonly type: string; readonly data: unknown };
 
@@ -31,6 +32,7 @@ export function present(value: unknown): Shown | null {
   if (isTable(value)) return { type: "table", data: { columns: value["columns"], rows: value["rows"] } };
   if (isHistory(value)) return { type: "history", data: { history: value, verdict: null } };
   if (isHistory(value["history"])) return { type: "history", data: { verdict: null, ...value } };
+  if (isChart(value)) return { type: "chart", data: presentChart(value) };
   return null;
 }
 

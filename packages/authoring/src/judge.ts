@@ -1,3 +1,4 @@
+import { readChart } from "@lightcone/diagrams";
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import type { CellError, CellResult } from "@lightcone/runtime";
 import { inputId } from "@lightcone/notebook";
@@ -73,11 +74,12 @@ export function judgeInputs(lesson: LessonIR, found: readonly TypeProblem[]): Pr
 /** The failures that the fences do not declare, and the declared ones that do not occur. `results` has all cells. */
 export function judgeResults(lesson: LessonIR, results: readonly CellResult[]): Problem[] {
   const errors = new Map(results.map(({ cell, error }) => [cell, error]));
+  const outputs = new Map(results.map((result) => [result.cell, result.outputs]));
   return lesson.cells.flatMap((cell) => {
     const error = errors.get(cell.id) ?? null;
     const expected = cell.expectThrows;
     if (error === null) {
-      if (expected === null) return [];
+      if (expected === null) return chartProblems(lesson, cell, outputs.get(cell.id) ?? []);
       const message = `the fence declares that the cell throws "${expected}", but the cell throws nothing`;
       return [
         inCell(lesson, cell, start, { message, hint: "Remove `expect-throws`, or restore the failure." }),
@@ -93,6 +95,14 @@ export function judgeResults(lesson: LessonIR, results: readonly CellResult[]): 
     return [inCell(lesson, cell, start, { message, hint })];
   });
 }
+
+/** The page would show these mistakes to readers instead of a chart. */
+const chartProblems = (lesson: LessonIR, cell: LessonCell, outputs: CellResult["outputs"]): Problem[] =>
+  outputs.flatMap((output) => {
+    const chart = output.kind === "shown" && output.shown.type === "chart" && readChart(output.shown.data);
+    if (!chart || !("mistake" in chart)) return [];
+    return [inCell(lesson, cell, start, { message: chart.mistake, hint: "Correct the data of the chart." })];
+  });
 
 const isUndeclared = (lesson: LessonIR, id: string) =>
   lesson.cells.some((cell) => cell.id === id && cell.expectThrows === null);

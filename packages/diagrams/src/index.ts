@@ -38,3 +38,10 @@ export { historyDiagram, type HistoryDiagramOptions } from "./history/history-di
 export { historySvg, standaloneHistorySvg } from "./history/history-svg.ts";
 export { historyStyleSheet } from "./history/style-sheet.ts";
 export { historyTable, type HistoryTable, tell as tellOperations, type Told } from "./history/words.ts";
+
+// Charts.
+export { type Chart, type ChartMistake, readChart } from "./chart/chart.ts";
+export { standaloneChartSvg } from "./chart/chart-file.ts";
+export { type ChartDrawing, drawChart } from "./chart/chart-svg.ts";
+export { chartStyleSheet } from "./chart/style-sheet.ts";
+export { axisTitle, chartRows, chartSentence, chartTable, type ChartTable } from "./chart/words.ts";

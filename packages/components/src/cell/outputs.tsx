@@ -1,5 +1,5 @@
 import { useContext, useMemo, type ReactNode } from "react";
-import { AskPictureContext, AskRunContext, type AskRun } from "../diagram/context.ts";
+import { AskPictureContext, AskRunContext, PictureIndexContext, type AskRun } from "../diagram/context.ts";
 import { ShownView } from "../diagram/shown/shown-view.tsx";
 import { SpaceTime } from "../diagram/space-time.tsx";
 import type { Output, Shown } from "../result.ts";
@@ -60,7 +60,13 @@ function Picture({ shown, caption, number }: PictureProps) {
         <SpaceTime execution={data} {...captioned} />
       </PictureWithRun>
     );
-  if (type === "exploration" || type === "history" || type === "sweep" || type === "table")
+  if (
+    type === "exploration" ||
+    type === "history" ||
+    type === "sweep" ||
+    type === "table" ||
+    type === "chart"
+  )
     return <ShownView kind={type} data={data} {...captioned} />;
   return <p className="lc-omitted">{words.cannotDraw}</p>;
 }
@@ -69,7 +75,11 @@ function Picture({ shown, caption, number }: PictureProps) {
 function PictureWithRun({ number, children }: { readonly number: number; readonly children: ReactNode }) {
   const ask = useContext(AskPictureContext);
   const run = useMemo<AskRun | null>(() => ask && ((question) => ask(number, question)), [ask, number]);
-  return <AskRunContext value={run}>{children}</AskRunContext>;
+  return (
+    <PictureIndexContext value={number}>
+      <AskRunContext value={run}>{children}</AskRunContext>
+    </PictureIndexContext>
+  );
 }
 
 type ConsoleLine = Extract<Output, { kind: "console" }>;

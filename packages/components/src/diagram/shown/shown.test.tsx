@@ -70,6 +70,22 @@ describe("a sweep", () => {
   });
 });
 
+describe("a chart", () => {
+  const chart = { chart: "line", x: { label: "Time", unit: "s" }, y: "Window" };
+
+  test("is served with its picture, its legend and its table", () => {
+    const series = ["Reno", "Tahoe"].map((name, place) => ({ name, points: [[5, place + 1]] }));
+    const html = served("chart", { ...chart, series });
+    expect(html).toContain('role="img" aria-label="Line chart: Window by Time (s). Reno is 1');
+    expect(html).toMatch(/aria-label="Legend".*Reno.*Tahoe<\/li><\/ul>/);
+    expect(textOf(html)).toContain("Show as table Time (s) Reno Tahoe 5 1 2");
+  });
+
+  test("with a mistake is replaced by advice", () => {
+    expect(served("chart", { ...chart, points: [] })).toContain("It has no points: add at least one pair");
+  });
+});
+
 test.each<[ViewKind, unknown]>([
   ["exploration", { distinct: "many" }],
   ["history", { history: 7 }],
@@ -85,6 +101,8 @@ test("shown data never becomes markup", () => {
     ["exploration", { ...explored, checked: hostile, unreached: [hostile] }],
     ["history", { history: events.map((event) => ({ ...event, client: hostile })), verdict: null }],
     ["sweep", { ...swept, published: [{ of: "rounds", statistic: "p50", value: 4, source: hostile }] }],
+    ["chart", { chart: "bars", x: hostile, y: "y", series: [{ name: hostile, points: [[hostile, 1]] }] }],
+    ["chart", { chart: hostile }],
   ] as const)
     expect(served(kind, data)).not.toContain("<img");
 });

@@ -1,13 +1,14 @@
 /** All views except executions. Loaded when the reader first uses the page or a run shows something. */
-import { readExploration, readShownHistory, readSweep, summaryOf } from "@lightcone/diagrams";
+import { readChart, readExploration, readShownHistory, readSweep, summaryOf } from "@lightcone/diagrams";
 import { Component, useMemo, type ReactNode } from "react";
 import { words } from "../../words.ts";
+import { ChartView } from "./chart-view.tsx";
 import { ExplorationView } from "./exploration-view.tsx";
 import { HistoryView } from "./history-view.tsx";
 import { SweepView } from "./sweep-view.tsx";
 import { isTable, TableView } from "./table-view.tsx";
 
-export type ViewKind = "exploration" | "history" | "sweep" | "table";
+export type ViewKind = "exploration" | "history" | "sweep" | "table" | "chart";
 
 export type ViewProps = {
   readonly kind: ViewKind;
@@ -46,6 +47,12 @@ function viewOf(kind: ViewKind, data: unknown, isLive: boolean): ReactNode {
     return shown && <HistoryView {...shown} isLive={isLive} />;
   }
   if (kind === "table") return isTable(data) ? <TableView {...data} /> : null;
+  if (kind === "chart") {
+    const chart = readChart(data);
+    if ("mistake" in chart)
+      return <p className="lc-verdict lc-verdict-unknown lc-chart-mistake">{chart.mistake}</p>;
+    return <ChartView chart={chart} data={data} isLive={isLive} />;
+  }
   const sweep = readSweep(data);
   return sweep && <SweepView sweep={sweep} isLive={isLive} />;
 }

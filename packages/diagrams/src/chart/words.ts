@@ -1,0 +1,94 @@
+/** A chart in words: its numbers, a description of the picture, and a table. */
+import { grouped } from "../shown/numbers.ts";
+import { type Chart, type ChartAxis, type ChartPoint, isDrawn } from "./chart.ts";
+
+/** A number with at most this many significant digits, except that integers keep all. */
+export function numberText(value: number, digits = 12): string {
+  const rounded = Number.isSafeInteger(value) ? value : Number(value.toPrecision(digits));
+  const size = Math.abs(rounded);
+  if (size !== 0 && (size >= 1e15 || size < 1e-5)) return rounded.toExponential().replace("+", "");
+  const [whole = "", part] = String(rounded).split(".");
+  return whole.replaceAll(/\B(?=(\d{3})+$)/g, ",") + (part === undefined ? "" : `.${part}`);
+}
+
+const withUnit = (name: string, { unit }: ChartAxis) => (unit === null ? name : `${name} (${unit})`);
+
+export const axisTitle = (axis: ChartAxis): string =>
+  withUnit(axis.label, axis) + (axis.isLogarithmic ? ", logarithmic scale" : "");
+
+const xText = (x: ChartPoint[0]) => (typeof x === "string" ? x : numberText(x));
+const yText = (y: number | null) => (y === null ? "no value" : numberText(y, 6));
+
+const kindNames = { line: "Line chart", points: "Scatter plot", bars: "Bar chart" } as const;
+
+/** Describes the picture: its kind, its axes, and the lowest and highest point of each series. */
+export function chartSentence({ kind, x, y, series }: Chart): string {
+  const ranges = series.map(({ name, points }) => {
+    const known = points.filter(([, value]) => value !== null);
+    if (known.length === 0) return `${name} has no values.`;
+    const lowest = known.reduce((a, b) => (b[1]! < a[1]! ? b : a));
+    const highest = known.reduce((a, b) => (b[1]! > a[1]! ? b : a));
+    if (lowest === highest) return `${name} is ${yText(lowest[1])} at every point.`;
+    const told = (point: ChartPoint) => `${yText(point[1])} at ${xText(point[0])}`;
+    return `${name} ranges from ${told(lowest)} to ${told(highest)}.`;
+  });
+  return [`${kindNames[kind]}: ${withUnit(y.label, y)} by ${withUnit(x.label, x)}.`, ...ranges].join(" ");
+}
+
+/** Says which points the picture cannot show. */
+export function missingPoints(chart: Chart): string[] {
+  const missing = chart.series.flatMap(({ points }) => points.filter((point) => !isDrawn(chart, point)));
+  const empty = missing.filter(([, y]) => y === null).length;
+  const reasons = [
+    [empty, "y is NaN, infinite or missing"],
+    [missing.length - empty, "a logarithmic axis shows only values above 0"],
+  ] as const;
+  return reasons
+    .filter(([count]) => count > 0)
+    .map(([count, why]) => `${grouped(count)} ${count === 1 ? "point is" : "points are"} not drawn: ${why}.`);
+}
+
+/** A table whose rows are written only when they are needed. */
+export type ChartRows = {
+  readonly columns: readonly string[];
+  readonly count: number;
+  readonly rowAt: (place: number) => readonly string[];
+};
+
+/** One row for each x, with a column for each series. If a series repeats an x, each point has its own row. */
+export function chartRows({ x, y, series }: Chart): ChartRows {
+  const values = series.map(({ points }) => new Map(points));
+  if (series.some(({ points }, place) => values[place]!.size < points.length)) {
+    const all = series.flatMap(({ name, points }) => points.map((point) => ({ name, point })));
+    const from = series.length > 1 ? 0 : 1;
+    return {
+      columns: ["Series", withUnit(x.label, x), withUnit(y.label, y)].slice(from),
+      count: all.length,
+      rowAt: (place) =>
+        [all[place]!.name, xText(all[place]!.point[0]), yText(all[place]!.point[1])].slice(from),
+    };
+  }
+  const xs = [...new Set(values.flatMap((each) => [...each.keys()]))];
+  if (typeof xs[0] === "number") xs.sort((a, b) => Number(a) - Number(b));
+  return {
+    columns: [withUnit(x.label, x), ...series.map(({ name }) => withUnit(name, y))],
+    count: xs.length,
+    rowAt: (place) => [xText(xs[place]!), ...values.map((each) => yText(each.get(xs[place]!) ?? null))],
+  };
+}
+
+export type ChartTable = {
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+  /** Says that rows are left out; null if the table is complete. */
+  readonly note: string | null;
+};
+
+/** The table for places without pages. Of a long table, it keeps evenly spaced rows, with the first and the last. */
+export function chartTable(chart: Chart, mostRows = 200): ChartTable {
+  const { columns, count, rowAt } = chartRows(chart);
+  const length = Math.min(count, mostRows);
+  const rows = Array.from({ length }, (_, row) => rowAt(Math.round((row * (count - 1)) / (length - 1 || 1))));
+  const note = `The table has ${grouped(length)} of ${grouped(count)} rows, at even distances.`;
+  return { columns, rows, note: length < count ? note : null };
+}
