@@ -2,14 +2,17 @@
 import { limits } from "@lightcone/lessons/notebook";
 import { commentOf } from "../project/cell-file.ts";
 import { seedLine } from "../project/seeded-random.ts";
-import { namesOf, renamed, someEffort } from "./top-names.ts";
+import { namesOf, renamed, type Effort } from "./top-names.ts";
 import { withoutExports } from "./without-exports.ts";
 
 type Code = { readonly source: string; readonly title: string | null };
 
 /** `former` is the cell from which the file was made, if the project has it. */
-export function cellOfFile(file: string, former: Code | null): Code & { readonly seed: number | undefined } {
-  const effort = { left: Math.min(someEffort().left, 30 * file.length + 3_000) };
+export function cellOfFile(
+  file: string,
+  former: Code | null,
+  effort: Effort,
+): Code & { readonly seed: number | undefined } {
   const [line = "", , seed] = seedLine.exec(file) ?? [];
   let source = withoutExports(file.replace(line, ""), effort);
 
@@ -33,7 +36,8 @@ export function cellOfFile(file: string, former: Code | null): Code & { readonly
     source,
   );
   source = source.replace(/^\n+/, "").trimEnd();
-  if (former === null || !/^_?show\s*\(/.test(lastExpressionOf(former.source))) source = withoutShow(source);
+  if (former === null || !/^_?show\s*\(/.test(lastExpressionOf(former.source, effort)))
+    source = withoutShow(source, effort);
   for (const { imported, local } of own.flatMap(({ names }) => names))
     if (imported !== local) source = renamed(source, local, imported, effort) ?? source;
   const title = isTitle && !isSame ? words.trim() : isSame ? former.title : null;
@@ -42,18 +46,18 @@ export function cellOfFile(file: string, former: Code | null): Code & { readonly
 
 const ofProject = /^(?:\.\/[^/]+|\.\.\/lightcone\/(?:show|random)\.ts)$/;
 
-function lastExpressionOf(source: string): string {
-  const last = namesOf(source, someEffort())?.lastExpression;
+function lastExpressionOf(source: string, effort: Effort): string {
+  const last = namesOf(source, effort)?.lastExpression;
   return last ? source.slice(last.start, last.end) : "";
 }
 
 /** The page shows the last value by itself, so the call that the export put around it is removed. */
-function withoutShow(source: string): string {
-  const last = namesOf(source, someEffort())?.lastExpression;
+function withoutShow(source: string, effort: Effort): string {
+  const last = namesOf(source, effort)?.lastExpression;
   const value = last && /^_?show\(([^]*)\)$/.exec(source.slice(last.start, last.end))?.[1];
   if (!last || !value || /^\s*(?:\{|function\b|class\b)/.test(value)) return source;
-  const isOne = namesOf(`const value = ${value}`, someEffort())?.declares.length === 1;
+  const isOne = namesOf(`const value = ${value}`, effort)?.declares.length === 1;
   const changed = source.slice(0, last.start) + value + source.slice(last.end);
   // Without a semicolon before it, a value such as `[1]` would continue the statement above.
-  return isOne && lastExpressionOf(changed) === value ? changed : source;
+  return isOne && lastExpressionOf(changed, effort) === value ? changed : source;
 }

@@ -61,7 +61,8 @@ export function draftsOf(
     }
     if (isUnchanged && note?.head) return ((head = note.head), []);
     if (isUnchanged) return [{ block: { kind: "text", source: note?.text ?? source }, note }];
-    const { blocks, leftOut, ...front } = looseBlocks(source);
+    // Some keyboards type a no-break space after `#` or `-`.
+    const { blocks, leftOut, ...front } = looseBlocks(source.replace(/^(#{1,6}|[-*+])\u00A0/gm, "$1 "));
     leftOut.forEach(report);
     if (note?.text?.includes("</"))
       report("In text that was changed in the other tool, elements such as `Sidenote` are now plain text.");

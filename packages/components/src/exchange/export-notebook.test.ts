@@ -66,7 +66,7 @@ describe("a Jupyter notebook", async () => {
 
   test("says in words what our elements would hide", () => {
     expect(source("text")).toMatch(
-      /^First text\.\(Note: An aside\.\)\s+\*\*Question:\*\* Why \\\*not\\\*\?\s+Because\.$/,
+      /^First text\. \(Note: An aside\.\)\s+\*\*Question:\*\* Why \\\*not\\\*\?\s+Because\.$/,
     );
   });
 

@@ -144,7 +144,7 @@ describe("other formats", () => {
       '```ts cell id=a seed=3\n1\n```\n\n<Exercise id="e" title="Vote">\n\nFix it.\n\n</Exercise>\n';
     const { notebook, cells, texts, leftOut } = imported("lesson.mdx", `${head}\n\n${body}`);
     expect([notebook.title, cells]).toEqual(["Votes", [code("a", "1", { seed: 3 })]]);
-    expect([texts, leftOut]).toEqual([saying("Fix it."), saying("Exercises")]);
+    expect([texts, leftOut]).toEqual([saying("Fix it."), saying("Exercises", "`needs`")]);
   });
 });
 

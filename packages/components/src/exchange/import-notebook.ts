@@ -97,6 +97,8 @@ function sectionsOf(
 
 /** Each text was read alone, but some limits apply to all texts together. */
 function savingMistake(notebook: NotebookDocument): string | null {
+  const texts = notebook.blocks.flatMap((block) => (block.kind === "text" ? [block.source] : []));
+  if (texts.join("").length <= limits.marks) return null;
   const read = readNotebook(writeNotebook(notebook), "");
   return read.ok ? null : read.problems[0]!.message;
 }

@@ -48,7 +48,8 @@ function parsed(text: string): Fields {
 const firstText = (...values: readonly unknown[]) =>
   values
     .find((value): value is string => typeof value === "string" && value !== "" && value !== "plaintext")
-    ?.toLowerCase();
+    ?.trim()
+    .toLowerCase();
 
 function sectionOf(cell: Fields, kernel: string, report: Report): Section | null {
   const { cell_type: type, outputs, attachments } = cell;

@@ -11,5 +11,8 @@ export function readLesson(text: string, report: Report): Reading {
   if (!strict.ok && withoutPictureData(text).length > limits.characters) throw tooLong();
   const { blocks, leftOut, ...head } = strict.ok ? { ...strict.value, leftOut: [] } : looseBlocks(text);
   leftOut.forEach(report);
+  const frontMatter = text.startsWith("---") ? text.slice(0, Math.max(0, text.indexOf("\n---"))) : "";
+  if (/^(?:needs|formerAnchors):(?! *\[\])/m.test(frontMatter))
+    report("The lesson's place in its course (`needs`, `formerAnchors`) was left out.");
   return { head, blocks };
 }

@@ -1,13 +1,17 @@
 /** Reads Markdown whose code blocks are cells: plain files, those of Srcbook and Jupytext, and our own export. */
 import { isScript, type Report, type Section } from "./draft.ts";
 import { noteIn, type Note } from "./note.ts";
-import { refuseMany } from "./refusal.ts";
+import { refuseMany, tooLarge } from "./refusal.ts";
 
 /** The lines of a code block at the left margin, or one other line. */
 type Item = { readonly text: string; readonly info?: string; readonly code?: string };
 
+/** The results in our export can have a thousand lines for each cell. */
+const mostLines = 500_000;
+
 function* itemsOf(text: string): Generator<Item> {
-  const lines = text.split("\n");
+  const lines = text.split("\n", mostLines + 1);
+  if (lines.length > mostLines) throw tooLarge("it has more than 500,000 lines");
   for (let at = 0; at < lines.length; at += 1) {
     const [, indent, marker, info = ""] =
       /^([ \t]*(?:(?:[-*+]|\d+[.)]) +)?)(`{3,}(?!.*`)|~{3,})(.*)/.exec(lines[at]!.slice(0, 500)) ?? [];

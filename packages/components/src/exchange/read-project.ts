@@ -10,6 +10,7 @@ import { Refusal, tooLarge, tooLong } from "./refusal.ts";
 import { inputBecameCell, restoreInput } from "./restore-input.ts";
 import { codeOf } from "./run-order.ts";
 import { textOfFile } from "./text-of-file.ts";
+import { someEffort } from "./top-names.ts";
 import { hashesPath, notebookPath } from "./project-paths.ts";
 
 const cellPath = /^cells\/([^/]+)\.ts$/;
@@ -38,10 +39,11 @@ export function readProject(zip: Uint8Array, report: Report): Reading {
     throw tooLong();
   const known = new Set(blocks.flatMap((block) => (block.kind === "text" ? [] : [codeOf(block).id])));
   const taken = new Set(known);
+  const effort = someEffort();
   const newCell = (wanted: string, file: string): Block => {
     const id = freeId(wanted, taken);
     taken.add(id);
-    const { title, source, seed = plainCell.seed } = cellOfFile(file, null);
+    const { title, source, seed = plainCell.seed } = cellOfFile(file, null, effort);
     return { ...plainCell, id, title, source, seed };
   };
   /** Whether the file of a cell, and its code in the notebook, are as they were exported. */
@@ -58,10 +60,14 @@ export function readProject(zip: Uint8Array, report: Report): Reading {
     if (file === undefined && isCodeSame)
       return (report(`\`cells/${id}.ts\` was deleted, so its block was left out.`), []);
     if (file === undefined || isFileSame) return [block];
-    const edited = cellOfFile(file, {
-      source,
-      title: block.kind === "code" ? block.title : block.input.label,
-    });
+    const edited = cellOfFile(
+      file,
+      {
+        source,
+        title: block.kind === "code" ? block.title : block.input.label,
+      },
+      effort,
+    );
     if (!isCodeSame && edited.source !== source)
       report(
         `\`cells/${id}.ts\` and \`${notebookPath}\` have different code. The notebook has the code of the first.`,

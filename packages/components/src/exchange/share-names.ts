@@ -103,7 +103,9 @@ function shared(
     meaning && "statement" in meaning ? [meaning.statement] : [],
   );
   if (statements.length > 0)
-    report(`Cell "${id}" now repeats imports of earlier cells, because an import belongs to one cell.`);
+    report(
+      "Cells now repeat the imports that they use from earlier cells, because an import belongs to one cell.",
+    );
   if (ofCells.length > 0)
     report("Imports of one cell from another were removed, because cells share their names.");
   // A file's imports were never visible in other files.

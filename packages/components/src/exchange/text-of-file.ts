@@ -1,3 +1,4 @@
+import { decodeText } from "@lightcone/lessons/notebook";
 import { Refusal } from "./refusal.ts";
 
 /**
@@ -9,13 +10,15 @@ export function textOfFile(bytes: Uint8Array, report: (sentence: string) => void
   let text = new TextDecoder(encoding).decode(bytes);
   if (text.includes("\0") || text.startsWith("%PDF-"))
     throw new Refusal("is neither text nor a zip. Choose a notebook, a Markdown file or a TypeScript file.");
+  const strict = decodeText(bytes, "");
+  if (strict.ok) return strict.value;
   if (encoding === "utf-8" && text.includes("\uFFFD") && !isUtf8(bytes)) {
     text = new TextDecoder("windows-1252").decode(bytes);
     report(
       "The file is not in UTF-8, so it was read as Windows-1252. If letters look wrong, save it as UTF-8 and import it again.",
     );
   }
-  return text.replace(/^\uFEFF+/, "").replace(/\r\r?\n|\r/g, "\n");
+  return text.replace(/\r\n?/g, "\n");
 }
 
 /** Only UTF-16 has a zero byte beside each Latin letter. */

@@ -7,7 +7,14 @@ import { parseCell, type Cell, type Position } from "@lightcone/notebook";
 /** The number of characters that may still be parsed. Each change needs several parses, so a hostile file could take minutes. */
 export type Effort = { left: number };
 
-export const someEffort = (): Effort => ({ left: 3_000_000 });
+export const someEffort = (): Effort => ({ left: 1_000_000 });
+
+/** A longer cell stays as it is, because the parser's time grows with the square of the number of declarations. */
+const longestCell = 50_000;
+
+/** Whether the effort suffices to parse this source once more. */
+export const spend = (effort: Effort, source: string): boolean =>
+  source.length <= longestCell && (effort.left -= source.length + 100) >= 0;
 
 /** `parseCell` hides names that begin with `_`, so this letter replaces the `_` while it reads. */
 const mask = "\u1d7e";
@@ -15,7 +22,7 @@ const unmasked = (name: string) => name.replaceAll(mask, "_");
 
 /** The cell with all its names, even if it awaits something. Null if it has a syntax error, or the effort is spent. */
 export function namesOf(source: string, effort: Effort): Cell | null {
-  if ((effort.left -= source.length + 100) < 0) return null;
+  if (!spend(effort, source)) return null;
   const parsed = parseCell(source.replace(/(?<![\w$])_/g, mask).replace(/\bawait\b(?=[\s(])/g, "     "));
   if (!parsed.ok) return null;
   const { declares, references, imports } = parsed.cell;

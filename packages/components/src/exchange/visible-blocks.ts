@@ -46,14 +46,15 @@ const codeOrTag = new RegExp(
 
 /** Other tools would hide our elements together with their attributes, so these become words. */
 function withoutElements(text: string): string {
-  const replace = (whole: string, _: unknown, slash: string, name?: string, attributes = "") => {
+  // A side note on lines of its own needs no parentheses.
+  const tight = text.replace(/^<Sidenote>\n([^`<]*)\n<\/Sidenote>$/gm, "**Note:** $1");
+  const replace = (whole: string, _: unknown, slash: string, name?: string, attributes = "", at = 0) => {
     if (name === undefined) return whole;
-    if (name === "Sidenote") return slash ? ")" : `(${leads[name]}: `;
+    if (name === "Sidenote") return slash ? ")" : `${/\S/.test(tight[at - 1] ?? "") ? " " : ""}(Note: `;
     if (slash) return "";
     const [, double, single] = /\s(?:ask|wrong|caption)=\{?(?:"([^"]*)"|'([^']*)')/.exec(attributes) ?? [];
     const words = escaped(double ?? single ?? "");
     return words === "" ? `**${leads[name]}:** ` : `**${leads[name]}:** ${words}\n\n`;
   };
-  const tight = text.replace(/^<Sidenote>\n+([^`]*?)\n+<\/Sidenote>$/gm, "**Note:** $1");
   return tight.replace(codeOrTag, replace).trimEnd();
 }

@@ -1,5 +1,5 @@
 import { parseCell } from "@lightcone/notebook";
-import { offsetsIn, type Effort } from "./top-names.ts";
+import { offsetsIn, spend, type Effort } from "./top-names.ts";
 
 /** A list of names, as in `export { a, type B };`, or else the keywords before a declaration or a value. */
 const exported =
@@ -8,7 +8,7 @@ const exported =
 /** Removes `export`, because cells share their names without it. The parser finds each one, so strings and comments stay. */
 export function withoutExports(source: string, effort: Effort): string {
   let text = source;
-  while (/\bexport\b/.test(text) && (effort.left -= text.length + 100) >= 0) {
+  while (/\bexport\b/.test(text) && spend(effort, text)) {
     const parsed = parseCell(text.replace(/\bawait\b(?=[\s(])/g, "     "));
     if (parsed.ok) break;
     const offset = offsetsIn(text)(parsed.problem);
