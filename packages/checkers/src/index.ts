@@ -1,3 +1,8 @@
+/**
+ * The tools that judge a protocol. `checkLinearizability` judges what clients saw, `explore` tries every order of
+ * events, and `shrink` makes a failing run small.
+ */
+
 // Histories, and the checks of linearizability and weaker consistency models.
 export {
   classify,

@@ -1,4 +1,4 @@
-/** `@lightcone/matrix`: which agreement protocols survive which models. */
+/** The matrix shows which agreement protocols survive which models. */
 export type { Attack } from "./attacks.ts";
 export type { Effort, Entry, Finding } from "./examine.ts";
 export { entryAt, type Place, places } from "./matrix.ts";

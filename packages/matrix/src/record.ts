@@ -16,6 +16,9 @@ export type Asked = Setting & { readonly protocol: string; readonly fewer: boole
 /**
  * The entry of a protocol in a setting, with the number of nodes at the bound or with fewer. Undefined if the protocol
  * needs signatures and the setting has none.
+ *
+ * @example
+ * entryOf({ protocol: "FloodSet", timing: "late messages", failures: "crash", fewer: false });
  */
 export function entryOf({ protocol, timing, failures, fewer }: Asked): Entry | undefined {
   const { nodes } = sizesOf({ timing, failures })[Number(fewer)]!;
@@ -40,13 +43,23 @@ export const isGuaranteed = (entry: Entry): boolean => {
   );
 };
 
-/** The attack that breaks the protocol, preferably its safety. If there is none, an attack that it survives. */
+/**
+ * The attack that breaks the protocol, preferably its safety. If there is none, an attack that it survives.
+ *
+ * @example
+ * attackOn(entryOf({ protocol: "FloodSet", timing: "late messages", failures: "crash", fewer: false })!).name;
+ */
 export function attackOn(entry: Entry): Attack {
   const finding = entry.safety ?? (entry.liveness === "FLP" ? null : entry.liveness);
   return finding ? attackNamed(entry, entry, finding.attack) : namedAttacks(entry, entry)[0]!;
 }
 
-/** Repeats this attack. The execution is always the same, and ends when the protocol is broken or some time after GST. */
+/**
+ * Repeats this attack. The execution is always the same, and ends when the protocol is broken or some time after GST.
+ *
+ * @example
+ * execution(entryOf({ protocol: "FloodSet", timing: "late messages", failures: "crash", fewer: false })!);
+ */
 export function execution(entry: Entry): Run {
   const carryOut = (timeMs: number) =>
     trial(candidateOf(entry), entry, entry, attackOn(entry), { untilMs: timeMs });

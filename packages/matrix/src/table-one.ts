@@ -39,6 +39,12 @@ export const tableOne: Readonly<Record<Failures, Readonly<Record<Timing, Bound>>
   },
 };
 
+/**
+ * The smallest number of nodes that can agree in a setting, if t of them may fail.
+ *
+ * @example
+ * boundOf({ timing: "late messages", failures: "lies" });
+ */
 export const boundOf = ({ timing, failures }: Setting): Bound => tableOne[failures][timing];
 
 /**

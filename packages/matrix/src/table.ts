@@ -16,6 +16,9 @@ export type Table = {
 /**
  * The result for a protocol in a few words. "Not broken" means that no attack succeeded, but that no proof covers the
  * setting.
+ *
+ * @example
+ * verdictOf(entryOf({ protocol: "FloodSet", timing: "late messages", failures: "crash", fewer: false })!);
  */
 export function verdictOf(entry: Entry): string {
   const { safety, liveness, explored } = entry;
@@ -29,6 +32,9 @@ export function verdictOf(entry: Entry): string {
 /**
  * The results of all protocols for one kind of failure, with a row for each protocol and a column for each timing, at
  * the bound or with fewer nodes. Its cells set the inputs `protocol` and `timing`.
+ *
+ * @example
+ * tableOf("crash");
  */
 export const tableOf = (failures: Failures, { fewer = false } = {}): Table => ({
   columns: [
@@ -51,6 +57,9 @@ export const tableOf = (failures: Failures, { fewer = false } = {}): Table => ({
  * Table I of Dwork, Lynch & Stockmeyer (1988), with evidence from the matrix: the published bound, a protocol that
  * holds with this number of nodes, and its result with one node fewer. "Cited" means that the bound is about all
  * possible protocols.
+ *
+ * @example
+ * tableOne();
  */
 export const tableOne = (): Table => ({
   columns: ["", ...timings],

@@ -25,7 +25,12 @@ export type RoundsPlayed<Inner, Content> = {
   readonly sent: number;
 };
 
-/** The adversary that does nothing: every node sends what it should. */
+/**
+ * The adversary that does nothing: every node sends what it should.
+ *
+ * @example
+ * playRounds(floodSetRounds({ inputs: [1, 1], f: 1 }), ["A", "B"], nobodyFails);
+ */
 export const nobodyFails = <Content>(
   _node: NodeId,
   _round: number,
@@ -35,7 +40,12 @@ export const nobodyFails = <Content>(
   halts: false,
 });
 
-/** Runs all rounds. Properties see only the nodes that are not in `traitors`. */
+/**
+ * Runs all rounds. Properties see only the nodes that are not in `traitors`.
+ *
+ * @example
+ * playRounds(floodSetRounds({ inputs: [0, 1, 1], f: 1 }), ["A", "B", "C"], nobodyFails).sent;
+ */
 export function playRounds<Inner, Content>(
   algorithm: RoundAlgorithm<Inner, Content>,
   cluster: readonly NodeId[],

@@ -1,3 +1,7 @@
+/**
+ * The simulator. `defineProtocol` makes a protocol, `systemModel` says what the network and the nodes may do,
+ * `simulate` runs one seed, and `sweep` runs many.
+ */
 export {
   constant,
   describeLatency,

@@ -25,6 +25,7 @@ export type ConsistencyModel =
 /** Whether a history satisfies one model. */
 export type Classification = { readonly model: ConsistencyModel; readonly finding: Finding };
 
+/** The options of `classify`. */
 export type ClassifyOptions = {
   /** The object that the operations are on. Default: the first object in `models` that has all of them. */
   readonly specification?: AnySpecification;
@@ -44,6 +45,14 @@ const mostAccesses = 2_000;
  * Causal consistency and the session guarantees can be decided only if every value is written to a register at most
  * once and none equals the initial value. Otherwise they are unknown. All models except the first two are about reads
  * and writes. The searches report each configuration that they keep to the host's `meter`.
+ *
+ * @example
+ * const outdated = historyOf([
+ *   { client: "Ann", operation: { f: "write", value: 1 }, from: 0, to: 10 },
+ *   { client: "Ann", operation: { f: "write", value: 2 }, from: 12, to: 20 },
+ *   { client: "Bob", operation: { f: "read" }, result: 1, from: 25, to: 30 },
+ * ]);
+ * classify(outdated).map(({ model, finding }) => `${model}: ${finding.kind}`);
  */
 export function classify(
   history: readonly HistoryEvent[],

@@ -18,6 +18,16 @@ import type { TransitionSystem } from "./transition-system/transition-system.ts"
  *
  * Throws a `Mistake` for bad options, before anything runs, and for a handler that asks for an effect that the world
  * does not support.
+ *
+ * @example
+ * import { bank } from "lightcone/protocols/stable-storage";
+ *
+ * // A protocol: every order of events, with at most one crash.
+ * explore(bank(), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: asynchronous(), failures: crashRecovery({ f: 1 }) }),
+ *   bounds: { crashes: 1 },
+ * });
  */
 export function explore<State>(
   system: TransitionSystem<State>,

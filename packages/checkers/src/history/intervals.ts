@@ -17,6 +17,12 @@ export type Interval = {
 /**
  * The history of some intervals, for examples and for recordings of times instead of events. Intervals that only touch
  * are concurrent, because it is unknown which came first.
+ *
+ * @example
+ * historyOf([
+ *   { client: "Ann", operation: { f: "write", value: 1 }, from: 0, to: 10 },
+ *   { client: "Bob", operation: { f: "read" }, result: 1, from: 5, to: 15 },
+ * ]);
  */
 export function historyOf(intervals: readonly Interval[]): readonly HistoryEvent[] {
   return intervals

@@ -22,6 +22,7 @@ export type Reading =
     }
   | { readonly kind: "unreadable"; readonly file: string; readonly line: number; readonly reason: string };
 
+/** The options of `readHistory`. */
 export type ReadOptions = {
   /** The file's name, for error messages. */
   readonly file: string;

@@ -62,7 +62,14 @@ export type CapEvidence = {
 export const linearizability = "consistency: the history is linearizable";
 export const availability = "availability: every request to a node that is up is answered in time";
 
-/** Looks for a history that is not linearizable. If there is none, looks for a request without a response. */
+/**
+ * Looks for a history that is not linearizable. If there is none, looks for a request without a response.
+ *
+ * @example
+ * import { abd } from "lightcone/protocols/abd";
+ *
+ * cap(abd(), { nodes: 3 });
+ */
 export function cap<State, Message extends Tagged, Timer extends string>(
   protocol: Protocol<State, Message, Timer>,
   options: CapOptions = {},

@@ -63,6 +63,15 @@ export const synchrony = "synchrony: corrected clocks are as close as was claime
 /** Tolerance for sums of fractional milliseconds, which are not exact. */
 const rounding = 1e-6;
 
+/**
+ * Builds executions that no node can distinguish, and finds one in which two corrected clocks are far apart.
+ *
+ * @example
+ * import { averaging } from "lightcone/protocols/clock-sync";
+ *
+ * const delays = { delayMs: 50, uncertaintyMs: 20 };
+ * clockShift({ protocol: averaging(delays), correctionMs: ({ correctionMs }) => correctionMs }, delays);
+ */
 export function clockShift<State, Message extends Tagged, Timer extends string>(
   { protocol: given, correctionMs }: ClockAttempt<State, Message, Timer>,
   { nodes = 2, delayMs = 50, uncertaintyMs = 20, claimMs, untilMs = 10_000 }: ClockOptions = {},

@@ -40,6 +40,17 @@ export type RoundsEvidence = {
 /**
  * Looks for crashes that break a protocol in lock-step rounds. The protocol can use `inRounds` or one timer of its own
  * per round.
+ *
+ * @example
+ * import { floodSet } from "lightcone/protocols/flood-set";
+ *
+ * tooFewRounds(
+ *   {
+ *     protocol: (inputs) => floodSet({ inputs, f: 1, rounds: 1 }),
+ *     decision: ({ inner }) => inner.decision as Bit | null,
+ *   },
+ *   { nodes: 3, f: 1 },
+ * );
  */
 export function tooFewRounds<State, Message extends Tagged, Timer extends string>(
   given: Attempt<State, Message, Timer>,

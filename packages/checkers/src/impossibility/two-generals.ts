@@ -47,6 +47,23 @@ const generals = ["A", "B"] as const;
  * Removes letters until the generals act differently. Both have an input, and 1 is the order to attack; a protocol with
  * only one commander ignores the other input. The number of runs is at most the number of letters that arrive without
  * losses, plus three.
+ *
+ * @example
+ * const { send, setTimer } = effects<{ type: "Attack" }, "dawn">();
+ * const dawn = setTimer("dawn", { afterMs: 1_000 });
+ *
+ * // A sends the order and attacks. B attacks if the order arrives.
+ * const oneLetter = ([order]: readonly Bit[]) =>
+ *   defineProtocol<{ plan: Bit; attacks: Bit | null }, { type: "Attack" }, "dawn">({
+ *     name: "one letter",
+ *     init: ({ self }) =>
+ *       self === "A" && order === 1
+ *         ? [{ plan: 1, attacks: null }, send("B", { type: "Attack" }), dawn]
+ *         : [{ plan: 0, attacks: null }, dawn],
+ *     onMessage: { Attack: (state) => [{ ...state, plan: 1 }] },
+ *     onTimer: { dawn: (state) => [{ ...state, attacks: state.plan }] },
+ *   });
+ * twoGenerals({ protocol: oneLetter, decision: ({ attacks }) => attacks });
  */
 export function twoGenerals<State, Message extends Tagged, Timer extends string>(
   given: Attempt<State, Message, Timer>,

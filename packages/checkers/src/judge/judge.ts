@@ -28,6 +28,13 @@ export const judging = (verbs: Verbs) => ({
   /**
    * Runs all checks in order. An answer passes if every check does. A check that throws fails with the thrown error,
    * because the error may come from the answer's own code.
+   *
+   * @example
+   * const majorityOf = (nodes: number) => Math.ceil(nodes / 2); // the answer to judge
+   * judge({
+   *   "3 nodes need 2": () => majorityOf(3) === 2 || "Two of three nodes are a majority.",
+   *   "4 nodes need 3": () => majorityOf(4) === 3 || "Two halves do not overlap.",
+   * });
    */
   judge(checks: Checks): Judgment {
     let unnamed = 0;
@@ -51,10 +58,29 @@ export const judging = (verbs: Verbs) => ({
     };
   },
 
+  /**
+   * Runs a range of seeds. It fails with the first seed whose run is wrong, or if a `sometimes` was never reached.
+   *
+   * @example
+   * const options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 500 } };
+   * judge({
+   *   "no message is lost": () =>
+   *     overSeeds(ping(), options, { count: 20, wrong: ({ metrics }) => (metrics.lost > 0 ? "one is lost" : null) }),
+   * });
+   */
   overSeeds: overSeedsWith(verbs),
 });
 
-/** Reports that a check fails, why, and what shows it. */
+/**
+ * Reports that a check fails, why, and what shows it.
+ *
+ * @example
+ * const timeoutMs = 30;
+ * judge({
+ *   "the timeout covers a round trip": () =>
+ *     timeoutMs >= 40 || fails("The answer may take 40 ms.", { reason: "too short" }),
+ * });
+ */
 export const fails = (says: string, details: FailureDetails = {}): Failure => new Failure(says, details);
 
 /** The plain library functions, and those that a host needs to divide a sweep. */

@@ -20,6 +20,14 @@ import type { Verdict } from "./verdict.ts";
  *
  * Throws a `Mistake` if the events are not a history or an operation does not belong to the object. The search reports
  * each configuration that it keeps to the host's `meter`.
+ *
+ * @example
+ * const stale = historyOf([
+ *   { client: "Ann", operation: { f: "write", value: 1 }, from: 0, to: 10 },
+ *   { client: "Ann", operation: { f: "write", value: 2 }, from: 12, to: 20 },
+ *   { client: "Bob", operation: { f: "read" }, result: 1, from: 25, to: 30 },
+ * ]);
+ * ({ history: stale, verdict: checkLinearizability(register, stale) });
  */
 export function checkLinearizability(
   specification: AnySpecification,

@@ -10,6 +10,7 @@ import {
 import { shrink } from "../shrink/shrink.ts";
 import type { Check } from "./check-mutants.ts";
 
+/** The seeds that `bySweep` tries, and how it judges each run. */
 export type SweepCheck<State> = {
   /** The first seed (default 1) and the number of seeds. */
   readonly from?: number;

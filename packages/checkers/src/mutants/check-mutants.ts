@@ -24,6 +24,7 @@ export type Limited = { readonly limit: string };
 /** Looks for a fault in a protocol. Null if it finds none. */
 export type Check<Protocol> = (protocol: Protocol) => Catch | Limited | null;
 
+/** What the checks found in one variant of a protocol. */
 export type MutantReport = {
   readonly name: string;
   /** The catches in the order of the suite; empty if the mutant survived. */
@@ -32,6 +33,7 @@ export type MutantReport = {
   readonly limits: readonly string[];
 };
 
+/** The result of `checkMutants`. */
 export type MutantsReport = {
   /** The result for the correct protocol. A suite that catches it proves nothing. */
   readonly base: MutantReport;

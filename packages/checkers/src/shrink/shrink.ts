@@ -18,6 +18,7 @@ import { Search } from "./search.ts";
 import { type Size, sizeOf } from "./size.ts";
 import { failureStory } from "./story/story.ts";
 
+/** The options of `shrink`. */
 export type ShrinkOptions<State> = {
   /** The maximum number of replays. Default 2,000. */
   readonly limit?: number;
@@ -76,6 +77,14 @@ const reductions: readonly ((search: Search) => void)[] = [
  * of the given one. Shrinking the result again changes nothing, unless the limit was hit.
  *
  * Throws a `Mistake` if the run does not fail, or does not fail again when it is replayed.
+ *
+ * @example
+ * const _model = systemModel({ timing: asynchronous(), links: lossy({ probability: 0 }) });
+ * const _faults = [delay("A", "B", { nth: 1, forMs: 5 }), drop("A", "D", { nth: 2 })];
+ * const long = simulate(ping(), { nodes: 4, model: _model, faults: _faults, until: { timeMs: 900 } });
+ * const small = shrink(long, (run) => run.metrics.lost > 0);
+ * show(small.removed, "What the loss does not need");
+ * small.run;
  */
 export function shrink<State>(
   run: Run<State>,

@@ -11,6 +11,12 @@ import {
 type Crash = ReturnType<typeof reliableBroadcast>;
 type Bracha = ReturnType<typeof bracha.brachaBroadcast>;
 
+/**
+ * Variants of `reliableBroadcast` with one mistake each, by name.
+ *
+ * @example
+ * Object.keys(reliableBroadcastMutants());
+ */
 export function reliableBroadcastMutants(): Readonly<Record<string, Mutant<Crash>>> {
   const sound = reliableBroadcast();
   const { Message } = sound.onMessage;

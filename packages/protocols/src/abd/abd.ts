@@ -85,6 +85,16 @@ const withPending = (state: State, id: string, pending: Pending): State => ({
   pending: { ...state.pending, [id]: pending },
 });
 
+/**
+ * The ABD register. Clients send `{ f: "read" }` and `{ f: "write", value }` to any node.
+ *
+ * @example
+ * simulate(abd(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   workload: readersAndWriters({ writers: 1, readers: 1 }),
+ * });
+ */
 export const abd = (
   { writer = null, writesBack = true, ignoresCopies = false }: Options = {},
   rules: Rules = standardRules,

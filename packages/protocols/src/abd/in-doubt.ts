@@ -17,7 +17,18 @@ export type Unconfirmed = { readonly unconfirmed: Value };
 
 const { reply, refuse, setTimer } = effects<Message, "patience">();
 
-/** ABD in which `inDoubt` decides about each operation that is unfinished after `patienceMs`. */
+/**
+ * ABD in which `inDoubt` decides about each operation that is unfinished after `patienceMs`.
+ *
+ * @example
+ * // A hears from no other node.
+ * simulate(abdInDoubt(() => "label"), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous(), links: lossy({ probability: 0 }) }),
+ *   workload: readersAndWriters({ writers: 1, readers: 1 }),
+ *   faults: [isolate("A", { atMs: 0 })],
+ * }).history;
+ */
 export function abdInDoubt(
   inDoubt: (pending: Pending) => InDoubt,
   { patienceMs = 100 }: { readonly patienceMs?: number } = {},
@@ -55,6 +66,15 @@ export function abdInDoubt(
 /**
  * The confirmed part of a history. An operation with a labeled answer counts as unfinished: such a read says nothing, and
  * such a write may take effect at any time, or never.
+ *
+ * @example
+ * const { history: labeled } = simulate(abdInDoubt(() => "label"), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous(), links: lossy({ probability: 0 }) }),
+ *   workload: readersAndWriters({ writers: 1, readers: 1 }),
+ *   faults: [isolate("A", { atMs: 0 })],
+ * });
+ * checkLinearizability(register, confirmed(labeled)).kind;
  */
 export const confirmed = (history: readonly HistoryEvent[]): readonly HistoryEvent[] =>
   history.filter(({ result }) => typeof result !== "object" || result === null || !("unconfirmed" in result));

@@ -3,7 +3,13 @@ import { asynchronous, constant, delay, links, type Run, simulate, systemModel }
 import type { abd, State } from "./abd.ts";
 import { readersAndWriters } from "./workload.ts";
 
-/** One client writes at A. Another reads at B, and then a third one at C. */
+/**
+ * One client writes at A. Another reads at B, and then a third one at C.
+ *
+ * @example
+ * const { history } = slowNews(abd({ writer: "A", writesBack: false }));
+ * ({ history, verdict: checkLinearizability(register, history) });
+ */
 export const slowNews = (protocol: ReturnType<typeof abd>): Run<State> =>
   simulate(protocol, {
     nodes: 3,

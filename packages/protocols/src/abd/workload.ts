@@ -2,7 +2,16 @@
 import { closedLoop, type Workload } from "@lightcone/simulation";
 import type { Operation } from "./abd.ts";
 
-/** The clients never give up: a slow operation may still take effect. */
+/**
+ * The clients never give up: a slow operation may still take effect.
+ *
+ * @example
+ * simulate(abd(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   workload: readersAndWriters({ writers: 1, readers: 2, operations: 2 }),
+ * }).history;
+ */
 export const readersAndWriters = ({
   writers,
   readers,

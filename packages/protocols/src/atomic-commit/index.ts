@@ -1,4 +1,4 @@
-/** `@lightcone/protocols/atomic-commit` */
+/** Two-phase commit and Paxos Commit: all parts of a transaction commit, or none does. */
 export type { Acceptor } from "./acceptor.ts";
 export { paxosCommitMutants, twoPhaseMutants } from "../../evidence/atomic-commit/mutants.ts";
 export { paxosCommit, type PaxosCommitOptions } from "./paxos-commit.ts";

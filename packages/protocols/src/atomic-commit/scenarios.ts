@@ -34,7 +34,12 @@ const protocols = {
   "Paxos Commit": { nodes: [...managers, "a1", "a2", "a3"], protocol: paxosCommit({ patienceMs: 100 }) },
 };
 
-/** The node that collects the votes crashes after all have voted and before it decides. It may restart at `restartsAtMs`. */
+/**
+ * The node that collects the votes crashes after all have voted and before it decides. It may restart at `restartsAtMs`.
+ *
+ * @example
+ * coordinatorCrashes("two-phase commit", { untilMs: 400 });
+ */
 export function coordinatorCrashes(
   name: keyof typeof protocols,
   { untilMs = 1_000, restartsAtMs = Infinity, seed = 1 } = {},

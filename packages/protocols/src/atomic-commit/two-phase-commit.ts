@@ -58,6 +58,16 @@ const coordinating = {
       : [state, sync(), send(context.from, verdict(state.outcome))],
 };
 
+/**
+ * Two-phase commit. It blocks if its coordinator crashes.
+ *
+ * @example
+ * simulate(twoPhaseCommit(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   until: { timeMs: 400 },
+ * });
+ */
 export function twoPhaseCommit({ votes = ["prepared"], patienceMs = 500 }: Partial<TwoPhaseOptions> = {}) {
   const manager = resourceManager({
     managers,

@@ -73,6 +73,15 @@ const withVote = (state: State, { type, phase, value }: Message, from: NodeId): 
 const isLate = ({ phase, awaits }: State, message: Message): boolean =>
   message.phase < phase || (message.phase === phase && message.type === "Report" && awaits === "Proposal");
 
+/**
+ * Ben-Or's randomized consensus on one bit.
+ *
+ * @example
+ * simulate(benOr({ inputs: [0, 1, 1], f: 1 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous() }),
+ * });
+ */
 export const benOr = ({ inputs, f, coin = "private" }: Options, rules: Rules = standardRules) => {
   /** Sends a message to all nodes, itself included. */
   function sendToAll(state: State, message: Message, context: Context) {

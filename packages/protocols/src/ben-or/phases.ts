@@ -98,7 +98,12 @@ export function atRandom(chance: Stream): Schedule {
 /** In each phase every node looks at the votes of all nodes. This number of votes takes a few seconds. */
 const mostVotes = 300_000_000;
 
-/** The phase in which a node first decides, with random inputs. `trial` selects an independent set of draws. */
+/**
+ * The phase in which a node first decides, with random inputs. `trial` selects an independent set of draws.
+ *
+ * @example
+ * firstDecision({ n: 5, f: 2 }, { scheduler: "random", coin: "private" }, { seed: 1, trial: 0 });
+ */
 export function firstDecision(
   size: Size,
   {

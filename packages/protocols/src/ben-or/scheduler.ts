@@ -53,6 +53,9 @@ function delaysOf(reports: readonly Report[], phase: number): Fault[] {
 /**
  * A run of Ben-Or with private coins in which no node decides before all values are equal by chance, or before the given
  * number of phases is over. No node crashes.
+ *
+ * @example
+ * keepUndecided({ inputs: [0, 1, 1], f: 1 }, { nodes: ["A", "B", "C"], seed: 1, phases: 3 });
  */
 export function keepUndecided(
   options: Options,

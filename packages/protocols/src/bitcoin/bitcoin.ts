@@ -100,6 +100,16 @@ export function receiveTransaction(
   return [{ ...state, mempool: transactions }, ...offers];
 }
 
+/**
+ * The Bitcoin protocol: nodes mine blocks, pass them on, and follow the chain with the most work.
+ *
+ * @example
+ * simulate(bitcoin(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous({ medianMs: 1_000 }), clocks: perfectClocks }),
+ *   until: { timeMs: 3_600_000 },
+ * });
+ */
 export function bitcoin(given: Partial<Options> = {}, rules: Rules = standardRules) {
   const self: Bitcoin = { options: { ...mainnet, ...given }, rules };
 

@@ -20,6 +20,17 @@ export function chainTo(blocks: Blocks, tip: Hash): readonly Placed[] {
   return chain.reverse();
 }
 
+/**
+ * The blocks of the chain that a node follows.
+ *
+ * @example
+ * const _run = simulate(bitcoin(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous({ medianMs: 1_000 }), clocks: perfectClocks }),
+ *   until: { timeMs: 3_600_000 },
+ * });
+ * activeChain(_run.worldAt(_run.metrics.events - 1).nodes[0]!.state!).map(({ block }) => block.hash);
+ */
 export const activeChain = ({ blocks, tip }: Pick<State, "blocks" | "tip">): readonly Placed[] =>
   chainTo(blocks, tip);
 
@@ -30,7 +41,18 @@ export function missingBefore({ orphans }: Pick<State, "orphans">, hash: Hash): 
   return at;
 }
 
-/** The number of blocks from the transaction's own to the tip; 0 if it is not in the active chain. */
+/**
+ * The number of blocks from the transaction's own to the tip; 0 if it is not in the active chain.
+ *
+ * @example
+ * const _run = simulate(bitcoin({ maturity: 1 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous(), clocks: perfectClocks }),
+ *   workload: scripted([{ client: "c1", atMs: 3_600_000, at: "A", operation: { f: "pay", to: "B", amount: 1 } }]),
+ *   until: { timeMs: 7_200_000 },
+ * });
+ * confirmationsOf(_run.worldAt(_run.metrics.events - 1).nodes[1]!.state!, "A/c1-1");
+ */
 export function confirmationsOf(state: Pick<State, "blocks" | "tip">, id: string): number {
   const at = activeChain(state).find(({ block }) => block.transactions.some((one) => one.id === id));
   return at ? state.blocks[state.tip]!.height - at.height + 1 : 0;

@@ -27,6 +27,9 @@ export function forkChance(rate: number, delay: number): number {
 /**
  * The share α of the hash power above which a private chain outruns the public one forever. The public chain loses
  * blocks to forks, the private one does not. α solves α (delay + spacing / (1 - α)) = spacing.
+ *
+ * @example
+ * [10, 60, 600].map((delay) => tightThreshold(600, delay));
  */
 export function tightThreshold(spacing: number, delay: number): number {
   requireRanges("tightThreshold", { spacing: [spacing, positive], delay: [delay, zeroOrMore] });

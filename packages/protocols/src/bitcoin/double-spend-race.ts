@@ -42,6 +42,9 @@ function chanceOf(q: number, z: number, last: number, { none, logOfNone, next }:
 /**
  * Nakamoto 2008, §11: assumes that the z blocks take their expected time, so the attacker's blocks are Poisson
  * distributed.
+ *
+ * @example
+ * [1, 3, 6].map((confirmations) => nakamoto(0.1, confirmations));
  */
 export function nakamoto(q: number, z: number): number {
   requireRanges("nakamoto", { q: [q, share], z: [z, blocks] });
@@ -54,6 +57,9 @@ export function nakamoto(q: number, z: number): number {
 /**
  * Rosenfeld 2014; Grunspan and Pérez-Marco 2018: the z blocks may take longer, which gives the attacker more time. The
  * number of its blocks when the others have found z has a negative binomial distribution.
+ *
+ * @example
+ * [1, 3, 6].map((confirmations) => exact(0.1, confirmations));
  */
 export function exact(q: number, z: number): number {
   requireRanges("exact", { q: [q, share], z: [z, blocks] });
@@ -82,6 +88,9 @@ export function blocksToWait(chance: (q: number, z: number) => number, q: number
 /**
  * Simulated races. A race stops once the attacker is 16 blocks behind, and counts by the probability of catching up
  * from there.
+ *
+ * @example
+ * race(0.3, 2, { trials: 2_000, seed: 1 });
  */
 export function race(q: number, z: number, { trials, seed }: { trials: number; seed: number }): Estimate {
   requireRanges("race", { q: [q, share], z: [z, blocks], trials: [trials, whole(2)] });

@@ -27,6 +27,10 @@ export type Scene = {
 /**
  * The protocol in that scene, with changed rules or handlers, and the options for `explore(protocol, options)`. A
  * coinbase can be spent in the next block.
+ *
+ * @example
+ * const { protocol, options } = stage({ blocks: { Ann: 1, Bob: 1 } });
+ * explore(protocol, options);
  */
 export function stage(
   { blocks, pays, options = {}, clockReadingsMs = [0] }: Scene,

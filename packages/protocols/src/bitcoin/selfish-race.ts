@@ -28,6 +28,9 @@ const batch = 10_000;
 /**
  * Simulates the strategy block by block. γ is the share of the other miners that mine on the selfish miner's block if
  * two compete.
+ *
+ * @example
+ * mineSelfishly(0.4, 0.5, { trials: 20_000, seed: 1 });
  */
 export function mineSelfishly(
   alpha: number,

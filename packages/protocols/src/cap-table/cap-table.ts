@@ -166,4 +166,10 @@ export function rowOf(mode: Mode, { cutForMs = 0, cutOff = "a follower" }: Scene
   };
 }
 
+/**
+ * Runs every store in each of its modes, and returns one row for each.
+ *
+ * @example
+ * capTable({ cutForMs: 500 }).map(({ store, mode, minority }) => `${store}, ${mode}: ${minority.read}`);
+ */
 export const capTable = (scene: Scene = {}): readonly Row[] => modes.map((mode) => rowOf(mode, scene));

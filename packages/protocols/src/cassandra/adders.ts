@@ -72,7 +72,17 @@ const reader = "reader";
 
 export type Adding = { readonly clients: number; readonly adds: number; readonly lookAtMs: number };
 
-/** The clients, and a reader of the whole set in the end. A client gives up an add that is not answered within a second. */
+/**
+ * The clients, and a reader of the whole set in the end. A client gives up an add that is not answered within a second.
+ *
+ * @example
+ * simulate(cassandra(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ *   workload: adders(ways["read, then write"], { clients: 2, adds: 2, lookAtMs: 500 }),
+ *   until: { timeMs: 600 },
+ * }).history;
+ */
 export function adders(way: Way, { clients, adds, lookAtMs }: Adding): Workload {
   const names = Array.from({ length: clients }, (_, i) => `c${i + 1}`);
   const next = setTimer("next", { betweenMs: [1, 50] });
@@ -145,7 +155,18 @@ export function adders(way: Way, { clients, adds, lookAtMs }: Adding): Workload 
 /** The element that a client is adding: its name and a number. */
 const addOf = ({ added }: Adder, { self }: Context): string => `${self}.${added}`;
 
-/** The acknowledged adds, and those among them that are missing in the end. */
+/**
+ * The acknowledged adds, and those among them that are missing in the end.
+ *
+ * @example
+ * const { history } = simulate(cassandra(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ *   workload: adders(ways["read, then write"], { clients: 2, adds: 2, lookAtMs: 500 }),
+ *   until: { timeMs: 600 },
+ * });
+ * addsIn(history);
+ */
 export function addsIn(history: readonly HistoryEvent[]) {
   const isWhole = ({ id }: HistoryEvent) => !id.includes("-"); // an add, not one of its requests
   const answered = history.filter((event) => event.kind === "ok" && isWhole(event));

@@ -70,6 +70,20 @@ export const standardRules: Rules = {
   mayTryAgain: (accepts) => accepts === 0,
 };
 
+/**
+ * The Cassandra store. Each operation may choose its own consistency level.
+ *
+ * @example
+ * simulate(cassandra(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ *   workload: scripted([
+ *     { client: "Ann", atMs: 10, at: "A", operation: { f: "write", key: "cart", value: "milk" } },
+ *     { client: "Bob", atMs: 100, at: "C", operation: { f: "read", key: "cart", consistency: "ONE" } },
+ *   ]),
+ *   until: { timeMs: 200 },
+ * });
+ */
 export function cassandra(given: Partial<Options> = {}, rules: Rules = standardRules) {
   const options: Options = { ...standard, ...given };
   const self: Cassandra = { options, rules };

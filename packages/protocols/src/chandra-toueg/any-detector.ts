@@ -35,6 +35,16 @@ const { setTimer } = effects<Message, Timer>();
 
 const trusting: Suspects = () => false;
 
+/**
+ * The same consensus with a failure detector whose suspicions are arbitrary.
+ *
+ * @example
+ * simulate(anyDetector({ inputs: [1, 0, 0], whimMs: 30 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous() }),
+ *   until: { timeMs: 200 },
+ * });
+ */
 export const anyDetector = ({
   inputs = [0, 1],
   whimMs = 100,

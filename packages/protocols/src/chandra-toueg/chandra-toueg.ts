@@ -42,6 +42,16 @@ const { broadcast, setTimer } = effects<Message, Timer>();
 export const inputOf = (inputs: readonly Value[], { self, cluster }: Context): Value =>
   inputs[Math.min(cluster.indexOf(self), inputs.length - 1)]!;
 
+/**
+ * Consensus with a rotating coordinator and a failure detector that uses heartbeats.
+ *
+ * @example
+ * simulate(chandraToueg({ inputs: ["x", "y", "z"] }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ *   until: { timeMs: 150 },
+ * });
+ */
 export const chandraToueg = ({
   inputs = [0, 1],
   periodMs = 100,

@@ -43,6 +43,15 @@ export function skewMs(nodes: readonly NodeView<State>[]): number | null {
   return Number.isNaN(skew) ? null : skew;
 }
 
+/**
+ * Each node corrects its clock by the average of its estimated differences from all clocks.
+ *
+ * @example
+ * simulate(averaging({ delayMs: 50, uncertaintyMs: 20 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 50 }), clocks: offsetClocks({ withinMs: 100 }) }),
+ * });
+ */
 export const averaging = (
   { delayMs = 50, uncertaintyMs = 20 }: Partial<Options> = {},
   correction: (ahead: readonly number[], nodes: number, context: Context) => number = average,

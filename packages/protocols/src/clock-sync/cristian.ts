@@ -62,6 +62,16 @@ const clients = (nodes: readonly NodeView<State>[]) =>
     return best === null ? [] : [{ ...best, startedMs, offByMs: Math.abs(best.aheadMs - aheadMs) }];
   });
 
+/**
+ * Cristian's algorithm: a node asks a time server, and bounds the error by the round trip.
+ *
+ * @example
+ * simulate(cristian({ attempts: 2, minMs: 0 }), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), clocks: offsetClocks({ withinMs: 100 }) }),
+ *   until: { timeMs: 500 },
+ * });
+ */
 export const cristian = (
   { minMs = 5, attempts = 5, everyMs = 200, rho = 0 }: Partial<Options> = {},
   estimate: typeof estimateOf = estimateOf,

@@ -1,3 +1,4 @@
+/** Algorithms that synchronize clocks although message delays are uncertain. */
 export { averaging, skewMs, type State } from "./averaging.ts";
 export { cristian, estimateOf } from "./cristian.ts";
 export { averagingMutants, cristianMutants, networkTimeMutants } from "../../evidence/clock-sync/mutants.ts";

@@ -1,3 +1,4 @@
+/** Replicated sets whose copies can be merged in any order, without consensus. */
 export { type GrowOnly, growOnlySet, union } from "./grow-only-set.ts";
 export { mutants } from "../../evidence/crdt/mutants.ts";
 export { elementOf, type ObservedRemove, observedRemoveSet } from "./observed-remove-set.ts";

@@ -55,6 +55,16 @@ export const convergence = "convergence: whoever has heard of the same updates i
 export const readsOwnWrites = "an add shows at once where it was made";
 export const kept = "what was heard of stays, as long as the node runs";
 
+/**
+ * A protocol in which every node has a copy of a replicated type, and the nodes merge their copies.
+ *
+ * @example
+ * simulate(replicated(observedRemoveSet, { exchanges: 2 }), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: asynchronous() }),
+ *   workload: closedLoop({ clients: 2, operations: 1, mix: [{ operation: { f: "add", element: "milk" } }] }),
+ * });
+ */
 export function replicated<Copy>(
   type: Replicated<Copy>,
   { everyMs = 50, exchanges = 20 }: Partial<Options> = {},

@@ -82,4 +82,13 @@ export const algorithm1Rounds = (options: Options): RoundAlgorithm<State, Attach
   return inPhases("Algorithm 1", options, counts, initialState, exchanges(counts));
 };
 
+/**
+ * Algorithm 1: consensus among at least 2t + 1 nodes, of which t may crash or omit messages.
+ *
+ * @example
+ * simulate(algorithm1({ inputs: [0, 1, 1], t: 1, roundMs: 50 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ * });
+ */
 export const algorithm1 = onKernel(algorithm1Rounds, 4, (t) => ({ ...noLiars, ...resilience(t, 2) }));

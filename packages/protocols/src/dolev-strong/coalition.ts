@@ -43,7 +43,19 @@ export const plotting =
     halts: false,
   });
 
-/** The protocol of the first member on the simulator. The other members can use the one with an empty plot. */
+/**
+ * The protocol of the first member on the simulator. The other members can use the one with an empty plot.
+ *
+ * @example
+ * const options = { f: 1, value: 7 };
+ * // The sender tells only B.
+ * const plot = [{ phase: 1, to: "B", value: 7, isShort: false }];
+ * simulate(dolevStrong(options), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: authenticatedByzantine({ f: 1 }) }),
+ *   byzantine: { A: conspirator(options, plot, ["A"]) },
+ * });
+ */
 export function conspirator(options: Options, plot: Plot, coalition: readonly NodeId[]) {
   const correct = dolevStrongRounds(options);
   const send: typeof correct.send = (_state, phase) => sendsOf(plot, coalition, phase);

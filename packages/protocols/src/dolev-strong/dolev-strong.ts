@@ -117,6 +117,15 @@ export const dolevStrongRounds = (
 const decisionsOf = (nodes: readonly NodeView<{ readonly inner: State }>[]): readonly number[] =>
   nodes.map(({ state }) => state.inner.decision).filter((decision) => decision !== null);
 
+/**
+ * The broadcast of Dolev and Strong, in f + 1 phases.
+ *
+ * @example
+ * simulate(dolevStrong({ f: 1, value: 7 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: authenticatedByzantine({ f: 1 }) }),
+ * });
+ */
 export const dolevStrong = ({ phaseMs = 100, ...options }: Options) => {
   const algorithm = dolevStrongRounds(options);
   const eventually = {

@@ -70,6 +70,20 @@ const markingReachable = <Handlers extends object>(handlers: Handlers): Handlers
     ]),
   ) as Handlers;
 
+/**
+ * The Dynamo store, with N replicas of each key, R answers for a read and W for a write.
+ *
+ * @example
+ * simulate(dynamo({ N: 3, R: 2, W: 2 }), {
+ *   nodes: 5,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ *   workload: shoppers({
+ *     ann: [{ atMs: 10, at: "A", f: "add", item: "book" }],
+ *     bob: [{ atMs: 200, at: "E", f: "look" }],
+ *   }),
+ *   until: { timeMs: 300 },
+ * });
+ */
 export function dynamo(given: Partial<Options> = {}, rules: Rules = standardRules) {
   const self: Dynamo = { options: { ...standard, ...given }, rules };
   const [coordinating, gossiping, comparing] = [coordinator(self), membership(self), antiEntropy(self)];

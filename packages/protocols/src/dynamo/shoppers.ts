@@ -40,7 +40,12 @@ type Step = readonly [Shopper, ...Effect<Message, Timer>[]];
 const { send, setTimer, cancelTimer, invoke, complete } = effects<Message, Timer>();
 const key = "cart";
 
-/** Semantic reconciliation: the union of all carts. */
+/**
+ * Semantic reconciliation: the union of all carts.
+ *
+ * @example
+ * merge([["book"], ["book", "pen"], ["lamp"]]);
+ */
 export const merge = (carts: readonly Cart[]): Cart => [...new Set(carts.flat())].sort();
 
 const changed = (cart: Cart, errand: Errand): Cart | null => {
@@ -49,7 +54,20 @@ const changed = (cart: Cart, errand: Errand): Cart | null => {
   return errand.f === "remove" ? others : merge([others, [errand.item]]);
 };
 
-/** The shoppers do their errands in order. If an errand takes too long, the next one starts late. */
+/**
+ * The shoppers do their errands in order. If an errand takes too long, the next one starts late.
+ *
+ * @example
+ * simulate(dynamo(), {
+ *   nodes: 5,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ *   workload: shoppers({
+ *     ann: [{ atMs: 10, at: "A", f: "add", item: "book" }],
+ *     bob: [{ atMs: 200, at: "E", f: "look" }],
+ *   }),
+ *   until: { timeMs: 300 },
+ * }).history;
+ */
 export function shoppers(
   errands: Readonly<Record<NodeId, readonly Errand[]>>,
   { patienceMs = 300 }: { readonly patienceMs?: number } = {},

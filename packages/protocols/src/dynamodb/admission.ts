@@ -28,6 +28,11 @@ const limits = orInfinity(zeroOrMore, "for no limit");
  * The units that a table admits for each partition, second by second. Originally each partition had its fixed share of
  * the table's units. With global admission control a partition may use what others leave, up to its own limit. If the
  * table has too few units for all, each partition gets the same fraction of its requests.
+ *
+ * @example
+ * // In one second, the first of two partitions gets nearly all requests.
+ * const asked = [[900, 50]];
+ * (["a share each", "global"] as const).map((control) => admitted(asked, { unitsPerSecond: 1_000, control }));
  */
 export function admitted(
   asked: readonly (readonly number[])[],

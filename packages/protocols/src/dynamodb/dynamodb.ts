@@ -68,6 +68,22 @@ export const standardRules: Rules = {
 const hops = 3;
 const beatsBetweenLooks = 10;
 
+/**
+ * One replicated partition of DynamoDB.
+ *
+ * @example
+ * simulate(dynamodb(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ *   workload: closedLoop({
+ *     clients: 1,
+ *     operations: 2,
+ *     retries: 9,
+ *     mix: [{ operation: (n: number) => (n === 1 ? { f: "put", key: "x", value: 1 } : { f: "get", key: "x", strong: true }) }],
+ *   }),
+ *   until: { timeMs: 3_000 },
+ * }).history;
+ */
 export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRules) {
   const options: Options = { ...standard, ...given };
   const { patienceMs, heartbeatMs } = options;

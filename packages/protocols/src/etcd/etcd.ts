@@ -54,6 +54,22 @@ export type EtcdOptions = Omit<Options, "machine"> & {
   readonly leaseClock: LeaseClock;
 };
 
+/**
+ * The etcd store, replicated with Raft.
+ *
+ * @example
+ * simulate(etcd(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ *   workload: closedLoop({
+ *     clients: 1,
+ *     operations: 2,
+ *     retries: 9,
+ *     mix: [{ operation: (n: number) => (n === 1 ? { f: "put", key: "x", value: 1 } : { f: "get", key: "x" }) }],
+ *   }),
+ *   until: { timeMs: 4_000 },
+ * }).history;
+ */
 export function etcd(
   { leaseClock = "monotonic", ...given }: Partial<EtcdOptions> = {},
   rules: Rules = standardRules,

@@ -95,13 +95,35 @@ export const properties: Readonly<Record<Completeness | Accuracy, Check>> = {
   "eventual weak accuracy": (history, byMs) => unlessOneIsTrusted(lateMistakes(history, byMs), history),
 };
 
-/** The classes that the run does not rule out. `byMs` is the deadline for everything that must hold eventually. */
+/**
+ * The classes that the run does not rule out. `byMs` is the deadline for everything that must hold eventually.
+ *
+ * @example
+ * const _run = simulate(heartbeat(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 1 }) }),
+ *   faults: [crash("C", { atMs: 250 })],
+ *   until: { timeMs: 1_000 },
+ * });
+ * classesOf(suspicionsOf(_run), 800);
+ */
 export const classesOf = (history: Suspicions, byMs: number): readonly DetectorClass[] =>
   (Object.keys(classes) as DetectorClass[]).filter((name) =>
     classes[name].every((property) => properties[property](history, byMs) === null),
   );
 
-/** The reasons why the detector is not in a class: the properties that fail, and why. */
+/**
+ * The reasons why the detector is not in a class: the properties that fail, and why.
+ *
+ * @example
+ * const _run = simulate(heartbeat(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 1 }) }),
+ *   faults: [crash("C", { atMs: 250 })],
+ *   until: { timeMs: 1_000 },
+ * });
+ * objectionsTo("P", suspicionsOf(_run), 800);
+ */
 export const objectionsTo = (
   name: DetectorClass,
   history: Suspicions,

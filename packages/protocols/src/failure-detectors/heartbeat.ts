@@ -55,6 +55,17 @@ export const trust = (module: State, peer: NodeId, learn: Learn = double): State
       }
     : module;
 
+/**
+ * Every node sends heartbeats, and suspects a peer that is silent for longer than a timeout.
+ *
+ * @example
+ * simulate(heartbeat({ periodMs: 100, firstTimeoutMs: 150 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 1 }) }),
+ *   faults: [crash("C", { atMs: 250 })],
+ *   until: { timeMs: 500 },
+ * });
+ */
 export const heartbeat = ({
   periodMs = 100,
   firstTimeoutMs = periodMs,

@@ -1,3 +1,4 @@
+/** Failure detectors, their classes, and their quality of service. */
 export {
   type Accuracy,
   classes,

@@ -57,7 +57,12 @@ const missing = ({ eta, delta, loss, meanDelay }: Setting, j: number, x: number)
   return age <= 0 ? 1 : loss + (1 - loss) * exp(-age / meanDelay);
 };
 
-/** Theorem 5, with the exponential delays of the paper's example. */
+/**
+ * Theorem 5, with the exponential delays of the paper's example.
+ *
+ * @example
+ * qualityOf({ eta: 1, delta: 0.1, loss: 0.01, meanDelay: 0.02 });
+ */
 export function qualityOf(setting: Setting): Quality {
   requireSetting("qualityOf", setting);
   const { eta, delta, loss, meanDelay } = setting;

@@ -43,6 +43,17 @@ const { broadcast, setTimer } = effects<Message, Timer>();
 /** Akka uses a monotonic clock. If this clock was set back, the gap counts as 0. */
 const gap = (fromMs: number, toMs: number): number => Math.max(0, toMs - fromMs);
 
+/**
+ * The accrual detector: a node suspects a peer whose silence is too unlikely, given its earlier heartbeats.
+ *
+ * @example
+ * simulate(phiAccrual({ periodMs: 100, threshold: 3 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 1 }) }),
+ *   faults: [crash("C", { atMs: 250 })],
+ *   until: { timeMs: 600 },
+ * });
+ */
 export const phiAccrual = ({
   periodMs = 100,
   threshold = 8,

@@ -22,7 +22,18 @@ export type Suspicions = {
   readonly endedAtMs: number;
 };
 
-/** Reads the suspicions from a run of any protocol whose state has a field `suspected`. The run must have a trace. */
+/**
+ * Reads the suspicions from a run of any protocol whose state has a field `suspected`. The run must have a trace.
+ *
+ * @example
+ * const _run = simulate(heartbeat(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 1 }) }),
+ *   faults: [crash("C", { atMs: 250 })],
+ *   until: { timeMs: 1_000 },
+ * });
+ * suspicionsOf(_run);
+ */
 export function suspicionsOf(run: Run<Output>): Suspicions {
   const { trace, nodes } = run;
   const crashedAtMs: Record<NodeId, number> = {};
@@ -53,6 +64,14 @@ export function suspicionsOf(run: Run<Output>): Suspicions {
 /**
  * The suspicions of nodes that had not crashed. A suspicion that continues after the crash ends there. If a node has
  * returned, the suspicions of it count even for the time when it was down.
+ *
+ * @example
+ * const _run = simulate(heartbeat(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous() }),
+ *   until: { timeMs: 1_000 },
+ * });
+ * mistakesIn(suspicionsOf(_run));
  */
 export const mistakesIn = ({ suspicions, crashedAtMs }: Suspicions): readonly Suspicion[] =>
   suspicions

@@ -46,6 +46,17 @@ const judge = (state: State): readonly NodeId[] => {
   return [...suspected, target].sort();
 };
 
+/**
+ * The detector of SWIM: a node pings one peer in each period, and asks helpers to try if it gets no answer.
+ *
+ * @example
+ * simulate(swim({ helpers: 1 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 1 }) }),
+ *   faults: [crash("C", { atMs: 250 })],
+ *   until: { timeMs: 700 },
+ * });
+ */
 export const swim = ({ periodMs = 200, timeoutMs = 50, helpers = 3 }: Partial<Options> = {}) => {
   /** Chooses one more helper, other than the target and those already asked. */
   const askForHelp = (state: State, { peers }: Context) => {

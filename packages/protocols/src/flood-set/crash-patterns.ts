@@ -34,7 +34,12 @@ function countOfPatterns(n: number, f: number, rounds: number): number {
   return sum;
 }
 
-/** Every pattern in which at most `f` nodes crash within the first `rounds` rounds. */
+/**
+ * Every pattern in which at most `f` nodes crash within the first `rounds` rounds.
+ *
+ * @example
+ * crashPatterns(["A", "B", "C"], { f: 1, rounds: 1 });
+ */
 export function crashPatterns(
   cluster: readonly NodeId[],
   { f, rounds }: { readonly f: number; readonly rounds: number },
@@ -65,7 +70,14 @@ export function inputVectors(n: number, values: readonly number[]): readonly (re
     : inputVectors(n - 1, values).flatMap((vector) => values.map((value) => [...vector, value]));
 }
 
-/** The adversary that causes exactly these crashes. */
+/**
+ * The adversary that causes exactly these crashes.
+ *
+ * @example
+ * const hasty = floodSetRounds({ inputs: [0, 1, 1], f: 1, rounds: 1 });
+ * const patterns = crashPatterns(["A", "B", "C"], { f: 1, rounds: 1 });
+ * playRounds(hasty, ["A", "B", "C"], crashing(patterns[2]!));
+ */
 export const crashing =
   <Content>(pattern: CrashPattern): Adversary<Content> =>
   (node, round, sends) => {

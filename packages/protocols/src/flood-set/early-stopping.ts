@@ -24,6 +24,12 @@ export type EarlyState = {
 
 export const isEarly = "early stopping: with f' crashes, all have decided after min(f' + 2, f + 1) rounds";
 
+/**
+ * The rounds of a consensus that decides sooner if fewer than f nodes crash.
+ *
+ * @example
+ * runPattern(earlyStoppingRounds({ inputs: [0, 1, 1], f: 2 }), ["A", "B", "C"], []);
+ */
 export const earlyStoppingRounds = ({
   inputs,
   f,

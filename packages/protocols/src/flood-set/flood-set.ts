@@ -38,7 +38,12 @@ export const defaultValue = 0;
 /** Decides the only known value, or the default if there are several. */
 export const decide = (W: readonly number[]): number => (W.length === 1 ? W[0]! : defaultValue);
 
-/** Only the rounds, without a clock: for `inRounds` or `playRounds`. */
+/**
+ * Only the rounds, without a clock: for `inRounds` or `playRounds`.
+ *
+ * @example
+ * playRounds(floodSetRounds({ inputs: [0, 1, 1], f: 1 }), ["A", "B", "C"], nobodyFails);
+ */
 export const floodSetRounds = ({ inputs, f, rounds = f + 1 }: Options): RoundAlgorithm<State, Content> => ({
   name: "FloodSet",
   rounds,
@@ -71,6 +76,15 @@ export const floodSetRounds = ({ inputs, f, rounds = f + 1 }: Options): RoundAlg
   },
 });
 
+/**
+ * FloodSet as a protocol, with rounds of `roundMs`.
+ *
+ * @example
+ * simulate(floodSet({ inputs: [0, 1, 1], f: 1 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ * });
+ */
 export const floodSet = ({ roundMs = 100, ...options }: Options) => {
   const algorithm = floodSetRounds(options);
   const eventually = eventuallyWithin((algorithm.rounds + 1) * roundMs);

@@ -16,7 +16,13 @@ import type { CrashPattern } from "./crash-patterns.ts";
 /** The length of a round, and the time from a node's last messages to its crash: one tick of the clock. */
 const [roundMs, tickMs] = [100, 0.001];
 
-/** The run of a round algorithm in which these nodes crash. */
+/**
+ * The run of a round algorithm in which these nodes crash.
+ *
+ * @example
+ * const pattern = crashPatterns(["A", "B", "C"], { f: 1, rounds: 1 })[2]!;
+ * runPattern(floodSetRounds({ inputs: [0, 1, 1], f: 1 }), ["A", "B", "C"], pattern);
+ */
 export function runPattern<Inner, Content>(
   algorithm: RoundAlgorithm<Inner, Content>,
   cluster: readonly NodeId[],

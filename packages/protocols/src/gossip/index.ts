@@ -1,3 +1,4 @@
+/** Epidemic protocols, in which sites pass a rumor on to random other sites. */
 export { type Chances, chancesOf, type Epidemic, spread, spreadOneByOne } from "./epidemic-model.ts";
 export {
   afterCycle,

@@ -72,6 +72,15 @@ const database: Monitor<State, { readonly onDisk: readonly NodeId[]; readonly is
   holds: ({ isKept }) => isKept,
 };
 
+/**
+ * A protocol in which sites pass a rumor on to random others until they lose interest.
+ *
+ * @example
+ * simulate(rumorMongering({ cycles: 5 }), {
+ *   nodes: 5,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ * });
+ */
 export const rumorMongering = ({
   variant = pushFeedbackCounter(2),
   cycleMs = 100,

@@ -19,7 +19,12 @@ const size = 2 ** 32;
 
 export const tokenOf = (key: string): Token => size * draw(stream(0, "key", key), 0);
 
-/** A node's tokens depend only on its name, so adding or removing a node does not move the others. */
+/**
+ * A node's tokens depend only on its name, so adding or removing a node does not move the others.
+ *
+ * @example
+ * ringOf(["A", "B", "C"], 2);
+ */
 export const ringOf = (nodes: readonly NodeId[], tokensPerNode = 8): Ring =>
   nodes
     .flatMap((node) => {
@@ -36,11 +41,21 @@ export function walkFrom(ring: Ring, key: string): readonly NodeId[] {
   return [...new Set(walk.map(({ node }) => node))];
 }
 
-/** The nodes that store a key: the first `replicas` different nodes clockwise from it. */
+/**
+ * The nodes that store a key: the first `replicas` different nodes clockwise from it.
+ *
+ * @example
+ * preferenceList(ringOf(["A", "B", "C", "D"]), "cart of Ann", 3);
+ */
 export const preferenceList = (ring: Ring, key: string, replicas: number): readonly NodeId[] =>
   walkFrom(ring, key).slice(0, replicas);
 
-/** The share of the ring for which each node comes first. */
+/**
+ * The share of the ring for which each node comes first.
+ *
+ * @example
+ * [1, 100].map((tokens) => sharesOf(ringOf(["A", "B", "C"], tokens)));
+ */
 export function sharesOf(ring: Ring): Readonly<Record<NodeId, number>> {
   const shares: Record<NodeId, number> = {};
   ring.forEach(({ token, node }, i) => {

@@ -61,6 +61,16 @@ const tokens: Monitor<State, Holdings> = {
   holds: (known) => known.every(({ token }, i) => i === 0 || token !== known[i - 1]!.token),
 };
 
+/**
+ * A lock server, a storage, and clients that write while they hold a lease.
+ *
+ * @example
+ * simulate(leasedLock({ isFenced: true, turns: 1, writes: 1 }), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   until: { timeMs: 1_000 },
+ * });
+ */
 export const leasedLock = (given: Partial<Options> = {}) => {
   const options: Options = {
     leaseMs: 500,

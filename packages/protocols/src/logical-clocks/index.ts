@@ -1,3 +1,4 @@
+/** Lamport clocks, vector clocks and hybrid clocks. */
 export { hybrid, hybridClock, type HybridTime, isEarlierHybrid } from "./hybrid.ts";
 export { isEarlier, lamport, lamportClock } from "./lamport.ts";
 export { hybridMutants, lamportMutants, vectorMutants } from "../../evidence/logical-clocks/mutants.ts";

@@ -20,7 +20,15 @@ export const isEarlier = (
   b: { readonly time: number; readonly node: NodeId },
 ): boolean => a.time < b.time || (a.time === b.time && a.node < b.node);
 
-/** `onStep` contains the two parts of the paper's clock condition. */
+/**
+ * `onStep` contains the two parts of the paper's clock condition.
+ *
+ * @example
+ * simulate(lamport({ acts: 3 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous() }),
+ * });
+ */
 export const lamport = (options: Partial<Options> = {}, clock: Clock<number> = lamportClock) =>
   defineProtocol({
     ...stampedEvents(clock, options),

@@ -4,7 +4,17 @@ import type { State } from "./stamped-events.ts";
 
 export type StampedEvent<Time> = { readonly node: string; readonly time: Time };
 
-/** Calls `look` for every ordered pair of different events. Events without a time (crashes, pauses) are left out. */
+/**
+ * Calls `look` for every ordered pair of different events. Events without a time (crashes, pauses) are left out.
+ *
+ * @example
+ * const run = simulate(lamport({ acts: 2 }), { nodes: 2, model: systemModel({ timing: asynchronous() }) });
+ * const misleading: string[] = [];
+ * eachPair(run, (a, b, happenedBefore) => {
+ *   if (a.time < b.time && !happenedBefore) misleading.push(`${a.time} < ${b.time}`);
+ * });
+ * misleading;
+ */
 export function eachPair<Time>(
   run: Run<State<Time>>,
   look: (a: StampedEvent<Time>, b: StampedEvent<Time>, happenedBefore: boolean) => void,

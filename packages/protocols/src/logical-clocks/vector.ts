@@ -37,6 +37,15 @@ export const vectorClock: Clock<Vector> = {
   receipt: (time, received, context) => counted(merged(time, received), context),
 };
 
+/**
+ * A protocol whose nodes stamp their events with vector clocks.
+ *
+ * @example
+ * simulate(vector({ acts: 3 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous() }),
+ * });
+ */
 export const vector = (options: Partial<Options> = {}, clock: Clock<Vector> = vectorClock) =>
   defineProtocol({
     ...stampedEvents(clock, options),

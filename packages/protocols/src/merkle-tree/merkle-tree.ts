@@ -19,7 +19,12 @@ export type Leaf = number;
 
 export const leafOf = (key: string, depth: number): Leaf => Math.floor(tokenOf(key) / 2 ** (32 - depth));
 
-/** Builds the tree of the stored values, with 2^depth leaves. */
+/**
+ * Builds the tree of the stored values, with 2^depth leaves.
+ *
+ * @example
+ * differingLeaves(merkleTree({ a: 1, b: 2 }, 4), merkleTree({ a: 1, b: 3 }, 4));
+ */
 export function merkleTree(stored: Readonly<Record<string, unknown>>, depth: number): MerkleTree {
   requireRanges("merkleTree", { depth: [depth, whole(0, 20)] });
   const inner = 2 ** depth - 1;

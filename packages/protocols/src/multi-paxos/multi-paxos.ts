@@ -62,6 +62,22 @@ export const standard: Options = {
   heartbeatMs: 50,
 };
 
+/**
+ * The Multi-Paxos protocol, which replicates a state machine.
+ *
+ * @example
+ * simulate(multiPaxos(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ *   workload: closedLoop({
+ *     clients: 1,
+ *     operations: 2,
+ *     retries: 9,
+ *     mix: [{ operation: (n: number) => (n === 1 ? { f: "write", value: "x" } : { f: "read" }) }],
+ *   }),
+ *   until: { timeMs: 3_000 },
+ * }).history;
+ */
 export function multiPaxos(given: Partial<Options> = {}, rules: Rules = standardRules) {
   const options: Options = { ...standard, ...given };
   const { machine } = options;

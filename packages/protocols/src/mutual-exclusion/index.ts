@@ -1,3 +1,4 @@
+/** Mutual exclusion without a coordinator, based on logical time. */
 export { lamportExclusion } from "./lamport.ts";
 export { lamportMutants, ricartAgrawalaMutants } from "../../evidence/mutual-exclusion/mutants.ts";
 export { type Asked, exclusion, isEarlier, order, progress } from "./properties.ts";

@@ -43,6 +43,15 @@ export const timely = "the assumption: every node that is up answers in time";
 export const defers = ({ phase, asked }: State, other: Asked): boolean =>
   phase === "inside" || (phase === "waits" && isEarlier(asked!, other));
 
+/**
+ * The algorithm of Ricart and Agrawala: a node enters when all others have answered its request.
+ *
+ * @example
+ * simulate(ricartAgrawala({ turns: 1 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ * });
+ */
 export const ricartAgrawala = (
   { turns = 2, insideMs = 20, awayMs = 50, answersWithinMs = null }: Partial<Options & Timeouts> = {},
   letsWait: typeof defers = defers,

@@ -131,6 +131,15 @@ const decisionsOf = (
     .map(({ state }) => state.inner.decision)
     .filter((decision) => decision !== null);
 
+/**
+ * OM(m) as a protocol, with rounds of `roundMs`.
+ *
+ * @example
+ * simulate(oralMessages({ m: 1, order: "attack" }), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ * });
+ */
 export const oralMessages = ({ roundMs = 100, ...options }: Options) => {
   const algorithm = oralMessagesRounds(options);
   const eventually = {

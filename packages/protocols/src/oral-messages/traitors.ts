@@ -11,10 +11,30 @@ export type Lie = (to: NodeId, path: readonly NodeId[], value: Order) => Order |
 
 export const opposite = (order: Order): Order => (order === "attack" ? "retreat" : "attack");
 
-/** He passes on the opposite of every order. */
+/**
+ * He passes on the opposite of every order.
+ *
+ * @example
+ * const _order = { m: 1, order: "attack" } as const;
+ * simulate(oralMessages(_order), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: byzantine({ f: 1 }) }),
+ *   byzantine: { C: traitor(_order, liar) },
+ * });
+ */
 export const liar: Lie = (_to, _path, value) => opposite(value);
 
-/** He tells his friends to attack, and everyone else to retreat. */
+/**
+ * He tells his friends to attack, and everyone else to retreat.
+ *
+ * @example
+ * const _order = { m: 1, order: "attack" } as const;
+ * simulate(oralMessages(_order), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: byzantine({ f: 1 }) }),
+ *   byzantine: { A: traitor(_order, twoFaced(["B"])) },
+ * });
+ */
 export const twoFaced =
   (friends: readonly NodeId[]): Lie =>
   (to) =>
@@ -28,7 +48,17 @@ const distorted = (sends: Sends<Content>, lie: Lie): Sends<Content> =>
     return said === null ? [] : [{ to, content: { path, value: said } }];
   });
 
-/** The protocol of such a traitor, for the simulator's option `byzantine`. */
+/**
+ * The protocol of such a traitor, for the simulator's option `byzantine`.
+ *
+ * @example
+ * const _order = { m: 1, order: "attack" } as const;
+ * simulate(oralMessages(_order), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: byzantine({ f: 1 }) }),
+ *   byzantine: { D: traitor(_order, silent) },
+ * });
+ */
 export function traitor(options: Options, lie: Lie) {
   const loyal = oralMessagesRounds(options);
   const send: typeof loyal.send = (...asked) => distorted(loyal.send(...asked), lie);

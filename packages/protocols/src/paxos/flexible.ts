@@ -14,6 +14,16 @@ import {
 
 export type Sizes = { readonly toPrepare: number; readonly toAccept: number };
 
+/**
+ * Quorums of different sizes for the two phases, for the rule `isQuorum`.
+ *
+ * @example
+ * const isQuorum = flexible({ toPrepare: 3, toAccept: 1 });
+ * simulate(singleDecree({ values: { A: "x" } }, { ...standardRules, isQuorum }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ * });
+ */
 export const flexible = ({ toPrepare, toAccept }: Sizes) => ({
   toPrepare: ({ length }: readonly NodeId[]) => length >= toPrepare,
   toAccept: ({ length }: readonly NodeId[]) => length >= toAccept,
@@ -23,6 +33,13 @@ export const flexible = ({ toPrepare, toAccept }: Sizes) => ({
  * A version of Paxos with fewer states, for explorations without crashes: the disk takes no time, proposers do not
  * announce the chosen value, and they ignore answers that they no longer need. None of this affects which values can be
  * chosen.
+ *
+ * @example
+ * explore(explorable(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous() }),
+ *   limits: { states: 500 }, // a complete search needs more
+ * });
  */
 export function explorable(changed: Partial<Rules> = {}): Omit<ReturnType<typeof singleDecree>, "monitors"> {
   const { monitors: _, ...protocol } = singleDecree(
@@ -49,7 +66,17 @@ export function explorable(changed: Partial<Rules> = {}): Omit<ReturnType<typeof
 
 const byName = (a: { readonly from: NodeId }, b: { readonly from: NodeId }) => (a.from < b.from ? -1 : 1);
 
-/** The symmetry of acceptors that never propose: exchanging them makes no difference. */
+/**
+ * The symmetry of acceptors that never propose: exchanging them makes no difference.
+ *
+ * @example
+ * explore(explorable(), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: asynchronous() }),
+ *   symmetry: symmetryOf(["C", "D"]),
+ *   limits: { states: 500 }, // a complete search needs more
+ * });
+ */
 export const symmetryOf = (acceptors: readonly NodeId[]) => ({
   nodes: acceptors,
   state: (state: State, rename: (node: NodeId) => NodeId): State => ({

@@ -1,4 +1,4 @@
-/** `@lightcone/protocols/paxos` */
+/** Paxos: consensus on one value among nodes that crash and restart. */
 export * from "./aliases.ts";
 export { type Ballot, ballotAfter, proposerOf } from "./ballot.ts";
 export { explorable, flexible, type Sizes, symmetryOf } from "./flexible.ts";

@@ -107,6 +107,15 @@ const recovered = (durable: Durable): State => ({
   chosen: null,
 });
 
+/**
+ * Paxos for one value. `values` names the proposers and what they propose.
+ *
+ * @example
+ * simulate(singleDecree({ values: { A: "x", B: "y" } }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ * });
+ */
 export function singleDecree(
   {
     values = { A: "x", B: "y" },

@@ -36,6 +36,17 @@ export type Clients = {
 
 const { send, broadcast, setTimer, cancelTimer, invoke, complete } = effects<Message, Timer>();
 
+/**
+ * Clients that accept a result when f + 1 replicas have sent it.
+ *
+ * @example
+ * simulate(pbft(), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }), failures: authenticatedByzantine({ f: 1 }) }),
+ *   workload: pbftClients({ clients: 2, operations: 2, operation: (n) => ({ f: "write", value: n }) }),
+ *   until: { timeMs: 500 },
+ * }).history;
+ */
 export function pbftClients({
   clients,
   operations,

@@ -14,7 +14,18 @@ export function lastStable(changes: readonly ViewChange[]): { readonly seq: Seq;
   );
 }
 
-/** The view in which a request was prepared. */
+/**
+ * The view in which a request was prepared.
+ *
+ * @example
+ * const _run = simulate(pbft(), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }), failures: authenticatedByzantine({ f: 1 }) }),
+ *   workload: pbftClients({ clients: 1, operations: 1, operation: (n) => ({ f: "write", value: n }) }),
+ *   until: { timeMs: 200 },
+ * });
+ * Object.values(_run.worldAt(_run.metrics.events - 1).nodes[0]!.state!.prepared).map(viewOf);
+ */
 export const viewOf = ({ proposal }: Certificate): View => proposal.vote.value.view;
 const seqOf = ({ proposal }: Certificate): Seq => proposal.vote.value.seq;
 

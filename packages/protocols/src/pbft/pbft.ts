@@ -75,6 +75,17 @@ const initialState = ({ machine }: Options): State => {
   };
 };
 
+/**
+ * The replicas of PBFT. `pbftClients` makes their clients.
+ *
+ * @example
+ * simulate(pbft(), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }), failures: authenticatedByzantine({ f: 1 }) }),
+ *   workload: pbftClients({ clients: 1, operations: 1, operation: (n) => ({ f: "write", value: n }) }),
+ *   until: { timeMs: 200 },
+ * });
+ */
 export function pbft(given: Partial<Options> = {}, rules: Rules = standardRules) {
   const options: Options = { ...standard, ...given };
   const self: Pbft = { options, rules };

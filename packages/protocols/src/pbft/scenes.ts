@@ -117,6 +117,10 @@ export type Equivocation = {
 
 /**
  * A proposes x and y with the same number. Traitors may send their messages to anyone at any time; no timeout expires.
+ *
+ * @example
+ * const _scene = equivocation({ replicas: 3, traitors: ["A"], votesFor: ["x", "y"] });
+ * explore(_scene.protocol, { ..._scene.options, limits: { states: 300 } }); // a complete search needs more
  */
 export function equivocation(
   { replicas, traitors, votesFor = [] }: Equivocation,
@@ -145,7 +149,13 @@ const upToView = (last: View) => ({
   timers: { [`no view after view ${last}`]: ({ state }: NodeView<State>) => state.view < last },
 });
 
-/** A has proposed x to C and D. Only D knows that x is prepared, and A hides it when view 1 begins. B knows only y. */
+/**
+ * A has proposed x to C and D. Only D knows that x is prepared, and A hides it when view 1 begins. B knows only y.
+ *
+ * @example
+ * const _scene = deposed();
+ * explore(_scene.protocol, { ..._scene.options, limits: { states: 300 } }); // a complete search needs more
+ */
 export function deposed(rules: Rules = standardRules) {
   const told = from("A", proposes("A", 0, x));
   const heard = {
@@ -166,6 +176,10 @@ export function deposed(rules: Rules = standardRules) {
  * In view 0, x was prepared, but only A knows. B is faulty and has started view 1 without x. There, y was prepared, and
  * C and D know it. With B's vote, they commit y. Now view 2 begins, and B claims to know nothing, or only x. For a
  * smaller search, `hasCommitted` gives D B's vote from the start, and C never gets it.
+ *
+ * @example
+ * const _scene = takeover();
+ * explore(_scene.protocol, { ..._scene.options, limits: { states: 300 } }); // a complete search needs more
  */
 export function takeover(rules: Rules = standardRules, { hasCommitted = false } = {}) {
   const changes = ["B", "C", "D"].map((by) => wants(by, 1));

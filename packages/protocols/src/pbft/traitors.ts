@@ -179,7 +179,17 @@ function signerOf(message: Message): NodeId | null {
   }
 }
 
-/** The protocol of such a replica, for the simulator's option `byzantine`. */
+/**
+ * The protocol of such a replica, for the simulator's option `byzantine`.
+ *
+ * @example
+ * simulate(pbft(), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }), failures: authenticatedByzantine({ f: 1 }) }),
+ *   workload: pbftClients({ clients: 1, operations: 1, operation: (n) => ({ f: "write", value: n }) }),
+ *   byzantine: { A: traitor(strategies["proposes different requests with one number"]) },
+ * }).history;
+ */
 export function traitor({ says, hears = () => [] }: Strategy, options: Partial<Options> = {}) {
   const correct = pbft({ ...options, writesFirst: false }); // it never restarts
   type Step = readonly [State, ...AnEffect[]];

@@ -40,7 +40,12 @@ const workload = (f: number) =>
     operation: (n, client) => (n % 2 === 0 ? { f: "read" } : { f: "write", value: `${client} ${n}` }),
   });
 
-/** Options for the kernel: `simulate(pbft(options), trial({ attack, seed }))`. */
+/**
+ * Options for the kernel: `simulate(pbft(options), trial({ attack, seed }))`.
+ *
+ * @example
+ * simulate(pbft(), trial({ attack: "has two faces", seed: 1 })).violations;
+ */
 export function trial({
   attack,
   seed,

@@ -34,6 +34,17 @@ const isMonitor = (self: NodeId, cluster: readonly NodeId[]) => self === cluster
 
 const without = (nodes: readonly NodeId[], node: NodeId) => nodes.filter((other) => other !== node);
 
+/**
+ * The monitor pings all other nodes every `periodMs`, and suspects those that do not answer within `timeoutMs`.
+ *
+ * @example
+ * simulate(ping({ periodMs: 200, timeoutMs: 100 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 1 }) }),
+ *   faults: [crash("C", { atMs: 150 })],
+ *   until: { timeMs: 400 },
+ * });
+ */
 export const ping = ({ periodMs = 200, timeoutMs = 100 }: Partial<Options> = {}) => {
   const startRound = (state: State, peers: readonly NodeId[]) => {
     const round = state.round + 1;

@@ -30,7 +30,13 @@ export const called = (breaker: Breaker): Breaker =>
 export const calledOff = (breaker: Breaker): Breaker =>
   breaker.kind === "half-open" ? { kind: "half-open", isTried: false } : breaker;
 
-/** Called after a call has ended. Results of calls from before it opened are ignored. */
+/**
+ * Called after a call has ended. Results of calls from before it opened are ignored.
+ *
+ * @example
+ * const limits = { failures: 2, window: 5, coolMs: 1_000 };
+ * [true, false, false].reduce((breaker, isSuccess) => ended(breaker, isSuccess, limits), closed);
+ */
 export function ended(breaker: Breaker, isSuccess: boolean, { failures, window }: BreakerOptions): Breaker {
   if (breaker.kind === "open") return breaker;
   if (breaker.kind === "half-open") return isSuccess ? closed : { kind: "open" };

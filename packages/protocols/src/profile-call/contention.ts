@@ -14,7 +14,12 @@ export type Contention = {
   readonly calls: number;
 };
 
-/** Simulates until every client has written once. */
+/**
+ * Simulates until every client has written once.
+ *
+ * @example
+ * backoffPolicies.map((policy) => ({ policy, ...contend({ policy, baseMs: 5, capMs: 2_000 }, 20, 1) }));
+ */
 export function contend(backoff: Backoff, clients: number, seed: number): Contention {
   requireRanges("contend", { clients: [clients, whole(1, 1_000)] });
   const everyone = Array.from({ length: clients }, (_, client) => {

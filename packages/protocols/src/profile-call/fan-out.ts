@@ -38,7 +38,12 @@ function requireLeaf(where: string, { fastMs, straggleMs, stragglers }: Leaf, he
   });
 }
 
-/** The share of leaves that take longer than `ms`. */
+/**
+ * The share of leaves that take longer than `ms`.
+ *
+ * @example
+ * leafBeyond({ fastMs: 10, straggleMs: 1_000, stragglers: 0.01 }, 100);
+ */
 export function leafBeyond(leaf: Leaf, ms: number): number {
   requireLeaf("leafBeyond", leaf, null);
   requireRanges("leafBeyond", { ms: [ms, zeroOrMore] });
@@ -57,7 +62,13 @@ export function hedgedBeyond(leaf: Leaf, hedge: Hedge, ms: number): number {
 
 const longestMs = 1_000_000;
 
-/** The quantile of the answer's latency: the share `wanted` of answers is complete within this time. */
+/**
+ * The quantile of the answer's latency: the share `wanted` of answers is complete within this time.
+ *
+ * @example
+ * const leaf = { fastMs: 10, straggleMs: 1_000, stragglers: 0.01 };
+ * [null, { afterMs: 30 }].map((hedge) => fanOutQuantileMs(leaf, hedge, 100, 0.99));
+ */
 export function fanOutQuantileMs(leaf: Leaf, hedge: Hedge, leaves: number, wanted: number): number {
   requireRanges("fanOutQuantileMs", { leaves: [leaves, whole(1)], share: [wanted, shareBelowOne] });
   let [low, high] = [0, longestMs];

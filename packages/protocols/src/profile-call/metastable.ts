@@ -30,7 +30,17 @@ const loads = {
 };
 const tries = orInfinity(whole(1), "to try forever");
 
-/** The goodput of each second: requests that were answered in time, as a share of the server's capacity. */
+/**
+ * The goodput of each second: requests that were answered in time, as a share of the server's capacity.
+ *
+ * @example
+ * const outage = [
+ *   { seconds: 5, load: 0.6 },
+ *   { seconds: 10, load: 0.6, isUp: false },
+ *   { seconds: 10, load: 0.6 },
+ * ];
+ * goodput(outage, { tries: 3, budget: null, dropsExpired: false }, 1);
+ */
 export function goodput(phases: readonly Phase[], remedies: Remedies, seed: number): readonly number[] {
   for (const { seconds, load } of phases)
     requireRanges("goodput", { seconds: [seconds, durations], load: [load, loads] });
@@ -87,7 +97,12 @@ export function goodput(phases: readonly Phase[], remedies: Remedies, seed: numb
   return good;
 }
 
-/** The mean over the seconds in [from, to). */
+/**
+ * The mean over the seconds in [from, to).
+ *
+ * @example
+ * meanOf([10, 20, 30, 40], 1, 3);
+ */
 export function meanOf(values: readonly number[], from: number, to: number): number {
   if (values.length === 0) throw new Mistake("meanOf has no values: give at least one.");
   requireRanges("meanOf", { from: [from, whole(0, values.length - 1)] });

@@ -25,7 +25,12 @@ export type Load = {
   readonly faults?: readonly Fault[];
 };
 
-/** The options for `simulate`: nodes, system model, and load. The run lasts until all pages have ended. */
+/**
+ * The options for `simulate`: nodes, system model, and load. The run lasts until all pages have ended.
+ *
+ * @example
+ * simulate(profileCall(), underLoad({}, { pages: 5, everyMs: 100, seed: 1 })).history;
+ */
 export const underLoad = (
   options: Partial<Options>,
   { pages, everyMs, seed, latency = uniform({ betweenMs: [1, 3] }), faults = [] }: Load,
@@ -45,6 +50,11 @@ export const underLoad = (
   until: { timeMs: 600_000 },
 });
 
-/** Runs the protocol with these options, or a mutant of it. */
+/**
+ * Runs the protocol with these options, or a mutant of it.
+ *
+ * @example
+ * play({ hedgeMs: 10 }, { pages: 1, everyMs: 100, seed: 1 });
+ */
 export const play = (options: Partial<Options>, load: Load, protocol = profileCall(options)) =>
   simulate(protocol, underLoad(options, load));

@@ -20,6 +20,12 @@ import { idleServer, serverOf, type ServerRules, soundServer } from "./server.ts
 export type Rules = FrontRules & ServerRules;
 export const soundRules: Rules = { ...soundFront, ...soundServer };
 
+/**
+ * The front end and its services as a protocol. `underLoad` makes the options for a run.
+ *
+ * @example
+ * simulate(profileCall(), underLoad({}, { pages: 1, everyMs: 100, seed: 1 }));
+ */
 export const profileCall = (changed: Partial<Options> = {}, rules: Rules = soundRules) => {
   const options: Options = { ...shop, ...changed };
   const front = frontOf(options, rules);

@@ -18,7 +18,17 @@ export type Calls = { readonly latency: Latency; readonly failure: number };
 
 const timeouts = orInfinity(zeroOrMore, "to wait forever");
 
-/** Simulates pages. Returns their latencies in milliseconds, sorted, and the number of successes. */
+/**
+ * Simulates pages. Returns their latencies in milliseconds, sorted, and the number of successes.
+ *
+ * @example
+ * playProgram(
+ *   { order: "parallel", timeoutMs: 200, hasFallbacks: true },
+ *   { latency: logNormal({ medianMs: 30, sigma: 0.8 }), failure: 0.01 },
+ *   1_000,
+ *   1,
+ * ).successes;
+ */
 export function playProgram(program: Program, calls: Calls, trials: number, seed: number) {
   requireRanges("playProgram", {
     timeoutMs: [program.timeoutMs, timeouts],
@@ -46,7 +56,12 @@ export function playProgram(program: Program, calls: Calls, trials: number, seed
   return { latencies: latencies.sort(), successes };
 }
 
-/** The quantile of sorted samples: the share `part` of them is at most this large. */
+/**
+ * The quantile of sorted samples: the share `part` of them is at most this large.
+ *
+ * @example
+ * quantileOf(Float64Array.of(10, 20, 30, 40, 500), 0.5);
+ */
 export function quantileOf(sorted: Float64Array, part: number): number {
   if (sorted.length === 0) throw new Mistake("quantileOf has no samples: give at least one.");
   requireRanges("quantileOf", { share: [part, share] });

@@ -1,3 +1,4 @@
+/** Quorum systems, with their intersections, availability and load. */
 export { availability, choices, thresholdAvailability } from "./availability.ts";
 export { hybridQuorum, intersects, type Meeting, smallestMeeting, tolerates } from "./intersection.ts";
 export { leastLoad, loadOf } from "./load.ts";

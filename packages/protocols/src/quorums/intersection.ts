@@ -14,7 +14,12 @@ export type Meeting = {
   readonly witness: readonly [readonly NodeId[], readonly NodeId[]];
 };
 
-/** The smallest intersection of a quorum of one system with a quorum of the other, or of the same system by default. */
+/**
+ * The smallest intersection of a quorum of one system with a quorum of the other, or of the same system by default.
+ *
+ * @example
+ * smallestMeeting(threshold(["A", "B", "C", "D"], 3));
+ */
 export function smallestMeeting(one: QuorumSystem, other: QuorumSystem = one): Meeting {
   let smallest: Meeting = { nodes: Infinity, witness: [[], []] };
   for (const a of one.quorums)
@@ -45,6 +50,9 @@ export function tolerates({ nodes, quorums }: QuorumSystem): number {
 /**
  * The quorum size for n nodes of which `crashes` may be down and `byzantine` others may lie, if the data authenticates itself.
  * Null if n is below 2c + 3b + 1 (UpRight: Clement et al., SOSP 2009).
+ *
+ * @example
+ * [5, 6, 7].map((nodes) => hybridQuorum(nodes, { crashes: 1, byzantine: 1 }));
  */
 export function hybridQuorum(
   n: number,

@@ -20,7 +20,12 @@ export type QuorumSystem = {
   readonly quorums: readonly (readonly NodeId[])[];
 };
 
-/** All sets of `size` nodes. Any two overlap if `size` is more than half. */
+/**
+ * All sets of `size` nodes. Any two overlap if `size` is more than half.
+ *
+ * @example
+ * intersects(threshold(["A", "B", "C"], 1), threshold(["A", "B", "C"], 3)); // read from one, write to all
+ */
 export function threshold(nodes: readonly NodeId[], size: number): QuorumSystem {
   const choose = (from: number, left: number): NodeId[][] =>
     left === 0

@@ -45,6 +45,13 @@ type Event = {
 /** Returns the next random number from 0 to 1. */
 export type Chance = () => number;
 
+/**
+ * A source of random numbers for `elect`. The same seed gives the same numbers.
+ *
+ * @example
+ * const next = chance(1);
+ * [next(), next(), next()];
+ */
 export function chance(seed: number): Chance {
   const source = stream(seed, "raft-election");
   let index = 0;
@@ -55,7 +62,23 @@ export function chance(seed: number): Chance {
 const manyTerms = 10_000;
 const sizes = whole(1, 100);
 
-/** Simulates one election, from the last heartbeat on. */
+/**
+ * Simulates one election, from the last heartbeat on.
+ *
+ * @example
+ * elect(
+ *   {
+ *     servers: 5,
+ *     failed: 1,
+ *     timeoutMs: [150, 300],
+ *     latencyMs: [10, 10],
+ *     candidateWriteMs: [0, 0],
+ *     voterWriteMs: [0, 0],
+ *     logsDiffer: false,
+ *   },
+ *   chance(1),
+ * );
+ */
 export function elect(cluster: Cluster, next: Chance): Election {
   const { servers, failed, timeoutMs, latencyMs, candidateWriteMs, voterWriteMs, logsDiffer } = cluster;
   requireRanges("elect", { servers: [servers, sizes], failed: [failed, whole(0, servers - 1)] });

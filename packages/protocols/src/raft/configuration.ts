@@ -10,7 +10,12 @@ export type Configuration = {
   readonly learners: readonly NodeId[]; //            receive the log without a vote
 };
 
-/** A server that is listed twice still has one vote. */
+/**
+ * A server that is listed twice still has one vote.
+ *
+ * @example
+ * configurationOf(["A", "B", "C"], ["D"]);
+ */
 export const configurationOf = (
   voters: readonly NodeId[],
   learners: readonly NodeId[] = [],

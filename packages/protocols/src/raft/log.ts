@@ -29,12 +29,25 @@ export const emptyLog: Log = { base: { index: 0, term: 0 }, entries: [] };
 export const entryAt = ({ base, entries }: Log, index: number): Entry | undefined =>
   entries[index - base.index - 1];
 
+/**
+ * The index and the term of a log's last entry.
+ *
+ * @example
+ * const _log = append(emptyLog, { term: 1, command: { type: "Noop" } }, { term: 3, command: { type: "Noop" } });
+ * lastOf(_log);
+ */
 export const lastOf = ({ base, entries }: Log): Place => ({
   index: base.index + entries.length,
   term: entries.at(-1)?.term ?? base.term,
 });
 
-/** The term of the entry at an index; null if the log has no entry there. */
+/**
+ * The term of the entry at an index; null if the log has no entry there.
+ *
+ * @example
+ * const _log = append(emptyLog, { term: 1, command: { type: "Noop" } }, { term: 3, command: { type: "Noop" } });
+ * [1, 2, 3].map((index) => termAt(_log, index));
+ */
 export const termAt = (log: Log, index: number): number | null =>
   index === log.base.index ? log.base.term : (entryAt(log, index)?.term ?? null);
 
@@ -49,12 +62,24 @@ export const entriesAfter = ({ base, entries }: Log, index: number, most: number
 export const contains = (log: Log, { index, term }: Place): boolean =>
   index < log.base.index || termAt(log, index) === term;
 
+/**
+ * The log with more entries at its end.
+ *
+ * @example
+ * append(emptyLog, { term: 1, command: { type: "Noop" } });
+ */
 export const append = (log: Log, ...entries: readonly Entry[]): Log => ({
   ...log,
   entries: [...log.entries, ...entries],
 });
 
-/** The log up to an index. */
+/**
+ * The log up to an index.
+ *
+ * @example
+ * const _log = append(emptyLog, { term: 1, command: { type: "Noop" } }, { term: 3, command: { type: "Noop" } });
+ * truncate(_log, 1);
+ */
 export const truncate = (log: Log, index: number): Log => ({
   ...log,
   entries: log.entries.slice(0, Math.max(0, index - log.base.index)),

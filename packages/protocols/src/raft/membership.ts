@@ -23,7 +23,13 @@ export const isAdministration = (operation: unknown): operation is Administratio
   "f" in operation &&
   (operation.f === "configure" || operation.f === "transfer leadership");
 
-/** Whether no membership change is in progress. */
+/**
+ * Whether no membership change is in progress.
+ *
+ * @example
+ * const _run = simulate(raft(), { nodes: 3, model: systemModel({ timing: asynchronous() }), until: { timeMs: 500 } });
+ * _run.worldAt(_run.metrics.events - 1).nodes.map(({ state }) => hasSettled(state!));
+ */
 export const hasSettled = (state: State): boolean =>
   (latestConfigurationEntry(state)?.index ?? 0) <= state.commitIndex &&
   currentConfiguration(state).outgoing === null;

@@ -30,7 +30,12 @@ const model = systemModel({
 
 export type Watched = { readonly seed: number; readonly fromMs: number; readonly forMs: number };
 
-/** How many leaders are elected in that time; null if there never was a leader. */
+/**
+ * How many leaders are elected in that time; null if there never was a leader.
+ *
+ * @example
+ * leaderChanges(howardAndAbraham, {}, { seed: 1, fromMs: 1_000, forMs: 2_000 });
+ */
 export function leaderChanges(graph: Graph, options: Partial<Options>, { seed, fromMs, forMs }: Watched) {
   const isCut = (a: string, b: string) => a !== b && !graph.includes(a < b ? a + b : b + a);
   const { trace } = simulate(raft({ noop: false, ...options }), {

@@ -67,6 +67,22 @@ export const standard: Options = {
   compactAfter: null,
 };
 
+/**
+ * The Raft protocol. Without options, it replicates one register.
+ *
+ * @example
+ * simulate(raft(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
+ *   workload: closedLoop({
+ *     clients: 1,
+ *     operations: 2,
+ *     retries: 9,
+ *     mix: [{ operation: (n: number) => (n === 1 ? { f: "write", value: "x" } : { f: "read" }) }],
+ *   }),
+ *   until: { timeMs: 500 },
+ * });
+ */
 export function raft(given: Partial<Options> = {}, rules: Rules = standardRules) {
   // Leases work only if servers that hear from a leader refuse to vote, so they turn CheckQuorum on by default.
   const options: Options = { ...standard, checkQuorum: given.reads === "lease", ...given };

@@ -39,7 +39,14 @@ export type Scene = {
 
 type Raft = Protocol<State, Message, Timer>;
 
-/** The protocol in that scene, with changed rules or handlers, and the options for `explore(protocol, options)`. */
+/**
+ * The protocol in that scene, with changed rules or handlers, and the options for `explore(protocol, options)`.
+ *
+ * @example
+ * // A and C are candidates in the first term.
+ * const { protocol, options } = stage({ terms: [["AC", ""]] });
+ * explore(protocol, options);
+ */
 export function stage(scene: Scene, rules: Partial<Rules> = {}, handlers: Handlers<Raft> = {}) {
   const { nodes = ["A", "B", "C"], terms, crashes = 0, heartbeats = 0, workload } = scene;
   const changed = withHandlers(raft(scene.options, { ...standardRules, ...rules }), handlers);

@@ -78,6 +78,15 @@ const isQuiet = (nodes: Nodes): boolean =>
     nodes.every(({ id, state }) => hears(echoes, state.echoed, id) && hears(readies, state.ready, id)),
   );
 
+/**
+ * Bracha's broadcast, which tolerates f Byzantine nodes among more than 3f.
+ *
+ * @example
+ * simulate(brachaBroadcast({ f: 1 }), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: asynchronous() }),
+ * });
+ */
 export const brachaBroadcast = ({ f, sender = "A", value = 7 }: Options, rules: Rules = brachaRules) => {
   /** Becomes ready and delivers once enough nodes have sent a message for the same value. */
   function advance(state: State, { self, peers, cluster }: Context) {

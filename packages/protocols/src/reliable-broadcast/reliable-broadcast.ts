@@ -36,6 +36,15 @@ export const agreement =
 export const validity = "validity: if the sender stays up, all nodes that stay up deliver its message";
 export const integrity = "integrity: a message is delivered once at most, and only if it was sent";
 
+/**
+ * Reliable broadcast for crashes: every node passes the message on when it first gets it.
+ *
+ * @example
+ * simulate(reliableBroadcast(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous() }),
+ * });
+ */
 export const reliableBroadcast = ({ sender = "A", value = 7 }: Options = {}) =>
   defineProtocol<State, Message>({
     name: "reliable broadcast",

@@ -39,6 +39,15 @@ const nextOf = ({ self, cluster }: Context): NodeId => cluster[(cluster.indexOf(
 /** Whether a node forwards a candidate's number: only if it is greater than its own. */
 export const beats = (candidate: number, own: number): boolean => candidate > own;
 
+/**
+ * The election of Chang and Roberts. `numbers` has one number for each node, and the largest wins.
+ *
+ * @example
+ * simulate(changRoberts({ numbers: [3, 1, 4, 2] }), {
+ *   nodes: 4,
+ *   model: systemModel({ timing: asynchronous() }),
+ * });
+ */
 export const changRoberts = ({ numbers, againMs = null }: Options, passesOn: typeof beats = beats) => {
   const isReliable = againMs !== null;
   const again = isReliable ? [setTimer("again", { afterMs: againMs })] : [];

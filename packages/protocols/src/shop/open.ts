@@ -25,7 +25,12 @@ export type Network = {
   readonly seed?: number;
 };
 
-/** Runs a shop until all visits are over. At most one machine may crash, and it does not restart. */
+/**
+ * Runs a shop until all visits are over. At most one machine may crash, and it does not restart.
+ *
+ * @example
+ * open({ ...careful, visits: 2 }, { latencyMs: 20, loss: 0.1 });
+ */
 export const open = (
   options: Partial<Options>,
   { latencyMs = 10, loss = 0, bytesPerMs, faults = [], seed = 1 }: Network = {},
@@ -48,7 +53,12 @@ export const open = (
     until: { timeMs: 600_000 },
   });
 
-/** The results of a run. The times cover only orders that got a receipt. */
+/**
+ * The results of a run. The times cover only orders that got a receipt.
+ *
+ * @example
+ * report(open({ ...naive, visits: 20 }, { loss: 0.05 }));
+ */
 export function report(run: Run<State>) {
   const { nodes } = run.worldAt(run.metrics.events - 1);
   const { visits } = nodes[0]!.state as Browser;
@@ -65,7 +75,12 @@ export function report(run: Run<State>) {
   };
 }
 
-/** The total size of all messages in a run, in bytes. */
+/**
+ * The total size of all messages in a run, in bytes.
+ *
+ * @example
+ * [false, true].map((caches) => bytesCarried(open({ visits: 3, photos: 10, caches })));
+ */
 export function bytesCarried(run: Run<State>): number {
   const { envelopes, messages } = executionOf(run);
   return envelopes.reduce((sum, { message }) => sum + JSON.stringify(messages[message]).length, 0);

@@ -33,6 +33,16 @@ const reservedIn = (nodes: Nodes) =>
   nodes.flatMap(({ state }) => (state.kind === "stock" ? state.reserved : []));
 const browserIn = (nodes: Nodes): Browser => nodes[0]!.state as Browser;
 
+/**
+ * The shop as a protocol. `open` runs it on a network.
+ *
+ * @example
+ * simulate(shop({ ...careful, visits: 1 }), {
+ *   nodes: nodes,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   until: { timeMs: 500 },
+ * });
+ */
 export const shop = (changed: Partial<Options> = {}) => {
   const options: Options = { ...careful, ...changed };
   const browser = browserOf(options);

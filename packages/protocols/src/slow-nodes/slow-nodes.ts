@@ -90,7 +90,16 @@ type Step = StepOf<State, Message, Timer>;
 const withOwnMessage = ([state, ...effects]: Step, message: Message, { peers }: Context): Step =>
   effects.length > 0 ? [state, ...effects] : [state, ...broadcast(peers, message)];
 
-/** The protocol. With t = 0 each node is its own witness; with t > 0 a new phase or a lock needs t + 1 witnesses. */
+/**
+ * The protocol. With t = 0 each node is its own witness; with t > 0 a new phase or a lock needs t + 1 witnesses.
+ *
+ * @example
+ * simulate(slowNodes({ inputs: [0, 1, 1] }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   until: { timeMs: 300 },
+ * });
+ */
 export function slowNodes({
   inputs = [0, 1, 1],
   t = 0,

@@ -74,6 +74,15 @@ const underWay = ({ channels }: Recording): number => sum(Object.values(channels
 export const tokensIn = (recordings: readonly Recording[]): number =>
   sum(recordings.map((recording) => recording.tokens + underWay(recording)));
 
+/**
+ * Nodes pass tokens to each other, and record a consistent snapshot while they go on.
+ *
+ * @example
+ * simulate(chandyLamport({ passes: 3, snapshotAtMs: 30 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), links: links({ fifo: true }) }),
+ * });
+ */
 export const chandyLamport = ({
   tokens = 10,
   passes = 10,

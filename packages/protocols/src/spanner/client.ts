@@ -87,7 +87,14 @@ export const writesOf = (operation: Operation, values: Values): Values =>
 const pick = (values: Values, keys: readonly Key[]): Values =>
   Object.fromEntries(keys.filter((key) => key in values).map((key) => [key, values[key]]));
 
-/** A workload for `spanner(options)`. */
+/**
+ * A workload for `spanner(options)`.
+ *
+ * @example
+ * const workload = transactions({ clients: 2, operations: 2, mix: [{ f: "transaction", adds: { x: 1 } }] });
+ * const model = systemModel({ timing: synchronous({ deltaMs: 5 }), clocks: perfectClocks });
+ * simulate(spanner(), { nodes: 6, model, workload, until: { timeMs: 1_000 } }).history;
+ */
 export function transactions(
   { clients, operations, mix, think = { betweenMs: [0, 20] }, patienceMs = 2_000 }: Clients,
   { groups, groupOf }: Pick<Options, "groups" | "groupOf"> = standard,

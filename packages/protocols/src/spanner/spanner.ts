@@ -40,6 +40,19 @@ import { type Rules, standardRules } from "./rules.ts";
 import { empty } from "./store.ts";
 import { transactions } from "./transactions.ts";
 
+/**
+ * The Spanner database. Its nodes read their clocks as intervals of time.
+ *
+ * @example
+ * import { trueTime } from "lightcone/simulation";
+ *
+ * simulate(spanner({ groups: 2 }), {
+ *   nodes: 6,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 5 }), clocks: trueTime() }),
+ *   workload: transactions({ clients: 1, operations: 1, mix: [{ f: "transaction", adds: { x: -1, y: 1 } }] }),
+ *   until: { timeMs: 1_000 },
+ * }).history;
+ */
 export function spanner(given: Partial<Options> = {}, rules: Rules = standardRules) {
   const options = { ...standard, ...given };
   const { patienceMs, heartbeatMs } = options;

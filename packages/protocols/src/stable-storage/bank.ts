@@ -53,7 +53,12 @@ export const sayPaid = send("B", { type: "Paid" });
 /** Copies the log's balances to the accounts a little later. */
 export const applyLog = setTimer("apply", { afterMs: 1 });
 
-/** The balances after one more payment of 10 from Alice to Bob, including payments that are only in the log. */
+/**
+ * The balances after one more payment of 10 from Alice to Bob, including payments that are only in the log.
+ *
+ * @example
+ * afterPayment({ alice: 30, bob: 0, log: null });
+ */
 export function afterPayment(bank: Bank): Accounts {
   const { alice, bob, payment } = bank.log ?? bank;
   return { alice: alice - 10, bob: bob + 10, ...(payment !== undefined && { payment: payment + 1 }) };
@@ -68,6 +73,16 @@ export const noMoneyLost = "no money is lost";
 export const paidOnce = "no payment is made twice";
 export const paidForGood = "a payment that was acknowledged is not forgotten";
 
+/**
+ * A bank that moves money between two accounts on its disk. The rules say how it writes and how it recovers.
+ *
+ * @example
+ * explore(bank(writeAhead), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: asynchronous(), failures: crashRecovery({ f: 1 }), storage: torn() }),
+ *   bounds: { crashes: 1 },
+ * });
+ */
 export const bank = (
   { pay, recover }: Rules = writeAhead,
   { payments = 2, retryMs = null }: Partial<BankOptions> = {},

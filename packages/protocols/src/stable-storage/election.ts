@@ -40,6 +40,16 @@ const observe = (voter: Voter, term: number): Voter => (term > voter.term ? { ..
 
 export const oneLeader = "no two nodes lead in one term";
 
+/**
+ * An election in which each node must remember its vote after a crash.
+ *
+ * @example
+ * simulate(election(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   until: { timeMs: 500 },
+ * });
+ */
 export const election = ({
   keep = ({ term, votedFor }) => ({ term, votedFor }),
   writesFirst = true,

@@ -1,3 +1,4 @@
+/** Two small protocols that must write to disk before they promise anything. */
 export {
   type Accounts,
   afterPayment,

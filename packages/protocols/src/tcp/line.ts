@@ -25,6 +25,16 @@ export type Line = {
 /** The simulator measures a segment by the length of its description, which has about 95 characters whatever its data. */
 const describedBytes = 95;
 
+/**
+ * A system model with a line of limited bandwidth and a queue in front of it.
+ *
+ * @example
+ * simulate(tcp({ users: { A: { bytes: 4_000, closes: "never" } } }), {
+ *   nodes: 2,
+ *   model: lineModel({ megabits: 2, roundTripMs: 100, mss: 1_000, queued: 10 }),
+ *   until: { timeMs: 1_000 },
+ * });
+ */
 export const lineModel = ({ megabits, roundTripMs, mss, queued }: Line): SystemModel =>
   systemModel({
     timing: synchronous({ deltaMs: 60_000 }),
@@ -37,7 +47,12 @@ export const lineModel = ({ megabits, roundTripMs, mss, queued }: Line): SystemM
     }),
   });
 
-/** The time at which B's user had this many bytes from A; null if it never had. */
+/**
+ * The time at which B's user had this many bytes from A; null if it never had.
+ *
+ * @example
+ * deliveredAtMs(between({ users: { A: { bytes: 4_000, closes: "never" } } }), 4_000);
+ */
 export function deliveredAtMs(run: Run<State>, bytes: number): number | null {
   for (let event = 0; event < run.metrics.events; event++) {
     const { timeMs, nodes } = run.worldAt(event);
@@ -58,7 +73,12 @@ export type Path = {
   readonly loss: number;
 };
 
-/** The steady throughput over a path, in Mbit/s. It excludes the first fifth of the transfer. */
+/**
+ * The steady throughput over a path, in Mbit/s. It excludes the first fifth of the transfer.
+ *
+ * @example
+ * megabitsOver({ line: 10, window: 64_000, roundTripMs: 100, loss: 0.01 }, { segments: 200 });
+ */
 export function megabitsOver(
   { line, window, roundTripMs, loss }: Path,
   { mss = 1_000, segments = 1_000 } = {},

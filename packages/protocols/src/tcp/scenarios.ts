@@ -24,7 +24,12 @@ export const steady = (latencyMs: number, deltaMs = latencyMs) =>
     links: links({ latency: constant({ ms: latencyMs }), loss: 0, duplication: 0 }),
   });
 
-/** Two nodes, 50 ms apart. */
+/**
+ * Two nodes, 50 ms apart.
+ *
+ * @example
+ * between({ users: { A: { bytes: 4_000, closes: "never" } } }, { faults: [drop("A", "B", { nth: 3 })] });
+ */
 export const between = (
   options: Partial<Options>,
   rest: Partial<SimulateOptions> = {},
@@ -41,7 +46,12 @@ export const between = (
 export const fastRetransmit = (): Run<State> =>
   between({ users: { A: { bytes: 4_000 } } }, { faults: [drop("A", "B", { nth: 2 })] });
 
-/** B crashes, and either the only data segment or its acknowledgment was lost. A cannot distinguish the two. */
+/**
+ * B crashes, and either the only data segment or its acknowledgment was lost. A cannot distinguish the two.
+ *
+ * @example
+ * abruptFailure("the acknowledgment", 5_000);
+ */
 export const abruptFailure = (lost: "the data" | "the acknowledgment", untilMs = 1_000_000): Run<State> =>
   between(
     { users: { A: { bytes: 1_000, closes: "never" } } },
@@ -54,7 +64,12 @@ export const abruptFailure = (lost: "the data" | "the acknowledgment", untilMs =
     },
   );
 
-/** A crashes while the connection is idle and opens a new one. B does not know of the crash. */
+/**
+ * A crashes while the connection is idle and opens a new one. B does not know of the crash.
+ *
+ * @example
+ * halfOpen();
+ */
 export const halfOpen = (): Run<State> =>
   between(
     { users: { A: { bytes: 1_000, closes: "never" }, B: { connections: 2 } }, mslMs: 500 },
@@ -64,6 +79,9 @@ export const halfOpen = (): Run<State> =>
 /**
  * Closing takes four segments: two FINs and their acknowledgments. The first `arrive` of them arrive, and the next is lost. After
  * that the link stays dead in both directions, unless `comesBack`.
+ *
+ * @example
+ * goodbye(3);
  */
 export function goodbye(arrive: number, { comesBack = false } = {}): Run<State> {
   const senders = ["A", "B", "B", "A"];
@@ -82,6 +100,9 @@ export function goodbye(arrive: number, { comesBack = false } = {}): Run<State> 
 /**
  * On this fast path the first connection uses sequence numbers faster than the clock for initial numbers advances. Duplicates of
  * its last acknowledgment and of two data segments arrive when a second connection could be open.
+ *
+ * @example
+ * oldSegment({ timeWait: 0 });
  */
 export const oldSegment = (rules: Partial<Rules> = {}): Run<State> =>
   between(

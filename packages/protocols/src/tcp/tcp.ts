@@ -45,6 +45,16 @@ export const standard: Rules = {
   isNext,
 };
 
+/**
+ * A TCP connection between two nodes. `users` says what the program at each end does.
+ *
+ * @example
+ * simulate(tcp({ users: { A: { bytes: 4_000, closes: "never" } } }), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   until: { timeMs: 1_000 },
+ * });
+ */
 export function tcp(options: Partial<Options> = {}, rules: Rules = standard) {
   const { users = {}, mss = 1_000, bufferBytes = 0xffff, mslMs = 120_000 } = options;
   if (bufferBytes > 0xffff)

@@ -19,7 +19,17 @@ const silence = setTimer("silence", { afterMs: 100 });
 
 const [lettersAtFirst, lettersAgain] = [6, 10];
 
-/** A sends the text to B, which receives it with `receive`. */
+/**
+ * A sends the text to B, which receives it with `receive`.
+ *
+ * @example
+ * // This receiver drops every part, so the sender repeats the text.
+ * simulate(textStream((receiver) => receiver), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   until: { timeMs: 300 },
+ * });
+ */
 export function textStream(receive: Receive, text = "We attack at dawn. Bring the long ladders.") {
   const part = (seq: number, length: number) =>
     send("B", { type: "Part", seq, letters: text.slice(seq, seq + length) });

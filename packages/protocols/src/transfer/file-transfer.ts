@@ -88,6 +88,15 @@ const isAssumed: OnStep<State> = ({ isDone, copy }, { kind, cause }) => {
 
 const everywhere = { disk: 0.05, memory: 0.05, link: 0.05, router: 0.05 };
 
+/**
+ * A file travels along a path of nodes and may be damaged on the way. `checks` says where it is checked.
+ *
+ * @example
+ * simulate(fileTransfer({ checks: ["ends"] }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ * });
+ */
 export const fileTransfer = ({
   checks = ["ends"],
   faults = everywhere,
@@ -156,7 +165,12 @@ export const fileTransfer = ({
 const isOver = (nodes: readonly NodeView<State>[]): boolean =>
   nodes[0]!.state.isDone && nodes.at(-1)!.state.isDone;
 
-/** How many times links carried the file in a run. */
+/**
+ * How many times links carried the file in a run.
+ *
+ * @example
+ * timesCarried(simulate(fileTransfer(), { nodes: 4, model: systemModel({ timing: asynchronous() }) }));
+ */
 export function timesCarried(run: Run<State>): number {
   const { envelopes, messages } = executionOf(run);
   return envelopes.filter(({ message }) => (messages[message] as Message).type === "File").length;

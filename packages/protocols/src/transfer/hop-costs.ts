@@ -3,13 +3,23 @@ import { requireRanges, share, shareBelowOne, whole } from "@lightcone/simulatio
 
 const lengths = whole(0, 1_000_000);
 
-/** How often links carry a packet for each one that arrives, over h links that lose packets with probability p. */
+/**
+ * How often links carry a packet for each one that arrives, over h links that lose packets with probability p.
+ *
+ * @example
+ * [1, 5, 20].map((hops) => costOfHopRetries(hops, 0.1));
+ */
 export function costOfHopRetries(h: number, p: number): number {
   requireRanges("costOfHopRetries", { h: [h, lengths], p: [p, shareBelowOne] });
   return h / (1 - p);
 }
 
-/** The same if only the ends retry: each attempt costs the links up to the loss, until one attempt arrives. */
+/**
+ * The same if only the ends retry: each attempt costs the links up to the loss, until one attempt arrives.
+ *
+ * @example
+ * [1, 5, 20].map((hops) => costOfEndToEnd(hops, 0.1));
+ */
 export function costOfEndToEnd(h: number, p: number): number {
   requireRanges("costOfEndToEnd", { h: [h, lengths], p: [p, shareBelowOne] });
   let [attempt, arrives] = [0, 1];

@@ -1,3 +1,4 @@
+/** Reliable delivery over unreliable links, and the end-to-end argument. */
 export { arrives, type Check, faithful, fileTransfer, type Place, timesCarried } from "./file-transfer.ts";
 export { costOfEndToEnd, costOfHopRetries, damagedWithoutEnds } from "./hop-costs.ts";
 export { complete, hops, intact, transmissionsOf } from "./hops.ts";

@@ -109,7 +109,15 @@ export const stopAndWait = ({
   );
 };
 
-/** Stop-and-wait with a number of one bit. */
+/**
+ * Stop-and-wait with a number of one bit.
+ *
+ * @example
+ * simulate(alternatingBit({ items: 3, timeoutMs: 50 }), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), links: links({ loss: 0.3, fifo: true }) }),
+ * });
+ */
 export const alternatingBit = (options: Partial<Omit<Options, "modulo">> = {}) =>
   stopAndWait({ ...options, modulo: 2 });
 

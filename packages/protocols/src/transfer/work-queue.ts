@@ -56,6 +56,16 @@ export const remember: Work = (worker, { id }, queue) => {
 type Nodes = readonly NodeView<State>[];
 const pair = (nodes: Nodes) => ({ queue: nodes[0]!.state, worker: nodes[1]! });
 
+/**
+ * One node hands out jobs, and repeats each until a worker acknowledges it.
+ *
+ * @example
+ * simulate(workQueue(remember, { jobs: 2 }), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), links: lossy({ probability: 0 }) }),
+ *   faults: [drop("B", "A", { nth: 1 })],
+ * });
+ */
 export const workQueue = (
   work: Work = remember,
   { jobs = 2, againMs = 100, durable = false }: Partial<Options> = {},

@@ -33,7 +33,12 @@ const messengersOf = ({ letters, messengers }: Plan) =>
     return letter % 2 === 0 ? drop("A", "B", { nth }) : drop("B", "A", { nth });
   });
 
-/** The odds if each messenger is caught with probability `caught`, rounded to five decimals. */
+/**
+ * The odds if each messenger is caught with probability `caught`, rounded to five decimals.
+ *
+ * @example
+ * [1, 2, 4].map((letters) => oddsOf({ letters, messengers: 1 }, 0.2));
+ */
 export function oddsOf(plan: Plan, caught: number): Odds {
   requireRanges("oddsOf", {
     letters: [plan.letters, whole(0, 1_000)],

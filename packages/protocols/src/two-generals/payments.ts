@@ -33,6 +33,21 @@ const patienceMs = 50;
 
 const { send, setTimer, sync } = effects<Call, "silence">();
 
+/**
+ * A client pays a bank over a link that may lose calls. The rules choose its keys and how the bank charges.
+ *
+ * @example
+ * // This bank ignores the key, so it charges a repeated call twice.
+ * const trusting = payments({
+ *   keyOf: (payment) => `payment ${payment}`,
+ *   charge: (account, _key, cents) => ({ ...account, charged: account.charged + cents }),
+ * });
+ * simulate(trusting, {
+ *   nodes: 2,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), links: lossy({ probability: 0 }) }),
+ *   faults: [drop("B", "A", { nth: 1 })],
+ * });
+ */
 export function payments({ keyOf, charge }: PaymentRules) {
   const call = (party: Party, { peers: [bank] }: Context) => {
     const { payment, attempt } = party;

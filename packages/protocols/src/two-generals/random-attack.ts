@@ -9,7 +9,12 @@ import { requireRanges, whole } from "@lightcone/simulation/parts";
 /** Which letters arrive in each round: the one from the first general to the second, and the one back. */
 export type Deliveries = readonly (readonly [toSecond: boolean, toFirst: boolean])[];
 
-/** How much each general knows about the other's knowledge: one more than the highest level that the other has reported. */
+/**
+ * How much each general knows about the other's knowledge: one more than the highest level that the other has reported.
+ *
+ * @example
+ * informationLevels([[true, true], [true, false]]); // the last letter to the first general is lost
+ */
 export function informationLevels(deliveries: Deliveries): readonly [first: number, second: number] {
   return deliveries.reduce<readonly [number, number]>(
     ([first, second], [toSecond, toFirst]) => [
@@ -20,7 +25,12 @@ export function informationLevels(deliveries: Deliveries): readonly [first: numb
   );
 }
 
-/** How many of the keys from 1 to r make one general attack alone. The second knows the key after any letter. */
+/**
+ * How many of the keys from 1 to r make one general attack alone. The second knows the key after any letter.
+ *
+ * @example
+ * badKeys([[true, true], [true, false]]);
+ */
 export function badKeys(deliveries: Deliveries): number {
   const [first, second] = informationLevels(deliveries);
   return deliveries.filter((_, place) => first >= place + 1 !== second >= place + 1).length;

@@ -29,6 +29,16 @@ const { send, setTimer } = effects<Message, "dawn">();
 const writes = (number: number, self: NodeId, cluster: readonly NodeId[]) =>
   (number % 2 === 1) === (self === cluster[0]);
 
+/**
+ * The generals exchange a number of letters, and each decides at dawn whether to attack.
+ *
+ * @example
+ * simulate(twoGenerals({ letters: 3, dawnMs: 100 }), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), links: lossy({ probability: 0 }) }),
+ *   faults: [drop("A", "B", { nth: 2 })],
+ * });
+ */
 export const twoGenerals = ({ messengers = 1, letters = 2, dawnMs = 1_000 }: Partial<Options> = {}) => {
   const write = (number: number, to: NodeId | undefined) =>
     to !== undefined && number <= letters

@@ -22,7 +22,13 @@ export type Legs = {
   readonly S: Float64Array;
 };
 
-/** Draws the latencies. They do not depend on R and W, so different values of R and W can be compared with the same draws. */
+/**
+ * Draws the latencies. They do not depend on R and W, so different values of R and W can be compared with the same draws.
+ *
+ * @example
+ * const _legs = drawLegs(profiles["lnkd-disk"], 3, { trials: 2_000, seed: 1 });
+ * [1, 2, 3].map((r) => freshAfter(outcomesOf(_legs, { r, w: 1 }), 0));
+ */
 export function drawLegs(profile: Profile, n: number, { trials, seed }: Trials): Legs {
   requireRanges("drawLegs", { n: [n, whole(1, 1_000)], trials: [trials, whole(1, 100_000_000)] });
   const { writesAt, readsAt } = sites(seed);
@@ -60,7 +66,14 @@ export type Outcomes = {
   readonly staleness: Float64Array;
 };
 
-/** Computes the results from the latencies. Throws a `Mistake` if R or W is not between 1 and N. */
+/**
+ * Computes the results from the latencies. Throws a `Mistake` if R or W is not between 1 and N.
+ *
+ * @example
+ * const _legs = drawLegs(profiles["lnkd-disk"], 3, { trials: 2_000, seed: 1 });
+ * const { reads, writes } = outcomesOf(_legs, { r: 1, w: 3 });
+ * ({ readMs: quantileMs(reads, 0.5), writeMs: quantileMs(writes, 0.5) });
+ */
 export function outcomesOf(legs: Legs, { r, w }: Omit<Replication, "n">): Outcomes {
   const { n } = legs;
   checkReplication({ n, r, w });
@@ -117,7 +130,13 @@ export function checkReplication({ n, r, w }: Replication): void {
       throw new Mistake(`${name} is ${count}: with ${n} replicas, choose 1 to ${n}.`);
 }
 
-/** The chance that a read which begins `afterMs` after the commit sees the write. */
+/**
+ * The chance that a read which begins `afterMs` after the commit sees the write.
+ *
+ * @example
+ * const _legs = drawLegs(profiles["lnkd-disk"], 3, { trials: 2_000, seed: 1 });
+ * [0, 10, 50].map((afterMs) => freshAfter(outcomesOf(_legs, { r: 1, w: 1 }), afterMs));
+ */
 export function freshAfter({ staleness }: Outcomes, afterMs: number): number {
   if (staleness.length === 0) throw new Mistake("freshAfter has no outcomes: draw at least one trial.");
   if (Number.isNaN(afterMs)) throw new Mistake("freshAfter was called with afterMs = NaN: give a number.");
@@ -134,7 +153,13 @@ export function freshAfter({ staleness }: Outcomes, afterMs: number): number {
 export const visibleAfterMs = ({ staleness }: Outcomes, share: number): number =>
   Math.max(0, quantileMs(staleness, share));
 
-/** The quantile of sorted samples in microseconds, converted to milliseconds. */
+/**
+ * The quantile of sorted samples in microseconds, converted to milliseconds.
+ *
+ * @example
+ * const _legs = drawLegs(profiles["lnkd-disk"], 3, { trials: 2_000, seed: 1 });
+ * quantileMs(outcomesOf(_legs, { r: 2, w: 2 }).writes, 0.99);
+ */
 export function quantileMs(sorted: Float64Array, part: number): number {
   if (sorted.length === 0) throw new Mistake("quantileMs has no samples: give at least one.");
   requireRanges("quantileMs", { share: [part, share] });

@@ -60,6 +60,17 @@ export const standard: Options = {
   logLength: 100,
 };
 
+/**
+ * The Zab protocol. It needs links that deliver in order.
+ *
+ * @example
+ * simulate(zab(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous({ medianMs: 5 }), links: links({ fifo: true }) }),
+ *   workload: closedLoop({ clients: 2, operations: 2, mix: [{ operation: "something" }], retries: 5 }),
+ *   until: { timeMs: 2_000 },
+ * }).history;
+ */
 export function zab(given: Partial<Options> = {}, rules: Rules = standardRules) {
   const options: Options = { ...standard, ...given };
   const self: Zab = {

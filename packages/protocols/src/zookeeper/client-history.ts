@@ -56,7 +56,19 @@ export const asked = (history: History): History =>
 export const writesOf = (history: History): History =>
   asked(history).filter(({ operation }) => !isRead(operation as Operation));
 
-/** Merges operations that were requested at once into one, which begins with the first and ends with the last. */
+/**
+ * Merges operations that were requested at once into one, which begins with the first and ends with the last.
+ *
+ * @example
+ * const _program = script({ operations: 2, operation: (n) => ({ f: "set", path: "/x", data: n }) });
+ * const { history } = simulate(zookeeper({ znodes: { "/x": 0 } }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous({ medianMs: 5 }), links: links({ fifo: true }) }),
+ *   workload: sessions({ clients: 2, program: _program }),
+ *   until: { timeMs: 2_000 },
+ * });
+ * asOne(history);
+ */
 export const asOne = (history: History): History => {
   const [group, part] = [
     ({ id }: HistoryEvent) => id.split(".")[0]!,

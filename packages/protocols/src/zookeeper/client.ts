@@ -84,6 +84,18 @@ export type SessionOptions = {
   readonly goneMs?: Readonly<Record<NodeId, number>>;
 };
 
+/**
+ * Clients that each open a session and follow a program.
+ *
+ * @example
+ * const _program = script({ operations: 2, operation: (n) => ({ f: "set", path: "/x", data: n }) });
+ * simulate(zookeeper({ znodes: { "/x": 0 } }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous({ medianMs: 5 }), links: links({ fifo: true }) }),
+ *   workload: sessions({ clients: 2, program: _program }),
+ *   until: { timeMs: 2_000 },
+ * }).history;
+ */
 export function sessions({
   clients,
   program,

@@ -16,7 +16,12 @@ export type WaitFor = (children: readonly string[], own: string) => string | nul
 /** Waits for the znode before the client's own, so that a release wakes only one client. */
 export const theOneBefore: WaitFor = (children, own) => children[children.indexOf(own) - 1] ?? null;
 
-/** Waits for the holder. Each release wakes all clients (the herd effect), and all except one have to wait again. */
+/**
+ * Waits for the holder. Each release wakes all clients (the herd effect), and all except one have to wait again.
+ *
+ * @example
+ * theHolder(["n-1", "n-2", "n-3"], "n-3");
+ */
 export const theHolder: WaitFor = ([holder], own) => (holder === own ? null : holder!);
 
 type Memory = {
@@ -26,6 +31,18 @@ type Memory = {
   readonly isExpired?: true; //         it has no session, and ignores results from the last one
 };
 
+/**
+ * A program for `sessions` that takes a lock with ephemeral, sequential znodes. It needs the znodes
+ * `lockAndCounter`.
+ *
+ * @example
+ * simulate(zookeeper({ znodes: lockAndCounter }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous({ medianMs: 5 }), links: links({ fifo: true }) }),
+ *   workload: sessions({ clients: 2, program: locking() }),
+ *   until: { timeMs: 2_000 },
+ * }).history;
+ */
 export function locking({
   times = 1,
   holdMs = 20,

@@ -5,6 +5,18 @@ import type { Operation } from "./operations.ts";
 
 type Asked = Operation | readonly Operation[];
 
+/**
+ * A program for `sessions` that requests a fixed number of operations.
+ *
+ * @example
+ * const _program = script({ operations: 2, operation: (n) => ({ f: "set", path: "/x", data: n }) });
+ * simulate(zookeeper({ znodes: { "/x": 0 } }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous({ medianMs: 5 }), links: links({ fifo: true }) }),
+ *   workload: sessions({ clients: 1, program: _program }),
+ *   until: { timeMs: 2_000 },
+ * }).history;
+ */
 export const script = ({
   operations,
   operation,

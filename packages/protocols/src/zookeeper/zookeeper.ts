@@ -61,6 +61,18 @@ type Lifted<Handlers> = {
     : never;
 };
 
+/**
+ * The ZooKeeper service on top of Zab. `sessions` makes its clients.
+ *
+ * @example
+ * const _program = script({ operations: 1, operation: () => ({ f: "create", path: "/jobs", data: null }) });
+ * simulate(zookeeper({ znodes: {} }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous({ medianMs: 5 }), links: links({ fifo: true }) }),
+ *   workload: sessions({ clients: 1, program: _program }),
+ *   until: { timeMs: 2_000 },
+ * }).history;
+ */
 export function zookeeper(
   { znodes = {}, ...given }: Options = {},
   rules: Rules = standardRules,

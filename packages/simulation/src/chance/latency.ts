@@ -3,6 +3,7 @@ import { checkParts, inverseOf } from "./distributions.ts";
 
 export { checkLatency, describeLatency } from "./distributions.ts";
 
+/** The distribution of the time that messages take. Pass it to `links`. */
 export type Latency =
   | { readonly kind: "constant"; readonly ms: number }
   /** Every microsecond between the bounds, both included, is equally likely. */
@@ -26,13 +27,53 @@ export type MixturePart = { readonly weight: number; readonly latency: Latency }
 export type LatencyOf<Kind extends Latency["kind"]> = Extract<Latency, { kind: Kind }>;
 type Options<Kind extends Latency["kind"]> = Omit<LatencyOf<Kind>, "kind">;
 
+/**
+ * Every message takes exactly `ms`.
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous(), links: links({ latency: constant({ ms: 30 }) }) }),
+ *   until: { timeMs: 400 },
+ * });
+ */
 export const constant = (options: Options<"constant">): Latency => made({ kind: "constant", ...options });
+
+/**
+ * Every delay between two bounds is equally likely.
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous(), links: links({ latency: uniform({ betweenMs: [10, 60] }) }) }),
+ *   until: { timeMs: 400 },
+ * });
+ */
 export const uniform = (options: Options<"uniform">): Latency => made({ kind: "uniform", ...options });
+
+/** Delays with an exponential distribution: most are shorter than `meanMs`, and a few are much longer. */
 export const exponential = (options: Options<"exponential">): Latency =>
   made({ kind: "exponential", ...options });
+
+/**
+ * Delays whose logarithm is normally distributed. A larger `sigma` makes very slow messages more likely.
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous(), links: links({ latency: logNormal({ medianMs: 20, sigma: 0.8 }) }) }),
+ *   until: { timeMs: 400 },
+ * });
+ */
 export const logNormal = (options: Options<"logNormal">): Latency => made({ kind: "logNormal", ...options });
+
+/** Delays of at least `scaleMs` with a heavy tail. A smaller `alpha` makes the tail heavier. */
 export const pareto = (options: Options<"pareto">): Latency => made({ kind: "pareto", ...options });
+
+/** Each message takes one of several latencies, with probabilities in proportion to their weights. */
 export const mixture = (parts: readonly MixturePart[]): Latency => made({ kind: "mixture", parts });
+
+/** Each message takes one of the measured times, all equally likely. */
 export const empirical = (options: Options<"empirical">): Latency => made({ kind: "empirical", ...options });
 
 function made(latency: Latency): Latency {

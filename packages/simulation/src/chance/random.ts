@@ -23,6 +23,13 @@ const weyl = 0x9e3779b9; // 2^32 divided by the golden ratio, which spreads succ
 /** The random draws of one entity for one purpose. The key has two words, so that two streams practically never coincide. */
 export type Stream = { readonly high: number; readonly low: number };
 
+/**
+ * A source of random numbers for `draw`. The same seed and words always give the same numbers.
+ *
+ * @example
+ * const [coins, dice] = [stream(1, "coins"), stream(1, "dice")];
+ * [draw(coins, 0), draw(dice, 0), draw(coins, 0)]; // the first and the last are equal
+ */
 export function stream(seed: number, ...words: readonly string[]): Stream {
   let high = mix(seed >>> 0);
   let low = mix((seed / 2 ** 32) | 0) ^ weyl;
@@ -34,7 +41,13 @@ export function stream(seed: number, ...words: readonly string[]): Stream {
   return { high, low };
 }
 
-/** The draw with this index: a uniform multiple of 2^-32 from [0, 1). */
+/**
+ * The draw with this index: a uniform multiple of 2^-32 from [0, 1).
+ *
+ * @example
+ * const rolls = stream(7, "rolls");
+ * [0, 1, 2, 3, 4].map((index) => 1 + Math.floor(6 * draw(rolls, index)));
+ */
 export function draw({ high, low }: Stream, index: number): number {
   return mix(mix(high + Math.imul(index, weyl)) ^ low) / 2 ** 32;
 }

@@ -15,6 +15,7 @@ export type ScriptLine = {
   readonly operation: unknown;
 };
 
+/** How the clients of `scripted` wait and retry. */
 export type ScriptOptions = {
   /** How long a client waits for an answer. Default 1,000. */
   readonly patienceMs?: number;
@@ -43,7 +44,21 @@ const scripts = new WeakMap<AnyProtocol, Script>();
 /** The script that a workload follows, or null if it has none. */
 export const scriptOf = ({ client }: Workload): Script | null => (client && scripts.get(client)) ?? null;
 
-/** Clients that send exactly the given requests, each at its time and to its node. */
+/**
+ * Clients that send exactly the given requests, each at its time and to its node.
+ *
+ * @example
+ * import { abd } from "lightcone/protocols/abd";
+ *
+ * simulate(abd(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   workload: scripted([
+ *     { client: "Ann", atMs: 10, at: "A", operation: { f: "write", value: 1 } },
+ *     { client: "Bob", atMs: 200, at: "C", operation: { f: "read" } },
+ *   ]),
+ * }).history;
+ */
 export function scripted(lines: readonly ScriptLine[], options: ScriptOptions = {}): Workload {
   const { patienceMs = 1_000, retries = 0, inTurn = false } = options;
   const script: Script = { lines, patienceMs, retries, inTurn };

@@ -38,7 +38,22 @@ export type Workload = {
 
 type Needed = Pick<Workload, "clients" | "operations" | "mix">;
 
-/** Clients that wait for one operation to end before they begin the next. */
+/**
+ * Clients that wait for one operation to end before they begin the next.
+ *
+ * @example
+ * import { abd } from "lightcone/protocols/abd";
+ *
+ * simulate(abd(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   workload: closedLoop({
+ *     clients: 2,
+ *     operations: 3,
+ *     mix: [{ operation: { f: "read" } }, { operation: (n: number) => ({ f: "write", value: n }) }],
+ *   }),
+ * }).history;
+ */
 export function closedLoop(
   options: Needed & { readonly think?: Delay } & Partial<Pick<Workload, "timeoutMs" | "retries" | "at">>,
 ): Workload {

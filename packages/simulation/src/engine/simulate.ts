@@ -18,6 +18,14 @@ const stride = 64;
  * deterministic: the same protocol, options and seed give the same run in every engine. Virtual time counts integer
  * microseconds, and events at the same time happen in the order of (target, source, index).
  * Throws a `Mistake` for bad options before the run, and for a handler that asks for something impossible.
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   seed: 1,
+ *   until: { timeMs: 400 },
+ * });
  */
 export function simulate<State, Message extends Tagged, Timer extends string>(
   protocol: Protocol<State, Message, Timer>,

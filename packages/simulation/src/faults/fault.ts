@@ -90,6 +90,11 @@ type Outside = { readonly outsideModel?: boolean };
 /**
  * Crashes a node at a given moment, before its other events at that time; or within one of its steps, after some of the
  * step's effects.
+ *
+ * @example
+ * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 1 }) });
+ * const _faults = [crash("B", { atMs: 150 })];
+ * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
  */
 export function crash(node: Target, on: When & { readonly disk?: "any" | "synced" | "latest" }): Fault;
 export function crash(node: NodeId, on: { readonly inStep: number; readonly keeping: number }): Fault;
@@ -102,10 +107,24 @@ export function crash(
   return { kind: "crash", node, on: when, disk };
 }
 
-/** Restarts a node that is down, from what its disk kept. */
+/**
+ * Restarts a node that is down, from what its disk kept.
+ *
+ * @example
+ * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashRecovery({ f: 1 }) });
+ * const _faults = [crash("B", { atMs: 150 }), restart("B", { atMs: 350 })];
+ * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 500 } });
+ */
 export const restart = (node: Target, on: When): Fault => ({ kind: "restart", node, on });
 
-/** The node does nothing for this long, as during garbage collection. Its messages wait. */
+/**
+ * The node does nothing for this long, as during garbage collection. Its messages wait.
+ *
+ * @example
+ * const _model = systemModel({ timing: asynchronous() });
+ * const _faults = [pause("B", { atMs: 150, forMs: 200 })];
+ * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
+ */
 export function pause(node: Target, { forMs, ...on }: When & { readonly forMs: number }): Fault {
   return { kind: "pause", node, on, forMs };
 }
@@ -113,6 +132,11 @@ export function pause(node: Target, { forMs, ...on }: When & { readonly forMs: n
 /**
  * The node fails to send or to receive messages, or both. Each message is affected with the given probability (1 by
  * default).
+ *
+ * @example
+ * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), failures: omission({ f: 1 }) });
+ * const _faults = [omit("B", { of: "sends", atMs: 150, forMs: 200 })];
+ * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 500 } });
  */
 export function omit(
   node: Target,
@@ -129,6 +153,11 @@ export function omit(
 /**
  * The node's clock jumps. A jump beyond the model's bound must say `outsideModel: true`; the run then shows why the
  * bound matters.
+ *
+ * @example
+ * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), clocks: stepping({ errorMs: 50, everyMs: 1_000 }) });
+ * const _faults = [skew("B", { atMs: 150, byMs: 40 })];
+ * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
  */
 export function skew(
   node: Target,
@@ -159,22 +188,50 @@ export function lieAboutSync(
   return { kind: "lieAboutSync", node, on, forMs: forMs ?? null, outsideModel };
 }
 
-/** Messages across the cut are lost or, if links cannot lose messages, wait until it is healed. */
+/**
+ * Messages across the cut are lost or, if links cannot lose messages, wait until it is healed.
+ *
+ * @example
+ * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), links: lossy({ probability: 0 }) });
+ * const _faults = [partition({ groups: [["A", "B"], ["C"]] }, { atMs: 150, forMs: 200 })];
+ * simulate(ping(), { nodes: 3, model: _model, faults: _faults, until: { timeMs: 500 } });
+ */
 export function partition(cut: Cut, { forMs, ...on }: When & Lasting): Fault {
   return { kind: "partition", cut, on, forMs: forMs ?? null };
 }
 
-/** Separates a node from all others. */
+/**
+ * Separates a node from all others.
+ *
+ * @example
+ * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), links: lossy({ probability: 0 }) });
+ * const _faults = [isolate("C", { atMs: 150, forMs: 200 })];
+ * simulate(ping(), { nodes: 3, model: _model, faults: _faults, until: { timeMs: 500 } });
+ */
 export const isolate = (node: Target, on: When & Lasting): Fault => partition({ isolate: node }, on);
 
-/** Blocks one link. Its messages wait or are lost. */
+/**
+ * Blocks one link. Its messages wait or are lost.
+ *
+ * @example
+ * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), links: lossy({ probability: 0 }) });
+ * const _faults = [clog("B", "A", { atMs: 150, forMs: 200 })];
+ * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 500 } });
+ */
 export const clog = (from: NodeId, to: NodeId, on: When & Lasting): Fault =>
   partition({ from: [from], to: [to] }, on);
 
 /** Ends all partitions. */
 export const heal = (on: When): Fault => ({ kind: "heal", on });
 
-/** One message is lost. */
+/**
+ * One message is lost.
+ *
+ * @example
+ * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), links: lossy({ probability: 0 }) });
+ * const _faults = [drop("A", "B", { nth: 2 })];
+ * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
+ */
 export const drop = (from: NodeId, to: NodeId, { nth }: { nth: number }): Fault => ({
   kind: "drop",
   from,
@@ -182,7 +239,14 @@ export const drop = (from: NodeId, to: NodeId, { nth }: { nth: number }): Fault 
   nth,
 });
 
-/** One message takes exactly this long. */
+/**
+ * One message takes exactly this long.
+ *
+ * @example
+ * const _model = systemModel({ timing: asynchronous() });
+ * const _faults = [delay("B", "A", { nth: 1, forMs: 150 })];
+ * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
+ */
 export const delay = (from: NodeId, to: NodeId, { nth, forMs }: { nth: number; forMs: number }): Fault => ({
   kind: "delay",
   from,
@@ -191,7 +255,14 @@ export const delay = (from: NodeId, to: NodeId, { nth, forMs }: { nth: number; f
   forMs,
 });
 
-/** A second copy of one message arrives after the first. */
+/**
+ * A second copy of one message arrives after the first.
+ *
+ * @example
+ * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), links: links({ duplication: 0 }) });
+ * const _faults = [duplicate("A", "B", { nth: 1, againAfterMs: 60 })];
+ * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
+ */
 export const duplicate = (
   from: NodeId,
   to: NodeId,

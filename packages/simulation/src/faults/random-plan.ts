@@ -33,6 +33,15 @@ type Draws = { share(): number; below(count: number): number; time(): number };
 /**
  * Draws random faults that are legal under the model. At most f nodes crash, omit messages or have damaged disks, and a
  * clock jumps at most once, within its error bound.
+ *
+ * @example
+ * const risky = {
+ *   nodes: ["A", "B", "C"],
+ *   model: systemModel({ timing: asynchronous(), failures: crashRecovery({ f: 1 }) }),
+ *   seed: 1,
+ * };
+ * const plan = randomFaults({ ...risky, count: 3, withinMs: 500 });
+ * simulate(ping(), { ...risky, faults: plan, until: { timeMs: 600 } });
  */
 export function randomFaults(options: PlanOptions): Fault[] {
   const { model, nodes, seed, count, withinMs } = options;

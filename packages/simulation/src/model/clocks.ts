@@ -25,18 +25,45 @@ export type Clocks =
       readonly pollMs: number;
     };
 
+/** Nodes have no clocks, and reading one is a mistake. Timers still fire eventually. */
 export const noClocks: Clocks = { kind: "none" };
+
+/** Every clock shows true time. */
 export const perfectClocks: Clocks = { kind: "perfect" };
 
-/** Clocks that have a constant offset of at most `withinMs`. */
+/**
+ * Clocks that have a constant offset of at most `withinMs`.
+ *
+ * @example
+ * const firstReading = defineProtocol<number>({
+ *   name: "read the clock",
+ *   init: ({ clock }) => [clock],
+ *   onMessage: {},
+ *   onTimer: {},
+ * });
+ * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), clocks: offsetClocks({ withinMs: 5 }) });
+ * simulate(firstReading, { nodes: 3, model: _model }).worldAt(2).nodes.map(({ state }) => state);
+ */
 export const offsetClocks = ({ withinMs }: { withinMs: number }): Clocks =>
   drifting({ rho: 0, offsetMs: withinMs });
 
+/**
+ * Clocks that run fast or slow by at most the share `rho`, and start up to `offsetMs` away from true time.
+ *
+ * @example
+ * // The rounds of A take 200 ms on its own clock, but not in true time.
+ * simulate(ping(), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), clocks: drifting({ rho: 0.2 }) }),
+ *   until: { timeMs: 700 },
+ * });
+ */
 export function drifting(options: { rho: number; offsetMs?: number }): Clocks {
   const { rho, offsetMs = 0 } = numbers("drifting", { offsetMs: 0, ...options }, ["rho", "offsetMs"]);
   return { kind: "drifting", rho: rate("drifting", rho!), offsetMs };
 }
 
+/** Clocks that jump every `everyMs` to within `errorMs` of true time, even backward, and drift by `rho` in between. */
 export function stepping(options: { errorMs: number; everyMs: number; rho?: number }): Clocks {
   const { rho, errorMs, everyMs } = numbers("stepping", { rho: 0, ...options }, [
     "rho",
@@ -54,6 +81,19 @@ export function stepping(options: { errorMs: number; everyMs: number; rho?: numb
 export const ntp = ({ errorMs = 10, everyMs = 64_000, rho = 50e-6 } = {}): Clocks =>
   stepping({ errorMs, everyMs, rho });
 
+/**
+ * Clocks that give handlers an interval that contains true time, as `context.interval`.
+ *
+ * @example
+ * const uncertainty = defineProtocol<number>({
+ *   name: "read the clock",
+ *   init: ({ interval }) => [interval.latestMs - interval.earliestMs],
+ *   onMessage: {},
+ *   onTimer: {},
+ * });
+ * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), clocks: trueTime({ baseMs: 4 }) });
+ * simulate(uncertainty, { nodes: 3, model: _model }).worldAt(2).nodes.map(({ state }) => state);
+ */
 export function trueTime(options: { baseMs?: number; driftPpm?: number; pollMs?: number } = {}): Clocks {
   const { baseMs, driftPpm, pollMs } = numbers(
     "trueTime",

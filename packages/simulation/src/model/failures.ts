@@ -12,34 +12,87 @@ export type Failures =
   | { readonly kind: "authenticatedByzantine"; readonly f: number }
   | { readonly kind: "byzantine"; readonly f: number };
 
+/** No node fails. */
 export const noFailures: Failures = { kind: "none" };
 
-/** At most `f` nodes crash, at any time, and never come back. */
+/**
+ * At most `f` nodes crash, at any time, and never come back.
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 1 }) }),
+ *   faults: [crash("C", { atMs: 100 })],
+ *   until: { timeMs: 400 },
+ * });
+ */
 export const crashStop = ({ f }: { f: number }): Failures => ({
   kind: "crashStop",
   f: bound("crashStop", f),
 });
 
-/** At most `f` nodes are down at once. They come back with what their disk kept. */
+/**
+ * At most `f` nodes are down at once. They come back with what their disk kept.
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashRecovery({ f: 1 }) }),
+ *   faults: [crash("C", { atMs: 100 }), restart("C", { atMs: 300 })],
+ *   until: { timeMs: 500 },
+ * });
+ */
 export const crashRecovery = ({ f }: { f: number }): Failures => ({
   kind: "crashRecovery",
   f: bound("crashRecovery", f),
 });
 
-/** At most `f` nodes crash, or omit to send, to receive, or both (general omission). */
+/**
+ * At most `f` nodes crash, or omit to send, to receive, or both (general omission).
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: omission({ f: 1, of: "receives" }) }),
+ *   faults: [omit("C", { of: "receives", atMs: 100 })],
+ *   until: { timeMs: 400 },
+ * });
+ */
 export function omission({ f, of = "both" }: { f: number; of?: "sends" | "receives" | "both" }): Failures {
   if (!["sends", "receives", "both"].includes(of))
     throw new Mistake(`omission({ of }) is ${String(of)}: choose "sends", "receives" or "both".`);
   return { kind: "omission", f: bound("omission", f), of };
 }
 
-/** At most `f` nodes behave arbitrarily, but cannot forge another node's signature. */
+/**
+ * At most `f` nodes behave arbitrarily, but cannot forge another node's signature.
+ *
+ * @example
+ * import { dolevStrong } from "lightcone/protocols/dolev-strong";
+ *
+ * simulate(dolevStrong({ f: 1, value: 7 }), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: authenticatedByzantine({ f: 1 }) }),
+ * });
+ */
 export const authenticatedByzantine = ({ f }: { f: number }): Failures => ({
   kind: "authenticatedByzantine",
   f: bound("authenticatedByzantine", f),
 });
 
-/** At most `f` nodes behave arbitrarily. */
+/**
+ * At most `f` nodes behave arbitrarily.
+ *
+ * @example
+ * // C ignores every Ping.
+ * const mute = { ...ping(), onMessage: { ...ping().onMessage, Ping: (state: unknown) => [state] } };
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: byzantine({ f: 1 }) }),
+ *   byzantine: { C: mute },
+ *   until: { timeMs: 400 },
+ * });
+ */
 export const byzantine = ({ f }: { f: number }): Failures => ({
   kind: "byzantine",
   f: bound("byzantine", f),

@@ -33,10 +33,28 @@ const benign: Links = {
 /** Every message arrives exactly once and unchanged. Messages can overtake each other. */
 export const reliable: Links = benign;
 
-/** Each message is lost with this probability, independently of all others. */
+/**
+ * Each message is lost with this probability, independently of all others.
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), links: lossy({ probability: 0.3 }) }),
+ *   until: { timeMs: 700 },
+ * });
+ */
 export const lossy = ({ probability }: { probability: number }): Links => links({ loss: probability });
 
-/** Links with the given options. Everything that is left out cannot happen. */
+/**
+ * Links with the given options. Everything that is left out cannot happen.
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), links: links({ loss: 0.2, duplication: 0.2 }) }),
+ *   until: { timeMs: 700 },
+ * });
+ */
 export function links(options: Partial<Links>): Links {
   refuseUnknownKeys(
     options,

@@ -18,11 +18,38 @@ export type Storage =
   /** Nothing. A node that comes back has forgotten everything. */
   | { readonly kind: "amnesic" };
 
+/**
+ * After a crash, the disk has one of the snapshots from the last synced one to the latest.
+ *
+ * @example
+ * import { bank } from "lightcone/protocols/stable-storage";
+ *
+ * simulate(bank(), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: asynchronous(), failures: crashRecovery({ f: 1 }), storage: durable() }),
+ *   faults: [crash("A", { atMs: 30 }), restart("A", { atMs: 60 })],
+ * });
+ */
 export const durable = (options: Partial<Disk> = {}): Storage => ({
   kind: "durable",
   ...disk("durable", options),
 });
+
+/**
+ * Like `durable`, but a crash may also leave a mixture of two adjacent snapshots, field by field.
+ *
+ * @example
+ * import { bank } from "lightcone/protocols/stable-storage";
+ *
+ * simulate(bank(), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: asynchronous(), failures: crashRecovery({ f: 1 }), storage: torn() }),
+ *   faults: [crash("A", { atMs: 30 }), restart("A", { atMs: 60 })],
+ * });
+ */
 export const torn = (options: Partial<Disk> = {}): Storage => ({ kind: "torn", ...disk("torn", options) });
+
+/** A node that comes back from a crash has forgotten everything. */
 export const amnesic: Storage = { kind: "amnesic" };
 
 function disk(verb: string, options: Partial<Disk>): Disk {

@@ -23,6 +23,14 @@ export type SystemModel = {
 /**
  * Builds a system model. Everything that is left out is benign: no node fails, no message is lost, clocks are perfect
  * (an asynchronous system has none), and disks keep what was written.
+ *
+ * @example
+ * const harsh = systemModel({
+ *   timing: partiallySynchronous({ gstMs: 1_000, deltaMs: 20 }),
+ *   failures: crashRecovery({ f: 1 }),
+ *   links: lossy({ probability: 0.1 }),
+ * });
+ * describeModel(harsh);
  */
 export function systemModel(model: Partial<SystemModel> & Pick<SystemModel, "timing">): SystemModel {
   refuseUnknownKeys(

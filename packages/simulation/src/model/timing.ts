@@ -31,6 +31,13 @@ export type Timing =
 /**
  * Known bounds that always hold: every message arrives within `deltaMs`, and every step ends within `phiMs` (0:
  * immediately).
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 40 }) }),
+ *   until: { timeMs: 400 },
+ * });
  */
 export function synchronous(options: { deltaMs: number; phiMs?: number }): Timing {
   const { deltaMs, phiMs } = bounds("synchronous", options);
@@ -40,6 +47,13 @@ export function synchronous(options: { deltaMs: number; phiMs?: number }): Timin
 /**
  * No bounds at all: half of the messages arrive within `medianMs`, but one in a thousand takes 500 times as long. The
  * fairness bound `fairMs` belongs to the adversary and is an hour by default; no node may rely on it.
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous({ medianMs: 40 }) }),
+ *   until: { timeMs: 700 },
+ * });
  */
 export function asynchronous(options: { medianMs?: number; fairMs?: number } = {}): Timing {
   refuseUnknownKeys(options, ["medianMs", "fairMs"], "asynchronous");
@@ -54,6 +68,13 @@ export function asynchronous(options: { medianMs?: number; fairMs?: number } = {
  * With `beforeGst: "lost"`, as in the paper's basic round model, half of the messages sent before GST are lost instead.
  * With `of: "nodes"`, messages are always on time and only nodes may pause before GST; with `of: "messages"`, it is the
  * other way around. These are the columns of Table I in the paper.
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: partiallySynchronous({ gstMs: 400, deltaMs: 20 }) }),
+ *   until: { timeMs: 700 },
+ * });
  */
 export function partiallySynchronous(options: {
   gstMs: number;
@@ -79,7 +100,16 @@ export function partiallySynchronous(options: {
   return { kind: "partiallySynchronous", gstMs, deltaMs, phiMs, beforeGst, of };
 }
 
-/** Bounds that always hold but that no node knows. Delta is drawn between the two values, once for the whole run. */
+/**
+ * Bounds that always hold but that no node knows. Delta is drawn between the two values, once for the whole run.
+ *
+ * @example
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: unknownBounds({ deltaMs: [10, 150] }) }),
+ *   until: { timeMs: 700 },
+ * });
+ */
 export function unknownBounds(options: { deltaMs: readonly [number, number]; phiMs?: number }): Timing {
   refuseUnknownKeys(options, ["deltaMs", "phiMs"], "unknownBounds");
   const { deltaMs, phiMs = 0 } = options;

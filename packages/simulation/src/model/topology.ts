@@ -2,6 +2,7 @@
 import type { NodeId } from "../protocol/protocol.ts";
 import { Mistake, nearest } from "../values/mistake.ts";
 
+/** Which nodes can send to which. A handler finds its own in `context.neighbors`. */
 export type Topology =
   /** Every node to every other. */
   | { readonly kind: "complete" }
@@ -15,21 +16,29 @@ export type Topology =
   /** For each node, the nodes that it can send to. `{ A: ["B"] }` lets A send to B, but not B to A. */
   | { readonly kind: "adjacency"; readonly neighbors: Readonly<Record<NodeId, readonly NodeId[]>> };
 
+/** Every node can send to every other node. */
 export const complete: Topology = { kind: "complete" };
+
+/** Like `line`, but the last node is next to the first. */
 export const ring: Topology = { kind: "ring" };
+
+/** Each node can send to the next one and to the one before it. */
 export const line: Topology = { kind: "line" };
 
+/** The nodes fill a grid row by row. Each can send to the nodes beside, above and below it. */
 export function grid(rows: number, columns: number): Topology {
   requireCount(rows, "the number of rows of grid(rows, columns)");
   requireCount(columns, "the number of columns of grid(rows, columns)");
   return { kind: "grid", rows, columns };
 }
 
+/** The first node is the root, and each node has up to `branching` children. */
 export function tree({ branching }: { branching: number }): Topology {
   requireCount(branching, "tree({ branching })");
   return { kind: "tree", branching };
 }
 
+/** Directed links: for each node, the nodes that it can send to. */
 export const adjacency = (neighbors: Readonly<Record<NodeId, readonly NodeId[]>>): Topology => ({
   kind: "adjacency",
   neighbors,

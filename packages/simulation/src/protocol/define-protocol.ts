@@ -10,6 +10,23 @@ const required: readonly string[] = ["init", "onMessage", "onTimer"];
  * Checks a protocol's shape and returns it with its type. To change one rule of a protocol, spread it:
  * `{ ...raft, onMessage: { ...raft.onMessage, RequestVote: mine } }`.
  * Throws a `Mistake` that names the part that is missing, misspelled or not a function.
+ *
+ * @example
+ * type Token = { type: "Token"; hops: number };
+ * const { send } = effects<Token>();
+ *
+ * // Two nodes pass a token back and forth. The state counts how often a node has had it.
+ * const relay = defineProtocol<number, Token>({
+ *   name: "relay",
+ *   init: ({ self }) => (self === "A" ? [0, send("B", { type: "Token", hops: 1 })] : [0]),
+ *   onMessage: {
+ *     Token: (count, { hops }, { from }) =>
+ *       hops < 4 ? [count + 1, send(from, { type: "Token", hops: hops + 1 })] : [count + 1],
+ *   },
+ *   onTimer: {},
+ *   always: { "no node gets the token three times": (nodes) => nodes.every(({ state }) => state < 3) },
+ * });
+ * simulate(relay, { nodes: 2, model: systemModel({ timing: synchronous({ deltaMs: 20 }) }) });
  */
 export function defineProtocol<State, Message extends Tagged = never, Timer extends string = never>(
   protocol: Protocol<State, Message, Timer>,

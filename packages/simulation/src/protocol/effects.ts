@@ -54,6 +54,21 @@ export type Effects<Message, Timer extends string> = {
   complete(id: string, outcome: Outcome, result: unknown): Effect<Message, Timer>;
 };
 
+/**
+ * The functions that make a protocol's effects, typed for its messages and timers. `Effects` describes each of them.
+ *
+ * @example
+ * const { broadcast, setTimer } = effects<{ type: "Beat" }, "beat">();
+ * const nextBeat = setTimer("beat", { afterMs: 100 });
+ *
+ * const beating = defineProtocol<number, { type: "Beat" }, "beat">({
+ *   name: "heartbeats",
+ *   init: ({ self }) => (self === "A" ? [0, nextBeat] : [0]),
+ *   onMessage: { Beat: (heard) => [heard + 1] },
+ *   onTimer: { beat: (heard, { peers }) => [heard, ...broadcast(peers, { type: "Beat" }), nextBeat] },
+ * });
+ * simulate(beating, { nodes: 3, model: systemModel({ timing: asynchronous() }), until: { timeMs: 350 } });
+ */
 export function effects<Message, Timer extends string = never>(): Effects<Message, Timer> {
   return {
     send: (to, message) => ({ type: "send", to, message }),

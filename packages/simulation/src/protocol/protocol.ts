@@ -3,6 +3,7 @@ import type { Effect } from "./effects.ts";
 import type { Properties } from "./property-types.ts";
 import type { Signature } from "./signature.ts";
 
+/** The name of a node or of a client, such as "A". */
 export type NodeId = string;
 
 /** What a handler can learn about its node and the cluster. */

@@ -25,6 +25,7 @@ export type RoundAlgorithm<Inner, Content> = {
   readonly rounds: number;
 } & Properties<RoundState<Inner, Content>>;
 
+/** The state of a node in a protocol that `inRounds` has made. `inner` is the algorithm's own state. */
 export type RoundState<Inner, Content> = {
   readonly inner: Inner;
   /** The current round: 0 before the first one, `rounds + 1` after the last. */
@@ -35,6 +36,7 @@ export type RoundState<Inner, Content> = {
   readonly slipped: number;
 };
 
+/** A message of a protocol that `inRounds` has made. */
 export type RoundMessage<Content> = {
   readonly type: "Round";
   readonly round: number;
@@ -47,6 +49,20 @@ export type RoundMessage<Content> = {
  * `lateMs` delays the first round of nodes whose clocks are behind. With `byClock`, rounds begin at fixed times of the
  * clock, so the model must have clocks: a delayed node then runs through the rounds that it missed and is in step
  * again.
+ *
+ * @example
+ * // In one round, every node learns the largest input.
+ * const largest = inRounds<number, number>(
+ *   {
+ *     name: "largest",
+ *     rounds: 1,
+ *     init: ({ self, cluster }) => [4, 9, 2][cluster.indexOf(self)]!,
+ *     send: (value, _round, { peers }) => peers.map((to) => ({ to, content: value })),
+ *     receive: (value, inbox) => Math.max(value, ...inbox.map(({ content }) => content)),
+ *   },
+ *   { roundMs: 50 },
+ * );
+ * simulate(largest, { nodes: 3, model: systemModel({ timing: synchronous({ deltaMs: 20 }) }) });
  */
 export function inRounds<Inner, Content>(
   algorithm: RoundAlgorithm<Inner, Content>,

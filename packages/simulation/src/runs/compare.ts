@@ -38,7 +38,18 @@ export type RunComparison = {
   readonly indistinguishableTo: readonly string[];
 };
 
-/** Compares two runs event by event, by identity, and the views of all nodes and clients that are in both. */
+/**
+ * Compares two runs event by event, by identity, and the views of all nodes and clients that are in both.
+ *
+ * @example
+ * const usual = {
+ *   nodes: 2,
+ *   model: systemModel({ timing: asynchronous(), links: lossy({ probability: 0 }) }),
+ *   until: { timeMs: 300 },
+ * };
+ * const withLoss = simulate(ping(), { ...usual, faults: [drop("A", "B", { nth: 2 })] });
+ * compare(simulate(ping(), usual), withLoss);
+ */
 export function compare(a: Run, b: Run): RunComparison {
   const [ofA, ofB] = [identities(a), identities(b)];
   const inB = new Map(ofB.map((identity, i) => [identity, i]));

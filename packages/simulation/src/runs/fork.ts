@@ -27,6 +27,11 @@ export const input = (workload: Workload): Edit => ({ kind: "input", workload })
  * Returns a run that is the same up to and including the event `at` and then differs by the edits. Everything that the
  * edits cannot influence stays the same and keeps its identity. With `model`, the new run has other assumptions.
  * Throws a `Mistake` for an edit of the past, or one that the model forbids.
+ *
+ * @example
+ * const _model = systemModel({ timing: asynchronous(), failures: crashStop({ f: 1 }) });
+ * const original = simulate(ping(), { nodes: 2, model: _model, until: { timeMs: 400 } });
+ * fork(original, { at: 3, edits: [crash("B", { atMs: 150 })] });
  */
 export function fork<State>(
   run: Run<State>,

@@ -45,6 +45,10 @@ const advice =
 /**
  * Repeats a run and compares the two. Returns null if they are equal. If not, a handler is not pure: it draws random
  * numbers, reads a real clock, or keeps something outside its state.
+ *
+ * @example
+ * const _options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 300 } };
+ * selfCheck(simulate(ping(), _options)); // null, because all handlers are pure
  */
 export function selfCheck(run: Run): Difference | null {
   const again = replay(run);

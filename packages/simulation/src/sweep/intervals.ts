@@ -4,6 +4,7 @@ import { Mistake } from "../values/mistake.ts";
 import { requireRanges, whole } from "../values/ranges.ts";
 import { type Distribution, mean, orderStatistic, standardDeviation } from "./distribution.ts";
 
+/** A confidence interval. */
 export type Interval = { readonly low: number; readonly high: number };
 
 /** The number of standard deviations around the mean of a normal distribution that contain this share of it. */
@@ -18,6 +19,10 @@ function deviations(confidence: number): number {
 /**
  * An interval for the probability of an event that occurred in `hits` of `runs` independent runs (Wilson, "Probable
  * inference", JASA 22, 1927). It is also useful for 0 hits: 0 of 1,000 means at most 0.4 %.
+ *
+ * @example
+ * // No failure in 1,000 runs still allows about 4 in 1,000.
+ * shareInterval({ hits: 0, runs: 1_000 });
  */
 export function shareInterval({ hits, runs }: { hits: number; runs: number }, confidence = 0.95): Interval {
   const z = deviations(confidence);

@@ -18,6 +18,7 @@ export type RunReport = {
 /** The number of runs in which something was checked, how often it occurred, and the smallest seed where it did. */
 export type Tally = { readonly runs: number; readonly hits: number; readonly firstSeed: number | null };
 
+/** The result of a sweep: how often each property failed or was reached, and the distributions of the measures. */
 export type Summary = {
   readonly runs: number;
   /** The sums over all runs. */
@@ -29,6 +30,7 @@ export type Summary = {
   readonly measures: Readonly<Record<string, Distribution>>;
 };
 
+/** The summary of no runs. `addRun` adds to it. */
 export const emptySummary: Summary = { runs: 0, counts: {}, failed: {}, reached: {}, measures: {} };
 
 /**

@@ -31,6 +31,13 @@ const endedByProgress = orInfinity(counts, "if onProgress ends the sweep");
 /**
  * Runs a protocol with one seed after another and summarizes the results. The runs keep no trace unless the options say
  * `trace: true`. Summaries of different ranges can be merged, so a large sweep can be divided among workers.
+ *
+ * @example
+ * sweep(
+ *   ping(),
+ *   { nodes: 3, model: systemModel({ timing: asynchronous() }), until: { timeMs: 1_000 } },
+ *   { from: 1, count: 100, measure: ({ metrics }) => ({ delivered: metrics.delivered }) },
+ * );
  */
 export function sweep<State, Message extends Tagged, Timer extends string>(
   protocol: Protocol<State, Message, Timer>,

@@ -19,6 +19,10 @@ export type ExecutionLimits = { readonly limit?: number; readonly size?: number 
 /**
  * Converts a run to plain data, for diagrams and storage. It includes the first events, at least one, with their
  * messages and timers.
+ *
+ * @example
+ * const _options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 300 } };
+ * executionOf(simulate(ping(), _options)).events.map(({ node, kind }) => ({ node, kind }));
  */
 export function executionOf(run: Run, { limit = 2_000, size = Infinity }: ExecutionLimits = {}): Execution {
   const { trace, options, metrics } = run;

@@ -37,6 +37,7 @@ export type ExecutionEvent = {
  */
 export type Fate = "delivered" | "lost" | "to-crashed" | "pending" | "corrupted" | "omitted";
 
+/** One message of an execution, on its way from its sender to its receiver. */
 export type ExecutionEnvelope = {
   /** Indices of the nodes in `nodes`. */
   readonly from: number;
@@ -92,6 +93,7 @@ export type ExecutionFault = {
   readonly envelope: number | null;
 };
 
+/** A violated property, with the first event that violated it. */
 export type ExecutionViolation = {
   /** The property's name: a sentence. */
   readonly property: string;
@@ -99,6 +101,7 @@ export type ExecutionViolation = {
   readonly event: number;
 };
 
+/** A run as plain data, which can be drawn, saved and sent. */
 export type Execution = {
   readonly protocol: string;
   readonly seed: number;

@@ -5,6 +5,10 @@ import { fates, type Trace } from "./trace.ts";
  * A run as text, with one line per event: the time, the node, the cause, and the messages sent with their arrival
  * times. It is for reading and for golden tests. Example:
  * `20.000 ms  B  receives Ping {"round":1} from A  sends Pong {"round":1} to A (at 31.002)`.
+ *
+ * @example
+ * const _options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 300 } };
+ * console.log(storyOf(simulate(ping(), _options)));
  */
 export function storyOf(run: Run): string {
   const { trace, names } = run;

@@ -32,6 +32,25 @@ export type FlpOptions = {
 /** The adversary of the theorem. */
 const theoremAdversary: Adversary = { crashes: "at any time", timing: "asynchronous" };
 
+/**
+ * Searches all asynchronous schedules with one crash for a run with two decisions, or without any.
+ *
+ * @example
+ * const _effects = effects<{ type: "Vote"; bit: Bit }>();
+ *
+ * // A node decides the smaller one of its own input and the first one that it hears.
+ * const hasty = (inputs: readonly Bit[]) =>
+ *   defineProtocol<{ bit: Bit; decided: Bit | null }, { type: "Vote"; bit: Bit }>({
+ *     name: "the first vote",
+ *     init({ self, cluster, peers }) {
+ *       const bit = inputs[cluster.indexOf(self)]!;
+ *       return [{ bit, decided: null }, ..._effects.broadcast(peers, { type: "Vote", bit })];
+ *     },
+ *     onMessage: { Vote: (state, { bit }) => [{ ...state, decided: state.decided ?? (state.bit && bit) }] },
+ *     onTimer: {},
+ *   });
+ * flp({ protocol: hasty, decision: ({ decided }) => decided });
+ */
 export function flp<State, Message extends Tagged, Timer extends string>(
   given: Attempt<State, Message, Timer>,
   options: FlpOptions = {},

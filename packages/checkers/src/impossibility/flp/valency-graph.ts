@@ -17,6 +17,22 @@ export type Configuration = {
  * All configurations of a protocol for given inputs under all schedules and without crashes, the initial one first.
  * This lets a learner play the adversary. Steps that change nothing are left out. Throws a `Mistake` if there are more
  * than `most`.
+ *
+ * @example
+ * const _effects = effects<{ type: "Vote"; bit: Bit }>();
+ *
+ * // A node decides the smaller one of its own input and the first one that it hears.
+ * const racing = (inputs: readonly Bit[]) =>
+ *   defineProtocol<{ bit: Bit; decided: Bit | null }, { type: "Vote"; bit: Bit }>({
+ *     name: "the first vote",
+ *     init({ self, cluster, peers }) {
+ *       const bit = inputs[cluster.indexOf(self)]!;
+ *       return [{ bit, decided: null }, ..._effects.broadcast(peers, { type: "Vote", bit })];
+ *     },
+ *     onMessage: { Vote: (state, { bit }) => [{ ...state, decided: state.decided ?? (state.bit && bit) }] },
+ *     onTimer: {},
+ *   });
+ * valencyGraph({ protocol: racing, decision: ({ decided }) => decided }, { inputs: [1, 1, 0] })[0]!.valency;
  */
 export function valencyGraph<State, Message extends Tagged, Timer extends string>(
   attempt: Attempt<State, Message, Timer>,

@@ -51,6 +51,18 @@ export type HexagonEvidence = {
 
 const latencyMs = 10;
 
+/**
+ * Builds a run in which f liars among 3f nodes break an agreement protocol without signatures.
+ *
+ * @example
+ * import { floodSet } from "lightcone/protocols/flood-set";
+ *
+ * // FloodSet survives a crash, but one liar among three nodes breaks every protocol.
+ * hexagon({
+ *   protocol: (inputs) => floodSet({ inputs, f: 1, rounds: 2 }),
+ *   decision: ({ inner }) => inner.decision as Bit | null,
+ * });
+ */
 export function hexagon<State, Message extends Tagged, Timer extends string>(
   given: Attempt<State, Message, Timer>,
   { f = 1, nodes = 3 * f, commander = null, untilMs = 10_000 }: HexagonOptions = {},

@@ -48,6 +48,25 @@ export type QuorumEvidence = {
 /** More nodes would have thousands of partitions. */
 const mostNodes = 7;
 
+/**
+ * Partitions the honest nodes so that both sides decide on their own, or finds a node that waits for too many.
+ *
+ * @example
+ * const _effects = effects<{ type: "Vote"; bit: Bit }>();
+ *
+ * // A node decides the smaller one of its own input and the first one that it hears.
+ * const eager = (inputs: readonly Bit[]) =>
+ *   defineProtocol<{ bit: Bit; decided: Bit | null }, { type: "Vote"; bit: Bit }>({
+ *     name: "the first vote",
+ *     init({ self, cluster, peers }) {
+ *       const bit = inputs[cluster.indexOf(self)]!;
+ *       return [{ bit, decided: null }, ..._effects.broadcast(peers, { type: "Vote", bit })];
+ *     },
+ *     onMessage: { Vote: (state, { bit }) => [{ ...state, decided: state.decided ?? (state.bit && bit) }] },
+ *     onTimer: {},
+ *   });
+ * quorums({ protocol: eager, decision: ({ decided }) => decided }, { nodes: 4, f: 2 });
+ */
 export function quorums<State, Message extends Tagged, Timer extends string>(
   given: Attempt<State, Message, Timer>,
   { nodes, f, failures = "crash", untilMs = 10_000 }: QuorumOptions,
