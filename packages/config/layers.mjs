@@ -58,6 +58,8 @@ export const layers = {
     folder: "apps/site",
     platform: "browser",
     imports: ["components", "lessons", "content", "sandbox"],
+    // Its tests run the examples of the docs as cells.
+    development: ["runtime", "notebook"],
   },
   // It makes the package `lightcone` from everything that a user needs.
   release: { folder: "packages/release", platform: "node", imports: ["authoring", "content", "site"] },

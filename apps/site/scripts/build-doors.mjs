@@ -11,8 +11,10 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { exportsOf } from "./door-exports.mjs";
+import { exportsOf, programOf } from "./door-exports.mjs";
 import { sourcesOf } from "./door-sources.mjs";
+import { provided } from "./provided.mjs";
+import { referenceOf } from "./reference/extract.mjs";
 
 const site = fileURLToPath(new URL("..", import.meta.url));
 const { resolve: locate } = createRequire(import.meta.url);
@@ -20,14 +22,8 @@ const { resolve: locate } = createRequire(import.meta.url);
 /** The modules that the sandbox's worker already contains; see `sandbox/worker.ts`. */
 const core = ["@lightcone/simulation", "@lightcone/simulation/parts"];
 
-/** The globals that the runtime gives to cells, besides the language and their imports. */
-const provided = `/** Draws a run under the cell, with a caption. */
-declare function show(value: unknown, caption?: string): void;
-declare const console: Readonly<Record<"log" | "info" | "warn" | "error" | "table", (...values: readonly unknown[]) => void>>;
-`;
-
 /**
- * Writes `doors.json` and, beside it, `doors/`.
+ * Writes `doors.json` and, beside it, `doors/` and the data of the API reference.
  * @param {{ outDir: string, dev?: boolean }} options `dev`: readable code instead of minified code
  */
 export async function buildDoors({ outDir, dev = false }) {
@@ -55,7 +51,12 @@ export async function buildDoors({ outDir, dev = false }) {
     ];
   };
   const doors = Object.fromEntries(await Promise.all([...(await sourcesOf(names))].map(write)));
-  const exported = await put("doors/exports.json", JSON.stringify(Object.fromEntries(exportsOf(names))));
+  const program = programOf(names);
+  const exported = await put(
+    "doors/exports.json",
+    JSON.stringify(Object.fromEntries(exportsOf(names, program))),
+  );
+  await writeFile(join(outDir, "reference.json"), JSON.stringify(referenceOf(names, program)));
   await writeFile(join(outDir, "doors.json"), JSON.stringify({ provided, exports: exported, doors }));
 }
 

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Checks that every page of the course can be rendered. A page that was rendered before is skipped until one of its inputs changes,
+ * Checks that every page of the course can be rendered, and that the reference lacks no example. A page that was rendered before is skipped until one of its inputs changes,
  * so an edited lesson costs one page and not an export.
  */
 import { createHash } from "node:crypto";
@@ -8,9 +8,11 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { compiled, site } from "./folders.mjs";
+import { missingExamples } from "./reference/missing-examples.mjs";
 import { partsOf, startRenderer } from "./renderer.mjs";
 
 const content = join(site, "../../content");
+const reference = join(compiled.files, "generated/reference.json");
 const memory = join(site, "../../node_modules/.cache/lightcone/pages.json");
 
 /** @param {string} folder @returns {string} A hash of all files in the folder. */
@@ -74,7 +76,7 @@ function keysOf(pages) {
 function docsInputs(page, guides) {
   const guide = join(compiled.guides, `${page.slice("/docs/".length, -1)}.md`);
   const isGuide = existsSync(guide);
-  const text = readFileSync(isGuide ? guide : join(compiled.files, "generated/reference.json"));
+  const text = readFileSync(isGuide ? guide : reference);
   const isList = page === "/docs/" || page.endsWith(".json");
   return createHash("sha256")
     .update(text)
@@ -94,6 +96,16 @@ function withFewEmbeds(addresses) {
   });
 }
 
+/** Checks that the API reference has an example for every function that the lessons import. */
+function checkExamples() {
+  const lessons = readdirSync(join(content, "lessons"), { recursive: true, encoding: "utf8" })
+    .filter((path) => /\.(?:mdx|ts)$/.test(path) && !path.includes(".test."))
+    .map((path) => readFileSync(join(content, "lessons", path), "utf8"));
+  const missing = missingExamples(JSON.parse(readFileSync(reference, "utf8")), lessons);
+  for (const problem of missing) console.error(problem);
+  if (missing.length > 0) process.exitCode = 1;
+}
+
 async function checkPages() {
   const renderer = await startRenderer({ stays: true });
   try {
@@ -110,4 +122,7 @@ async function checkPages() {
   }
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) await checkPages();
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  checkExamples();
+  await checkPages();
+}

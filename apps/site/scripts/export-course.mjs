@@ -1,7 +1,7 @@
 // @ts-check
 import { existsSync } from "node:fs";
 import { cp, rm } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { moveScripts } from "./base-path.mjs";
 import { compressFolder } from "./compress.mjs";
 import { openCourseDoors } from "./course-doors.mjs";
@@ -24,7 +24,11 @@ export async function exportCourse({ out, modulesOf, ...course }, step = (_name,
   const doors = modules ? openCourseDoors(modules) : null;
   const addScripts = async () => {
     await cp(compiled.scripts, join(out, "_next/static"), { recursive: true });
-    await cp(compiled.files, out, { recursive: true });
+    // Only the renderer reads the data of the reference.
+    await cp(compiled.files, out, {
+      recursive: true,
+      filter: (path) => !basename(path).startsWith("reference.json"),
+    });
     doors?.addTo(out);
     if (basePath !== "") await moveScripts(join(out, "_next/static/chunks"), basePath);
   };

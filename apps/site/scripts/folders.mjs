@@ -17,5 +17,7 @@ export const compiled = {
   scripts: join(server, ".next/static"),
   /** The sandbox document and the modules for cells, served from the root of the site. `doors.mjs` builds them. */
   files: join(site, "dist"),
+  /** The Markdown files that `/docs/` shows. */
+  guides: join(site, "../../docs"),
   notices: join(server, ".next/notices.json"),
 };

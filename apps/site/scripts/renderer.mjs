@@ -54,6 +54,8 @@ export async function startRenderer({
     LIGHTCONE_COURSE: resolve(folder ?? join(site, "../../content")),
     LIGHTCONE_BASE_PATH: basePath,
     LIGHTCONE_GENERATED: generated ?? join(compiled.files, "generated"),
+    LIGHTCONE_REFERENCE: join(compiled.files, "generated/reference.json"),
+    LIGHTCONE_GUIDES: compiled.guides,
     ...(origin !== undefined && { LIGHTCONE_ORIGIN: origin }),
     ...(allCourses !== undefined && { LIGHTCONE_ALL_COURSES: allCourses }),
     ...(lessons !== undefined && { LIGHTCONE_LESSONS: String(lessons) }),

@@ -9,6 +9,7 @@ import { lessonPlugin } from "./lesson-plugin.ts";
 import { themes } from "./themes.ts";
 
 export { markdownHtml } from "./exercises/markdown-html.ts";
+export { type Guide, type GuideBlock, readGuide } from "./guide.ts";
 export { highlight } from "./highlighter.ts";
 
 type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> & Partial<Pick<LessonIR, "inputs">>;

@@ -1,5 +1,6 @@
 import { address } from "../../src/address.ts";
 import { course } from "../../src/content.ts";
+import { docsAddresses } from "../../src/docs/pages.ts";
 import { origin } from "../../src/origin.ts";
 import { pagesOf } from "../../src/pages.ts";
 
@@ -7,7 +8,8 @@ export const dynamic = "force-dynamic";
 
 /** The addresses of all pages. */
 export async function GET(): Promise<Response> {
-  const urls = pagesOf(await course()).map((path) => `  <url><loc>${origin()}${address(path)}</loc></url>`);
+  const pages = [...pagesOf(await course()), ...(await docsAddresses()).pages];
+  const urls = pages.map((path) => `  <url><loc>${origin()}${address(path)}</loc></url>`);
   const xml = `<?xml version="1.0" encoding="UTF-8"?>
 <urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">
 ${urls.join("\n")}

@@ -20,6 +20,9 @@ import { withVisitScript, workerFile } from "./visit-script.mjs";
 
 const folder = "_next/static/offline";
 
+/** The search loads these files. Editors and error messages also load the second one. */
+const searched = ["/search.json", "/docs/names.json"];
+
 /**
  * Prepares an export that has its scripts and generated files. The result writes the manifest of a page, and returns the page
  * with its script.
@@ -61,7 +64,10 @@ export async function prepareOffline(out, basePath) {
         ...cells.needed,
         ...courseFiles(page),
       ],
-      extras: [...cells.extras, listed("/search.json", files)],
+      extras: [
+        ...cells.extras,
+        ...searched.filter((file) => files.has(file)).map((file) => listed(file, files)),
+      ],
       editor,
       onUse: [...cells.onUse, ...unusedFonts],
     };

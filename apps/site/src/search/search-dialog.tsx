@@ -1,4 +1,6 @@
+import type { ReferenceNames } from "@lightcone/components/reference";
 import { useDeferredValue, useEffect, useId, useMemo, useRef, useState, type KeyboardEvent } from "react";
+import { createDocsSearch, withDocs } from "./docs-search.ts";
 import type { Entry } from "./entry.ts";
 import { addressOf, excerptOf } from "./excerpt.ts";
 import { createSearch, type Found, type Search } from "./search-entries.ts";
@@ -20,7 +22,7 @@ export function SearchDialog({ base, onClose }: SearchDialogProps) {
   const list = useId();
   const [words, setWords] = useState("");
   const [chosen, setChosen] = useState(0);
-  const search = useIndex(`${base}/search.json`);
+  const search = useIndex(base);
   const asked = useDeferredValue(words);
   const found = useMemo(() => (typeof search === "function" ? search(asked) : []), [search, asked]);
   const shown = found.slice(0, most);
@@ -64,7 +66,7 @@ export function SearchDialog({ base, onClose }: SearchDialogProps) {
           aria-controls={list}
           aria-expanded={shown.length > 0}
           aria-activedescendant={shown.length > 0 ? idOf(chosen) : undefined}
-          placeholder="Search lessons, terms and code"
+          placeholder="Search lessons, terms, code and docs"
           autoComplete="off"
           autoCapitalize="off"
           spellCheck={false}
@@ -131,20 +133,25 @@ function Result({ id, found, isChosen, onPoint, onOpen }: ResultProps) {
   );
 }
 
-/** The search, as soon as the texts of the course are loaded. */
-function useIndex(address: string): Search | "loading" | "failed" {
+/** The search, as soon as the texts of the course are loaded. The names of the docs follow, so that they delay nothing. */
+function useIndex(base: string): Search | "loading" | "failed" {
   const [search, setSearch] = useState<{ readonly is: Search | "loading" | "failed" }>({ is: "loading" });
   useEffect(() => {
-    const load = async () => {
-      const response = await fetch(address);
-      if (!response.ok) throw new Error(`${address}: ${response.status}`);
-      return createSearch((await response.json()) as Entry[]);
+    const read = async (path: string): Promise<unknown> => {
+      const response = await fetch(base + path);
+      if (!response.ok) throw new Error(`${path}: ${response.status}`);
+      return response.json();
     };
-    load().then(
-      (is) => setSearch({ is }),
-      () => setSearch({ is: "failed" }),
-    );
-  }, [address]);
+    const load = async () => {
+      const inCourse = createSearch((await read("/search.json")) as Entry[]);
+      setSearch({ is: inCourse });
+      const names = await read("/docs/names.json").catch(() => null);
+      if (names === null) return; // the course can still be searched
+      const inDocs = createDocsSearch(names as ReferenceNames, base);
+      setSearch({ is: (question) => withDocs(inCourse(question), inDocs(question), most) });
+    };
+    load().catch(() => setSearch({ is: "failed" }));
+  }, [base]);
   return search.is;
 }
 

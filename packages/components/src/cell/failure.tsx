@@ -1,9 +1,14 @@
 import { cellAnchor } from "../notebook/anchors.ts";
+import { useNotebook } from "../notebook/context.ts";
 import type { CellError } from "../result.ts";
+import { useLoaded } from "../use-loaded.ts";
 import { WithLinks } from "./with-links.tsx";
 
-/** The error of a run: its place, the message, and a hint. */
+/** The error of a run: its place, the message, a hint, and links to the API reference. */
 export function Failure({ error, cell }: { readonly error: CellError; readonly cell: string }) {
+  // A recorded error has no links, because a page loads nothing before the reader acts.
+  const isOwn = useNotebook().state.cells[cell]?.run.phase === "ended";
+  const Links = useLoaded(isOwn, async () => (await import("../reference/error-links.tsx")).ErrorLinks);
   return (
     <div className={`lc-failure ${error.kind === "stopped" ? "lc-failure-stopped" : ""}`}>
       <p>
@@ -15,6 +20,7 @@ export function Failure({ error, cell }: { readonly error: CellError; readonly c
           <WithLinks text={error.hint} />
         </p>
       )}
+      {typeof Links === "function" && <Links error={error} />}
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { isCourseModule, mayImport } from "@lightcone/notebook/module-names";
 import type { DoorCode } from "@lightcone/sandbox";
+import type { Reference, ReferenceNames } from "../reference/names.ts";
 import type { CellSource } from "../result.ts";
 
 /** A name that an entry point exports. `says` is the first sentence of its comment. */
@@ -45,6 +46,8 @@ export type Doors = {
   provided(): Promise<string>;
   /** The exported names of each entry point that cells may import. */
   exports(): Promise<Readonly<Record<string, readonly Exported[]>>>;
+  /** The names in the site's API reference. A notebook has this method once it is open. */
+  reference?(): Promise<Reference>;
 };
 
 export function openDoors(url: string): Doors {
@@ -90,6 +93,10 @@ export function openDoors(url: string): Doors {
       sources(Object.keys((await index()).doors).filter((name) => !isCourseModule(name))),
     provided: async () => (await index()).provided,
     exports: async () => json(at((await index()).exports)),
+    reference: async () => ({
+      ...(await json<ReferenceNames>(at("../docs/names.json"))),
+      address: at("../docs/"),
+    }),
   };
 }
 

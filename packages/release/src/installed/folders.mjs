@@ -13,5 +13,6 @@ export const compiled = {
   server,
   scripts: join(server, ".next/static"),
   files: join(site, "cells"),
+  guides: join(site, "guides"),
   notices: join(server, ".next/notices.json"),
 };

@@ -2,6 +2,7 @@ import { inlineText, type Editor, type EditorKind, type Mark } from "../editor.t
 import { provideAutoImport } from "./auto-import.ts";
 import { provideDefinitions } from "./definitions.ts";
 import { followTheme } from "./follow-theme.ts";
+import { provideHovers } from "./hovers.ts";
 import { monaco } from "./load-monaco.ts";
 import { openProject } from "./virtual-project.ts";
 
@@ -31,6 +32,7 @@ export const monacoEditor: EditorKind = {
   ): Promise<Editor> {
     followTheme(element);
     provideDefinitions();
+    provideHovers();
     provideAutoImport();
     const virtual = openProject(project);
     const model = virtual.modelOf(cell)!;

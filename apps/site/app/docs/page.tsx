@@ -1,0 +1,61 @@
+import { address } from "../../src/address.ts";
+import { summaryOf, titleOf } from "../../src/docs/entry-point.ts";
+import type { EntryPoint } from "../../src/docs/model.ts";
+import { docs, docsPath, firstGuide } from "../../src/docs/sources.ts";
+import { Frame } from "../../src/frame.tsx";
+import "../../styles/docs.css";
+
+export const metadata = {
+  title: "Docs",
+  description:
+    "Guides, and a reference of everything that cells can import, with examples that run in the page.",
+};
+
+/** The first guide, the entry points, and the other guides. */
+export default async function Docs() {
+  const { guides, entryPoints } = await docs();
+  const first = guides.find(({ slug }) => slug === firstGuide);
+  const isProtocol = ({ slug }: EntryPoint) => slug.startsWith("protocols/");
+  const rowOf = (own: EntryPoint) => ({ slug: own.slug, title: titleOf(own), summary: own.comment });
+  return (
+    <Frame path="/docs/" title="Docs">
+      <div className="plain wide docs">
+        <h1>Docs</h1>
+        {first && (
+          <section className="docs-first">
+            <h2>
+              <a href={address(docsPath(first.slug))}>{first.title}</a>
+            </h2>
+            <p>{summaryOf(first.summary)} You can run and edit every example.</p>
+          </section>
+        )}
+        <p>
+          The <a href="#api">API reference</a> describes everything that cells can import, including{" "}
+          <a href="#protocols">the protocols</a>. The <a href="#guides">guides</a> explain how the parts work
+          together. To find a name, use the search.
+        </p>
+        <h2 id="api">API reference</h2>
+        <Pages rows={entryPoints.filter((own) => !isProtocol(own)).map(rowOf)} />
+        <h2 id="guides">Guides</h2>
+        <Pages rows={guides.filter((guide) => guide !== first)} />
+        <h2 id="protocols">API reference of the protocols</h2>
+        <Pages rows={entryPoints.filter(isProtocol).map(rowOf)} />
+      </div>
+    </Frame>
+  );
+}
+
+function Pages({ rows }: { rows: readonly { slug: string; title: string; summary: string }[] }) {
+  return (
+    <dl className="docs-pages">
+      {rows.map(({ slug, title, summary }) => (
+        <div key={slug}>
+          <dt>
+            <a href={address(docsPath(slug))}>{title}</a>
+          </dt>{" "}
+          <dd>{summaryOf(summary)}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,66 @@
+import { Cell, Notebook, Table } from "@lightcone/components";
+import { type GuideBlock, highlight } from "@lightcone/lessons/compile";
+import { createElement, type ReactNode } from "react";
+import { generated } from "../generated.ts";
+import { exampleLimits } from "./examples.ts";
+import { inRepository } from "./sources.ts";
+
+type Props = { readonly slug: string; readonly blocks: readonly GuideBlock[] };
+
+/** The text of a guide or of an entry point. Its examples are the cells of one notebook, and have no recorded output. */
+export async function DocsText({ slug, blocks }: Props) {
+  const text = (
+    <div className="prose">
+      {await Promise.all(blocks.map((block, place) => blockOf(block, place, slug)))}
+    </div>
+  );
+  const cells = blocks
+    .filter((block) => block.kind === "cell")
+    .map(({ id, source }, place) => ({
+      ...{ id, source, ...exampleLimits, position: { line: place + 1, column: 1 } },
+      ...{ title: null, expectThrows: null, expectError: null },
+    }));
+  if (cells.length === 0) return text;
+  const [sandbox, doors] = await Promise.all([generated("sandbox/index.html"), generated("doors.json")]);
+  return (
+    <Notebook
+      key={sandbox} // a new sandbox needs a new notebook
+      lesson={{ slug: `docs-${slug.replaceAll("/", "-")}`, cells }}
+      urls={{ sandbox, doors }}
+      tellsOfWork={false}
+    >
+      {text}
+    </Notebook>
+  );
+}
+
+async function blockOf(block: GuideBlock, key: number, slug: string): Promise<ReactNode> {
+  if (block.kind === "cell")
+    return <Cell key={key} id={block.id} recorded={null} highlighted={await highlight(block.source)} />;
+  if (block.kind === "element") {
+    const { tag, id, start, html } = block;
+    const content = { dangerouslySetInnerHTML: { __html: html } };
+    return tag === "table" ? (
+      <Table key={key} {...content} />
+    ) : (
+      createElement(tag, { key, id, start, ...content })
+    );
+  }
+  const listing = (
+    <pre key={key} className="docs-code">
+      <code>{block.source}</code>
+    </pre>
+  );
+  if (block.language !== "mermaid") return listing;
+  return (
+    <div key={key} className="docs-diagram">
+      <p>
+        <a href={inRepository(`docs/${slug}.md`)}>See this diagram in the repository</a>, which draws it.
+      </p>
+      <details>
+        <summary>The diagram as text</summary>
+        {listing}
+      </details>
+    </div>
+  );
+}

@@ -1,0 +1,59 @@
+import { expect, test } from "vitest";
+import { createDocsSearch, withDocs } from "./docs-search.ts";
+import type { Found } from "./search-entries.ts";
+
+const search = createDocsSearch(
+  {
+    entryPoints: [
+      {
+        ...{ slug: "simulation", title: "lightcone/simulation", says: "The simulator.", files: [""] },
+        names: [
+          ["Links", 0, "A type."],
+          ["links", 0, "Makes links."],
+          ["SystemModel.links", 0],
+          ["synchronous.deltaMs", 0],
+        ],
+      },
+    ],
+    guides: [
+      {
+        slug: "checking",
+        title: "Checking protocols",
+        says: "Tools.",
+        headings: [["shrinking", "Shrinking runs"]],
+      },
+    ],
+  },
+  "/course",
+);
+const urls = (found: readonly Found[]) => found.map(({ entry }) => entry.url.replace("/course/docs/", ""));
+
+test("a name is found before its other spellings and before options with that name", () => {
+  expect(urls(search("links()").exact)).toEqual([
+    "simulation/#links",
+    "simulation/#Links",
+    "simulation/#SystemModel.links",
+  ]);
+});
+
+test("an option is found by its name or its beginning, and a section of a guide by its words", () => {
+  expect(urls(search("deltaMs").exact)).toEqual(["simulation/#synchronous.deltaMs"]);
+  expect(urls(search("delta").others)).toEqual(["simulation/#synchronous.deltaMs"]);
+  expect(urls(search("how to shrink a run").others)).toEqual(["checking/#shrinking"]);
+  for (const question of ["", "de", "?"]) expect(search(question)).toEqual({ exact: [], others: [] });
+});
+
+test("lessons stay first, but an exact name is shown however many lessons match", () => {
+  const found = (kind: "lesson" | "code", url: string): Found => ({
+    entry: { kind, url, title: "", within: "", texts: [] },
+    match: null,
+  });
+  const name = "simulation/#synchronous.deltaMs";
+  const lessons = ["a", "b", "c"].map((url) => found("lesson", url));
+  expect(urls(withDocs(lessons, search("deltaMs"), 3))).toEqual(["a", "b", name, "c"]);
+  expect(urls(withDocs([lessons[0]!, found("code", "cell")], search("deltaMs"), 3))).toEqual([
+    "a",
+    name,
+    "cell",
+  ]);
+});

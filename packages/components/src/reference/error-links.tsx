@@ -1,0 +1,28 @@
+import { Fragment } from "react";
+import { useNotebook } from "../notebook/context.ts";
+import type { CellError } from "../result.ts";
+import { useLoaded } from "../use-loaded.ts";
+import { linksInError } from "./names.ts";
+
+/** Links to the functions and options that an error names. They only add to the message, so nothing appears if they cannot be loaded. */
+export function ErrorLinks({ error }: { readonly error: CellError }) {
+  const { project } = useNotebook();
+  const reference = useLoaded(true, async () => (await project.doors.reference?.()) ?? null);
+  if (reference === null || reference === "failed") return null;
+  const sources = project.cells().map(({ source }) => source);
+  const links = linksInError(reference, `${error.message} ${error.hint ?? ""}`, sources);
+  if (links.length === 0) return null;
+  return (
+    <p className="lc-hint">
+      In the reference (opens a new tab):{" "}
+      {links.map(({ name, address }, place) => (
+        <Fragment key={address}>
+          {place > 0 && ", "}
+          <a href={address} target="_blank" rel="noreferrer">
+            {name}
+          </a>
+        </Fragment>
+      ))}
+    </p>
+  );
+}
