@@ -79,7 +79,7 @@ const beatsBetweenLooks = 10;
  *     clients: 1,
  *     operations: 2,
  *     retries: 9,
- *     mix: [{ operation: (n: number) => (n === 1 ? { f: "put", key: "x", value: 1 } : { f: "get", key: "x", strong: true }) }],
+ *     mix: [{ operation: (n: number) => (n === 1 ? { f: "put", key: "x", value: 1 } : { f: "get", key: "x" }) }],
  *   }),
  *   until: { timeMs: 3_000 },
  * }).history;

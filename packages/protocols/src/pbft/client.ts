@@ -42,7 +42,7 @@ const { send, broadcast, setTimer, cancelTimer, invoke, complete } = effects<Mes
  * @example
  * simulate(pbft(), {
  *   nodes: 4,
- *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }), failures: authenticatedByzantine({ f: 1 }) }),
+ *   model: systemModel({ timing: synchronous({ deltaMs: 10 }), failures: authenticatedByzantine({ f: 1 }) }),
  *   workload: pbftClients({ clients: 2, operations: 2, operation: (n) => ({ f: "write", value: n }) }),
  *   until: { timeMs: 500 },
  * }).history;

@@ -81,7 +81,7 @@ const initialState = ({ machine }: Options): State => {
  * @example
  * simulate(pbft(), {
  *   nodes: 4,
- *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }), failures: authenticatedByzantine({ f: 1 }) }),
+ *   model: systemModel({ timing: synchronous({ deltaMs: 10 }), failures: authenticatedByzantine({ f: 1 }) }),
  *   workload: pbftClients({ clients: 1, operations: 1, operation: (n) => ({ f: "write", value: n }) }),
  *   until: { timeMs: 200 },
  * });

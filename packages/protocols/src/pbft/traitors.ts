@@ -185,7 +185,7 @@ function signerOf(message: Message): NodeId | null {
  * @example
  * simulate(pbft(), {
  *   nodes: 4,
- *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }), failures: authenticatedByzantine({ f: 1 }) }),
+ *   model: systemModel({ timing: synchronous({ deltaMs: 10 }), failures: authenticatedByzantine({ f: 1 }) }),
  *   workload: pbftClients({ clients: 1, operations: 1, operation: (n) => ({ f: "write", value: n }) }),
  *   byzantine: { A: traitor(strategies["proposes different requests with one number"]) },
  * }).history;

@@ -23,7 +23,8 @@ export type Legs = {
 };
 
 /**
- * Draws the latencies. They do not depend on R and W, so different values of R and W can be compared with the same draws.
+ * Draws the latencies. They do not depend on R and W, so different values of R and W can be compared with the same
+ * draws.
  *
  * @example
  * const _legs = drawLegs(profiles["lnkd-disk"], 3, { trials: 2_000, seed: 1 });

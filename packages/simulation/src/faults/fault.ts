@@ -155,7 +155,7 @@ export function omit(
  * bound matters.
  *
  * @example
- * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), clocks: stepping({ errorMs: 50, everyMs: 1_000 }) });
+ * const _model = systemModel({ timing: asynchronous(), clocks: stepping({ errorMs: 50, everyMs: 1_000 }) });
  * const _faults = [skew("B", { atMs: 150, byMs: 40 })];
  * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
  */
