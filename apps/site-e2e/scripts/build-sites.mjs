@@ -21,6 +21,7 @@ await unlessMade(join(here, "out"), () => {
       env: {
         ...process.env,
         LIGHTCONE_BASE_PATH: basePath,
+        LIGHTCONE_DOCS: "write-a-protocol,globals,simulation,checkers,protocols/hash-ring",
         LIGHTCONE_COURSE: join(here, "course/content"),
       },
     });

@@ -63,6 +63,7 @@ export async function firstLoads(out, basePath) {
 export async function printSizes(out, basePath, floor) {
   console.log("\nFirst scripts, gzipped");
   for (const [address, bytes] of await firstLoads(out, basePath)) {
+    if (/^\/(?:embed\/[^/]+|docs\/protocols)\/./.test(address)) continue; // hundreds of lines with the same number
     const above = floor === undefined ? "" : `  ${kilobytes(bytes - floor)} above an empty page`;
     console.log(`  ${kilobytes(bytes)}  ${address}${above}`);
   }

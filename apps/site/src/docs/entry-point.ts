@@ -8,7 +8,7 @@ import { inRepository } from "./sources.ts";
 
 const sections = { function: "Functions", class: "Classes", constant: "Constants", type: "Types" } as const;
 
-export const titleOf = ({ module }: EntryPoint): string => module ?? "Globals of cells";
+export const titleOf = ({ module }: EntryPoint): string => module ?? "show and console";
 
 /** The first sentence of a comment, as plain text. */
 export const summaryOf = (comment: string): string =>
@@ -85,12 +85,14 @@ const codeHtml = (code: string, { links }: Item): string =>
   });
 
 /** A name in backticks becomes a link, unless it is one of the item's `own` words. */
-function commentHtml(comment: string, places: Places, own: readonly string[]): string {
+function commentHtml(text: string, places: Places, own: readonly string[]): string {
+  // In the header of a protocol, these labels begin lines without an empty one before them.
+  const comment = text.replace(/\n(?=(?:Papers?|Sources?|Left out|Departs from[^:\n]*|Note):)/g, "\n\n");
   // Most comments are one paragraph with some code. The Markdown parser would need seconds for all of them.
   const isPlain = !/\n\n|^\s*(?:[-|#]|\d+\. )|\*\*|\]\(|https?:/m.test(comment);
   const html = isPlain
     ? comment && `<p>${escaped(comment).replace(/`([^`]+)`/g, "<code>$1</code>")}</p>`
-    : markdownHtml(comment.replace(/\n(?=(?:Papers?|Sources?|Left out|Note):)/g, "\n\n"));
+    : markdownHtml(comment);
   return html.replace(/<code>(\w+)<\/code>/g, (code, name: string) =>
     places.has(name) && !own.includes(name) ? link(places.get(name)!, code) : code,
   );

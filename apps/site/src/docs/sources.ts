@@ -36,10 +36,11 @@ async function read(): Promise<Docs> {
   const here = (path: string) => join(/* turbopackIgnore: true */ process.cwd(), path);
   const file = process.env["LIGHTCONE_REFERENCE"] ?? here("public/generated/reference.json");
   const entryPoints = JSON.parse(await readFile(/* turbopackIgnore: true */ file, "utf8")) as EntryPoint[];
-  return {
-    entryPoints,
-    guides: await readGuides(process.env["LIGHTCONE_GUIDES"] ?? here("../../docs"), entryPoints),
-  };
+  const guides = await readGuides(process.env["LIGHTCONE_GUIDES"] ?? here("../../docs"), entryPoints);
+  // The sites for tests are exported often, so they have only a few pages.
+  const only = process.env["LIGHTCONE_DOCS"]?.split(",");
+  const isShown = ({ slug }: { readonly slug: string }) => only?.includes(slug) ?? true;
+  return { entryPoints: entryPoints.filter(isShown), guides: guides.filter(isShown) };
 }
 
 /** The Markdown files of a folder: the first guide, and then the others by their titles. */
