@@ -69,6 +69,15 @@ describe("two overlaid runs", () => {
     expect(new Set(overlaid(calm, calm).envelopes)).toEqual(new Set(["both"]));
   });
 
+  it("name the run of a violation that only one of them has", () => {
+    const broken = (...properties: string[]) => ({
+      ...calm,
+      violations: properties.map((property) => ({ property, event: 2 })),
+    });
+    const { violations } = overlaid(broken("safe"), broken("safe", "live"), names).execution;
+    expect(violations.map(({ property }) => property)).toEqual(["safe", "live (in the other)"]);
+  });
+
   it("match nodes by name", () => {
     const other = executionOf(simulate(asking, { nodes: ["C", "B", "A"], model }));
     const { execution, events } = overlaid(calm, other);

@@ -1,5 +1,6 @@
 import type { Execution, ExecutionEnvelope, ExecutionEvent } from "@lightcone/simulation";
 import { isSame } from "../same.ts";
+import { clip } from "../words/visible.ts";
 
 /** The runs that have an event or a message. */
 type Side = "first" | "second" | "both";
@@ -13,8 +14,15 @@ export type Overlaid = {
   readonly envelopes: readonly Side[];
 };
 
-/** Merges two executions. An event or a message that is the same in both, including its time, appears once. */
-export function overlaid(a: Execution, b: Execution): Overlaid {
+/**
+ * Merges two executions. An event or a message that is the same in both, including its time, appears once. A violation
+ * that only one run has ends with the name of this run.
+ */
+export function overlaid(
+  a: Execution,
+  b: Execution,
+  names: readonly [string, string] = ["the first run", "the second run"],
+): Overlaid {
   const nodes = [...new Set([...a.nodes, ...b.nodes])];
   const runs = [a, b] as const;
   const places = runs.map((run) => run.nodes.map((name) => nodes.indexOf(name)));
@@ -42,15 +50,7 @@ export function overlaid(a: Execution, b: Execution): Overlaid {
   const messages = [...a.messages, ...b.messages];
   const letters = united(
     moved,
-    ({ sentBy, to, nth, isCopy, arrivesAt, deliveredBy, fate }) => [
-      sentBy,
-      to,
-      nth,
-      isCopy,
-      arrivesAt,
-      deliveredBy,
-      fate,
-    ],
+    ({ from, to, nth, isCopy, sentAt, arrivesAt, fate }) => [from, to, nth, isCopy, sentAt, arrivesAt, fate],
     (one, other) => isSame(messages[one.message], messages[other.message]),
     ({ sentAt }) => sentAt,
   );
@@ -66,11 +66,18 @@ export function overlaid(a: Execution, b: Execution): Overlaid {
       after: after + run * a.states.length,
     }),
   );
-  const violations = runs.flatMap((one, run) =>
-    one.violations.flatMap(({ property, event }) => {
-      const place = eventOf(run, event);
-      return place === null ? [] : [{ property, event: place }];
-    }),
+  const violations = united(
+    runs.map((one, run) =>
+      one.violations.flatMap(({ property, event }) => {
+        const place = eventOf(run, event);
+        return place === null ? [] : [{ property, event: place }];
+      }),
+    ),
+    ({ property, event }) => [property, event],
+    () => true,
+    ({ event }) => event,
+  ).items.map(({ item, run, side }) =>
+    side === "both" ? item : { ...item, property: `${clip(item.property, 32)} (in ${names[run]})` },
   );
   const execution: Execution = {
     ...{ protocol: a.protocol, seed: a.seed, model: a.model, gst: a.gst === b.gst ? a.gst : null },

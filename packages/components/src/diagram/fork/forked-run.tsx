@@ -70,6 +70,7 @@ export function ForkedRun({ original, fork, forking, orientation, onIntoCode, le
       </ul>
       <SearchingViewer
         changes={forking}
+        momentName="Selected moment of your run"
         execution={execution}
         orientation={orientation}
         focused={null}

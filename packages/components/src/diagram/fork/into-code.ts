@@ -4,7 +4,6 @@ import { wrapOutput } from "@lightcone/notebook";
 import type { Session } from "../../notebook/session.ts";
 import { shownOutput } from "../../notebook/shown-output.ts";
 import type { CellResult, Output } from "../../result.ts";
-import { isEdited } from "../../saved-work/cell-work.ts";
 
 /** A picture of a cell, by its index. */
 export type Place = { readonly session: Session; readonly cell: string; readonly picture: number };
@@ -28,8 +27,7 @@ export async function rewritten(place: Place, code: FaultCode): Promise<Rewrite 
 /** Replaces the source of the cell and runs it. False if the picture then shows another run than the expected one. */
 export async function runWith(place: Place, source: string, fingerprint: string): Promise<boolean> {
   const { session, cell, picture } = place;
-  const work = session.store.get().cells[cell]!;
-  session.savedWork.choose(cell, { source, original: isEdited(work) ? work.basedOn : work.original });
+  session.savedWork.type(cell, source);
   const result = await ran(place);
   const isInterrupted =
     result.error?.kind === "stopped" || session.store.get().cells[cell]?.source !== source;

@@ -15,6 +15,8 @@ import type { Moment } from "./moment.ts";
 import { World } from "./world.tsx";
 
 export type MomentPanelProps = {
+  /** The accessible name of the panel. */
+  readonly name: string;
   readonly layout: Layout;
   readonly cursor: Moment;
   /** The message that the reader selected, possibly from another event. */
@@ -30,7 +32,7 @@ export type MomentPanelProps = {
 };
 
 /** Everything at the time cursor: the last event, its messages, and the state of every node. */
-export function MomentPanel({ layout, cursor, message, cone, children, ...on }: MomentPanelProps) {
+export function MomentPanel({ name, layout, cursor, message, cone, children, ...on }: MomentPanelProps) {
   const { execution } = layout;
   const { event } = cursor;
   const panel = useGrowingHeight();
@@ -38,7 +40,7 @@ export function MomentPanel({ layout, cursor, message, cone, children, ...on }: 
   const messages = [...new Set([...(received === null ? [] : [received]), ...sent])];
   const picked = message ?? received;
   return (
-    <section ref={panel} className="lc-moment-panel" aria-label="Selected moment">
+    <section ref={panel} className="lc-moment-panel" aria-label={name}>
       <div className="lc-moment-head">
         <p>{momentSentence(layout, cursor)}</p>
         <IconButton label="Close" icon="close" onClick={on.onClose} />

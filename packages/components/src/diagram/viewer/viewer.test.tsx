@@ -86,6 +86,7 @@ describe("the panel of a moment", () => {
   const panel = (cursor: Moment, props: Partial<MomentPanelProps> = {}) =>
     markup(
       <MomentPanel
+        name="Selected moment"
         layout={layout}
         cursor={cursor}
         message={null}

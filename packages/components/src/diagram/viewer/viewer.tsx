@@ -53,6 +53,8 @@ export type ViewerProps = {
   readonly faultControls: ((event: number) => ReactNode) | null;
   /** An event to point out. The time cursor moves there whenever this is a new object. */
   readonly landmark?: Landmark | null;
+  /** The accessible name of the panel at the time cursor. */
+  readonly momentName?: string;
   /** More controls, below the faults. */
   readonly children?: ReactNode;
 };
@@ -71,6 +73,7 @@ export function Viewer({
   differences,
   faultControls,
   landmark = null,
+  momentName = "Selected moment",
   children,
 }: ViewerProps) {
   const stage = useRef<HTMLDivElement>(null);
@@ -173,6 +176,7 @@ export function Viewer({
       </p>
       {moment !== null && (
         <MomentPanel
+          name={momentName}
           layout={layout}
           cursor={moment}
           message={cursor.message}
