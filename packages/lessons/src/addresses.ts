@@ -13,6 +13,8 @@ export const sitePages: readonly string[] = [
   "/map/",
   "/does-not-reproduce/",
   "/licenses/",
+  "/notebook/",
+  "/docs/",
 ];
 
 type Words = { readonly message: string; readonly hint: string };
@@ -84,11 +86,14 @@ function addressMistake(url: string, anchors: ReadonlySet<string>): Words | null
   };
 }
 
-/** Mistakes in an address of this site. A name with an ending may be any file that the site serves. */
+/**
+ * Mistakes in an address of this site. A name with an ending may be any file that the site serves, and only the site knows the
+ * pages below `/docs/`.
+ */
 function siteMistake(url: string): Words | null {
   const path = url.replace(/[#?].*$/, "").replace(/\/?$/, "/");
   if (/^\/lessons\/[^/]+\/$/.test(path) || /^\/glossary\/[^/]+\/$/.test(path)) return null;
-  if (sitePages.includes(path) || /\.\w+\/$/.test(path)) return null;
+  if (sitePages.includes(path) || path.startsWith("/docs/") || /\.\w+\/$/.test(path)) return null;
   const slug = path.split("/").findLast((part) => part !== "") ?? "SLUG";
   const hint = `For a lesson, write \`/lessons/${/^lessons?$/.test(slug) ? "SLUG" : slug}/\`. The other pages are ${sitePages.slice(1).join(", ")}.`;
   return { message: `the site has no page \`${path}\``, hint };

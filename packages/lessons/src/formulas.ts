@@ -1,6 +1,7 @@
 import katex from "katex";
 import { visit } from "unist-util-visit";
 import type { LessonProblem } from "./ir.ts";
+import { isPrice, price } from "./markdown-marks.ts";
 import type { Tree } from "./tree.ts";
 
 /** Options of KaTeX. Its warnings are errors here. */
@@ -13,9 +14,7 @@ export function formulaProblems(tree: Tree, file: string): LessonProblem[] {
     if (node.type !== "inlineMath" && node.type !== "math") return;
     const { line, column } = node.position!.start;
     if (node.type === "inlineMath" && isPrice(node.value)) {
-      const hint = "Write `\\$` for a dollar sign. In a formula, no space comes before the last one.";
-      const message = "Markdown reads the text between two dollar signs as a formula";
-      problems.push({ file, line, column, message, hint });
+      problems.push({ file, line, column, ...price });
       return;
     }
     try {
@@ -48,6 +47,3 @@ export function formulaProblems(tree: Tree, file: string): LessonProblem[] {
   });
   return problems;
 }
-
-/** The text from one price or name to the next, as in `$5 or $6`, `$5–$10` and `$HOME and $PATH`. */
-const isPrice = (formula: string) => /^\S(?:.*\S)?\s+$|^\d[\d.,]*\s*[-–—/,;:]$/s.test(formula);

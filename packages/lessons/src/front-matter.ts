@@ -24,7 +24,12 @@ const schema = z.strictObject(
   { error: "Write the keys title, summary and objectives, one per line." },
 );
 
-export type FrontMatter = z.infer<typeof schema>;
+/** A saved notebook has one more key. Authors only ever remove it, so messages about unknown keys do not offer it. */
+const notebookSchema = schema.extend({
+  notebook: z.boolean({ error: "Write `notebook: true`, or remove the line." }).optional(),
+});
+
+export type FrontMatter = z.infer<typeof notebookSchema>;
 
 type Split = {
   readonly frontMatter: FrontMatter | null;
@@ -67,7 +72,11 @@ export function splitFrontMatter(text: string, file: string): Split {
     const problems = mistakes.map(({ line, ...words }) => ({ file, line: line + start + 1, ...words }));
     return { frontMatter: null, problems, ...parts };
   }
-  const reading = readDocument(yaml, schema, { file, line: start + 2, name: "the front matter" });
+  const reading = readDocument<FrontMatter>(yaml, /^notebook:/m.test(yaml) ? notebookSchema : schema, {
+    file,
+    line: start + 2,
+    name: "the front matter",
+  });
   return reading.ok
     ? { frontMatter: reading.value, problems: [], ...parts }
     : { frontMatter: null, problems: reading.problems, ...parts };

@@ -103,6 +103,8 @@ export type LessonIR = {
   readonly needs: readonly string[];
   /** The anchors of headings in earlier releases, each with the anchor of today's heading. */
   readonly formerAnchors: Readonly<Record<string, string>>;
+  /** `notebook: true`: the text was saved from a notebook and is not edited yet, so the rules of style do not apply. */
+  readonly notebook?: boolean | undefined;
   /** Estimated from the words of the prose and the lines of the code. */
   readonly readingMinutes: number;
   readonly headings: readonly Heading[];

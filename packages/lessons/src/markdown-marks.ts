@@ -131,3 +131,11 @@ export const atStart: readonly Mark[] = [
     hint: "Write the code on lines of its own, between two lines that begin with three backticks.",
   },
 ];
+
+/** The text from one price or name to the next, as in `$5 or $6`, `$5–$10` and `$HOME and $PATH`. */
+export const isPrice = (formula: string) => /^\S(?:.*\S)?\s+$|^\d[\d.,]*\s*[-–—/,;:]$/s.test(formula);
+
+export const price: Words = {
+  message: "Markdown reads the text between two dollar signs as a formula",
+  hint: "Write `\\$` for a dollar sign. In a formula, no space comes before the last one.",
+};

@@ -9,9 +9,10 @@ import type { Tree } from "./tree.ts";
 
 export function pageProblems(
   tree: Tree,
-  { text, file, elements, anchors }: PageSource,
+  { text, file, elements, anchors, isNotebook = false }: PageSource,
 ): readonly LessonProblem[] {
-  const inMarkdown = markdownProblems(tree, text, file);
+  // The writer of a notebook has already seen what Markdown makes of the text.
+  const inMarkdown = isNotebook ? [] : markdownProblems(tree, text, file);
   const lines = inMarkdown.filter(bringsBraces).map(({ line }) => line);
   return [
     ...unknownNames(tree, elements, file).filter(({ line }) => !lines.includes(line)),
@@ -29,4 +30,5 @@ type PageSource = {
   readonly elements: readonly string[];
   /** The anchors of the page. */
   readonly anchors: readonly string[];
+  readonly isNotebook?: boolean;
 };

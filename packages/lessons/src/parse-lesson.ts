@@ -50,7 +50,7 @@ export function parseLesson(
   const { mentions, problems: inMentions } = readMentions(tree, file);
   const { pictures, problems: inPictures } = readPictures(tree, file);
   const { components, problems: inComponents } = readComponents(tree, file);
-  const { formerAnchors = {} } = frontMatter ?? {};
+  const { formerAnchors = {}, notebook: isNotebook = false } = frontMatter ?? {};
   const parts = { headings, formerAnchors, cells, ...asked };
   const problems = [...inFrontMatter, ...inFences];
   if (inSyntax !== null && (isClosed || !isOpenTag(inSyntax))) problems.push(inSyntax);
@@ -66,7 +66,8 @@ export function parseLesson(
       ...formulaProblems(tree, file),
     );
     const anchors = anchorsOf(parts);
-    if (elements !== null) problems.push(...pageProblems(tree, { text: rest, file, elements, anchors }));
+    if (elements !== null)
+      problems.push(...pageProblems(tree, { text: rest, file, elements, anchors, isNotebook }));
   }
   if (frontMatter === null || problems.length > 0) return { ok: false, problems: inFileOrder(problems) };
   const lesson: LessonIR = {

@@ -21,6 +21,9 @@ export type Tree = ReturnType<typeof markdown.parse>;
 export type TreeNode = Tree | Tree["children"][number];
 export type Code = Extract<TreeNode, { type: "code" }>;
 
+/** Parses a text as plain Markdown, in which tags and braces are text. */
+export const parseMarkdown = (text: string): Tree => markdown.parse(text);
+
 /** The id of a heading or a cell. The functions that read these store it in the node, where the compiler expects attributes. */
 export const idOf = ({ data }: TreeNode): string | undefined =>
   (data as { readonly hProperties?: { readonly id?: string } } | undefined)?.hProperties?.id;

@@ -4,12 +4,16 @@ import type { CellResult } from "@lightcone/runtime";
 import type { Problem } from "../problem.ts";
 import { numberProblems } from "./number-problems.ts";
 
-/** The rules for a lesson's text that go beyond what the site needs: numbers have a source, and takeaways are at the end. */
+/**
+ * The rules for a lesson's text that go beyond what the site needs: numbers have a source, and takeaways are at the end.
+ * They apply to a saved notebook as soon as its author removes `notebook: true`.
+ */
 export const lessonProblems = (
   lesson: LessonIR,
   results: readonly CellResult[],
   { claims }: References,
-): Problem[] => [...numberProblems(lesson, results, claims), ...takeawayProblems(lesson)];
+): Problem[] =>
+  lesson.notebook === true ? [] : [...numberProblems(lesson, results, claims), ...takeawayProblems(lesson)];
 
 function takeawayProblems({ file, body }: LessonIR): Problem[] {
   if (/^<Takeaways>/m.test(body)) return [];

@@ -1,0 +1,15 @@
+import { notebookOfLesson } from "@lightcone/lessons/notebook";
+import { course } from "../../../../src/content.ts";
+
+export const dynamic = "force-dynamic";
+
+type Props = { params: Promise<{ slug: string }> };
+
+/** A lesson, or the text of the home page, as a notebook. "Open in notebook" loads it. */
+export async function GET(_request: Request, { params }: Props): Promise<Response> {
+  const [{ slug }, { opening, parts, data }] = await Promise.all([params, course()]);
+  const lesson = [opening, ...parts.flatMap(({ lessons }) => lessons)].find((one) => one?.slug === slug);
+  return lesson
+    ? Response.json(notebookOfLesson(lesson, data))
+    : new Response("No such lesson", { status: 404 });
+}

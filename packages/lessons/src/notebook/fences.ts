@@ -1,0 +1,93 @@
+/** Finds the cells of a text by their fences. Each text between them is then parsed alone, so the time stays linear. */
+
+/** Ends a text block that another one follows. It defines an unused link, so no page shows it. */
+export const textBreak = "[//]: # (next text)";
+
+export type Piece = {
+  /** The line on which the piece begins, from 1. */
+  readonly line: number;
+  /** The whole piece, with its fences. */
+  readonly text: string;
+  /** False if a block of code in it is never closed. */
+  readonly isClosed: boolean;
+  readonly cell: { readonly fence: string; readonly marker: string; readonly source: string } | null;
+};
+
+const opening = /^(?:[ \t]*(?:[-*+]|\d{1,9}[.)])[ \t])*[ \t]*(`{3,}(?!.*`)|~{3,})/s;
+/** The beginning of a cell's fence, up to its attributes. */
+export const cellOpening = /^(?:`{3,}|~{3,})[ \t]*ts[ \t]+cell(?=\s|$)/;
+
+/** The marker with which a line opens a block of code; null if it opens none. */
+export const openedBy = (line: string): string | null => opening.exec(line)?.[1] ?? null;
+
+export function closes(line: string, marker: string): boolean {
+  const found = /^[ \t]*(`+|~+)[ \t]*$/.exec(line)?.[1];
+  return found?.startsWith(marker) ?? false;
+}
+
+/** The cells of a text and the texts between them, in order. Blank texts are left out. */
+export function piecesOf(text: string): Piece[] {
+  const lines = text.split("\n");
+  const pieces: Piece[] = [];
+  let from = 0;
+  let isClosed = true;
+  const endText = (end: number) => {
+    while (from < end && lines[from]!.trim() === "") from++;
+    if (from < end)
+      pieces.push({
+        line: from + 1,
+        text: lines.slice(from, end).join("\n").trimEnd(),
+        isClosed,
+        cell: null,
+      });
+  };
+  for (let at = 0; at < lines.length; at++) {
+    const fence = lines[at]!;
+    if (fence.trimEnd() === textBreak) {
+      endText(at);
+      from = at + 1;
+    }
+    const marker = openedBy(fence);
+    if (marker === null) continue;
+    let end = at + 1;
+    while (end < lines.length && !closes(lines[end]!, marker)) end++;
+    if (cellOpening.test(fence)) {
+      endText(at);
+      const cell = { fence, marker, source: lines.slice(at + 1, end).join("\n") };
+      pieces.push({
+        line: at + 1,
+        text: lines.slice(at, end + 1).join("\n"),
+        isClosed: end < lines.length,
+        cell,
+      });
+      from = end + 1;
+    } else isClosed = end < lines.length;
+    at = end;
+  }
+  endText(lines.length);
+  return pieces;
+}
+
+/** A block of code whose fence is longer than any row of its character in the code. */
+export function fenced(info: string, code: string): string {
+  const [sign, rows] = info.includes("`") ? ["~", /~+/g] : ["`", /`+/g];
+  const longest = (code.match(rows) ?? []).reduce((most, row) => Math.max(most, row.length), 2);
+  const marker = sign.repeat(longest + 1);
+  return `${marker}${info}\n${code === "" ? "" : `${code}\n`}${marker}`;
+}
+
+/** Whether a text is a single block of code and nothing else. */
+export function isListing(text: string): boolean {
+  const [first = "", ...rest] = trimmed(text).split("\n");
+  const marker = /^[`~]/.test(first) ? openedBy(first) : null;
+  return (
+    marker !== null && rest.length > 0 && rest.findIndex((line) => closes(line, marker)) === rest.length - 1
+  );
+}
+
+/** A text without blank lines around it. The indentation of its first line stays, because a list depends on it. */
+export const trimmed = (text: string): string =>
+  text.slice(text.lastIndexOf("\n", text.length - text.trimStart().length) + 1).trimEnd();
+
+/** A text without a byte order mark, and with `\n` at the end of each line. */
+export const normalized = (text: string): string => text.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n");

@@ -1,0 +1,93 @@
+/** Makes a notebook from a lesson, for "Open in notebook". */
+import { parseCell } from "@lightcone/notebook";
+import { mentionsAsText, type Mentioned } from "../exercises/mentions-as-text.ts";
+import type { LessonExercise, LessonIR, LessonQuestion } from "../ir.ts";
+import { fenced, piecesOf, textBreak } from "./fences.ts";
+import { attributeOf } from "./loose-tags.ts";
+import { looseBlocks } from "./loose.ts";
+import type { NotebookDocument } from "./types.ts";
+import { writeBlock } from "./write.ts";
+
+/**
+ * Cells and inputs stay as they are. Citations and terms become text, drawings become their descriptions, and questions
+ * get a folded answer. An exercise becomes its task and a cell with its id.
+ */
+export function notebookOfLesson(lesson: LessonIR, names: Mentioned): NotebookDocument {
+  const { title, summary, objectives, body, slug } = lesson;
+  const pieces = piecesOf(body).map(({ text, cell }) => {
+    if (cell !== null) return text;
+    const plain = mentionsAsText(withoutQuestions(text, lesson.questions), names)
+      .replace(/\[([^[\]]*)\]\(#reference-[^)]*\)/g, "$1")
+      .replaceAll("](#", `](/lessons/${slug}/#`)
+      .replace(/(!\[[^\]]*\]\()(?![a-z][a-z\d+.-]*:|\/)(?:\.\/)?/gi, `$1/lessons/${slug}/`);
+    return `${withoutExercises(plain, lesson)}\n\n${textBreak}`;
+  });
+  return { title, summary, objectives, blocks: looseBlocks(pieces.join("\n\n")).blocks };
+}
+
+const elementOf = (names: string) =>
+  new RegExp(`^ *(<(${names})\\s(?:"[^"]*"|[^">])*)(?:(?<=/)>|>([^]*?)</\\2>)`, "gm");
+
+const withoutQuestions = (text: string, questions: readonly LessonQuestion[]) =>
+  text.replace(elementOf("Quiz|Predict"), (whole, tag: string) => {
+    const question = questions.find(({ id }) => id === attributeOf(tag, "id"));
+    return question === undefined ? whole : questionText(question);
+  });
+
+const item = (mark: string, text: string) =>
+  `${mark} ${text.trim().replace(/\n(?=.)/g, `\n${" ".repeat(mark.length + 1)}`)}`;
+
+function questionText({ kind, ask, options, why, range }: LessonQuestion): string {
+  const labels = options.map(({ label }) => label);
+  const offered = kind === "number" ? [] : kind === "order" ? labels.sort() : labels;
+  const unit = range?.unit ? ` ${range.unit}` : "";
+  const answers = options.map(({ label, isRight, why: reason }, index) =>
+    kind === "order"
+      ? item(`${index + 1}.`, `${label}\n\n${reason}`)
+      : item("-", `**${isRight ? "Right" : "Wrong"}:** ${label}${unit}\n\n${reason}`),
+  );
+  const folded = ['<Question ask="What is your answer, and why?">', ...answers, why, "</Question>"];
+  return [ask, offered.map((label) => item("-", label)).join("\n"), ...folded].filter(Boolean).join("\n\n");
+}
+
+const withoutExercises = (text: string, { exercises }: LessonIR) =>
+  text.replace(elementOf("Exercise"), (whole, tag: string, _, task: string = "") => {
+    const exercise = exercises.find(({ id }) => id === attributeOf(tag, "id"));
+    return exercise === undefined
+      ? whole
+      : exerciseText(exercise, task.trim(), isNeeded(exercise, exercises));
+  });
+
+/** Two cells cannot define the same names. So if other code needs the solution, the starter code is only a listing. */
+function exerciseText(
+  { id, title, seed, budget, start, solution }: LessonExercise,
+  task: string,
+  isSolved: boolean,
+): string {
+  const source = (isSolved ? solution : start).text.trimEnd();
+  const attributes = { id, seed, budget, expectThrows: null, expectError: null };
+  const cell = writeBlock({
+    kind: "code",
+    source,
+    ...attributes,
+    ...(isSolved ? { title: `Solution: ${title}`, isFolded: true } : { title }),
+  });
+  const note =
+    "Later cells need an answer, so the folded cell below contains the solution. To try it yourself, replace the solution with this starter code:";
+  const starter = isSolved ? [note, fenced("ts", start.text.trimEnd())] : [];
+  return [`**Exercise: ${title}**`, task, ...starter, cell].join("\n\n");
+}
+
+/** Whether a cell uses the solution, or another exercise uses a name that the starter code lacks. Never if it is graded. */
+function isNeeded(exercise: LessonExercise, all: readonly LessonExercise[]): boolean {
+  if (exercise.isGraded) return false;
+  const given = namesIn(exercise.start.text, "declares");
+  const missing = namesIn(exercise.solution.text, "declares").filter((name) => !given.includes(name));
+  const used = all.flatMap((other) => (other === exercise ? [] : namesIn(other.start.text, "references")));
+  return exercise.usedBy.length > 0 || missing.some((name) => used.includes(name));
+}
+
+function namesIn(source: string, kind: "declares" | "references"): readonly string[] {
+  const parsed = parseCell(source);
+  return parsed.ok ? parsed.cell[kind].map(({ name }) => name) : [];
+}

@@ -1,0 +1,73 @@
+/** Makes any text valid in a notebook, without losing a character of it. */
+import { visit } from "unist-util-visit";
+import { isPrice } from "../markdown-marks.ts";
+import type { TreeNode } from "../tree.ts";
+import { edited, proseOf, rangeOf, tags, type Edit, type Prose } from "./edits.ts";
+import { closes, fenced, normalized, openedBy, trimmed } from "./fences.ts";
+import { isOpenFormula, isSafeAddress, notebookElements } from "./parse-text.ts";
+import { readBlocks } from "./read.ts";
+
+/**
+ * The source of a text block if it is valid. Otherwise the same text with escapes, so that `{x}` and `<b` are shown as
+ * they were typed. If escapes do not help, the whole text becomes a listing.
+ */
+export function repairText(source: string): string {
+  const text = trimmed(normalized(source));
+  if (isValid(text)) return text;
+  const prose = proseOf(text);
+  for (const kept of prose === null ? [] : [notebookElements, []]) {
+    const repaired = edited(text, repairs(text, prose!, kept));
+    if (isValid(repaired)) return repaired;
+  }
+  return fenced("text", text);
+}
+
+function isValid(text: string): boolean {
+  const read = readBlocks(text);
+  return read.ok && read.value.every(({ kind }) => kind === "text");
+}
+
+const insert = (at: number, text: string): Edit => ({ start: at, end: at, text });
+
+/** `kept` are the elements whose tags stay. */
+function repairs(text: string, { tree, visible }: Prose, kept: readonly string[]): Edit[] {
+  const edits: Edit[] = [];
+  for (const { 0: tag, 2: name, index } of visible.matchAll(tags)) {
+    const end = index + tag.length;
+    if (kept.includes(name!)) edits.push({ start: index, end, text: text.slice(index, end) });
+  }
+  for (const { 0: whole, index } of visible.matchAll(/<(?:https?:\/\/|mailto:)[^\s<>[\](){}]+>/g)) {
+    const address = text.slice(index + 1, index + whole.length - 1);
+    edits.push({ start: index, end: index + whole.length, text: `[${address}](${address})` });
+  }
+  for (const { index } of visible.matchAll(/\{|<(?! )/g)) edits.push(insert(index, "\\"));
+  visit(tree, (node) => void (node.position && edits.push(...repairsOf(node, text))));
+  return edits;
+}
+
+function repairsOf(node: TreeNode, text: string): Edit[] {
+  const { start, end } = rangeOf(node);
+  const source = text.slice(start, end);
+  if (node.type === "code") return listingRepairs(node, source);
+  if (node.type === "inlineMath" && isPrice(node.value)) return [insert(start, "\\"), insert(end - 1, "\\")];
+  if (isOpenFormula(node, text)) return [insert(end, `\n${indentOf(node)}${/^\$+/.exec(source)![0]}`)];
+  if ("url" in node && !isSafeAddress(node.url))
+    return [insert(start + (node.type === "image" ? 1 : 0), "\\")];
+  // MDX reads such a line as code. A letter has no escape with a backslash.
+  if (node.type === "text" && node.position!.start.column === 1 && /^(?:import|export)(?![\w])/.test(source))
+    return [{ start, end: start + 1, text: `&#${source.charCodeAt(0)};` }];
+  return [];
+}
+
+const indentOf = (node: TreeNode) => " ".repeat(node.position!.start.column - 1);
+
+/** Closes a block of code, and shows one that looks like a cell inside a longer fence. */
+function listingRepairs(node: Extract<TreeNode, { type: "code" }>, source: string): Edit[] {
+  const range = rangeOf(node);
+  const [first = "", ...rest] = source.split("\n");
+  const marker = openedBy(first) ?? "```";
+  if (/\bcell\b|\bid=/.test(first))
+    return [{ ...range, text: fenced("text", source).replaceAll("\n", `\n${indentOf(node)}`) }];
+  const isClosed = closes(rest.at(-1)?.replace(/^[\s>]+/, "") ?? "", marker);
+  return isClosed ? [] : [insert(range.end, `\n${indentOf(node)}${marker}`)];
+}
