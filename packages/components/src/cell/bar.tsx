@@ -1,5 +1,6 @@
 import { useState, type ReactNode } from "react";
 import { lazily, useLive } from "../diagram/drawing-code.ts";
+import { prefetchEditor } from "../editor/prefetch-editor.ts";
 import { MenuButton } from "../menu-button.tsx";
 import { useIsAlive, useNotebook } from "../notebook/context.ts";
 import type { useDownloads } from "../notebook/use-downloads.ts";
@@ -9,6 +10,7 @@ import type { PanelOf } from "../saved-work/panel.tsx";
 import { words } from "../words.ts";
 import type { CellActions } from "./cell-keys.ts";
 import type { CellMenuProps } from "./cell-menu.tsx";
+import { RunButton } from "./run-button.tsx";
 import { WithLinks } from "./with-links.tsx";
 
 export type BarProps = {
@@ -33,19 +35,7 @@ export function Bar(props: BarProps) {
   return (
     <>
       <div className="lc-bar">
-        {/* One button for Run and Stop, so that it keeps the focus. */}
-        <button
-          type="button"
-          className="lc-button lc-run"
-          disabled={!isAlive}
-          aria-keyshortcuts={actions.stop === null ? "Control+Enter Meta+Enter" : undefined}
-          onClick={(event) => {
-            if (actions.stop === null) actions.run();
-            else if (event.detail < 2) actions.stop(); // the second click of a double click on Run must not stop it
-          }}
-        >
-          {actions.stop === null ? "Run" : "Stop"}
-        </button>
+        <RunButton actions={actions} />
         <button
           type="button"
           className="lc-button"
@@ -88,9 +78,4 @@ function LoadedMenu(props: CellMenuProps) {
       {loaded === null ? words.loading : words.notLoaded}
     </p>
   );
-}
-
-/** Starts to load the editor because the reader seems about to open it. */
-function prefetchEditor(): void {
-  import("../editor/choose-editor.ts").then(({ loadEditor }) => loadEditor()).catch(() => {}); // the editor itself reports a failure when it opens
 }

@@ -6,6 +6,7 @@ import { Code } from "../cell/code.tsx";
 import { RunButton } from "../cell/run-button.tsx";
 import { WithLinks } from "../cell/with-links.tsx";
 import { prefetchDrawing } from "../diagram/drawing-code.ts";
+import { prefetchEditor } from "../editor/prefetch-editor.ts";
 import { cellAnchor } from "../notebook/anchors.ts";
 import { useNotebook } from "../notebook/context.ts";
 import { goToCell } from "../shortcuts/shortcuts.tsx";
@@ -45,6 +46,7 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
     <section
       ref={section}
       className="lc-cell"
+      tabIndex={-1}
       id={cellAnchor(id)}
       aria-label={`Cell: ${name}`}
       aria-busy={isRunning}
@@ -56,7 +58,13 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
       <Code id={id} name={name} highlighted="" onLeave={() => focus(".lc-run")} />
       <div className="lc-bar">
         <RunButton actions={actions} />
-        <button type="button" className="lc-button" onClick={actions.edit}>
+        <button
+          type="button"
+          className="lc-button"
+          onClick={actions.edit}
+          onPointerEnter={prefetchEditor}
+          onFocus={prefetchEditor}
+        >
           Edit
         </button>
         {shareCell !== null &&

@@ -86,17 +86,18 @@ function Parts(props: PartsProps) {
 
   async function save(format: ExportFormat) {
     setFailure(null);
+    const exporter = await import("../exchange/export-notebook.ts").catch(() => null);
+    if (exporter === null) return setFailure(words.notLoaded);
     try {
-      const { exportNotebook } = await import("../exchange/export-notebook.ts");
       const { notebook } = draft.content();
-      const file = await exportNotebook(format, {
+      const file = await exporter.exportNotebook(format, {
         notebook,
         results: currentResults(state),
         doors: project.doors,
       });
       offerFile(file.name, file.data as BlobPart, file.type);
-    } catch {
-      setFailure(`The file could not be made. ${words.notLoaded}`);
+    } catch (cause) {
+      setFailure((cause as Error).message);
     }
   }
   async function open(file: File) {

@@ -49,7 +49,11 @@ export function ProseBlock({ entry, block, menu, focus }: BlockProps<TextBlock |
   }
 
   return (
-    <section className="lc-prose-block" aria-label={isText ? "Text" : `Input: ${block.input.name}`}>
+    <section
+      className="lc-prose-block"
+      tabIndex={-1}
+      aria-label={isText ? "Text" : `Input: ${block.input.name}`}
+    >
       {typed !== null ? (
         <TextEditor
           label={isText ? "Text, in Markdown" : "The input, as an element"}

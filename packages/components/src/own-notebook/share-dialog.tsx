@@ -48,7 +48,7 @@ export function ShareDialog({ cell, onSaveFile, onClose }: ShareDialogProps) {
   }
   const field = { readOnly: true, onFocus: selectAll };
   return (
-    <dialog ref={dialog} className="lc-share lc-fields" aria-labelledby={title} onClose={onClose}>
+    <dialog ref={dialog} className="lc-share-dialog lc-fields" aria-labelledby={title} onClose={onClose}>
       <h2 id={title}>{cell === null ? "Share this notebook" : "Share this cell"}</h2>
       {isReadable ? (
         <>

@@ -16,7 +16,17 @@ export function useStructure() {
     text: "",
   });
   useEffect(() => {
-    if (wanted !== null) document.querySelector<HTMLElement>(wanted.selector)?.focus();
+    const element = wanted && document.querySelector<HTMLElement>(wanted.selector);
+    if (element === null) return;
+    if (!element.matches(":disabled")) return element.focus();
+    // The buttons of a new cell are disabled in its first render. The focus waits for them in the cell.
+    element.closest<HTMLElement>("[data-entry] > *")?.focus();
+    const observer = new MutationObserver(() => {
+      observer.disconnect();
+      if (document.activeElement?.contains(element)) element.focus();
+    });
+    observer.observe(element, { attributeFilter: ["disabled"] });
+    return () => observer.disconnect();
   }, [wanted]);
   const focus = (key: number | undefined, part = ":is([data-first], .lc-run)") =>
     setWanted({ selector: key === undefined ? "[data-add-code]" : `[data-entry="${key}"] ${part}` });

@@ -80,7 +80,7 @@ function scrollToAnchors(): () => void {
     if (place === null) return;
     event.preventDefault();
     place.scrollIntoView();
-    (place.matches("[tabindex]") ? place : place.querySelector("button"))?.focus({ preventScroll: true });
+    (place.matches(".lc-cell") ? place.querySelector("button") : place)?.focus({ preventScroll: true });
   };
   document.addEventListener("click", follow);
   return () => document.removeEventListener("click", follow);
