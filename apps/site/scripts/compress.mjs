@@ -5,11 +5,15 @@ import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 import { hasPlaceholder } from "./draft-place.mjs";
 
-/** Files worth compressing. Fonts, pictures and the search index are already compressed. */
-const texts = /\.(css|html|js|json|svg|ttf|txt|xml)$/;
+/** Files worth compressing. Fonts, pictures and the search index are already compressed, and an oEmbed file fits into one packet. */
+const texts = /(?<!\boembed)\.(css|html|js|json|svg|ttf|txt|xml)$/;
 
 /** The highest quality would take many times as long and save only another tenth. */
 const brotli = { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } };
+
+/** A course has hundreds of small embed pages. For them, this quality takes a fraction of the time and is almost as good. */
+const quickBrotli = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
+const embedPage = /[\\/]embed[\\/][^\\/]+[\\/][^\\/]+[\\/]index\.html$/;
 
 const inBrotli = promisify(brotliCompress);
 const inGzip = promisify(gzip);
@@ -41,7 +45,10 @@ async function compressFile(file, twins) {
   const text = await readFile(file);
   if (hasPlaceholder(text)) return; // this file of a draft is compressed when it has its addresses
   for (const twin of twins) if (await copyFrom(twin, file, text)) return;
-  const [small, gzipped] = await Promise.all([inBrotli(text, brotli), inGzip(text)]);
+  const [small, gzipped] = await Promise.all([
+    inBrotli(text, embedPage.test(file) ? quickBrotli : brotli),
+    inGzip(text),
+  ]);
   await Promise.all([writeFile(`${file}.br`, small), writeFile(`${file}.gz`, gzipped)]);
 }
 

@@ -23,14 +23,16 @@ export async function exportPages(renderer, out, basePath, forOffline = async ({
     await writeFile(file, content);
   };
   const { pages, files } = await partsOf(renderer);
-  const all = [...pages.map((page) => ({ file: `${page.slice(1)}index.html`, rendered: page })), missing];
   /** @type {Map<string, Buffer>} */
   const contents = new Map();
-  for (const file of files) contents.set(file, (await renderer.render(file)).body);
-  for (const [file, content] of contents) await save(decodeURI(file.slice(1)), content);
+  for await (const [file, content] of inTurn(renderer, files)) {
+    contents.set(file, content);
+    await save(decodeURI(file.slice(1)), content);
+  }
   const closed = [];
-  for (const [place, { file, rendered: path }] of all.entries()) {
-    const text = String((await renderer.render(path)).body);
+  for await (const [path, body, place] of inTurn(renderer, [...pages, missing.rendered])) {
+    const file = path === missing.rendered ? missing.file : `${path.slice(1)}index.html`;
+    const text = String(body);
     const isStored = file !== missing.file && !path.startsWith("/embed/"); // an embed must not download the course
     const page = !isStored ? text : await forOffline({ html: text, path, place, files: contents });
     const { html, policy } = finishPage(page, basePath);
@@ -39,6 +41,24 @@ export async function exportPages(renderer, out, basePath, forOffline = async ({
   }
   await writeFile(join(out, ".nojekyll"), ""); // GitHub Pages would leave out folders that begin with an underscore
   await writeFile(join(out, "_headers"), formatHeaders(headerRules(closed, basePath)));
+}
+
+/**
+ * Renders addresses in order. The renderer is another process, and works on the next one while the caller handles this one.
+ * @param {import("./renderer.mjs").Renderer} renderer
+ * @param {readonly string[]} paths
+ * @returns {AsyncGenerator<[path: string, body: Buffer, place: number]>}
+ */
+async function* inTurn(renderer, paths) {
+  /** @type {Promise<{ body: Buffer }> | undefined} */
+  let next;
+  for (const [place, path] of paths.entries()) {
+    const { body } = await (next ?? renderer.render(path));
+    const following = paths[place + 1];
+    next = following === undefined ? undefined : renderer.render(following);
+    next?.catch(() => {}); // the next turn reports it, unless the caller has failed before
+    yield [path, body, place];
+  }
 }
 
 /**
