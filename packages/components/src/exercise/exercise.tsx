@@ -1,12 +1,11 @@
 "use client";
 /** Exercises. This folder imports `cell` and `notebook`, and neither of them imports it. */
-import { exerciseOfTest, testId } from "@lightcone/notebook/exercises";
+import { testId } from "@lightcone/notebook/exercises";
 import { useId, useState, type ReactNode } from "react";
 import { Cell } from "../cell/cell.tsx";
 import { passedAnswer } from "../notebook/accepted.ts";
 import { exerciseAnchor } from "../notebook/anchors.ts";
 import { useIsAlive, useNotebook } from "../notebook/context.ts";
-import { isEdited } from "../saved-work/cell-work.ts";
 import { useLoaded } from "../use-loaded.ts";
 import { words as loadingWords } from "../words.ts";
 import { Html } from "./html.tsx";
@@ -39,13 +38,6 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
   const isChangedSince = own !== null && own !== answer;
   const isChecking = test.run.phase === "running";
   const all = exercise.hintsHtml.length;
-  const isLessonEdited = session.lesson.cells.some(
-    (cell) =>
-      cell.id !== id &&
-      exerciseOfTest(cell.id) === null &&
-      isEdited(state.cells[cell.id]!) &&
-      !state.references[cell.id],
-  );
   return (
     <section className="lc-exercise" id={exerciseAnchor(id)} aria-labelledby={titleId}>
       <header className="lc-exercise-head">
@@ -134,10 +126,10 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
           {isReceiptOpen && done !== undefined && <views.ReceiptForm exercise={id} receipt={done.receipt} />}
           {isSolutionOpen && <views.Solution mine={answer} solution={exercise.solution} />}
           <views.VerdictView exercise={exercise} run={test.run} answer={answer} />
+          {test.run.phase === "ended" && <views.IgnoredChanges exercise={id} />}
         </>
       )}
       {exercise.gradedNote && <p className="lc-remark">{exercise.gradedNote}</p>}
-      {isLessonEdited && test.run.phase === "ended" && <p className="lc-remark">{words.ownCells}</p>}
       {exercise.usedBy.length > 0 && (
         <p className="lc-remark">
           {own === null

@@ -12,6 +12,7 @@ import { useLoaded } from "../use-loaded.ts";
 import { words } from "../words.ts";
 import { Html } from "./html.tsx";
 
+export { IgnoredChanges } from "./ignored-changes.tsx";
 export { ReceiptForm } from "./receipt-form.tsx";
 
 const texts = {

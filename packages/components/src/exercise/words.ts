@@ -12,8 +12,6 @@ export const words = {
   showSolution: "Show the solution",
   hideSolution: "Hide the solution",
   receipt: "Download receipt",
-  ownCells:
-    "Your answer is checked with the lesson’s original cells. Your changes to other cells are ignored.",
   cellsUseReference: "The cells below use the reference solution until yours passes.",
   cellsUseOwn: "The cells below use your solution.",
   cellsUseEarlier: "The cells below use your code that passed, until your new code passes too.",
