@@ -10,7 +10,9 @@ import { blockStorageInFrames, test } from "./other-site.ts";
 import { savedEdits } from "./saved-work.ts";
 import type { Site } from "./sites.ts";
 
-test.beforeEach(({ context }) => context.addInitScript(saveData));
+test.beforeEach(async ({ context }, { title }) => {
+  if (!title.includes("full editor")) await context.addInitScript(saveData);
+});
 
 const lesson = "system-models";
 const embedAt = (site: Site, id: string) => `${site.url}embed/${lesson}/${id}/`;
@@ -92,7 +94,7 @@ test("an embedded exercise is checked, and its answer replaces saved work only b
   const embed = embedIn(page);
   await expect(embed.locator(".lc-task")).toContainText("Write the two rules");
   await cellIn(page, "vote-once").write(
-    "const grants = (votedFor) => votedFor === null; const wins = (votes) => votes.length >= 2;",
+    "const grants = (votedFor) => votedFor === null; const wins = (votes, all) => votes.length > all.length / 2;",
   );
   await embed.getByRole("button", { name: "Check" }).click();
   await expect(embed.locator(".lc-solved")).toContainText("Solved");
@@ -232,3 +234,49 @@ test(
     );
   },
 );
+
+test(
+  "the full editor opens in a frame without storage",
+  { tag: "@deep" },
+  async ({ page, site, otherSite }) => {
+    await page.addInitScript(blockStorageInFrames);
+    await otherSite.open(frameOf(embedAt(site, "gst")));
+    const cell = cellIn(page, "gst");
+    await cell.write("seed + 1;");
+    await expect(cell.locator.locator(".monaco-editor").first()).toBeVisible();
+    await cell.run();
+    await expect(cell.value).toHaveText("9");
+  },
+);
+
+test(
+  "a frame without an origin shows the recorded output, and says why it cannot run",
+  { tag: "@deep" },
+  async ({ page, site, otherSite }) => {
+    await otherSite.open(
+      `<iframe sandbox="allow-scripts" src="${embedAt(site, "gst")}" width="800" height="850"></iframe>`,
+    );
+    await expect(embedIn(page).getByText("This site restricts the frame")).toBeVisible();
+    await expect(embedIn(page).locator(".lc-diagram").first()).toBeVisible();
+  },
+);
+
+test.describe("with a service worker", { tag: "@deep" }, () => {
+  test.use({ hasServiceWorker: true });
+
+  test("an embed on a neighboring origin runs in the stored sandbox", async ({
+    course,
+    page,
+    site,
+    otherSite,
+  }) => {
+    await course.open();
+    await expect(page.locator("script[data-offline]")).toHaveAttribute("data-state", "stored");
+    await otherSite.open(frameOf(embedAt(site, "gst")), "localhost");
+    const cell = cellIn(page, "gst");
+    expect(await cell.locator.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+    await cell.write("self.origin;");
+    await cell.run();
+    await expect(cell.value).toHaveText('"null"');
+  });
+});

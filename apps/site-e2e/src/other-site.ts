@@ -4,8 +4,8 @@ import { test as base } from "./course.ts";
 
 /** Another site, which embeds parts of the course. The course is at `localhost`, so browsers treat this one as a stranger. */
 export type OtherSite = {
-  /** Opens a page of this site with the given content. */
-  open(html: string): Promise<void>;
+  /** Opens a page with the given content. At `localhost`, it has another origin but shares the course's storage with its frames. */
+  open(html: string, host?: "127.0.0.1" | "localhost"): Promise<void>;
 };
 
 export const test = base.extend<{ readonly otherSite: OtherSite }>({
@@ -18,9 +18,9 @@ export const test = base.extend<{ readonly otherSite: OtherSite }>({
     });
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     await use({
-      async open(html) {
+      async open(html, host = "127.0.0.1") {
         body = html;
-        await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+        await page.goto(`http://${host}:${(server.address() as AddressInfo).port}/`);
       },
     });
     server.close();

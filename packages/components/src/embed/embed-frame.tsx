@@ -22,6 +22,7 @@ const words = {
 export function EmbedFrame({ title, lesson, children }: EmbedFrameProps) {
   const main = useRef<HTMLElement>(null);
   useEffect(() => reportHeight(main.current!), []);
+  useEffect(followSystemColors, []);
   const isRestricted = useIsHydrated() && self.origin === "null";
   return (
     <main className="lc-embed" ref={main} onClickCapture={(event) => followLink(event, lesson)}>
@@ -49,4 +50,16 @@ function followLink(event: MouseEvent, lesson: string | undefined) {
     link.setAttribute("href", lesson + address);
   }
   link.setAttribute("target", "_blank");
+}
+
+/** The site's head sets the colors once. An embed has no header, whose switch follows the system on other pages. */
+function followSystemColors(): () => void {
+  const system = matchMedia("(prefers-color-scheme: dark)");
+  const { dataset } = document.documentElement;
+  const follow = () => {
+    if (dataset["themeChoice"] === "system") dataset["theme"] = system.matches ? "dark" : "light";
+  };
+  follow();
+  system.addEventListener("change", follow);
+  return () => system.removeEventListener("change", follow);
 }
