@@ -87,7 +87,7 @@ function categoryAxis(names: readonly string[]): XAxis {
   const nth = Math.ceil((measures.line * 1.1) / (measures.narrow * band));
   const labels = names
     .filter((_, place) => place % nth === 0)
-    .map((name) => ({ at: at(name), lines: [shortened(name, 18)] }));
+    .map((name) => ({ at: at(name), lines: [shortened(name, 24)] }));
   return { at, band, labels, isSlanted: true };
 }
 
