@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq, LineCounter, parseDocument, type Document, type Node } from "yaml";
-import { z } from "zod";
+import * as z from "zod";
 import type { LessonProblem, Position } from "./ir.ts";
 import { misspelled, suggest } from "./nearest.ts";
 

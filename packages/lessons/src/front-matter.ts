@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { readDocument } from "./document.ts";
 import type { LessonProblem } from "./ir.ts";
 import { yamlMistakes } from "./yaml-mistakes.ts";

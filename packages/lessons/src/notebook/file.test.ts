@@ -147,6 +147,12 @@ test("escapes leave code, formulas and elements alone", () => {
   );
 });
 
+test("a formula as Jupyter writes it gets lines of its own, and a lone `$$` is text", () => {
+  expect(repairText("$$a = {b} \\\\\nc = d$$\n\n$$\n{x}")).toBe(
+    "$$\na = {b} \\\\\nc = d\n$$\n\n\\$\\$\n\\{x}",
+  );
+});
+
 test("a picture from another site is written as a link", () => {
   expect(writeBlock(text("![A ring](https://example.org/ring.png)"))).toBe(
     "[A ring](https://example.org/ring.png)",

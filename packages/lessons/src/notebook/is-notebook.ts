@@ -1,5 +1,5 @@
 /** Checks values from links, files and storage. */
-import { z } from "zod";
+import * as z from "zod";
 import { inputSchemas } from "../input-schemas.ts";
 import { isKebabCase, toKebabCase } from "../names.ts";
 import { limits, withCommas } from "./limits.ts";

@@ -2,7 +2,7 @@
  * The JSON inside a link of version 1. Links exist forever, so its keys and defaults never change. A new key is safe only
  * if older pages may ignore it.
  */
-import { z } from "zod";
+import * as z from "zod";
 import { notebookMistake } from "./is-notebook.ts";
 import { limits } from "./limits.ts";
 import { textsExcess } from "./markup-limits.ts";

@@ -27,7 +27,7 @@ export const isElement = (node: TreeNode): node is MdxElement =>
   node.type === "mdxJsxFlowElement" || node.type === "mdxJsxTextElement";
 
 /** Whether a formula between two lines `$$` lacks the second one. It would take all later text. */
-export const isOpenFormula = (node: TreeNode, text: string): boolean =>
+const isOpenFormula = (node: TreeNode, text: string): boolean =>
   node.type === "math" &&
   !new RegExp(`^(\\$+)(?!\\$)[^]*\\n[ \\t>]*\\1\\$*[ \\t]*$`).test(
     text.slice(node.position!.start.offset, node.position!.end.offset),
@@ -97,6 +97,8 @@ function mistakeIn(node: TreeNode, parent: TreeNode | undefined): Words | null {
       message: "the text of a notebook cannot contain code in braces",
       hint: "Write `\\{` for a brace in the text, or put the text in backticks.",
     };
+  if (node.type === "math" && node.meta)
+    return { ...openFormula, message: "this formula begins on the line of its `$$`" };
   if (node.type === "inlineMath" && isPrice(node.value)) return price;
   if ("url" in node && !isSafeAddress(node.url))
     return {

@@ -4,7 +4,8 @@ import { isPrice } from "../markdown-marks.ts";
 import type { TreeNode } from "../tree.ts";
 import { edited, proseOf, rangeOf, tags, type Edit, type Prose } from "./edits.ts";
 import { closes, fenced, normalized, openedBy, trimmed } from "./fences.ts";
-import { isOpenFormula, isSafeAddress, notebookElements } from "./parse-text.ts";
+import { textExcess } from "./markup-limits.ts";
+import { isSafeAddress, notebookElements } from "./parse-text.ts";
 import { readBlocks } from "./read.ts";
 
 /**
@@ -12,15 +13,27 @@ import { readBlocks } from "./read.ts";
  * they were typed. If escapes do not help, the whole text becomes a listing.
  */
 export function repairText(source: string): string {
-  const text = trimmed(normalized(source));
-  if (isValid(text)) return text;
+  const typed = trimmed(normalized(source));
+  if (isValid(typed)) return typed;
+  const text = textExcess(typed) === null ? withWholeFormulas(typed) : typed;
   const prose = proseOf(text);
   for (const kept of prose === null ? [] : [notebookElements, []]) {
     const repaired = edited(text, repairs(text, prose!, kept));
     if (isValid(repaired)) return repaired;
   }
-  return fenced("text", text);
+  return fenced("text", typed);
 }
+
+/** A block of code, a formula of several lines, or two dollar signs that begin a line and never end. */
+const longFormulas = /^ *(`{3,}|~{3,})[^]*?^ *\1|^( *)\$\$(?!\$)(?:((?:[^$]|\$(?!\$))*)\$\$|(?=[^$\n]*$))/gm;
+
+/** Jupyter allows a formula on the lines of its `$$`. In a lesson, they need lines of their own. */
+const withWholeFormulas = (text: string) =>
+  text.replace(longFormulas, (whole, fence?: string, indent?: string, tex?: string) => {
+    if (fence !== undefined) return whole;
+    if (tex === undefined) return `${indent}\\$\\$`;
+    return tex.includes("\n") ? `${indent}$$\n${indent}${tex.trim()}\n${indent}$$` : whole;
+  });
 
 function isValid(text: string): boolean {
   const read = readBlocks(text);
@@ -50,7 +63,6 @@ function repairsOf(node: TreeNode, text: string): Edit[] {
   const source = text.slice(start, end);
   if (node.type === "code") return listingRepairs(node, source);
   if (node.type === "inlineMath" && isPrice(node.value)) return [insert(start, "\\"), insert(end - 1, "\\")];
-  if (isOpenFormula(node, text)) return [insert(end, `\n${indentOf(node)}${/^\$+/.exec(source)![0]}`)];
   if ("url" in node && !isSafeAddress(node.url))
     return [insert(start + (node.type === "image" ? 1 : 0), "\\")];
   // MDX reads such a line as code. A letter has no escape with a backslash.
