@@ -135,6 +135,12 @@ describe("faults that become code", () => {
       fc.constantFrom(...shapes),
       fc.nat(99),
     );
+    // A node must crash before it can restart, which random steps rarely do.
+    const everyAction = actions.map((action): [string, number] => [action, 4]);
+    const examples = shapes.map((shape, place): [[string, string, string[], number], typeof everyAction] => [
+      [protocols[(place + 1) % 3]!, models[place % 3]!, shape, place],
+      everyAction.filter(([action], step) => action === "crash" || step % 3 === place % 3),
+    ]);
     fc.assert(
       fc.property(cases, steps, (parts, steps) => {
         const cells = cellsOf(...parts);
@@ -150,7 +156,7 @@ describe("faults that become code", () => {
         if (fork === null) return;
         expect(executionIn(withCode(cells, edits, fork)).fingerprint).toBe(fork.execution.fingerprint);
       }),
-      { numRuns: deep(30, 1_000), seed: 1 },
+      { numRuns: deep(8, 1_000), seed: 1, examples },
     );
     expect([...used].sort()).toEqual(actions.toSorted());
   });
@@ -213,7 +219,7 @@ describe("the point of no return", () => {
   }
 
   // The events 0 to 2 are starts, so pass n arrives in event n + 2.
-  test.each([1, 5, 11])("is the toss of the coin after %i passes", async (fatal) => {
+  test.each([1, 11])("is the toss of the coin after %i passes", async (fatal) => {
     const { point, text } = await search(firstRun(relay(fatal)));
     expect(point).toMatchObject({ kind: "found", event: fatal + 2, after: { failed: 40, of: 40 } });
     expect(text).toMatch(

@@ -28,5 +28,16 @@ test("components and drawings share one class prefix, but no class by accident",
   const drawn = names(withoutProperties(styleSheet + standaloneSvg(greeting)));
   const shared = [...names(withoutProperties(texts.join("\n")))].filter((name) => drawn.has(name));
   // Classes that the page styles on purpose: colors, the focus ring and the speed of dimming.
-  expect(shared.sort()).toEqual(["lc-arrow", "lc-diagram", "lc-event", "lc-label", "lc-line", "lc-rail"]);
+  // An overlay also gives the arrows of each run their own look.
+  expect(shared.sort()).toEqual([
+    "lc-arrow",
+    "lc-diagram",
+    "lc-event",
+    "lc-fate-lost",
+    "lc-is-gone",
+    "lc-label",
+    "lc-line",
+    "lc-rail",
+    "lc-way",
+  ]);
 });

@@ -12,7 +12,7 @@ export type OverlayButtonProps = {
   readonly orientation: Orientation;
 };
 
-/** Opens one picture of two runs. While it is closed, it shares the line of the table's summary below it. */
+/** Opens one picture of two runs.  */
 export function OverlayButton({ text, run, others, orientation }: OverlayButtonProps) {
   const [isOpen, setOpen] = useState(false);
   const [chosen, choose] = useState<string | null>(null);

@@ -14,14 +14,18 @@ export function LandmarkMark({ layout, event, label }: Landmark & { readonly lay
   const [along, across] = [spots.along[event]!, spots.across[event]!];
   const isHorizontal = frame.orientation === "horizontal";
   const [x, y] = isHorizontal ? [along, across] : [across, along];
-  const side = x + half + room > frame.width ? -1 : 1;
-  const [textX, textY] = isHorizontal ? [x + 5 * side, 15] : [x + (half + 4) * side, y - 7];
+  // The label is at the top, or at the farther side of a vertical picture, because other labels are beside the event.
+  const side = (isHorizontal ? x + room > frame.width : 2 * x > frame.width + frame.axis) ? -1 : 1;
+  const edge = side === 1 ? frame.width - 4 : frame.axis + 4;
+  const line = isHorizontal ? `M${x} 6 V${y - half}` : `M${x + half * side} ${y} H${edge}`;
+  const [textX, textY] = isHorizontal ? [x + 5 * side, 15] : [edge, y - 7];
+  const anchor = (side === 1) === isHorizontal ? "start" : "end";
   return (
     <Around layout={layout} along={along} className="lc-landmark-layer">
       <g className="lc-landmark">
         <path d={`M${x - half} ${y - half} h${2 * half} v${2 * half} h${-2 * half} z`} />
-        {isHorizontal && <path d={`M${x} 6 V${y - half}`} />}
-        <text className={`lc-label lc-anchor-${side === 1 ? "start" : "end"}`} x={textX} y={textY}>
+        <path d={line} />
+        <text className={`lc-label lc-anchor-${anchor}`} x={textX} y={textY}>
           {label}
         </text>
       </g>
