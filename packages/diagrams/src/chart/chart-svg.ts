@@ -64,9 +64,12 @@ export function drawChart(chart: Chart): ChartDrawing {
         "aria-label": chartSentence(chart),
       },
       [
-        ...yAxis(y, base),
-        ...xAxis(x),
-        ...chart.series.map((_, place) => element("g", { class: seriesClass(place) }, marksOf(place))),
+        // Otherwise each inner `svg` would be a picture without a name.
+        element("g", { "aria-hidden": "true" }, [
+          ...yAxis(y, base),
+          ...xAxis(x),
+          ...chart.series.map((_, place) => element("g", { class: seriesClass(place) }, marksOf(place))),
+        ]),
       ],
     ),
     margins: marginsOf(x, y),
