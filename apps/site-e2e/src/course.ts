@@ -170,9 +170,13 @@ export class Cell {
     return this.locator.locator(".lc-output [role=alert], .lc-output .lc-failure");
   }
 
+  activate(control: Locator): Promise<void> {
+    return control.click();
+  }
+
   /** Presses Run, and waits until the cell has the expected status. */
   async run(status: string | RegExp = "up to date"): Promise<void> {
-    await this.button("Run").click();
+    await this.activate(this.button("Run"));
     await expect(this.status).toHaveText(status);
   }
 
@@ -180,7 +184,7 @@ export class Cell {
   async write(source: string): Promise<void> {
     const full = this.locator.locator(".monaco-editor").first();
     const light = this.locator.locator(".lc-light-input");
-    await this.button("Edit").click();
+    await this.activate(this.button("Edit"));
     await expect(full.or(light)).toBeVisible();
     if ((await light.count()) > 0) return light.fill(source);
     await expect(full).toHaveClass(/focused/);

@@ -6,7 +6,7 @@ import { Cell, expect, saveData } from "./course.ts";
 import { timeLimitReached } from "./hostile/hostile.ts";
 import { controlTimeLimit } from "./hostile/play.ts";
 import { everyTime, table } from "./hostile/table.ts";
-import { blockStorageInFrames, test } from "./other-site.ts";
+import { blockStorageInFrames, FramedCell, pressInFrame, test } from "./other-site.ts";
 import { savedEdits } from "./saved-work.ts";
 import type { Site } from "./sites.ts";
 
@@ -18,7 +18,7 @@ const lesson = "system-models";
 const embedAt = (site: Site, id: string) => `${site.url}embed/${lesson}/${id}/`;
 const frameOf = (address: string) => `<iframe src="${address}" width="800" height="850"></iframe>`;
 const embedIn = (page: Page) => page.locator("iframe").contentFrame();
-const cellIn = (page: Page, id: string) => new Cell(page, embedIn(page).locator(`#cell-${id}`));
+const cellIn = (page: Page, id: string) => new FramedCell(page, embedIn(page).locator(`#cell-${id}`));
 
 async function choose(cell: Cell, item: string) {
   await cell.locator.getByRole("button", { name: /^More actions/ }).click();
@@ -27,7 +27,7 @@ async function choose(cell: Cell, item: string) {
 
 async function openInCourse(page: Page): Promise<Page> {
   const opened = page.context().waitForEvent("page");
-  await embedIn(page).getByRole("link", { name: "Open in the course" }).click();
+  await pressInFrame(embedIn(page).getByRole("link", { name: "Open in the course" }));
   return opened;
 }
 
@@ -96,7 +96,7 @@ test("an embedded exercise is checked, and its answer replaces saved work only b
   await cellIn(page, "vote-once").write(
     "const grants = (votedFor) => votedFor === null; const wins = (votes, all) => votes.length > all.length / 2;",
   );
-  await embed.getByRole("button", { name: "Check" }).click();
+  await pressInFrame(embed.getByRole("button", { name: "Check" }));
   await expect(embed.locator(".lc-solved")).toContainText("Solved");
 
   const tab = await openInCourse(page);

@@ -1,6 +1,7 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { test as base } from "./course.ts";
+import type { Locator } from "@playwright/test";
+import { Cell, expect, test as base } from "./course.ts";
 
 /** Another site, which embeds parts of the course. The course is at `localhost`, so browsers treat this one as a stranger. */
 export type OtherSite = {
@@ -37,4 +38,19 @@ export function blockStorageInFrames(): void {
   for (const name of ["localStorage", "sessionStorage", "indexedDB", "caches", "BroadcastChannel"])
     Object.defineProperty(window, name, { get });
   for (const name of ["serviceWorker", "storage", "locks"]) Object.defineProperty(navigator, name, { get });
+}
+
+/**
+ * Uses the keyboard. After a change, the outer page resizes the frame and may scroll. Playwright sees only movements inside
+ * the frame, so a click could miss.
+ */
+export async function pressInFrame(control: Locator): Promise<void> {
+  await expect(control).toBeEnabled();
+  await control.press("Enter");
+}
+
+export class FramedCell extends Cell {
+  override activate(control: Locator): Promise<void> {
+    return pressInFrame(control);
+  }
 }

@@ -26,10 +26,6 @@ export async function openInNotebook(session: Session, cell: string | null): Pro
   location.assign(pageAddress(`notebook/${savedHash(id)}`));
 }
 
-/** A share link to a cell with its dependencies. */
-export const notebookAddress = (session: Session, cell: string): Promise<string> =>
-  linkTo(oneCell(session, cell));
-
 async function linkTo(made: NotebookDocument): Promise<string> {
   const { encodeLink } = await import("@lightcone/lessons/notebook-link");
   return pageAddress(
@@ -37,7 +33,7 @@ async function linkTo(made: NotebookDocument): Promise<string> {
   );
 }
 
-export function oneCell({ lesson, store }: Session, cell: string): NotebookDocument {
+function oneCell({ lesson, store }: Session, cell: string): NotebookDocument {
   const state = store.get();
   const chain = chainFor(notebook, sourcesSeenBy(lesson.cells, state, cell), cell).cells;
   const sources = new Map(chain.map(({ id, source }) => [id, source]));

@@ -115,7 +115,7 @@ function Parts(props: PartsProps) {
     <div className="lc-own-notebook" ref={root} tabIndex={-1}>
       <Toolbar
         structure={structure}
-        status={saved.id === null ? "" : trouble === null ? "saved in this browser" : "not saved"}
+        status={saved.id !== null && trouble === null ? "saved" : "not saved"}
         onShare={() => setSharing(null)}
         onExport={(format) => void save(format)}
         onImport={() => picker.current!.click()}

@@ -13,7 +13,7 @@ export type NotebookNoticesProps = {
   readonly onSaveFile: () => void;
 };
 
-/** What the reader must know about the open notebook. */
+/** What the reader must know about the open notebook. Saving moves nothing here, because a click on Run also saves. */
 export function NotebookNotices({
   autosave,
   saved,
@@ -37,7 +37,15 @@ export function NotebookNotices({
       )}
       {draft.content().isFromLink && (
         <p className="lc-notice">
-          {strangerWarning} {saved.id === null && button("Keep a copy", autosave.keep)}
+          {strangerWarning}{" "}
+          <button
+            type="button"
+            className="lc-button"
+            aria-disabled={saved.id !== null}
+            onClick={saved.id === null ? autosave.keep : undefined}
+          >
+            Keep a copy
+          </button>
         </p>
       )}
       {leftOut.length > 0 && (
@@ -56,7 +64,7 @@ export function NotebookNotices({
           {button("Keep it as a separate notebook", () => void autosave.separate())}
         </p>
       )}
-      {saved.id !== null && deletesUnusedStorage(navigator) && (
+      {deletesUnusedStorage(navigator) && (
         <p className="lc-notice">
           This browser can delete your notebooks if you don’t use this site for seven days.{" "}
           {button("Save as a file", onSaveFile)}

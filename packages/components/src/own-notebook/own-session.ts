@@ -95,11 +95,7 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Ses
     store,
     savedWork: {
       type: (cell, source) => change(withSource(cell, source)),
-      choose(cell, { source }) {
-        const blocks = draft.blocks().map(withSource(cell, source));
-        const at = blocks.findIndex((block) => block !== null);
-        if (at >= 0) draft.splice(at, 1, [blocks[at]!]);
-      },
+      choose: (cell, { source }) => change(withSource(cell, source)),
       save,
       everything,
       // A notebook has no exercises, no questions and no versions of single cells.

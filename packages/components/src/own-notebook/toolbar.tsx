@@ -25,7 +25,6 @@ const formats: Readonly<Record<ExportFormat, string>> = {
 
 /** The name of the notebook, and the actions on all of it. */
 export function Toolbar({ structure, status, onShare, onExport, onImport }: ToolbarProps) {
-  const { session } = useNotebook();
   const { draft, now } = useWorkbench();
   return (
     <header className="lc-notebook-head">
@@ -63,13 +62,7 @@ export function Toolbar({ structure, status, onShare, onExport, onImport }: Tool
           </button>
         ))}
         <RunAll />
-        <button
-          type="button"
-          className="lc-button"
-          aria-haspopup="dialog"
-          onClick={onShare}
-          onFocus={session.savedWork.save}
-        >
+        <button type="button" className="lc-button" aria-haspopup="dialog" onClick={onShare}>
           Share
         </button>
         <span className="lc-standing">{status}</span>
