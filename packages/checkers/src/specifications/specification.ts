@@ -68,8 +68,6 @@ export type Outcome<State> = { readonly state: State; readonly result?: Value };
 export type Access = { readonly reads?: Value; readonly writes?: Value };
 
 /** Any specification. Checkers pass it only its own states and the operations of the history. */
-
-/** A specification with any types of states and operations. */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the types of a learner's own state and operations
 export type AnySpecification = Specification<any, any>;
 
