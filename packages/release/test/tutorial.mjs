@@ -64,10 +64,15 @@ async function workInBoth(page) {
   await choose("Basics");
   await beginCourse(page);
   await moveSlider(page);
-  for (const [title, value] of Object.entries({ Advanced: "60", Basics: "30" })) {
-    await choose("All courses");
-    await choose(title);
-    await beginCourse(page);
-    await expect(page.getByRole("slider", { name: "patience" })).toHaveValue(value, { timeout: 180_000 });
-  }
+  const slider = page.getByRole("slider", { name: "patience" });
+  await choose("All courses");
+  await choose("Advanced");
+  await beginCourse(page);
+  await expect(slider).toHaveValue("60");
+  await choose("All courses");
+  await choose("Basics");
+  // The saved value runs the cell by itself. A click on Run could come while the button says Stop.
+  await page.locator("#contents a").first().click();
+  await page.locator("#cell-conversation [data-standing]", { hasText: "up to date" }).waitFor();
+  await expect(slider).toHaveValue("30");
 }
