@@ -88,8 +88,11 @@ test("a theme and a component work, follow saves, and a failure leaves the lesso
 
 test("no page of another course tells of this one", { tag: "@deep" }, async ({ own }) => {
   const parts = (await (await fetch(`${own.url}pages.json`)).json()) as Record<"pages" | "files", string[]>;
-  expect(parts.pages).toEqual(["/", "/lessons/dial/", "/map/", "/licenses/"]);
-  for (const path of [...parts.pages, ...parts.files]) {
+  // The manual of the platform is the same in every course, and it names the platform.
+  const isOwn = (path: string) => !path.startsWith("/docs/");
+  const pages = ["/", "/lessons/dial/", "/map/", "/notebook/", "/licenses/", "/embed/notebook/"];
+  expect(parts.pages.filter((path) => isOwn(path) && !path.startsWith("/embed/dial/"))).toEqual(pages);
+  for (const path of [...parts.pages, ...parts.files].filter(isOwn)) {
     const response = await fetch(new URL(path, own.url));
     expect(response.status, path).toBe(200);
     if (path === "/licenses.txt") continue; // the license of the program names its authors
