@@ -83,12 +83,15 @@ describe("two tabs", () => {
     const reader = await newReader();
     const [one, two] = [await openLesson(reader), await openLesson(reader)];
     for (const { page, cell } of [one, two]) {
+      await page.clock.install();
       await cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 3; ");
-      await page.clock.install(); // the test decides when a pause in typing ends
     }
+    // The test decides when a pause in typing ends. Otherwise a slow second tab would take over the first one's edit.
+    for (const { page } of [one, two]) await page.clock.pauseAt(Date.now() + 600_000);
     await one.cell("quorum").write("const nodes = 7;\nconst crashed = 1;\nconst quorum = 3;");
     await two.cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 4;");
     for (const { page } of [one, two]) await page.clock.runFor(1_000);
+    for (const { page } of [one, two]) await page.clock.resume();
     for (const { cell } of [one, two])
       await expect.poll(() => cell("quorum").root.textContent()).toContain("at the same time");
     await one.cell("quorum").button("Compare and merge").click();
