@@ -4,7 +4,7 @@
 // Without Nx's project graph, the boundary rule allows every import and only prints a warning. This command then fails.
 import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -13,12 +13,15 @@ const root = fileURLToPath(new URL("../../..", import.meta.url));
 const eslint = join(dirname(createRequire(import.meta.url).resolve("eslint/package.json")), "bin/eslint.js");
 const rules = fileURLToPath(new URL("../eslint.mjs", import.meta.url));
 
-const args = ["--max-warnings=0", "--config", rules, ...cacheOptions(), ...process.argv.slice(2), "."];
+const cache = cacheFile();
+const caching = ["--cache", "--cache-strategy", "content", "--cache-location", cache];
+const args = ["--max-warnings=0", "--config", rules, ...caching, ...process.argv.slice(2), "."];
 const run = spawnSync(process.execPath, [eslint, ...args], { encoding: "utf8" });
 process.stdout.write(run.stdout);
 process.stderr.write(run.stderr);
 
 if (/No cached ProjectGraph/i.test(run.stdout + run.stderr)) {
+  rmSync(cache, { force: true }); // the next run would skip the files that were not checked
   console.error(
     "The import directions were not checked: Nx has no project graph yet.\n" +
       "Run the lint through Nx, which creates it: npx nx run-many -t lint",
@@ -27,8 +30,8 @@ if (/No cached ProjectGraph/i.test(run.stdout + run.stderr)) {
 }
 process.exit(run.status ?? 1);
 
-/** Options for ESLint's cache. Its file name depends on everything besides a file's text that affects the result. */
-function cacheOptions() {
+/** ESLint's cache. Its file name depends on everything besides a file's text that affects the result. */
+function cacheFile() {
   const listed = [
     "-c",
     "safe.directory=*",
@@ -40,6 +43,5 @@ function cacheOptions() {
   const hash = createHash("sha256").update(process.cwd());
   for (const path of execFileSync("git", listed, { cwd: root, encoding: "utf8" }).split("\n"))
     if (path !== "" && existsSync(join(root, path))) hash.update(path).update(readFileSync(join(root, path)));
-  const file = join(root, "node_modules/.cache/lightcone/lint", hash.digest("hex").slice(0, 16));
-  return ["--cache", "--cache-strategy", "content", "--cache-location", file];
+  return join(root, "node_modules/.cache/lightcone/lint", hash.digest("hex").slice(0, 16));
 }

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { mkdir, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test, withoutServiceWorkers } from "../course.ts";
@@ -83,9 +83,9 @@ async function expectToPassCheck(lesson: Buffer, folder: string): Promise<void> 
   const part = { title: "Rings", summary: "One ring.", lessons: [{ slug: "ring", path: "ring/lesson.mdx" }] };
   const contents = { title: "Course", description: "A course with one notebook.", parts: [part] };
   await writeFile(join(folder, "content/course.json"), JSON.stringify(contents));
-  await writeFile(
+  await copyFile(
+    new URL("../../course/content/library.ts", import.meta.url),
     join(folder, "content/library.ts"),
-    'export { library } from "@lightcone/content/library";\n',
   );
   const command = fileURLToPath(new URL("../../../../packages/authoring/bin/course.mjs", import.meta.url));
   for (const action of ["record", "check"]) {
