@@ -21,15 +21,18 @@ export type Subject<State, Seen> = {
   effort(): Exploration<Seen>["effort"];
 };
 
+/** An exploration whose options have been checked. */
+export type Task<State, Seen> = {
+  readonly subject: Subject<State, Seen>;
+  readonly method: SearchMethod;
+  readonly watch: Watch;
+};
+
 /** Memory per state and its steps in the graph that liveness checking needs. */
 const bytesPerState = 1_000;
 
 /** Searches the states, then checks the liveness properties, if there are any, on the whole graph. */
-export function exploreSpace<State, Seen>(
-  subject: Subject<State, Seen>,
-  method: SearchMethod,
-  watch: Watch,
-): Exploration<Seen> {
+export function exploreSpace<State, Seen>({ subject, method, watch }: Task<State, Seen>): Exploration<Seen> {
   const { space, bounds, notes } = subject;
   const { found, ending } = search(space, subject.sometimes, method, watch);
   if (found.generated === 0)

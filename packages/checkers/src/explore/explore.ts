@@ -1,10 +1,11 @@
 import type { Meter, NodeView, Protocol } from "@lightcone/simulation";
 import type { AnyProtocol, Tagged } from "@lightcone/simulation/parts";
 import type { Exploration } from "./exploration.ts";
+import { exploreSpace } from "./explore-space.ts";
 import { withExplored } from "./explored.ts";
-import { exploreProtocol } from "./protocol/explore-protocol.ts";
+import { protocolTask } from "./protocol/explore-protocol.ts";
 import type { ExploreOptions } from "./protocol/plan/options.ts";
-import { exploreSystem, type ExploreSystemOptions } from "./transition-system/explore-system.ts";
+import { systemTask, type ExploreSystemOptions } from "./transition-system/explore-system.ts";
 import type { TransitionSystem } from "./transition-system/transition-system.ts";
 
 /**
@@ -41,8 +42,13 @@ export function explore<State, Message extends Tagged, Timer extends string>(
 ): Exploration<readonly NodeView<State>[]>;
 export function explore(subject: object, options: object = {}, meter: Meter | null = null): unknown {
   if ("next" in subject || "initial" in subject)
-    return withExplored(exploreSystem(subject as TransitionSystem<unknown>, options, meter), subject);
+    return withExplored(
+      exploreSpace(systemTask(subject as TransitionSystem<unknown>, options, meter)),
+      subject,
+    );
   const { history } = options as ExploreOptions<never>;
-  const exploration = exploreProtocol(subject as AnyProtocol, options as ExploreOptions<never>, meter);
+  const exploration = exploreSpace(
+    protocolTask(subject as AnyProtocol, options as ExploreOptions<never>, meter),
+  );
   return withExplored(exploration, { ...subject, history });
 }

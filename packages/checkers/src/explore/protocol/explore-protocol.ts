@@ -1,7 +1,6 @@
 import type { Meter, NodeView } from "@lightcone/simulation";
 import { type AnyProtocol, truth } from "@lightcone/simulation/parts";
-import type { Exploration } from "../exploration.ts";
-import { exploreSpace } from "../explore-space.ts";
+import type { Task } from "../explore-space.ts";
 import type { LivenessProperty } from "../liveness/liveness.ts";
 import { tell } from "./counterexample/counterexample.ts";
 import { boundsInWords, notesOf } from "./plan/in-words.ts";
@@ -11,15 +10,15 @@ import { readPlan } from "./plan/read-plan.ts";
 import { ProtocolSpace } from "./protocol-space.ts";
 import type { World } from "./worlds/world.ts";
 
-export function exploreProtocol(
+export function protocolTask(
   protocol: AnyProtocol,
   options: ExploreOptions<never>,
   meter: Meter | null,
-): Exploration<readonly NodeView<never>[]> {
+): Task<World, readonly NodeView<never>[]> {
   const { plan, method, watch } = readPlan(protocol, options, meter);
   const space = new ProtocolSpace(plan);
-  return exploreSpace(
-    {
+  return {
+    subject: {
       space,
       sometimes: Object.keys(protocol.sometimes ?? {}),
       livenessProperties: livenessPropertiesOf(plan, space),
@@ -31,7 +30,7 @@ export function exploreProtocol(
     },
     method,
     watch,
-  );
+  };
 }
 
 const livenessPropertiesOf = (

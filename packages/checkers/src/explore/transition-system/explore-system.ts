@@ -1,7 +1,7 @@
 import { type Meter } from "@lightcone/simulation";
 import { refuseUnknownKeys } from "@lightcone/simulation/parts";
-import type { Counterexample, Exploration } from "../exploration.ts";
-import { exploreSpace } from "../explore-space.ts";
+import type { Counterexample } from "../exploration.ts";
+import type { Task } from "../explore-space.ts";
 import type { LivenessProperty } from "../liveness/liveness.ts";
 import { type Conditions, readConditions, readSearchOptions, type SearchOptions } from "../options.ts";
 import { SystemSpace } from "./system-space.ts";
@@ -14,18 +14,18 @@ export type ExploreSystemOptions<State> = SearchOptions & {
   readonly bounds?: { readonly within?: Conditions<[state: State]> };
 };
 
-export function exploreSystem<State>(
+export function systemTask<State>(
   system: TransitionSystem<State>,
   options: ExploreSystemOptions<State>,
   meter: Meter | null,
-): Exploration<State> {
+): Task<State, State> {
   checkSystem(system);
   const { method, watch } = readSearchOptions(options, ["bounds"], meter);
   refuseUnknownKeys(options.bounds ?? {}, ["within"], "explore({ bounds })");
   const within = readConditions(options.bounds?.within, "bounds.within");
   const space = new SystemSpace(system, within?.holds ?? null, method.strategy);
-  return exploreSpace(
-    {
+  return {
+    subject: {
       space,
       sometimes: Object.keys(system.sometimes ?? {}),
       livenessProperties: livenessPropertiesOf(system),
@@ -37,7 +37,7 @@ export function exploreSystem<State>(
     },
     method,
     watch,
-  );
+  };
 }
 
 const livenessPropertiesOf = <State>({
