@@ -1,6 +1,6 @@
 /**
  * Compares exploration with the simplest search that one could write (objects in a queue, JSON as the key), in
- * generated states per second. The simple search of Raft stops early, because its rate does not improve later.
+ * generated states per second. The simple search stops early, because its rate does not improve later.
  */
 import { race } from "@lightcone/config/bench";
 import { asynchronous, systemModel } from "@lightcone/simulation";
@@ -10,7 +10,7 @@ import { type Exploration, explore, type TransitionSystem } from "../src/index.t
 import { naiveRaft } from "./naive-raft.ts";
 
 /** Breadth-first search with JSON as the key. Returns the number of generated states. */
-function naive<State>({ initial, next }: TransitionSystem<State>, limit = Infinity): number {
+function naive<State>({ initial, next }: TransitionSystem<State>, limit: number): number {
   const seen = new Set(initial.map((state) => JSON.stringify(state)));
   const queue = [...initial];
   let generated = queue.length;
@@ -41,30 +41,21 @@ const raft = (terms: number, states: number) =>
 console.log("The Raft election sketch, 3 nodes, up to term 2");
 race(
   {
-    baseline: () => naive(naiveRaft(2), 50_000),
+    baseline: () => naive(naiveRaft(2), 10_000),
     explore: () => report("Raft up to term 2", raft(2, 5_000_000)),
   },
-  { rounds: 5 },
+  { rounds: 3 },
 );
 
-console.log("\nTwo-phase commit with 7 resource managers, states as objects");
-const seven = twoPhaseCommit(7);
+console.log("\nTwo-phase commit with 6 resource managers");
+const [objects, packed] = [twoPhaseCommit(6), packedTwoPhaseCommit(6)];
 race(
   {
-    baseline: () => naive(seven),
-    explore: () => report("two-phase commit, objects", explore(seven)),
+    baseline: () => naive(objects, 20_000),
+    "plain objects": () => report("two-phase commit, plain objects", explore(objects)),
+    "packed states": () => report("two-phase commit, packed states", explore(packed)),
   },
-  { rounds: 5 },
-);
-
-console.log("\nThe same, states as three integers");
-const sevenPacked = packedTwoPhaseCommit(7);
-race(
-  {
-    baseline: () => naive(sevenPacked),
-    explore: () => report("two-phase commit, codes", explore(sevenPacked)),
-  },
-  { rounds: 5 },
+  { rounds: 3 },
 );
 
 console.log("\nTen million states");

@@ -26,6 +26,18 @@ export class IdentitySet {
     this.foreseen = words; // stored so that no compiler removes the reads
   }
 
+  has(low: number, high: number): boolean {
+    if ((low | high) === 0) high = 1;
+    const { slots } = this;
+    const mask = slots.length - 2;
+    for (let slot = (low << 1) & mask; ; slot = (slot + 2) & mask) {
+      const there = slots[slot]!;
+      const next = slots[slot + 1]!;
+      if (there === low && next === high) return true;
+      if ((there | next) === 0) return false;
+    }
+  }
+
   /** Adds an identity. Returns false if it was already there. */
   add(low: number, high: number): boolean {
     if ((low | high) === 0) high = 1; // an empty slot is two zeros

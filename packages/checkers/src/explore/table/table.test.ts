@@ -17,6 +17,7 @@ describe("tables of the explorer", () => {
         const theirs = new Set<string>();
         for (const [low, high] of pairs) {
           const key = `${low | high ? `${low} ${high}` : "0 1"}`; // the one pair that the set confuses with another
+          expect(ours.has(low, high)).toBe(theirs.has(key));
           expect(ours.add(low, high)).toBe(!theirs.has(key));
           theirs.add(key);
         }
