@@ -1,21 +1,27 @@
 import { canonicalText } from "@lightcone/simulation/parts";
-import type { RandomWords } from "./random-words.ts";
+import { hashOfText } from "./text-hash.ts";
 
 /**
- * Gives equal values the same small number, and each number two random words. The identity of a whole is the sum of the
- * words of its parts (Zobrist, "A new hashing method with application for game playing", 1970), so replacing a part
- * adds a constant.
+ * Gives equal values the same small number and two words. The identity of a whole is the sum of the words of its parts
+ * (Zobrist, "A new hashing method with application for game playing", 1970), so replacing a part adds a constant.
+ * Numbers depend on the order of discovery. Words are a hash of the content, so all searches agree on them.
  */
 export class Interner<Value> {
   readonly values: Value[] = [];
   low = new Int32Array(64);
   high = new Int32Array(64);
   private readonly numbers = new Map<string, number>();
-  private readonly words: RandomWords;
+  private readonly kind: string;
+  private readonly contentOf: ((value: Value) => string) | null;
   private textLength = 0;
 
-  constructor(words: RandomWords) {
-    this.words = words;
+  /**
+   * `kind` gives equal values of different interners different words. Values that contain the numbers of another
+   * interner need `contentOf`, which describes a value without them.
+   */
+  constructor(kind: string, contentOf: ((value: Value) => string) | null = null) {
+    this.kind = kind;
+    this.contentOf = contentOf;
   }
 
   /** An estimate: the text, the value, and the overhead of a map entry. */
@@ -34,8 +40,7 @@ export class Interner<Value> {
       this.low = grown(this.low);
       this.high = grown(this.high);
     }
-    this.low[number] = this.words.next();
-    this.high[number] = this.words.next();
+    [this.low[number], this.high[number]] = hashOfText(`${this.kind} ${this.contentOf?.(value) ?? text}`);
     return number;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A stream of random 32-bit words that is the same in every engine. Each part of a state gets two of them. Marsaglia's
- * xorshift with four words (Journal of Statistical Software 8(14), 2003, §4).
+ * A stream of random 32-bit words that is the same in every engine. Marsaglia's xorshift with four words
+ * (Journal of Statistical Software 8(14), 2003, §4).
  */
 export class RandomWords {
   private a: number;

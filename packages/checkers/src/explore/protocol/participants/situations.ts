@@ -1,6 +1,5 @@
 import { type NodeView } from "@lightcone/simulation";
 import { Interner } from "../../table/interner.ts";
-import type { RandomWords } from "../../table/random-words.ts";
 import type { Participant } from "../plan/membership.ts";
 import { withoutRepeats } from "./disk.ts";
 import { afterTick, isDue, type Local } from "./local.ts";
@@ -17,12 +16,11 @@ export type Situation = {
 
 /** Numbers the situations of all participants. Situations of one participant with the same future share a number. */
 export class Situations {
-  private readonly interner: Interner<Situation>;
+  private readonly interner = new Interner<Situation>("situation");
   private readonly ticked = new Map<number, number>();
   private readonly areSymmetric: boolean;
 
-  constructor(words: RandomWords, areSymmetric: boolean) {
-    this.interner = new Interner(words);
+  constructor(areSymmetric: boolean) {
     this.areSymmetric = areSymmetric;
   }
 

@@ -1,6 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
 import { absent, PairTable } from "../../table/pair-table.ts";
-import { RandomWords } from "../../table/random-words.ts";
 import { Behavior, type Branch } from "../participants/behavior.ts";
 import type { Local } from "../participants/local.ts";
 import { Situations } from "../participants/situations.ts";
@@ -25,7 +24,6 @@ const noGroup = -1;
  * occurs in a situation, so millions of steps need only a few hundred calls.
  */
 export class TransitionCache {
-  readonly words = new RandomWords();
   readonly behavior: Behavior;
   readonly situations: Situations;
   readonly messages: Messages;
@@ -39,8 +37,8 @@ export class TransitionCache {
   constructor(plan: Plan) {
     this.plan = plan;
     this.behavior = new Behavior(plan);
-    this.situations = new Situations(this.words, plan.symmetry !== null);
-    this.messages = new Messages(this.words, plan.network);
+    this.situations = new Situations(plan.symmetry !== null);
+    this.messages = new Messages(plan.network);
     this.builder = new TransitionBuilder(plan, this.situations, this.messages);
   }
 

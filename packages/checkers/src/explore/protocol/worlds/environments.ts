@@ -20,7 +20,7 @@ export type Environment = {
 
 /** All environments by number, with cached answers to what is possible in each and what follows it. */
 export class Environments {
-  readonly interner: Interner<Environment>;
+  readonly interner = new Interner<Environment>("environment");
   readonly initial: number;
   /** Whether the options need an environment at all. */
   readonly areNeeded: boolean;
@@ -33,7 +33,6 @@ export class Environments {
   constructor(plan: Plan, cache: TransitionCache) {
     this.plan = plan;
     this.cache = cache;
-    this.interner = new Interner(cache.words);
     const { participants } = plan.membership;
     this.relevant = participants.some(({ role }) => role === "byzantine")
       ? null // handlers can repeat any signature, so all of them count

@@ -2,7 +2,6 @@ import type { HistoryEvent, Value } from "@lightcone/simulation";
 import { truth } from "@lightcone/simulation/parts";
 import { Interner } from "../../table/interner.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
-import type { RandomWords } from "../../table/random-words.ts";
 import type { ClientEvent } from "../participants/apply-effects.ts";
 
 /** Properties of what clients have seen so far, by name. The name is a sentence. */
@@ -16,13 +15,12 @@ export type History = readonly ClientEvent[];
  * responses, can be swapped without changing what a history proves, so such histories count as one.
  */
 export class Histories {
-  readonly all: Interner<History>;
+  readonly all = new Interner<History>("history");
   private readonly properties: readonly (readonly [string, HistoryProperties[string]])[];
   private readonly afterTransitions = new PairTable();
   private readonly verdicts: (string | null)[] = [];
 
-  constructor(properties: HistoryProperties | null, words: RandomWords) {
-    this.all = new Interner(words);
+  constructor(properties: HistoryProperties | null) {
     this.properties = Object.entries(properties ?? {});
   }
 

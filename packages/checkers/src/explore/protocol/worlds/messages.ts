@@ -1,7 +1,6 @@
 import { canonicalText } from "@lightcone/simulation/parts";
 import { grown, Interner } from "../../table/interner.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
-import type { RandomWords } from "../../table/random-words.ts";
 import type { NetworkRules } from "../plan/network-rules.ts";
 
 /** A message with its sender and receiver, by place. */
@@ -21,8 +20,8 @@ export const isCopy = (tag: number): boolean => (tag & 1) === 1;
 
 /** All envelopes and items by number, and the rules by which items change. */
 export class Messages {
-  readonly envelopes: Interner<Envelope>;
-  readonly items: Interner<Item>;
+  readonly envelopes = new Interner<Envelope>("envelope");
+  readonly items = new Interner<Item>("item", (item) => this.contentOf(item));
   /** By item: the receiver, the first envelope, and the tag of that envelope. */
   to = new Int32Array(64);
   first = new Int32Array(64);
@@ -31,9 +30,7 @@ export class Messages {
   private readonly single = new PairTable();
   private readonly rest = new Map<number, number>();
 
-  constructor(words: RandomWords, rules: NetworkRules) {
-    this.envelopes = new Interner(words);
-    this.items = new Interner(words);
+  constructor(rules: NetworkRules) {
     this.rules = rules;
   }
 
@@ -93,6 +90,12 @@ export class Messages {
   shareLink(a: number, b: number): boolean {
     const [one, other] = [a, b].map((item) => this.envelopes.values[this.first[item]!]!);
     return one!.from === other!.from && one!.to === other!.to;
+  }
+
+  /** Describes an item by the words of its envelopes, because their numbers depend on the order of discovery. */
+  private contentOf({ envelopes, tags }: Item): string {
+    const { low, high } = this.envelopes;
+    return envelopes.map((envelope, i) => `${low[envelope]} ${high[envelope]} ${tags[i]}`).join();
   }
 
   private number(item: Item): number {

@@ -2,7 +2,6 @@ import { type EventView, type Monitor, type NodeView } from "@lightcone/simulati
 import { seal, truth } from "@lightcone/simulation/parts";
 import { Interner } from "../../table/interner.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
-import type { RandomWords } from "../../table/random-words.ts";
 import type { Plan } from "../plan/plan.ts";
 
 /**
@@ -10,14 +9,13 @@ import type { Plan } from "../plan/plan.ts";
  * memories of all monitors together are one value with one number.
  */
 export class Monitors {
-  readonly memories: Interner<readonly unknown[]>;
+  readonly memories = new Interner<readonly unknown[]>("memories");
   private readonly monitors: readonly (readonly [string, Monitor<never, unknown>])[];
   private readonly verdicts: (readonly [string | null, ...unknown[]])[] = [];
   private readonly keys = new PairTable();
   private readonly steps = new PairTable();
 
-  constructor(plan: Plan, words: RandomWords) {
-    this.memories = new Interner(words);
+  constructor(plan: Plan) {
     this.monitors = Object.entries((plan.protocol.monitors ?? {}) as Record<string, Monitor<never, unknown>>);
   }
 

@@ -10,7 +10,7 @@ import { put, take, type World } from "./world.ts";
 
 const nowhere = -1;
 
-/** The parts that worlds consist of, each with a number and two random words. */
+/** The parts that worlds consist of, each with a number and two words. */
 export class Universe {
   readonly plan: Plan;
   readonly cache: TransitionCache;
@@ -19,7 +19,7 @@ export class Universe {
   readonly histories: Histories;
   readonly evaluations: Evaluations;
   /** The turns of lock-step rounds. */
-  readonly turns: Interner<number>;
+  readonly turns = new Interner<number>("turn");
   readonly participantCount: number;
   /** The slots after those of the participants; `nowhere` if the options do not need one. */
   readonly environmentSlot: number;
@@ -36,10 +36,9 @@ export class Universe {
     this.plan = plan;
     this.cache = new TransitionCache(plan);
     this.environments = new Environments(plan, this.cache);
-    this.monitors = new Monitors(plan, this.cache.words);
-    this.histories = new Histories(plan.history, this.cache.words);
+    this.monitors = new Monitors(plan);
+    this.histories = new Histories(plan.history);
     this.evaluations = new Evaluations(plan, this.cache.situations);
-    this.turns = new Interner(this.cache.words);
     this.participantCount = plan.membership.participants.length;
     let slots = this.participantCount;
     this.environmentSlot = this.environments.areNeeded ? slots++ : nowhere;
