@@ -19,12 +19,13 @@ export type Divide = <Result>(work: {
   merge(a: Result, b: Result): Result;
   write(result: Result): string;
   read(text: string): Result;
+  join?(member: number, size: number): checkers.Explorer;
 }) => Result;
 
 /** The exports of a module that replace its own, because they use the meter. */
 export function bindToMeter(door: string, module: Module, meter: Meter, divide: Divide): Module {
   if (door === "@lightcone/simulation") return meteredSimulation(module as Simulation, meter, divide);
-  if (door === "@lightcone/checkers") return meteredCheckers(module as Checkers, meter);
+  if (door === "@lightcone/checkers") return meteredCheckers(module as Checkers, meter, divide);
   if (door === "@lightcone/checkers/impossibility") return meteredMachines(module as Machines, meter);
   if (door === "@lightcone/checkers/judge") return meteredJudge(module as Judge, meter, divide);
   if (door === "@lightcone/checkers/transactions") return meteredTransactions(module as Transactions, meter);
@@ -57,11 +58,39 @@ const meteredSimulation = (
   },
 });
 
-const meteredCheckers = (
-  { explore, checkLinearizability, classify, shrink, bySweep, byExploration }: Checkers,
+/**
+ * An exploration that a team of workers may do. Its result and its events must not depend on the number of workers. So
+ * it reports no memory and no effort, it spends exactly its generated states, and one worker repeats a search that
+ * reached a limit.
+ */
+function exploreInParallel(
+  shareExploration: Checkers["shareExploration"],
+  [subject, options]: readonly [subject: object, options: object],
   meter: Meter,
+  divide: Divide,
+): checkers.Exploration<unknown> {
+  const shared = shareExploration(subject, options, meter, { repeatsAtLimits: true });
+  const exploration = divide({
+    count: 1,
+    compute: shared.alone,
+    join: shared.join,
+    merge: (whole) => whole,
+    write: JSON.stringify,
+    read: shared.conclude,
+  });
+  return Object.assign(exploration, { bytes: 0, effort: null });
+}
+
+const meteredCheckers = (
+  { explore, shareExploration, checkLinearizability, classify, shrink, bySweep, byExploration }: Checkers,
+  meter: Meter,
+  divide: Divide,
 ): Partial<Checkers> => ({
-  explore: ((subject: never, options: never) => explore(subject, options, meter)) as typeof explore,
+  explore: ((subject: never, options?: checkers.SearchOptions) =>
+    options?.parallel === true
+      ? exploreInParallel(shareExploration, [subject, options], meter, divide)
+      : explore(subject, options as never, meter)) as typeof explore,
+  shareExploration: (subject, options, _, sharing) => shareExploration(subject, options, meter, sharing),
   checkLinearizability: (specification, history, options) =>
     checkLinearizability(specification, history, options, meter),
   classify: (history, options) => classify(history, options, meter),

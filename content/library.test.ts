@@ -1,6 +1,13 @@
 // The exports of each package entry are in its index.ts. The modules behind it have their own tests.
 // @reads packages/protocols/src*index.ts packages/protocols/src/ping packages/protocols/evidence/ping
-import { attemptChain, executeChain, type Library } from "@lightcone/runtime";
+import {
+  attemptChain,
+  executeChain,
+  executeDivided,
+  type Library,
+  type Reached,
+  reachWork,
+} from "@lightcone/runtime";
 import { beforeAll, describe, expect, it } from "vitest";
 import { library, names } from "./library.ts";
 
@@ -101,4 +108,40 @@ it("a sweep without a callback for progress can be divided among workers", () =>
   const host = { library: library as Library, realm: globalThis };
   const { pending } = attemptChain({ chain: [{ id: "cell", source }], seed: 1, budget: 1e6 }, host, [], 500);
   expect(pending).toMatchObject({ count: 50 });
+});
+
+describe("a parallel exploration has the same outputs and events with a team as with one worker", () => {
+  const grid = (always: string, limits: string) => `import { explore } from "@lightcone/checkers";
+    explore({
+      initial: [[0, 0, 0, 0]],
+      next: (state) => state.flatMap((n, i) => (n < 11 ? [{ label: "up", state: state.with(i, n + 1) }] : [])),
+      always: { "is low": (state) => ${always} },
+    }, { parallel: true, limits: ${limits} })`;
+
+  it.each([
+    ["a complete search", grid("true", "{}"), "done"],
+    ["a violation", grid("state[0] + state[1] < 20", "{}"), "failed"],
+    ["a limit", grid("true", "{ states: 15_000 }"), "failed"],
+  ])("%s", async (_, source, ending) => {
+    const request = { chain: [{ id: "cell", source }], seed: 1, budget: 1e6 };
+    const host = { library: library as Library, realm: globalThis };
+    const members: Reached[] = [];
+    const endings = new Set<string>();
+    const hire = (answers) => {
+      const member = reachWork(request, host, answers)!;
+      members.unshift(member);
+      const play = async (round) => {
+        const reply = member.play(round);
+        if ("kind" in reply) endings.add(reply.kind);
+        return reply;
+      };
+      return { play, compute: () => Promise.reject(new Error("It has no parts.")), dismiss() {} };
+    };
+    const attempt = async (answers) => attemptChain(request, host, answers, 500);
+    const result = await executeDivided({ size: 2, attempt, hire }, request);
+    for (const member of members) member.leave();
+    expect([...endings]).toEqual([ending]);
+    expect(result.error).toBeNull();
+    expect(result).toEqual(executeChain(request, host));
+  });
 });

@@ -7,4 +7,6 @@ export { findCourse, findRoot } from "./course-files.mjs";
 export { loadCourse, loadLesson, type Loaded } from "./load.ts";
 export { formatProblem, type Problem } from "./problem.ts";
 export { createTypeCheck, type TypeCheck } from "./type-check.ts";
+export { exploreOverCores, type ExploreOverCores } from "./execute/explore-over-cores.ts";
+export type { ExplorationExport } from "./execute/load-exploration.ts";
 export { sweepOverCores, type OverCores, type SweepExport } from "./execute/sweep-over-cores.ts";

@@ -64,6 +64,12 @@ export { mutantTable } from "./mutants/mutant-table.ts";
 export { type Counterexample, type Exploration, type Strategy } from "./explore/exploration.ts";
 export { explore } from "./explore/explore.ts";
 export { type SearchOptions } from "./explore/options.ts";
+export {
+  type Explorer,
+  type SharedExploration,
+  shareExploration,
+  type Sharing,
+} from "./explore/parallel/share-exploration.ts";
 export { type Alphabet } from "./explore/protocol/plan/membership.ts";
 export { type NodeSymmetry, type Rename } from "./explore/protocol/plan/node-symmetry.ts";
 export { type Bounds, type ExploreOptions } from "./explore/protocol/plan/options.ts";

@@ -54,6 +54,7 @@ export const inside = {
   recorder: "packages/authoring/src/dev/recorder.ts",
   thread: "packages/authoring/src/execute/thread.ts",
   "history-thread": "packages/authoring/src/histories/history-thread.ts",
+  "explorer-thread": "packages/authoring/src/execute/explorer-thread.ts",
   parts: "packages/authoring/src/execute/parts.ts",
   "answer-process": "packages/authoring/src/contained/answer-process.mjs",
   "answer-realm": "packages/authoring/src/contained/answer-realm.mjs",

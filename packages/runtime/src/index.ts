@@ -3,7 +3,7 @@ export type * from "./library.ts";
 export { type Attempt, attemptChain } from "./division/attempt-chain.ts";
 export * from "./division/index.ts";
 export { type Reached, reachWork } from "./division/reach-work.ts";
-export type { Answer, Divide, Part, Pending, Work } from "./division/work.ts";
+export type { Answer, Divide, Member, Part, Pending, Round, Work } from "./division/work.ts";
 export { executeChain, type Host } from "./execute-chain.ts";
 export { inspect } from "./inspect/inspect.ts";
 export { prelude, type Prelude } from "./realm/prelude.ts";

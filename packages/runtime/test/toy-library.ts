@@ -5,7 +5,7 @@ import type { Realm } from "../src/realm/realm.ts";
 
 /**
  * A small library for tests: `count` spends events, `picture` makes a value that can be drawn, `fail` throws an error,
- * and `total` is work with independent parts.
+ * and `total` is work with independent parts. `teamTotal` is work for a team.
  */
 class Picture {
   readonly data: unknown;
@@ -30,6 +30,36 @@ export const toyLibrary: Library = {
             return sum;
           },
           merge: (a, b) => a + b,
+          write: String,
+          read: Number,
+        });
+      },
+      /** The same sum as the work of a team. In each round, each member adds one number, which takes 2 events. */
+      teamTotal(count: number, of: (part: number) => number = (part) => part) {
+        return divide<number>({
+          count: 1,
+          compute() {
+            let sum = 0;
+            for (let part = 0; part < count; part += 1) {
+              meter.spend(2);
+              sum += of(part);
+            }
+            return sum;
+          },
+          join(member, size) {
+            let [next, sum] = [0, 0];
+            return (messages) => {
+              for (const message of messages) {
+                meter.spend(2 * message.length);
+                sum += message[0] ?? 0;
+              }
+              if (next >= count) return String(sum);
+              const part = member + next;
+              next += size;
+              return Int32Array.from(part < count ? [of(part)] : []);
+            };
+          },
+          merge: (whole) => whole,
           write: String,
           read: Number,
         });

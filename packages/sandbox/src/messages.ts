@@ -6,12 +6,13 @@ import type {
   Output,
   Part,
   Pending,
+  Round,
   RunRequest,
   Shown,
   WorkProgress,
 } from "@lightcone/runtime";
 import * as z from "zod/mini";
-import { sizeOf } from "./limits.ts";
+import { limits, sizeOf } from "./limits.ts";
 
 // Zod would otherwise test for `eval` to compile validators. The page's policy forbids that and would report the test.
 z.config({ jitless: true });
@@ -64,8 +65,8 @@ export type ToSpare = { readonly type: "expect"; readonly chain: readonly CellSo
 /** From the frame to a resident worker, on its port: another chain to run. */
 export type ToResident = { readonly request: RunRequest };
 
-/** From the frame to a helper, on its port: the parts of the work to compute. */
-export type ToHelper = { readonly from: number; readonly count: number };
+/** From the frame to a helper, on its port: the parts of the work to compute, or a round of its team. */
+export type ToHelper = { readonly from: number; readonly count: number } | Round;
 
 /**
  * From a worker, on its port. `done` ends its run and `pending` its attempt, both after its outputs. `part` is the
@@ -144,6 +145,7 @@ const pending = z.object({
   done: count,
   text: z.string(),
   events: count,
+  isForTeam: z.optional(z.boolean()),
 }) satisfies z.ZodMiniType<Pending>;
 
 const part = z.discriminatedUnion("kind", [
@@ -177,6 +179,13 @@ export const fromFrame = z.discriminatedUnion("type", [
   outputMessage,
   done,
 ]) satisfies z.ZodMiniType<FromFrame>;
+
+/**
+ * Whether a worker has sent a message for the other members of its team: integers within the size limit. The frame passes
+ * them on to the workers of the same run, and never reads them.
+ */
+export const isForTeam = (received: unknown): received is Int32Array =>
+  received instanceof Int32Array && received.buffer.byteLength <= limits.size;
 
 /** Checks data from a port. Returns null unless it is plain data within the limits that matches the schema. */
 export function read<Message>(schema: z.ZodMiniType<Message>, received: unknown): Message | null {

@@ -5,6 +5,7 @@ import {
   type FromFrame,
   type FromWorker,
   fromWorker,
+  isForTeam,
   read,
   type ToHelper,
   type ToWorker,
@@ -56,8 +57,12 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
     send({ type: "progress", events, effort, ...(status !== undefined && { status }) });
   };
 
-  /** Gives a task to a new worker, and passes its messages to `hear`. */
-  const assign = (task: ToWorker, hear: (message: FromWorker) => void): AssignedWorker => {
+  /** Gives a task to a new worker, and passes its messages to `hear`, or to `relay` if they are for its team. */
+  const assign = (
+    task: ToWorker,
+    hear: (message: FromWorker) => void,
+    relay?: (message: Int32Array) => void,
+  ): AssignedWorker => {
     const worker = spawn();
     const { port1: port, port2: theirs } = new MessageChannel();
     let spent = 0;
@@ -68,6 +73,7 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
       afterMessages(() => fail(event.message ?? ""));
     };
     port.onmessage = ({ data }) => {
+      if (relay && isForTeam(data)) return relay(data);
       const message = read(fromWorker, data);
       if (message === null) return fail("it sent an invalid message");
       if (isBroken && message.type !== "output") return; // earlier outputs still count, but a result does not
@@ -110,15 +116,25 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
 
   const hire = (answers: readonly Answer[]): Helper => {
     let answer = (_: Part) => {};
-    const worker = assign({ type: "help", request, answers }, (message) => {
-      if (message.type === "progress") progress(0);
-      else if (message.type === "part") answer(message.part);
-    });
+    let play: ((reply: Int32Array | Part) => void) | null = null;
+    const hear = (message: FromWorker) => {
+      if (message.type === "part") (play ?? answer)(message.part);
+      else if (message.type !== "progress") return;
+      else if (play === null) progress(0);
+      else progress(before + message.events, message.status); // a member counts the events of its whole team
+    };
+    const relay = (message: Int32Array) => (play ? play(message) : fail("it sent an invalid message"));
+    const worker = assign({ type: "help", request, answers }, hear, relay);
     return {
       compute: (from, count) =>
         new Promise((resolve) => {
           answer = resolve;
           worker.post({ from, count });
+        }),
+      play: (round) =>
+        new Promise((resolve) => {
+          play = resolve;
+          worker.post(round);
         }),
       dismiss: () => worker.leave(),
     };

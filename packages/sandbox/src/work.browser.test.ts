@@ -83,6 +83,22 @@ describe("WORK-1 long work is divided", () => {
   });
 });
 
+describe("WORK-6 a team", () => {
+  const team = 'import { team } from "toy";';
+
+  test("exchanges messages in rounds, and its events count once", async () => {
+    const { result } = await run([`${team} team(200) > 1`]);
+    expect(result).toMatchObject({ outputs: [{ text: "true" }], error: null, events: 2_000_000 });
+  });
+
+  test.each([
+    ["a member throws", "(round) => (round === 50 ? null.x : 1)"],
+    ["a message is too large", "(round) => (round === 50 ? 2_000_001 : 1)"],
+  ])("leaves the work to one worker if %s", async (_, words) => {
+    expect(formatResult((await run([`${team} team(200, ${words})`])).result)).toBe("value: 1");
+  });
+});
+
 test("WORK-2 the page receives the results of all parts, which add up to the total", async () => {
   const { result, work } = await run([`${total} total(5); total(60_000)`]);
   expect(formatResult(result)).toBe(`value: ${(60_000 * 59_999) / 2}`);

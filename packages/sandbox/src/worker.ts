@@ -3,9 +3,11 @@ import {
   type Library,
   openStanding,
   reachWork,
+  type Round,
   type RunRequest,
   type Standing,
 } from "@lightcone/runtime";
+import { limits } from "./limits.ts";
 import { removeGlobals } from "./removed-globals.ts";
 import type { FromWorker, ToHelper, ToResident, ToSpare, ToWorker } from "./messages.ts";
 import { outputGate } from "./output-gate.ts";
@@ -23,7 +25,7 @@ export const separateModules = (): Promise<unknown> => import("./worker.ts");
 /** The time between two progress reports, in milliseconds. Each one restarts the page's time limit. */
 const progressMs = 100;
 
-type Post = (message: FromWorker) => void;
+type Post = (message: FromWorker | Int32Array) => void;
 type Task<Type extends ToWorker["type"]> = Extract<ToWorker, { type: Type }>;
 
 /**
@@ -108,13 +110,20 @@ function stay({ request }: ToResident, host: Host, post: Post, port: MessagePort
   run(request);
 }
 
+const failed = { kind: "failed" } as const;
+
 function help({ request, answers }: Task<"help">, host: Host, post: Post, port: MessagePort): void {
   // The original getter, from before any cell runs. A cell that replaced it could reach the port through the event's target.
   const dataOf = Object.getOwnPropertyDescriptor(MessageEvent.prototype, "data")!.get!;
   const { apply } = Reflect;
+  const { isView } = ArrayBuffer;
+  const { hasOwn } = Object;
+  const isRound = (asked: ToHelper): asked is Round => hasOwn(asked, "messages");
   const reached = reachWork(request, host, answers);
   port.onmessage = (event) => {
-    const { from, count } = apply(dataOf, event, []) as ToHelper;
-    post({ type: "part", part: reached?.compute(from, count) ?? { kind: "failed" } });
+    const asked = apply(dataOf, event, []) as ToHelper;
+    const reply = isRound(asked) ? reached?.play(asked) : reached?.compute(asked.from, asked.count);
+    if (!isView(reply)) post({ type: "part", part: reply ?? failed });
+    else post(reply.byteLength <= limits.size ? reply : { type: "part", part: failed });
   };
 }

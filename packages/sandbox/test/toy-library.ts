@@ -39,6 +39,26 @@ export const toyLibrary: Library = {
           write: String,
           read: Number,
         }),
+      /** Takes `rounds` rounds of 10,000 events. Returns the number of members, or 1 if one worker did the work. */
+      team: (rounds: number, words: (round: number) => number = () => 1) =>
+        divide<number>({
+          count: 1,
+          compute() {
+            for (let round = 0; round < rounds; round += 1) meter.spend(10_000);
+            return 1;
+          },
+          join(member) {
+            let round = 0;
+            return (messages) => {
+              if (round === rounds) return String(new Set(messages.map((message) => message[0])).size);
+              meter.spend(10_000, `round ${round}`);
+              return new Int32Array(words(round++)).fill(member);
+            };
+          },
+          merge: (whole) => whole,
+          write: String,
+          read: Number,
+        }),
       workers: (count: number) =>
         divide<readonly number[]>({
           count,

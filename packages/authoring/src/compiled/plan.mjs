@@ -31,6 +31,7 @@ const command = {
   recorder: "src/dev/recorder.ts",
   thread: "src/execute/thread.ts",
   "history-thread": "src/histories/history-thread.ts",
+  "explorer-thread": "src/execute/explorer-thread.ts",
   parts: "src/execute/parts.ts",
   "answer-process": "src/contained/answer-process.mjs",
   "answer-realm": "src/contained/answer-realm.mjs",

@@ -1,4 +1,4 @@
-import type { Answer, Attempt, Part } from "@lightcone/runtime";
+import type { Answer, Attempt, Part, Round } from "@lightcone/runtime";
 import type { FullRequest } from "../modules/with-modules.ts";
 
 /** A chain to run in a thread. `answers` are the results of divided work, and the run ends at the first work without one. */
@@ -15,7 +15,9 @@ export type FromThread =
   | { readonly type: "progress" }
   | { readonly type: "done"; readonly attempt: Attempt };
 
-/** A message to a helper: the part of the work to compute, or null to end. */
-export type ToHelper = { readonly from: number; readonly count: number } | null;
+/** A message to a helper: the parts of the work to compute, a round of its team, or null to end. */
+export type ToHelper = { readonly from: number; readonly count: number } | Round | null;
 
-export type FromHelper = { readonly type: "progress" } | { readonly type: "part"; readonly part: Part };
+export type FromHelper =
+  | { readonly type: "progress" }
+  | { readonly type: "part"; readonly part: Part | Int32Array };

@@ -28,8 +28,8 @@ export async function help({ library: path, request, answers, port }: Help): Pro
   await new Promise<void>((resolve) => {
     port.on("message", (asked: ToHelper) => {
       if (asked === null) return resolve();
-      const part = reached?.compute(asked.from, asked.count) ?? { kind: "failed" };
-      post({ type: "part", part });
+      const part = "from" in asked ? reached?.compute(asked.from, asked.count) : reached?.play(asked);
+      post({ type: "part", part: part ?? { kind: "failed" } });
     });
   });
   reached?.leave();

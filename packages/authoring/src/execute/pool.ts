@@ -34,7 +34,7 @@ function hire(threads: Tinypool, chain: Omit<Help, "port">, onProgress: () => vo
   const { port1: here, port2: port } = new MessageChannel();
   const leave = new AbortController();
   const ended = threads.run({ ...chain, port }, { name: "help", transferList: [port], signal: leave.signal });
-  let answer: ((part: Part) => void) | null = null;
+  let answer: ((part: Part | Int32Array) => void) | null = null;
   here.on("message", (message: FromHelper) => {
     onProgress();
     if (message.type !== "part") return;
@@ -45,13 +45,23 @@ function hire(threads: Tinypool, chain: Omit<Help, "port">, onProgress: () => vo
   const gone = ended.then(() => {
     throw new Error("it ended");
   });
-  gone.catch(() => {}); // `compute` reports it
+  let fail: (reason: unknown) => void = () => {};
+  let isGone = false;
+  gone.catch((reason: unknown) => {
+    isGone = true;
+    fail(reason);
+  });
+  // A race with `gone` would keep every answer in memory until the helper ends.
+  const ask = (asked: ToHelper) =>
+    isGone
+      ? gone
+      : new Promise<Part | Int32Array>((resolve, reject) => {
+          [answer, fail] = [resolve, reject];
+          post(asked);
+        });
   return {
-    compute(from, count) {
-      const part = new Promise<Part>((resolve) => (answer = resolve));
-      post({ from, count });
-      return Promise.race([part, gone]);
-    },
+    compute: (from, count) => ask({ from, count }) as Promise<Part>,
+    play: ask,
     dismiss() {
       if (answer === null) post(null);
       else leave.abort(); // it cannot read messages while it computes

@@ -42,7 +42,7 @@ export type Exploration<State> = {
    * n² / 2^65. A violation that was found is certain.
    */
   readonly falseMatchChance: number;
-  /** The memory in use when the search ended, in bytes. */
+  /** The memory in use when the search ended, in bytes; 0 for a `parallel` search in a cell. */
   readonly bytes: number;
   /**
    * How much work a protocol took. Handlers are pure, so each step is computed only once. Null for a transition system.

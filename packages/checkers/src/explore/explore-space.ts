@@ -2,10 +2,12 @@ import { Mistake } from "@lightcone/simulation";
 import type { Counterexample, Exploration } from "./exploration.ts";
 import type { Fairness } from "./liveness/graph.ts";
 import { findLivenessViolation, type LivenessProperty } from "./liveness/liveness.ts";
+import type { Violation } from "./search/found.ts";
 import { Guard, type Watch } from "./search/guard.ts";
 import { counted } from "./search/in-words.ts";
 import { search, type SearchMethod } from "./search/search.ts";
 import type { Space } from "./search/space.ts";
+import type { Ending } from "./search/strategies.ts";
 import { sentenceOf } from "./words.ts";
 
 /** What to explore, which properties to check, and how to report a violation. */
@@ -19,6 +21,8 @@ export type Subject<State, Seen> = {
   /** The run along a trail of steps. From step `loopsTo` on, it repeats. */
   tell(property: string, trail: readonly number[], loopsTo: number | null): Counterexample<Seen>;
   effort(): Exploration<Seen>["effort"];
+  /** Whether the search that just ended relied on an assumption that failed, so that it must run again. */
+  startsAgain?(ending: Ending): boolean;
 };
 
 /** An exploration whose options have been checked. */
@@ -28,23 +32,46 @@ export type Task<State, Seen> = {
   readonly watch: Watch;
 };
 
+/** The figures of a finished search. `limit` is the limit that ended it, if any. */
+export type Totals = Pick<
+  Exploration<unknown>,
+  "distinct" | "generated" | "depth" | "unreached" | "bytes"
+> & {
+  readonly limit: string | null;
+};
+
 /** Memory per state and its steps in the graph that liveness checking needs. */
 const bytesPerState = 1_000;
 
 /** Searches the states, then checks the liveness properties, if there are any, on the whole graph. */
-export function exploreSpace<State, Seen>({ subject, method, watch }: Task<State, Seen>): Exploration<Seen> {
+export function exploreSpace<State, Seen>(task: Task<State, Seen>): Exploration<Seen> {
+  const { space, sometimes } = task.subject;
+  let searched = search(space, sometimes, task.method, task.watch);
+  while (task.subject.startsAgain?.(searched.ending))
+    searched = search(space, sometimes, task.method, task.watch);
+  const { found, ending } = searched;
+  const { visited, generated, unreached, violation } = found;
+  const totals = { ...ending, distinct: visited.size, generated, unreached: [...unreached], bytes: 0 };
+  return { ...conclude(task, totals, violation), bytes: new Guard(found, space, task.watch).bytes };
+}
+
+/** Checks the liveness properties if the search was complete, and describes the result. */
+export function conclude<State, Seen>(
+  { subject, watch }: Task<State, Seen>,
+  totals: Totals,
+  violation: Violation | null,
+): Exploration<Seen> {
   const { space, bounds, notes } = subject;
-  const { found, ending } = search(space, subject.sometimes, method, watch);
-  if (found.generated === 0)
+  const { distinct, generated, depth, unreached, bytes } = totals;
+  if (generated === 0)
     throw new Mistake("The bounds exclude every initial state, so there is nothing to explore: loosen them.");
-  const { violation } = found;
-  const isWhole = violation === null && ending.limit === null;
+  const isWhole = violation === null && totals.limit === null;
   const mostKept = Math.min(watch.limits.states, Math.floor(watch.limits.bytes / bytesPerState));
   const liveness = isWhole
     ? findLivenessViolation(space, subject.livenessProperties, subject.fairnessOf, mostKept)
     : null;
   const limit =
-    liveness === "limit" ? `${counted(mostKept, "state")} in the graph that liveness needs` : ending.limit;
+    liveness === "limit" ? `${counted(mostKept, "state")} in the graph that liveness needs` : totals.limit;
   const counterexample = violation
     ? subject.tell(violation.property, violation.trail, null)
     : liveness !== null && liveness !== "limit"
@@ -54,13 +81,12 @@ export function exploreSpace<State, Seen>({ subject, method, watch }: Task<State
           liveness.lasso.stem.length - 1,
         )
       : null;
-  const distinct = found.visited.size;
   const account = {
     distinct,
-    generated: found.generated,
-    depth: ending.depth,
+    generated,
+    depth,
     complete: isWhole && limit === null,
-    unreached: [...found.unreached],
+    unreached,
     falseMatchChance: distinct ** 2 / 2 ** 65,
   };
   return {
@@ -77,7 +103,7 @@ export function exploreSpace<State, Seen>({ subject, method, watch }: Task<State
       limit,
       broken: counterexample && { property: counterexample.property, steps: counterexample.steps.length - 1 },
     }),
-    bytes: new Guard(found, space, watch).bytes,
+    bytes,
     effort: subject.effort(),
   };
 }

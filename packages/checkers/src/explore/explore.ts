@@ -1,7 +1,7 @@
 import type { Meter, NodeView, Protocol } from "@lightcone/simulation";
 import type { AnyProtocol, Tagged } from "@lightcone/simulation/parts";
 import type { Exploration } from "./exploration.ts";
-import { exploreSpace } from "./explore-space.ts";
+import { exploreSpace, type Task } from "./explore-space.ts";
 import { withExplored } from "./explored.ts";
 import { protocolTask } from "./protocol/explore-protocol.ts";
 import type { ExploreOptions } from "./protocol/plan/options.ts";
@@ -41,14 +41,19 @@ export function explore<State, Message extends Tagged, Timer extends string>(
   meter?: Meter,
 ): Exploration<readonly NodeView<State>[]>;
 export function explore(subject: object, options: object = {}, meter: Meter | null = null): unknown {
+  const { task, explored } = readTask(subject, options, meter);
+  return withExplored(exploreSpace(task), explored);
+}
+
+/** Checks the arguments of `explore`. `explored` is what the result remembers of them. */
+export function readTask(
+  subject: object,
+  options: object,
+  meter: Meter | null,
+): { readonly task: Task<unknown, unknown>; readonly explored: object } {
   if ("next" in subject || "initial" in subject)
-    return withExplored(
-      exploreSpace(systemTask(subject as TransitionSystem<unknown>, options, meter)),
-      subject,
-    );
+    return { task: systemTask(subject as TransitionSystem<unknown>, options, meter), explored: subject };
   const { history } = options as ExploreOptions<never>;
-  const exploration = exploreSpace(
-    protocolTask(subject as AnyProtocol, options as ExploreOptions<never>, meter),
-  );
-  return withExplored(exploration, { ...subject, history });
+  const task = protocolTask(subject as AnyProtocol, options as ExploreOptions<never>, meter);
+  return { task: task as Task<unknown, unknown>, explored: { ...subject, history } };
 }

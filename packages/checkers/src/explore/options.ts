@@ -15,9 +15,14 @@ export type SearchOptions = {
   readonly limits?: Limits;
   /** Called from time to time. Returning true ends the search with the verdict "unknown". */
   readonly onProgress?: (progress: Progress) => boolean | void;
+  /**
+   * In a cell: whether a long search uses all cores. The counts and the counterexample stay the same, but `bytes` is 0
+   * and `effort` is null. Outside of cells, `explore` uses one core, and `exploreOverCores` uses all.
+   */
+  readonly parallel?: boolean;
 };
 
-const known = ["strategy", "walks", "seed", "limits", "onProgress"];
+const known = ["strategy", "walks", "seed", "limits", "onProgress", "parallel"];
 
 /** Checks the search options and fills in defaults. `more` lists the keys that the caller reads itself. */
 export function readSearchOptions(
@@ -34,7 +39,24 @@ export function readSearchOptions(
   requireNumber(walks, "explore({ walks })", 1);
   if (!Number.isSafeInteger(seed))
     throw new Mistake(`explore({ seed }) is ${String(seed)}: a seed is an integer.`);
+  checkParallel(options);
   return { method: { strategy, walks, seed }, watch: { limits: readLimits(limits), onProgress, meter } };
+}
+
+function checkParallel(options: SearchOptions & { readonly partialOrder?: unknown }): void {
+  const { parallel = false, strategy = "breadth-first", onProgress, partialOrder } = options;
+  if (typeof parallel !== "boolean")
+    throw new Mistake(`explore({ parallel }) is ${String(parallel)}: write true to use all cores, or false.`);
+  if (parallel && strategy !== "breadth-first")
+    throw new Mistake(
+      `Only a breadth-first search can use several cores: remove strategy: "${strategy}", or search on one core.`,
+    );
+  if (parallel && partialOrder === true)
+    throw new Mistake(
+      "Partial-order reduction learns from the whole search, so it cannot use several cores: remove partialOrder, or search on one core.",
+    );
+  if (parallel && onProgress)
+    throw new Mistake("A search on several cores cannot call onProgress: remove it, or search on one core.");
 }
 
 /**

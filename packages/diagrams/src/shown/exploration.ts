@@ -73,7 +73,9 @@ export function tellExploration(exploration: ShownExploration): ExplorationTold 
       value: chance(exploration.falseMatchChance),
       note: "that two different states were treated as one; a reported violation is certain",
     },
-    { name: "Memory", value: size(exploration.bytes), note: "in use when the search ended" },
+    ...(exploration.bytes === 0
+      ? []
+      : [{ name: "Memory", value: size(exploration.bytes), note: "in use when the search ended" }]),
     ...(effort === null
       ? []
       : [

@@ -27,9 +27,36 @@ export function attemptChain(
 ): Attempt {
   let pending: Pending | null = null;
   const result = runChain(request, host, answers, (stage, work, place) =>
-    begin(stage, work, handOver, (left) => (pending = { work: place, count: work.count, ...left })),
+    (work.join ? beginWhole : begin)(
+      stage,
+      work,
+      handOver,
+      (left) => (pending = { work: place, count: work.count, ...left }),
+    ),
   );
   return { result, pending };
+}
+
+type Leave = (left: Omit<Pending, "work" | "count">) => void;
+
+/** Starts a work that a team could do. If it takes long, calls `leave` and ends the chain. */
+function beginWhole<Result>(stage: Stage, work: Work<Result>, handOver: number, leave: Leave): Result {
+  const { budget, suspend, spendFrom } = stage;
+  const before = budget.spent();
+  spendFrom({
+    spend(more, status) {
+      budget.spend(more, status);
+      const events = budget.spent() - before;
+      if (events < handOver) return;
+      leave({ done: 0, text: "", events, isForTeam: true });
+      throw suspend();
+    },
+  });
+  try {
+    return work.compute(0, work.count);
+  } finally {
+    spendFrom(budget);
+  }
 }
 
 /** Starts a work with growing sets of parts. If it takes long, calls `leave` with the progress so far and ends the chain. */
@@ -37,7 +64,7 @@ function begin<Result>(
   { budget, suspend }: Stage,
   work: Work<Result>,
   handOver: number,
-  leave: (left: Omit<Pending, "work" | "count">) => void,
+  leave: Leave,
 ): Result {
   const before = budget.spent();
   let result = work.compute(0, 1);

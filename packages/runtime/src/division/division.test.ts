@@ -5,7 +5,8 @@ import { toyLibrary } from "../../test/toy-library.ts";
 import { executeChain, type Host } from "../execute-chain.ts";
 import type { CellResult, RunRequest } from "../result.ts";
 import { attemptChain } from "./attempt-chain.ts";
-import { type Crew, executeDivided, type WorkProgress } from "./execute-divided.ts";
+import type { Crew } from "./crew.ts";
+import { executeDivided, type WorkProgress } from "./execute-divided.ts";
 import { reachWork, type Reached } from "./reach-work.ts";
 
 const host: Host = { library: toyLibrary, realm: globalThis };
@@ -41,6 +42,7 @@ async function byCrew(
           log.push(`${name}: ${count} from ${from}`);
           return reached!.compute(from, count);
         },
+        play: async (round) => structuredClone(reached!.play(structuredClone(round))),
         dismiss: () => void log.push(`dismiss ${name}`),
       };
     },
@@ -55,6 +57,7 @@ async function byCrew(
 }
 
 const total = 'import { total } from "toy";';
+const team = 'import { teamTotal, total } from "toy";';
 const sources: readonly (readonly string[])[] = [
   [`${total} total(100)`],
   [`${total} const all = total(40);`, `${total} console.log("then"); all + total(60, (n) => n * n)`],
@@ -69,6 +72,9 @@ const sources: readonly (readonly string[])[] = [
   [`${total} [total(0), total(1), total(-1), total(2.5), total(NaN)]`],
   [`${total} for (let i = 0; i < 600; i += 1) console.log(i); total(90)`],
   [`${total} const parts = []; total(20); total(30); undefined.x`],
+  [`${team} console.log("first"); show(teamTotal(2)); show(teamTotal(45)); total(40) + teamTotal(33)`],
+  [`${team} teamTotal(50,\n (n) => { if (n > 40) throw new RangeError("at " + n); return n; })`],
+  [`${team} total(9, (n) => teamTotal(n)) + teamTotal(40, (n) => 7)`],
 ];
 
 describe("a chain with divided work", () => {
@@ -84,7 +90,7 @@ describe("a chain with divided work", () => {
         const request = requestOf(cells, budget);
         expect((await byCrew(request, division)).result).toEqual(executeChain(request, host));
       }),
-      { numRuns: deep(20, 300) },
+      { numRuns: deep(40, 400) },
     );
   });
 
@@ -102,6 +108,23 @@ describe("a chain with divided work", () => {
       { work: 0, count: 20, done: 16, text: "75", events: 31 },
       { work: 0, count: 20, done: 20, text: "70", events: 39 },
     ]);
+  });
+
+  test("gives work for a team to all helpers, and does it itself if there is only one", async () => {
+    const request = requestOf([`${team} teamTotal(20)`]);
+    const expected = { outputs: [{ kind: "value", text: "190" }], error: null, events: 40 };
+    const [many, one]: string[][] = [[], []];
+    expect((await byCrew(request, { ...plain, size: 3 }, many)).result).toMatchObject(expected);
+    expect(many).toEqual(["hire", "dismiss"].flatMap((verb) => [0, 1, 2].map((i) => `${verb} helper ${i}`)));
+    expect((await byCrew(request, { ...plain, size: 1 }, one)).result).toMatchObject(expected);
+    expect(one).toEqual([]);
+  });
+
+  test("ends at its line if a team uses up the budget", async () => {
+    const request = requestOf([`${team}\nteamTotal(1000)`], 100);
+    const { result } = await byCrew(request);
+    expect(result).toEqual(executeChain(request, host));
+    expect(result.error).toMatchObject({ kind: "budget", line: 2 });
   });
 
   test("does short work itself", async () => {

@@ -1,22 +1,7 @@
 import type { CellResult } from "../result.ts";
-import type { Attempt } from "./attempt-chain.ts";
-import type { Answer, Part, Pending } from "./work.ts";
-
-/** The workers of a host. Each of them has the chain to run. */
-export type Crew = {
-  /** The largest number of helpers at a time. */
-  readonly size: number;
-  /** Runs the chain with the given answers (`attemptChain`). */
-  attempt(answers: readonly Answer[]): Promise<Attempt>;
-  /** Starts a helper: a worker that runs the chain up to the first work without an answer (`reachWork`). */
-  hire(answers: readonly Answer[]): Helper;
-};
-
-export type Helper = {
-  compute(from: number, count: number): Promise<Part>;
-  /** Stops the helper, even while it computes. The promise of its current part need not settle then. */
-  dismiss(): void;
-};
+import type { Crew, Helper } from "./crew.ts";
+import { byTeam } from "./team.ts";
+import type { Answer, Pending } from "./work.ts";
 
 /** The progress of a work, with its newest parts. The works of a chain are numbered from 0. */
 export type WorkProgress = {
@@ -51,7 +36,10 @@ export async function executeDivided(crew: Crew, options: DividedOptions): Promi
     const { result, pending } = await crew.attempt(answers);
     if (pending === null) return result;
     while (answers.length < pending.work) answers.push("here"); // short works, which each attempt does itself
-    answers.push(await divided(pending, crew, answers.slice(), options));
+    const earlier = answers.slice();
+    answers.push(
+      await (pending.isForTeam ? byTeam(crew, earlier) : divided(pending, crew, earlier, options)),
+    );
   }
 }
 

@@ -1,12 +1,14 @@
-import { type Host, runChain } from "../execute-chain.ts";
-import { openBudget } from "../meter.ts";
+import { type Host, runChain, type Stage } from "../execute-chain.ts";
+import { type Budget, openBudget } from "../meter.ts";
 import { prelude } from "../realm/prelude.ts";
 import type { RunRequest } from "../result.ts";
-import type { Answer, Part } from "./work.ts";
+import type { Answer, Member, Part, Round, Work } from "./work.ts";
 
 /** Computes parts of the work that a chain has reached. */
 export type Reached = {
   compute(from: number, count: number): Part;
+  /** Plays one round as a member of a team. The result is its message, or the outcome of the whole work. */
+  play(round: Round): Int32Array | Part;
   /**
    * Restores the realm. It stays prepared for cells until then, because preparing it for each call would cost as much
    * as a part.
@@ -14,41 +16,73 @@ export type Reached = {
   leave(): void;
 };
 
+type Helping = Omit<Reached, "leave">;
+
 /**
  * Runs a chain up to the first work without an answer, and returns a function that computes parts of it with the cell's
  * own functions and variables. Null if the chain ends before that, which cannot happen after an attempt with the same
  * answers.
  */
 export function reachWork(request: RunRequest, host: Host, answers: readonly Answer[]): Reached | null {
-  let parts: Reached["compute"] | null = null;
-  runChain(request, host, answers, ({ budget, suspend, spendFrom }, work) => {
-    const left = budget.limit - budget.spent();
-    parts = (from, count) => {
-      const own = openBudget(left, (events) => host.onProgress?.(events));
-      spendFrom(own);
-      const ended = (text: string | null): Part => {
-        own.close();
-        if (own.exhaustion() !== null) return { kind: "exhausted", events: left + 1 };
-        return text === null ? { kind: "failed" } : { kind: "done", text, events: own.spent() };
-      };
-      try {
-        return ended(work.write(work.compute(from, count)));
-      } catch {
-        return ended(null);
-      }
-    };
-    throw suspend();
+  let found: Helping | null = null;
+  runChain(request, host, answers, (stage, work) => {
+    found = helpWith(work, stage, host);
+    throw stage.suspend();
   });
-  const compute = parts as Reached["compute"] | null; // the compiler does not know that the callback has run
-  if (compute === null) return null;
+  const helping = found as Helping | null; // the compiler does not know that the callback has run
+  if (helping === null) return null;
   const { seed, restore, remove } = host.standing?.prepared ?? prelude(host.realm, request.seed);
   seed("", request.seed);
   return {
     compute(from, count) {
-      const part = compute(from, count);
+      const part = helping.compute(from, count);
       restore();
       return part;
     },
+    play(round) {
+      const reply = helping.play(round);
+      if (!isView(reply)) restore(); // the rounds together are one call of the library
+      return reply;
+    },
     leave: remove,
+  };
+}
+
+/** The original function, because a cell may replace it. */
+const { isView } = ArrayBuffer;
+
+function helpWith<Result>(work: Work<Result>, { budget, spendFrom }: Stage, host: Host): Helping {
+  const left = budget.limit - budget.spent();
+  const open = (): Budget => {
+    const own = openBudget(left, (events, status) => host.onProgress?.(events, status));
+    spendFrom(own);
+    return own;
+  };
+  const ended = (own: Budget, text: string | null): Part => {
+    own.close();
+    if (own.exhaustion() !== null) return { kind: "exhausted", events: left + 1 };
+    return text === null ? { kind: "failed" } : { kind: "done", text, events: own.spent() };
+  };
+  let ofTeam: Budget | null = null;
+  let playing: Member | undefined;
+  return {
+    compute(from, count) {
+      const own = open();
+      try {
+        return ended(own, work.write(work.compute(from, count)));
+      } catch {
+        return ended(own, null);
+      }
+    },
+    play({ member, size, messages }) {
+      ofTeam ??= open();
+      try {
+        playing ??= work.join?.(member, size);
+        const reply = playing?.(messages) ?? null;
+        return reply === null || typeof reply === "string" ? ended(ofTeam, reply) : reply;
+      } catch {
+        return ended(ofTeam, null);
+      }
+    },
   };
 }

@@ -15,6 +15,25 @@ export type Work<Result> = {
   /** Writes a result as text, to send it to another worker. */
   write(result: Result): string;
   read(text: string): Result;
+  /**
+   * For work with a single part that a team of workers can do together, such as an exploration: takes part as member
+   * number `member` of `size`. The team's text, given to `read`, must have the same result as `compute`.
+   */
+  join?(member: number, size: number): Member;
+};
+
+/**
+ * One member of a team. In each round it gets the messages of all members from the round before, and returns its own.
+ * In the last round it returns the result as text, or null if a single worker must do the work. Each member spends the
+ * events of the whole team.
+ */
+export type Member = (messages: readonly Int32Array[]) => Int32Array | string | null;
+
+/** What a member of a team gets in a round. There are no messages in the first one. */
+export type Round = {
+  readonly member: number;
+  readonly size: number;
+  readonly messages: readonly Int32Array[];
 };
 
 /** Does the work of a long-running function of the library, in this worker or in others. */
@@ -28,6 +47,8 @@ export type Pending = {
   readonly done: number;
   readonly text: string;
   readonly events: number;
+  /** Whether a team must do the work, from its beginning. */
+  readonly isForTeam?: boolean | undefined;
 };
 
 /**

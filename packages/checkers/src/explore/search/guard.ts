@@ -1,7 +1,7 @@
 import type { Meter } from "@lightcone/simulation";
 import type { Found } from "./found.ts";
 import { counted, inWords } from "./in-words.ts";
-import type { ReadLimits } from "./limits.ts";
+import { memoryInWords, type ReadLimits } from "./limits.ts";
 
 /** The progress of a search. */
 export type Progress = {
@@ -19,6 +19,9 @@ export type Watch = {
   readonly onProgress: ((progress: Progress) => boolean | void) | null;
   readonly meter: Meter | null;
 };
+
+export const progressInWords = (distinct: number, depth: number): string =>
+  `${counted(distinct, "state")}, depth ${inWords(depth)}`;
 
 /** The guard measures memory and asks the host whether to go on after at most this number of generated states. */
 const longestStride = 2 ** 14;
@@ -48,10 +51,7 @@ export class Guard {
     const { limits } = watch;
     if (found.visited.size > limits.states) return counted(limits.states, "state");
     if (found.generated < this.due) return null;
-    watch.meter?.spend(
-      found.generated - this.measuredAt,
-      `${counted(found.visited.size, "state")}, depth ${inWords(depth)}`,
-    );
+    watch.meter?.spend(found.generated - this.measuredAt, progressInWords(found.visited.size, depth));
     const { bytes } = this;
     const perState = Math.max(1, bytes - this.measured) / (found.generated - this.measuredAt);
     this.measured = bytes;
@@ -59,8 +59,7 @@ export class Guard {
     // Measure again before memory can grow by much more: states may become larger and larger.
     this.due =
       found.generated + Math.max(1, Math.min(longestStride, Math.floor(limits.bytes / 64 / perState)));
-    if (bytes > limits.bytes || found.store.isFull)
-      return `${inWords(Math.floor(limits.bytes / 1e6))} MB of memory`;
+    if (bytes > limits.bytes || found.store.isFull) return memoryInWords(limits);
     const { generated, visited } = found;
     const isStopped = watch.onProgress?.({ distinct: visited.size, generated, depth, bytes }) === true;
     return isStopped ? "stopped by onProgress" : null;

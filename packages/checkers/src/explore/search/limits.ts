@@ -1,5 +1,6 @@
 import { Mistake } from "@lightcone/simulation";
 import { refuseUnknownKeys, requireNumber } from "@lightcone/simulation/parts";
+import { counted, inWords } from "./in-words.ts";
 
 /** When a search gives up. Its verdict is then "unknown", with the limit that was reached. */
 export type Limits = {
@@ -22,4 +23,14 @@ export function readLimits(limits: Limits): ReadLimits {
   if (Number.isFinite(depth) && !Number.isInteger(depth))
     throw new Mistake(`explore({ limits: { depth } }) is ${depth}: it counts states along a path.`);
   return { states, bytes: memoryMb * 1e6, depth };
+}
+
+export const memoryInWords = ({ bytes }: ReadLimits): string =>
+  `${inWords(Math.floor(bytes / 1e6))} MB of memory`;
+
+/** The limit that a search with these figures has reached, in words; null if there is none. */
+export function exceeded(limits: ReadLimits, depth: number, distinct: number, bytes: number): string | null {
+  if (depth === limits.depth) return `depth ${depth}`;
+  if (distinct > limits.states) return counted(limits.states, "state");
+  return bytes > limits.bytes ? memoryInWords(limits) : null;
 }

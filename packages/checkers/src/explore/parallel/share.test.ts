@@ -1,0 +1,127 @@
+import { covered, deep } from "@lightcone/config/covered";
+import { asynchronous, crashRecovery, crashStop, durable, links, systemModel } from "@lightcone/simulation";
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { explore } from "../explore.ts";
+import { raftElection, termsUpTo } from "../fixtures/raft-election.ts";
+import { randomProtocol } from "../fixtures/random-protocol.ts";
+import {
+  packedTwoPhaseCommit,
+  symmetricTwoPhaseCommit,
+  twoPhaseCommit,
+} from "../fixtures/two-phase-commit.ts";
+import { unpackReport } from "./report.ts";
+import { shareExploration } from "./share-exploration.ts";
+
+/** Lets workers take turns in this thread. `generated` has the states that each one generated after the first round. */
+function together(subject, options, workers, sharing = {}) {
+  const shared = shareExploration(subject, options, null, sharing);
+  const team = Array.from({ length: workers }, (_, me) => shared.join(me, workers));
+  const generated = team.map(() => 0);
+  for (let messages = []; ;) {
+    const replies = team.map((explorer) => explorer(messages));
+    const [first] = replies;
+    if (!(first instanceof Int32Array)) {
+      expect(new Set(replies).size).toBe(1);
+      return {
+        result: first === null ? shared.alone() : shared.conclude(first),
+        isRepeated: first === null,
+        generated,
+      };
+    }
+    if (messages.length > 0) replies.forEach((reply, me) => (generated[me] += unpackReport(reply).generated));
+    messages = replies;
+  }
+}
+
+/** Workers have their own caches, so the memory and the effort differ. */
+const findings = ({ bytes: _bytes, effort: _effort, ...rest }) => rest;
+
+const workers = fc.integer({ min: 1, max: 5 });
+const paces = fc.record({ width: fc.integer({ min: 1, max: 8 }), round: fc.integer({ min: 1, max: 400 }) });
+const modelWith = (parts = {}) => systemModel({ timing: asynchronous(), ...parts });
+
+describe("P1 several workers have the result of one", () => {
+  it("for random graphs with cycles, violations, liveness properties and limits", () => {
+    const graphs = fc.array(fc.array(fc.nat(299), { maxLength: 5 }), { minLength: 300, maxLength: 300 });
+    const limits = fc.constantFrom({}, {}, {}, { depth: 6 }, { states: 150 });
+    const kinds = new Set();
+    fc.assert(
+      fc.property(graphs, fc.nat(900), limits, workers, paces, (edges, bad, limits, workers, pace) => {
+        const system = {
+          initial: [0, 1, 1, 2],
+          next: (node) => edges[node].map((state) => ({ label: `to ${state}`, state })),
+          always: { "avoids one": (node) => node !== bad },
+          sometimes: Object.fromEntries(
+            [7, 99, 250, 300].map((at) => [`is at ${at}`, (node) => node === at]),
+          ),
+          eventually: bad % 4 === 0 ? { "is high": (node) => node > 30 } : {},
+        };
+        const { result } = together(system, { limits }, workers, { ...pace, repeatsAtLimits: true });
+        expect(findings(result)).toEqual(findings(explore(system, { limits })));
+        kinds.add(result.verdict.kind);
+      }),
+      { numRuns: deep(100, 2_000) },
+    );
+    expect([...kinds].sort()).toEqual(["illegal", "ok", "unknown"]);
+  });
+
+  it.each([
+    ["reliable links", {}],
+    ["lossy duplicating FIFO links", { links: links({ loss: 0, duplication: 0, fifo: true }) }],
+    ["crash-stop", { failures: crashStop({ f: 1 }) }],
+    ["crash-recovery with disks", { failures: crashRecovery({ f: 1 }), storage: durable() }],
+  ])("for random protocols with %s", (_, parts) => {
+    let states = 0;
+    fc.assert(
+      fc.property(fc.nat(), workers, paces, (seed, workers, pace) => {
+        const protocol = randomProtocol(seed, { hasDisk: "storage" in parts });
+        const options = { nodes: 2, model: modelWith(parts), limits: { states: 5_000 } };
+        const alone = explore(protocol, options);
+        if (!alone.complete) return;
+        const { result, isRepeated } = together(protocol, options, workers, pace);
+        expect([findings(result), isRepeated]).toEqual([findings(alone), false]);
+        states += alone.distinct;
+      }),
+      { numRuns: deep(15, 100) },
+    );
+    expect(states).toBeGreaterThan(100);
+    covered({ states });
+  });
+
+  it.each([
+    ["objects", twoPhaseCommit(6), {}],
+    ["packed states", packedTwoPhaseCommit(6), {}],
+    ["symmetric states", symmetricTwoPhaseCommit(4), {}],
+    [
+      "a protocol",
+      raftElection,
+      { nodes: 3, model: modelWith({ failures: crashStop({ f: 1 }) }), bounds: termsUpTo(1) },
+    ],
+  ])("for %s, and each state is expanded once", (_, subject, options) => {
+    const { result, isRepeated } = together(subject, options, 3, { width: 4, round: 1_000 });
+    expect([findings(result), isRepeated]).toEqual([findings(explore(subject, options)), false]);
+  });
+});
+
+it.each([2, 5])("P2 each of %i workers does a fair share of the search", (workers) => {
+  const { result, generated } = together(packedTwoPhaseCommit(7), {}, workers);
+  for (const own of generated) expect((workers * own) / result.generated).toBeCloseTo(1, 0.5);
+});
+
+it.each([
+  [{ states: 20_000 }, "20,000 states"],
+  [{ depth: 9 }, "depth 9"],
+  [{ memoryMb: 1 }, "1 MB of memory"],
+])("P3 a team that reaches the limit %j says unknown", (limits, limit) => {
+  const { result, isRepeated } = together(packedTwoPhaseCommit(7), { limits }, 2);
+  expect([result.verdict, result.complete, isRepeated]).toEqual([{ kind: "unknown", limit }, false, false]);
+});
+
+it.each([
+  [{ parallel: 2 }, "write true to use all cores"],
+  [{ parallel: true, strategy: "depth-first" }, "Only a breadth-first search"],
+  [{ parallel: true, onProgress() {} }, "cannot call onProgress"],
+])("P4 the options %j are refused", (options, advice) => {
+  expect(() => explore(twoPhaseCommit(1), options)).toThrow(advice);
+});

@@ -1,0 +1,156 @@
+import type { Meter } from "@lightcone/simulation";
+import type { Task, Totals } from "../explore-space.ts";
+import { exceeded } from "../search/limits.ts";
+import { Guard, progressInWords, type Watch } from "../search/guard.ts";
+import type { Space } from "../search/space.ts";
+import { Claiming } from "./claims.ts";
+import { NextLevel } from "./next-level.ts";
+import { packReport, type Report, type Status, unpackReport } from "./report.ts";
+
+/** The sizes that decide when workers talk. They change only the speed. */
+export type Pace = {
+  /** All workers search the first levels in full, until a level has this many states for each of them. */
+  readonly width: number;
+  /** A round ends after about this many generated states in each worker. */
+  readonly round: number;
+};
+
+export const usualPace: Pace = { width: 256, round: 2 ** 18 };
+
+/**
+ * One worker's share of a breadth-first search. The workers go through the levels together, in rounds (Valiant, "A
+ * bridging model for parallel computation", CACM 33(8), 1990). Each one has a copy of the table of identities, and
+ * expands its own states as a single search would. After a round they exchange the identities that were new. So they
+ * need no shared memory, and they send only 8 bytes for each distinct state.
+ */
+export class Share<State> {
+  private readonly space: Space<State>;
+  private readonly sometimes: readonly string[];
+  private readonly watch: Watch;
+  private readonly me: number;
+  private readonly workers: number;
+  private readonly pace: Pace;
+  private readonly found: Claiming;
+  private readonly guard: Guard;
+  private readonly following: NextLevel;
+  /** For each stored state of the current level: 1 if another worker expands it. */
+  private level: Uint8Array = new Uint8Array(0);
+  /** The next state to expand: its index in `level`, and its place in the store. */
+  private index = 0;
+  private place = 0;
+  private depth = 0;
+  /** The states that all workers had generated at the last exchange, and those that the meter has counted. */
+  private generated = 0;
+  private spent = 0;
+  /** The states that this worker had generated at the last exchange. */
+  private own = 0;
+
+  constructor({ subject, watch }: Task<State, unknown>, me: number, workers: number, pace: Pace) {
+    this.space = subject.space;
+    this.sometimes = subject.sometimes;
+    this.watch = watch;
+    this.me = me;
+    this.workers = workers;
+    this.pace = pace;
+    this.found = new Claiming(subject.sometimes);
+    const meter: Meter = { spend: (_, status) => this.spend(status) };
+    this.guard = new Guard(this.found, this.space, { limits: watch.limits, onProgress: null, meter });
+    this.following = new NextLevel(me, workers);
+  }
+
+  /**
+   * Takes the reports of all workers from the last round, or none at first. Returns this worker's next report, or the
+   * totals if the search has ended, or null if a property is violated.
+   */
+  round(packed: readonly Int32Array[]): Int32Array | Totals | null {
+    const { found, following } = this;
+    if (packed.length === 0) return this.report(this.begin(), this.me === 0 ? found.generated : 0);
+    const reports = packed.map(unpackReport);
+    if (reports.some(({ status }) => status === "at a violation")) return null;
+    this.hear(reports);
+    const bytes = reports.reduce((sum, report) => sum + report.bytes, found.visited.bytes);
+    const isCut = reports.some(({ status }) => status === "at a limit");
+    const limit = exceeded(this.watch.limits, this.depth, found.visited.size, isCut ? Infinity : bytes);
+    if (limit !== null) return this.totals(limit, bytes);
+    if (reports.every(({ status }) => status === "at the end of a level")) {
+      if (following.isEmpty) return this.totals(null, bytes);
+      this.enter(following.take());
+    }
+    return this.report(this.expand(this.own + this.pace.round), found.generated - this.own);
+  }
+
+  /** Searches the first levels, which are too narrow to be shared. All workers then claim the whole next level. */
+  private begin(): Status {
+    const { found } = this;
+    this.space.begin(found);
+    let status: Status = found.violation === null ? "at the end of a level" : "at a violation";
+    const wide = this.pace.width * this.workers;
+    while (status === "at the end of a level" && found.claimed > 0 && found.claimed < wide) {
+      this.enter(new Uint8Array(found.takeClaims().length / 2));
+      status = this.expand(Infinity);
+    }
+    return status;
+  }
+
+  private enter(level: Uint8Array): void {
+    this.level = level;
+    this.index = 0;
+    this.depth++;
+  }
+
+  /** Expands states of the current level, until this worker has generated `most` states. */
+  private expand(most: number): Status {
+    const { found, space, guard, level, depth } = this;
+    if (depth === this.watch.limits.depth) return "at a limit";
+    while (this.index < level.length) {
+      if (found.generated >= most) return "within a level";
+      if (guard.reached(depth) !== null) return "at a limit";
+      if (level[this.index++] === 0) space.expand(found, this.place);
+      else space.skip(found, this.place);
+      if (found.violation !== null) return "at a violation";
+      this.place = found.store.after(this.place);
+    }
+    return "at the end of a level";
+  }
+
+  private report(status: Status, generated: number): Int32Array {
+    const { found } = this;
+    const reached = this.sometimes.map((name) => Number(!found.unreached.has(name)));
+    const bytes = found.store.bytes + this.space.bytes;
+    return packReport({ status, generated, bytes, reached, claims: found.takeClaims() });
+  }
+
+  private hear(reports: readonly Report[]): void {
+    const { visited, unreached } = this.found;
+    reports.forEach(({ generated, reached, claims }, worker) => {
+      this.generated += generated;
+      this.sometimes.forEach((name, i) => reached[i] === 1 && unreached.delete(name));
+      if (worker !== this.me)
+        for (let i = 0; i < claims.length; i += 2) visited.add(claims[i]!, claims[i + 1]!);
+    });
+    this.following.add(reports.map(({ claims }) => claims));
+    this.own = this.found.generated;
+    this.spend(progressInWords(visited.size, this.depth));
+  }
+
+  /** The meter of each worker counts the states of all workers, as far as that worker knows them. */
+  private spend(status?: string): void {
+    const events = this.generated + this.found.generated - this.own - this.spent;
+    this.spent += events;
+    this.watch.meter?.spend(events, status);
+  }
+
+  private totals(limit: string | null, bytes: number): Totals {
+    const { visited, unreached } = this.found;
+    const { generated, depth } = this;
+    const copies = (this.workers - 1) * visited.bytes;
+    return {
+      distinct: visited.size,
+      generated,
+      depth,
+      limit,
+      unreached: [...unreached],
+      bytes: bytes + copies,
+    };
+  }
+}

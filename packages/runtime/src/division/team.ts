@@ -1,0 +1,27 @@
+import type { Crew } from "./crew.ts";
+import type { Answer, Part } from "./work.ts";
+
+/**
+ * Lets all helpers of a crew do the first work without an answer together. After each round, every member gets the
+ * messages of all. If there is only one helper, or the team gives up, the cell's worker must do the work.
+ */
+export async function byTeam(crew: Crew, answers: readonly Answer[]): Promise<Answer> {
+  const { size } = crew;
+  if (size < 2) return "here";
+  const team = Array.from({ length: size }, () => crew.hire(answers));
+  try {
+    for (let messages: readonly Int32Array[] = []; ;) {
+      const replies = await Promise.all(
+        team.map(async (helper, member) => (await helper.play?.({ member, size, messages })) ?? failed),
+      );
+      const end = replies.find((reply): reply is Part => "kind" in reply);
+      if (end?.kind === "failed") return "here";
+      if (end !== undefined) return { texts: [end.kind === "done" ? end.text : ""], events: end.events };
+      messages = replies as Int32Array[];
+    }
+  } finally {
+    for (const helper of team) helper.dismiss();
+  }
+}
+
+const failed: Part = { kind: "failed" };
