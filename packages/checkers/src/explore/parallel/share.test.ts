@@ -41,7 +41,7 @@ const workers = fc.integer({ min: 1, max: 5 });
 const paces = fc.record({ width: fc.integer({ min: 1, max: 8 }), round: fc.integer({ min: 1, max: 400 }) });
 const modelWith = (parts = {}) => systemModel({ timing: asynchronous(), ...parts });
 
-describe("P1 several workers have the result of one", () => {
+describe("EP1 several workers have the result of one", () => {
   it("for random graphs with cycles, violations, liveness properties and limits", () => {
     const graphs = fc.array(fc.array(fc.nat(299), { maxLength: 5 }), { minLength: 300, maxLength: 300 });
     const limits = fc.constantFrom({}, {}, {}, { depth: 6 }, { states: 150 });
@@ -76,7 +76,12 @@ describe("P1 several workers have the result of one", () => {
     fc.assert(
       fc.property(fc.nat(), workers, paces, (seed, workers, pace) => {
         const protocol = randomProtocol(seed, { hasDisk: "storage" in parts });
-        const options = { nodes: 2, model: modelWith(parts), limits: { states: 5_000 } };
+        const options = {
+          nodes: 2,
+          model: modelWith(parts),
+          bounds: "failures" in parts ? { crashes: 1 } : {},
+          limits: { states: 5_000 },
+        };
         const alone = explore(protocol, options);
         if (!alone.complete) return;
         const { result, isRepeated } = together(protocol, options, workers, pace);
@@ -104,8 +109,8 @@ describe("P1 several workers have the result of one", () => {
   });
 });
 
-it.each([2, 5])("P2 each of %i workers does a fair share of the search", (workers) => {
-  const { result, generated } = together(packedTwoPhaseCommit(7), {}, workers);
+it.each([2, 5])("EP2 each of %i workers does a fair share of the search", (workers) => {
+  const { result, generated } = together(packedTwoPhaseCommit(6), {}, workers, { width: 64 });
   for (const own of generated) expect((workers * own) / result.generated).toBeCloseTo(1, 0.5);
 });
 
@@ -113,7 +118,7 @@ it.each([
   [{ states: 20_000 }, "20,000 states"],
   [{ depth: 9 }, "depth 9"],
   [{ memoryMb: 1 }, "1 MB of memory"],
-])("P3 a team that reaches the limit %j says unknown", (limits, limit) => {
+])("EP3 a team that reaches the limit %j says unknown", (limits, limit) => {
   const { result, isRepeated } = together(packedTwoPhaseCommit(7), { limits }, 2);
   expect([result.verdict, result.complete, isRepeated]).toEqual([{ kind: "unknown", limit }, false, false]);
 });
@@ -122,6 +127,6 @@ it.each([
   [{ parallel: 2 }, "write true to use all cores"],
   [{ parallel: true, strategy: "depth-first" }, "Only a breadth-first search"],
   [{ parallel: true, onProgress() {} }, "cannot call onProgress"],
-])("P4 the options %j are refused", (options, advice) => {
+])("EP4 the options %j are refused", (options, advice) => {
   expect(() => explore(twoPhaseCommit(1), options)).toThrow(advice);
 });
