@@ -1,5 +1,5 @@
 /** Stores the pages that a reader opens, and removes the files that no page needs any more. */
-import { storeAll } from "./download.ts";
+import { missingOf, storeAll } from "./download.ts";
 import { filesOf, type Manifest, manifestIn, type Visit } from "./manifest.ts";
 import { files, headersOf, manifestHeader, manifestOf, noteTab, pages, tabs } from "./stores.ts";
 import { home, pagePathOf, pathOf, type Tab, worker } from "./worker.ts";
@@ -15,10 +15,16 @@ export async function keepVisit(tab: Tab, visit: Visit): Promise<boolean> {
   const turn = queue.then(async () => {
     await keep(tab, page, visit).catch(() => {}); // without a network or without space, the stored pages stay as they are
     await removeUnused().catch(() => {});
+    return isComplete(page).catch(() => false);
   });
   queue = turn;
-  await turn;
-  return (await pages.get(page)) !== undefined;
+  return turn;
+}
+
+/** Whether a page is stored with all files that it needs. The browser may have lost a file since an earlier visit. */
+async function isComplete(page: string): Promise<boolean> {
+  const manifest = await manifestOf(pages, page);
+  return manifest !== null && (await missingOf(manifest.needed)).length === 0;
 }
 
 async function keep(tab: Tab, page: string, { manifest: own, loaded, savesData }: Visit) {
@@ -55,14 +61,14 @@ async function keepPage(page: string, savesData: boolean): Promise<Manifest | nu
   return manifest;
 }
 
-/** Removes the files that belong neither to a stored page nor to an open tab. */
+/** Removes the files that belong neither to a stored page nor to an open tab. If it cannot read one of them, it removes nothing. */
 async function removeUnused() {
   const open = (await worker.clients.matchAll({ includeUncontrolled: true })).filter(
     ({ url, frameType }) => frameType !== "nested" && pathOf(url) !== null,
   );
   const manifests = await Promise.all([
     ...open.map(({ id }) => manifestOf(tabs, id)),
-    ...(await pages.paths()).map((page) => manifestOf(pages, page)),
+    ...(await pages.pathsOrFail()).map((page) => manifestOf(pages, page)),
   ]);
   // A tab that has not reported its visit yet may need any file.
   if (!manifests.every((manifest) => manifest !== null)) return;

@@ -1,4 +1,4 @@
-/** The three caches of a course. Reading never fails: a cache that the browser refuses is empty. */
+/** The three caches of a course. A cache that the browser refuses counts as empty, except in `pathsOrFail`. */
 import type { Manifest } from "./manifest.ts";
 import { home } from "./worker.ts";
 
@@ -6,13 +6,14 @@ function storeNamed(name: string) {
   // All courses of an origin share its caches, so the name contains the course's address.
   const cacheName = `lightcone-offline ${name} ${home}`;
   const orElse = async <Value>(empty: Value, read: () => Promise<Value>) => read().catch(() => empty);
+  const pathsOrFail = async () =>
+    (await (await caches.open(cacheName)).keys()).map(({ url }) => url.slice(home.length));
   return {
     get: (path: string, ignoreSearch = false) =>
       orElse(undefined, async () => caches.match(home + path, { cacheName, ignoreSearch })),
-    paths: () =>
-      orElse([], async () =>
-        (await (await caches.open(cacheName)).keys()).map(({ url }) => url.slice(home.length)),
-      ),
+    paths: () => orElse([], pathsOrFail),
+    /** Rejects if the cache cannot be read. Use it if an empty list would cause a removal. */
+    pathsOrFail,
     /** Rejects if the cache is full or refused. */
     put: async (path: string, response: Response) =>
       (await caches.open(cacheName)).put(home + path, response),
