@@ -1,6 +1,7 @@
 /** The service worker in every engine. `../offline/` has the details, in Chromium. */
 import { openHost } from "../offline/host.ts";
 import { expect, test } from "./fixtures.ts";
+import { describePage, missingFiles } from "./offline-report.ts";
 import { Tab } from "./tab.ts";
 
 test("a lesson that was only read works after a new version, and after the server has stopped @deep", async ({
@@ -26,6 +27,7 @@ test("a lesson that was only read works after a new version, and after the serve
     await isStored();
 
     await host.stop();
+    expect(await driver.evaluate(missingFiles)).toEqual([]);
     await driver.open(`${host.url}map/`);
     await tab.text("h1").toBe("You are offline");
     await tab.count("li").toBe(2);
@@ -36,6 +38,13 @@ test("a lesson that was only read works after a new version, and after the serve
 
     await tab.open("lessons/first-run/");
     await tab.run("rounds");
+  } catch (error) {
+    const report = {
+      page: await driver.evaluate(describePage).catch(String),
+      missingFiles: await driver.evaluate(missingFiles).catch(String),
+      errors: await driver.takeErrors().then((all) => [...new Set(all)], String),
+    };
+    throw new Error(`The test failed in this state: ${JSON.stringify(report, null, 2)}`, { cause: error });
   } finally {
     await host.close();
     await driver.open("about:blank");
