@@ -8,7 +8,7 @@ import { FiringContext } from "./contexts.ts";
 import type { Entity, TimerSlot } from "./entity.ts";
 import { kinds } from "./event-queue.ts";
 import { noEffect, placeOf, requireChoice, requireTimer, unknownNode } from "./handler-mistakes.ts";
-import { lost, type Route } from "./network.ts";
+import { send } from "./send.ts";
 import type { World } from "./world.ts";
 
 /** The effects of a step that wait until a write is on disk. */
@@ -22,12 +22,9 @@ export type AfterSync = {
   readonly event: number;
 };
 
-/** Replaces a corrupted message whose checksum does not match. */
-export const refusedByChecksum = Symbol("refused by checksum");
-
 /**
- * Carries out the effects of a step from index `next` up to but not including `end`, at the time `at`, on behalf of the
- * event with the number `event`. The effects after a `sync` wait for the disk.
+ * Carries out the effects of a step from index `next` up to but not including `end`, on behalf of the event with the
+ * number `event`. They take place when the step ends. The effects after a `sync` wait for the disk.
  */
 export function carryOut(
   world: World,
@@ -36,25 +33,16 @@ export function carryOut(
   next: number,
   end: number,
   event: number,
-  at: number,
   handler: string,
 ): void {
+  const at = Math.max(world.now, entity.busyUntil);
   for (let i = next; i < end; i++) {
     const effect = effects[i] as Effect;
     if (effect?.type === "send") {
-      const to = world.places.get(effect.to) ?? unknownNode(effect.to, handler, world.options.nodes);
+      const to = world.receiver(entity, effect.to) ?? unknownNode(effect.to, handler, world.options.nodes);
       send(world, entity, to, effect.message, event, at);
     } else if (effect?.type === "sync") {
-      const snapshot = snapshotOf(entity);
-      const after = {
-        effects: effects.slice(0, end),
-        next: i + 1,
-        snapshot,
-        life: entity.life,
-        handler,
-        event,
-      };
-      return sync(world, entity, after, at);
+      return sync(world, entity, effects.slice(0, end), i + 1, event, at, handler);
     } else perform(world, entity, effect, event, at, handler);
   }
 }
@@ -90,74 +78,6 @@ function perform(
     default:
       noEffect(effect, placeOf(entity.record, handler, entity.name));
   }
-}
-
-function send(world: World, entity: Entity, to: number, message: unknown, event: number, at: number): void {
-  if (world.checksSends && !isAllowed(world, entity, to, message, event)) return;
-  const { trace, metrics } = world;
-  const { place } = entity;
-  metrics.sent++;
-  const route = world.network.send(place, to, at, message);
-  if (entity.omissions.length > 0 && omits(world, entity, "sends", to, route.index))
-    route.arrivesAt = route.copyArrivesAt = lost;
-  const { index, arrivesAt } = route;
-  const record = trace ? trace.envelopes.add(place, to, index, 0, event, at, arrivesAt, route.message) : none;
-  if (arrivesAt === lost) metrics.lost++;
-  else world.queue.push(arrivesAt, to, place, 2 * index, kinds.message, record, arriving(world, route));
-  if (route.copyArrivesAt !== lost) sendCopy(world, place, to, route, message, event, at);
-}
-
-const arriving = (world: World, { isCorrupted, message }: Route): unknown =>
-  isCorrupted && world.options.model.links.checksum ? refusedByChecksum : message;
-
-function sendCopy(
-  { trace, queue }: World,
-  from: number,
-  to: number,
-  { index, copyArrivesAt }: Route,
-  message: unknown,
-  event: number,
-  at: number,
-): void {
-  const record = trace ? trace.envelopes.add(from, to, index, 1, event, at, copyArrivesAt, message) : none;
-  queue.push(copyArrivesAt, to, from, 2 * index + 1, kinds.message, record, message);
-}
-
-/** Throws if there is no link. Returns false if a signature is forged, and reports it. */
-function isAllowed(world: World, entity: Entity, to: number, message: unknown, event: number): boolean {
-  if (world.options.model.topology) requireLink(world, entity, to);
-  const signature = entity.isByzantine ? world.coalition?.forgeryIn(message) : null;
-  if (signature) world.forgeries.push({ event, node: entity.name, signature });
-  return !signature;
-}
-
-/** Whether an omission-faulty entity drops this message. */
-export function omits(
-  world: World,
-  entity: Entity,
-  of: "sends" | "receives",
-  other: number,
-  index: number,
-): boolean {
-  const inForce = entity.omissions.filter(
-    (omission) => omission.until > world.now && (omission.of === of || omission.of === "both"),
-  );
-  if (inForce.length === 0) return false;
-  const chance = stream(world.options.seed, "omission", of, entity.name, world.entities[other]!.name);
-  return inForce.some(({ probability }) => draw(chance, index) < probability);
-}
-
-function requireLink(world: World, entity: Entity, to: number): void {
-  const target = world.entities[to]!;
-  const isLinked =
-    to === entity.place ||
-    entity.isClient ||
-    target.isClient ||
-    entity.context.neighbors.includes(target.name);
-  if (!isLinked)
-    throw new Mistake(
-      `${entity.name} sent a message to ${target.name}, but the topology has no such link: its neighbors are ${entity.context.neighbors.join(", ") || "none"}.`,
-    );
 }
 
 const timerKey = (name: string, key: string): string => (key === "" ? name : `${name}\0${key}`);
@@ -210,9 +130,18 @@ function snapshotOf(entity: Entity): number {
   return entity.disk.write(entity.record.durable!(entity.state as never));
 }
 
-function sync(world: World, entity: Entity, after: AfterSync, at: number): void {
+function sync(
+  world: World,
+  entity: Entity,
+  effects: readonly unknown[],
+  next: number,
+  event: number,
+  at: number,
+  handler: string,
+): void {
+  const after: AfterSync = { effects, next, snapshot: snapshotOf(entity), life: entity.life, handler, event };
   const source = world.entities.length + 1_000_000; // after all timers of the same instant
-  world.queue.push(entity.disk!.syncedAt(at), entity.place, source, after.event, kinds.synced, none, after);
+  world.queue.push(entity.disk!.syncedAt(at), entity.place, source, event, kinds.synced, none, after);
 }
 
 function reply(

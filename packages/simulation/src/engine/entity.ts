@@ -41,6 +41,8 @@ export type Entity = {
   readonly versions: readonly AnyProtocol[] | null;
   readonly isClient: boolean;
   readonly isByzantine: boolean;
+  /** Whether its steps may ask for choices, write to a disk, take time or be cut short. */
+  readonly hasComplexSteps: boolean;
   readonly surroundings: Surroundings;
   readonly context: Context;
   /** The contexts of messages and requests, by sender. Created for the first one from each. */
@@ -51,22 +53,26 @@ export type Entity = {
   readonly disk: Disk | null;
   readonly timers: Map<string, TimerSlot>;
   state: unknown;
-  isUp: boolean;
+  isDown: boolean;
   /** The number of crashes so far. Events that began in an earlier life no longer take effect. */
   life: number;
   steps: number;
+  /** The place of the entity whose message it received last; at first its own. */
+  lastSender: number;
   /** The random draws for the duration of its steps. Created when the first step takes time. */
   speed: Stream | null;
   choices: number;
   /** It takes no steps before this time. */
   busyUntil: number;
   waiting: Waiting[];
-  /** Its omission faults, and when they end. */
-  omissions: readonly {
-    readonly of: "sends" | "receives" | "both";
-    readonly probability: number;
-    readonly until: number;
-  }[];
-  /** The steps in which it is to crash; null if there are none. */
-  readonly cutShort: readonly CutShort[] | null;
+  /** Its omission faults, and when they end; null if it has none. */
+  omissions:
+    | readonly {
+        readonly of: "sends" | "receives" | "both";
+        readonly probability: number;
+        readonly until: number;
+      }[]
+    | null;
+  /** Its crashes within a step, by the number of the step; null if there are none. */
+  readonly cutShort: ReadonlyMap<number, CutShort> | null;
 };

@@ -16,7 +16,7 @@ export function checkStep(result: unknown, protocol: AnyProtocol, handler: strin
   for (let i = 1; i < result.length; i++) checkEffect(result[i], protocol, where);
 }
 
-export function noStep(result: unknown, protocol: AnyProtocol, handler: string, node: NodeId): never {
+function noStep(result: unknown, protocol: AnyProtocol, handler: string, node: NodeId): never {
   const got = Array.isArray(result) ? "an empty array" : typeof result;
   throw new Mistake(
     `${placeOf(protocol, handler, node)} returned ${got}: a handler returns [state, ...effects].`,

@@ -12,12 +12,9 @@ import { Cuts } from "./cuts.ts";
 /** The arrival time of a message that never arrives. */
 export const lost = Infinity;
 
-/**
- * The fate of one message. `index` is its number on its link, from 0. `copyArrivesAt` is `lost` if there is no second
- * copy.
- */
+/** The fate of one message. `index` is its number on its link, from 0. `copyArrivesAt` is `lost` if there is no second copy. */
 export type Route = {
-  index: number;
+  readonly index: number;
   arrivesAt: number;
   copyArrivesAt: number;
   message: unknown;
@@ -25,7 +22,9 @@ export type Route = {
 };
 
 /** One link: its random draws, the number of messages sent, the latest arrival, and when its queue is empty again. */
-type Link = {
+export type Link = {
+  /** Its place among all links, as in `Cuts`. */
+  readonly number: number;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly delay: Stream;
@@ -40,23 +39,16 @@ type Link = {
 /** The network of a model, with its partitions and the faults on single messages. */
 export class Network {
   readonly cuts: Cuts;
+  readonly arrival: Arrival;
   private readonly model: SystemModel;
   private readonly names: readonly NodeId[];
   private readonly seed: number;
-  private readonly arrival: Arrival;
   /** By sender and receiver. Created for the first message. */
   private readonly links: (Link | undefined)[];
   /** Faults on single messages, by link and then by the message's number, from 1. */
   private readonly faults = new Map<string, Map<number, MessageFault>>();
-  /** True if links only delay messages. This is the hot path. */
-  private readonly isPlain: boolean;
-  private readonly route: Route = {
-    index: 0,
-    arrivesAt: 0,
-    copyArrivesAt: lost,
-    message: null,
-    isCorrupted: false,
-  };
+  /** False if links only delay messages. */
+  private readonly hasLinkRules: boolean;
 
   constructor(model: SystemModel, names: readonly NodeId[], seed: number, faults: readonly Fault[]) {
     this.model = model;
@@ -71,35 +63,33 @@ export class Network {
     }
     const { loss, duplication, corruption, fifo, bandwidth } = model.links;
     const losesBeforeGst = model.timing.kind === "partiallySynchronous" && model.timing.beforeGst === "lost";
-    this.isPlain =
-      !loss &&
-      !duplication &&
-      !corruption &&
-      !fifo &&
-      !bandwidth &&
-      !losesBeforeGst &&
-      this.faults.size === 0;
+    this.hasLinkRules = Boolean(
+      loss || duplication || corruption || fifo || bandwidth || losesBeforeGst || this.faults.size > 0,
+    );
   }
 
-  /**
-   * Sends a message. The next call reuses the returned object. Throws a `Mistake` if a fault exceeds a bound of the
-   * model.
-   */
-  send(from: number, to: number, now: number, message: unknown): Route {
-    const number = from * this.names.length + to;
-    const link = (this.links[number] ??= this.link(this.names[from]!, this.names[to]!));
-    const { route } = this;
-    route.index = link.sent++;
-    route.arrivesAt = this.arrival.drawn(now, link.delay, route.index);
-    route.copyArrivesAt = lost;
-    route.message = message;
-    route.isCorrupted = false;
-    if (!this.isPlain || this.cuts.areOpen) this.disturb(route, link, number, now);
-    return route;
+  /** Whether a message that is sent now can have another fate than to arrive after its random delay. */
+  get canDisturb(): boolean {
+    return this.hasLinkRules || this.cuts.areOpen;
   }
 
-  private link(from: NodeId, to: NodeId): Link {
-    return {
+  link(from: number, to: number): Link {
+    return this.links[from * this.names.length + to] ?? this.addLink(from, to);
+  }
+
+  /** Changes a route by the link's rules and the partitions. Throws a `Mistake` if a fault exceeds a bound of the model. */
+  disturb(route: Route, link: Link, now: number): void {
+    if (this.hasLinkRules) this.applyLinkRules(route, link, now);
+    if (this.cuts.areOpen) this.applyPartitions(route, link.number, now);
+    if (this.model.links.fifo) this.keepOrder(route, link);
+  }
+
+  private addLink(sender: number, receiver: number): Link {
+    const number = sender * this.names.length + receiver;
+    const from = this.names[sender]!;
+    const to = this.names[receiver]!;
+    return (this.links[number] = {
+      number,
       from,
       to,
       delay: this.chance(from, to, "delay"),
@@ -109,18 +99,12 @@ export class Network {
       sent: 0,
       lastArrival: 0,
       freeAt: 0,
-    };
+    });
   }
 
   /** The random draws of one link for one purpose. They depend only on names, so adding a node changes no other link. */
   private chance(from: NodeId, to: NodeId, purpose: "delay" | "loss" | "duplication" | "corruption"): Stream {
     return stream(this.seed, "link", from, to, purpose);
-  }
-
-  private disturb(route: Route, link: Link, number: number, now: number): void {
-    if (!this.isPlain) this.applyLinkRules(route, link, now);
-    if (this.cuts.areOpen) this.applyPartitions(route, number, now);
-    if (this.model.links.fifo) this.keepOrder(route, link);
   }
 
   /** Applies the message's fault, if there is one, and the link's bandwidth, duplication, corruption and loss. */

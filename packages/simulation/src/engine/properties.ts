@@ -51,12 +51,12 @@ export class Properties {
       memory: monitor.init,
     }));
     this.seesEvents = this.onStep.length > 0 || this.monitors.length > 0;
-    this.isIdle =
-      !this.seesEvents && [this.always, this.sometimes, this.eventually].every((list) => list.length === 0);
+    this.isWatching =
+      this.seesEvents || [this.always, this.sometimes, this.eventually].some((list) => list.length > 0);
   }
 
-  /** Whether there is nothing to watch. This is the hot path. */
-  readonly isIdle: boolean;
+  /** Whether the protocol has any properties. */
+  readonly isWatching: boolean;
 
   /** Evaluates the properties after an event. `view` describes the event and is called only if a property needs it. */
   observe(
@@ -67,7 +67,6 @@ export class Properties {
     state: unknown,
     view: () => EventView,
   ): void {
-    if (this.isIdle) return;
     const index = this.places[place] ?? null;
     if (index === null) return;
     const before = this.nodes[index]!;

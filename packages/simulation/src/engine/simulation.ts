@@ -1,30 +1,31 @@
 import { withMissingAssumptions } from "../protocol/assumptions.ts";
-import type { AnyProtocol } from "../protocol/protocol.ts";
+import type { AnyProtocol, MessageContext, Tagged } from "../protocol/protocol.ts";
 import type { WorldFault } from "../faults/fault.ts";
 import type { Request } from "../clients/client.ts";
 import { AskingContext, DeliveryContext } from "./contexts.ts";
 import type { Outcome } from "../runs/run.ts";
-import { type Happening, none } from "../trace/trace.ts";
-import { type AfterSync, carryOut, omits, refusedByChecksum } from "./carry-out.ts";
-import { answerChoice, hasChoice, isChoice } from "./choices.ts";
+import { happeningNumbers, none } from "../trace/trace.ts";
+import { type AfterSync, carryOut } from "./carry-out.ts";
+import { commit } from "./commit.ts";
 import type { Entity, TimerSlot } from "./entity.ts";
 import { type Kind, kinds } from "./event-queue.ts";
-import { changesItsInput, checkStep, handlerMissing, impure, noStep, placeOf } from "./handler-mistakes.ts";
+import { changesItsInput, handlerMissing, impure, placeOf } from "./handler-mistakes.ts";
 import { microseconds } from "../protocol/delay.ts";
 import type { ReadOptions } from "./options.ts";
+import { omits, refusedByChecksum } from "./send.ts";
 import type { SoFar } from "./simulate.ts";
-import { halt, strike } from "./strike.ts";
+import { strike } from "./strike.ts";
 import { World } from "./world.ts";
 
-/** How many steps at the beginning of a run are checked and frozen, with and without a trace. Later, it is one in 256. */
-const checkedSteps = { traced: 2_000, untraced: 100 };
+// An engine compiles a module's own constants into the code, but it looks up an imported one every time.
+const { fault: faultKind, message: messageKind } = kinds;
+const { message: messageHappening } = happeningNumbers;
 
 /** One run, event by event. */
 export class Simulation {
   private readonly protocol: AnyProtocol;
   private readonly world: World;
   private readonly end: number;
-  private readonly checked: number;
   /** The slot of the current event in the queue. */
   private slot = 0;
 
@@ -32,7 +33,6 @@ export class Simulation {
     this.protocol = protocol;
     this.world = new World(protocol, options);
     this.end = microseconds(options.untilMs);
-    this.checked = options.trace ? checkedSteps.traced : checkedSteps.untraced;
   }
 
   get events(): number {
@@ -41,10 +41,18 @@ export class Simulation {
 
   /** Processes events until the run has this many. Returns false if none are left or the run's limits are reached. */
   run(events: number): boolean {
-    const { metrics } = this.world;
+    const { world, end } = this;
+    const { queue, metrics, adversary } = world;
+    const limit = Math.min(events, world.options.maxEvents);
     try {
-      while (metrics.events < events) if (!this.step()) return false;
-      return true;
+      while (metrics.events < limit) {
+        if (queue.nextTime() > end) return false;
+        this.slot = queue.pop();
+        world.now = queue.now;
+        this.step(this.slot);
+        if (adversary.isWatching) this.strikeDueFaults();
+      }
+      return metrics.events >= events;
     } catch (error) {
       if (changesItsInput(error)) throw impure(error, this.handlerOf(this.slot));
       throw withMissingAssumptions(error, this.protocol, this.world.options);
@@ -63,24 +71,24 @@ export class Simulation {
     return `A handler of "${record.name}"`;
   }
 
-  /** Processes the next event. Returns false if there is none. */
-  private step(): boolean {
-    const { world } = this;
-    const { queue, adversary } = world;
-    if (queue.nextTime() > this.end || world.metrics.events >= world.options.maxEvents) return false;
-    const slot = (this.slot = queue.pop());
+  /** Processes the event in this slot. Most events are messages for an entity that can take them at once. */
+  private step(slot: number): void {
+    const { queue, entities, now } = this.world;
     const kind = queue.kind[slot] as Kind;
     const payload = queue.payload[slot];
-    world.now = queue.now;
-    if (kind === kinds.fault) strike(world, payload as WorldFault, this.restart);
-    else {
-      const entity = world.entities[queue.target[slot]!]!;
-      this.process(entity, kind, queue.source[slot]!, queue.index[slot]!, queue.record[slot]!, payload);
-    }
-    if (adversary.isWatching)
-      for (const fault of adversary.due(world.metrics.events, world.views()))
-        strike(world, fault, this.restart);
-    return true;
+    if (kind === faultKind) return strike(this.world, payload as WorldFault, this.restart);
+    const entity = entities[queue.target[slot]!]!;
+    const source = queue.source[slot]!;
+    const record = queue.record[slot]!;
+    if (kind === messageKind && entity.busyUntil <= now && !entity.isDown && entity.omissions === null)
+      this.deliver(entity, source, record, payload);
+    else this.process(entity, kind, source, queue.index[slot]!, record, payload);
+  }
+
+  private strikeDueFaults(): void {
+    const { world } = this;
+    for (const fault of world.adversary.due(world.metrics.events, world.views()))
+      strike(world, fault, this.restart);
   }
 
   get soFar(): SoFar {
@@ -115,13 +123,22 @@ export class Simulation {
     payload: unknown,
   ): void {
     if (kind === kinds.wake) return this.wake(entity, index);
-    if (!entity.isUp || entity.busyUntil > this.world.now) {
+    if (entity.isDown || entity.busyUntil > this.world.now) {
       if (this.postpone(entity, kind, source, index, record, payload)) return;
     }
-    if (kind === kinds.message) this.deliver(entity, source, index, record, payload);
+    if (kind === kinds.message) this.receive(entity, source, index, record, payload);
     else if (kind === kinds.timer) this.fire(entity, payload as TimerSlot, index, record);
     else if (kind === kinds.synced) this.synced(entity, payload as AfterSync);
-    else this.commit(entity, "start", none, null, "init", entity.record.init(entity.context));
+    else
+      commit(
+        this.world,
+        entity,
+        happeningNumbers.start,
+        none,
+        null,
+        "init",
+        entity.record.init(entity.context),
+      );
   }
 
   /** Returns true if the entity cannot process the event now. A crashed entity never will; a busy one does so later. */
@@ -133,7 +150,7 @@ export class Simulation {
     record: number,
     payload: unknown,
   ): boolean {
-    if (!entity.isUp) {
+    if (entity.isDown) {
       if (kind === kinds.message) this.world.trace?.envelopes.settle(record, "to-crashed");
       return true;
     }
@@ -157,27 +174,47 @@ export class Simulation {
     if (entity.waiting.length > 0) this.scheduleWake(entity);
   }
 
-  private deliver(entity: Entity, from: number, index: number, record: number, payload: unknown): void {
-    const { world } = this;
-    if (payload === refusedByChecksum) return world.trace?.envelopes.settle(record, "corrupted");
-    if (entity.omissions.length > 0 && omits(world, entity, "receives", from, index >> 1))
-      return world.trace?.envelopes.settle(record, "omitted");
-    const message = payload as { readonly type: string };
-    world.metrics.delivered++;
-    if (world.coalition && entity.isByzantine) world.coalition.learn(message);
-    const result = this.callHandler(entity, from, message);
-    if (world.trace) world.trace.envelopes.settle(record, "delivered", world.metrics.events);
-    this.commit(entity, "message", record, message, message.type, result);
+  /** Delivers a message, unless the entity omits it. */
+  private receive(entity: Entity, from: number, index: number, record: number, payload: unknown): void {
+    if (payload !== refusedByChecksum && omits(this.world, entity, "receives", from, index >> 1))
+      this.world.trace?.envelopes.settle(record, "omitted");
+    else this.deliver(entity, from, record, payload);
   }
 
-  private callHandler(entity: Entity, from: number, message: { readonly type: string }): readonly unknown[] {
+  private deliver(entity: Entity, from: number, record: number, payload: unknown): void {
+    const { world } = this;
+    if (typeof payload === "symbol" && payload === refusedByChecksum)
+      return world.trace?.envelopes.settle(record, "corrupted");
+    const message = payload as Tagged;
+    const { metrics, trace } = world;
+    metrics.delivered++;
+    entity.lastSender = from;
+    if (entity.isByzantine) world.coalition?.learn(message);
+    const type = message.type;
+    const handler = entity.record.onMessage[type];
+    const result =
+      handler === undefined
+        ? this.handleOther(entity, from, message)
+        : handler(
+            entity.state as never,
+            message as never,
+            entity.messageContexts[from] ?? this.addContext(entity, from),
+          );
+    if (trace !== null) trace.envelopes.markDelivered(record, metrics.events);
+    commit(world, entity, messageHappening, record, message, type, result);
+  }
+
+  private addContext(entity: Entity, from: number): MessageContext {
+    return (entity.messageContexts[from] = new DeliveryContext(
+      entity.surroundings,
+      this.world.entities[from]!.name,
+    ));
+  }
+
+  /** Handles a message that has no handler in `onMessage`. */
+  private handleOther(entity: Entity, from: number, message: Tagged): readonly unknown[] {
     const { record, state } = entity;
     const sender = this.world.entities[from]!;
-    const handler = record.onMessage[message.type];
-    if (handler) {
-      const known = (entity.messageContexts[from] ??= new DeliveryContext(entity.surroundings, sender.name));
-      return handler(state as never, message as never, known);
-    }
     if (message.type === "Request" && record.onRequest && sender.isClient) {
       const known = (entity.requestContexts[from] ??= new AskingContext(entity.surroundings, sender.name));
       return record.onRequest(state as never, message as Request, known);
@@ -191,8 +228,8 @@ export class Simulation {
     timer.inForce = none;
     const handler = entity.record.onTimer[timer.name] ?? handlerMissing(entity.record, "onTimer", timer.name);
     const result = handler(entity.state as never, timer.context);
-    if (this.world.trace) this.world.trace.timers.firedBy.values[record] = this.world.metrics.events;
-    this.commit(entity, "timer", record, timer.name, timer.name, result);
+    this.world.trace?.timers.markFired(record, this.world.metrics.events);
+    commit(this.world, entity, happeningNumbers.timer, record, timer.name, timer.name, result);
   }
 
   /** Marks a write as synced, even if the node is still too busy to process the event. */
@@ -204,8 +241,8 @@ export class Simulation {
     const { effects, next, life, handler, event } = after;
     if (life !== entity.life) return;
     this.markSynced(entity, after);
-    const syncEvent = this.world.record(entity, "sync", event, null);
-    carryOut(this.world, entity, effects, next, effects.length, syncEvent, this.world.now, handler);
+    const syncEvent = this.world.record(entity, happeningNumbers.sync, event, null);
+    carryOut(this.world, entity, effects, next, effects.length, syncEvent, handler);
   }
 
   /** Restarts a node that was down. */
@@ -213,69 +250,16 @@ export class Simulation {
     const { versions, life } = entity;
     if (versions) entity.record = versions[Math.min(life, versions.length - 1)]!;
     const { record, disk, context } = entity;
-    entity.isUp = true;
+    entity.isDown = false;
     const isForgetful = !disk || !record.onRestart || this.world.options.model.storage.kind === "amnesic";
-    this.commit(
+    commit(
+      this.world,
       entity,
-      "restart",
+      happeningNumbers.restart,
       none,
       null,
       "onRestart",
       isForgetful ? record.init(context) : record.onRestart!(disk.latest as never, context),
     );
   };
-
-  /** Applies a handler's result: resolves choices, records the new state, and carries out the effects. */
-  private commit(
-    entity: Entity,
-    happening: Happening,
-    record: number,
-    cause: unknown,
-    handler: string,
-    result: readonly unknown[],
-  ): void {
-    const { world } = this;
-    this.check(result, entity, handler);
-    entity.steps++;
-    entity.state = result[0];
-    const effects =
-      entity.record.onChoice && hasChoice(result) ? this.choose(entity, result, handler) : result;
-    const event = world.record(entity, happening, record, cause);
-    if (entity.disk) entity.disk.write(entity.record.durable!(entity.state as never));
-    if (happening === "start") entity.disk?.markSynced(0, world.now);
-    const at = world.phi === 0 ? world.now : world.now + world.stepDuration(entity);
-    entity.busyUntil = at;
-    const short = entity.cutShort?.find(({ inStep }) => inStep === entity.steps);
-    if (!short) return carryOut(world, entity, effects, 1, effects.length, event, at, handler);
-    carryOut(world, entity, effects, 1, Math.min(effects.length, 1 + short.keeping), event, at, handler);
-    world.adversary.admit(short, entity.name, []);
-    world.recordFault(short, entity.place);
-    halt(world, entity, "any");
-  }
-
-  /** Checks and freezes a handler's result if this is one of the checked steps. */
-  private check(result: readonly unknown[], { record, name }: Entity, handler: string): void {
-    const number = this.world.metrics.events;
-    if (number < this.checked || number % 256 === 0) checkStep(result, record, handler, name);
-    else if (!Array.isArray(result) || result.length === 0) noStep(result, record, handler, name);
-  }
-
-  /** Resolves the choices of a step in order. The effects that follow from a choice replace it in the list. */
-  private choose(
-    entity: Entity,
-    result: readonly unknown[],
-    handler: string,
-    resolved = [result[0]],
-  ): unknown[] {
-    for (let i = 1; i < result.length; i++) {
-      const effect = result[i];
-      if (isChoice(effect)) {
-        const next = answerChoice(entity, effect, handler, this.world.options.seed);
-        this.check(next, entity, `onChoice.${effect.choice}`);
-        entity.state = next[0];
-        this.choose(entity, next, handler, resolved);
-      } else resolved.push(effect);
-    }
-    return resolved;
-  }
 }

@@ -1,6 +1,6 @@
 import type { WorldFault } from "../faults/fault.ts";
 import { microseconds } from "../protocol/delay.ts";
-import { none } from "../trace/trace.ts";
+import { happeningNumbers, none } from "../trace/trace.ts";
 import type { Entity } from "./entity.ts";
 import { kinds } from "./event-queue.ts";
 import type { World } from "./world.ts";
@@ -22,27 +22,27 @@ export function strike(world: World, fault: WorldFault, restart: (entity: Entity
   const name = adversary.pick(fault.node, world.views());
   const entity = name === null ? undefined : world.entities[world.places.get(name) ?? none];
   if (!entity) return;
-  const down = world.entities.filter(({ isUp }) => !isUp).map((other) => other.name);
+  const down = world.entities.filter(({ isDown }) => isDown).map((other) => other.name);
   switch (fault.kind) {
     case "crash":
-      if (!entity.isUp) return;
+      if (entity.isDown) return;
       adversary.admit(fault, entity.name, down);
       world.recordFault(fault, entity.place);
       return halt(world, entity, fault.disk);
     case "restart":
-      if (entity.isUp) return;
+      if (!entity.isDown) return;
       world.recordFault(fault, entity.place);
       return restart(entity);
     case "pause":
-      if (!entity.isUp) return;
+      if (entity.isDown) return;
       world.recordFault(fault, entity.place);
       entity.busyUntil = Math.max(entity.busyUntil, now + microseconds(fault.forMs));
-      return void world.record(entity, "pause", none, null);
+      return void world.record(entity, happeningNumbers.pause, none, null);
     case "omit":
       adversary.admit(fault, entity.name, down);
       world.recordFault(fault, entity.place);
       entity.omissions = [
-        ...entity.omissions,
+        ...(entity.omissions ?? []),
         {
           of: fault.of,
           probability: fault.probability,
@@ -64,7 +64,7 @@ export function strike(world: World, fault: WorldFault, restart: (entity: Entity
 
 /** Crashes a node: clears its timers, drops its waiting messages, and leaves on its disk what a crash leaves. */
 export function halt(world: World, entity: Entity, disk: "any" | "synced" | "latest"): void {
-  entity.isUp = false;
+  entity.isDown = true;
   entity.life++;
   for (const timer of entity.timers.values()) timer.inForce = none;
   for (const { kind, record } of entity.waiting)
@@ -72,5 +72,5 @@ export function halt(world: World, entity: Entity, disk: "any" | "synced" | "lat
   entity.waiting = [];
   entity.busyUntil = 0;
   entity.disk?.crash(disk);
-  world.record(entity, "crash", none, null);
+  world.record(entity, happeningNumbers.crash, none, null);
 }

@@ -6,7 +6,7 @@ import type { EventView, NodeView } from "../protocol/property-types.ts";
 import type { AnyProtocol, NodeId, Tagged } from "../protocol/protocol.ts";
 import { Coalition, type Signature } from "../protocol/signature.ts";
 import type { HistoryEvent } from "../trace/history.ts";
-import { type Happening, none, Trace } from "../trace/trace.ts";
+import { happenings, none, Trace } from "../trace/trace.ts";
 import { Adversary } from "./adversary.ts";
 import { NodeContext, nodeClock, surroundingsOf } from "./contexts.ts";
 import { Disk } from "./disk.ts";
@@ -19,6 +19,9 @@ import { knownMessages } from "./versions.ts";
 
 /** A signature that a Byzantine node cannot have. The message that contained it was refused. */
 export type Forgery = { readonly event: number; readonly node: NodeId; readonly signature: Signature };
+
+/** How many steps at the beginning of a run are checked and frozen, with and without a trace. Later, it is one in 256. */
+const checkedSteps = { traced: 2_000, untraced: 100 };
 
 /** The complete state of a run. */
 export class World {
@@ -46,6 +49,8 @@ export class World {
   readonly canReceiveGarbled: boolean;
   /** The messages that a node ignores if its version has no handler for them. */
   readonly knownMessages: ReadonlySet<string> | null;
+  /** The number of first steps whose results are all checked and frozen. */
+  readonly checkedSteps: number;
   /** Integer microseconds. */
   now = 0;
 
@@ -54,12 +59,13 @@ export class World {
     const { nodes, clients, model, seed, faults, byzantine } = options;
     const names = [...nodes, ...clients];
     const traitors = Object.keys(byzantine);
-    const correct = withOwnHandlersOnly(protocol);
+    const correct = handlersOf(protocol);
     const client = options.workload
-      ? withOwnHandlersOnly(options.workload.client ?? builtInClient(options.workload, clients))
+      ? handlersOf(options.workload.client ?? builtInClient(options.workload, clients))
       : correct;
     const ofNode = (name: NodeId) =>
-      Object.hasOwn(byzantine, name) ? withOwnHandlersOnly(byzantine[name]!) : correct;
+      Object.hasOwn(byzantine, name) ? handlersOf(byzantine[name]!) : correct;
+    this.phi = model.timing.kind === "asynchronous" ? 0 : microseconds(model.timing.phiMs);
     this.entities = names.map((name, place) =>
       this.entity(name, place, names, place < nodes.length ? ofNode(name) : client),
     );
@@ -69,11 +75,11 @@ export class World {
     this.properties = new Properties(protocol as never, names, watched);
     this.adversary = new Adversary(faults, model, traitors);
     this.coalition = model.failures.kind === "authenticatedByzantine" ? new Coalition(traitors) : null;
-    this.phi = model.timing.kind === "asynchronous" ? 0 : microseconds(model.timing.phiMs);
     this.checksSends = model.topology !== null || this.coalition !== null;
     const isCorrupting = model.links.corruption !== null || faults.some(({ kind }) => kind === "corrupt");
     this.canReceiveGarbled = isCorrupting && !model.links.checksum;
     this.knownMessages = knownMessages(protocol, options.versions);
+    this.checkedSteps = options.trace ? checkedSteps.traced : checkedSteps.untraced;
     this.trace = options.trace ? new Trace(names.length) : null;
     for (const { place } of this.entities) this.queue.push(0, place, none, 0, kinds.start, none, null);
     this.adversary.timed.forEach(({ at, fault }, i) => {
@@ -85,9 +91,7 @@ export class World {
 
   private entity(name: NodeId, place: number, names: readonly NodeId[], record: AnyProtocol): Entity {
     const { options } = this;
-    const versions = Object.hasOwn(options.versions, name)
-      ? options.versions[name]!.map(withOwnHandlersOnly)
-      : null;
+    const versions = Object.hasOwn(options.versions, name) ? options.versions[name]!.map(handlersOf) : null;
     const clock = nodeClock(options, name);
     const surroundings = surroundingsOf(options, name, clock, () => this.now);
     const cutShort = options.faults
@@ -100,6 +104,10 @@ export class World {
       versions,
       isClient: place >= options.nodes.length,
       isByzantine: Object.hasOwn(options.byzantine, name),
+      hasComplexSteps:
+        this.phi !== 0 ||
+        cutShort.length > 0 ||
+        (versions ?? [record]).some(({ onChoice, durable }) => onChoice ?? durable),
       surroundings,
       context: new NodeContext(surroundings),
       messageContexts: names.map(() => undefined),
@@ -108,24 +116,34 @@ export class World {
       disk: (versions?.[0] ?? record).durable ? new Disk(options.model.storage, options.seed, name) : null,
       timers: new Map(),
       state: null,
-      isUp: true,
+      isDown: false,
       life: 0,
       steps: 0,
+      lastSender: place,
       speed: null,
       choices: 0,
       busyUntil: 0,
       waiting: [],
-      omissions: [],
-      cutShort: cutShort.length > 0 ? cutShort : null,
+      omissions: null,
+      cutShort:
+        cutShort.length > 0 ? new Map(cutShort.toReversed().map((fault) => [fault.inStep, fault])) : null,
     };
   }
 
-  /** Adds an event to the trace, checks the properties, and returns the event's number. Properties see `cause`. */
-  record(entity: Entity, happening: Happening, record: number, cause: unknown): number {
+  /**
+   * Adds an event to the trace, checks the properties, and returns the event's number. `happening` is an index in
+   * `happenings`. Properties see `cause`.
+   */
+  record(entity: Entity, happening: number, record: number, cause: unknown): number {
     const event = this.metrics.events++;
-    if (this.trace) this.trace.events.add(happening, entity.place, this.now, record, entity.state);
-    if (!this.properties.isIdle) this.observe(entity, happening, event, cause);
+    if (this.trace !== null) this.trace.events.add(happening, entity.place, this.now, record, entity.state);
+    if (this.properties.isWatching) this.observe(entity, happening, event, cause);
     return event;
+  }
+
+  /** The place of the node that an entity sends a message to. Many messages are answers, which need no search. */
+  receiver({ lastSender }: Entity, name: NodeId): number | undefined {
+    return this.entities[lastSender]!.name === name ? lastSender : this.places.get(name);
   }
 
   /** Adds a fault that strikes now to the trace. `node` is `none` if the fault affects no single node. */
@@ -133,17 +151,18 @@ export class World {
     this.trace?.strikes.push({ fault, node, at: this.now, events: this.metrics.events });
   }
 
-  private observe(entity: Entity, happening: Happening, event: number, cause: unknown): void {
+  private observe(entity: Entity, number: number, event: number, cause: unknown): void {
+    const happening = happenings[number]!;
     const isRequest = happening === "message" && isClientRequest(entity.record, cause as Tagged);
     const view = (): EventView => ({ kind: isRequest ? "request" : happening, node: entity.name, cause });
-    this.properties.observe(event, this.now, entity.place, entity.isUp, entity.state, view);
+    this.properties.observe(event, this.now, entity.place, !entity.isDown, entity.state, view);
   }
 
   /** The nodes as the conditions of faults see them, once all have started. */
   views(): readonly NodeView<never>[] {
     return this.entities
       .filter(({ isClient }) => !isClient)
-      .map(({ name, isUp, state }) => ({ id: name, up: isUp, state: state as never }));
+      .map(({ name, isDown, state }) => ({ id: name, up: !isDown, state: state as never }));
   }
 
   /** How long a step keeps its node busy: up to phi. */
@@ -157,10 +176,30 @@ export class World {
 const isClientRequest = (record: AnyProtocol, { type }: Tagged): boolean =>
   type === "Request" && !record.onMessage[type];
 
-/** Without a prototype, so that a message of type "constructor" does not find an inherited function. */
-const withOwnHandlersOnly = (protocol: AnyProtocol): AnyProtocol => ({
-  ...protocol,
-  onMessage: Object.assign(Object.create(null), protocol.onMessage),
-  onTimer: Object.assign(Object.create(null), protocol.onTimer),
-  ...(protocol.onChoice && { onChoice: Object.assign(Object.create(null), protocol.onChoice) }),
-});
+/** An object without any prototype would be a hash table in V8, which is slower to read than one that inherits this. */
+const nothing: object = Object.freeze(Object.create(null));
+
+/** A copy that inherits nothing, so that a message of type "constructor" does not find an inherited function. */
+const own = <Handlers>(handlers: Handlers): Handlers => Object.assign(Object.create(nothing), handlers);
+
+/** A protocol's handlers, in a record that has the same shape for all protocols and is therefore fast to read. */
+const handlersOf = ({
+  name,
+  init,
+  onMessage,
+  onTimer,
+  onChoice,
+  onRequest,
+  durable,
+  onRestart,
+}: AnyProtocol) =>
+  ({
+    name,
+    init,
+    onMessage: own(onMessage),
+    onTimer: own(onTimer),
+    onChoice: onChoice && own(onChoice),
+    onRequest,
+    durable,
+    onRestart,
+  }) as AnyProtocol;

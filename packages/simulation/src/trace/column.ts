@@ -1,46 +1,43 @@
+import type { Table } from "./table.ts";
+
 type Numbers = Uint8Array | Uint16Array | Int32Array | Float64Array;
+export type NumbersType<Values extends Numbers> = {
+  new (length: number): Values;
+  readonly BYTES_PER_ELEMENT: number;
+};
 
-/** A growing column of numbers in a typed array. */
+/** A column of numbers: the same bytes in every row of a table. */
 export class Column<Values extends Numbers = Numbers> {
-  values: Values;
-  private readonly make: new (length: number) => Values;
+  readonly #table: Table<unknown>;
+  readonly #type: NumbersType<Values>;
+  readonly #bytes: number;
+  readonly #offset: number;
+  #values: Values | null = null;
 
-  constructor(make: new (length: number) => Values) {
-    this.make = make;
-    this.values = new make(0);
+  /** The column starts `offset` bytes after the start of a row. */
+  constructor(table: Table<unknown>, type: NumbersType<Values>, offset: number) {
+    this.#table = table;
+    this.#type = type;
+    this.#bytes = type.BYTES_PER_ELEMENT;
+    this.#offset = offset;
   }
 
+  /** Like an array, it returns undefined for a row that does not exist. */
   at(row: number): number {
-    return this.values[row]!;
+    const table = this.#table;
+    if (row >>> 0 !== row || row >= table.length) return undefined as never;
+    const chunk = table.chunkOf(row);
+    const start = table.startOf(row) + this.#offset;
+    if (this.#bytes === 8) return chunk.getFloat64(start, true);
+    if (this.#bytes === 4) return chunk.getInt32(start, true);
+    return this.#bytes === 2 ? chunk.getUint16(start, true) : chunk.getUint8(start);
   }
 
-  widen(length: number): void {
-    const wider = new this.make(length);
-    wider.set(this.values);
-    this.values = wider;
-  }
-}
-
-/** A table whose columns grow together, by half when they are full. A trace consists of three such tables. */
-export class Table {
-  length = 0;
-  private capacity = 0;
-  private readonly columns: Column[] = [];
-
-  protected column<Values extends Numbers>(make: new (length: number) => Values): Column<Values> {
-    const column = new Column(make);
-    this.columns.push(column as unknown as Column);
-    return column;
-  }
-
-  /** Adds a row and returns its number. The caller fills in the values. */
-  protected newRow(): number {
-    if (this.length === this.capacity) this.grow();
-    return this.length++;
-  }
-
-  private grow(): void {
-    this.capacity = Math.max(32, Math.ceil(this.capacity * 1.5));
-    for (const column of this.columns) column.widen(this.capacity);
+  /** A copy of the whole column, made when it is first read. */
+  get values(): Values {
+    if (this.#values?.length === this.#table.length) return this.#values;
+    const values = new this.#type(this.#table.length);
+    for (let row = 0; row < values.length; row++) values[row] = this.at(row);
+    return (this.#values = values);
   }
 }

@@ -1,0 +1,78 @@
+import { happeningNumbers } from "../trace/trace.ts";
+import { carryOut } from "./carry-out.ts";
+import { answerChoice, hasChoice, isChoice } from "./choices.ts";
+import type { Entity } from "./entity.ts";
+import { checkStep } from "./handler-mistakes.ts";
+import { halt } from "./strike.ts";
+import type { World } from "./world.ts";
+
+/**
+ * Applies a handler's result: resolves choices, records the new state, and carries out the effects. `happening`, `record`
+ * and `cause` describe the event, as in `World.record`.
+ */
+export function commit(
+  world: World,
+  entity: Entity,
+  happening: number,
+  record: number,
+  cause: unknown,
+  handler: string,
+  result: readonly unknown[],
+): void {
+  check(world, entity, handler, result);
+  entity.steps++;
+  entity.state = result[0];
+  if (entity.hasComplexSteps) return commitComplex(world, entity, happening, record, cause, handler, result);
+  carryOut(world, entity, result, 1, result.length, world.record(entity, happening, record, cause), handler);
+}
+
+/** The rest of a step that may ask for choices, write to a disk, take time or be cut short. */
+function commitComplex(
+  world: World,
+  entity: Entity,
+  happening: number,
+  record: number,
+  cause: unknown,
+  handler: string,
+  result: readonly unknown[],
+): void {
+  const effects =
+    entity.record.onChoice && hasChoice(result) ? choose(world, entity, handler, result) : result;
+  const event = world.record(entity, happening, record, cause);
+  if (entity.disk) entity.disk.write(entity.record.durable!(entity.state as never));
+  if (happening === happeningNumbers.start) entity.disk?.markSynced(0, world.now);
+  if (world.phi !== 0) entity.busyUntil = world.now + world.stepDuration(entity);
+  const short = entity.cutShort?.get(entity.steps);
+  if (!short) return carryOut(world, entity, effects, 1, effects.length, event, handler);
+  carryOut(world, entity, effects, 1, Math.min(effects.length, 1 + short.keeping), event, handler);
+  world.adversary.admit(short, entity.name, []);
+  world.recordFault(short, entity.place);
+  halt(world, entity, "any");
+}
+
+/** Checks and freezes a handler's result if this is one of the checked steps, or if the result is not a step at all. */
+function check(world: World, entity: Entity, handler: string, result: readonly unknown[]): void {
+  const number = world.metrics.events;
+  if (number < world.checkedSteps || (number & 255) === 0 || !Array.isArray(result) || result.length === 0)
+    checkStep(result, entity.record, handler, entity.name);
+}
+
+/** Resolves the choices of a step in order. The effects that follow from a choice replace it in the list. */
+function choose(
+  world: World,
+  entity: Entity,
+  handler: string,
+  result: readonly unknown[],
+  resolved = [result[0]],
+): unknown[] {
+  for (let i = 1; i < result.length; i++) {
+    const effect = result[i];
+    if (isChoice(effect)) {
+      const next = answerChoice(entity, effect, handler, world.options.seed);
+      check(world, entity, `onChoice.${effect.choice}`, next);
+      entity.state = next[0];
+      choose(world, entity, handler, next, resolved);
+    } else resolved.push(effect);
+  }
+  return resolved;
+}
