@@ -1,6 +1,8 @@
+import { covered, deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { EventQueue, kinds } from "./event-queue.ts";
+import { draw, stream } from "../chance/random.ts";
+import { EventQueue, type Kind, kinds } from "./event-queue.ts";
 
 type Pending = { time: number; target: number; source: number; index: number };
 
@@ -56,5 +58,82 @@ describe("EventQueue", () => {
         });
       }),
     );
+  });
+});
+
+/** Returns uniform draws from [0, 1). */
+type Random = () => number;
+const below = (limit: number, random: Random) => Math.floor(limit * random());
+
+/** Each load draws the delay of an event in microseconds. */
+const loads: Record<string, (random: Random, pushes: number) => number> = {
+  "uniform delays": (random) => 1 + below(10_000, random),
+  "delays of minutes": (random) => below(1e9, random),
+  "rounds in lockstep": () => 1_000,
+  "a single instant": () => 0,
+  "a few instants": (random) => below(3, random),
+  "a heavy tail": (random) => Math.floor(500 / (1 - random())),
+  "far timers among messages": (random) => below(random() < 0.1 ? 1e12 : 1_000, random),
+  "times of every magnitude": (random) => 2 ** below(1_000, random),
+  "times beyond exact integers": (random, pushes) => (pushes < 50 ? 2 ** 53 - 9_000 : below(5_000, random)),
+  "infinite times": (random) => (random() < 0.3 ? Infinity : below(1_000, random)),
+  "a pace that keeps changing": (random, pushes) => below(1_000 ** ((pushes >> 11) % 4), random),
+};
+
+/** Pushes and pops at random until the queue has each of these sizes in turn, and compares it with a sorted list. */
+function compareWithList(load: (typeof loads)[string], sizes: readonly number[], seed: number): void {
+  const chance = stream(seed, "queue");
+  let draws = 0;
+  const random = () => draw(chance, draws++);
+  const queue = new EventQueue();
+  const latestFirst: (Pending & { kind: Kind; record: number })[] = [];
+  let pushes = 0;
+
+  const push = () => {
+    const event = {
+      time: queue.now + load(random, pushes),
+      target: below(4, random) - 1,
+      source: below(4, random) - 1,
+      index: below(4, random) * 2 ** 32 + pushes,
+      kind: below(6, random) as Kind,
+      record: pushes++,
+    };
+    queue.push(event.time, event.target, event.source, event.index, event.kind, event.record, event);
+    let [low, high] = [0, latestFirst.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (inOrder(latestFirst[middle]!, event) > 0) low = middle + 1;
+      else high = middle;
+    }
+    latestFirst.splice(low, 0, event);
+  };
+
+  const pop = () => {
+    const event = latestFirst.pop()!;
+    const slot = queue.pop();
+    const columns = ["target", "source", "index", "kind", "record"] as const;
+    const isSame =
+      queue.payload[slot] === event && columns.every((name) => queue[name][slot] === event[name]);
+    if (!isSame || queue.now !== event.time) expect.fail(`Seed ${seed}: expected ${JSON.stringify(event)}.`);
+  };
+
+  for (const size of sizes) {
+    while (latestFirst.length !== size) {
+      if (latestFirst.length === 0 || random() < (latestFirst.length < size ? 0.7 : 0.3)) push();
+      else pop();
+      const nextTime = latestFirst.at(-1)?.time ?? Infinity;
+      if (queue.size !== latestFirst.length || (random() < 0.5 && queue.nextTime() !== nextTime))
+        expect.fail(`Seed ${seed}: expected ${latestFirst.length} events from the time ${nextTime} on.`);
+    }
+  }
+}
+
+describe("EventQueue, while it grows to thousands of events and shrinks again", () => {
+  it.each(Object.entries(loads))("agrees with a sorted list under %s", (_, load) => {
+    const seeds = deep(1, 4);
+    const small = Array.from({ length: 40 }, (_, i) => (i % 2 === 0 ? 30 : 3));
+    for (let seed = 0; seed < seeds; seed++)
+      compareWithList(load, [...small, 6_000, 1_500, 4_500, 0, 100, 0], seed);
+    covered({ seeds });
   });
 });
