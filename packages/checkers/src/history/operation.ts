@@ -1,4 +1,5 @@
 import { type HistoryEvent, Mistake, type Value } from "@lightcone/simulation";
+import { Invocations } from "./invocations.ts";
 
 /** One request of a client and its outcome. Failed operations did not happen and are left out. */
 export type Operation = {
@@ -33,11 +34,12 @@ export type Operation = {
 export function operationsOf(history: readonly HistoryEvent[]): readonly Operation[] {
   const ends = endsOf(history);
   const operations: Operation[] = [];
-  history.forEach(({ kind, client, id, operation, at }, invoked) => {
-    if (kind !== "invoke") return;
+  for (let invoked = 0; invoked < history.length; invoked++) {
     const end = ends[invoked]!;
+    if (end === NO_INVOCATION) continue;
+    const { client, id, operation, at } = history[invoked]!;
     const response = end === NONE ? undefined : history[end]!;
-    if (response?.kind === "fail") return;
+    if (response?.kind === "fail") continue;
     const hasReturned = response?.kind === "ok";
     operations.push({
       index: operations.length,
@@ -50,7 +52,7 @@ export function operationsOf(history: readonly HistoryEvent[]): readonly Operati
       invokedAt: at,
       returnedAt: hasReturned ? response.at : null,
     });
-  });
+  }
   return operations;
 }
 
@@ -65,28 +67,29 @@ export const upTo = (operations: readonly Operation[], last: number): readonly O
     );
 
 const NONE = -1;
+const NO_INVOCATION = -2;
 
-/** The index of the completion of each invocation. */
+/** The index of the completion of each invocation, or `NONE`. */
 function endsOf(history: readonly HistoryEvent[]): Int32Array {
-  const ends = new Int32Array(history.length).fill(NONE);
-  const invocations = new Map<string, Map<string, number>>();
-  history.forEach((event, place) => {
+  const ends = new Int32Array(history.length).fill(NO_INVOCATION);
+  const clients = new Map<string, Invocations>();
+  for (let place = 0; place < history.length; place++) {
+    const event = history[place]!;
     const { kind, client, id } = event;
-    let own = invocations.get(client);
-    if (own === undefined) invocations.set(client, (own = new Map()));
-    const invoked = own.get(id);
+    let own = clients.get(client);
+    if (own === undefined) clients.set(client, (own = new Invocations()));
     if (kind === "invoke") {
-      if (invoked !== undefined)
+      if (!own.add(id, place))
         refuse(event, place, "uses an id again: give each operation an id of its own.");
-      own.set(id, place);
-      return;
+      ends[place] = NONE;
+      continue;
     }
-    if (invoked === undefined)
-      return refuse(event, place, "completes what was never invoked: add its invoke.");
+    const invoked = own.placeOf(id);
+    if (invoked === undefined) refuse(event, place, "completes what was never invoked: add its invoke.");
     if (ends[invoked] !== NONE)
       refuse(event, place, "completes it for the second time: leave this event out.");
     ends[invoked] = place;
-  });
+  }
   return ends;
 }
 

@@ -182,6 +182,11 @@ describe("L4 limits", () => {
     { client: "d", operation: { f: "dequeue" }, result: "nothing that was enqueued", from: 200, to: 201 },
   ]);
 
+  it("do not hide results that contradict one another, even if they allow no configuration at all", () => {
+    const verdict = checkLinearizability(queue, hopeless, { limit: { configurations: 0 } });
+    expect(verdict).toMatchObject({ kind: "illegal", evidence: { blocking: { client: "d" } } });
+  });
+
   it("end the search as unknown, and name the limit", () => {
     expect(checkLinearizability(plainQueue, hopeless, { limit: { configurations: 1_000 } })).toEqual({
       kind: "unknown",

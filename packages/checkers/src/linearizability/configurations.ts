@@ -40,7 +40,7 @@ export class Configurations {
 
   /** Adds a configuration. Returns `DOMINATED` if the search can skip it, and `FULL` if the allowance is used up. */
   add(key: Int32Array, set: Int32Array, parent: number, choice: number): number {
-    const hash = this.hashOf(key);
+    const hash = hashOf(key, 0, key.length);
     for (let entry = this.heads[hash & (this.heads.length - 1)]!; entry !== NONE;) {
       const at = entry * this.width;
       if (this.isDominatedBy(at, key, set)) return DOMINATED;
@@ -92,15 +92,6 @@ export class Configurations {
     return true;
   }
 
-  private hashOf(key: Int32Array): number {
-    let hash = 0x2545f491;
-    for (let i = 0; i < key.length; i++) {
-      hash = Math.imul(hash ^ key[i]!, 0x9e3779b1);
-      hash ^= hash >>> 15;
-    }
-    return hash;
-  }
-
   private makeRoom(): boolean {
     if ((this.size + 1) * this.width > this.words.length) {
       if (!this.allowance.takeBytes(4 * this.words.length)) return false;
@@ -118,10 +109,19 @@ export class Configurations {
 
   private chain(entry: number): void {
     const at = entry * this.width;
-    const slot = this.hashOf(this.words.subarray(at + KEY, at + this.setAt)) & (this.heads.length - 1);
+    const slot = hashOf(this.words, at + KEY, at + this.setAt) & (this.heads.length - 1);
     this.words[at + NEXT] = this.heads[slot]!;
     this.heads[slot] = entry;
   }
+}
+
+function hashOf(words: Int32Array, from: number, to: number): number {
+  let hash = 0x2545f491;
+  for (let i = from; i < to; i++) {
+    hash = Math.imul(hash ^ words[i]!, 0x9e3779b1);
+    hash ^= hash >>> 15;
+  }
+  return hash;
 }
 
 export const DOMINATED = -1;

@@ -30,7 +30,10 @@ export function evidenceOf(
     why: string,
   ): Evidence => ({
     part: part.name,
-    prefix: { events: blocking.returned!, linearization: inWholeHistory(part.operations, linearization) },
+    prefix: {
+      events: blocking.returned!,
+      linearization: inWholeHistory(part.operations, blocking, linearization),
+    },
     blocking,
     states,
     why,
@@ -41,8 +44,9 @@ export function evidenceOf(
   const withoutRevealed =
     revealed === undefined ? prefixes : new Prefixes(plain, part.operations, transitions, most, meter);
   const search = withoutRevealed.searchUpTo(blocking);
-  if (search.state === "illegal" && search.obstacle().operation.index === blocking.index) {
-    const { states } = search.obstacle();
+  const obstacle = search.state === "illegal" ? search.obstacle() : null;
+  if (obstacle?.operation.index === blocking.index) {
+    const { states } = obstacle;
     return evidence(search.linearization(), states, whyBlocked(specification, blocking, states));
   }
   if ("blocking" in known)
@@ -51,13 +55,22 @@ export function evidenceOf(
   return evidence(before.linearization(), [], whyUnordered(specification, blocking));
 }
 
-/** Replaces the operations of a prefix by those of the whole history, which may have returned later. */
+/** Replaces the operations that are still pending in the prefix before `blocking` by those of the whole history. */
 function inWholeHistory(
   operations: readonly Operation[],
+  blocking: Operation,
   linearization: readonly Placement[],
 ): readonly Placement[] {
-  const own = new Map(operations.map((operation) => [operation.index, operation]));
-  return linearization.map(({ operation, state }) => ({ operation: own.get(operation.index)!, state }));
+  const end = blocking.returned!;
+  const pending = operations.filter(
+    ({ invoked, returned }) => invoked <= end && (returned ?? Infinity) >= end,
+  );
+  const own = new Map(pending.map((operation) => [operation.index, operation]));
+  return linearization.map((placement) =>
+    placement.operation.returned === null
+      ? { operation: own.get(placement.operation.index)!, state: placement.state }
+      : placement,
+  );
 }
 
 /**
@@ -67,10 +80,7 @@ function inWholeHistory(
  * linearizable.
  */
 function firstUnexplained(prefixes: Prefixes, whole: Search): Operation {
-  const soonest = whole.obstacle().operation.returned!;
-  const responses = prefixes.operations
-    .filter(({ returned }) => returned !== null && returned >= soonest)
-    .sort((a, b) => a.returned! - b.returned!);
+  const responses = whole.unexplained();
   const isIllegal = (place: number) => prefixes.searchUpTo(responses[place]!).state === "illegal";
   let [low, high] = [0, 0];
   while (high < responses.length - 1 && !isIllegal(high)) {
@@ -88,7 +98,7 @@ function firstUnexplained(prefixes: Prefixes, whole: Search): Operation {
 /** Searches prefixes of a history within the limit. The last search is kept, because it is often needed again. */
 class Prefixes {
   private readonly specification: AnySpecification;
-  readonly operations: readonly Operation[];
+  private readonly operations: readonly Operation[];
   private readonly transitions: Transitions;
   private readonly most: number;
   private readonly meter: Meter | null;

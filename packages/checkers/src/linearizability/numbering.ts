@@ -1,3 +1,5 @@
+import { hashOf } from "../history/equality.ts";
+
 /**
  * Gives equal strings the same number, counting from 0. It has its own table (open addressing with linear probing, at
  * most half full), because V8's `Map` holds at most 2^24 entries.
@@ -45,10 +47,3 @@ export class Numbering {
 }
 
 const EMPTY = -1;
-
-/** FNV-1a over code units, mixed once more because the slot is taken from the low bits. */
-function hashOf(text: string): number {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return hash ^ (hash >>> 15);
-}

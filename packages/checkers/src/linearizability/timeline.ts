@@ -9,15 +9,19 @@ import type { Transitions } from "./transitions.ts";
 export type Timeline = {
   readonly returned: readonly Operation[];
   readonly open: readonly Operation[];
-  /** The kind of each operation, as `Transitions` numbers them. */
+  /** The kind of each returned and then of each open operation, as `Transitions` numbers them. */
   readonly kinds: Int32Array;
-  readonly openKinds: Int32Array;
+  /** 1 for each returned operation that only reads. */
+  readonly isRead: Uint8Array;
   /** The operation of the nth response, and the inverse. */
   readonly atResponse: Int32Array;
   readonly responseOf: Int32Array;
-  /** The number of operations that were invoked before the nth response. */
+  /**
+   * The number of returned operations that were invoked before the nth response, and the number of `openGroups` whose
+   * first operation was. The last entry counts all of them.
+   */
   readonly invokedBefore: Int32Array;
-  readonly openBefore: Int32Array;
+  readonly groupsBefore: Int32Array;
   /** Overlapping operations have different slots, so a set of them fits into a few bits. */
   readonly slots: Int32Array;
   readonly slotCount: number;
@@ -38,28 +42,36 @@ export function timelineOf(
   transitions: Transitions,
   precedence: Precedence | null | undefined,
 ): Timeline {
-  const returned = operations.filter(({ returned }) => returned !== null);
-  const open = operations.filter(({ returned }) => returned === null);
-  const atResponse = new Int32Array(
-    returned.map((_, i) => i).sort((a, b) => returned[a]!.returned! - returned[b]!.returned!),
-  );
-  const responseOf = new Int32Array(returned.length);
-  atResponse.forEach((operation, response) => (responseOf[operation] = response));
+  const returned: Operation[] = [];
+  const open: Operation[] = [];
+  for (const operation of operations) (operation.returned === null ? open : returned).push(operation);
+  const count = returned.length;
+  const kinds = new Int32Array(operations.length);
+  for (let i = 0; i < open.length; i++) kinds[count + i] = transitions.kindOf(open[i]!);
+  const isRead = new Uint8Array(count);
+  for (let i = 0; i < count; i++) {
+    kinds[i] = transitions.kindOf(returned[i]!);
+    isRead[i] = transitions.isRead(kinds[i]!) ? 1 : 0;
+  }
+  const atResponse = byResponse(returned);
+  const responseOf = new Int32Array(count);
+  for (let response = 0; response < count; response++) responseOf[atResponse[response]!] = response;
   const invokedBefore = countBefore(returned, atResponse, returned);
-  const kindsOf = (some: readonly Operation[]) =>
-    new Int32Array(some.map((each) => transitions.kindOf(each)));
-  const openKinds = kindsOf(open);
+  const openGroups = groupsOf(open.map((_, i) => kinds[count + i]!));
+  const firstOfGroups = openGroups.map((group) => open[group[0]!]!);
+  const { slots, slotCount } = slotsOf(atResponse, invokedBefore);
   return {
     returned,
     open,
-    kinds: kindsOf(returned),
-    openKinds,
+    kinds,
+    isRead,
     atResponse,
     responseOf,
     invokedBefore,
-    openBefore: countBefore(open, atResponse, returned),
-    ...slotsOf(atResponse, invokedBefore),
-    openGroups: groupsOf(openKinds),
+    groupsBefore: countBefore(firstOfGroups, atResponse, returned),
+    slots,
+    slotCount,
+    openGroups,
     before: precedence ? precedingOf(returned, precedence) : [],
     isContradictory: precedence === null || (precedence ? contradictsTime(returned, precedence) : false),
   };
@@ -91,18 +103,40 @@ function precedingOf(returned: readonly Operation[], precedence: Precedence) {
   return before;
 }
 
-/** The number of `operations` that were invoked before each response. */
+/** Responses are sorted by their places directly if there are at most this many events for each operation. */
+const MOST_EVENTS = 16;
+
+/** The numbers of the operations in the order of their responses. No two responses have the same place. */
+function byResponse(returned: readonly Operation[]): Int32Array {
+  let last = 0;
+  for (const operation of returned) last = Math.max(last, operation.returned!);
+  if (last > MOST_EVENTS * returned.length)
+    return new Int32Array(
+      returned.map((_, i) => i).sort((a, b) => returned[a]!.returned! - returned[b]!.returned!),
+    );
+  const atPlace = new Int32Array(last + 1).fill(-1);
+  for (let i = 0; i < returned.length; i++) atPlace[returned[i]!.returned!] = i;
+  const order = new Int32Array(returned.length);
+  for (let place = 0, response = 0; place <= last; place++)
+    if (atPlace[place]! >= 0) order[response++] = atPlace[place]!;
+  return order;
+}
+
+/** The number of `operations` that were invoked before each response, followed by the number of all of them. */
 function countBefore(
   operations: readonly Operation[],
   atResponse: Int32Array,
   returned: readonly Operation[],
 ): Int32Array {
+  const counts = new Int32Array(atResponse.length + 1);
   let count = 0;
-  return atResponse.map((operation) => {
-    const response = returned[operation]!.returned!;
-    while (count < operations.length && operations[count]!.invoked < response) count++;
-    return count;
-  });
+  for (let response = 0; response < atResponse.length && operations.length > 0; response++) {
+    const place = returned[atResponse[response]!]!.returned!;
+    while (count < operations.length && operations[count]!.invoked < place) count++;
+    counts[response] = count;
+  }
+  counts[atResponse.length] = operations.length;
+  return counts;
 }
 
 function slotsOf(atResponse: Int32Array, invokedBefore: Int32Array) {
@@ -110,14 +144,14 @@ function slotsOf(atResponse: Int32Array, invokedBefore: Int32Array) {
   const free: number[] = [];
   let slotCount = 0;
   let invoked = 0;
-  atResponse.forEach((operation, response) => {
+  for (let response = 0; response < atResponse.length; response++) {
     while (invoked < invokedBefore[response]!) slots[invoked++] = free.pop() ?? slotCount++;
-    free.push(slots[operation]!);
-  });
+    free.push(slots[atResponse[response]!]!);
+  }
   return { slots, slotCount };
 }
 
-function groupsOf(openKinds: Int32Array): readonly (readonly number[])[] {
+function groupsOf(openKinds: readonly number[]): readonly (readonly number[])[] {
   const groups = new Map<number, number[]>();
   openKinds.forEach((kind, operation) => {
     const group = groups.get(kind);

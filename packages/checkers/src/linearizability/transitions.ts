@@ -4,13 +4,15 @@ import { PairTable } from "../explore/table/pair-table.ts";
 import { areEqual } from "../history/equality.ts";
 import type { Operation } from "../history/operation.ts";
 import { type AnySpecification, describeCall, type Outcome } from "../specifications/specification.ts";
+import { Kinds } from "./kinds.ts";
 import { Numbering } from "./numbering.ts";
 
 /** No state: the operation cannot take effect, or not with this result. */
 export const IMPOSSIBLE = -1;
 
-/** An operation with its result. Operations with the same kind are interchangeable. */
-type Kind = { readonly operation: Value; readonly result: Value | undefined; readonly isRead: boolean };
+/** The size of the matrix. Its 4 kB are cheap to allocate, and they stay in the fastest cache. */
+const FIRST_STATES = 32;
+const FIRST_KINDS = 128;
 
 /**
  * A specification as a table of small integers. States and kinds of operations are numbered, and `step`, which is pure,
@@ -19,8 +21,7 @@ type Kind = { readonly operation: Value; readonly result: Value | undefined; rea
 export class Transitions {
   private readonly states: unknown[] = [];
   private readonly stateNumbers = new Numbering();
-  private readonly kinds: Kind[] = [];
-  private readonly kindNumbers = new Map<string, number>();
+  private readonly kinds: Kinds;
   /**
    * Kinds by the index of an operation, for returned and for open operations. Searches for evidence look them up again
    * and again.
@@ -29,40 +30,33 @@ export class Transitions {
   private readonly kindsOfOpen: number[] = [];
   /** 0: impossible; 2 n + 1: state n; 2 n + 2: the nth entry of `choices`. */
   private readonly table = new PairTable();
+  /** A copy of the table for the first states and kinds, which needs no hash. 0: not copied; n + 2: `next` gives n. */
+  private readonly matrix = new Uint8Array(FIRST_STATES * FIRST_KINDS);
   private readonly choices: (readonly number[])[] = [];
   private readonly specification: AnySpecification;
   readonly initial: number;
 
   constructor(specification: AnySpecification) {
     this.specification = specification;
+    this.kinds = new Kinds(specification);
     this.initial = this.numberOf(specification.initial);
   }
 
   get bytes(): number {
     return (
-      2 * this.stateNumbers.bytes + 200 * this.kinds.length + this.table.bytes + 32 * this.choices.length
+      2 * this.stateNumbers.bytes + 200 * this.kinds.all.length + this.table.bytes + 32 * this.choices.length
     );
   }
 
   /** The kind of an operation. All operations must belong to the same history. */
-  kindOf(operation: Operation): number {
-    const known = operation.returned === null ? this.kindsOfOpen : this.kindsOfReturned;
-    return (known[operation.index] ??= this.learnKind(operation));
-  }
-
-  private learnKind({ operation, result, returned }: Operation): number {
-    const seen = returned === null ? undefined : result;
-    const text = `${canonicalText(operation)} ${canonicalText(seen)}`;
-    const known = this.kindNumbers.get(text);
-    if (known !== undefined) return known;
-    const isRead = this.specification.isRead?.(operation, seen) ?? false;
-    const kind = this.kinds.push({ operation, result: seen, isRead }) - 1;
-    this.kindNumbers.set(text, kind);
-    return kind;
+  kindOf({ index, operation, result, returned }: Operation): number {
+    return returned === null
+      ? (this.kindsOfOpen[index] ??= this.kinds.numberOf(operation, undefined))
+      : (this.kindsOfReturned[index] ??= this.kinds.numberOf(operation, result));
   }
 
   isRead(kind: number): boolean {
-    return this.kinds[kind]!.isRead;
+    return this.kinds.all[kind]!.isRead;
   }
 
   stateAt(state: number): unknown {
@@ -74,9 +68,8 @@ export class Transitions {
    * of states.
    */
   next(state: number, kind: number): number {
-    let code = this.table.get(state, kind);
-    if (code < 0) this.table.set(state, kind, (code = this.learn(state, kind)));
-    return code === 0 ? IMPOSSIBLE : code & 1 ? code >> 1 : IMPOSSIBLE - (code >> 1);
+    const known = state < FIRST_STATES && kind < FIRST_KINDS ? this.matrix[kind * FIRST_STATES + state]! : 0;
+    return known === 0 ? this.lookUp(state, kind) : known - 2;
   }
 
   /** The states for a number below `IMPOSSIBLE`. */
@@ -84,8 +77,17 @@ export class Transitions {
     return this.choices[IMPOSSIBLE - code - 1]!;
   }
 
+  private lookUp(state: number, kind: number): number {
+    let code = this.table.get(state, kind);
+    if (code < 0) this.table.set(state, kind, (code = this.learn(state, kind)));
+    const next = code === 0 ? IMPOSSIBLE : code & 1 ? code >> 1 : IMPOSSIBLE - (code >> 1);
+    if (state < FIRST_STATES && kind < FIRST_KINDS && next >= IMPOSSIBLE && next < FIRST_STATES)
+      this.matrix[kind * FIRST_STATES + state] = next + 2;
+    return next;
+  }
+
   private learn(state: number, kind: number): number {
-    const { operation, result, isRead } = this.kinds[kind]!;
+    const { operation, result, isRead } = this.kinds.all[kind]!;
     const fitting = outcomesOf(this.specification, this.states[state], operation, result)
       .filter((outcome) => result === undefined || !("result" in outcome) || areEqual(outcome.result, result))
       .map((outcome) => this.numberOf(outcome.state));
