@@ -57,13 +57,10 @@ export class ProtocolSpace implements Space<World> {
   }
 
   expand(found: Found, place: number): void {
-    const { world, stepper } = this;
-    world.readFrom(this.row, found.store.read(place, this.row));
-    const { plan } = this.universe;
-    if (stepper.orbits && isSpotChecked(this.expanded++, checkedWorlds))
-      stepper.orbits.checkSteps(stepper, world);
+    const { stepper } = this;
+    const world = this.open(found, place);
     stepper.look(world);
-    if (plan.isPlain) return this.plain.expand(found, place, world);
+    if (this.universe.plan.isPlain) return this.plain.expand(found, place, world);
     for (let step = 0; step < stepper.enabled.count; step++) {
       if (!stepper.take(world, step)) continue;
       const broken = stepper.brokenByStep(step);
@@ -113,8 +110,17 @@ export class ProtocolSpace implements Space<World> {
     return (step < 0 ? null : this.stepper.brokenByStep(step)) ?? this.stepper.brokenInWorld();
   }
 
+  /** Reads the world at a place in order to expand it. */
+  protected open(found: Found, place: number): World {
+    const { world, stepper } = this;
+    world.readFrom(this.row, found.store.read(place, this.row));
+    if (stepper.orbits && isSpotChecked(this.expanded++, checkedWorlds))
+      stepper.orbits.checkSteps(stepper, world);
+    return world;
+  }
+
   /** Counts the stepper's world. If it is new, stores it and checks its properties. */
-  private offer(found: Found, parent: number, step: number): void {
+  protected offer(found: Found, parent: number, step: number): void {
     const { stepper } = this;
     if (!found.meets(stepper.low, stepper.high)) return;
     const place = this.keep(found, parent, step, stepper.next);

@@ -23,7 +23,7 @@ import { explore } from "../../explore.ts";
 import { randomProtocol } from "../../fixtures/random-protocol.ts";
 import type { ExploreOptions } from "../plan/options.ts";
 
-type More = Pick<ExploreOptions<unknown>, "time" | "byzantine">;
+type More = Pick<ExploreOptions<unknown>, "time" | "byzantine" | "partialOrder">;
 const timing = asynchronous();
 const lies = { sends: [{ type: "X", value: 0 }] };
 const cases: Record<string, [SystemModel, More?]> = {
@@ -37,6 +37,14 @@ const cases: Record<string, [SystemModel, More?]> = {
   ],
   ticks: [systemModel({ timing: synchronous({ deltaMs: 10 }) }), { time: { tickMs: 5 } }],
   "a Byzantine node": [systemModel({ timing, failures: byzantine({ f: 1 }) }), { byzantine: { B: lies } }],
+  "partial-order reduction, lossy, duplicating links": [
+    systemModel({ timing, links: links({ loss: 0, duplication: 0 }) }),
+    { partialOrder: true },
+  ],
+  "partial-order reduction, disks": [
+    systemModel({ timing, failures: crashRecovery({ f: 1 }), storage: durable() }),
+    { partialOrder: true },
+  ],
 };
 
 /** A run that leads to one of the last combinations of states that a search finds. */

@@ -58,3 +58,17 @@ const livenessNotes = (names: readonly string[], isAsked: boolean): string[] =>
     : isAsked
       ? [`on every fair run: ${names.map((name) => `"${name}"`).join(", ")}`]
       : ["what must come about was not asked"];
+
+const movedEvents = { message: "deliveries", request: "requests", sync: "writes" } as const;
+
+/** What partial-order reduction did. `noticed` names the kinds of events that properties see in any case. */
+export function reductionNotes({ partialOrder, time }: Plan, noticed: ReadonlySet<string>): string[] {
+  if (!partialOrder) return [];
+  if (time !== "any order") return ["no partial-order reduction, because it needs timers in any order"];
+  return [
+    "partial-order reduction: counts and depth leave out steps that no property can see, and a counterexample may not be a shortest one",
+    ...Object.entries(movedEvents)
+      .filter(([kind]) => noticed.has(kind))
+      .map(([, events]) => `${events} are not reduced, because a property notices those that change no state`),
+  ];
+}

@@ -15,12 +15,14 @@ export type NodeSymmetry<State> = {
   message(message: never, rename: Rename): unknown;
   /** The same for the durable data, needed if nodes restart from disk. */
   durable?(durable: never, rename: Rename): unknown;
+  /** The same for the memory of the monitor with this name, needed if the protocol has monitors. */
+  memory?(memory: never, rename: Rename, monitor: string): unknown;
 };
 
 const most = 6;
 
 /** Throws a `Mistake` if symmetry cannot be combined with the other options. */
-export function checkSymmetryOptions({ nodes, durable }: NodeSymmetry<never>, plan: Plan): void {
+export function checkSymmetryOptions({ nodes, durable, memory }: NodeSymmetry<never>, plan: Plan): void {
   const { membership, protocol, time, model, mayCut, mayReturn, liveness } = plan;
   const names = nodes ?? membership.nodes;
   const unknownNode = names.find((name) => !membership.nodes.includes(name));
@@ -33,7 +35,7 @@ export function checkSymmetryOptions({ nodes, durable }: NodeSymmetry<never>, pl
       `symmetry covers ${names.length} nodes, but more than ${most} have too many permutations to try: name fewer, symmetry: { nodes: [...] }.`,
     );
   const obstacles: [boolean, string][] = [
-    [protocol.monitors !== undefined, "monitors, which may remember names"],
+    [protocol.monitors !== undefined && !memory, "monitors, which may remember names"],
     [
       membership.participants.some(({ role }) => role !== "node"),
       "clients or Byzantine nodes, which know names",

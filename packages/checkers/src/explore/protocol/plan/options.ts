@@ -55,6 +55,11 @@ export type ExploreOptions<State> = SearchOptions & {
   readonly network?: "set" | "multiset";
   readonly bounds?: Bounds<State>;
   readonly symmetry?: NodeSymmetry<State>;
+  /**
+   * Whether to leave out orders of steps that no property can distinguish. The verdict and `unreached` stay the same.
+   * Fewer states are counted, and a counterexample may not be a shortest one. Default false.
+   */
+  readonly partialOrder?: boolean;
   /** Properties of what clients saw: `{ "is linearizable": (history) => ... }`. The history becomes part of a world. */
   readonly history?: HistoryProperties;
   /** Whether to check the `eventually` properties on all fair runs, ignoring their deadlines. Default false. */

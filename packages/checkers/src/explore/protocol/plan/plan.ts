@@ -42,6 +42,7 @@ export type Plan = {
   readonly budgets: Readonly<Record<Budget, number>>;
   readonly readingsMs: readonly number[] | null;
   readonly symmetry: NodeSymmetry<never> | null;
+  readonly partialOrder: boolean;
   readonly history: HistoryProperties | null;
   readonly liveness: boolean;
   /**

@@ -14,6 +14,7 @@ import { checkByzantine, membershipOf, nameNodes } from "./membership.ts";
 import { networkRules } from "./network-rules.ts";
 import { checkSymmetryOptions } from "./node-symmetry.ts";
 import type { Bounds, ExploreOptions } from "./options.ts";
+import { readPartialOrder } from "./partial-order.ts";
 import { type Budget, budgetNames, type Plan } from "./plan.ts";
 import { type Time, timeRules } from "./time-rules.ts";
 
@@ -27,6 +28,7 @@ const known = [
   "network",
   "bounds",
   "symmetry",
+  "partialOrder",
   "history",
   "liveness",
 ];
@@ -91,6 +93,7 @@ export function readPlan(protocol: AnyProtocol, options: ExploreOptions<never>, 
     isAuthenticated: failures.kind === "authenticatedByzantine",
     ...read,
     symmetry,
+    partialOrder: readPartialOrder(options),
     history,
     liveness,
     isPlain,

@@ -1,12 +1,16 @@
 import { Mistake } from "@lightcone/simulation";
 import { type NodeSymmetry, renamed, type Renaming, renamingsOf } from "../plan/node-symmetry.ts";
 import type { Stepper } from "../stepper.ts";
+import { Products, RenamedParts } from "./renamed-parts.ts";
 import type { Universe } from "./universe.ts";
 import { World } from "./world.ts";
 
+const greatestWord = 2 ** 31 - 1;
+
 /**
- * Gives all worlds that differ only by a renaming of nodes the same identity: the least identity among the renamed
- * worlds (Ip & Dill 1996, §4; Emerson & Sistla 1996). An identity is a sum of words, so nothing needs to be sorted.
+ * Gives all worlds that differ only by a renaming of nodes the same identity: that of the renamed world with the least
+ * rank (Ip & Dill 1996, §4; Emerson & Sistla 1996). A rank is a sum of words, so nothing needs to be sorted. It has
+ * words of its own, because the least of many identities would make false matches more likely.
  */
 export class NodeOrbits {
   low = 0;
@@ -16,55 +20,77 @@ export class NodeOrbits {
   private readonly renamings: readonly Renaming[];
   /** The renamings that exchange two nodes. They generate all others. */
   private readonly exchanges: readonly number[];
-  /** By renaming: what each situation and each item becomes. */
-  private readonly situations: Map<number, number>[];
-  private readonly items: Map<number, number>[];
+  private readonly situations: RenamedParts;
+  private readonly items: RenamedParts;
+  /** The parts in each slot. Symmetry excludes the options that need slots for turns and histories. */
+  private readonly slots: readonly RenamedParts[];
+  /** By renaming: the rank of the renamed world. */
+  private readonly ranks: Int32Array;
   private readonly scratch: World;
 
   constructor(universe: Universe, symmetry: NodeSymmetry<never>) {
+    const { cache, environments, monitors, environmentSlot, memorySlot } = universe;
     this.universe = universe;
     this.symmetry = symmetry;
     this.renamings = renamingsOf(symmetry, universe.plan);
     const isExchange = ({ to }: Renaming) => to.filter((place, i) => place !== i).length === 2;
     this.exchanges = [...this.renamings.keys()].filter((number) => isExchange(this.renamings[number]!));
-    this.situations = this.renamings.map(() => new Map());
-    this.items = this.renamings.map(() => new Map());
+    const shared = [this.renamings, new Products(this.renamings)] as const;
+    this.situations = new RenamedParts(...shared, cache.situations, this.situation.bind(this));
+    this.items = new RenamedParts(...shared, cache.messages.items, this.item.bind(this));
+    this.slots = Array.from({ length: universe.slots }, (_, slot) =>
+      slot === environmentSlot
+        ? new RenamedParts(...shared, environments.interner, this.environment.bind(this))
+        : slot === memorySlot
+          ? new RenamedParts(...shared, monitors.memories, this.memory.bind(this))
+          : this.situations,
+    );
+    this.ranks = new Int32Array(this.renamings.length);
     this.scratch = new World(universe.slots);
   }
 
   /** Leaves the identity of a world's orbit in `low` and `high`. */
   identify(world: World): void {
-    const { universe } = this;
-    this.renamings.forEach((_, number) => {
+    const { universe, ranks } = this;
+    while (!this.sumRanks(world)) this.rankParts(world);
+    let least = ranks[0]!;
+    for (let number = 1; number < ranks.length; number++) if (ranks[number]! < least) least = ranks[number]!;
+    this.low = this.high = greatestWord;
+    for (let number = 0; number < ranks.length; number++) {
+      if (ranks[number] !== least) continue;
       this.rename(world, number, this.scratch);
       universe.identify(this.scratch);
-      if (
-        number > 0 &&
-        (universe.low > this.low || (universe.low === this.low && universe.high >= this.high))
-      )
-        return;
+      if (universe.low > this.low || (universe.low === this.low && universe.high >= this.high)) continue;
       this.low = universe.low;
       this.high = universe.high;
-    });
+    }
+  }
+
+  /** What the move of a participant from one situation to another becomes under each renaming. */
+  imagesOfMove(from: number, to: number): [from: number, to: number][] {
+    const { situations } = this;
+    return this.renamings.map((_, number) => [situations.image(from, number), situations.image(to, number)]);
   }
 
   /** Checks for one world that renaming commutes with taking a step. Throws a `Mistake` if it does not. */
   checkSteps(stepper: Stepper, world: World): void {
     const other = new World(this.universe.slots);
+    const renamers = `symmetry.state${this.universe.memorySlot < 0 ? "" : ", symmetry.memory"} or symmetry.message`;
     const identityOf = (one: World): string => {
       this.universe.identify(one);
       return `${this.universe.low} ${this.universe.high}`;
     };
+    const successors = this.successors(stepper, world);
     for (const number of this.exchanges) {
       this.rename(world, number, other);
-      const renamedAfter = this.successors(stepper, world).map((next) => {
+      const renamedAfter = successors.map((next) => {
         this.rename(next, number, this.scratch);
         return identityOf(this.scratch);
       });
       const renamedBefore = this.successors(stepper, other).map(identityOf);
       if (renamedAfter.sort().join() !== renamedBefore.sort().join())
         throw new Mistake(
-          `symmetry does not commute with steps: exchanging ${this.namesOf(number)} before a step does not lead to the same worlds as exchanging them after it. Does symmetry.state or symmetry.message forget a name, or leave a list unsorted? The nodes are ${this.nodesIn(world)}.`,
+          `symmetry does not commute with steps: exchanging ${this.namesOf(number)} before a step does not lead to the same worlds as exchanging them after it. Does ${renamers} forget a name, or leave a list unsorted? The nodes are ${this.nodesIn(world)}.`,
         );
     }
   }
@@ -104,45 +130,62 @@ export class NodeOrbits {
     });
   }
 
-  private rename(world: World, number: number, into: World): void {
-    const { universe } = this;
-    const { to } = this.renamings[number]!;
-    into.copyFrom(world);
-    for (let place = 0; place < universe.participantCount; place++)
-      into.slots[to[place]!] = this.situation(world.slots[place]!, number);
-    const { environmentSlot, environments } = universe;
-    if (environmentSlot >= 0) {
-      const environment = environments.at(world.slots[environmentSlot]!);
-      const omitting = environment.omitting.map((place) => to[place]!).sort((a, b) => a - b);
-      into.slots[environmentSlot] = environments.interner.number({ ...environment, omitting });
-    }
-    into.count = 0;
-    for (let i = 0; i < world.count; i++) into.insert(this.item(world.items[i]!, number));
+  private sumRanks({ slots, items, count }: World): boolean {
+    const { ranks } = this;
+    ranks.fill(0);
+    for (let slot = 0; slot < slots.length; slot++)
+      if (!this.slots[slot]!.addRanks(slots[slot]!, ranks)) return false;
+    for (let i = 0; i < count; i++) if (!this.items.addRanks(items[i]!, ranks)) return false;
+    return true;
   }
 
-  private situation(situation: number, number: number): number {
-    const known = this.situations[number]!.get(situation);
-    if (known !== undefined) return known;
+  /** New parts get their numbers one renaming after the other. The order of steps depends on these numbers. */
+  private rankParts(world: World): void {
+    for (const number of this.renamings.keys()) this.rename(world, number, this.scratch);
+    world.slots.forEach((part, slot) => this.slots[slot]!.rank(part));
+    for (let i = 0; i < world.count; i++) this.items.rank(world.items[i]!);
+  }
+
+  private rename({ slots, items, count }: World, number: number, into: World): void {
+    const { to } = this.renamings[number]!;
+    for (let slot = 0; slot < slots.length; slot++)
+      into.slots[slot < to.length ? to[slot]! : slot] = this.slots[slot]!.image(slots[slot]!, number);
+    into.count = 0;
+    for (let i = 0; i < count; i++) into.insert(this.items.image(items[i]!, number));
+  }
+
+  private situation(situation: number, { to, rename }: Renaming): number {
     const { situations } = this.universe.cache;
-    const { to, rename } = this.renamings[number]!;
     const { participant, local } = situations.all[situation]!;
     const other = this.universe.plan.membership.participants[to[participant.place]!]!;
-    const after = situations.number(other, renamed(local, this.symmetry, rename));
-    this.situations[number]!.set(situation, after);
-    return after;
+    return situations.number(other, renamed(local, this.symmetry, rename));
   }
 
-  private item(item: number, number: number): number {
-    const known = this.items[number]!.get(item);
-    if (known !== undefined) return known;
-    const { messages } = this.universe.cache;
-    const { to, rename } = this.renamings[number]!;
-    const after = messages.changed(item, ({ from, to: receiver, message }) => ({
+  private item(item: number, { to, rename }: Renaming): number {
+    return this.universe.cache.messages.changed(item, ({ from, to: receiver, message }) => ({
       from: to[from]!,
       to: to[receiver]!,
       message: this.symmetry.message(message as never, rename) as { type: string },
     }));
-    this.items[number]!.set(item, after);
-    return after;
+  }
+
+  private environment(number: number, { to }: Renaming): number {
+    const { environments } = this.universe;
+    const environment = environments.at(number);
+    const omitting = environment.omitting.map((place) => to[place]!).sort((a, b) => a - b);
+    return environments.interner.number({ ...environment, omitting });
+  }
+
+  private memory(number: number, { rename }: Renaming): number {
+    const { monitors, plan } = this.universe;
+    const memories = Object.keys(plan.protocol.monitors!).map((name, i) =>
+      this.symmetry.memory!(monitors.memories.values[number]![i] as never, rename, name),
+    );
+    const after = monitors.memories.number(memories);
+    const [broken, brokenAfter] = [monitors.broken(number), monitors.broken(after)];
+    if (broken === brokenAfter) return after;
+    throw new Mistake(
+      `The monitor "${broken ?? brokenAfter}" distinguishes nodes, so it cannot be used with symmetry. The memories of the monitors are ${JSON.stringify(monitors.memories.values[number])}.`,
+    );
   }
 }
