@@ -82,12 +82,15 @@ class Recorder {
         return null;
       case "loss":
       case "gone":
-        writer.settle(
-          writer.find(this.linkMessage(cause.envelope)).envelope,
-          cause.kind === "loss" ? "lost" : "to-crashed",
-        );
+        writer.settle(this.inTransit(cause.envelope), cause.kind === "loss" ? "lost" : "to-crashed");
         return null;
     }
+  }
+
+  /** A set of messages keeps an envelope that it has delivered, so it can lose a copy later. */
+  private inTransit(number: number): number {
+    const { envelope, isInTransit } = this.writer.find(this.linkMessage(number));
+    return isInTransit ? envelope : this.writer.copy(envelope);
   }
 
   private deliver(number: number, place: number, state: unknown, isCopied: boolean): number {
