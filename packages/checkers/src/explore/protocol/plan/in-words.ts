@@ -69,6 +69,8 @@ export function reductionNotes({ partialOrder, time }: Plan, noticed: ReadonlySe
     "partial-order reduction: counts and depth leave out steps that no property can see, and a counterexample may not be a shortest one",
     ...Object.entries(movedEvents)
       .filter(([kind]) => noticed.has(kind))
-      .map(([, events]) => `${events} are not reduced, because a property notices those that change no state`),
+      .map(
+        ([, events]) => `${events} are not reduced, because a property notices those that change no state`,
+      ),
   ];
 }

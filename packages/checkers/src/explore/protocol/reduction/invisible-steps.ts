@@ -105,7 +105,8 @@ export class InvisibleSteps {
   /** The first wanted transition of a group that is possible in every world and violates nothing. */
   private firstFree(group: number, isWanted: (transition: LocalTransition) => boolean): number {
     const { list, guarded } = this.universe.cache.transitions;
-    const isFit = (code: number) => guarded[code] === 0 && list[code]!.broken === null && isWanted(list[code]!);
+    const isFit = (code: number) =>
+      guarded[code] === 0 && list[code]!.broken === null && isWanted(list[code]!);
     return this.codesIn(group).find(isFit) ?? absent;
   }
 

@@ -41,8 +41,14 @@ const greeters = defineProtocol<null, Message, never>({
 type Sleeper = { readonly isAwake: boolean; readonly heard: NodeId | null };
 const sleepers = defineProtocol<Sleeper, Message, "wake">({
   name: "sleepers",
-  init: ({ peers }) => [{ isAwake: false, heard: null }, setTimer("wake", { afterMs: 1 }), ...broadcast(peers, hello)],
-  onMessage: { Hello: (state, _, { from }) => [state.isAwake ? { ...state, heard: state.heard ?? from } : state] },
+  init: ({ peers }) => [
+    { isAwake: false, heard: null },
+    setTimer("wake", { afterMs: 1 }),
+    ...broadcast(peers, hello),
+  ],
+  onMessage: {
+    Hello: (state, _, { from }) => [state.isAwake ? { ...state, heard: state.heard ?? from } : state],
+  },
   onTimer: { wake: (state) => [{ ...state, isAwake: true }] },
 });
 
@@ -59,7 +65,9 @@ describe("E24 partial-order reduction", () => {
   });
 
   it("keeps a message that is ignored now and matters later", () => {
-    const sometimes = { heard: (nodes: readonly NodeView<Sleeper>[]) => nodes.every(({ state }) => state.heard !== null) };
+    const sometimes = {
+      heard: (nodes: readonly NodeView<Sleeper>[]) => nodes.every(({ state }) => state.heard !== null),
+    };
     expect(explore({ ...sleepers, sometimes }, reduced).unreached).toEqual([]);
   });
 
@@ -81,27 +89,42 @@ describe("E24 partial-order reduction", () => {
         },
       },
     });
-    expect(explore(failsIf(({ heard }) => heard !== null), reduced).complete).toBe(true);
-    expect(() => explore(failsIf(({ isAwake }) => isAwake), reduced)).toThrow("Not now.");
+    expect(
+      explore(
+        failsIf(({ heard }) => heard !== null),
+        reduced,
+      ).complete,
+    ).toBe(true);
+    expect(() =>
+      explore(
+        failsIf(({ isAwake }) => isAwake),
+        reduced,
+      ),
+    ).toThrow("Not now.");
   });
 
-  it.each(["message", "sync"])("finds an onStep property that an idle %s event violates in a later state", (wanted) => {
-    const late = defineProtocol<Sleeper, Message, "wake">({
-      ...sleepers,
-      init: (context) => [...sleepers.init(context), sync()],
-      onMessage: { Hello: (state) => [state] },
-      durable: () => null,
-      onRestart: () => [{ isAwake: false, heard: null }],
-      onStep: { "is not late": ({ isAwake }, { kind }) => !isAwake || kind !== wanted },
-    });
-    expect(counterexampleOf(explore(late, reduced)).property).toBe("is not late");
-  });
+  it.each(["message", "sync"])(
+    "finds an onStep property that an idle %s event violates in a later state",
+    (wanted) => {
+      const late = defineProtocol<Sleeper, Message, "wake">({
+        ...sleepers,
+        init: (context) => [...sleepers.init(context), sync()],
+        onMessage: { Hello: (state) => [state] },
+        durable: () => null,
+        onRestart: () => [{ isAwake: false, heard: null }],
+        onStep: { "is not late": ({ isAwake }, { kind }) => !isAwake || kind !== wanted },
+      });
+      expect(counterexampleOf(explore(late, reduced)).property).toBe("is not late");
+    },
+  );
 
   it("leaves deliveries alone if a monitor reads their messages, and says so", () => {
     const step = (last: unknown, { kind, cause }: EventView) => (kind === "message" ? cause : last);
     const monitors = { last: { init: null, step, holds: () => true } as never };
     const { checked, distinct } = explore({ ...greeters, monitors }, reduced);
-    expect(checked).toContain("deliveries are not reduced, because a property notices those that change no state");
+    expect(checked).toContain(
+      "deliveries are not reduced, because a property notices those that change no state",
+    );
     expect(distinct).toBe(4);
   });
 
@@ -126,7 +149,8 @@ describe("E24 partial-order reduction", () => {
       model: systemModel({ timing: asynchronous(), failures: crashRecovery({ f: 1 }) }),
       bounds: { crashes: 1 },
     };
-    const holds = (nodes: readonly NodeView<State>[]) => nodes.reduce((sum, { state }) => sum + state.phase, 0) < 4;
+    const holds = (nodes: readonly NodeView<State>[]) =>
+      nodes.reduce((sum, { state }) => sum + state.phase, 0) < 4;
     let found = 0;
     for (let seed = 1; seed <= deep(15, 100); seed++) {
       const protocol = { ...choosyProtocol(seed), always: { holds } };
@@ -163,10 +187,17 @@ describe("E25 symmetry with monitors", () => {
       const seen = new Set<string>();
       const see = (nodes: readonly NodeView<Sleeper>[]) => {
         const heardOf = (id: NodeId | null) => nodes.find((node) => node.id === id)?.state.heard;
-        const shapes = nodes.map(({ id, state: { isAwake, heard } }) => [isAwake, heard !== null, heardOf(heard) === id]);
+        const shapes = nodes.map(({ id, state: { isAwake, heard } }) => [
+          isAwake,
+          heard !== null,
+          heardOf(heard) === id,
+        ]);
         return Boolean(seen.add(shapes.map(String).sort().join()));
       };
-      const { distinct } = explore({ ...watched(firstAwake), always: { see } }, { nodes: 3, model, ...options });
+      const { distinct } = explore(
+        { ...watched(firstAwake), always: { see } },
+        { nodes: 3, model, ...options },
+      );
       return { distinct, seen };
     };
     const all = [{}, { symmetry }, { partialOrder: true }, { symmetry, partialOrder: true }].map(observe);

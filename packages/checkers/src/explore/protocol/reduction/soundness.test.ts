@@ -70,7 +70,11 @@ function observe(protocol: object, options: ExploreOptions<never>, rules: Partia
 /** Remembers the last two changes of a state, so the reduction must keep the order of visible steps too. */
 const lastChanges = {
   init: { nodes: "", order: "" },
-  step(memory: { nodes: string; order: string }, { node }: { node: string }, now: readonly NodeView<State>[]) {
+  step(
+    memory: { nodes: string; order: string },
+    { node }: { node: string },
+    now: readonly NodeView<State>[],
+  ) {
     const nodes = JSON.stringify(now);
     return nodes === memory.nodes ? memory : { nodes, order: memory.order.slice(-1) + node };
   },
@@ -98,7 +102,9 @@ function compare(family: Family, setting: Setting, seed: number, rules?: Partial
   const protocol = families[family](seed);
   const options = { nodes: 2 + (seed % 2), ...settings[setting] };
   const full = observe(protocol, options);
-  return full.complete ? { full, reduced: observe(protocol, { ...options, partialOrder: true }, rules) } : null;
+  return full.complete
+    ? { full, reduced: observe(protocol, { ...options, partialOrder: true }, rules) }
+    : null;
 }
 
 const seedsUpTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
@@ -134,27 +140,44 @@ const ignoreObservers = () => vi.spyOn(Observers.prototype, "check").mockReturnV
 
 const mutants: Record<string, Mutant> = {
   "never checks its assumptions": {
-    setting: "reliable links", seed: 6,
+    setting: "reliable links",
+    seed: 6,
     change: () => vi.spyOn(Assumptions.prototype, "learn").mockReturnValue(),
   },
   "does not start again": {
-    setting: "reliable links", seed: 6,
+    setting: "reliable links",
+    seed: 6,
     change: () => vi.spyOn(ReducedSpace.prototype, "startsAgain").mockReturnValue(false),
   },
   "finishes writes that a crash could undo": {
-    setting: "a restart from disk", seed: 26,
+    setting: "a restart from disk",
+    seed: 26,
     change: () =>
       vi.spyOn(InvisibleSteps.prototype, "write").mockImplementation(function (this: InvisibleSteps, vertex) {
         return write.call(this, vertexOf(situationAt(vertex), false));
       }),
   },
-  "moves deliveries past a monitor": { setting: "reliable links", seed: 1, family: "last delivery", change: ignoreObservers },
-  "moves writes past a monitor": { setting: "reliable links", seed: 2, family: "last write", change: ignoreObservers },
+  "moves deliveries past a monitor": {
+    setting: "reliable links",
+    seed: 1,
+    family: "last delivery",
+    change: ignoreObservers,
+  },
+  "moves writes past a monitor": {
+    setting: "reliable links",
+    seed: 2,
+    family: "last write",
+    change: ignoreObservers,
+  },
   "skips losses on FIFO links": { setting: "lossy FIFO links", seed: 28, rules: { skipsLosses: true } },
   "sends early on FIFO links": { setting: "FIFO links", seed: 6, rules: { sendsEarly: true } },
   "answers early on FIFO links": { setting: "FIFO links", seed: 71, rules: { answersEarly: true } },
   "sends early into a set": { setting: "a set of messages", seed: 170, rules: { sendsEarly: true } },
-  "answers only one of two copies": { setting: "two copies of each message", seed: 17, rules: { answersEarly: true } },
+  "answers only one of two copies": {
+    setting: "two copies of each message",
+    seed: 17,
+    rules: { answersEarly: true },
+  },
 };
 
 describe("E23 the comparison catches a reduction that", () => {

@@ -18,8 +18,8 @@ export class Products {
   /** For each renaming, the one that has the same effect as `first` followed by it. */
   after(first: number): readonly number[] {
     const { to: moved } = this.renamings[first]!;
-    return (this.rows[first] ??= this.renamings.map(
-      ({ to }) => this.numbers.get(moved.map((place) => to[place]).join())!,
+    return (this.rows[first] ??= this.renamings.map(({ to }) =>
+      this.numbers.get(moved.map((place) => to[place]).join())!,
     ));
   }
 }
