@@ -2,11 +2,14 @@
 import { race } from "@lightcone/config/bench";
 import { flood } from "./flood.ts";
 
-console.log("pending events");
-race({
+console.log("pending events: 1,000 in the baseline");
+const [, many] = race({
   baseline: () => flood(300_000, { trace: false, balls: 50 }).metrics.events,
   "100,000 pending": () => flood(300_000, { trace: false, balls: 5_000 }).metrics.events,
 });
+console.log(
+  `An event costs ${(1 / many!.ratio).toFixed(1)} times as much, including the first 100,000 sends.`,
+);
 
 console.log("\nlength of the run, full trace");
 race({

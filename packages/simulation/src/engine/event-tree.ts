@@ -142,7 +142,7 @@ export class EventTree {
     );
   }
 
-  /** Gives a leaf a new key and replays its matches up to the root. The loop is faster because it leaves ties to another. */
+  /** Gives a leaf a new key and replays its matches up to the root. A loop that does not resolve ties is faster. */
   private replay(slot: number, key: number): void {
     const { keys, leaves } = this;
     key |= 0;
@@ -150,8 +150,7 @@ export class EventTree {
       keys[node] = key;
       const other = keys[node ^ 1]!;
       if ((key ^ other) < leaves && other !== empty) return this.replayWithTies(node, key);
-      const difference = (other - key) | 0;
-      key = (key + (difference & (difference >> 31))) | 0; // the minimum, without a branch
+      key = smaller(key, other);
     }
     keys[1] = key;
   }
@@ -168,7 +167,7 @@ export class EventTree {
   /** The key of the earlier one of two events. */
   private earlier(keyA: number, keyB: number): number {
     const { time, target, source, index, leaves } = this;
-    if ((keyA ^ keyB) >= leaves || keyB === empty) return Math.min(keyA, keyB);
+    if ((keyA ^ keyB) >= leaves || keyB === empty) return smaller(keyA, keyB);
     const a = keyA & (leaves - 1);
     const b = keyB & (leaves - 1);
     const order =
@@ -199,4 +198,10 @@ export class EventTree {
     this.record = new Int32Array(buffer, 36 * slots, slots);
     this.kind = new Uint8Array(buffer, 40 * slots, slots);
   }
+}
+
+/** The smaller of two keys. `Math.min` would compile to a branch. */
+function smaller(a: number, b: number): number {
+  const difference = (b - a) | 0;
+  return (a + (difference & (difference >> 31))) | 0;
 }
