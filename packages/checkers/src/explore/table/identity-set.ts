@@ -26,6 +26,27 @@ export class IdentitySet {
     this.foreseen = words; // stored so that no compiler removes the reads
   }
 
+  /**
+   * Removes most of the known identities from the first `count` of `candidates`, and returns the number of those that
+   * remain, in their order. The words of candidate `i` are at `2 * i` in `words`. No branch depends on a slot, so the
+   * processor waits for all slots at once, and the slots are in its cache when the remaining identities are added.
+   */
+  sift(words: Int32Array, candidates: Int32Array, count: number): number {
+    const { slots } = this;
+    const mask = slots.length - 2;
+    let remaining = 0;
+    for (let i = 0; i < count; i++) {
+      const candidate = candidates[i]!;
+      const low = words[2 * candidate]!;
+      const high = words[2 * candidate + 1]!;
+      const slot = (low << 1) & mask;
+      const difference = (slots[slot]! ^ low) | (slots[slot + 1]! ^ high);
+      candidates[remaining] = candidate;
+      remaining += +(difference !== 0) | +((low | high) === 0); // two zeros would match an empty slot
+    }
+    return remaining;
+  }
+
   has(low: number, high: number): boolean {
     if ((low | high) === 0) high = 1;
     const { slots } = this;
@@ -60,7 +81,7 @@ export class IdentitySet {
   /** Doubles the number of slots. Called when three quarters are in use. */
   private grow(): void {
     const old = this.slots;
-    const slots = new Int32Array(2 * old.length);
+    const slots = new Int32Array(2 * old.length).fill(0); // a page that is read before it is written faults twice
     const mask = slots.length - 2;
     for (let i = 0; i < old.length; i += 2) {
       const low = old[i]!;

@@ -1,7 +1,7 @@
 import { Mistake } from "@lightcone/simulation";
 
 const chunkBits = 18;
-const chunkBytes = 2 ** chunkBits;
+const chunkBytes = 1 << chunkBits; // `**` would make it, and every place, a floating-point number in V8
 const mostBytesPerNumber = 5;
 
 /**
@@ -12,11 +12,14 @@ const mostBytesPerNumber = 5;
  */
 export class StateStore {
   private readonly chunks: Uint8Array<ArrayBuffer>[] = [];
-  /** The number of bytes in use in each chunk. */
-  private readonly used: number[] = [];
-  private reading = new Uint8Array(0);
+  /** The place after the last row of each chunk but the last. */
+  private readonly ends: number[] = [];
+  private writing = new Uint8Array(0);
+  /** The place after the last row. */
+  private written = 0;
+  private reading = this.writing;
   private position = 0;
-  /** The row that was read last, and its end within its chunk. */
+  /** The row that was read last, and the place after it. */
   private lastPlace = -1;
   private lastEnd = 0;
 
@@ -31,44 +34,45 @@ export class StateStore {
 
   /** The place after the last row. */
   get end(): number {
-    const last = this.chunks.length - 1;
-    return last < 0 ? 0 : last * chunkBytes + this.used[last]!;
+    return this.written;
   }
 
   /**
    * Stores the first `length` numbers of `row` and returns their place. `parent` is -1 for a state without a parent.
    */
   append(parent: number, step: number, row: Int32Array, length: number): number {
-    const needed = mostBytesPerNumber * (length + 3);
-    let last = this.chunks.length - 1;
-    if (last < 0 || this.used[last]! + needed > chunkBytes) {
-      if (needed > chunkBytes)
-        throw new Mistake(
-          `A state consists of ${length} parts, too many to be explored: make states smaller.`,
-        );
-      last = this.chunks.push(new Uint8Array(chunkBytes)) - 1;
-      this.used.push(0);
-    }
-    const chunk = this.chunks[last]!;
-    let position = this.used[last]!;
-    const place = last * chunkBytes + position;
-    position = write(chunk, position, parent < 0 ? 0 : place - parent);
-    position = write(chunk, position, step);
-    position = write(chunk, position, length);
-    for (let i = 0; i < length; i++) position = write(chunk, position, row[i]!);
-    this.used[last] = position;
+    if ((this.written & (chunkBytes - 1)) + mostBytesPerNumber * (length + 3) > this.writing.length)
+      this.addChunk(length);
+    const { writing, written: place } = this;
+    const start = place & (chunkBytes - 1);
+    let position = write(writing, start, parent < 0 ? 0 : place - parent);
+    position = write(writing, position, step);
+    position = write(writing, position, length);
+    for (let i = 0; i < length; i++) position = write(writing, position, row[i]!);
+    this.written = place + position - start;
     return place;
   }
 
   /** Reads the row at a place into `row` and returns its length. */
   read(place: number, row: Int32Array): number {
-    this.open(place);
-    this.number();
-    this.number();
-    const length = this.number();
-    for (let i = 0; i < length; i++) row[i] = this.number();
+    const chunk = this.chunks[place >>> chunkBits]!;
+    const start = place & (chunkBytes - 1);
+    let position = start;
+    while (chunk[position++]! > 127); // the parent
+    while (chunk[position++]! > 127); // the step
+    let length = 0;
+    for (let i = -1; i < length; i++) {
+      let byte = chunk[position++]!;
+      let value = byte & 127;
+      for (let shift = 7; byte > 127; shift += 7) {
+        byte = chunk[position++]!;
+        value |= (byte & 127) << shift;
+      }
+      if (i < 0) length = value;
+      else row[i] = value;
+    }
     this.lastPlace = place;
-    this.lastEnd = this.position;
+    this.lastEnd = place + position - start;
     return length;
   }
 
@@ -76,8 +80,7 @@ export class StateStore {
   after(place: number): number {
     const chunk = place >>> chunkBits;
     const end = place === this.lastPlace ? this.lastEnd : this.endOf(place);
-    const isLastOfChunk = end === this.used[chunk] && chunk < this.chunks.length - 1;
-    return isLastOfChunk ? (chunk + 1) * chunkBytes : chunk * chunkBytes + end;
+    return chunk < this.ends.length && end === this.ends[chunk] ? (chunk + 1) << chunkBits : end;
   }
 
   /**
@@ -94,7 +97,16 @@ export class StateStore {
     this.number();
     this.number();
     for (let length = this.number(); length > 0; length--) this.number();
-    return this.position;
+    return (place & -chunkBytes) + this.position;
+  }
+
+  private addChunk(length: number): void {
+    if (mostBytesPerNumber * (length + 3) > chunkBytes)
+      throw new Mistake(`A state consists of ${length} parts, too many to be explored: make states smaller.`);
+    if (this.chunks.length > 0) this.ends.push(this.written);
+    this.written = this.chunks.length * chunkBytes;
+    this.writing = new Uint8Array(chunkBytes);
+    this.chunks.push(this.writing);
   }
 
   private open(place: number): void {

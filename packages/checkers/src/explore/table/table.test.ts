@@ -40,6 +40,26 @@ describe("tables of the explorer", () => {
     covered({ states: count });
   });
 
+  it("sifting removes only known identities and keeps the order", () => {
+    const pairs = fc.array(fc.tuple(word, word), { maxLength: 60 });
+    let removed = 0;
+    fc.assert(
+      fc.property(pairs, pairs, (known, others) => {
+        const set = new IdentitySet();
+        for (const [low, high] of known) set.add(low, high);
+        const all = [[0, 0] as const, ...others, ...known];
+        const candidates = Int32Array.from(all.keys());
+        const count = set.sift(Int32Array.from(all.flat()), candidates, all.length);
+        const remaining = [...candidates.subarray(0, count)];
+        expect(remaining).toEqual(
+          [...all.keys()].filter((i) => remaining.includes(i) || !set.has(all[i]![0], all[i]![1])),
+        );
+        removed += all.length - count;
+      }),
+    );
+    expect(removed).toBeGreaterThan(0);
+  });
+
   it("random words do not repeat, and all their bits change", () => {
     const words = new RandomWords();
     const drawn = Array.from({ length: 1_000 }, () => words.next());

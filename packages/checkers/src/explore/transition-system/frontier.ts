@@ -1,5 +1,6 @@
 import type { Strategy } from "../exploration.ts";
 import type { Found } from "../search/found.ts";
+import type { StoredCode } from "./code-identities.ts";
 import type { TransitionSystem } from "./transition-system.ts";
 
 /** Holds the states that the search has found but not yet expanded. */
@@ -23,11 +24,14 @@ export const frontierFor = <State>(
       : new LevelFrontier<State>();
 
 /** Keeps the code of each state in the store. */
-class EncodedFrontier<State> implements Frontier<State> {
+export class EncodedFrontier<State> implements Frontier<State>, StoredCode {
   private readonly encode: (state: State) => ArrayLike<number>;
   private readonly decode: (code: readonly number[]) => State;
   private row = new Int32Array(64);
   readonly bytes = 0;
+  /** The code of the state that was taken last. */
+  words = new Int32Array(64);
+  length = 0;
 
   constructor(encode: (state: State) => ArrayLike<number>, decode: (code: readonly number[]) => State) {
     this.encode = encode;
@@ -36,18 +40,26 @@ class EncodedFrontier<State> implements Frontier<State> {
 
   put(found: Found, parent: number, step: number, state: State): number {
     const code = this.encode(state);
-    if (code.length > this.row.length) this.row = new Int32Array(2 * code.length);
-    for (let i = 0; i < code.length; i++) {
+    const { length } = code;
+    if (length > this.row.length) this.row = new Int32Array(2 * length);
+    const { row } = this;
+    for (let i = 0; i < length; i++) {
       const value = code[i]!;
-      this.row[i] = (value << 1) ^ (value >> 31); // zigzag encoding: small numbers take one byte, negative ones too
+      row[i] = (value << 1) ^ (value >> 31); // zigzag encoding: small numbers take one byte, negative ones too
     }
-    return found.keep(parent, step, this.row, code.length);
+    return found.keep(parent, step, row, length);
   }
 
   take(found: Found, place: number): State {
-    const length = found.store.read(place, this.row);
-    const code: number[] = [];
-    for (let i = 0; i < length; i++) code.push((this.row[i]! >>> 1) ^ -(this.row[i]! & 1));
+    if (this.words.length < this.row.length) this.words = new Int32Array(this.row.length);
+    const { words } = this;
+    const length = (this.length = found.store.read(place, words));
+    const code = new Array<number>(length);
+    for (let i = 0; i < length; i++) {
+      const value = words[i]!;
+      code[i] = words[i] = (value >>> 1) ^ -(value & 1);
+    }
+    for (let i = length; i < 4; i++) words[i] = 0;
     return this.decode(code);
   }
 }

@@ -1,12 +1,9 @@
 import { Mistake } from "@lightcone/simulation";
 import { permutationsOf } from "../permutations.ts";
-import { isSpotChecked } from "../spot-checks.ts";
+import { CodeIdentities } from "./code-identities.ts";
 import { explainNotPlain } from "./not-plain.ts";
 import { StructuralHash } from "./structural-hash.ts";
 import type { Symmetry, TransitionSystem } from "./transition-system.ts";
-
-/** For this many states at first, the search checks that decoding restores the encoded state. */
-const checkedCodes = 200;
 
 /** Computes the identity of a state: 64 bits in two words, which `take` leaves in `low` and `high`. */
 export interface Identities<State> {
@@ -50,57 +47,6 @@ class ObjectIdentities<State> implements Identities<State> {
       if (!(error instanceof RangeError)) throw error;
       throw new Mistake("A state contains itself, or lists within lists without end: states are plain data.");
     }
-  }
-}
-
-/** Identifies states by the integers that `encode` returns. */
-class CodeIdentities<State> implements Identities<State> {
-  private readonly encode: (state: State) => ArrayLike<number>;
-  private readonly decode: (code: readonly number[]) => State;
-  private taken = 0;
-  private readonly before = new StructuralHash();
-  private readonly after = new StructuralHash();
-  low = 0;
-  high = 0;
-
-  constructor(encode: (state: State) => ArrayLike<number>, decode: (code: readonly number[]) => State) {
-    this.encode = encode;
-    this.decode = decode;
-  }
-
-  take(state: State): void {
-    const code = this.encode(state);
-    if (isSpotChecked(this.taken++, checkedCodes)) this.check(state, Array.from(code));
-    let low = 0x2545f491 ^ code.length;
-    let high = 0x6c078965;
-    for (let i = 0; i < code.length; i++) {
-      const word = code[i]!;
-      if ((word | 0) !== word)
-        throw new Mistake(
-          `encode returned ${String(word)} at place ${i}: a code consists of integers from -2^31 to 2^31 - 1.`,
-        );
-      low = Math.imul(low ^ Math.imul(word, 0xcc9e2d51), 0x1b873593);
-      low = (low << 13) | (low >>> 19);
-      high = Math.imul(high ^ Math.imul(word, 0x85ebca6b), 0xc2b2ae35);
-      high = ((high << 17) | (high >>> 15)) + 0x52dce729;
-    }
-    low = Math.imul(low ^ (low >>> 16) ^ (high >>> 7), 0x85ebca6b);
-    this.low = low ^ (low >>> 13);
-    high = Math.imul(high ^ (high >>> 16) ^ this.low, 0xc2b2ae35);
-    this.high = high ^ (high >>> 13);
-  }
-
-  compareWith(): void {}
-
-  /** Checks that decoding restores the encoded state. Otherwise the search would explore a different system. */
-  private check(state: State, code: readonly number[]): void {
-    const { before, after } = this;
-    const decoded = this.decode(code);
-    if (!before.take(state) || !after.take(decoded)) return; // not plain data, a typed array for example: the two cannot be compared
-    if (before.low !== after.low || before.high !== after.high)
-      throw new Mistake(
-        `decode(encode(state)) is another state: ${JSON.stringify(state)} became ${JSON.stringify(decoded)}. Encode every part of the state.`,
-      );
   }
 }
 

@@ -20,9 +20,8 @@ export function pureTransitions<State>(
     if (hash.take(shown)) seen.push({ state: shown, low: hash.low, high: hash.high });
     else frozen(shown); // not plain data, so it has no hash (such states are identified by their codes)
   });
-  const isAsItWas = ({ state: shown, low, high }: (typeof seen)[number]) =>
-    hash.take(shown) && hash.low === low && hash.high === high;
-  if (seen.every(isAsItWas)) return transitions;
+  if (seen.every(({ state: shown, low, high }) => hash.take(shown) && hash.low === low && hash.high === high))
+    return transitions;
   transitionsFrom(system, state, frozen);
   throw new Mistake(
     "next changed a state that it was given: return a changed copy instead, { ...state, field: value }.",

@@ -4,12 +4,13 @@ import type { Fairness } from "../liveness/graph.ts";
 import type { Found } from "../search/found.ts";
 import type { Space, SpaceStep } from "../search/space.ts";
 import { isSpotChecked } from "../spot-checks.ts";
-import { type Frontier, frontierFor } from "./frontier.ts";
+import { CodeIdentities, type StoredCode } from "./code-identities.ts";
+import { EncodedFrontier, type Frontier, frontierFor } from "./frontier.ts";
 import { type Identities, identitiesOf } from "./identities.ts";
 import { pureTransitions } from "./pure-transitions.ts";
 import { StructuralHash } from "./structural-hash.ts";
 import { checkSymmetry } from "./symmetry-check.ts";
-import type { Transition, TransitionSystem } from "./transition-system.ts";
+import type { Predicates, Transition, TransitionSystem } from "./transition-system.ts";
 import { transitionsFrom } from "./transitions-from.ts";
 
 /**
@@ -20,7 +21,13 @@ const checkedStates = 200;
 
 const anyAction = -1;
 
-type Named<State> = readonly (readonly [string, (state: State) => boolean])[];
+type Named<State> = readonly { readonly name: string; readonly holds: (state: State) => boolean }[];
+
+const named = <State>(predicates: Predicates<State> | undefined): Named<State> =>
+  Object.entries(predicates ?? {}).map(([name, holds]) => ({ name, holds }));
+
+/** For states with codes and without symmetry: their identities, and the code of the state that is being expanded. */
+type Packed<State> = { readonly identities: CodeIdentities<State>; readonly source: StoredCode };
 
 /** The state space of a transition system. */
 export class SystemSpace<State> implements Space<State> {
@@ -28,6 +35,7 @@ export class SystemSpace<State> implements Space<State> {
   private readonly isWithin: ((state: State) => boolean) | null;
   private readonly identities: Identities<State>;
   private readonly frontier: Frontier<State>;
+  private readonly packed: Packed<State> | null;
   private readonly always: Named<State>;
   private readonly sometimes: Named<State>;
   private readonly actions = new Map<string, number>();
@@ -42,10 +50,14 @@ export class SystemSpace<State> implements Space<State> {
   ) {
     this.system = system;
     this.isWithin = isWithin;
-    this.identities = identitiesOf(system);
-    this.frontier = frontierFor(system, strategy);
-    this.always = Object.entries(system.always ?? {});
-    this.sometimes = Object.entries(system.sometimes ?? {});
+    const identities = (this.identities = identitiesOf(system));
+    const source = (this.frontier = frontierFor(system, strategy));
+    this.packed =
+      identities instanceof CodeIdentities && source instanceof EncodedFrontier
+        ? { identities, source }
+        : null;
+    this.always = named(system.always);
+    this.sometimes = named(system.sometimes);
   }
 
   get bytes(): number {
@@ -59,6 +71,7 @@ export class SystemSpace<State> implements Space<State> {
   expand(found: Found, place: number): void {
     const state = this.frontier.take(found, place);
     const transitions = this.transitions(state);
+    if (this.packed !== null) return this.offerPacked(found, this.packed, transitions, place);
     for (let step = 0; step < transitions.length; step++)
       this.offer(found, transitions[step]!.state, place, step);
   }
@@ -77,7 +90,7 @@ export class SystemSpace<State> implements Space<State> {
 
   reach(state: State, unreached: Set<string>): void {
     if (unreached.size === 0) return;
-    for (const [name, holds] of this.sometimes)
+    for (const { name, holds } of this.sometimes)
       if (unreached.has(name) && truth("property", name, holds(state))) unreached.delete(name);
   }
 
@@ -106,7 +119,31 @@ export class SystemSpace<State> implements Space<State> {
     const { identities } = this;
     if (this.isWithin !== null && !this.isWithin(state)) return;
     identities.take(state);
-    if (!found.meets(identities.low, identities.high)) return;
+    if (found.meets(identities.low, identities.high)) this.admit(found, state, parent, step);
+  }
+
+  /** Does the same as `offer` for the target of each transition, but faster. */
+  private offerPacked(
+    found: Found,
+    { identities, source }: Packed<State>,
+    all: readonly Transition<State>[],
+    parent: number,
+  ): void {
+    const steps = this.isWithin === null ? null : stepsWithin(all, this.isWithin);
+    const transitions = steps === null ? all : pick(all, steps);
+    const changes = identities.takeChanges(source, transitions);
+    const { candidates, words } = identities;
+    const count = found.visited.sift(words, candidates, changes);
+    found.generated += transitions.length - count;
+    for (let i = 0; i < count; i++) {
+      const index = candidates[i]!;
+      if (!found.meets(words[2 * index]!, words[2 * index + 1]!)) continue;
+      this.admit(found, transitions[index]!.state, parent, steps === null ? index : steps[index]!);
+    }
+  }
+
+  /** Stores a new state and checks its properties. */
+  private admit(found: Found, state: State, parent: number, step: number): void {
     const place = this.frontier.put(found, parent, step, state);
     const broken = this.broken(state);
     if (broken !== null) found.breaks(broken, place);
@@ -121,7 +158,11 @@ export class SystemSpace<State> implements Space<State> {
   }
 
   private broken(state: State): string | null {
-    for (const [name, holds] of this.always) if (!truth("property", name, holds(state))) return name;
+    const { always } = this;
+    for (let i = 0; i < always.length; i++) {
+      const { name, holds } = always[i]!;
+      if (!truth("property", name, holds(state))) return name;
+    }
     return null;
   }
 
@@ -131,3 +172,16 @@ export class SystemSpace<State> implements Space<State> {
     checkSymmetry(plain, this.system.symmetry, this.isWithin, identitiesOf(plain), state);
   }
 }
+
+function stepsWithin<State>(
+  transitions: readonly Transition<State>[],
+  isWithin: (state: State) => boolean,
+): number[] {
+  const steps: number[] = [];
+  for (let step = 0; step < transitions.length; step++)
+    if (isWithin(transitions[step]!.state)) steps.push(step);
+  return steps;
+}
+
+const pick = <Element>(list: readonly Element[], indexes: readonly number[]): Element[] =>
+  indexes.map((index) => list[index]!);

@@ -17,22 +17,15 @@ export function transitionsFrom<State>(
   look?: (state: unknown) => void,
 ): readonly Transition<State>[] {
   look?.(state);
-  const list = given(() => {
-    const steps: unknown = system.next(state);
-    return Array.isArray(steps) ? steps : listOf(steps, look);
-  }) as readonly Transition<State>[];
-  for (const transition of list)
-    if ((transition as Partial<Transition<State>> | null)?.label === undefined)
-      refuse("a list with ", transition);
-  return list;
-}
-
-function given<Given>(next: () => Given): Given {
+  let list: readonly (Partial<Transition<State>> | null)[];
   try {
-    return next();
+    const given: unknown = system.next(state);
+    list = (Array.isArray(given) ? given : listOf(given, look)) as typeof list;
   } catch (error) {
     throw changesItsInput(error) ? impure(error, "next") : error;
   }
+  for (let i = 0; i < list.length; i++) if (list[i]?.label === undefined) refuse("a list with ", list[i]);
+  return list as readonly Transition<State>[];
 }
 
 function listOf(given: unknown, look?: (state: unknown) => void): unknown[] {
