@@ -19,7 +19,7 @@ export function commit(
   handler: string,
   result: readonly unknown[],
 ): void {
-  check(world, entity, handler, result);
+  if (needsCheck(world, result)) checkStep(result, entity.record, handler, entity.name);
   entity.steps++;
   entity.state = result[0];
   if (entity.hasComplexSteps) return commitComplex(world, entity, happening, record, cause, handler, result);
@@ -50,12 +50,9 @@ function commitComplex(
   halt(world, entity, "any");
 }
 
-/** Checks and freezes a handler's result if this is one of the checked steps, or if the result is not a step at all. */
-function check(world: World, entity: Entity, handler: string, result: readonly unknown[]): void {
-  const number = world.metrics.events;
-  if (number < world.checkedSteps || (number & 255) === 0 || !Array.isArray(result) || result.length === 0)
-    checkStep(result, entity.record, handler, entity.name);
-}
+/** Whether this is one of the checked steps, or its result is not a step at all. */
+const needsCheck = ({ metrics: { events }, checkedSteps }: World, result: readonly unknown[]): boolean =>
+  events < checkedSteps || (events & 255) === 0 || !Array.isArray(result) || result.length === 0;
 
 /** Resolves the choices of a step in order. The effects that follow from a choice replace it in the list. */
 function choose(
@@ -69,7 +66,7 @@ function choose(
     const effect = result[i];
     if (isChoice(effect)) {
       const next = answerChoice(entity, effect, handler, world.options.seed);
-      check(world, entity, `onChoice.${effect.choice}`, next);
+      if (needsCheck(world, next)) checkStep(next, entity.record, `onChoice.${effect.choice}`, entity.name);
       entity.state = next[0];
       choose(world, entity, handler, next, resolved);
     } else resolved.push(effect);

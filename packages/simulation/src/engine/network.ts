@@ -12,7 +12,10 @@ import { Cuts } from "./cuts.ts";
 /** The arrival time of a message that never arrives. */
 export const lost = Infinity;
 
-/** The fate of one message. `index` is its number on its link, from 0. `copyArrivesAt` is `lost` if there is no second copy. */
+/**
+ * The fate of one message. `index` is its number on its link, from 0. `copyArrivesAt` is `lost` if there is no second
+ * copy.
+ */
 export type Route = {
   readonly index: number;
   arrivesAt: number;
@@ -22,7 +25,7 @@ export type Route = {
 };
 
 /** One link: its random draws, the number of messages sent, the latest arrival, and when its queue is empty again. */
-export type Link = {
+type Link = {
   /** Its place among all links, as in `Cuts`. */
   readonly number: number;
   readonly from: NodeId;
@@ -68,7 +71,7 @@ export class Network {
     );
   }
 
-  /** Whether a message that is sent now can have another fate than to arrive after its random delay. */
+  /** Whether a message that is sent now may not simply arrive after its random delay. */
   get canDisturb(): boolean {
     return this.hasLinkRules || this.cuts.areOpen;
   }
@@ -77,7 +80,7 @@ export class Network {
     return this.links[from * this.names.length + to] ?? this.addLink(from, to);
   }
 
-  /** Changes a route by the link's rules and the partitions. Throws a `Mistake` if a fault exceeds a bound of the model. */
+  /** Applies the link's rules and the partitions. Throws a `Mistake` if a fault exceeds a bound of the model. */
   disturb(route: Route, link: Link, now: number): void {
     if (this.hasLinkRules) this.applyLinkRules(route, link, now);
     if (this.cuts.areOpen) this.applyPartitions(route, link.number, now);

@@ -25,7 +25,7 @@ export function send(
   const index = link.sent++;
   const arrivesAt = network.arrival.drawn(at, link.delay, index);
   world.metrics.sent++;
-  if (network.canDisturb || entity.omissions !== null)
+  if (network.canDisturb || entity.omissions !== null || arrivesAt === lost)
     return sendDisturbed(world, entity, to, index, arrivesAt, message, event, at);
   const record =
     trace === null ? none : trace.envelopes.add(place, to, index, 0, event, at, arrivesAt, message);

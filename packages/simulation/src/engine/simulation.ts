@@ -183,6 +183,7 @@ export class Simulation {
 
   private deliver(entity: Entity, from: number, record: number, payload: unknown): void {
     const { world } = this;
+    // With `typeof` first, the engine compares identities instead of calling its general comparison.
     if (typeof payload === "symbol" && payload === refusedByChecksum)
       return world.trace?.envelopes.settle(record, "corrupted");
     const message = payload as Tagged;

@@ -176,7 +176,7 @@ export class World {
 const isClientRequest = (record: AnyProtocol, { type }: Tagged): boolean =>
   type === "Request" && !record.onMessage[type];
 
-/** An object without any prototype would be a hash table in V8, which is slower to read than one that inherits this. */
+/** V8 stores an object without a prototype as a hash table. An object with this empty prototype is faster to read. */
 const nothing: object = Object.freeze(Object.create(null));
 
 /** A copy that inherits nothing, so that a message of type "constructor" does not find an inherited function. */

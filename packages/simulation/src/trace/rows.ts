@@ -101,8 +101,9 @@ export class EnvelopeRows extends Table<unknown> {
     chunk.setInt32(start + inEnvelope.deliveredBy, none, true);
     chunk.setUint16(start + inEnvelope.from, from, true);
     chunk.setUint16(start + inEnvelope.to, to, true);
-    chunk.setUint8(start + inEnvelope.copy, copy);
-    chunk.setUint8(start + inEnvelope.fate, arrivesAt === Infinity ? fateNumbers.lost : fateNumbers.pending);
+    // A new row is all zeros, which means a pending first copy.
+    if (copy !== 0) chunk.setUint8(start + inEnvelope.copy, copy);
+    if (arrivesAt === Infinity) this.settle(this.length - 1, "lost");
     return this.length - 1;
   }
 

@@ -13,7 +13,7 @@ export class Table<Item> {
   /** The bytes of the newest rows. */
   protected chunk = noBytes;
   private readonly chunks: DataView[] = [];
-  /** The items are in chunks too, because a new array is cheaper for the garbage collector to watch than an old one. */
+  /** The items are in chunks too, because storing a new object in an old array is work for the garbage collector. */
   private newestItems: Item[] = [];
   private readonly itemChunks: Item[][] = [];
   private joinedItems: Item[] = [];
