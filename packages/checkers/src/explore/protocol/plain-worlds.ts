@@ -1,61 +1,106 @@
 import type { Found } from "../search/found.ts";
+import { absent } from "../table/pair-table.ts";
 import type { Stepper } from "./stepper.ts";
-import type { World } from "./worlds/world.ts";
+import type { Difference, LocalTransition } from "./transitions/local-transitions.ts";
+import type { Universe } from "./worlds/universe.ts";
+import { type UpcomingWorld, UpcomingWorlds } from "./worlds/upcoming-worlds.ts";
 
 /**
  * The fast path for plain worlds. The identity of a successor is the identity of the world plus a constant, so it is
  * known before the step is taken, and only new worlds are built.
  */
 export class PlainWorlds {
-  private readonly stepper: Stepper;
-  private readonly keep: (found: Found, parent: number, step: number, world: World) => number;
+  private readonly universe: Universe;
+  private readonly upcoming: UpcomingWorlds;
+  private readonly checksSteps: boolean;
+  private row = new Int32Array(64);
 
-  constructor(stepper: Stepper, keep: (found: Found, parent: number, step: number, world: World) => number) {
-    this.stepper = stepper;
-    this.keep = keep;
+  constructor(stepper: Stepper, _keep?: unknown) {
+    this.universe = stepper.universe;
+    this.upcoming = new UpcomingWorlds(stepper.universe);
+    const { within, protocol } = this.universe.plan;
+    this.checksSteps = within !== null || protocol.onStep !== undefined;
   }
 
-  /** Adds the successors by the steps that the stepper has listed. */
-  expand(found: Found, place: number, world: World): void {
-    const { universe, next, enabled } = this.stepper;
-    universe.identify(world);
-    const { low, high, participantsLow, participantsHigh, evaluations } = universe;
-    const { transitions } = universe.cache;
-    const isBounded = universe.plan.within !== null;
-    const { codes, count } = enabled;
-    found.visited.foresee(low, transitions.low, codes, count);
-    for (let step = 0; step < count; step++) {
-      const transition = codes[step]!;
-      if (isBounded && !this.isWithin(world, transition)) continue;
-      if (transitions.breaks[transition] === 1)
-        found.breaksAt(transitions.list[transition]!.broken!, place, step);
-      if (!found.meets((low + transitions.low[transition]!) | 0, (high + transitions.high[transition]!) | 0))
-        continue;
-      next.copyFrom(world);
-      universe.change(
-        next,
-        transitions.list[transition]!,
-        enabled.items[step]!,
-        0,
-        universe.environments.initial,
-      );
-      const kept = this.keep(found, place, step, next);
-      const nextLow = (participantsLow + transitions.participantsLow[transition]!) | 0;
-      const nextHigh = (participantsHigh + transitions.participantsHigh[transition]!) | 0;
-      const { broken, reached } = evaluations.all[evaluations.number(nextLow, nextHigh, next.slots)]!;
-      if (broken !== null) found.breaks(broken, kept);
-      if (found.unreached.size > 0) for (const name of reached) found.unreached.delete(name);
+  /** Adds the successors of the world at a place. */
+  expand(found: Found, place: number, _world?: unknown): void {
+    const { upcoming } = this;
+    const world = upcoming.at(found, place);
+    const { start, end } = world;
+    if (this.checksSteps) {
+      for (let step = start; step < end; step++)
+        if (this.check(found, world, step)) this.offer(found, world, step);
+      return;
     }
+    const { candidates } = upcoming;
+    let first = upcoming.candidate;
+    while (candidates[first]! < start) first++; // those of skipped worlds
+    let next = first;
+    for (let step; (step = candidates[next]!) < end; next++) this.offer(found, world, step);
+    upcoming.candidate = next;
+    found.generated += end - start - (next - first);
   }
 
-  private isWithin(world: World, transition: number): boolean {
-    const { universe, next } = this.stepper;
-    const { transitions } = universe.cache;
-    const { place, after } = transitions.list[transition]!;
-    next.copyFrom(world);
-    next.slots[place] = after;
-    const low = (universe.participantsLow + transitions.participantsLow[transition]!) | 0;
-    const high = (universe.participantsHigh + transitions.participantsHigh[transition]!) | 0;
-    return universe.evaluations.all[universe.evaluations.number(low, high, next.slots)]!.isWithin;
+  private offer(found: Found, world: UpcomingWorld, step: number): void {
+    const { identities } = this.upcoming.steps;
+    if (found.meets(identities[2 * step]!, identities[2 * step + 1]!)) this.keep(found, world, step);
+  }
+
+  /** Reports a step that violates an `onStep` property. Returns false if the bounds exclude the step. */
+  private check(found: Found, world: UpcomingWorld, step: number): boolean {
+    const { plan, cache } = this.universe;
+    const transition = cache.transitions.list[this.upcoming.steps.codes[step]!]!;
+    if (plan.within !== null && !this.isWithin(world, transition)) return false;
+    if (transition.broken !== null) found.breaksAt(transition.broken, world.place, step - world.start);
+    return true;
+  }
+
+  /** Stores the successor by a step and checks its properties. */
+  private keep(found: Found, world: UpcomingWorld, step: number): void {
+    const difference = this.universe.cache.transitions.differences[this.upcoming.steps.codes[step]!]!;
+    const length = this.writeSuccessor(world, difference);
+    const kept = found.keep(world.place, step - world.start, this.row, length);
+    if (difference.after === world.row[difference.place]) return; // properties see no change
+    const { broken, reached } = this.universe.evaluations.of(this.row);
+    if (broken !== null) found.breaks(broken, kept);
+    if (found.unreached.size > 0) for (const name of reached) found.unreached.delete(name);
+  }
+
+  /**
+   * Writes the world after a transition into `row`, as `World.writeTo` would, and returns its length. The old and the
+   * new items are both in order, so one pass merges them.
+   */
+  private writeSuccessor({ row: old, length }: UpcomingWorld, difference: Difference): number {
+    const { participantCount } = this.universe;
+    const { place, after, added, removed } = difference;
+    if (length + added.length > this.row.length) this.row = new Int32Array(2 * (length + added.length));
+    const { row } = this;
+    for (let i = 0; i < participantCount; i++) row[i] = old[i]!;
+    row[place] = after;
+    let end = participantCount;
+    let previous = 0;
+    let next = 0;
+    let unwanted = removed;
+    for (let i = participantCount, item = 0; i < length; i++) {
+      item += old[i]!;
+      if (item === unwanted) {
+        unwanted = absent;
+        continue;
+      }
+      for (; next < added.length && added[next]! < item; previous = added[next++]!)
+        row[end++] = added[next]! - previous;
+      row[end++] = item - previous;
+      previous = item;
+    }
+    for (; next < added.length; previous = added[next++]!) row[end++] = added[next]! - previous;
+    return end;
+  }
+
+  private isWithin({ row }: UpcomingWorld, { place, after }: LocalTransition): boolean {
+    const before = row[place]!;
+    row[place] = after;
+    const { isWithin } = this.universe.evaluations.of(row);
+    row[place] = before;
+    return isWithin;
   }
 }

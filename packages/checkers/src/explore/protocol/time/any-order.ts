@@ -7,8 +7,8 @@ import type { Scheduler, Special } from "./scheduler.ts";
 /** Every enabled step can be next: messages arrive in any order, and timers that are set fire at any moment. */
 export class AnyOrder implements Scheduler {
   protected readonly universe: Universe;
-  /** The faulty participants of the current world; null until they are needed. */
-  private faulty: Set<number> | null = null;
+  /** The number of faulty participants in the current world; `absent` until it is needed. */
+  private faulty = absent;
 
   constructor(universe: Universe) {
     this.universe = universe;
@@ -78,7 +78,7 @@ export class AnyOrder implements Scheduler {
 
   /** Starts with another world. */
   protected look(): void {
-    this.faulty = null;
+    this.faulty = absent;
   }
 
   private isPossible(world: World, transition: number): boolean {
@@ -86,10 +86,13 @@ export class AnyOrder implements Scheduler {
     const { environments, plan } = universe;
     const environment = universe.environmentOf(world);
     if (!environments.allows(environment, transition)) return false;
-    const { cause, isCrash, place } = universe.cache.transitions.list[transition]!;
-    const culprit = isCrash ? place : cause.kind === "loss" ? cause.omittedBy : null;
-    if (culprit === null) return true;
-    this.faulty ??= environments.faulty(world, environment);
-    return this.faulty.size < plan.f || this.faulty.has(culprit);
+    const { culprit } = universe.cache.transitions.list[transition]!;
+    if (culprit === absent) return true;
+    if (this.faulty === absent) {
+      this.faulty = 0;
+      for (let place = 0; place < universe.participantCount; place++)
+        if (environments.isFaulty(world, environment, place)) this.faulty++;
+    }
+    return this.faulty < plan.f || environments.isFaulty(world, environment, culprit);
   }
 }

@@ -67,8 +67,8 @@ export class Ticks extends AnyOrder {
   }
 
   private keep(world: World, item: number): void {
-    const isThere = world.items.subarray(0, world.count).includes(item);
-    if (!this.universe.plan.network.isSet || !isThere) world.insert(item);
+    const { isSet } = this.universe.plan.network;
+    if (!isSet || !world.items.subarray(0, world.count).includes(item)) world.insert(item);
   }
 
   private afterTick(item: number): number {

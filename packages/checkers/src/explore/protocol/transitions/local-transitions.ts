@@ -43,21 +43,33 @@ export type LocalTransition = {
   readonly spends: readonly Budget[];
   /** Whether it crashes a node. */
   readonly isCrash: boolean;
+  /** The node that it makes faulty by a crash or an omission, or `absent`. */
+  readonly culprit: number;
   /** The `onStep` property that it violates, if any. */
   readonly broken: string | null;
 };
 
 /**
- * A transition with two more facts. `difference` is what it adds to the identity of a world and to that of its
- * participants alone; null if that depends on more than the situation. `isGuarded` is true if it is possible in some
- * worlds only.
+ * A transition with two more facts. `difference` is null if the transition's effect depends on more than the situation.
+ * `isGuarded` is true if the transition is possible in some worlds only.
  */
 export type TransitionEntry = {
   readonly transition: LocalTransition;
-  readonly difference:
-    | readonly [low: number, high: number, participantsLow: number, participantsHigh: number]
-    | null;
+  readonly difference: Difference | null;
   readonly isGuarded: boolean;
+};
+
+/** How a transition changes a plain world. */
+export type Difference = {
+  /** What the transition adds to the world's identity. */
+  readonly low: number;
+  readonly high: number;
+  /** The items that it adds, in ascending order, and the one that it removes, or `absent`. */
+  readonly added: readonly number[];
+  readonly removed: number;
+  /** The participant that changes, and its situation afterward. */
+  readonly place: number;
+  readonly after: number;
 };
 
 /** The estimated memory of a transition with its details. */
@@ -69,12 +81,10 @@ const bytesPerTransition = 400;
  */
 export class LocalTransitions {
   readonly list: LocalTransition[] = [];
+  /** Only if worlds are plain: the difference of each transition, and its words. */
+  readonly differences: Difference[] = [];
   low = new Int32Array(64);
   high = new Int32Array(64);
-  participantsLow = new Int32Array(64);
-  participantsHigh = new Int32Array(64);
-  /** 1 if the transition violates an `onStep` property. */
-  breaks = new Int32Array(64);
   /** 1 if the participant's situation alone does not decide whether the transition is possible. */
   guarded = new Int32Array(64);
   /** The first transition of each group, and the size of the group. */
@@ -91,10 +101,11 @@ export class LocalTransitions {
     for (const { transition, difference, isGuarded } of entries) {
       const number = this.list.push(transition) - 1;
       if (number === this.low.length) this.grow();
-      if (difference)
-        [this.low[number], this.high[number], this.participantsLow[number], this.participantsHigh[number]] =
-          difference;
-      this.breaks[number] = transition.broken === null ? 0 : 1;
+      if (difference) {
+        this.differences.push(difference);
+        this.low[number] = difference.low;
+        this.high[number] = difference.high;
+      }
       this.guarded[number] = isGuarded ? 1 : 0;
     }
     this.sizes.push(entries.length);
@@ -102,7 +113,6 @@ export class LocalTransitions {
   }
 
   private grow(): void {
-    for (const column of ["low", "high", "participantsLow", "participantsHigh", "breaks", "guarded"] as const)
-      this[column] = grown(this[column]);
+    for (const column of ["low", "high", "guarded"] as const) this[column] = grown(this[column]);
   }
 }

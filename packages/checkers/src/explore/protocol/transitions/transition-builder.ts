@@ -1,11 +1,13 @@
 import type { OnStep } from "@lightcone/simulation";
 import { truth } from "@lightcone/simulation/parts";
+import { absent } from "../../table/pair-table.ts";
 import type { Branch } from "../participants/behavior.ts";
 import type { Situations } from "../participants/situations.ts";
 import type { Budget, Plan } from "../plan/plan.ts";
 import type { Messages } from "../worlds/messages.ts";
 import {
   type Cause,
+  type Difference,
   fate,
   type Fate,
   type LocalTransition,
@@ -62,6 +64,7 @@ export class TransitionBuilder {
       fate: itemFate,
       spends: this.costs(cause, isCrash, itemFate),
       isCrash,
+      culprit: isCrash ? participant.place : cause.kind === "loss" ? (cause.omittedBy ?? absent) : absent,
       broken: branch && cause.kind !== "start" ? this.brokenBy(branch, local.state) : null,
     };
   }
@@ -101,24 +104,18 @@ export class TransitionBuilder {
    * The constant that this transition adds to a world's identity. It is constant only if the transition changes nothing
    * but a participant and the messages in transit.
    */
-  private difference(
-    transition: LocalTransition,
-    before: number,
-    item: number,
-  ): TransitionEntry["difference"] {
+  private difference(transition: LocalTransition, before: number, item: number): Difference {
     const { situations, messages } = this;
     const { items } = messages;
-    const participantsLow = situations.low[transition.after]! - situations.low[before]!;
-    const participantsHigh = situations.high[transition.after]! - situations.high[before]!;
-    let low = participantsLow;
-    let high = participantsHigh;
-    const add = (changed: number, sign: 1 | -1): void => {
-      low += sign * items.low[changed]!;
-      high += sign * items.high[changed]!;
+    const { place, after, sends } = transition;
+    const added = sends.map((envelope) => messages.item(envelope, 0));
+    if (transition.fate === fate.copied) added.push(messages.keepingCopy(item));
+    added.sort((a, b) => a - b);
+    const removed = transition.fate === fate.taken || transition.fate === fate.copied ? item : absent;
+    const change = (word: "low" | "high"): number => {
+      const gained = added.reduce((sum, one) => sum + items[word][one]!, situations[word][after]!);
+      return (gained - situations[word][before]! - (removed === absent ? 0 : items[word][removed]!)) | 0;
     };
-    for (const envelope of transition.sends) add(messages.item(envelope, 0), 1);
-    if (transition.fate === fate.taken || transition.fate === fate.copied) add(item, -1);
-    if (transition.fate === fate.copied) add(messages.keepingCopy(item), 1);
-    return [low | 0, high | 0, participantsLow | 0, participantsHigh | 0];
+    return { low: change("low"), high: change("high"), added, removed, place, after };
   }
 }

@@ -7,6 +7,7 @@ import type { Participant } from "../plan/membership.ts";
 import type { Plan } from "../plan/plan.ts";
 import { elsewhere } from "../plan/time-rules.ts";
 import { isCopy, Messages } from "../worlds/messages.ts";
+import { GroupTable } from "./group-table.ts";
 import {
   type Cause,
   fate,
@@ -28,6 +29,8 @@ export class TransitionCache {
   readonly situations: Situations;
   readonly messages: Messages;
   readonly transitions = new LocalTransitions();
+  /** Filled only if worlds are plain. */
+  readonly plainGroups = new GroupTable();
   private readonly plan: Plan;
   private readonly builder: TransitionBuilder;
   private readonly reactions = new PairTable();
@@ -43,7 +46,8 @@ export class TransitionCache {
   }
 
   get bytes(): number {
-    return this.situations.bytes + this.messages.bytes + this.transitions.bytes + this.reactions.bytes;
+    const { situations, messages, transitions, reactions, plainGroups } = this;
+    return situations.bytes + messages.bytes + transitions.bytes + reactions.bytes + plainGroups.bytes;
   }
 
   /** The group of transitions that a participant can take without a message. */

@@ -108,22 +108,11 @@ export class Environments {
       : this.interner.number({ ...before, unstable: before.unstable - 1 });
   }
 
-  /** The faulty participants: Byzantine nodes, nodes that are down, and nodes that have omitted a message. */
-  faulty(world: World, environment: number): Set<number> {
-    const { situations } = this.cache;
-    const { omitting } = this.at(environment);
-    const { participants } = this.plan.membership;
-    return new Set(
-      participants
-        .map(({ place }) => place)
-        .filter((place) => {
-          const { role } = participants[place]!;
-          if (role === "client") return false;
-          return (
-            role !== "node" || !situations.all[world.slots[place]!]!.local.up || omitting.includes(place)
-          );
-        }),
-    );
+  /** Whether a participant is a Byzantine node, a node that is down, or a node that has omitted a message. */
+  isFaulty({ slots }: World, environment: number, place: number): boolean {
+    const { participant, view } = this.cache.situations.all[slots[place]!]!;
+    if (participant.role !== "node") return participant.role !== "client";
+    return !view.up || (this.plan.omits !== null && this.at(environment).omitting.includes(place));
   }
 
   private judge({ spent, unstable, signatures }: Environment, { cause, spends }: LocalTransition): boolean {

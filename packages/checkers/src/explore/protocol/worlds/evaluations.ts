@@ -26,6 +26,7 @@ export class Evaluations {
   private readonly numbers = new PairTable();
   private readonly plan: Plan;
   private readonly situations: Situations;
+  private readonly participantCount: number;
   private readonly watched: readonly number[];
   private readonly always: Named;
   private readonly sometimes: Named;
@@ -33,6 +34,7 @@ export class Evaluations {
   constructor(plan: Plan, situations: Situations) {
     this.plan = plan;
     this.situations = situations;
+    this.participantCount = plan.membership.participants.length;
     this.watched = plan.membership.participants
       .filter(({ role }) => role === "node")
       .map(({ place }) => place);
@@ -51,6 +53,19 @@ export class Evaluations {
     const number = this.all.push(this.look(slots)) - 1;
     this.numbers.set(low, high, number);
     return number;
+  }
+
+  /** The evaluation for the situations at the start of `slots`. */
+  of(slots: Int32Array): Evaluation {
+    const { low: lows, high: highs } = this.situations;
+    let low = 0;
+    let high = 0;
+    for (let place = this.participantCount - 1; place >= 0; place--) {
+      const situation = slots[place]!;
+      low = (low + lows[situation]!) | 0;
+      high = (high + highs[situation]!) | 0;
+    }
+    return this.all[this.number(low, high, slots)]!;
   }
 
   nodesIn(slots: Int32Array): readonly NodeView<never>[] {

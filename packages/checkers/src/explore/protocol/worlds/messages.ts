@@ -22,12 +22,15 @@ export const isCopy = (tag: number): boolean => (tag & 1) === 1;
 export class Messages {
   readonly envelopes = new Interner<Envelope>("envelope");
   readonly items = new Interner<Item>("item", (item) => this.contentOf(item));
-  /** By item: the receiver, the first envelope, and the tag of that envelope. */
+  /** By item: the sender, the receiver, the first envelope, and the tag of that envelope. */
+  private from = new Int32Array(64);
   to = new Int32Array(64);
   first = new Int32Array(64);
   tag = new Int32Array(64);
   private readonly rules: NetworkRules;
   private readonly single = new PairTable();
+  private readonly joined = new PairTable();
+  private readonly copies = new Map<number, number>();
   private readonly rest = new Map<number, number>();
 
   constructor(rules: NetworkRules) {
@@ -35,7 +38,9 @@ export class Messages {
   }
 
   get bytes(): number {
-    return this.envelopes.bytes + this.items.bytes + this.single.bytes + 12 * this.to.length;
+    return (
+      this.envelopes.bytes + this.items.bytes + this.single.bytes + this.joined.bytes + 16 * this.to.length
+    );
   }
 
   /** The item that consists of this envelope. */
@@ -59,16 +64,27 @@ export class Messages {
     return rest;
   }
 
-  /** The item with one more envelope at its end. */
-  extended(item: number, envelope: number, tag: number): number {
+  /** The item with the envelope of the item `last` at its end. */
+  extended(item: number, last: number): number {
+    const known = this.joined.get(item, last);
+    if (known !== absent) return known;
     const { envelopes, tags } = this.items.values[item]!;
-    return this.number({ envelopes: [...envelopes, envelope], tags: [...tags, tag] });
+    const longer = this.number({
+      envelopes: [...envelopes, this.first[last]!],
+      tags: [...tags, this.tag[last]!],
+    });
+    this.joined.set(item, last, longer);
+    return longer;
   }
 
   /** The item whose first envelope is marked as a second copy, which will arrive once more. */
   keepingCopy(item: number): number {
+    const known = this.copies.get(item);
+    if (known !== undefined) return known;
     const { envelopes, tags } = this.items.values[item]!;
-    return this.number({ envelopes, tags: [tags[0]! | 1, ...tags.slice(1)] });
+    const copy = this.number({ envelopes, tags: [tags[0]! | 1, ...tags.slice(1)] });
+    this.copies.set(item, copy);
+    return copy;
   }
 
   /** The item with its tags changed. */
@@ -88,8 +104,7 @@ export class Messages {
 
   /** Whether two items are on the same link. */
   shareLink(a: number, b: number): boolean {
-    const [one, other] = [a, b].map((item) => this.envelopes.values[this.first[item]!]!);
-    return one!.from === other!.from && one!.to === other!.to;
+    return this.to[a] === this.to[b] && this.from[a] === this.from[b];
   }
 
   /** Describes an item by the words of its envelopes, because their numbers depend on the order of discovery. */
@@ -101,13 +116,14 @@ export class Messages {
   private number(item: Item): number {
     const number = this.items.number(item, canonicalText(item));
     while (number >= this.to.length) {
+      this.from = grown(this.from);
       this.to = grown(this.to);
       this.first = grown(this.first);
       this.tag = grown(this.tag);
     }
     this.first[number] = item.envelopes[0]!;
     this.tag[number] = item.tags[0]!;
-    this.to[number] = this.envelopes.values[item.envelopes[0]!]!.to;
+    ({ from: this.from[number], to: this.to[number] } = this.envelopes.values[item.envelopes[0]!]!);
     return number;
   }
 }

@@ -62,21 +62,24 @@ export class Universe {
    * `participantsHigh`.
    */
   identify({ slots, items, count }: World): void {
-    const { situations, messages } = this.cache;
+    const { low: situationLow, high: situationHigh } = this.cache.situations;
+    const { low: itemLow, high: itemHigh } = this.cache.messages.items;
     let low = 0;
     let high = 0;
-    for (let place = 0; place < this.participantCount; place++) {
-      low += situations.low[slots[place]!]!;
-      high += situations.high[slots[place]!]!;
+    for (let place = this.participantCount - 1; place >= 0; place--) {
+      const situation = slots[place]!;
+      low = (low + situationLow[situation]!) | 0;
+      high = (high + situationHigh[situation]!) | 0;
     }
-    this.participantsLow = low | 0;
-    this.participantsHigh = high | 0;
+    this.participantsLow = low;
+    this.participantsHigh = high;
     for (let i = 0; i < count; i++) {
-      low += messages.items.low[items[i]!]!;
-      high += messages.items.high[items[i]!]!;
+      const item = items[i]!;
+      low = (low + itemLow[item]!) | 0;
+      high = (high + itemHigh[item]!) | 0;
     }
-    this.low = low | 0;
-    this.high = high | 0;
+    this.low = low;
+    this.high = high;
     if (this.slots === this.participantCount) return;
     this.add(this.environmentSlot, this.environments.interner, slots);
     this.add(this.turnSlot, this.turns, slots);
@@ -126,15 +129,18 @@ export class Universe {
     const { plan, cache } = this;
     if (plan.isPlain) return true;
     const to = cache.messages.envelopes.values[envelope]!.to;
-    const { participant, local } = cache.situations.all[slots[to]!]!;
-    if (participant.role === "free" || (!local.up && !plan.mayReturn)) return false;
+    const { participant, view } = cache.situations.all[slots[to]!]!;
+    if (participant.role === "free" || (!view.up && !plan.mayReturn)) return false;
+    if (!plan.isAuthenticated) return true;
     const isByzantine = plan.membership.participants[transition.place]!.role === "byzantine";
-    return !(plan.isAuthenticated && isByzantine) || this.environments.canSign(environment, envelope);
+    return !isByzantine || this.environments.canSign(environment, envelope);
   }
 
   /** Removes the messages in transit to a node that will never restart, because they have no effect. */
   private clear(world: World, place: number): void {
     const { to } = this.cache.messages;
-    for (let i = world.count - 1; i >= 0; i--) if (to[world.items[i]!] === place) world.removeAt(i);
+    const { items, count } = world;
+    world.count = 0;
+    for (let i = 0; i < count; i++) if (to[items[i]!] !== place) items[world.count++] = items[i]!;
   }
 }

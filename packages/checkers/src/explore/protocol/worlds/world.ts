@@ -17,9 +17,10 @@ export class World {
   }
 
   copyFrom({ slots, items, count }: World): void {
-    for (let i = 0; i < slots.length; i++) this.slots[i] = slots[i]!;
     while (this.items.length < count) this.items = grown(this.items);
-    for (let i = 0; i < count; i++) this.items[i] = items[i]!; // faster than `set` for so few
+    const { slots: ownSlots, items: ownItems } = this;
+    for (let i = 0; i < slots.length; i++) ownSlots[i] = slots[i]!;
+    for (let i = 0; i < count; i++) ownItems[i] = items[i]!; // faster than `set` for so few
     this.count = count;
   }
 
@@ -43,8 +44,8 @@ export class World {
 
   removeAt(index: number): void {
     const { items } = this;
-    this.count--;
-    for (let i = index; i < this.count; i++) items[i] = items[i + 1]!;
+    const count = --this.count;
+    for (let i = index; i < count; i++) items[i] = items[i + 1]!;
   }
 
   /**
@@ -90,7 +91,7 @@ export function put(
       const queue = world.items[i]!;
       if (!messages.shareLink(queue, item)) continue;
       world.removeAt(i);
-      return world.insert(messages.extended(queue, envelope, tag));
+      return world.insert(messages.extended(queue, item));
     }
   }
   if (rules.isSet) for (let i = 0; i < world.count; i++) if (world.items[i] === item) return;
