@@ -32,5 +32,5 @@ export async function loadExploration(
   const subject = protocol ?? system;
   if (typeof subject !== "object")
     throw new TypeError(`${module} must export "${name}" as { protocol, options } or { system, options }.`);
-  return shareExploration(subject, options, meter);
+  return shareExploration(subject, options, meter, { sharesMemory: true });
 }

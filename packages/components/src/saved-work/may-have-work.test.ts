@@ -29,3 +29,12 @@ test("a browser that does not list its databases may have work", async () => {
   vi.stubGlobal("indexedDB", {});
   expect(await mayHaveWork()).toBe(true);
 });
+
+test("a browser that never answers may have work", async () => {
+  vi.useFakeTimers();
+  vi.stubGlobal("indexedDB", { databases: () => new Promise(() => {}) });
+  const answer = mayHaveWork();
+  await vi.runAllTimersAsync();
+  vi.useRealTimers();
+  expect(await answer).toBe(true);
+});

@@ -7,6 +7,9 @@ export const databaseName = courseId ? `lightcone(${courseId})` : "lightcone";
 /** The keys of the journal's notes in `localStorage` start with this. */
 export const notePrefix = `${databaseName}-unsaved-1-`;
 
+/** The buttons of a lesson are disabled until the answer is known, so the page does not wait longer for the browser. */
+const patienceMs = 5_000;
+
 /**
  * Whether this browser may have saved work. A page without any need not load the code that reads it. Opening the
  * database would create it, so this only looks at names. True if the browser does not tell.
@@ -14,7 +17,11 @@ export const notePrefix = `${databaseName}-unsaved-1-`;
 export async function mayHaveWork(): Promise<boolean> {
   try {
     if (Object.keys(localStorage).some((key) => key.startsWith(notePrefix))) return true;
-    return (await indexedDB.databases()).some(({ name }) => name === databaseName);
+    const isListed = indexedDB.databases().then((all) => all.some(({ name }) => name === databaseName));
+    return await Promise.race([
+      isListed,
+      new Promise<true>((resolve) => setTimeout(resolve, patienceMs, true)),
+    ]);
   } catch {
     return true;
   }

@@ -1,4 +1,5 @@
 import { Found } from "../search/found.ts";
+import type { IdentitySet } from "../table/identity-set.ts";
 import { grown } from "../table/interner.ts";
 
 /** What one of several workers has found. It also lists the identities of its new states: its claims. */
@@ -25,5 +26,20 @@ export class Claiming extends Found {
     const claims = this.words.subarray(0, this.length);
     this.length = 0;
     return claims;
+  }
+}
+
+/** Identities are sifted in batches of this size before they are added, so that the waits for memory overlap. */
+const batch = 128;
+
+/** Adds the claims of another worker to a table. */
+export function addAll(table: IdentitySet, claims: Int32Array): void {
+  const candidates = new Int32Array(batch);
+  for (let first = 0; 2 * first < claims.length; first += batch) {
+    const count = Math.min(batch, claims.length / 2 - first);
+    for (let i = 0; i < count; i++) candidates[i] = first + i;
+    const remaining = table.sift(claims, candidates, count);
+    for (let i = 0; i < remaining; i++)
+      table.add(claims[2 * candidates[i]!]!, claims[2 * candidates[i]! + 1]!);
   }
 }

@@ -1,3 +1,5 @@
+import type { Report } from "./report.ts";
+
 /**
  * Loads count as equal if they differ only in this many low bits. So a worker wins many neighboring states in a row, and
  * few of their successors are found twice.
@@ -28,13 +30,12 @@ export class NextLevel {
     return this.loads.every((load) => load === 0);
   }
 
-  /** Adds the claims of all workers from one round. */
-  add(claims: readonly Int32Array[]): void {
-    const { loads } = this;
-    claims.forEach((words, worker) => (loads[worker]! += words.length / 2));
-    this.makeRoom(claims);
-    claims.forEach((words, worker) => this.enter(words, worker));
-    this.stored += claims[this.me]!.length / 2;
+  /** Adds the states that the workers stored in one round. */
+  add(reports: readonly Report[]): void {
+    reports.forEach(({ stored }, worker) => (this.loads[worker]! += stored));
+    this.makeRoom(reports);
+    reports.forEach(({ claims }, worker) => this.enter(claims, worker));
+    this.stored += reports[this.me]!.stored;
   }
 
   /** Starts an empty level. Returns, for each stored state of the finished one, 1 if this worker must skip it. */
@@ -46,14 +47,14 @@ export class NextLevel {
     return lost;
   }
 
-  private makeRoom(claims: readonly Int32Array[]): void {
-    const needed = this.stored + claims[this.me]!.length / 2;
+  private makeRoom(reports: readonly Report[]): void {
+    const needed = this.stored + reports[this.me]!.stored;
     if (needed > this.lost.length) {
       const longer = new Uint8Array(2 * needed);
       longer.set(this.lost);
       this.lost = longer;
     }
-    const words = claims.reduce((sum, { length }) => sum + length, 0);
+    const words = reports.reduce((sum, { claims }) => sum + claims.length, 0);
     let length = 64;
     while (length < 4 * words) length *= 2;
     const { buffer } = this.table;

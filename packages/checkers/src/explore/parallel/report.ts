@@ -7,19 +7,22 @@ export type Report = {
   readonly bytes: number;
   /** For each `sometimes` property: 1 if the worker has seen it hold, otherwise 0. */
   readonly reached: ArrayLike<number>;
-  /** The identities that were new to it in this round, two words each, in the order in which it stored their states. */
+  /** The number of states that were new to it in this round. */
+  readonly stored: number;
+  /** Their identities, two words each, in the order of its store. The list is empty if the workers share their table. */
   readonly claims: Int32Array;
 };
 
-const statuses = ["within a level", "at the end of a level", "at a limit", "at a violation"] as const;
+/** A worker gives up if it finds a violation. One worker then repeats the search. */
+const statuses = ["within a level", "at the end of a level", "at a limit", "gives up"] as const;
 export type Status = (typeof statuses)[number];
 
-const headWords = 4;
+const headWords = 5;
 
 /** A report as one typed array, which is cheap to send. */
-export function packReport({ status, generated, bytes, reached, claims }: Report): Int32Array {
+export function packReport({ status, generated, bytes, reached, stored, claims }: Report): Int32Array {
   const words = new Int32Array(headWords + reached.length + claims.length);
-  words.set([statuses.indexOf(status), generated, Math.ceil(bytes / 1_000), reached.length]);
+  words.set([statuses.indexOf(status), generated, Math.ceil(bytes / 1_000), reached.length, stored]);
   words.set(reached, headWords);
   words.set(claims, headWords + reached.length);
   return words;
@@ -32,6 +35,7 @@ export function unpackReport(words: Int32Array): Report {
     generated: words[1]!,
     bytes: 1_000 * words[2]!,
     reached: words.subarray(headWords, start),
+    stored: words[4]!,
     claims: words.subarray(start),
   };
 }

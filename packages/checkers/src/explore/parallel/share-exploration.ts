@@ -26,6 +26,8 @@ export type SharedExploration = {
 export type Sharing = Partial<Pace> & {
   /** Whether one worker repeats a search that reached a limit, so that its counts are the same too. Default false. */
   readonly repeatsAtLimits?: boolean;
+  /** Whether messages can carry a `SharedArrayBuffer`. The workers then use one table, which is faster. Default false. */
+  readonly sharesMemory?: boolean;
 };
 
 /**
@@ -41,7 +43,7 @@ export function shareExploration(
   subject: object,
   options: object = {},
   meter: Meter | null = null,
-  { repeatsAtLimits = false, ...pace }: Sharing = {},
+  { repeatsAtLimits = false, sharesMemory = false, ...pace }: Sharing = {},
 ): SharedExploration {
   const read = (counting = meter) => readTask(subject, { ...options, parallel: true }, counting);
   const { explored } = read();
@@ -51,9 +53,9 @@ export function shareExploration(
         throw new Mistake(
           `There is no worker ${me} among ${workers}: give a whole number from 0 to workers - 1.`,
         );
-      const share = new Share(read().task, me, workers, { ...usualPace, ...pace });
+      const rounds = new Share(read().task, me, workers, { ...usualPace, ...pace }).rounds(sharesMemory);
       return (messages) => {
-        const reply = share.round(messages);
+        const reply = rounds.next(messages).value;
         if (reply === null || reply instanceof Int32Array) return reply;
         return repeatsAtLimits && reply.limit !== null ? null : JSON.stringify(reply);
       };

@@ -29,7 +29,8 @@ function together(subject, options, workers, sharing = {}) {
         generated,
       };
     }
-    if (messages.length > 0) replies.forEach((reply, me) => (generated[me] += unpackReport(reply).generated));
+    if (messages.length > 0 && !sharing.sharesMemory)
+      replies.forEach((reply, me) => (generated[me] += unpackReport(reply).generated));
     messages = replies;
   }
 }
@@ -38,7 +39,11 @@ function together(subject, options, workers, sharing = {}) {
 const findings = ({ bytes: _bytes, effort: _effort, ...rest }) => rest;
 
 const workers = fc.integer({ min: 1, max: 5 });
-const paces = fc.record({ width: fc.integer({ min: 1, max: 8 }), round: fc.integer({ min: 1, max: 400 }) });
+const paces = fc.record({
+  width: fc.integer({ min: 1, max: 8 }),
+  round: fc.integer({ min: 1, max: 400 }),
+  sharesMemory: fc.boolean(),
+});
 const modelWith = (parts = {}) => systemModel({ timing: asynchronous(), ...parts });
 
 describe("EP1 several workers have the result of one", () => {
@@ -106,6 +111,23 @@ describe("EP1 several workers have the result of one", () => {
   ])("for %s, and each state is expanded once", (_, subject, options) => {
     const { result, isRepeated } = together(subject, options, 3, { width: 4, round: 1_000 });
     expect([findings(result), isRepeated]).toEqual([findings(explore(subject, options)), false]);
+  });
+});
+
+describe("EP1 a shared table", () => {
+  it.each([2, 3])("loses no identity when %i workers make it grow", (workers) => {
+    const { result, isRepeated } = together(packedTwoPhaseCommit(7), {}, workers, { sharesMemory: true });
+    expect([result.distinct, result.generated, isRepeated]).toEqual([296_448, 2_744_706, false]);
+  });
+
+  it("leaves the search to one worker if a single state fills it", () => {
+    const range = (from, length) => Array.from({ length }, (_, i) => from + i);
+    const next = (n) => range(2, n === 1 ? 140_000 : 0).map((state) => ({ label: "jumps", state }));
+    const { result, isRepeated } = together({ initial: [0, 1], next }, {}, 2, {
+      sharesMemory: true,
+      width: 1,
+    });
+    expect([result.distinct, isRepeated]).toEqual([140_002, true]);
   });
 });
 

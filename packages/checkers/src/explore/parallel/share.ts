@@ -3,9 +3,10 @@ import type { Task, Totals } from "../explore-space.ts";
 import { exceeded } from "../search/limits.ts";
 import { Guard, progressInWords, type Watch } from "../search/guard.ts";
 import type { Space } from "../search/space.ts";
-import { Claiming } from "./claims.ts";
+import { addAll, Claiming } from "./claims.ts";
 import { NextLevel } from "./next-level.ts";
 import { packReport, type Report, type Status, unpackReport } from "./report.ts";
+import { SharedIdentitySet } from "./shared-identity-set.ts";
 
 /** The sizes that decide when workers talk. They change only the speed. */
 export type Pace = {
@@ -19,9 +20,9 @@ export const usualPace: Pace = { width: 256, round: 2 ** 18 };
 
 /**
  * One worker's share of a breadth-first search. The workers go through the levels together, in rounds (Valiant, "A
- * bridging model for parallel computation", CACM 33(8), 1990). Each one has a copy of the table of identities, and
- * expands its own states as a single search would. After a round they exchange the identities that were new. So they
- * need no shared memory, and they send only 8 bytes for each distinct state.
+ * bridging model for parallel computation", CACM 33(8), 1990). Each one expands its own states as a single search
+ * would, and no state is ever sent. The workers can share one table of identities. Without shared memory, each has a
+ * copy, and after a round they exchange the identities that were new: 8 bytes for each state.
  */
 export class Share<State> {
   private readonly space: Space<State>;
@@ -33,6 +34,8 @@ export class Share<State> {
   private readonly found: Claiming;
   private readonly guard: Guard;
   private readonly following: NextLevel;
+  /** The table of identities, if it is in shared memory. */
+  private shared: SharedIdentitySet | null = null;
   /** For each stored state of the current level: 1 if another worker expands it. */
   private level: Uint8Array = new Uint8Array(0);
   /** The next state to expand: its index in `level`, and its place in the store. */
@@ -59,31 +62,35 @@ export class Share<State> {
   }
 
   /**
-   * Takes the reports of all workers from the last round, or none at first. Returns this worker's next report, or the
-   * totals if the search has ended, or null if a property is violated.
+   * Yields this worker's message in each round, and gets those of all workers. Returns the totals, or null if one worker
+   * must repeat the search.
    */
-  round(packed: readonly Int32Array[]): Int32Array | Totals | null {
-    const { found, following } = this;
-    if (packed.length === 0) return this.report(this.begin(), this.me === 0 ? found.generated : 0);
-    const reports = packed.map(unpackReport);
-    if (reports.some(({ status }) => status === "at a violation")) return null;
-    this.hear(reports);
-    const bytes = reports.reduce((sum, report) => sum + report.bytes, found.visited.bytes);
-    const isCut = reports.some(({ status }) => status === "at a limit");
-    const limit = exceeded(this.watch.limits, this.depth, found.visited.size, isCut ? Infinity : bytes);
-    if (limit !== null) return this.totals(limit, bytes);
-    if (reports.every(({ status }) => status === "at the end of a level")) {
-      if (following.isEmpty) return this.totals(null, bytes);
-      this.enter(following.take());
+  *rounds(sharesMemory: boolean): Generator<Int32Array, Totals | null, readonly Int32Array[]> {
+    const { found, following, me } = this;
+    let report = this.report(this.begin(), me === 0 ? found.generated : 0);
+    for (;;) {
+      const reports = (yield packReport(report)).map(unpackReport);
+      if (reports.some(({ status }) => status === "gives up")) return null;
+      this.hear(reports);
+      const bytes = reports.reduce((sum, report) => sum + report.bytes, found.visited.bytes);
+      const isCut = reports.some(({ status }) => status === "at a limit");
+      const limit = exceeded(this.watch.limits, this.depth, found.visited.size, isCut ? Infinity : bytes);
+      if (limit !== null) return this.totals(limit, bytes);
+      if (reports.every(({ status }) => status === "at the end of a level")) {
+        if (following.isEmpty) return this.totals(null, bytes);
+        this.enter(following.take());
+      }
+      if (sharesMemory)
+        found.visited = this.shared = yield* SharedIdentitySet.withRoom(found.visited, me, this.workers);
+      report = this.report(this.expand(this.own + this.pace.round), found.generated - this.own);
     }
-    return this.report(this.expand(this.own + this.pace.round), found.generated - this.own);
   }
 
   /** Searches the first levels, which are too narrow to be shared. All workers then claim the whole next level. */
   private begin(): Status {
     const { found } = this;
     this.space.begin(found);
-    let status: Status = found.violation === null ? "at the end of a level" : "at a violation";
+    let status: Status = found.violation === null ? "at the end of a level" : "gives up";
     const wide = this.pace.width * this.workers;
     while (status === "at the end of a level" && found.claimed > 0 && found.claimed < wide) {
       this.enter(new Uint8Array(found.takeClaims().length / 2));
@@ -100,35 +107,44 @@ export class Share<State> {
 
   /** Expands states of the current level, until this worker has generated `most` states. */
   private expand(most: number): Status {
-    const { found, space, guard, level, depth } = this;
+    const { found, space, guard, level, depth, shared } = this;
     if (depth === this.watch.limits.depth) return "at a limit";
     while (this.index < level.length) {
-      if (found.generated >= most) return "within a level";
+      if (found.generated >= most || shared?.isDue) return "within a level";
       if (guard.reached(depth) !== null) return "at a limit";
       if (level[this.index++] === 0) space.expand(found, this.place);
       else space.skip(found, this.place);
-      if (found.violation !== null) return "at a violation";
+      if (found.violation !== null || shared?.isFull) return "gives up";
       this.place = found.store.after(this.place);
     }
     return "at the end of a level";
   }
 
-  private report(status: Status, generated: number): Int32Array {
+  private report(status: Status, generated: number): Report {
     const { found } = this;
     const reached = this.sometimes.map((name) => Number(!found.unreached.has(name)));
     const bytes = found.store.bytes + this.space.bytes;
-    return packReport({ status, generated, bytes, reached, claims: found.takeClaims() });
+    const claims = found.takeClaims();
+    return {
+      status,
+      generated,
+      bytes,
+      reached,
+      stored: claims.length / 2,
+      claims: this.shared ? new Int32Array(0) : claims,
+    };
   }
 
   private hear(reports: readonly Report[]): void {
     const { visited, unreached } = this.found;
-    reports.forEach(({ generated, reached, claims }, worker) => {
+    reports.forEach(({ generated, reached, stored, claims }, worker) => {
       this.generated += generated;
       this.sometimes.forEach((name, i) => reached[i] === 1 && unreached.delete(name));
-      if (worker !== this.me)
-        for (let i = 0; i < claims.length; i += 2) visited.add(claims[i]!, claims[i + 1]!);
+      if (worker === this.me) return;
+      if (this.shared) visited.size += stored;
+      else addAll(visited, claims);
     });
-    this.following.add(reports.map(({ claims }) => claims));
+    this.following.add(reports);
     this.own = this.found.generated;
     this.spend(progressInWords(visited.size, this.depth));
   }
@@ -143,7 +159,7 @@ export class Share<State> {
   private totals(limit: string | null, bytes: number): Totals {
     const { visited, unreached } = this.found;
     const { generated, depth } = this;
-    const copies = (this.workers - 1) * visited.bytes;
+    const copies = this.shared ? 0 : (this.workers - 1) * visited.bytes;
     return {
       distinct: visited.size,
       generated,

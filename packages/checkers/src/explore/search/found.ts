@@ -9,7 +9,7 @@ export type Violation = { readonly property: string; readonly trail: readonly nu
 
 /** What a search has found so far. */
 export class Found {
-  readonly visited = new IdentitySet();
+  visited = new IdentitySet();
   readonly store = new StateStore();
   /** The initial states and every successor that was computed, duplicates included. */
   generated = 0;

@@ -6,7 +6,8 @@ const initialSlots = 2 ** 10;
  * 40 and holds at most 2^24. The words must be well mixed, because the first one is the address.
  */
 export class IdentitySet {
-  private slots = new Int32Array(2 * initialSlots);
+  /** Two words for each slot. */
+  slots: Int32Array = new Int32Array(2 * initialSlots);
   foreseen = 0;
   size = 0;
 

@@ -1,0 +1,106 @@
+import { IdentitySet } from "../table/identity-set.ts";
+
+/** The fractions of the slots in use at which the table grows, at which a round ends, and at which a worker gives up. */
+const [crowded, due, full] = [0.7, 0.75, 0.95];
+
+const leastSlotsForEach = 2 ** 16;
+
+/**
+ * One worker's view of a table of identities in shared memory. A worker takes an empty slot with compare-and-swap on its
+ * first word, and then writes the second (Laarman, van de Pol & Weber, "Boosting multi-core reachability performance
+ * with shared hash tables", FMCAD 2010). `size` includes what other workers added until the last round.
+ */
+export class SharedIdentitySet extends IdentitySet {
+  private dueAt = 0;
+  private fullAt = Infinity;
+
+  private constructor(slots: Int32Array) {
+    super();
+    this.slots = slots;
+  }
+
+  /**
+   * The table for the next round of a worker. If `old` is a private table or crowded, the workers take two rounds to
+   * make a new one: worker 0 sends it to all, and then each fills a part.
+   */
+  static *withRoom(
+    old: IdentitySet,
+    me: number,
+    workers: number,
+  ): Generator<Int32Array, SharedIdentitySet, readonly Int32Array[]> {
+    const isShared = old instanceof SharedIdentitySet;
+    if (isShared && old.size < (crowded * old.slots.length) / 2) return old.allotted(old.size, workers);
+    let length = 2 * old.slots.length;
+    while (length < 2 * leastSlotsForEach * workers) length *= 2;
+    const [slots] = yield me === 0 ? new Int32Array(new SharedArrayBuffer(4 * length)) : new Int32Array(0);
+    const table = new SharedIdentitySet(slots!);
+    if (isShared) table.copyPart(old.slots, me, workers);
+    else if (me === 0) table.addAll(old.slots);
+    yield new Int32Array(0);
+    return table.allotted(old.size, workers);
+  }
+
+  /** Whether this worker has used its part of the free slots, so that its round must end. */
+  get isDue(): boolean {
+    return this.size >= this.dueAt;
+  }
+
+  /** Whether identities were lost, because one state had more new successors than there was room. */
+  get isFull(): boolean {
+    return this.size >= this.fullAt;
+  }
+
+  override add(low: number, high: number): boolean {
+    if (this.size >= this.fullAt) return false;
+    if (low === 0) low = 1; // a word that has not been written is zero
+    if (high === 0) high = 1;
+    const { slots } = this;
+    const mask = slots.length - 2;
+    for (let slot = (low << 1) & mask; ; slot = (slot + 2) & mask) {
+      const there = slots[slot]! || Atomics.compareExchange(slots, slot, 0, low);
+      if (there === 0) {
+        slots[slot + 1] = high;
+        this.size++;
+        return true;
+      }
+      if (there !== low) continue;
+      let next = slots[slot + 1]!;
+      while (next === 0) next = Atomics.load(slots, slot + 1); // another worker is between its two writes
+      if (next === high) return false;
+    }
+  }
+
+  private allotted(size: number, workers: number): this {
+    const room = (fraction: number) => Math.floor(((fraction * this.slots.length) / 2 - size) / workers);
+    this.size = size;
+    this.dueAt = size + room(due);
+    this.fullAt = size + room(full);
+    return this;
+  }
+
+  private addAll(old: Int32Array): void {
+    for (let i = 0; i < old.length; i += 2) if ((old[i]! | old[i + 1]!) !== 0) this.add(old[i]!, old[i + 1]!);
+  }
+
+  /**
+   * Copies one part of a table of half the size. A part begins and ends at an empty slot. Its identities stay between
+   * these two places, in one half of the new table or the other, so no two workers write the same slot.
+   */
+  private copyPart(old: Int32Array, me: number, workers: number): void {
+    const { slots } = this;
+    const [oldMask, mask] = [old.length - 2, slots.length - 2];
+    const border = (worker: number): number => {
+      let i = 2 * Math.floor((worker * old.length) / 2 / workers);
+      while (old[i & oldMask] !== 0) i += 2;
+      return i;
+    };
+    for (let i = border(me), end = border(me + 1); i < end; i += 2) {
+      const low = old[i & oldMask]!;
+      if (low === 0) continue;
+      let slot = (low << 1) & mask;
+      while (slots[slot] !== 0) slot = (slot + 2) & mask;
+      slots[slot] = low;
+      slots[slot + 1] = old[(i & oldMask) + 1]!;
+    }
+  }
+}
