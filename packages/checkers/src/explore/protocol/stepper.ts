@@ -92,10 +92,11 @@ export class Stepper {
     const transition = universe.cache.transitions.list[code]!;
     const events = transition.branch?.events ?? [];
     if (events.length === 0) return;
-    const { nodes } = this.evaluation!;
-    const seen = (): (readonly [EventView, readonly NodeView<never>[]])[] =>
-      events.map((event, i) => [event, i === events.length - 1 ? nodes : stillUp(nodes, event.node)]);
     const { slots } = next;
+    const seen = (): (readonly [EventView, readonly NodeView<never>[]])[] => {
+      const nodes = universe.evaluations.nodesIn(slots);
+      return events.map((event, i) => [event, i === events.length - 1 ? nodes : stillUp(nodes, event.node)]);
+    };
     slots[universe.memorySlot] = universe.monitors.after(slots[universe.memorySlot]!, code, evaluation, seen);
     universe.identify(next);
   }

@@ -6,8 +6,6 @@ import type { Plan } from "../plan/plan.ts";
 
 /** The results of all properties of node states for one combination of situations. */
 export type Evaluation = {
-  /** The correct nodes, as properties see them. */
-  readonly nodes: readonly NodeView<never>[];
   readonly isWithin: boolean;
   /** The first `always` property that does not hold. */
   readonly broken: string | null;
@@ -22,7 +20,9 @@ type Named = readonly (readonly [string, Always<never>])[];
  * than worlds, because worlds also differ in their messages in transit.
  */
 export class Evaluations {
+  /** By combination. Equal evaluations are one object, because there are few of them. */
   readonly all: Evaluation[] = [];
+  private readonly distinct = new Map<string, Evaluation>();
   private readonly numbers = new PairTable();
   private readonly plan: Plan;
   private readonly situations: Situations;
@@ -43,7 +43,7 @@ export class Evaluations {
   }
 
   get bytes(): number {
-    return this.numbers.bytes + (64 + 8 * this.watched.length) * this.all.length;
+    return this.numbers.bytes + 12 * this.all.length + 200 * this.distinct.size;
   }
 
   /** The number of the evaluation for these situations. `low` and `high` are the sums of their words. */
@@ -68,6 +68,7 @@ export class Evaluations {
     return this.all[this.number(low, high, slots)]!;
   }
 
+  /** The correct nodes, as properties see them. */
   nodesIn(slots: Int32Array): readonly NodeView<never>[] {
     return this.watched.map((place) => this.situations.all[slots[place]!]!.view);
   }
@@ -76,11 +77,20 @@ export class Evaluations {
     const nodes = this.nodesIn(slots);
     const isWithin = this.plan.within?.holds(nodes) ?? true;
     const holds = ([name, property]: Named[number]) => truth("property", name, property(nodes));
-    return {
-      nodes,
+    const broken = isWithin ? this.always.findIndex((entry) => !holds(entry)) : -1;
+    const reached = isWithin ? this.sometimes.map(holds) : [];
+    const key = reached.reduce(
+      (text, isReached) => text + (isReached ? "+" : "-"),
+      isWithin ? `${broken}` : "",
+    );
+    const known = this.distinct.get(key);
+    if (known) return known;
+    const evaluation = {
       isWithin,
-      broken: isWithin ? (this.always.find((entry) => !holds(entry))?.[0] ?? null) : null,
-      reached: isWithin ? this.sometimes.filter(holds).map(([name]) => name) : [],
+      broken: this.always[broken]?.[0] ?? null,
+      reached: this.sometimes.filter((_, i) => reached[i]).map(([name]) => name),
     };
+    this.distinct.set(key, evaluation);
+    return evaluation;
   }
 }

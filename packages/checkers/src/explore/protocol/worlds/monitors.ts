@@ -4,6 +4,8 @@ import { Interner } from "../../table/interner.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
 import type { Plan } from "../plan/plan.ts";
 
+type Events = readonly (readonly [EventView, readonly NodeView<never>[]])[];
+
 /**
  * The memories of monitors as a part of a world, so two worlds that a monitor distinguishes are different states. The
  * memories of all monitors together are one value with one number.
@@ -35,28 +37,34 @@ export class Monitors {
    * The memories after the events of a transition. Each event comes with the nodes as they were after it. `transition`
    * and `evaluation` identify these arguments in the cache.
    */
-  after(
-    memory: number,
-    transition: number,
-    evaluation: number,
-    events: () => readonly (readonly [EventView, readonly NodeView<never>[]])[],
-  ): number {
+  after(memory: number, transition: number, evaluation: number, events: () => Events): number {
     let when = this.keys.get(memory, transition);
     if (when === absent) this.keys.set(memory, transition, (when = this.keys.size));
     const known = this.steps.get(when, evaluation);
     if (known !== absent) return known;
-    const after = this.afterEvents(memory, events());
+    const memories = this.stepped(memory, events());
+    const before = this.memories.values[memory]!;
+    const after = memories.every((remembered, i) => remembered === before[i])
+      ? memory
+      : this.number(memories);
     this.steps.set(when, evaluation, after);
     return after;
   }
 
-  afterEvents(memory: number, events: readonly (readonly [EventView, readonly NodeView<never>[]])[]): number {
-    const memories = this.monitors.map(([, monitor], i) =>
+  afterEvents(memory: number, events: Events): number {
+    return this.number(this.stepped(memory, events));
+  }
+
+  private stepped(memory: number, events: Events): unknown[] {
+    return this.monitors.map(([, monitor], i) =>
       events.reduce<unknown>(
         (remembered, [event, nodes]) => monitor.step(remembered as never, event, nodes),
         this.memories.values[memory]![i],
       ),
     );
+  }
+
+  private number(memories: readonly unknown[]): number {
     memories.forEach((remembered, i) =>
       seal(remembered, () => `The memory of the monitor "${this.monitors[i]![0]}"`),
     );
