@@ -4,6 +4,8 @@ import type { Counterexample } from "../exploration.ts";
 import type { Task } from "../explore-space.ts";
 import type { LivenessProperty } from "../liveness/liveness.ts";
 import { type Conditions, readConditions, readSearchOptions, type SearchOptions } from "../options.ts";
+import { LearningSpace } from "./learned/learning-space.ts";
+import { Payoff } from "./learned/payoff.ts";
 import { SystemSpace } from "./system-space.ts";
 import { checkSystem, type TransitionSystem } from "./transition-system.ts";
 import { transitionsFrom } from "./transitions-from.ts";
@@ -23,10 +25,14 @@ export function systemTask<State>(
   const { method, watch } = readSearchOptions(options, ["bounds"], meter);
   refuseUnknownKeys(options.bounds ?? {}, ["within"], "explore({ bounds })");
   const within = readConditions(options.bounds?.within, "bounds.within");
-  const space = new SystemSpace(system, within?.holds ?? null, method.strategy);
+  const isWithin = within?.holds ?? null;
+  const space = new SystemSpace(system, isWithin, method.strategy);
+  const canLearn = !system.encode && !system.symmetry;
   return {
     subject: {
-      space,
+      space: canLearn
+        ? new LearningSpace(space, system, isWithin, method.strategy, new Payoff(watch.limits.bytes))
+        : space,
       sometimes: Object.keys(system.sometimes ?? {}),
       livenessProperties: livenessPropertiesOf(system),
       fairnessOf: space.fairnessOf,

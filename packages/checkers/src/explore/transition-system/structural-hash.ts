@@ -26,10 +26,20 @@ export class StructuralHash {
       : Array.isArray(value)
         ? this.readList(value, this.list)
         : this.read(value);
-    const { low, high } = this;
-    this.low = finished(low ^ (high >>> 7));
-    this.high = finished(high ^ this.low);
+    this.finish(this.low, this.high);
     return isPlain;
+  }
+
+  /** Leaves the two words that a field adds to the sums of its record. Returns false if the value is not plain data. */
+  takeField(key: string, value: unknown): boolean {
+    this.read(key);
+    return this.readField(this.low, this.high, value, null);
+  }
+
+  /** Leaves the same hash as `take` for a record whose fields add up to these sums. */
+  takeSums(lows: number, highs: number): void {
+    this.leaveRecord(lows, highs);
+    this.finish(this.low, this.high);
   }
 
   /**
@@ -76,6 +86,15 @@ export class StructuralHash {
     this.low = low;
     this.high = high;
     return true;
+  }
+
+  private leaveRecord(lows: number, highs: number): true {
+    return this.leave(mixedLow(0x3070dd17, lows), mixedHigh(0x76f988da, highs));
+  }
+
+  private finish(low: number, high: number): void {
+    this.low = finished(low ^ (high >>> 7));
+    this.high = finished(high ^ this.low);
   }
 
   private readNumber(value: number): boolean {
@@ -185,7 +204,7 @@ export class StructuralHash {
       lows = (lows + this.low) | 0;
       highs = (highs + this.high) | 0;
     }
-    return this.leave(mixedLow(0x3070dd17, lows), mixedHigh(0x76f988da, highs));
+    return this.leaveRecord(lows, highs);
   }
 
   /** Leaves what a field adds to the sums, given the words of its key. */

@@ -1,0 +1,179 @@
+import { covered, deep } from "@lightcone/config/covered";
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { exploreSpace } from "../../explore-space.ts";
+import { explore } from "../../explore.ts";
+import { alternatingBit } from "../../fixtures/tla-examples/alternating-bit.ts";
+import { asynchronousTermination } from "../../fixtures/tla-examples/asynchronous-termination.ts";
+import { changRoberts } from "../../fixtures/tla-examples/chang-roberts.ts";
+import { coffeeCan } from "../../fixtures/tla-examples/coffee-can.ts";
+import { ewd840 } from "../../fixtures/tla-examples/ewd-840.ts";
+import { prisoners } from "../../fixtures/tla-examples/prisoners.ts";
+import { simpleAllocator } from "../../fixtures/tla-examples/simple-allocator.ts";
+import { teachingConcurrency } from "../../fixtures/tla-examples/teaching-concurrency.ts";
+import { voting } from "../../fixtures/tla-examples/voting.ts";
+import { type Tricky, tricks, trickySystem } from "../../fixtures/tricky-systems.ts";
+import { twoPhaseCommit } from "../../fixtures/two-phase-commit.ts";
+import type { SearchOptions } from "../../options.ts";
+import { systemTask } from "../explore-system.ts";
+import { SystemSpace } from "../system-space.ts";
+import type { TransitionSystem } from "../transition-system.ts";
+import { LearningSpace } from "./learning-space.ts";
+import { Payoff } from "./payoff.ts";
+
+/** Learns from the first state on, whatever it costs, but pauses at every other `period` of states. */
+class Eager extends Payoff {
+  private readonly period: number;
+  private seen = 0;
+  hits = 0;
+
+  constructor(period = Infinity) {
+    super(Infinity);
+    this.period = period;
+  }
+
+  override record(event: Parameters<Payoff["record"]>[0]): void {
+    if (event === "state") this.seen++;
+    if (event === "hit") this.hits++;
+  }
+
+  override allowsProbes(): boolean {
+    return Math.floor(this.seen / this.period) % 2 === 0;
+  }
+
+  override allowsConversion(): boolean {
+    return this.allowsProbes();
+  }
+}
+
+type Setting<State> = SearchOptions & {
+  readonly within?: (state: State) => boolean;
+  readonly period?: number;
+};
+
+/**
+ * Expects the same states in the same order, and the same result or error, with and without learning. Returns the number
+ * of states that leaves served.
+ */
+function compare<State>(given: TransitionSystem<State>, setting: Setting<State> = {}): number {
+  const { within = null, period, ...options } = setting;
+  const strategy = options.strategy ?? "breadth-first";
+  const outcome = (payoff: Payoff | null) => {
+    const states: string[] = [];
+    const isListed = (state: State) => states.push(JSON.stringify(state)) > 0;
+    const system = { ...given, always: { isListed, ...given.always } };
+    const task = systemTask(system, options, null);
+    const plain = new SystemSpace(system, within, strategy);
+    const space = payoff ? new LearningSpace(plain, system, within, strategy, payoff) : plain;
+    try {
+      const subject = { ...task.subject, space, fairnessOf: plain.fairnessOf };
+      const { bytes: _, ...result } = exploreSpace({ ...task, subject });
+      covered({ states: result.distinct });
+      return { result, states };
+    } catch (error) {
+      return { error: String(error), states };
+    }
+  };
+  const eager = new Eager(period);
+  expect(outcome(eager)).toEqual(outcome(null));
+  return eager.hits;
+}
+
+/** The calls of `next` for each distinct state in an ordinary exploration. */
+function callsPerState<State>(system: TransitionSystem<State>, options: SearchOptions = {}): number {
+  let calls = 0;
+  const next = (state: State) => (calls++, system.next(state));
+  const { distinct } = explore({ ...system, next }, options);
+  covered({ states: distinct });
+  return calls / distinct;
+}
+
+const strategies = ["breadth-first", "depth-first"] as const;
+
+describe("E2 learning next changes no result", () => {
+  it.each(Object.entries(tricks))("if next %s", (_, trick) => {
+    const hits = strategies.map((strategy) => compare(trickySystem([trick], 4, 10), { strategy }));
+    if (trick !== tricks["searches one field for another"]) expect(hits[0]).toBeGreaterThan(100);
+  });
+
+  it("on random combinations of tricks, with properties, bounds, limits and pauses", () => {
+    const settings = fc.record({
+      chosen: fc.array(fc.constantFrom(...Object.values(tricks)), { minLength: 1, maxLength: 3 }),
+      late: fc.integer({ min: 6, max: 12 }),
+      bad: fc.integer({ min: 8, max: 20 }),
+      cut: fc.option(fc.nat({ max: 4 })),
+      depth: fc.integer({ min: 10, max: 40 }),
+      period: fc.constantFrom(Infinity, 150, 7),
+      strategy: fc.constantFrom(...strategies),
+    });
+    const weight = ({ work = [], log }: Tricky) => work.reduce((sum, digit) => sum + digit, log?.length ?? 0);
+    const numRuns = deep(25, 300);
+    let hits = 0;
+    fc.assert(
+      fc.property(settings, ({ chosen, late, bad, cut, depth, ...setting }) => {
+        const system = {
+          ...trickySystem(chosen, 4, late),
+          always: { "is light": (state: Tricky) => weight(state) !== bad },
+          sometimes: { "is heavy": (state: Tricky) => weight(state) === 14 },
+        };
+        const within = ({ work }: Tricky) => work?.[0] !== cut || work[1] !== 2;
+        hits += compare(system, { ...setting, limits: { depth }, ...(cut === null ? {} : { within }) });
+      }),
+      { numRuns },
+    );
+    expect(hits).toBeGreaterThan(50 * numRuns);
+  });
+
+  it("on two-phase commit and the TLA+ examples", () => {
+    for (const strategy of strategies) expect(compare(twoPhaseCommit(4), { strategy })).toBeGreaterThan(500);
+    compare(alternatingBit(2), {
+      within: (state) => state.messages.length + state.acknowledgments.length <= 4,
+    });
+    compare(asynchronousTermination(3), { within: ({ pending }) => pending.every((count) => count <= 3) });
+    compare(changRoberts(4));
+    compare(coffeeCan(30));
+    compare(ewd840(3));
+    compare(prisoners(4));
+    compare(simpleAllocator(3, 2, "weak"));
+    compare(teachingConcurrency(5));
+    compare(voting(2, 2));
+  });
+
+  it("if next distinguishes equal data, the search notices before it relies on a leaf", () => {
+    const sizes = new WeakMap<object, number>();
+    const { initial, next } = trickySystem([{ play: () => null }], 4, 10);
+    const secretive = (state: Tricky) =>
+      [...next(state)].map(({ label, state: after }) => {
+        if (label !== "begins") return { label, state: { ...after, out: sizes.get(after.extra) ?? 0 } };
+        const extra = {};
+        sizes.set(extra, after.log.length);
+        return { label, state: { ...after, extra } };
+      });
+    expect(compare({ initial, next: secretive })).toBe(0);
+  });
+});
+
+describe("the search learns only if that pays", () => {
+  it("a small search calls next once for each state", () => {
+    expect(callsPerState(twoPhaseCommit(4))).toBe(1);
+  });
+
+  it("most states of a large two-phase commit need no call", () => {
+    expect(callsPerState(twoPhaseCommit(6))).toBeLessThan(0.55);
+  });
+
+  it("if next reads every field, few calls are wasted", () => {
+    const { leadsTo: _, ...ring } = ewd840(6);
+    expect(callsPerState(ring)).toBeLessThan(1.05);
+  });
+
+  it("if no two states share a leaf, the waste is limited, and so is the memory", () => {
+    const system: TransitionSystem<{ readonly n: number; readonly label: readonly string[] }> = {
+      initial: [{ n: 0, label: [] }],
+      next: ({ n }) => [{ label: "on", state: { n: n + 1, label: ["the same"] } }],
+    };
+    const limits = { states: 100_000 };
+    expect(callsPerState(system, { limits })).toBeLessThan(1.15);
+    expect(explore(system, { limits }).bytes).toBeLessThan(4e6);
+  });
+});
