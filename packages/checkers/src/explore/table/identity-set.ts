@@ -4,6 +4,9 @@ const initialSlots = 2 ** 10;
  * A set of 64-bit identities, each as two 32-bit words. Open addressing with linear probing (Knuth, "The Art of
  * Computer Programming", vol. 3, §6.4) in one typed array takes 11 to 21 bytes per identity. V8's own `Set` takes about
  * 40 and holds at most 2^24. The words must be well mixed, because the first one is the address.
+ *
+ * A new identity takes the slot at its address, and the occupant moves to the free slot, because a search mostly meets
+ * recent states again (last come, first served: Poblete & Munro, J. Algorithms 10, 1989).
  */
 export class IdentitySet {
   /** Two words for each slot. */
@@ -35,17 +38,27 @@ export class IdentitySet {
   sift(words: Int32Array, candidates: Int32Array, count: number): number {
     const { slots } = this;
     const mask = slots.length - 2;
+    let read = 0;
+    for (let i = 0; i < count; i++) read ^= slots[(words[2 * candidates[i]!]! << 1) & mask]!;
+    this.foreseen = read; // the shorter the loop, the more reads overlap
     let remaining = 0;
     for (let i = 0; i < count; i++) {
       const candidate = candidates[i]!;
-      const low = words[2 * candidate]!;
-      const high = words[2 * candidate + 1]!;
-      const slot = (low << 1) & mask;
-      const difference = (slots[slot]! ^ low) | (slots[slot + 1]! ^ high);
       candidates[remaining] = candidate;
-      remaining += +(difference !== 0) | +((low | high) === 0); // two zeros would match an empty slot
+      remaining += this.mayLack(words[2 * candidate]!, words[2 * candidate + 1]!);
     }
     return remaining;
+  }
+
+  /**
+   * Reads only the slot at an identity's address. Returns 0 if the identity is there, and 1 if `add` has to decide. The
+   * result is a number, so that the caller can count without a branch.
+   */
+  mayLack(low: number, high: number): number {
+    const { slots } = this;
+    const slot = (low << 1) & (slots.length - 2);
+    const difference = (slots[slot]! ^ low) | (slots[slot + 1]! ^ high);
+    return +(difference !== 0) | +((low | high) === 0); // two zeros would match an empty slot
   }
 
   has(low: number, high: number): boolean {
@@ -65,7 +78,8 @@ export class IdentitySet {
     if ((low | high) === 0) high = 1; // an empty slot is two zeros
     const { slots } = this;
     const mask = slots.length - 2;
-    let slot = (low << 1) & mask;
+    const home = (low << 1) & mask;
+    let slot = home;
     for (;;) {
       const there = slots[slot]!;
       const next = slots[slot + 1]!;
@@ -73,8 +87,10 @@ export class IdentitySet {
       if ((there | next) === 0) break;
       slot = (slot + 2) & mask;
     }
-    slots[slot] = low;
-    slots[slot + 1] = high;
+    slots[slot] = slots[home]!;
+    slots[slot + 1] = slots[home + 1]!;
+    slots[home] = low;
+    slots[home + 1] = high;
     if (8 * ++this.size > 3 * slots.length) this.grow();
     return true;
   }

@@ -75,6 +75,18 @@ describe("states with codes", () => {
     );
   });
 
+  it.each([{}, { within: (n: number) => n >= 0 }])(
+    "are rejected if a late step has no label, bounds %o",
+    (bounds) => {
+      for (const end of [1, 320, 321]) {
+        const next = (n: number) => [n < end ? { label: "on", state: n + 1 } : (null as never)];
+        expect(() =>
+          explore<number>({ initial: [0], next, encode: (n) => [n], decode: ([n]) => n! }, { bounds }),
+        ).toThrowError("next returned a list with null: return a list of { label, state }.");
+      }
+    },
+  );
+
   it.each([
     ["changes a field", { n: 0, flag: true }],
     ["adds a field", { n: 0, flag: false, more: 1 }],

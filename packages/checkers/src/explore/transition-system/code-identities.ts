@@ -1,7 +1,9 @@
 import { Mistake } from "@lightcone/simulation";
 import { isSpotChecked } from "../spot-checks.ts";
+import type { IdentitySet } from "../table/identity-set.ts";
 import { RoundTrip } from "./round-trip.ts";
 import type { Transition } from "./transition-system.ts";
+import { targetOf } from "./transitions-from.ts";
 
 /** For this many states at first, the search checks that decoding restores the encoded state. */
 const checkedCodes = 200;
@@ -21,7 +23,7 @@ export class CodeIdentities<State> {
   private due = 0;
   low = 0;
   high = 0;
-  /** The results of `takeChanges`: the indexes of transitions, and two words for each at twice its index. */
+  /** The results of `sift`: the indexes of transitions, and two words for each at twice its index. */
   candidates = new Int32Array(0);
   words = new Int32Array(0);
 
@@ -47,14 +49,17 @@ export class CodeIdentities<State> {
   compareWith(): void {}
 
   /**
-   * Identifies the targets of the transitions from a state, like `take`, but leaves out those that change nothing.
-   * Returns the number of `candidates`. This is the inner loop of the search. It reads the first four integers one by
-   * one, because V8 then does not even allocate the list for a code of up to four.
+   * Identifies the targets of the transitions from a visited state, like `take`. Lists those that may be new in
+   * `candidates`, and returns their number. This is the inner loop of the search, so:
+   *
+   * - The first four integers are read one by one. V8 then does not even allocate the list for a code of up to four.
+   * - A transition that changes nothing needs neither a hash nor the table.
+   * - No branch depends on the table, so the processor goes on with the next transition while it waits for memory.
    */
-  takeChanges(source: StoredCode, transitions: readonly Transition<State>[]): number {
+  sift(visited: IdentitySet, source: StoredCode, transitions: readonly Transition<State>[]): number {
     const first = this.taken;
     this.taken += transitions.length;
-    while (this.due < this.taken) this.spotCheck(transitions[this.due - first]!.state);
+    while (this.due < this.taken) this.spotCheck(targetOf(transitions[this.due - first]));
     if (this.candidates.length < transitions.length) {
       this.candidates = new Int32Array(2 * transitions.length);
       this.words = new Int32Array(4 * transitions.length);
@@ -67,7 +72,7 @@ export class CodeIdentities<State> {
     const dBefore = before[3]!;
     let count = 0;
     for (let index = 0; index < transitions.length; index++) {
-      const code = this.encode(transitions[index]!.state);
+      const code = this.encode(targetOf(transitions[index]));
       const { length } = code;
       const a = length > 0 ? integer(code[0]!, 0) : 0;
       const b = length > 1 ? integer(code[1]!, 1) : 0;
@@ -84,9 +89,11 @@ export class CodeIdentities<State> {
         high = mixedHigh(high, word);
       }
       low = finishedLow(low, high);
+      high = finishedHigh(low, high);
       words[2 * index] = low;
-      words[2 * index + 1] = finishedHigh(low, high);
-      candidates[count++] = index;
+      words[2 * index + 1] = high;
+      candidates[count] = index;
+      count += visited.mayLack(low, high);
     }
     return count;
   }

@@ -11,7 +11,7 @@ import { pureTransitions } from "./pure-transitions.ts";
 import { StructuralHash } from "./structural-hash.ts";
 import { checkSymmetry } from "./symmetry-check.ts";
 import type { Predicates, Transition, TransitionSystem } from "./transition-system.ts";
-import { transitionsFrom } from "./transitions-from.ts";
+import { targetOf, transitionsFrom, uncheckedTransitionsFrom } from "./transitions-from.ts";
 
 /**
  * For this many states at first, the search checks that `next` does not change them and that the declared symmetry is
@@ -70,8 +70,8 @@ export class SystemSpace<State> implements Space<State> {
 
   expand(found: Found, place: number): void {
     const state = this.frontier.take(found, place);
+    if (this.packed !== null) return this.expandPacked(found, this.packed, state, place);
     const transitions = this.transitions(state);
-    if (this.packed !== null) return this.offerPacked(found, this.packed, transitions, place);
     for (let step = 0; step < transitions.length; step++)
       this.offer(found, transitions[step]!.state, place, step);
   }
@@ -98,10 +98,15 @@ export class SystemSpace<State> implements Space<State> {
     action === anyAction ? "weak" : this.fairness[action]!;
 
   private transitions(state: State): readonly Transition<State>[] {
-    const isWatched = isSpotChecked(this.expanded++, checkedStates);
-    if (isWatched) this.checkSymmetry(state);
     this.identities.compareWith(state);
-    return isWatched ? pureTransitions(this.system, state, this.hash) : transitionsFrom(this.system, state);
+    return this.spotChecked(state) ?? transitionsFrom(this.system, state);
+  }
+
+  /** Counts an expanded state. Returns its transitions if it is due for a spot check, and null otherwise. */
+  private spotChecked(state: State): readonly Transition<State>[] | null {
+    if (!isSpotChecked(this.expanded++, checkedStates)) return null;
+    this.checkSymmetry(state);
+    return pureTransitions(this.system, state, this.hash);
   }
 
   /** The number of a label's action. Without `fair`, all transitions are one action, which is weakly fair. */
@@ -122,18 +127,18 @@ export class SystemSpace<State> implements Space<State> {
     if (found.meets(identities.low, identities.high)) this.admit(found, state, parent, step);
   }
 
-  /** Does the same as `offer` for the target of each transition, but faster. */
-  private offerPacked(
+  /** Does the same as `offer` for each successor of a state, but faster. */
+  private expandPacked(
     found: Found,
     { identities, source }: Packed<State>,
-    all: readonly Transition<State>[],
+    state: State,
     parent: number,
   ): void {
+    const all = this.spotChecked(state) ?? uncheckedTransitionsFrom(this.system, state);
     const steps = this.isWithin === null ? null : stepsWithin(all, this.isWithin);
     const transitions = steps === null ? all : pick(all, steps);
-    const changes = identities.takeChanges(source, transitions);
+    const count = identities.sift(found.visited, source, transitions);
     const { candidates, words } = identities;
-    const count = found.visited.sift(words, candidates, changes);
     found.generated += transitions.length - count;
     for (let i = 0; i < count; i++) {
       const index = candidates[i]!;
@@ -179,7 +184,7 @@ function stepsWithin<State>(
 ): number[] {
   const steps: number[] = [];
   for (let step = 0; step < transitions.length; step++)
-    if (isWithin(transitions[step]!.state)) steps.push(step);
+    if (isWithin(targetOf(transitions[step]))) steps.push(step);
   return steps;
 }
 
