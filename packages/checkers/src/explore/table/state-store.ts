@@ -8,7 +8,8 @@ const mostBytesPerNumber = 5;
  * The states in the order in which they were found, so the store is also the queue of a breadth-first search. A state
  * is a row of 32-bit integers, stored with the row from which it was first reached and the number of the step that led
  * to it. Each number takes one byte per seven bits, so small numbers need one byte. Rows are stored in chunks, so
- * growing copies nothing. A row's place is its offset in bytes from the first row.
+ * growing copies nothing. A row's place is its offset in bytes from the first row. It begins with the number of bytes
+ * that follow, so finding the next row is fast.
  */
 export class StateStore {
   private readonly chunks: Uint8Array<ArrayBuffer>[] = [];
@@ -19,9 +20,6 @@ export class StateStore {
   private written = 0;
   private reading = this.writing;
   private position = 0;
-  /** The row that was read last, and the place after it. */
-  private lastPlace = -1;
-  private lastEnd = 0;
 
   get bytes(): number {
     return this.chunks.length * chunkBytes;
@@ -45,41 +43,41 @@ export class StateStore {
       this.addChunk(length);
     const { writing, written: place } = this;
     const start = place & (chunkBytes - 1);
-    let position = write(writing, start, parent < 0 ? 0 : place - parent);
+    let position = write(writing, start + 1, parent < 0 ? 0 : place - parent);
     position = write(writing, position, step);
-    position = write(writing, position, length);
     for (let i = 0; i < length; i++) position = write(writing, position, row[i]!);
-    this.written = place + position - start;
+    const size = position - start - 1;
+    if (size > 127) writing.copyWithin(start + (size < 1 << 14 ? 2 : 3), start + 1, position);
+    this.written = place + write(writing, start, size) - start + size;
     return place;
   }
 
-  /** Reads the row at a place into `row` and returns its length. */
+  /** Reads as much of the row at a place into `row` as fits, and returns its whole length. */
   read(place: number, row: Int32Array): number {
-    const chunk = this.chunks[place >>> chunkBits]!;
-    const start = place & (chunkBytes - 1);
-    let position = start;
+    const size = this.open(place);
+    const chunk = this.reading;
+    let { position } = this;
+    const end = position + size;
     while (chunk[position++]! > 127); // the parent
     while (chunk[position++]! > 127); // the step
     let length = 0;
-    for (let i = -1; i < length; i++) {
+    while (position < end) {
       let byte = chunk[position++]!;
       let value = byte & 127;
       for (let shift = 7; byte > 127; shift += 7) {
         byte = chunk[position++]!;
         value |= (byte & 127) << shift;
       }
-      if (i < 0) length = value;
-      else row[i] = value;
+      row[length++] = value;
     }
-    this.lastPlace = place;
-    this.lastEnd = place + position - start;
     return length;
   }
 
   /** The place of the row after the one at `place`; `end` if that was the last row. */
   after(place: number): number {
     const chunk = place >>> chunkBits;
-    const end = place === this.lastPlace ? this.lastEnd : this.endOf(place);
+    const size = this.open(place);
+    const end = (place & -chunkBytes) + this.position + size;
     return chunk < this.ends.length && end === this.ends[chunk] ? (chunk + 1) << chunkBits : end;
   }
 
@@ -92,14 +90,6 @@ export class StateStore {
     return { parent: distance === 0 ? -1 : place - distance, step: this.number() };
   }
 
-  private endOf(place: number): number {
-    this.open(place);
-    this.number();
-    this.number();
-    for (let length = this.number(); length > 0; length--) this.number();
-    return (place & -chunkBytes) + this.position;
-  }
-
   private addChunk(length: number): void {
     if (mostBytesPerNumber * (length + 3) > chunkBytes)
       throw new Mistake(`A state consists of ${length} parts, too many to be explored: make states smaller.`);
@@ -109,9 +99,11 @@ export class StateStore {
     this.chunks.push(this.writing);
   }
 
-  private open(place: number): void {
+  /** Starts to read the row at a place, and returns the number of bytes that follow. */
+  private open(place: number): number {
     this.reading = this.chunks[place >>> chunkBits]!;
     this.position = place & (chunkBytes - 1);
+    return this.number();
   }
 
   private number(): number {

@@ -88,6 +88,20 @@ describe("tables of the explorer", () => {
     );
   });
 
+  it("a store returns rows around the sizes at which their header grows", () => {
+    const store = new StateStore();
+    const rows = [0, 125, 126, 127, 16_381, 16_382, 16_383, 50_000].map((length) =>
+      Int32Array.from({ length }, (_, i) => i % 128),
+    );
+    const places = rows.map((row) => store.append(-1, 7, row, row.length));
+    const buffer = new Int32Array(50_000);
+    rows.forEach((row, i) => {
+      expect(buffer.subarray(0, store.read(places[i]!, buffer)).join()).toBe(row.join());
+      expect(store.origin(places[i]!)).toEqual({ parent: -1, step: 7 });
+      expect(store.after(places[i]!)).toBe(places[i + 1] ?? store.end);
+    });
+  });
+
   it("a store returns its rows, in order and by place, across many chunks", () => {
     const numbers = fc.oneof(fc.nat({ max: 200 }), fc.nat(), fc.integer());
     fc.assert(
