@@ -30,6 +30,15 @@ export class IdentitySet {
     this.foreseen = words; // stored so that no compiler removes the reads
   }
 
+  /** Like `foresee`, for the first `count` identities in `words`. */
+  foreseeAll(words: Int32Array, count: number): void {
+    const { slots } = this;
+    const mask = slots.length - 2;
+    let read = 0;
+    for (let i = 0, end = 2 * count; i < end; i += 2) read ^= slots[(words[i]! << 1) & mask]!;
+    this.foreseen = read;
+  }
+
   /**
    * Removes most of the known identities from the first `count` of `candidates`, and returns the number of those that
    * remain, in their order. The words of candidate `i` are at `2 * i` in `words`. No branch depends on a slot, so the

@@ -54,9 +54,13 @@ export class StateStore {
 
   /** Reads as much of the row at a place into `row` as fits, and returns its whole length. */
   read(place: number, row: Int32Array): number {
-    const size = this.open(place);
-    const chunk = this.reading;
-    let { position } = this;
+    const chunk = this.chunks[place >>> chunkBits]!;
+    let position = place & (chunkBytes - 1);
+    let size = chunk[position++]!;
+    if (size > 127) {
+      size = this.open(place);
+      ({ position } = this);
+    }
     const end = position + size;
     while (chunk[position++]! > 127); // the parent
     while (chunk[position++]! > 127); // the step
@@ -76,8 +80,8 @@ export class StateStore {
   /** The place of the row after the one at `place`; `end` if that was the last row. */
   after(place: number): number {
     const chunk = place >>> chunkBits;
-    const size = this.open(place);
-    const end = (place & -chunkBytes) + this.position + size;
+    const byte = this.chunks[chunk]![place & (chunkBytes - 1)]!;
+    const end = byte < 128 ? place + 1 + byte : this.open(place) + this.position + (place & -chunkBytes);
     return chunk < this.ends.length && end === this.ends[chunk] ? (chunk + 1) << chunkBits : end;
   }
 

@@ -47,7 +47,7 @@ export class GroupTable {
 export function slotOf(entries: Int32Array, situation: number, item: number): number {
   const mask = entries.length - width;
   const hash = Math.imul(Math.imul(situation, 0x85ebca77) + item, 0x9e3779b1);
-  for (let at = (hash ^ (hash >> 15)) & mask; ; at = (at + width) & mask) {
+  for (let at = (hash >>> Math.clz32(mask)) & mask; ; at = (at + width) & mask) {
     const there = entries[at]!;
     if (there === situation && entries[at | 1] === item) return at;
     if (there < 0) return ~at;

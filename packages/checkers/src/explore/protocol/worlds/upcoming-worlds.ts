@@ -14,8 +14,8 @@ export class UpcomingWorld {
   end = 0;
 }
 
-/** Reads from a large table overlap if they directly follow one another, and gain little beyond a few hundred at once. */
-const mostWorlds = 64;
+/** Reads from a large table overlap if they directly follow one another, and gain little beyond about 200 at once. */
+const mostWorlds = 32;
 
 /**
  * Lists the steps of several plain worlds at once, so that the search waits for memory once for all of them. Reading
@@ -76,8 +76,13 @@ export class UpcomingWorlds {
     const { codes, identities, count } = this.steps;
     if (this.candidates.length < codes.length) this.candidates = new Int32Array(codes.length);
     const { candidates } = this;
-    for (let step = 0; step < count; step++) candidates[step] = step;
-    candidates[visited.sift(identities, candidates, count)] = count;
+    visited.foreseeAll(identities, count);
+    let kept = 0;
+    for (let step = 0; step < count; step++) {
+      candidates[kept] = step;
+      kept = (kept + visited.mayLack(identities[step << 1]!, identities[(step << 1) | 1]!)) | 0;
+    }
+    candidates[kept] = count;
     this.candidate = 0;
   }
 }
