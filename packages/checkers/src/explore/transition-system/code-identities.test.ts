@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { strategies } from "../exploration.ts";
 import { explore } from "../explore.ts";
+import { packedTwoPhaseCommit } from "../fixtures/two-phase-commit.ts";
 import type { TransitionSystem } from "./transition-system.ts";
 
 type Code = readonly number[];
@@ -54,6 +55,16 @@ describe("states with codes", () => {
       }),
     );
     covered({ states });
+  });
+
+  it("of two-phase commit violate the invariant if one manager commits and another aborts", () => {
+    const { initial, always } = packedTwoPhaseCommit(3);
+    for (let managers = 0; managers < 64; managers++) {
+      const values = [0, 2, 4].map((shift) => (managers >> shift) & 3);
+      expect(always!["nobody commits what another aborts"]!({ ...initial[0]!, managers })).toBe(
+        !(values.includes(2) && values.includes(3)),
+      );
+    }
   });
 
   it("may share one list for all codes, and have many successors", () => {

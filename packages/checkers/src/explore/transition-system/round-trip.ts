@@ -15,7 +15,7 @@ export class RoundTrip<State> {
   /** Throws a `Mistake` if the state comes back changed. A state that is not plain data cannot be compared, and passes. */
   check(state: State): void {
     const { hash } = this;
-    const decoded = this.decode(Array.from(this.encode(state)));
+    const decoded = this.decode(Array.prototype.slice.call(this.encode(state)) as number[]);
     if (hasSameFields(state, decoded) || !hash.take(state)) return;
     const { low, high } = hash;
     if (hash.take(decoded) && (hash.low !== low || hash.high !== high))
