@@ -5,8 +5,11 @@ import { ProtocolSpace } from "../protocol-space.ts";
 import type { World } from "../worlds/world.ts";
 import { Reduction } from "./reduction.ts";
 
-/** A search that must be repeated goes on for at least this many worlds, to refute more assumptions at once. */
-const patience = 200;
+/**
+ * A search that must be repeated goes on, to refute more assumptions at once. It is abandoned when it has expanded this
+ * many times as many worlds as at its last refutation, so all abandoned searches together cost little more than the last.
+ */
+const patience = 8;
 
 /** The state space of a protocol under partial-order reduction. A step includes the invisible steps that follow it. */
 export class ReducedSpace extends ProtocolSpace {
@@ -84,8 +87,7 @@ export class ReducedSpace extends ProtocolSpace {
     return trail;
   }
 
-  /** A search with a refuted assumption stops when the last half of it has refuted no other. */
   private get isAbandoned(): boolean {
-    return this.reduction.refuted > 0 && this.worlds > 2 * this.worldsAtRefutation + patience;
+    return this.reduction.refuted > 0 && this.worlds > patience * this.worldsAtRefutation;
   }
 }

@@ -2,6 +2,7 @@ import { covered, deep } from "@lightcone/config/covered";
 import {
   amnesic,
   asynchronous,
+  byzantine,
   crashRecovery,
   crashStop,
   durable,
@@ -46,6 +47,14 @@ const settings = {
   "a restart with amnesia": under({ failures: crashRecovery({ f: 1 }), storage: amnesic }, once),
   "a restart from disk": under({ failures: crashRecovery({ f: 1 }), storage: durable() }, once),
   "a restart after a torn write": under({ failures: crashRecovery({ f: 1 }), storage: torn() }, once),
+  "two restarts": under(
+    { failures: crashRecovery({ f: 2 }), storage: durable() },
+    { bounds: { crashes: 2 } },
+  ),
+  "a Byzantine node": under(
+    { failures: byzantine({ f: 1 }) },
+    { byzantine: { B: { sends: [{ type: "Answer", value: 0 }] } }, bounds: { crashes: 0 } },
+  ),
   "depth-first": under({}, { strategy: "depth-first" }),
 } satisfies Record<string, Options>;
 type Setting = keyof typeof settings;
@@ -89,7 +98,7 @@ const lastEvent = (wanted: string) => ({
 
 const watchedBy = (watch: object) => (seed: number) => ({ ...choosyProtocol(seed), monitors: { watch } });
 const families = {
-  choosy: choosyProtocol,
+  choosy: (seed: number) => choosyProtocol(seed),
   random: (seed: number) => randomProtocol(seed, { hasDisk: true }),
   "order of changes": watchedBy(lastChanges),
   "last delivery": watchedBy(lastEvent("message")),
@@ -114,6 +123,7 @@ describe("E23 partial-order reduction shows properties everything that the full 
     const states = { full: 0, reduced: 0 };
     for (const family of Object.keys(families) as Family[])
       for (const seed of seedsUpTo(family === "choosy" ? deep(8, 40) : deep(2, 8))) {
+        if (family === "random" && setting === "a Byzantine node") continue; // it has other messages
         const { full, reduced } = compare(family, setting, seed) ?? {};
         if (!full || !reduced) continue;
         expect([family, seed, reduced.complete, reduced.seen]).toEqual([family, seed, true, full.seen]);
