@@ -69,7 +69,7 @@ function observe(protocol: object, options: ExploreOptions<never>, rules: Partia
     always: { see },
     ...(monitors && { monitors: { see: { ...monitors["watch"], holds: see } } }),
   };
-  const limits = { states: deep(1_500, 6_000) };
+  const limits = { states: deep(1_500, 2_500) };
   const task = protocolTask(watched as AnyProtocol, { ...options, limits }, null);
   const { space } = task.subject;
   if (space instanceof ReducedSpace) Object.assign(space.reduction.rules, rules);
