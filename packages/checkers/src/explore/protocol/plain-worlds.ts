@@ -15,7 +15,7 @@ export class PlainWorlds {
   private readonly checksSteps: boolean;
   private row = new Int32Array(64);
 
-  constructor(stepper: Stepper, _keep?: unknown) {
+  constructor(stepper: Stepper) {
     this.universe = stepper.universe;
     this.upcoming = new UpcomingWorlds(stepper.universe);
     const { within, protocol } = this.universe.plan;
@@ -23,7 +23,7 @@ export class PlainWorlds {
   }
 
   /** Adds the successors of the world at a place. */
-  expand(found: Found, place: number, _world?: unknown): void {
+  expand(found: Found, place: number): void {
     const { upcoming } = this;
     const world = upcoming.at(found, place);
     const { start, end } = world;

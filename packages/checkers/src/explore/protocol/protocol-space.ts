@@ -32,7 +32,7 @@ export class ProtocolSpace implements Space<World> {
     this.actions = new Actions(this.universe);
     this.fairnessOf = this.actions.fairnessOf;
     this.world = new World(this.universe.slots);
-    this.plain = new PlainWorlds(this.stepper, this.keep);
+    this.plain = new PlainWorlds(this.stepper);
   }
 
   get bytes(): number {
@@ -57,10 +57,10 @@ export class ProtocolSpace implements Space<World> {
   }
 
   expand(found: Found, place: number): void {
+    if (this.universe.plan.isPlain) return this.plain.expand(found, place);
     const { stepper } = this;
     const world = this.open(found, place);
     stepper.look(world);
-    if (this.universe.plan.isPlain) return this.plain.expand(found, place, world);
     for (let step = 0; step < stepper.enabled.count; step++) {
       if (!stepper.take(world, step)) continue;
       const broken = stepper.brokenByStep(step);
