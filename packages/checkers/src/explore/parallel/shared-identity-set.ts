@@ -94,7 +94,10 @@ export class SharedIdentitySet extends IdentitySet {
       while (old[i & oldMask] !== 0) i += 2;
       return i;
     };
-    for (let i = border(me), end = border(me + 1); i < end; i += 2) {
+    const [start, end] = [border(me), border(me + 1)];
+    // A page that is read before it is written faults twice.
+    slots.fill(0, start, end).fill(0, old.length + start, old.length + end);
+    for (let i = start; i < end; i += 2) {
       const low = old[i & oldMask]!;
       if (low === 0) continue;
       let slot = (low << 1) & mask;
