@@ -1,5 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
-import { isSpotChecked } from "../spot-checks.ts";
+import { nextSpotCheck } from "../spot-checks.ts";
 import type { IdentitySet } from "../table/identity-set.ts";
 import { RoundTrip } from "./round-trip.ts";
 import type { Transition } from "./transition-system.ts";
@@ -100,9 +100,7 @@ export class CodeIdentities<State> {
 
   private spotCheck(state: State): void {
     this.roundTrip.check(state);
-    let due = this.due + 1;
-    while (!isSpotChecked(due, checkedCodes)) due++;
-    this.due = due;
+    this.due = nextSpotCheck(this.due, checkedCodes);
   }
 }
 
