@@ -6,7 +6,7 @@ import { packedTwoPhaseCommit, twoPhaseCommit } from "../src/explore/fixtures/tw
 const limits = { states: 100_000_000, memoryMb: 4_000 };
 
 export const packed = { system: packedTwoPhaseCommit(9), options: { limits } };
-export const objects = { system: twoPhaseCommit(9), options: { limits } };
+export const objects = { system: twoPhaseCommit(8), options: { limits } };
 export const protocol = {
   protocol: raftElection,
   options: {

@@ -29,17 +29,14 @@ export class Claiming extends Found {
   }
 }
 
-/** Identities are sifted in batches of this size before they are added, so that the waits for memory overlap. */
-const batch = 128;
+/** The slots for this many words are prefetched at once, so that the waits for memory overlap. */
+const batch = 256;
 
 /** Adds the claims of another worker to a table. */
 export function addAll(table: IdentitySet, claims: Int32Array): void {
-  const candidates = new Int32Array(batch);
-  for (let first = 0; 2 * first < claims.length; first += batch) {
-    const count = Math.min(batch, claims.length / 2 - first);
-    for (let i = 0; i < count; i++) candidates[i] = first + i;
-    const remaining = table.sift(claims, candidates, count);
-    for (let i = 0; i < remaining; i++)
-      table.add(claims[2 * candidates[i]!]!, claims[2 * candidates[i]! + 1]!);
+  for (let first = 0; first < claims.length; first += batch) {
+    const words = claims.subarray(first, first + batch);
+    table.foresee(words, words.length / 2);
+    for (let i = 0; i < words.length; i += 2) table.add(words[i]!, words[i + 1]!);
   }
 }

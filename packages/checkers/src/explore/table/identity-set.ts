@@ -19,44 +19,15 @@ export class IdentitySet {
   }
 
   /**
-   * Prefetches the slots of identities that will soon be added. Their first words are `low` plus the `differences` at
-   * these `places`. Most of the time goes into waiting for memory, and reads that directly follow one another overlap.
+   * Prefetches the slots of the first `count` identities in `words`. Most of the time goes into waiting for memory, and
+   * reads that directly follow one another overlap.
    */
-  foresee(low: number, differences: Int32Array, places: Int32Array, count: number): void {
-    const { slots } = this;
-    const mask = slots.length - 2;
-    let words = 0;
-    for (let i = 0; i < count; i++) words ^= slots[((low + differences[places[i]!]!) << 1) & mask]!;
-    this.foreseen = words; // stored so that no compiler removes the reads
-  }
-
-  /** Like `foresee`, for the first `count` identities in `words`. */
-  foreseeAll(words: Int32Array, count: number): void {
+  foresee(words: Int32Array, count: number): void {
     const { slots } = this;
     const mask = slots.length - 2;
     let read = 0;
     for (let i = 0, end = 2 * count; i < end; i += 2) read ^= slots[(words[i]! << 1) & mask]!;
-    this.foreseen = read;
-  }
-
-  /**
-   * Removes most of the known identities from the first `count` of `candidates`, and returns the number of those that
-   * remain, in their order. The words of candidate `i` are at `2 * i` in `words`. No branch depends on a slot, so the
-   * processor waits for all slots at once, and the slots are in its cache when the remaining identities are added.
-   */
-  sift(words: Int32Array, candidates: Int32Array, count: number): number {
-    const { slots } = this;
-    const mask = slots.length - 2;
-    let read = 0;
-    for (let i = 0; i < count; i++) read ^= slots[(words[2 * candidates[i]!]! << 1) & mask]!;
-    this.foreseen = read; // the shorter the loop, the more reads overlap
-    let remaining = 0;
-    for (let i = 0; i < count; i++) {
-      const candidate = candidates[i]!;
-      candidates[remaining] = candidate;
-      remaining += this.mayLack(words[2 * candidate]!, words[2 * candidate + 1]!);
-    }
-    return remaining;
+    this.foreseen = read; // stored so that no compiler removes the reads
   }
 
   /**
@@ -68,18 +39,6 @@ export class IdentitySet {
     const slot = (low << 1) & (slots.length - 2);
     const difference = (slots[slot]! ^ low) | (slots[slot + 1]! ^ high);
     return +(difference !== 0) | +((low | high) === 0); // two zeros would match an empty slot
-  }
-
-  has(low: number, high: number): boolean {
-    if ((low | high) === 0) high = 1;
-    const { slots } = this;
-    const mask = slots.length - 2;
-    for (let slot = (low << 1) & mask; ; slot = (slot + 2) & mask) {
-      const there = slots[slot]!;
-      const next = slots[slot + 1]!;
-      if (there === low && next === high) return true;
-      if ((there | next) === 0) return false;
-    }
   }
 
   /** Adds an identity. Returns false if it was already there. */

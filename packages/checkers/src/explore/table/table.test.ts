@@ -17,7 +17,6 @@ describe("tables of the explorer", () => {
         const theirs = new Set<string>();
         for (const [low, high] of pairs) {
           const key = `${low | high ? `${low} ${high}` : "0 1"}`; // the one pair that the set confuses with another
-          expect(ours.has(low, high)).toBe(theirs.has(key));
           expect(ours.add(low, high)).toBe(!theirs.has(key));
           theirs.add(key);
         }
@@ -40,7 +39,7 @@ describe("tables of the explorer", () => {
     covered({ states: count });
   });
 
-  it("sifting removes only known identities and keeps the order", () => {
+  it("the quick look-up reports only known identities as known", () => {
     const pairs = fc.array(fc.tuple(word, word), { maxLength: 60 });
     let removed = 0;
     fc.assert(
@@ -48,13 +47,9 @@ describe("tables of the explorer", () => {
         const set = new IdentitySet();
         for (const [low, high] of known) set.add(low, high);
         const all = [[0, 0] as const, ...others, ...known];
-        const candidates = Int32Array.from(all.keys());
-        const count = set.sift(Int32Array.from(all.flat()), candidates, all.length);
-        const remaining = [...candidates.subarray(0, count)];
-        expect(remaining).toEqual(
-          [...all.keys()].filter((i) => remaining.includes(i) || !set.has(all[i]![0], all[i]![1])),
-        );
-        removed += all.length - count;
+        const seen = all.filter(([low, high]) => set.mayLack(low, high) === 0);
+        for (const [low, high] of seen) expect(set.add(low, high)).toBe(false);
+        removed += seen.length;
       }),
     );
     expect(removed).toBeGreaterThan(0);

@@ -54,7 +54,8 @@ class ObjectIdentities<State> implements Identities<State> {
  * Merges states that a permutation maps onto one another (Ip & Dill, "Better verification through symmetry", FMSD 9,
  * 1996; Emerson & Sistla, "Symmetry and model checking", same volume). The representative is the state with the least
  * identity among all permutations, so it depends only on the orbit. Sorting by a part of the state would not guarantee
- * that.
+ * that. The least of many numbers is mostly small, so two orbits would match too often. Adding the sum of all spreads the
+ * identities evenly again.
  */
 class OrbitIdentities<State> implements Identities<State> {
   private readonly one: Identities<State>;
@@ -74,12 +75,18 @@ class OrbitIdentities<State> implements Identities<State> {
     one.take(state);
     this.low = one.low;
     this.high = one.high;
+    let { low: lows, high: highs } = one;
     for (const to of this.permutations) {
       one.take(this.symmetry.permute(state, to));
+      lows = (lows + one.low) | 0;
+      highs = (highs + one.high) | 0;
       if (one.low > this.low || (one.low === this.low && one.high >= this.high)) continue;
       this.low = one.low;
       this.high = one.high;
     }
+    if (this.permutations.length === 0) return;
+    this.low = (this.low + lows) | 0;
+    this.high = (this.high + highs) | 0;
   }
 
   compareWith(): void {}

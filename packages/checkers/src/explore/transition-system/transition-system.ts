@@ -13,6 +13,10 @@ export type Transition<State> = { readonly label: string; readonly state: State 
  */
 export type TransitionSystem<State> = {
   readonly initial: readonly State[];
+  /**
+   * Must be pure, and must treat equal data alike. A long search may reuse a result for states that differ only in fields
+   * that `next` does not look into. To find those, it calls `next` with stand-ins that throw when they are read.
+   */
   next(state: State): Iterable<Transition<State>>;
   /** Must hold in every state. */
   readonly always?: Predicates<State>;

@@ -76,7 +76,7 @@ export class UpcomingWorlds {
     const { codes, identities, count } = this.steps;
     if (this.candidates.length < codes.length) this.candidates = new Int32Array(codes.length);
     const { candidates } = this;
-    visited.foreseeAll(identities, count);
+    visited.foresee(identities, count);
     let kept = 0;
     for (let step = 0; step < count; step++) {
       candidates[kept] = step;

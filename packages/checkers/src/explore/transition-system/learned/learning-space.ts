@@ -37,10 +37,8 @@ export class LearningSpace<State> implements Space<State> {
   private readonly always: readonly { readonly name: string; readonly holds: (state: State) => boolean }[];
   private readonly hash = new StructuralHash();
   private readonly row = new Int32Array(mostFields);
-  /** For each step of a leaf: the two words of its target's identity, and its number. */
-  private lows = new Int32Array(0);
-  private highs = new Int32Array(0);
-  private order = new Int32Array(0);
+  /** For each step of a leaf: the two words of its target's identity. */
+  private words = new Int32Array(0);
   private tree: TransitionTree | null = null;
   private expanded = 0;
   private confirmed = 0;
@@ -166,17 +164,13 @@ export class LearningSpace<State> implements Space<State> {
     const tree = this.tree!;
     this.payoff.record("hit");
     const count = tree.count(leaf);
-    if (count > this.lows.length) {
-      this.lows = new Int32Array(2 * count);
-      this.highs = new Int32Array(2 * count);
-      this.order = this.lows.map((_, step) => step);
-    }
-    const { lows, highs } = this;
-    tree.identify(leaf, row, lows, highs);
-    found.visited.foresee(0, lows, this.order, count);
+    if (2 * count > this.words.length) this.words = new Int32Array(4 * count);
+    const { words } = this;
+    tree.identify(leaf, row, words);
+    found.visited.foresee(words, count);
     for (let step = 0; step < count; step++) {
       if (isWithin !== null && !isWithin(this.rebuilt(tree.successor(leaf, step, row)))) continue;
-      if (!found.meets(lows[step]!, highs[step]!)) continue;
+      if (!found.meets(words[2 * step]!, words[2 * step + 1]!)) continue;
       const after = tree.successor(leaf, step, row);
       this.judge(found, this.rebuilt(after), found.keep(place, step, after, after.length));
     }

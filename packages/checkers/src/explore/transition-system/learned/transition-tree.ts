@@ -83,8 +83,8 @@ export class TransitionTree {
     return this.leaves[leaf]!;
   }
 
-  /** Writes the identities of a row's successors into two lists. */
-  identify(leaf: number, row: Int32Array, lows: Int32Array, highs: Int32Array): void {
+  /** Writes the identities of a row's successors into `words`, two for each. */
+  identify(leaf: number, row: Int32Array, words: Int32Array): void {
     const { leaves, hash, width } = this;
     const { low, high } = this.rows;
     const count = leaves[leaf]!;
@@ -102,8 +102,8 @@ export class TransitionTree {
         }
       }
       hash.takeSums((lowSum + leaves[at]!) | 0, (highSum + leaves[at + 1]!) | 0);
-      lows[step] = hash.low;
-      highs[step] = hash.high;
+      words[2 * step] = hash.low;
+      words[2 * step + 1] = hash.high;
     }
   }
 
