@@ -17,15 +17,13 @@ async function model(file) {
 }
 
 const commit = await model("two-phase-commit.ts");
-const network = 'import { asynchronous, systemModel } from "@lightcone/simulation";';
-const raftOptions = "nodes: 3, model: systemModel({ timing: asynchronous() }), bounds: termsUpTo(2),";
+const election = `import { asynchronous, crashStop, systemModel } from "@lightcone/simulation";
+${await model("raft-election.ts")}`;
+const three = (/** @type {string} */ failures) =>
+  `nodes: 3, model: systemModel({ timing: asynchronous(), ${failures} }), bounds: { ...termsUpTo(2), cuts: false },`;
 const cases = [
-  [
-    "Raft election up to term 2",
-    `${network}\n${await model("raft-election.ts")}`,
-    "raftElection",
-    raftOptions,
-  ],
+  ["Raft election up to term 2", election, "raftElection", three("")],
+  ["the same with one crash", election, "raftElection", three("failures: crashStop({ f: 1 })")],
   ["two-phase commit, 9 managers, packed", commit, "packedTwoPhaseCommit(9)", ""],
   ["two-phase commit, 8 managers, objects", commit, "twoPhaseCommit(8)", ""],
 ];

@@ -1,7 +1,7 @@
 import { IdentitySet } from "../table/identity-set.ts";
 
 /** The fractions of the slots in use at which the table grows, at which a round ends, and at which a worker gives up. */
-const [crowded, due, full] = [0.7, 0.75, 0.95];
+const [crowded, due, full] = [0.55, 0.65, 0.95];
 
 const leastSlotsForEach = 2 ** 16;
 
