@@ -16,7 +16,10 @@ const cores = availableParallelism();
 
 async function seconds(name: string, workers: number): Promise<number> {
   const startMs = performance.now();
-  const { distinct, generated, depth } = await exploreOverCores({ module: modules[name]!, name }, { workers });
+  const { distinct, generated, depth } = await exploreOverCores(
+    { module: modules[name]!, name },
+    { workers },
+  );
   const taken = (performance.now() - startMs) / 1_000;
   const counts = `${distinct.toLocaleString("en")} states, ${generated.toLocaleString("en")} generated, depth ${depth}`;
   console.log(`${name} with ${workers} of ${cores} cores: ${taken.toFixed(1)} s, ${counts}`);

@@ -129,7 +129,7 @@ function identitiesIn(space: ProtocolSpace, order: "breadth-first" | "depth-firs
   return identities;
 }
 
-describe("E3 the identity of a world depends only on its content", () => {
+describe("E26 the identity of a world depends only on its content", () => {
   it.each(Object.entries(cases))("%s", (_, [protocol, options]) => {
     const newSpace = () =>
       new ProtocolSpace(readPlan(protocol as AnyProtocol, options as ExploreOptions<never>, null).plan);

@@ -31,7 +31,7 @@ const graphs = fc
 
 const asCodes = { encode: (code: Code) => code, decode: (code: Code) => code };
 
-describe("states with codes", () => {
+describe("E28 states with codes", () => {
   it.each(strategies)("give the same results as states without, %s", (strategy) => {
     let states = 0;
     fc.assert(

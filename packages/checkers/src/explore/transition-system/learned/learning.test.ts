@@ -90,7 +90,7 @@ function callsPerState<State>(system: TransitionSystem<State>, options: SearchOp
 
 const strategies = ["breadth-first", "depth-first"] as const;
 
-describe("E2 learning next changes no result", () => {
+describe("E27 learning next changes no result", () => {
   it.each(Object.entries(tricks))("if next %s", (_, trick) => {
     const hits = strategies.map((strategy) => compare(trickySystem([trick], 4, 10), { strategy }));
     if (trick !== tricks["searches one field for another"]) expect(hits[0]).toBeGreaterThan(100);
