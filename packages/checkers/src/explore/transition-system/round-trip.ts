@@ -28,13 +28,12 @@ export class RoundTrip<State> {
 /** Whether two records have identical values under the same keys. Most packed states pass this quick test. */
 function hasSameFields(one: unknown, other: unknown): boolean {
   if (!isRecord(one) || !isRecord(other)) return false;
-  let surplus = 0;
+  let count = 0;
   for (const key in one) {
     if (one[key] !== other[key]) return false;
-    surplus++;
+    count++;
   }
-  for (const _ in other) surplus--;
-  return surplus === 0;
+  return count === Object.keys(other).length;
 }
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
