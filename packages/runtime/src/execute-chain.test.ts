@@ -70,7 +70,7 @@ describe("a chain", () => {
   test("the hint for an unknown module lists all modules, the hint for an unknown name lists all names", () => {
     expect(runCells(['import "lodash"']).error?.hint).toBe('A cell can import from "toy".');
     expect(runCells(['import { x } from "toy"; x']).error?.hint).toBe(
-      "It has `count`, `fail`, `picture`, `settings`, `total`.",
+      "It has `count`, `fail`, `picture`, `settings`, `teamTotal`, `total`.",
     );
   });
 

@@ -26,6 +26,11 @@ test.each([1, 3])(
   },
 );
 
+test("threads that fill one table at the same time, and make it grow, count each state once", async () => {
+  const { distinct, generated, depth } = await exploreOverCores({ module, name: "large" }, { workers: 3 });
+  expect([distinct, generated, depth]).toEqual([25 ** 4, 1 + 4 * 24 * 25 ** 3, 1 + 4 * 24]);
+});
+
 test("the counterexample is that of explore, also if the module is TypeScript", async () => {
   const result = await fromSources({ module: pathToFileURL(source).href, name: "broken" }, { workers: 2 });
   expect(result.verdict.kind).toBe("illegal");
