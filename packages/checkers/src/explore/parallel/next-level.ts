@@ -9,7 +9,7 @@ const ignoredBits = 5;
 /**
  * Decides which worker expands each state of the next level. A state belongs to the worker that found it. If several
  * found it in the same round, the one with the fewest states keeps it. This balances the work although no state is ever
- * sent. Every worker makes the same decisions from the same claims.
+ * sent. Every worker makes the same decisions from the same news.
  */
 export class NextLevel {
   /** For each worker: the number of states that it will expand. */
@@ -34,7 +34,7 @@ export class NextLevel {
   add(reports: readonly Report[]): void {
     reports.forEach(({ stored }, worker) => (this.loads[worker]! += stored));
     this.makeRoom(reports);
-    reports.forEach(({ claims }, worker) => this.enter(claims, worker));
+    reports.forEach(({ news }, worker) => this.enter(news, worker));
     this.stored += reports[this.me]!.stored;
   }
 
@@ -54,7 +54,7 @@ export class NextLevel {
       longer.set(this.lost);
       this.lost = longer;
     }
-    const words = reports.reduce((sum, { claims }) => sum + claims.length, 0);
+    const words = reports.reduce((sum, { news }) => sum + news.length, 0);
     let length = 64;
     while (length < 4 * words) length *= 2;
     const { buffer } = this.table;

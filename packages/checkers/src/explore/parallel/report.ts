@@ -10,7 +10,7 @@ export type Report = {
   /** The number of states that were new to it in this round. */
   readonly stored: number;
   /** Their identities, two words each, in the order of its store. The list is empty if the workers share their table. */
-  readonly claims: Int32Array;
+  readonly news: Int32Array;
 };
 
 /** A worker gives up if it finds a violation. One worker then repeats the search. */
@@ -20,11 +20,11 @@ export type Status = (typeof statuses)[number];
 const headWords = 5;
 
 /** A report as one typed array, which is cheap to send. */
-export function packReport({ status, generated, bytes, reached, stored, claims }: Report): Int32Array {
-  const words = new Int32Array(headWords + reached.length + claims.length);
+export function packReport({ status, generated, bytes, reached, stored, news }: Report): Int32Array {
+  const words = new Int32Array(headWords + reached.length + news.length);
   words.set([statuses.indexOf(status), generated, Math.ceil(bytes / 1_000), reached.length, stored]);
   words.set(reached, headWords);
-  words.set(claims, headWords + reached.length);
+  words.set(news, headWords + reached.length);
   return words;
 }
 
@@ -36,6 +36,6 @@ export function unpackReport(words: Int32Array): Report {
     bytes: 1_000 * words[2]!,
     reached: words.subarray(headWords, start),
     stored: words[4]!,
-    claims: words.subarray(start),
+    news: words.subarray(start),
   };
 }

@@ -3,7 +3,7 @@ import type { Task, Totals } from "../explore-space.ts";
 import { exceeded } from "../search/limits.ts";
 import { Guard, progressInWords, type Watch } from "../search/guard.ts";
 import type { Space } from "../search/space.ts";
-import { addAll, Claiming } from "./claims.ts";
+import { addAll, FoundWithNews } from "./news.ts";
 import { NextLevel } from "./next-level.ts";
 import { packReport, type Report, type Status, unpackReport } from "./report.ts";
 import { SharedIdentitySet } from "./shared-identity-set.ts";
@@ -31,7 +31,7 @@ export class Share<State> {
   private readonly me: number;
   private readonly workers: number;
   private readonly pace: Pace;
-  private readonly found: Claiming;
+  private readonly found: FoundWithNews;
   private readonly guard: Guard;
   private readonly following: NextLevel;
   /** The table of identities, if it is in shared memory. */
@@ -55,7 +55,7 @@ export class Share<State> {
     this.me = me;
     this.workers = workers;
     this.pace = pace;
-    this.found = new Claiming(subject.sometimes);
+    this.found = new FoundWithNews(subject.sometimes);
     const meter: Meter = { spend: (_, status) => this.spend(status) };
     this.guard = new Guard(this.found, this.space, { limits: watch.limits, onProgress: null, meter });
     this.following = new NextLevel(me, workers);
@@ -86,14 +86,14 @@ export class Share<State> {
     }
   }
 
-  /** Searches the first levels, which are too narrow to be shared. All workers then claim the whole next level. */
+  /** Searches the first levels, which are too narrow to be shared. All workers then report the whole next level. */
   private begin(): Status {
     const { found } = this;
     this.space.begin(found);
     let status: Status = found.violation === null ? "at the end of a level" : "gives up";
     const wide = this.pace.width * this.workers;
-    while (status === "at the end of a level" && found.claimed > 0 && found.claimed < wide) {
-      this.enter(new Uint8Array(found.takeClaims().length / 2));
+    while (status === "at the end of a level" && found.newsCount > 0 && found.newsCount < wide) {
+      this.enter(new Uint8Array(found.takeNews().length / 2));
       status = this.expand(Infinity);
     }
     return status;
@@ -124,25 +124,25 @@ export class Share<State> {
     const { found } = this;
     const reached = this.sometimes.map((name) => Number(!found.unreached.has(name)));
     const bytes = found.store.bytes + this.space.bytes;
-    const claims = found.takeClaims();
+    const news = found.takeNews();
     return {
       status,
       generated,
       bytes,
       reached,
-      stored: claims.length / 2,
-      claims: this.shared ? new Int32Array(0) : claims,
+      stored: news.length / 2,
+      news: this.shared ? new Int32Array(0) : news,
     };
   }
 
   private hear(reports: readonly Report[]): void {
     const { visited, unreached } = this.found;
-    reports.forEach(({ generated, reached, stored, claims }, worker) => {
+    reports.forEach(({ generated, reached, stored, news }, worker) => {
       this.generated += generated;
       this.sometimes.forEach((name, i) => reached[i] === 1 && unreached.delete(name));
       if (worker === this.me) return;
       if (this.shared) visited.size += stored;
-      else addAll(visited, claims);
+      else addAll(visited, news);
     });
     this.following.add(reports);
     this.own = this.found.generated;

@@ -6,7 +6,7 @@ import { absent, PairTable } from "../../table/pair-table.ts";
  */
 export const reaction = { ignores: 0, acts: 1 } as const;
 
-/** What is known about one message at one vertex. */
+/** The facts about one message at one vertex. */
 type Outlook = {
   readonly now: number;
   /** The reaction here and at all later vertices that do not ignore the message; `acts` if they differ. */

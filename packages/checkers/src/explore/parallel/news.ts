@@ -2,8 +2,8 @@ import { Found } from "../search/found.ts";
 import type { IdentitySet } from "../table/identity-set.ts";
 import { grown } from "../table/interner.ts";
 
-/** What one of several workers has found. It also lists the identities of its new states: its claims. */
-export class Claiming extends Found {
+/** What one of several workers has found. It also lists the identities of its new states: its news. */
+export class FoundWithNews extends Found {
   private words = new Int32Array(1_024);
   private length = 0;
 
@@ -16,26 +16,26 @@ export class Claiming extends Found {
     return true;
   }
 
-  /** The number of claims that have not been taken. */
-  get claimed(): number {
+  /** The number of new states since the news was last taken. */
+  get newsCount(): number {
     return this.length / 2;
   }
 
-  /** The claims since the last call, two words each. The next new state overwrites them. */
-  takeClaims(): Int32Array {
-    const claims = this.words.subarray(0, this.length);
+  /** The identities since the last call, two words each. The next new state overwrites them. */
+  takeNews(): Int32Array {
+    const news = this.words.subarray(0, this.length);
     this.length = 0;
-    return claims;
+    return news;
   }
 }
 
 /** The slots for this many words are prefetched at once, so that the waits for memory overlap. */
 const batch = 256;
 
-/** Adds the claims of another worker to a table. */
-export function addAll(table: IdentitySet, claims: Int32Array): void {
-  for (let first = 0; first < claims.length; first += batch) {
-    const words = claims.subarray(first, first + batch);
+/** Adds the news of another worker to a table. */
+export function addAll(table: IdentitySet, news: Int32Array): void {
+  for (let first = 0; first < news.length; first += batch) {
+    const words = news.subarray(first, first + batch);
     table.foresee(words, words.length / 2);
     for (let i = 0; i < words.length; i += 2) table.add(words[i]!, words[i + 1]!);
   }
