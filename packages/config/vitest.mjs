@@ -1,16 +1,20 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { bundleTests } from "./bin/bundle-tests.mjs";
+import { constantExports } from "./bin/constant-exports.mjs";
 import { LongestFirst } from "./bin/longest-first.mjs";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
 
 /** The test configuration of each project and of the workspace. Environment variables reach the tests unchanged. */
 export default defineConfig({
-  // Short tests gain more from sharing their modules.
-  plugins: process.env["LIGHTCONE_DEEP"]
-    ? [bundleTests(/\/(protocols|checkers)\/.*(trials|differential)\.test\.ts$/)]
-    : [],
+  plugins: [
+    constantExports(),
+    // Short tests gain more from sharing their modules.
+    process.env["LIGHTCONE_DEEP"]
+      ? bundleTests(/\/(protocols|checkers)\/.*(trials|differential)\.test\.ts$/)
+      : null,
+  ],
   test: {
     // Any folder, because a test file that the pattern missed would never run.
     include: ["**/*.test.{ts,tsx}"],
