@@ -1,10 +1,10 @@
 // Lists the test files, each with a key that changes whenever one of the test's inputs changes.
-import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { join, posix } from "node:path";
+import { posix } from "node:path";
 import { layerOf, layers } from "../layers.mjs";
 import { importReader } from "./imports.mjs";
+import { listFiles } from "./list-files.mjs";
 
 /** @typedef {{ readonly file: string, readonly key: string }} TestFile The file's path from the root, and its key. */
 /** @typedef {(path: string) => import("./imports.mjs").Imports} ImportsOf */
@@ -27,6 +27,7 @@ const forAll = [
   "tsconfig.base.json",
   "packages/config/vitest.mjs",
   "packages/config/bin/bundle-tests.mjs",
+  "packages/config/bin/constant-exports.mjs",
   "packages/config/src/properties.setup.ts",
 ];
 
@@ -34,6 +35,8 @@ const forAll = [
 const harmless = /^node:(url|path|util|crypto|os|assert|events|timers|zlib)\b/;
 /** Packages that may read files. */
 const reading = /^(esbuild|eslint|next|playwright-core|@playwright\/test|tinypool|tsx|vitest\/node)(\/|$)/;
+const mayRead = (/** @type {string} */ name) =>
+  name.startsWith("node:") ? !harmless.test(name) : reading.test(name);
 
 /**
  * The inputs of a test are the files that it imports and the files in its folder that are not code. If one of the imported
@@ -56,7 +59,7 @@ export function readTests(root) {
   const shared = [process.version, process.env["LIGHTCONE_DEEP"] ?? "", ...forAll.map(hashOf)];
   return tests.map((file) => {
     const read = inputsOf(file, files, importsOf);
-    const inputs = [...shared, ...[...read].sort().map((path) => `${path} ${hashOf(path)}`)];
+    const inputs = [...shared, ...[...read].map(hashOf)];
     return { file, key: createHash("sha256").update(inputs.join("\n")).digest("base64url").slice(0, 22) };
   });
 }
@@ -72,16 +75,14 @@ export function readTests(root) {
 export function inputsOf(test, files, importsOf) {
   const folder = posix.dirname(test);
   const read = new Set([test]);
+  const projects = projectsOf(test);
   /** The places that modules name with `@reads`, and the projects that the other modules might read. */
   const [named, guessed] = [new Set(), new Set()];
   for (const path of read) {
     const { inside, outside, reads } = importsOf(path);
     for (const to of inside) read.add(to);
-    const readsMore = outside.some(
-      (name) => reading.test(name) || (name.startsWith("node:") && !harmless.test(name)),
-    );
     for (const place of reads ?? []) named.add(place);
-    if (reads === null && readsMore) for (const project of projectsOf(test)) guessed.add(project);
+    if (reads === null && outside.some(mayRead)) for (const project of projects) guessed.add(project);
   }
   /** Tests read READMEs outside of their folder only if they name them. */
   const isReadme = (/** @type {string} */ path) =>
@@ -103,12 +104,16 @@ export function inputsOf(test, files, importsOf) {
 /** The files in each place. They are stored because many tests name the same places. @type {WeakMap<readonly string[], Map<string, string[]>>} */
 const found = new WeakMap();
 
-/** @param {readonly string[]} files @param {string} place @param {string} folder The folder that `.` stands for. */
+/** @param {readonly string[]} files @param {string} place @param {string} folder The folder that `.` stands for. @returns {string[]} */
 function filesIn(files, place, folder) {
   const whole = place === "." ? folder : place;
   const known = found.get(files) ?? new Map();
   found.set(files, known);
-  const matching = known.get(whole) ?? files.filter(isIn(whole));
+  // The files of a folder are among those of the folder above it, which are far fewer than all.
+  const above = whole.includes("*") ? "." : posix.dirname(whole);
+  const matching =
+    known.get(whole) ??
+    (above === "." || above === whole ? files : filesIn(files, above, folder)).filter(isIn(whole));
   known.set(whole, matching);
   return matching;
 }
@@ -132,21 +137,13 @@ function projectsOf(path) {
   return [...names].map((name) => layers[name]?.folder ?? "*");
 }
 
-/** Every file that Git tracks or would track. @param {string} root */
-function listFiles(root) {
-  const args = ["-c", "safe.directory=*", "ls-files", "-z", "--cached", "--others", "--exclude-standard"];
-  return execFileSync("git", args, { cwd: root, encoding: "utf8", maxBuffer: 1 << 28 })
-    .split("\0")
-    .filter(Boolean);
-}
-
-/** The hash of each file's content, read once. @param {string} root */
+/** The path of each file with the hash of its content, which is read once. @param {string} root */
 function hashes(root) {
   /** @type {Map<string, string>} */
   const known = new Map();
   return (/** @type {string} */ path) => {
     let hash = known.get(path);
-    if (hash === undefined) known.set(path, (hash = hashFile(join(root, path))));
+    if (hash === undefined) known.set(path, (hash = `${path} ${hashFile(`${root}/${path}`)}`));
     return hash;
   };
 }
