@@ -12,8 +12,9 @@ export function ofEachPair<State, Part>(
   const compared: (readonly [Part, Part])[] = [];
   return (nodes) => {
     const parts = nodes.map(({ state }) => partOf(state));
-    for (const [i, a] of parts.entries())
+    for (let i = 0; i < parts.length; i++)
       for (let j = i + 1; j < parts.length; j++) {
+        const a = parts[i]!;
         const b = parts[j]!;
         const pair = i * parts.length + j;
         const last = compared[pair];

@@ -2,8 +2,9 @@
  * Random trials: heartbeats are eventually perfect, the others notice every crash, and SWIM is accurate if messages are
  * in time.
  */
-import { asynchronous, replay, type Run } from "@lightcone/simulation";
+import { asynchronous, type Run } from "@lightcone/simulation";
 import type { Declaration } from "../trials/declaration.ts";
+import { traced } from "../trials/judge.ts";
 import { objectionsTo, properties } from "../../src/failure-detectors/classes.ts";
 import {
   heartbeat,
@@ -24,13 +25,13 @@ const isSettled = ({ crashedAtMs, endedAtMs }: Suspicions): boolean =>
   Object.values(crashedAtMs).every((atMs) => atMs < endedAtMs / 3);
 
 function missedCrash<State extends Output>(run: Run<State>): string | null {
-  const history = suspicionsOf(replay(run));
+  const history = suspicionsOf(traced(run));
   const missed = properties["strong completeness"](history, history.endedAtMs);
   return missed === null || !isSettled(history) ? null : "a crash is not noticed in the end";
 }
 
 function isNotPerfect<State extends Output>(run: Run<State>): string | null {
-  const history = suspicionsOf(replay(run));
+  const history = suspicionsOf(traced(run));
   const [objection] = Object.keys(objectionsTo("◇P", history, 0.95 * history.endedAtMs));
   return objection === undefined || !isSettled(history) ? null : `no ${objection} in the end`;
 }
@@ -57,6 +58,7 @@ export const heartbeatTrials: Declaration<Drawn, State, Message, Timer> = {
     return { periodMs, firstTimeoutMs: periodMs * draws.oneOf([0.1, 1, 3]) };
   },
   protocol: heartbeat,
+  readsTrace: true,
   wrong: isNotPerfect,
   // Without requests, a run ends after a fraction of this time. By then, every timeout must be long enough.
   answersWithinMs: ({ roundTripMs }) => 10_000 * roundTripMs,
@@ -87,6 +89,7 @@ export const phiTrials: Declaration<adaptive.Options, adaptive.State, adaptive.M
     };
   },
   protocol: adaptive.phiAccrual,
+  readsTrace: true,
   wrong: missedCrash,
   answersWithinMs: ({ roundTripMs }) => 20_000 * roundTripMs,
 };
@@ -125,6 +128,7 @@ export const lossySwimTrials: typeof swimTrials = {
   sizes: [1, 2, 3, 4],
   excludes: { restarts },
   protocol: group.swim,
+  readsTrace: true,
   wrong: missedCrash,
   // A run lasts for 80 periods after the last fault. Random pings almost never miss a member for that long.
   answersWithinMs: (_, { periodMs }) => 800 * periodMs,
@@ -145,8 +149,9 @@ export const nfdTrials: Declaration<fresh.Options, fresh.State, fresh.Message, f
     deltaMs: roundTripMs * draws.oneOf([0.1, 1, 5]),
   }),
   protocol: fresh.nfdS,
+  readsTrace: true,
   wrong(run) {
-    const { nodes, crashedAtMs, suspicions, endedAtMs } = suspicionsOf(replay(run));
+    const { nodes, crashedAtMs, suspicions, endedAtMs } = suspicionsOf(traced(run));
     const [monitored, ...monitors] = nodes;
     if (!((crashedAtMs[monitored!] ?? Infinity) < endedAtMs / 3)) return null;
     const suspects = suspicions.filter(({ of, toMs }) => of === monitored && toMs === null);

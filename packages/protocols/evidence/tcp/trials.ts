@@ -1,13 +1,7 @@
 /** Random trials of TCP, with any behavior of its users and any faults of segments and nodes. */
-import {
-  type Monitor,
-  type NodeId,
-  type NodeView,
-  type Protocol,
-  replay,
-  type Run,
-} from "@lightcone/simulation";
+import { type Monitor, type NodeId, type NodeView, type Protocol, type Run } from "@lightcone/simulation";
 import type { Declaration } from "../trials/declaration.ts";
+import { traced } from "../trials/judge.ts";
 import type { Draws } from "../trials/draws.ts";
 import { deliveredBytes } from "../../src/tcp/receive.ts";
 import type { Segment } from "../../src/tcp/segment.ts";
@@ -66,7 +60,7 @@ function waitsInVain(run: Run<State>): string | null {
     const isWhole = isCut ? metrics.events >= 10_000 : options.untilMs > restsWithinMs;
     return isWhole ? "the nodes never come to rest" : null;
   }
-  const { nodes } = (options.trace ? run : replay(run)).worldAt(metrics.events - 1);
+  const { nodes } = traced(run).worldAt(metrics.events - 1);
   return protocol.sometimes![rest]!(nodes as never) ? null : "a user waits in vain";
 }
 
@@ -110,6 +104,7 @@ export const trials: Declaration<Options, State, Segment, Timer> = {
   },
   protocol: observed,
   wrong: waitsInVain,
+  readsTrace: true,
   // After the last fault, a trial lasts a tenth of this time.
   answersWithinMs: () => 10 * restsWithinMs,
 };

@@ -67,6 +67,8 @@ export type Declaration<Options, State, Message extends Tagged, Timer extends st
   readonly asks?: (draws: Draws, setting: Setting, options: Options) => Workload;
   /** The error in what the clients saw, as a sentence without numbers, or null. */
   readonly wrong?: (run: Run<State>) => string | null;
+  /** Whether `wrong` reads the run's trace. The trial then records one, and need not be replayed. */
+  readonly readsTrace?: boolean;
   /**
    * The deadline for an answer, counted from the last fault or from the request, if that is later. Without clients and
    * `reaches`, a run lasts for a tenth of this time after the last fault.

@@ -6,13 +6,19 @@ import type { Declaration } from "./declaration.ts";
 import { minority } from "./setting.ts";
 import type { Trial } from "./trial.ts";
 
-type Promised<State> = Pick<Declaration<never, State, never, never>, "wrong" | "reaches" | "mayBeDown">;
+type Promised<State> = Pick<
+  Declaration<never, State, never, never>,
+  "wrong" | "readsTrace" | "reaches" | "mayBeDown"
+>;
+
+/** The run with a trace. A run without one is replayed. */
+export const traced = <State>(run: Run<State>): Run<State> => (run.options.trace ? run : replay(run));
 
 /**
  * Simulates a trial. The run ends when a property is violated, or when all requests are answered and all goals reached.
  */
 export function runOf<State, Message extends Tagged, Timer extends string>(
-  { reaches = [] }: Promised<State>,
+  { reaches = [], readsTrace = false }: Promised<State>,
   { protocol, options, calmAtMs, answersWithinMs }: Trial<State, Message, Timer>,
 ): Run<State> {
   const { clients = 0, operations = 0 } = options.workload ?? {};
@@ -28,7 +34,7 @@ export function runOf<State, Message extends Tagged, Timer extends string>(
       awaited.length === 0 &&
       isAnswered(history) &&
       !reaches.some((name) => unreached.includes(name)));
-  return simulateUntil(protocol, { ...options, trace: false }, isOver);
+  return simulateUntil(protocol, { ...options, trace: readsTrace }, isOver);
 }
 
 /**
@@ -46,7 +52,7 @@ export function whatBroke<State>(
   const missed = reaches.find((name) => run.unreached.includes(name));
   if (missed === undefined && !isAnsweredLate(run, (askedAtMs) => askedAtMs + withinMs)) return null;
   // Only a run with a trace knows when the last fault ended.
-  const due = dueMs((run.options.trace ? run : replay(run)) as Run, withinMs, mayBeDown);
+  const due = dueMs(traced(run) as Run, withinMs, mayBeDown);
   if (due === null) return null;
   if (missed !== undefined && due(0) <= endMs(run)) return `“${missed}” was never reached`;
   return isAnsweredLate(run, due) ? "a request was not answered in time" : null;

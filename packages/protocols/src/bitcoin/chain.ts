@@ -1,4 +1,6 @@
 /** The tree of blocks, and the chain with the most work in it — Nakamoto, 2008, §4 and §5. */
+import { filtered } from "../filtered.ts";
+import { cached } from "../cached.ts";
 import { connect, selectValid } from "./coins.ts";
 import type { Bitcoin, Block, Blocks, Coins, Hash, Placed, State, Transaction } from "./state.ts";
 
@@ -67,13 +69,7 @@ export const undone = (state: State): readonly string[] =>
   state.delivered.filter((id) => confirmationsOf(state, id) === 0);
 
 /** The coins after each block, cached because competing chains share most of their blocks. */
-const cache = new WeakMap<Bitcoin, WeakMap<Placed, Coins>>();
-
-function cachedCoins(self: Bitcoin): WeakMap<Placed, Coins> {
-  const coins = cache.get(self) ?? new WeakMap<Placed, Coins>();
-  cache.set(self, coins);
-  return coins;
-}
+const cachedCoins = cached((_: Bitcoin) => new WeakMap<Placed, Coins>());
 
 export function coinsAfter(self: Bitcoin, blocks: Blocks, tip: Hash): Coins {
   const after = cachedCoins(self);
@@ -104,7 +100,7 @@ export function accept(self: Bitcoin, state: State, block: Block, node: string):
 
   const placed: Placed = { block, height, work: before.work + block.difficulty };
   cachedCoins(self).set(placed, coins);
-  const { [block.hash]: _, ...orphans } = state.orphans;
+  const orphans = filtered(state.orphans, (hash) => hash !== block.hash);
   const grown = { ...state, blocks: { ...state.blocks, [block.hash]: placed }, orphans };
   const isBetter = self.rules.isBetter(placed, state.blocks[state.tip]!);
   const next = isBetter ? activate(self, grown, placed, coins, node) : grown;
@@ -133,6 +129,7 @@ function deliver(state: State, confirmations: number, node: string): State {
     Math.max(0, state.blocks[state.tip]!.height - confirmations + 1),
   );
   const fresh = confirmed
+    .filter(({ block }) => block.transactions.length > 1)
     .flatMap(({ block }) => block.transactions.slice(1))
     .filter(
       ({ id, by, pays }) =>

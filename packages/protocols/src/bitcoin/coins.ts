@@ -55,5 +55,5 @@ export function selectValid(
 
 const coinsOf = (id: string, pays: readonly Output[], mined: number | null): Coins =>
   Object.fromEntries(
-    pays.map((output, i): [CoinName, Coins[CoinName]] => [`${id}:${i}`, { ...output, mined }]),
+    pays.map(({ to, amount }, i): [CoinName, Coins[CoinName]] => [`${id}:${i}`, { to, amount, mined }]),
   );

@@ -1,9 +1,10 @@
 /** The invariants of Bitcoin. Agreement among nodes is not one of them: `measures.ts` measures it. */
 import type { NodeView, Protocol } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 import { activeChain } from "./chain.ts";
 import { totalOf } from "./coins.ts";
 import { difficultyAfter } from "./difficulty.ts";
-import type { Bitcoin, Message, State, Timer, Transaction } from "./state.ts";
+import type { Bitcoin, Blocks, Hash, Message, Placed, State, Timer, Transaction } from "./state.ts";
 
 type Properties = Pick<Protocol<State, Message, Timer>, "always" | "onStep" | "sometimes">;
 
@@ -22,46 +23,63 @@ function ofEachChain(holds: (state: State) => boolean) {
   const known = new WeakMap<object, boolean>();
   return (nodes: readonly NodeView<State>[]): boolean =>
     nodes.every(({ state }) => {
-      const found = known.get(state.coins) ?? holds(state);
-      known.set(state.coins, found);
-      return found;
+      if (!known.has(state.coins)) known.set(state.coins, holds(state));
+      return known.get(state.coins);
     });
 }
 
 type InChain = Transaction & { readonly height: number; readonly isCoinbase: boolean };
+
+const transactionsIn = cached(({ block, height }: Placed): readonly InChain[] =>
+  block.transactions.map(({ id, by, spends, pays }, i) => ({
+    id,
+    by,
+    spends,
+    pays,
+    height,
+    isCoinbase: i === 0,
+  })),
+);
+
 const listed = new WeakMap<object, readonly InChain[]>();
 
 /** Also computed once per active chain. */
 function transactionsOf(state: State): readonly InChain[] {
-  const all =
-    listed.get(state.coins) ??
-    activeChain(state).flatMap(({ block, height }) =>
-      block.transactions.map((transaction, i) => ({ ...transaction, height, isCoinbase: i === 0 })),
-    );
+  const known = listed.get(state.coins);
+  if (known) return known;
+  const all: InChain[] = [];
+  for (const placed of activeChain(state)) all.push(...transactionsIn(placed));
   listed.set(state.coins, all);
   return all;
 }
 
 /** Each spent coin, with the transaction that created it if the chain has one. */
-function spendings(state: State) {
-  const all = transactionsOf(state);
-  const byId = new Map(all.map((transaction) => [transaction.id, transaction]));
-  return all.flatMap(({ by, spends, height }) =>
+const spendingsIn = cached((all: readonly InChain[]) => {
+  const payments = all.filter(({ spends }) => spends.length > 0);
+  if (payments.length === 0) return [];
+  const byId = new Map<string, InChain>();
+  for (const transaction of all) byId.set(transaction.id, transaction);
+  return payments.flatMap(({ by, spends, height }) =>
     spends.map((name) => {
-      const [id, place] = [
-        name.slice(0, name.lastIndexOf(":")),
-        Number(name.slice(name.lastIndexOf(":") + 1)),
-      ];
-      const source = byId.get(id);
-      return { by, height, source, owner: source?.pays[place]?.to };
+      const colon = name.lastIndexOf(":");
+      const source = byId.get(name.slice(0, colon));
+      return { name, by, height, source, owner: source?.pays[Number(name.slice(colon + 1))]?.to };
     }),
   );
-}
+});
+
+const spendings = (state: State) => spendingsIn(transactionsOf(state));
+
+const hasMostWork = cached((blocks: Blocks, tip: Hash): boolean => {
+  const { work } = blocks[tip]!;
+  for (const hash in blocks) if (blocks[hash]!.work > work) return false;
+  return true;
+});
 
 export const properties = ({ options }: Bitcoin): Properties => ({
   always: {
     [spentOnce]: ofEachChain((state) => {
-      const names = transactionsOf(state).flatMap(({ spends }) => spends);
+      const names = spendings(state).map(({ name }) => name);
       return new Set(names).size === names.length;
     }),
     [ownCoins]: ofEachChain((state) => spendings(state).every(({ by, owner }) => by === owner)),
@@ -79,23 +97,19 @@ export const properties = ({ options }: Bitcoin): Properties => ({
           block.difficulty === difficultyAfter(state.blocks[block.previous]!, state.blocks, options),
       ),
     ),
-    [mostWork]: (nodes) =>
-      nodes.every(({ state: { blocks, tip } }) => {
-        const { work } = blocks[tip]!;
-        for (const hash in blocks) if (blocks[hash]!.work > work) return false;
-        return true;
-      }),
+    [mostWork]: (nodes) => nodes.every(({ state }) => hasMostWork(state.blocks, state.tip)),
   },
   onStep: {
     [firstSeen]: (before, { kind }, { blocks, tip }) =>
       kind === "restart" || before.tip === tip || blocks[tip]!.work > blocks[before.tip]!.work,
     [nothingForgotten]: (before, { kind }, after) => {
       if (kind === "restart" || before.tip === after.tip) return true;
-      const known = new Set([...transactionsOf(after), ...after.mempool].map(({ id }) => id));
-      const spent = new Set([...transactionsOf(after), ...after.mempool].flatMap(({ spends }) => spends));
-      const isThere = (name: string) => name in after.coins && !spent.has(name);
+      const present = [...transactionsOf(after), ...after.mempool];
+      const isThere = (name: string) =>
+        name in after.coins && !present.some(({ spends }) => spends.includes(name));
       return transactionsOf(before).every(
-        ({ id, spends, isCoinbase }) => isCoinbase || known.has(id) || !spends.every(isThere),
+        ({ id, spends, isCoinbase }) =>
+          isCoinbase || !spends.every(isThere) || present.some((one) => one.id === id),
       );
     },
   },

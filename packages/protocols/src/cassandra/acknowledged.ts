@@ -1,5 +1,7 @@
 /** A monitor that remembers every acknowledged write, and checks that the replicas still have it. */
-import type { Monitor, NodeId, NodeView } from "@lightcone/simulation";
+import type { Monitor, NodeId } from "@lightcone/simulation";
+import { filtered } from "../filtered.ts";
+import { cached, cachedByFields, type NodesWith } from "../cached.ts";
 import { type Cell, isTombstone, lastWritten, reconcile, type Row } from "./cells.ts";
 import type { Key, Message, State, Table, Writing } from "./state.ts";
 
@@ -37,48 +39,53 @@ function acknowledge(memory: Memory, id: string, { key, row, counted, enough }: 
   };
 }
 
-/** Remembers the tombstones that are in the node's table now. */
-function withTombstones(before: Memory, node: NodeId, table: Table): Memory {
-  let memory = before;
+/** Adds the tombstones that are in the node's table now. */
+const withTombstones = cached((table: Table, before: Memory["deleted"], node: NodeId): Memory["deleted"] => {
+  let deleted = before;
   for (const [key, row] of Object.entries(table)) {
-    const tombstones = Object.entries(row).filter(([, cell]) => isTombstone(cell));
-    if (tombstones.length === 0) continue;
-    const known = memory.deleted[node] ?? {};
-    const newest = reconcile(known[key] ?? {}, Object.fromEntries(tombstones));
-    if (newest !== known[key])
-      memory = { ...memory, deleted: { ...memory.deleted, [node]: { ...known, [key]: newest } } };
+    const known = deleted[node] ?? {};
+    const tombstones = filtered(row, (column) => isTombstone(row[column]!));
+    if (Object.keys(tombstones).length === 0) continue;
+    const newest = reconcile(known[key] ?? {}, tombstones);
+    if (newest !== known[key]) deleted = { ...deleted, [node]: { ...known, [key]: newest } };
   }
-  return memory;
-}
+  return deleted;
+});
 
 /** Updates the memory after a step of the node, given the requests that it now coordinates. */
 function after(before: Memory, node: NodeId, pending: State["pending"], storedFor: string | null): Memory {
   let memory = before;
-  for (const [id, writing] of Object.entries(pending)) {
+  for (const id of Object.keys(pending)) {
+    const writing = pending[id]!;
     if (writing.doing !== "write") continue;
     const isKnown = id in memory.waiting;
     if (isKnown && writing.isAnswered) memory = acknowledge(memory, id, writing);
     if (!isKnown && !writing.isAnswered)
       memory = { ...memory, waiting: { ...memory.waiting, [id]: { ...writing, at: node } } };
   }
-  for (const [id, writing] of Object.entries(memory.waiting))
-    if (writing.at === node && !(id in pending))
-      // The last replica has stored it, or the coordinator timed out without an answer.
-      memory =
-        id === storedFor
-          ? acknowledge(memory, id, writing)
-          : { ...memory, waiting: without(memory.waiting, id) };
+  for (const id of Object.keys(memory.waiting)) {
+    const writing = memory.waiting[id]!;
+    if (writing.at !== node || id in pending) continue;
+    // The last replica has stored it, or the coordinator timed out without an answer.
+    memory =
+      id === storedFor
+        ? acknowledge(memory, id, writing)
+        : { ...memory, waiting: without(memory.waiting, id) };
+  }
   return memory;
 }
 
 /** A repeated deletion counts as the same one, although the grace period of its new tombstone begins later. */
 const isAsLate = (known: Cell, cell: Cell): boolean =>
-  isTombstone(known) ? known.timestamp >= cell.timestamp : lastWritten(known, cell) === known;
+  known === cell ||
+  (isTombstone(known) ? known.timestamp >= cell.timestamp : lastWritten(known, cell) === known);
+
+type Tables = NodesWith<Pick<State, "table">>;
 
 /** Whether the node has the cell or a later one. If compaction has removed the column, its last tombstone counts. */
 function has(
-  { id, state }: NodeView<State>,
-  { deleted }: Memory,
+  { id, state }: Tables[number],
+  deleted: Memory["deleted"],
   key: Key,
   column: string,
   cell: Cell,
@@ -89,14 +96,20 @@ function has(
 
 function isThere(
   { key, row, counted, enough }: Acknowledged,
-  memory: Memory,
-  nodes: readonly NodeView<State>[],
+  deleted: Memory["deleted"],
+  nodes: Tables,
 ): boolean {
   const replicas = nodes.filter(({ id }) => counted.includes(id));
   return Object.entries(row).every(
-    ([column, cell]) => replicas.filter((node) => has(node, memory, key, column, cell)).length >= enough,
+    ([column, cell]) => replicas.filter((node) => has(node, deleted, key, column, cell)).length >= enough,
   );
 }
+
+const areThere = cachedByFields(
+  ["table"],
+  (nodes: Tables, told: Memory["told"], deleted: Memory["deleted"]) =>
+    Object.values(told).every((write) => isThere(write, deleted, nodes)),
+);
 
 export const acknowledged: Monitor<State, Memory | null> = {
   init: { waiting: {}, told: {}, deleted: {} },
@@ -105,8 +118,14 @@ export const acknowledged: Monitor<State, Memory | null> = {
     const { pending, table } = nodes.find(({ id }) => id === node)!.state;
     const message = kind === "message" ? (cause as Message) : null;
     const storedFor = message?.type === "Stored" ? message.id : null;
-    const memory = after(withTombstones(before, node, table), node, pending, storedFor);
-    return Object.values(memory.told).every((told) => isThere(told, memory, nodes)) ? memory : null;
+    const deleted = withTombstones(table, before.deleted, node);
+    const memory = after(
+      deleted === before.deleted ? before : { ...before, deleted },
+      node,
+      pending,
+      storedFor,
+    );
+    return areThere(nodes, memory.told, deleted) ? memory : null;
   },
   holds: (memory) => memory !== null,
 };

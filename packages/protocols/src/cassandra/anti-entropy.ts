@@ -6,6 +6,8 @@
  * Departs from Cassandra: there, an operator starts repair, and one node compares the trees of all others.
  */
 import type { Context, MessageContext, NodeId } from "@lightcone/simulation";
+import { filtered } from "../filtered.ts";
+import { cached } from "../cached.ts";
 import { differingLeaves, leafOf, type MerkleTree, merkleTree } from "../merkle-tree/index.ts";
 import { compacted } from "./cells.ts";
 import { replicasOf } from "./placement.ts";
@@ -16,18 +18,19 @@ const depth = 4;
 
 const emptyTree = merkleTree({}, depth); // two nodes often share no key at all
 
+const cachedTree = cached((table: Table) => merkleTree(table, depth));
+
 const treeOf = (table: Table): MerkleTree =>
-  Object.keys(table).length === 0 ? emptyTree : merkleTree(table, depth);
+  Object.keys(table).length === 0 ? emptyTree : cachedTree(table);
 
-const filtered = (table: Table, keeps: (key: string) => boolean): Table =>
-  Object.fromEntries(Object.entries(table).filter(([key]) => keeps(key)));
-
-const compactedTable = ({ options }: Cassandra, table: Table, nowMs: number): Table =>
-  Object.fromEntries(
-    Object.entries(table)
-      .map(([key, row]) => [key, compacted(row, nowMs, options.gcGraceMs)] as const)
-      .filter(([, row]) => Object.keys(row).length > 0),
+/** The table without old tombstones and empty rows; the same table if it has none. */
+function compactedTable({ options }: Cassandra, table: Table, nowMs: number): Table {
+  const rows = Object.keys(table).map(
+    (key) => [key, compacted(table[key]!, nowMs, options.gcGraceMs)] as const,
   );
+  const next = rows.every(([key, row]) => row === table[key]) ? table : Object.fromEntries(rows);
+  return filtered(next, (key) => Object.keys(next[key]!).length > 0);
+}
 
 /** The rows that this node and the other one both store, without those that compaction is about to remove. */
 const shared = (cassandra: Cassandra, { table }: State, other: NodeId, context: Context): Table =>

@@ -27,6 +27,7 @@ import {
   type Cassandra,
   type Durable,
   finished,
+  type Heartbeats,
   type Message,
   type Of,
   type Options,
@@ -69,6 +70,12 @@ export const standardRules: Rules = {
   unfinished,
   mayTryAgain: (accepts) => accepts === 0,
 };
+
+const highestGeneration = (heartbeats: Heartbeats): number =>
+  Object.keys(heartbeats).reduce(
+    (highest, node) => Math.max(highest, heartbeats[node]!.generation),
+    -Infinity,
+  );
 
 /**
  * The Cassandra store. Each operation may choose its own consistency level.
@@ -163,7 +170,7 @@ export function cassandra(given: Partial<Options> = {}, rules: Rules = standardR
         table,
         acceptors,
         hints,
-        generation: Math.max(...Object.values(heartbeats).map(({ generation }) => generation)),
+        generation: highestGeneration(heartbeats),
       }),
       onRestart: (durable: Durable, context) => start(durable, context),
 

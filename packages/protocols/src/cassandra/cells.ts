@@ -4,6 +4,7 @@
  */
 import type { Value } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
+import { filtered } from "../filtered.ts";
 
 /** A value or a deletion, with the time of the write in microseconds, by the clock of its coordinator. */
 export type Cell =
@@ -29,19 +30,18 @@ export function lastWritten(a: Cell, b: Cell): Cell {
 
 /** The winning cell of each column. Returns the same row if the other one changes nothing. */
 export function reconcile(row: Row, other: Row, winner = lastWritten): Row {
-  const news = Object.entries(other).filter(([column, cell]) => {
+  const news = filtered(other, (column) => {
     const known = row[column];
-    return known === undefined || winner(known, cell) !== known;
+    const cell = other[column]!;
+    return known === undefined || (known !== cell && winner(known, cell) !== known);
   });
-  return news.length === 0 ? row : { ...row, ...Object.fromEntries(news) };
+  return Object.keys(news).length === 0 ? row : { ...row, ...news };
 }
 
 /** The row without the tombstones whose grace period is over. After this the replica has forgotten the deletion. */
 export function compacted(row: Row, nowMs: number, gcGraceMs: number): Row {
   const isOver = (cell: Cell) => isTombstone(cell) && nowMs - cell.deletedAtMs >= gcGraceMs;
-  const cells = Object.entries(row);
-  const kept = cells.filter(([, cell]) => !isOver(cell));
-  return kept.length === cells.length ? row : Object.fromEntries(kept);
+  return filtered(row, (column) => !isOver(row[column]!));
 }
 
 export const valueOf = (row: Row): Value => {

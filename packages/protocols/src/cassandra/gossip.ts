@@ -6,6 +6,7 @@
  * Departs from Cassandra: gossip carries only heartbeats, so a node sends them all and no digests.
  */
 import type { Context, MessageContext, NodeId } from "@lightcone/simulation";
+import { filtered } from "../filtered.ts";
 import { describeGaps, phiAfter } from "../failure-detectors/phi.ts";
 import {
   type Arrivals,
@@ -27,37 +28,35 @@ const isNewer = (one: Heartbeat, other: Heartbeat | undefined): boolean =>
   (one.generation === other.generation && one.version > other.version);
 
 const newerIn = (one: Heartbeats, other: Heartbeats): Heartbeats =>
-  Object.fromEntries(Object.entries(one).filter(([node, heartbeat]) => isNewer(heartbeat, other[node])));
+  filtered(one, (node) => isNewer(one[node]!, other[node]));
 
 /** The number of gaps that a node remembers. The first gap is a guess: two periods. */
 const window = 1_000;
 
 function arrived({ options }: Cassandra, before: Arrivals | undefined, nowMs: number): Arrivals {
   if (!before) return { lastMs: nowMs, gapsMs: [2 * options.gossipMs] };
-  return { lastMs: nowMs, gapsMs: [...before.gapsMs, nowMs - before.lastMs].slice(-window) };
+  const gapsMs = [...before.gapsMs, nowMs - before.lastMs];
+  return { lastMs: nowMs, gapsMs: gapsMs.length > window ? gapsMs.slice(-window) : gapsMs };
 }
 
 function heard(cassandra: Cassandra, state: State, heartbeats: Heartbeats, { clock, self }: Context): State {
-  const news = newerIn(heartbeats, state.heartbeats);
-  const nodes = Object.keys(news).filter((node) => node !== self);
+  const news = Object.keys(heartbeats).filter((node) => isNewer(heartbeats[node]!, state.heartbeats[node]));
+  const nodes = news.filter((node) => node !== self);
   if (nodes.length === 0) return state;
-  const arrivals = nodes.map((node) => [node, arrived(cassandra, state.arrivals[node], clock)] as const);
-  return {
-    ...state,
-    heartbeats: { ...state.heartbeats, ...news },
-    arrivals: { ...state.arrivals, ...Object.fromEntries(arrivals) },
-    down: state.down.filter((node) => !nodes.includes(node)),
-  };
+  const latest = { ...state.heartbeats };
+  for (const node of news) latest[node] = heartbeats[node]!;
+  const arrivals = { ...state.arrivals };
+  for (const node of nodes) arrivals[node] = arrived(cassandra, arrivals[node], clock);
+  return { ...state, heartbeats: latest, arrivals, down: state.down.filter((node) => !nodes.includes(node)) };
 }
 
 /** The nodes that count as dead: phi of their silence is above the threshold. */
-const suspects = ({ options }: Cassandra, { arrivals }: State, nowMs: number): readonly NodeId[] =>
-  Object.entries(arrivals)
-    .filter(
-      ([, { lastMs, gapsMs }]) =>
-        phiAfter(nowMs - lastMs, describeGaps("exponential", gapsMs, 0)) > options.phiThreshold,
-    )
-    .map(([node]) => node)
+const suspects = ({ options }: Cassandra, arrivals: State["arrivals"], nowMs: number): readonly NodeId[] =>
+  Object.keys(arrivals)
+    .filter((node) => {
+      const { lastMs, gapsMs } = arrivals[node]!;
+      return phiAfter(nowMs - lastMs, describeGaps("exponential", gapsMs, 0)) > options.phiThreshold;
+    })
     .sort();
 
 export const beat = ({ options }: Cassandra) => setTimer("gossip", { afterMs: options.gossipMs });
@@ -68,16 +67,12 @@ export const beat = ({ options }: Cassandra) => setTimer("gossip", { afterMs: op
  */
 export function gossip(cassandra: Cassandra, state: State, { self, peers, clock }: Context): Step {
   const { generation, version } = state.heartbeats[self]!;
-  const unheard = peers.filter((peer) => !(peer in state.arrivals));
-  const guesses = unheard.map((peer) => [peer, arrived(cassandra, undefined, clock)] as const);
-  const known: State = {
-    ...state,
-    heartbeats: { ...state.heartbeats, [self]: { generation, version: version + 1 } },
-    arrivals: { ...state.arrivals, ...Object.fromEntries(guesses) },
-  };
+  const heartbeats = { ...state.heartbeats, [self]: { generation, version: version + 1 } };
+  const arrivals = { ...state.arrivals };
+  for (const peer of peers) arrivals[peer] ??= arrived(cassandra, undefined, clock);
   const { rules, options } = cassandra;
   const hints = state.hints.filter(({ sinceMs }) => rules.isLive(clock - sinceMs, options.gcGraceMs));
-  const next = { ...known, hints, down: suspects(cassandra, known, clock) };
+  const next = { ...state, heartbeats, arrivals, hints, down: suspects(cassandra, arrivals, clock) };
   const due = next.hints.filter(({ to }) => isUp(next, to));
   return [
     next,

@@ -18,12 +18,13 @@ export function handlesOwnMessages<State, Message extends Tagged, Timer extends 
     Record<string, Handler<[Message, MessageContext]>>
   >;
 
-  function settle([state, ...effects]: Taken, context: Context): Taken {
+  function settle(step: Taken, context: Context): Taken {
+    const effects = step.slice(1) as Effect<Message, Timer>[];
     const at = effects.findIndex((effect) => effect.type === "sync" || isToItself(effect, context));
-    const effect = effects[at];
-    if (effect?.type !== "send") return [state, ...effects];
+    const effect = at < 0 ? null : effects[at]!;
+    if (effect?.type !== "send") return step;
     return settle(
-      andThen<State, Effect<Message, Timer>>([state, ...effects.toSpliced(at, 1)], (next) =>
+      andThen<State, Effect<Message, Timer>>([step[0], ...effects.toSpliced(at, 1)], (next) =>
         handlers[effect.message.type]!(next, effect.message, fromItself(context)),
       ),
       context,

@@ -1,6 +1,7 @@
 /** Replication and consistency levels: the replicas of a key, and how many of them must answer. */
 import type { NodeId } from "@lightcone/simulation";
-import { preferenceList, type Ring, ringOf } from "../hash-ring/index.ts";
+import { cached } from "../cached.ts";
+import { preferenceList, ringOf } from "../hash-ring/index.ts";
 
 /** SERIAL is a lightweight transaction: Paxos among the replicas of one partition. */
 export type Level = "ONE" | "QUORUM" | "LOCAL_QUORUM" | "ALL" | "SERIAL";
@@ -15,18 +16,17 @@ export type Topology = {
 const centersOf = ({ dataCenters }: Topology, cluster: readonly NodeId[]) =>
   dataCenters === null ? [cluster] : Object.values(dataCenters);
 
-const rings = new WeakMap<readonly NodeId[], Ring>(); // cached, because every request needs the ring
+const ringAmong = cached((nodes: readonly NodeId[]) => ringOf(nodes));
 
-function ringAmong(nodes: readonly NodeId[]): Ring {
-  const ring = rings.get(nodes) ?? ringOf(nodes);
-  rings.set(nodes, ring);
-  return ring;
-}
+const replicasAmong = cached((nodes: readonly NodeId[], key: string, count: number) =>
+  preferenceList(ringAmong(nodes), key, count),
+);
 
 /** The first nodes on the ring of each data center (NetworkTopologyStrategy). */
 export const replicasOf = (key: string, topology: Topology, cluster: readonly NodeId[]): readonly NodeId[] =>
-  centersOf(topology, cluster).flatMap((nodes) =>
-    preferenceList(ringAmong(nodes), key, topology.replicationFactor),
+  centersOf(topology, cluster).reduce<readonly NodeId[]>(
+    (replicas, nodes) => [...replicas, ...replicasAmong(nodes, key, topology.replicationFactor)],
+    [],
   );
 
 /** The replicas whose answers count, and how many of them are enough. */

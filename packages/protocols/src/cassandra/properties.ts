@@ -1,5 +1,6 @@
 /** The invariants of the nodes; and, once the system is calm and repaired, of the replicas of every key. */
 import type { Monitor, NodeView, Protocol } from "@lightcone/simulation";
+import { cachedByFields, type NodesWith } from "../cached.ts";
 import { digestOf } from "../digest.ts";
 import { acknowledged } from "./acknowledged.ts";
 import { reconcile } from "./cells.ts";
@@ -19,9 +20,8 @@ export const convergence = "the replicas of a key have the same row, with the la
 export const linearizable = "clients see one register";
 
 /** Holds after repair, when no request is in progress. A test decides when to check it. */
-export const replicasAgree =
-  (topology: Topology) =>
-  (nodes: Nodes): boolean => {
+export const replicasAgree = (topology: Topology): ((nodes: Nodes) => boolean) =>
+  cachedByFields(["table"], (nodes: NodesWith<Pick<State, "table">>) => {
     const keys = new Set(nodes.flatMap(({ state }) => Object.keys(state.table)));
     const cluster = nodes.map(({ id }) => id);
     return [...keys].every((key) => {
@@ -31,10 +31,12 @@ export const replicasAgree =
         return digestOf(state.table[key] ?? {}) === digestOf(newest);
       });
     });
-  };
+  });
 
-const isDoing = (nodes: Nodes, what: Pending["doing"]): boolean =>
-  nodes.some(({ state }) => Object.values(state.pending).some(({ doing }) => doing === what));
+const isDoing = (what: Pending["doing"]) =>
+  cachedByFields(["pending"], (nodes: NodesWith<Pick<State, "pending">>) =>
+    nodes.some(({ state: { pending } }) => Object.keys(pending).some((id) => pending[id]!.doing === what)),
+  );
 
 const keepsPromise = (before: Acceptor, after: Acceptor | undefined): boolean =>
   after !== undefined &&
@@ -45,16 +47,17 @@ const keepsPromise = (before: Acceptor, after: Acceptor | undefined): boolean =>
 
 export const properties: Properties = {
   always: {
-    [oneUpdate]: (nodes) =>
+    [oneUpdate]: cachedByFields(["acceptors"], (nodes: NodesWith<Pick<State, "acceptors">>) =>
       nodes.every(({ state: { acceptors } }, i) =>
         Object.entries(acceptors).every(([key, { accepted }]) =>
           nodes.slice(i + 1).every(({ state }) => {
             const other = state.acceptors[key]?.accepted;
             if (!accepted || other?.ballot !== accepted.ballot) return true;
-            return digestOf(accepted.row) === digestOf(other.row);
+            return accepted.row === other.row || digestOf(accepted.row) === digestOf(other.row);
           }),
         ),
       ),
+    ),
   },
 
   onStep: {
@@ -76,8 +79,8 @@ export const properties: Properties = {
   monitors: { [stillThere]: acknowledged as unknown as Monitor<State> },
 
   sometimes: {
-    "a client waits until a replica that was behind is repaired": (nodes) => isDoing(nodes, "read repair"),
-    "a lightweight transaction is committed": (nodes) => isDoing(nodes, "commit"),
+    "a client waits until a replica that was behind is repaired": isDoing("read repair"),
+    "a lightweight transaction is committed": isDoing("commit"),
     "a hint is kept": (nodes) => nodes.some(({ state }) => state.hints.length > 0),
   },
 };

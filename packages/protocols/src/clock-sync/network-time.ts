@@ -61,10 +61,12 @@ export const errorAt = (
 
 /** Each client's sample, and how far it is from the difference of the clocks at the start. */
 const samples = (nodes: readonly NodeView<State>[]) =>
-  nodes.slice(1).flatMap(({ state: { sample, startedMs } }) => {
-    const trueMs = nodes[0]!.state.startedMs - startedMs;
-    return sample === null ? [] : [{ sample, startedMs, offByMs: Math.abs(sample.offsetMs - trueMs) }];
-  });
+  nodes
+    .filter(({ state }, place) => place > 0 && state.sample !== null)
+    .map(({ state: { sample, startedMs } }) => {
+      const trueMs = nodes[0]!.state.startedMs - startedMs;
+      return { sample: sample!, startedMs, offByMs: Math.abs(sample!.offsetMs - trueMs) };
+    });
 
 /**
  * Clients measure the offset of their clocks from that of the first node, as in NTP.

@@ -4,6 +4,7 @@
  * union, which is commutative, associative and idempotent. Therefore states may arrive in any order, several times, and
  * by any route.
  */
+import { areIdentical } from "../cached.ts";
 import type { Replicated } from "./replicated.ts";
 
 export type Element = string;
@@ -11,11 +12,14 @@ export type Element = string;
 /** Sorted, each element once. */
 export type GrowOnly = readonly Element[];
 
-export const union = <Item extends string>(a: readonly Item[], b: readonly Item[]): readonly Item[] =>
-  [...new Set([...a, ...b])].sort();
+/** Returns `a` itself if `b` adds nothing. */
+export function union<Item extends string>(a: readonly Item[], b: readonly Item[]): readonly Item[] {
+  const both = [...new Set([...a, ...b])].sort();
+  return areIdentical(both, a) ? a : both;
+}
 
 export const isSubset = (a: readonly string[], b: readonly string[]): boolean =>
-  a.every((item) => b.includes(item));
+  a === b || a.every((item) => b.includes(item));
 
 export const growOnlySet: Replicated<GrowOnly> = {
   name: "grow-only set",

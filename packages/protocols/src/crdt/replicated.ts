@@ -7,7 +7,9 @@
  * must be on disk before any message mentions it. A node that forgot an update would use its tag again.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 import { benignFaults } from "../assumptions.ts";
+import { isSubset, union } from "./grow-only-set.ts";
 
 /** A data type whose states merge. `tag` is a text that no other update has. */
 export type Replicated<Copy> = {
@@ -42,8 +44,12 @@ export type Options = { readonly everyMs: number; readonly exchanges: number };
 
 type Nodes<Copy> = readonly NodeView<State<Copy>>[];
 
+const cachedText = cached((value: object) => JSON.stringify(value));
+const textOf = (value: unknown) =>
+  typeof value === "object" && value !== null ? cachedText(value) : JSON.stringify(value);
+
 /** Whether two values have the same JSON. Copies are sorted, so equal copies do. */
-const isSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
+const isSame = (a: unknown, b: unknown): boolean => a === b || textOf(a) === textOf(b);
 
 /** The element that a client's request adds, or null for other requests. */
 function addedBy(request: unknown): string | null {
@@ -110,7 +116,7 @@ export function replicated<Copy>(
         {
           ...state,
           copy: type.merge(state.copy, copy),
-          updates: [...new Set([...state.updates, ...updates])].sort(),
+          updates: union(state.updates, updates),
         },
       ],
     },
@@ -140,8 +146,7 @@ export function replicated<Copy>(
       // A crash loses updates that no other node or client has seen.
       [kept]: (before, { kind }, after) =>
         kind === "restart" ||
-        (type.isWithin(before.copy, after.copy) &&
-          before.updates.every((tag) => after.updates.includes(tag))),
+        (type.isWithin(before.copy, after.copy) && isSubset(before.updates, after.updates)),
       [readsOwnWrites]: (before, { cause }, after) => {
         const added = after.made > before.made ? addedBy(cause) : null;
         return added === null || type.elements(after.copy).includes(added);

@@ -8,6 +8,7 @@
  * only one node, which could then not make the others accept the message in the next superround.
  */
 import type { NodeId } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 import type { Exchange, Position, Received } from "./phases.ts";
 
 /** A message that a node has BROADCAST in a superround. */
@@ -41,13 +42,17 @@ type Echoing<Message> = { readonly echoes: Echoes<Message> };
 
 type Echo<Message> = { readonly by: NodeId; readonly statement: Statement<Message> };
 
+const textOf = cached(({ from, superround, message }: Statement<unknown>) =>
+  JSON.stringify([from, superround, message]),
+);
+
 const withEchoes = <Message>(
   before: Echoes<Message>,
   received: readonly Echo<Message>[],
 ): Echoes<Message> => {
   const echoes = { ...before };
   for (const { by, statement } of received) {
-    const text = JSON.stringify([statement.from, statement.superround, statement.message]);
+    const text = textOf(statement);
     const echoedBy = echoes[text]?.echoedBy ?? [];
     if (!echoedBy.includes(by)) echoes[text] = { statement, echoedBy: [...echoedBy, by].sort() };
   }

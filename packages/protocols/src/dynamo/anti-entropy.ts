@@ -3,12 +3,16 @@
  * keys that differ — DeCandia et al. (2007), §4.7.
  */
 import type { MessageContext, NodeId } from "@lightcone/simulation";
+import { filtered } from "../filtered.ts";
+import { cached } from "../cached.ts";
 import { differingLeaves, leafOf, merkleTree } from "../merkle-tree/index.ts";
 import { preferenceListOf } from "./preference-list.ts";
 import { store } from "./replica.ts";
 import { type Dynamo, type Objects, type Of, send, setTimer, type State, type Step } from "./state.ts";
 
 const depth = 4;
+
+const treeOf = cached((objects: Objects) => merkleTree(objects, depth));
 
 export const antiEntropyTimer = ({ options }: Dynamo) =>
   setTimer("anti-entropy", { betweenMs: [options.antiEntropyMs / 2, (3 * options.antiEntropyMs) / 2] });
@@ -19,22 +23,22 @@ function shared(dynamo: Dynamo, state: State, self: NodeId, other: NodeId): Obje
     const list = preferenceListOf(dynamo, state, key);
     return list.includes(self) && list.includes(other);
   };
-  return Object.fromEntries(Object.entries(state.stored).filter(([key]) => isShared(key)));
+  return filtered(state.stored, isShared);
 }
 
 const within = (objects: Objects, leaves: readonly number[]): Objects =>
-  Object.fromEntries(Object.entries(objects).filter(([key]) => leaves.includes(leafOf(key, depth))));
+  filtered(objects, (key) => leaves.includes(leafOf(key, depth)));
 
 export const antiEntropy = (dynamo: Dynamo) => ({
   begin: (state: State, partner: NodeId, self: NodeId): Step => [
     state,
-    send(partner, { type: "Tree", tree: merkleTree(shared(dynamo, state, self, partner), depth) }),
+    send(partner, { type: "Tree", tree: treeOf(shared(dynamo, state, self, partner)) }),
   ],
 
   onMessage: {
     Tree(state: State, { tree }: Of<"Tree">, { self, from }: MessageContext): Step {
       const own = shared(dynamo, state, self, from);
-      const leaves = dynamo.rules.comparesTrees ? differingLeaves(merkleTree(own, depth), tree) : [];
+      const leaves = dynamo.rules.comparesTrees ? differingLeaves(treeOf(own), tree) : [];
       if (leaves.length === 0) return [state];
       return [state, send(from, { type: "Differing", leaves, objects: within(own, leaves) })];
     },

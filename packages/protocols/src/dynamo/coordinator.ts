@@ -40,11 +40,18 @@ export function serve(
 ): Step {
   if (id in state.pending) return [state]; // the client repeats its request
   const { f, key } = operation;
-  const begun = { f, key, asked: {}, answers: {}, isDone: false };
-  if (f === "get") return ask(dynamo, state, id, { ...begun, versions: [] }, context);
+  const begun = (versions: readonly Version[]): Pending => ({
+    f,
+    key,
+    asked: {},
+    answers: {},
+    isDone: false,
+    versions,
+  });
+  if (f === "get") return ask(dynamo, state, id, begun([]), context);
   const writes = state.writes + 1;
   const version = newVersion(dynamo, operation, writes, context);
-  return ask(dynamo, { ...state, writes }, id, { ...begun, versions: [version] }, context);
+  return ask(dynamo, { ...state, writes }, id, begun([version]), context);
 }
 
 /** The new version descends from the versions that the client has seen (its `past`), and from no others. */

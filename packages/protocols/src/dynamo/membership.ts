@@ -67,10 +67,10 @@ export function change(
   return [{ ...state, members }, ...onceOnDisk(dynamo, reply(id, null))];
 }
 
-const adopt = (state: State, members: Members): State => ({
-  ...state,
-  members: newer(state.members, members),
-});
+function adopt(state: State, heard: Members): State {
+  const members = newer(state.members, heard);
+  return members === state.members ? state : { ...state, members };
+}
 
 export const gossipTimer = ({ options }: Dynamo) =>
   setTimer("gossip", { betweenMs: [options.gossipMs / 2, (3 * options.gossipMs) / 2] });
@@ -92,14 +92,14 @@ export const membership = (dynamo: Dynamo) => ({
    * Ends the last exchange: a silent partner counts as unreachable. Then moves objects that belong to other nodes, and
    * picks a new partner.
    */
-  tick: (state: State, { self, peers }: Context): Step => [
-    {
-      ...markUnreachable(reassign(dynamo, state, self), state.partner === null ? [] : [state.partner]),
-      partner: null,
-    },
-    ...(peers.length > 0 ? [choose("gossip partner", peers)] : []),
-    gossipTimer(dynamo),
-  ],
+  tick(before: State, { self, peers }: Context): Step {
+    const state = reassign(dynamo, before, self);
+    return [
+      state.partner === null ? state : { ...markUnreachable(state, [state.partner]), partner: null },
+      ...(peers.length > 0 ? [choose("gossip partner", peers)] : []),
+      gossipTimer(dynamo),
+    ];
+  },
 
   begin: (state: State, partner: NodeId): Step => [
     { ...state, partner },

@@ -1,6 +1,7 @@
 /** The nodes that store a key, and those that replace unreachable ones — DeCandia et al. (2007), §4.3 and 4.6. */
 import type { NodeId } from "@lightcone/simulation";
-import { type Ring, ringOf, walkFrom } from "../hash-ring/index.ts";
+import { cached } from "../cached.ts";
+import { ringOf, walkFrom } from "../hash-ring/index.ts";
 import type { Dynamo, Key, Members, State } from "./state.ts";
 
 /**
@@ -13,22 +14,24 @@ export function nodesOf(members: Members): readonly NodeId[] {
   return left.length > 0 ? left : nodes;
 }
 
-const rings = new WeakMap<Members, Ring>(); // cached, because every message needs the ring
+/** The ring, and the order of its nodes after each key that was looked up. Nearly every message needs one. */
+const layoutOf = cached((members: Members, tokensPerNode: number) => ({
+  ring: ringOf(nodesOf(members), tokensPerNode),
+  walks: new Map<Key, readonly NodeId[]>(),
+}));
 
-export function membersRing({ options }: Dynamo, members: Members): Ring {
-  const known = rings.get(members);
-  if (known) return known;
-  const ring = ringOf(nodesOf(members), options.tokensPerNode);
-  rings.set(members, ring);
-  return ring;
+function nodesAfter({ options }: Dynamo, members: Members, key: Key): readonly NodeId[] {
+  const { ring, walks } = layoutOf(members, options.tokensPerNode);
+  if (!walks.has(key)) walks.set(key, walkFrom(ring, key));
+  return walks.get(key)!;
 }
 
 /** The preference list: the first N nodes on the ring after the key. They should store it. */
 export const preferenceListOf = (dynamo: Dynamo, { members }: State, key: Key): readonly NodeId[] =>
-  walkFrom(membersRing(dynamo, members), key).slice(0, dynamo.options.N);
+  nodesAfter(dynamo, members, key).slice(0, dynamo.options.N);
 
 /** The sloppy quorum: the first N reachable nodes on the ring after the key. */
 export const healthyListOf = (dynamo: Dynamo, state: State, key: Key): readonly NodeId[] =>
-  walkFrom(membersRing(dynamo, state.members), key)
+  nodesAfter(dynamo, state.members, key)
     .filter((node) => !state.unreachable.includes(node))
     .slice(0, dynamo.options.N);

@@ -1,12 +1,14 @@
 /** The properties of Dynamo, after every event and at the end. */
-import type { Eventually, Monitor, NodeView, Protocol } from "@lightcone/simulation";
+import type { Eventually, Monitor, Protocol } from "@lightcone/simulation";
+import { cached, cachedByFields, type NodesWith } from "../cached.ts";
 import { areConcurrent } from "../logical-clocks/index.ts";
 import { nodesOf } from "./preference-list.ts";
 import type { Key, Message, Objects, State, Timer } from "./state.ts";
 import { covers, reconcile, type Version } from "./versions.ts";
 
 type Properties = Pick<Protocol<State, Message, Timer>, "always" | "monitors" | "sometimes">;
-type Nodes = readonly NodeView<State>[];
+type Holding = Pick<State, "stored" | "kept">;
+type Nodes = NodesWith<Holding>;
 
 export const siblings = "versions that lie side by side did not know of one another";
 export const oneValue = "a vector clock belongs to one version";
@@ -16,47 +18,32 @@ export const nothingLost =
 export const convergence =
   "in the end all who should store a key have the same versions of it, and nobody else has any";
 
-const all = ({ stored, kept }: State): readonly Objects[] => [stored, ...Object.values(kept)];
-const versionsOf = (state: State, key: Key): readonly Version[] =>
-  all(state).flatMap((objects) => objects[key] ?? []);
+const all = ({ stored, kept }: Holding): readonly Objects[] => [stored, ...Object.values(kept)];
 
-/** The distinct versions of each key, at all nodes. */
-const everywhere = (nodes: Nodes): readonly (readonly Version[])[] => {
-  const keys = new Set(nodes.flatMap(({ state }) => all(state).flatMap(Object.keys)));
-  return [...keys].map((key) => [...new Set(nodes.flatMap(({ state }) => versionsOf(state, key)))]);
-};
+/** Each version as text, with a name that consists of its key and its clock. */
+const textsOf = cached((objects: Objects) =>
+  Object.entries(objects).flatMap(([key, versions]) =>
+    versions.map(({ clock, value }) => ({ name: JSON.stringify([key, clock]), text: JSON.stringify(value) })),
+  ),
+);
 
-/**
- * Caches a condition that holds until a node's objects or the argument change. States are immutable, and most events
- * leave the objects alone.
- */
-function onceForSameObjects<Given>(holds: (nodes: Nodes, given: Given) => boolean): typeof holds {
-  let last: readonly unknown[] = [];
-  return (nodes, given) => {
-    const now: unknown[] = [given];
-    for (const { state } of nodes) now.push(state.stored, state.kept);
-    if (now.length === last.length && now.every((one, i) => one === last[i])) return true;
-    if (!holds(nodes, given)) return false;
-    last = now;
-    return true;
-  };
-}
-
-function haveOneValue(versions: readonly Version[]): boolean {
-  const values = new Map<string, unknown>();
-  return versions.every(({ clock, value }) => {
-    const [name, text] = [JSON.stringify(clock), JSON.stringify(value)];
+function haveOneValue(nodes: Nodes): boolean {
+  const values = new Map<string, string>();
+  const agrees = ({ name, text }: { readonly name: string; readonly text: string }) => {
     if (!values.has(name)) values.set(name, text);
     return values.get(name) === text;
-  });
+  };
+  return nodes.every(({ state }) => all(state).every((objects) => textsOf(objects).every(agrees)));
 }
 
 /** For each key, the acknowledged writes from which no other one descends. Null once one of them is lost. */
 type Acknowledged = Readonly<Record<Key, readonly Version[]>> | null;
 
-const areKept = onceForSameObjects((nodes, known: NonNullable<Acknowledged>) =>
+const areKept = cachedByFields(["stored", "kept"], (nodes: Nodes, known: NonNullable<Acknowledged>) =>
   Object.entries(known).every(([key, versions]) =>
-    versions.every((one) => nodes.some(({ state }) => covers(versionsOf(state, key), one))),
+    versions.every((one) =>
+      nodes.some(({ state }) => all(state).some((objects) => covers(objects[key] ?? [], one))),
+    ),
   ),
 );
 
@@ -74,26 +61,24 @@ const acknowledged: Monitor<State, Acknowledged> = {
   holds: (memory) => memory !== null,
 };
 
-const areSiblings = onceForSameObjects((nodes) =>
-  nodes.every(({ state }) =>
-    all(state).every((objects) =>
-      Object.values(objects).every((versions) =>
-        versions.every((a, i) => versions.slice(i + 1).every((b) => areConcurrent(a.clock, b.clock))),
-      ),
-    ),
+const areSiblings = cached((objects: Objects) =>
+  Object.values(objects).every((versions) =>
+    versions.every((a, i) => versions.slice(i + 1).every((b) => areConcurrent(a.clock, b.clock))),
   ),
 );
-const haveOneValueEach = onceForSameObjects((nodes) => everywhere(nodes).every(haveOneValue));
 
 export const properties: Properties = {
   always: {
-    [siblings]: (nodes) => areSiblings(nodes, null),
-    [oneValue]: (nodes) => haveOneValueEach(nodes, null),
+    [siblings]: cachedByFields(["stored", "kept"], (nodes: Nodes) =>
+      nodes.every(({ state }) => all(state).every((objects) => areSiblings(objects))),
+    ),
+    [oneValue]: cachedByFields(["stored", "kept"], haveOneValue),
   },
   monitors: { [nothingLost]: acknowledged as unknown as Monitor<State> },
   sometimes: {
-    "a key has siblings": (nodes) =>
+    "a key has siblings": cachedByFields(["stored"], (nodes: NodesWith<Pick<State, "stored">>) =>
       nodes.some(({ state }) => Object.values(state.stored).some(({ length }) => length > 1)),
+    ),
     "a node keeps something for another one": (nodes) =>
       nodes.some(({ state }) => Object.keys(state.kept).length > 0),
   },
@@ -105,15 +90,19 @@ export const convergesAfter = (
   withinMs = 20_000,
   N = 3,
 ): Readonly<Record<string, Eventually<State>>> => ({
-  [convergence]: { afterMs, withinMs, holds: haveConverged(N) },
+  [convergence]: {
+    afterMs,
+    withinMs,
+    holds: cachedByFields(["members", "stored", "kept"], haveConverged(N)),
+  },
 });
 
-const isSame = (values: readonly unknown[]): boolean =>
-  new Set(values.map((one) => JSON.stringify(one))).size <= 1;
+const isSame = ([first, ...others]: readonly unknown[]): boolean =>
+  others.every((other) => other === first || JSON.stringify(other) === JSON.stringify(first));
 
-const haveConverged = (N: number) => (nodes: Nodes) => {
-  if (!isSame(nodes.map(({ state }) => state.members))) return false;
+const haveConverged = (N: number) => (nodes: NodesWith<Holding & Pick<State, "members">>) => {
   if (nodes.some(({ state }) => Object.keys(state.kept).length > 0)) return false;
+  if (!isSame(nodes.map(({ state }) => state.members))) return false;
   const replicas = Math.min(N, nodesOf(nodes[0]!.state.members).length);
   const keys = new Set(nodes.flatMap(({ state }) => Object.keys(state.stored)));
   return [...keys].every((key) => {

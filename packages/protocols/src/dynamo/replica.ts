@@ -3,6 +3,8 @@
  * §4.6.
  */
 import type { MessageContext, NodeId } from "@lightcone/simulation";
+import { filtered } from "../filtered.ts";
+import { areIdentical } from "../cached.ts";
 import { preferenceListOf } from "./preference-list.ts";
 import {
   type Dynamo,
@@ -22,13 +24,17 @@ import { pastOf, type Version } from "./versions.ts";
  * replaces.
  */
 export const versionsAt = (rules: Rules, { stored, kept }: State, key: Key): readonly Version[] =>
-  rules.reconcile([stored, ...Object.values(kept)].flatMap((objects) => objects[key] ?? []));
-
-export const added = ({ reconcile }: Rules, objects: Objects, more: Objects): Objects =>
-  Object.entries(more).reduce(
-    (all, [key, versions]) => ({ ...all, [key]: reconcile([...(all[key] ?? []), ...versions]) }),
-    objects,
+  rules.reconcile(
+    Object.values(kept).reduce((all, objects) => [...all, ...(objects[key] ?? [])], [...(stored[key] ?? [])]),
   );
+
+/** The objects with more versions; the same objects if these bring nothing new. */
+export const added = ({ reconcile }: Rules, objects: Objects, more: Objects): Objects =>
+  Object.keys(more).reduce((all, key) => {
+    const known = all[key];
+    const versions = reconcile([...(known ?? []), ...more[key]!]);
+    return known && areIdentical(known, versions) ? all : { ...all, [key]: versions };
+  }, objects);
 
 export const store = (rules: Rules, state: State, objects: Objects): State => ({
   ...state,
@@ -69,10 +75,12 @@ export function handOff({ rules }: Dynamo, state: State, node: NodeId): Step {
  */
 export function reassign(dynamo: Dynamo, state: State, self: NodeId): State {
   const isMine = (key: Key) => preferenceListOf(dynamo, state, key).includes(self);
-  const isMember = (node: NodeId) => state.members[node]!.isMember;
-  const [stored, strays] = split(state.stored, isMine);
-  const [kept, orphans] = split(state.kept, (node) => isMember(node) && node !== self);
-  if (Object.keys(strays).length === 0 && Object.keys(orphans).length === 0) return state;
+  const isOther = (node: NodeId) => state.members[node]!.isMember && node !== self;
+  const stored = filtered(state.stored, isMine);
+  const kept = filtered(state.kept, isOther);
+  if (stored === state.stored && kept === state.kept) return state;
+  const strays = filtered(state.stored, (key) => !isMine(key));
+  const orphans = filtered(state.kept, (node) => !isOther(node));
   return [strays, ...Object.values(orphans)]
     .flatMap((objects) => Object.entries(objects))
     .reduce(
@@ -84,17 +92,6 @@ export function reassign(dynamo: Dynamo, state: State, self: NodeId): State {
       { ...state, stored, kept },
     );
 }
-
-type Split<Value> = readonly [Readonly<Record<string, Value>>, Readonly<Record<string, Value>>];
-
-/** Splits a record into the entries whose name passes, and the others. */
-const split = <Value>(
-  all: Readonly<Record<string, Value>>,
-  passes: (name: string) => boolean,
-): Split<Value> =>
-  [true, false].map((side) =>
-    Object.fromEntries(Object.entries(all).filter(([name]) => passes(name) === side)),
-  ) as unknown as Split<Value>;
 
 export const replica = (dynamo: Dynamo) => ({
   Write(state: State, { id, key, versions, meantFor }: Of<"Write">, { from }: MessageContext): Step {

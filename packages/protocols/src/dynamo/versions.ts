@@ -23,7 +23,8 @@ export const reconcile = (versions: readonly Version[]): readonly Version[] =>
     .filter(
       ({ clock }, i) =>
         !versions.some(
-          (other, j) => isBefore(clock, other.clock) || (j < i && order(other) === order(versions[i]!)),
+          (other, j) =>
+            j !== i && (isBefore(clock, other.clock) || (j < i && order(other) === order(versions[i]!))),
         ),
     )
     .sort((a, b) => (order(a) < order(b) ? -1 : 1));

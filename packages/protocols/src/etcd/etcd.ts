@@ -88,7 +88,7 @@ export function etcd(
 
   /** Adds the consequences of a Raft step for leases, writes and watches. */
   const after = (before: Server, [state, ...effects]: RaftStep, context: Context): Step => {
-    const server = { ...before, ...state };
+    const server = state as Server; // Raft keeps the fields that it does not know
     const told = effects.filter(
       (effect) => effect.type !== "reply" || !(isFromLease(effect.id) || isAppliedWrite(server, effect.id)),
     );

@@ -23,7 +23,8 @@ const checkEveryMs = 500;
 export function newToLeader(before: Server, after: Server): readonly string[] {
   if (!after.leading) return [];
   const known = before.leading ? storeOf(before).leases : {};
-  return Object.keys(storeOf(after).leases).filter((lease) => !(lease in known));
+  const { leases } = storeOf(after);
+  return leases === known ? [] : Object.keys(leases).filter((lease) => !(lease in known));
 }
 
 const checkAgain = (lease: string, restMs: number) =>

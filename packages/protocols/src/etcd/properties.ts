@@ -1,5 +1,6 @@
 /** Properties of etcd's stores, in addition to all properties of Raft. */
 import type { NodeView } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 import { ofEachPair } from "../each-pair.ts";
 import { properties as raftsProperties } from "../raft/index.ts";
 import type { KeyValue } from "./operations.ts";
@@ -30,8 +31,10 @@ function agree(a: Store, b: Store): boolean {
   return own.length === others.length && own.every((change, i) => isSame(change, others[i]!));
 }
 
-const each = (holds: (store: Store) => boolean) => (nodes: readonly NodeView<Server>[]) =>
-  nodes.every(({ state }) => holds(storeOf(state)));
+function each(holds: (store: Store) => boolean) {
+  const holdsFor = cached(holds);
+  return (nodes: readonly NodeView<Server>[]) => nodes.every(({ state }) => holdsFor(storeOf(state)));
+}
 
 export const properties = {
   ...raftsProperties,

@@ -101,11 +101,13 @@ export const heartbeat = ({
 
     onStep: {
       "whoever was suspected by mistake gets the timeout that was learned": (before, { kind }, after) =>
+        before === after ||
         kind === "restart" ||
         before.suspected
           .filter((peer) => !after.suspected.includes(peer))
           .every((peer) => after.timeoutMs[peer] === learn(before.timeoutMs[peer]!)),
       "a suspicion is taken back only by a sign of life": (before, event, after) =>
+        before === after ||
         event.kind === "message" ||
         event.kind === "restart" ||
         before.suspected.every((peer) => after.suspected.includes(peer)),

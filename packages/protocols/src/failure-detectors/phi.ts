@@ -19,6 +19,8 @@ const normalLevels = {
   advice: "give a level above 0, and of 323 at most",
 };
 
+const logOfTen = log(10);
+
 /** Measured gaps can be negative if a clock was set back. */
 const measured = { holds: Number.isFinite, advice: "give a finite number" };
 
@@ -33,14 +35,14 @@ export function silenceAt(phi: number, gaps: Gaps): number {
     case "normal":
       return gaps.mean - gaps.deviation * normalQuantile(pow(10, -phi));
     case "exponential":
-      return phi * log(10) * gaps.mean;
+      return phi * logOfTen * gaps.mean;
   }
 }
 
 /** The value of phi after a silence, at most 300: above that, the probability is too small for a double. */
 export function phiAfter(silence: number, gaps: Gaps): number {
   requireRanges("phiAfter", { silence: [silence, measured], "gaps.mean": [gaps.mean, measured] });
-  if (gaps.kind === "exponential") return silence === 0 ? 0 : silence / (log(10) * gaps.mean);
+  if (gaps.kind === "exponential") return silence === 0 ? 0 : silence / (logOfTen * gaps.mean);
   // The kernel has only the inverse function, the quantile, so find phi by bisection.
   let [low, high] = [0, 300];
   for (let halvings = 0; halvings < 60; halvings++) {

@@ -75,9 +75,8 @@ export const swim = ({ periodMs = 200, timeoutMs = 50, helpers = 3 }: Partial<Op
 
     onTimer: {
       period(state, { peers }) {
-        const next = { period: state.period + 1, target: null, isAnswered: false, helpers: [] };
         return [
-          { ...next, suspected: judge(state) },
+          { period: state.period + 1, target: null, isAnswered: false, helpers: [], suspected: judge(state) },
           setTimer("period", { afterMs: periodMs }),
           setTimer("timeout", { afterMs: timeoutMs }),
           ...(peers.length > 0 ? [choose("target", peers)] : []),

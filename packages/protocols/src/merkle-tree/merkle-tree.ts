@@ -34,17 +34,17 @@ export const leafOf = (key: string, depth: number): Leaf => Math.floor(tokenOf(k
 export function merkleTree(stored: Readonly<Record<string, unknown>>, depth: number): MerkleTree {
   requireRanges("merkleTree", { depth: [depth, whole(0, 20)] });
   const inner = 2 ** depth - 1;
-  const ranges: [key: string, value: unknown][][] = Array.from({ length: inner + 1 }, () => []);
-  for (const key of Object.keys(stored).sort()) ranges[leafOf(key, depth)]!.push([key, stored[key]]);
-  const tree = [...Array<string>(inner).fill(""), ...ranges.map(hashOf)];
+  const ranges: [key: string, value: unknown][][] = [];
+  for (const key of Object.keys(stored).sort()) (ranges[leafOf(key, depth)] ??= []).push([key, stored[key]]);
+  const tree = Array<string>(2 * inner + 1).fill("");
+  ranges.forEach((range, leaf) => (tree[inner + leaf] = digestOf(range)));
   for (let i = inner - 1; i >= 0; i--) {
-    const children = [tree[2 * i + 1]!, tree[2 * i + 2]!];
-    tree[i] = hashOf(children.filter((hash) => hash !== "").length === 0 ? [] : children);
+    const left = tree[2 * i + 1];
+    const right = tree[2 * i + 2];
+    if (left !== "" || right !== "") tree[i] = digestOf([left, right]);
   }
   return tree;
 }
-
-const hashOf = (parts: readonly unknown[]): string => (parts.length === 0 ? "" : digestOf(parts));
 
 /** The leaves in which two trees of the same depth differ. Below equal hashes, nothing is compared. */
 export function differingLeaves(one: MerkleTree, other: MerkleTree, at = 0): readonly Leaf[] {

@@ -32,23 +32,32 @@ export const membersOf = ({ voters, outgoing, learners }: Configuration): readon
 export const isVoter = ({ voters, outgoing }: Configuration, node: NodeId): boolean =>
   voters.includes(node) || (outgoing?.includes(node) ?? false);
 
-const groupsOf = ({ voters, outgoing }: Configuration): readonly (readonly NodeId[])[] =>
-  outgoing ? [voters, outgoing] : [voters];
+function isMajority(nodes: readonly NodeId[], voters: readonly NodeId[]): boolean {
+  let count = 0;
+  for (const voter of voters) if (nodes.includes(voter)) count++;
+  return 2 * count > voters.length;
+}
 
 /** Whether the nodes include a majority of the voters; in joint consensus, a majority of the old and of the new voters. */
-export const isQuorum = (nodes: readonly NodeId[], configuration: Configuration): boolean =>
-  groupsOf(configuration).every(
-    (voters) => 2 * voters.filter((voter) => nodes.includes(voter)).length > voters.length,
-  );
+export const isQuorum = (nodes: readonly NodeId[], { voters, outgoing }: Configuration): boolean =>
+  isMajority(nodes, voters) && (!outgoing || isMajority(nodes, outgoing));
+
+function reachedByMajority(reached: (voter: NodeId) => number, voters: readonly NodeId[]): number {
+  const numbers = [...voters].map(reached);
+  let highest: number | undefined;
+  for (const number of numbers) {
+    const count = numbers.reduce((sum, other) => (other >= number ? sum + 1 : sum), 0);
+    if (2 * count > numbers.length) highest = Math.max(highest ?? number, number);
+  }
+  return highest ?? 0;
+}
 
 /** The highest number that a quorum has reached. With each voter's match index, this is the index to commit. */
-export const reachedByQuorum = (reached: (voter: NodeId) => number, configuration: Configuration): number =>
-  Math.min(
-    ...groupsOf(configuration).map((voters) => {
-      const descending = voters.map(reached).sort((a, b) => b - a);
-      return descending[Math.floor(voters.length / 2)] ?? 0;
-    }),
-  );
+export const reachedByQuorum = (
+  reached: (voter: NodeId) => number,
+  { voters, outgoing }: Configuration,
+): number =>
+  Math.min(reachedByMajority(reached, voters), outgoing ? reachedByMajority(reached, outgoing) : Infinity);
 
 /** Whether the two differ in at most one voter, so that every majority of one overlaps every majority of the other. */
 export const differByOne = (a: Configuration, b: Configuration): boolean => {

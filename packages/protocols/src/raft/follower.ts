@@ -7,7 +7,10 @@ import { type Raft, type State, type Step } from "./state.ts";
 /** The runtime draws a new random timeout each time. This resolves split votes (§5.2). */
 export const electionTimer = ({ options }: Raft) => setTimer("election", { betweenMs: options.electionMs });
 
-export const toFollower = (state: State): State => ({ ...state, role: "follower", votes: [], leading: null });
+export const toFollower = (state: State): State =>
+  state.role === "follower" && state.votes.length === 0 && state.leading === null
+    ? state
+    : { ...state, role: "follower", votes: [], leading: null };
 
 /** A server that sees a newer term becomes a follower in that term. */
 export function observe(raft: Raft, state: State, term: number): Step {
@@ -31,12 +34,11 @@ export const refusesRivals = ({ options }: Raft): boolean => options.checkQuorum
 /** Follows the leader of that term after a message from it, and restarts the election timeout. */
 export const follow = (raft: Raft, state: State, term: number, leader: NodeId): Step =>
   andThen(observe(raft, state, term), (node) => {
-    const follower: State = {
-      ...toFollower(node),
-      leader,
-      hears: raft.options.preVote || refusesRivals(raft),
-    };
-    return [follower, electionTimer(raft), ...(follower.hears ? [quiet(raft)] : [])];
+    const follower = toFollower(node);
+    const hears = raft.options.preVote || refusesRivals(raft);
+    const next =
+      follower.leader === leader && follower.hears === hears ? follower : { ...follower, leader, hears };
+    return hears ? [next, electionTimer(raft), quiet(raft)] : [next, electionTimer(raft)];
   });
 
 /** After a restart a server cannot know whether it recently heard from a leader with a lease, so it assumes that it did. */

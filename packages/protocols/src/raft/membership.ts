@@ -86,9 +86,10 @@ export function configurationCommitted(
 
 /** Both majorities have agreed to the change. The current leader completes it, because the one that began it may be gone (§6). */
 export function leaveJoint(raft: Raft, state: State, context: Context): Step {
+  if (!state.leading) return [state];
   const now = currentConfiguration(state);
   const entry = latestConfigurationEntry(state);
-  if (!state.leading || !now.outgoing || (entry?.index ?? 0) > state.lastApplied) return [state];
+  if (!now.outgoing || (entry?.index ?? 0) > state.lastApplied) return [state];
   const { id = null, client } = entry ?? {};
   const configuration = { ...now, outgoing: null };
   const asker = client === undefined ? { id } : { id, client };

@@ -1,5 +1,6 @@
 /** Raft's properties — Ongaro & Ousterhout (2014), Figure 3, and a few more. They must hold after every event. */
 import type { Monitor, NodeId, NodeView, Protocol } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 import { ofEachPair } from "../each-pair.ts";
 import { contains, entryAt, lastOf, type Log, termAt } from "./log.ts";
 import type { Message, Timer } from "./messages.ts";
@@ -43,17 +44,22 @@ type Votes = Readonly<Record<string, NodeId>> | null;
 const hasOthersVotes = ({ role, votes }: State): boolean =>
   (role === "candidate" || role === "leader") && votes.length > 1;
 
-const votes: Monitor<State, Votes> = {
-  init: {},
-  step(memory, { node }, nodes) {
-    const state = find(nodes, node);
-    if (memory === null || !hasOthersVotes(state)) return memory;
-    const keys = state.votes.map((voter) => `${state.term} ${voter}`);
+const count = cached(
+  (voters: readonly NodeId[], memory: NonNullable<Votes>, term: number, node: NodeId): Votes => {
+    const keys = voters.map((voter) => `${term} ${voter}`);
     const fresh = keys.filter((key) => memory[key] !== node);
     if (fresh.some((key) => memory[key] !== undefined)) return null;
     return fresh.length === 0
       ? memory
       : { ...memory, ...Object.fromEntries(fresh.map((key) => [key, node])) };
+  },
+);
+
+const votes: Monitor<State, Votes> = {
+  init: {},
+  step(memory, { node }, nodes) {
+    const state = find(nodes, node);
+    return memory === null || !hasOthersVotes(state) ? memory : count(state.votes, memory, state.term, node);
   },
   holds: (memory) => memory !== null,
 };
@@ -64,7 +70,7 @@ type Applied = {
   readonly isBroken: boolean;
 };
 
-function remember(memory: Applied, { log, lastApplied, term: since }: State): Applied {
+function remember(log: Log, memory: Applied, lastApplied: number, since: number): Applied {
   let { entries, isBroken } = memory;
   for (let index = log.base.index + 1; index <= lastApplied; index++) {
     const term = termAt(log, index)!;
@@ -77,25 +83,36 @@ function remember(memory: Applied, { log, lastApplied, term: since }: State): Ap
 
 const nothingApplied: Applied = { entries: {}, isBroken: false };
 
+const withApplied = cached(remember);
+
 const applied: Monitor<State, Applied> = {
   init: nothingApplied,
-  step: (memory, { node }, nodes) => remember(memory, find(nodes, node)),
+  step(memory, { node }, nodes) {
+    const { log, lastApplied, term } = find(nodes, node);
+    return withApplied(log, memory, lastApplied, term);
+  },
   holds: ({ isBroken }) => !isBroken,
 };
 
 /** Whether a leader's log has every entry that was committed in an earlier term. */
-const hasAll = ({ entries }: Applied, { log, term: now }: State): boolean =>
-  Object.entries(entries).every(
-    ([index, { term, since }]) => since >= now || contains(log, { index: Number(index), term }),
-  );
+const hasAll = ({ entries }: Applied, log: Log, now: number): boolean =>
+  Object.keys(entries)
+    .map(Number)
+    .every((index) => entries[index]!.since >= now || contains(log, { index, term: entries[index]!.term }));
+
+const withCompleteness = cached(
+  (log: Log, memory: Applied, lastApplied: number, term: number, leads: boolean) => {
+    const known = remember(log, memory, lastApplied, term);
+    const isBroken = memory.isBroken || (leads && !hasAll(known, log, term));
+    return isBroken === known.isBroken ? known : { ...known, isBroken };
+  },
+);
 
 const complete: Monitor<State, Applied> = {
   init: nothingApplied,
   step(memory, { node }, nodes) {
-    const state = find(nodes, node);
-    const known = remember(memory, state);
-    const isBroken = memory.isBroken || (state.leading !== null && !hasAll(known, state));
-    return isBroken === known.isBroken ? known : { ...known, isBroken };
+    const { log, lastApplied, term, leading } = find(nodes, node);
+    return withCompleteness(log, memory, lastApplied, term, leading !== null);
   },
   holds: ({ isBroken }) => !isBroken,
 };
@@ -116,7 +133,9 @@ function match(a: Log, b: Log): boolean {
 }
 
 const configurationsIn = ({ log }: State): readonly number[] =>
-  log.entries.flatMap(({ command }, i) => (command.type === "Configuration" ? [log.base.index + i + 1] : []));
+  log.entries
+    .map((_, i) => log.base.index + i + 1)
+    .filter((index) => entryAt(log, index)!.command.type === "Configuration");
 
 export const properties: Properties = {
   always: {
@@ -127,6 +146,7 @@ export const properties: Properties = {
     [leaderAppendOnly]: (before, { kind }, after) =>
       kind === "restart" ||
       before.leading === null ||
+      before.log === after.log ||
       before.term !== after.term ||
       (contains(after.log, lastOf(before.log)) && match(before.log, after.log)),
     [oneChange](before, { kind }, after) {

@@ -22,19 +22,21 @@ export function read(raft: Raft, state: State, id: string, operation: unknown, c
   if (!raft.rules.readsWait || (isHeld && state.lastApplied >= index))
     return [state, answer(raft, state, { id, operation })];
   const pending: Read = { id, operation, index, round: leading.round + 1 };
-  return sendRound(raft, withReads(state, leading, [...leading.reads, pending]), context);
+  return sendRound(raft, { ...state, leading: { ...leading, reads: [...leading.reads, pending] } }, context);
 }
 
 /** Answers the reads that are ready, and renews the lease. */
 export function confirm(raft: Raft, state: State, context: Context): Step {
   const { leading } = state;
-  if (!leading) return [state];
+  if (!leading || (leading.reads.length === 0 && raft.options.reads !== "lease")) return [state];
   const round = answeredRound(state, leading, context);
   const isReady = (pending: Read) => pending.round <= round && pending.index <= state.lastApplied;
   const ready = leading.reads.filter(isReady);
   const left = leading.reads.filter((pending) => !isReady(pending));
+  const heldUntil = renewed(raft, leading, round);
+  const isSame = ready.length === 0 && heldUntil === leading.heldUntil;
   return [
-    withReads(state, { ...leading, heldUntil: renewed(raft, leading, round) }, left),
+    isSame ? state : { ...state, leading: { ...leading, heldUntil, reads: left } },
     ...ready.map((pending) => answer(raft, state, pending)),
   ];
 }
@@ -46,8 +48,3 @@ const renewed = ({ options }: Raft, { probe, heldUntil }: Leading, round: number
 
 const answer = ({ options }: Raft, { machine }: State, { id, operation }: Pick<Read, "id" | "operation">) =>
   reply(id, options.machine.apply(machine, operation)[1]);
-
-const withReads = (state: State, leading: Leading, reads: readonly Read[]): State => ({
-  ...state,
-  leading: { ...leading, reads },
-});

@@ -32,9 +32,9 @@ export function advanceCommit(raft: Raft, state: State, context: Context): Step 
 }
 
 export function replication(raft: Raft) {
-  const answer = (state: State, said: Answer, { from }: MessageContext): Step => [
+  const answer = (state: State, { success, index, round }: Answer, { from }: MessageContext): Step => [
     state,
-    ...raft.onceOnDisk([send(from, { type: "AppendEntriesReply", term: state.term, ...said })]),
+    ...raft.onceOnDisk([send(from, { type: "AppendEntriesReply", term: state.term, success, index, round })]),
   ];
 
   return {
@@ -49,7 +49,9 @@ export function replication(raft: Raft) {
         const index = previous.index + entries.length;
         const log = raft.rules.merge(node.log, previous.index, entries);
         const committed = Math.max(node.commitIndex, raft.rules.toCommit(commitIndex, index));
-        return andThen(applyCommitted(raft, { ...node, log, commitIndex: committed }, context), (next) =>
+        const isSame = log === node.log && committed === node.commitIndex; // as after most heartbeats
+        const copied = isSame ? node : { ...node, log, commitIndex: committed };
+        return andThen(applyCommitted(raft, copied, context), (next) =>
           answer(next, { success: true, index, round }, context),
         );
       });

@@ -3,7 +3,8 @@
  * (2014), §5.3 — or a snapshot if the leader no longer has those entries, §7.
  */
 import type { Context, NodeId } from "@lightcone/simulation";
-import { isQuorum, membersOf, reachedByQuorum } from "./configuration.ts";
+import { cached } from "../cached.ts";
+import { type Configuration, isQuorum, membersOf, reachedByQuorum } from "./configuration.ts";
 import { append, type Command, entriesAfter, lastOf, termAt } from "./log.ts";
 import { send, setTimer } from "./messages.ts";
 import {
@@ -58,12 +59,16 @@ export const answeredRound = (state: State, leading: Leading, { self }: Context)
     currentConfiguration(state),
   );
 
+const otherMembers = cached((configuration: Configuration, self: NodeId) =>
+  membersOf(configuration).filter((member) => member !== self),
+);
+
 /** Sends a message to every other member. */
 export function sendRound(raft: Raft, state: State, context: Context): Step {
   if (!state.leading) return [state];
   const round = state.leading.round + 1;
   const leading: Leading = { ...state.leading, round, probe: probeOf(raft, state, state.leading, context) };
-  const others = membersOf(currentConfiguration(state)).filter((member) => member !== context.self);
+  const others = otherMembers(currentConfiguration(state), context.self);
   const last = lastOf(state.log).index;
   const hasUnwritten = isAlone(state, context.self) && progressOf(state, context.self).match < last;
   return [

@@ -1,5 +1,6 @@
 /** A server's state — Ongaro & Ousterhout (2014), Figure 2 — and the options and rules of the protocol. */
 import type { Effect, NodeId, Step as StepOf } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 import { type Configuration, configurationOf } from "./configuration.ts";
 import { type Command, emptyLog, type Entry, type Log, type Place } from "./log.ts";
 import type { Message, Timer } from "./messages.ts";
@@ -158,15 +159,18 @@ type ConfigurationEntry = { readonly index: number } & Omit<
   "type"
 >;
 
-/** The last configuration in the log, if there is one. */
-export function latestConfigurationEntry({ log }: Pick<State, "log">): ConfigurationEntry | null {
-  let place = log.entries.length - 1; // a plain loop, because nearly every step calls this and the log is long
-  while (place >= 0 && log.entries[place]!.command.type !== "Configuration") place--;
-  const command = log.entries[place]?.command;
+const latestIn = cached(({ base, entries }: Log): ConfigurationEntry | null => {
+  let place = entries.length - 1; // a plain loop, because the log is long
+  while (place >= 0 && entries[place]!.command.type !== "Configuration") place--;
+  const command = entries[place]?.command;
   if (command?.type !== "Configuration") return null;
   const { type: _, ...change } = command;
-  return { index: log.base.index + place + 1, ...change };
-}
+  return { index: base.index + place + 1, ...change };
+});
+
+/** The last configuration in the log, if there is one. */
+export const latestConfigurationEntry = ({ log }: Pick<State, "log">): ConfigurationEntry | null =>
+  latestIn(log);
 
 /** A server uses the latest configuration in its log, committed or not (§6). */
 export const currentConfiguration = (state: Pick<State, "log" | "snapshot">): Configuration =>

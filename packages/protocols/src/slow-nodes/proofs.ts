@@ -3,6 +3,7 @@
  * Lynch & Stockmeyer, JACM 35(2), 1988, §3.2.2 and §6.1.2.
  */
 import type { Context, NodeId, Signature } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 
 export const bits = [0, 1] as const;
 export type Bit = (typeof bits)[number];
@@ -35,16 +36,22 @@ export const phaseOf = (lock: Lock | null): number => lock?.value.phase ?? 0;
 export const latest = (a: Lock | null, b: Lock | null): Lock | null => (phaseOf(b) > phaseOf(a) ? b : a);
 
 /** The number of different signers. */
-export const signers = (signed: readonly Signature[], { cluster }: Cluster): number =>
-  cluster.filter((node) => signed.some(({ by }) => by === node)).length;
+export function signers(signed: readonly Signature[], { cluster }: Cluster): number {
+  const nodes = new Set<NodeId>();
+  for (const { by } of signed) if (cluster.includes(by)) nodes.add(by);
+  return nodes.size;
+}
+
+const textOf = cached((signed: Signature) => JSON.stringify(signed));
 
 /** The union of two lists of signed statements, in an order that does not depend on their arrival. */
 export function together<Signed extends Signature>(
   known: readonly Signed[],
   heard: readonly Signed[],
 ): Signed[] {
-  const byText = new Map([...known, ...heard].map((signed) => [JSON.stringify(signed), signed]));
-  return [...byText].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, signed]) => signed);
+  const byText = new Map<string, Signed>();
+  for (const signed of [...known, ...heard]) byText.set(textOf(signed), signed);
+  return [...byText.keys()].sort().map((text) => byText.get(text)!);
 }
 
 /**

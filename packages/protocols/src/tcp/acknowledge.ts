@@ -36,9 +36,8 @@ function updateWindow(tcp: Tcp, state: State, { ack, window }: Segment): State {
   // A peer that reports a closed window is alive, so the connection must not time out (§3.8.6.1).
   if (edge === ack) return { ...state, send: { ...send, edge }, trips: { ...trips, attempts: 0 } };
   const opens = send.edge === send.una && send.una !== send.max;
-  return opens
-    ? { ...state, send: { ...send, edge, nxt: send.una }, trips: tcp.rules.sentAgain(trips) }
-    : { ...state, send: { ...send, edge } };
+  if (opens) return { ...state, send: { ...send, edge, nxt: send.una }, trips: tcp.rules.sentAgain(trips) };
+  return edge === send.edge ? state : { ...state, send: { ...send, edge } };
 }
 
 /** Handles an acknowledgment of new bytes. */

@@ -93,7 +93,8 @@ const afterAcknowledgment: Partial<Record<Phase, Phase>> = {
 
 function finAcknowledged(tcp: Tcp, state: State, context: MessageContext): State {
   const isAcknowledged = state.send.una === endOf(tcp, state, context);
-  return { ...state, phase: (isAcknowledged && afterAcknowledgment[state.phase]) || state.phase };
+  const phase = isAcknowledged && afterAcknowledgment[state.phase];
+  return phase ? { ...state, phase } : state;
 }
 
 /** Phases after the peer's FIN. Text that still arrives is old and ignored. */

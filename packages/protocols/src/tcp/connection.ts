@@ -111,7 +111,8 @@ export const timeWait = (tcp: Tcp) => setTimer("wait", { afterMs: tcp.rules.time
 
 function readAtOnce(tcp: Tcp, state: State, { self, cluster }: Context): State {
   const { reads } = userOf(tcp, self, cluster);
-  return offerWindow(tcp, reads ? state : { ...state, read: deliveredBytes(state) });
+  const read = reads ? state.read : deliveredBytes(state);
+  return offerWindow(tcp, read === state.read ? state : { ...state, read });
 }
 
 /** The user calls CLOSE after all its bytes are sent, either at once or after the peer has closed. */

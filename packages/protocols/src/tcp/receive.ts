@@ -25,7 +25,7 @@ export function receiveText(tcp: Tcp, state: State, segment: Segment): State {
   const { receive } = state;
   const [of, from = 0, to = 0] = segment.data;
   const fin = hasFin(segment) ? plus(segment.seq, sizeOf(segment.data)) : receive.fin;
-  if (of === undefined) return { ...state, receive: { ...receive, fin } };
+  if (of === undefined) return fin === receive.fin ? state : { ...state, receive: { ...receive, fin } };
   const whole: Piece = { seq: segment.seq, data: [of, from, to] };
   const start = latest(whole.seq, receive.nxt);
   const end = isBefore(receive.edge, endOf(whole)) ? receive.edge : endOf(whole);
@@ -35,11 +35,12 @@ export function receiveText(tcp: Tcp, state: State, segment: Segment): State {
   const buffer = [...receive.buffer, ...fits.filter((piece) => !isKnown(piece))].sort(
     (a, b) => distance(b.seq, a.seq) || sizeOf(b.data) - sizeOf(a.data),
   );
-  return deliver(tcp, { ...state, receive: { ...receive, buffer, fin } });
+  return deliver(tcp, state, { ...receive, buffer, fin });
 }
 
-function deliver(tcp: Tcp, before: State): State {
-  let { receive, delivered } = before;
+function deliver(tcp: Tcp, before: State, buffered: Receiving): State {
+  let receive = buffered;
+  let { delivered } = before;
   for (const piece of receive.buffer) {
     if (!tcp.rules.isNext(receive, piece)) break;
     const start = latest(piece.seq, receive.nxt);

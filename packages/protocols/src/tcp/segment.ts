@@ -21,7 +21,7 @@ export const hasAck = ({ type }: Segment): boolean => type !== "SYN" && type !==
 export const hasFin = ({ type }: Segment): boolean => type === "FIN ACK";
 export const hasRst = ({ type }: Segment): boolean => type === "RST" || type === "RST ACK";
 
-export const sizeOf = ([, from = 0, to = 0]: Segment["data"]): number => to - from;
+export const sizeOf = (data: Segment["data"]): number => (data[2] ?? 0) - (data[1] ?? 0);
 
 /** SYN and FIN count as one byte each, so that they can be acknowledged (§3.4). */
 export const lengthOf = (segment: Segment): number =>

@@ -20,19 +20,14 @@ export const endOf = (tcp: Tcp, state: State, context: Context): SequenceNumber 
 /** The segment that begins at `seq`, with at most `most` bytes. */
 function segmentAt(tcp: Tcp, state: State, seq: SequenceNumber, most: number, context: Context): Segment {
   const { receive, send, phase, connection } = state;
-  const rest = { seq, ack: receive.nxt, window: distance(receive.nxt, receive.edge) };
-  if (seq === send.iss)
-    return phase === "SYN-SENT"
-      ? segmentOf({ ...rest, type: "SYN", ack: 0, data: [] })
-      : segmentOf({ ...rest, type: "SYN ACK", data: [] });
+  const window = distance(receive.nxt, receive.edge);
+  const segment = (type: Segment["type"], data: Segment["data"] = []) =>
+    segmentOf({ type, seq, ack: type === "SYN" ? 0 : receive.nxt, data, window });
+  if (seq === send.iss) return segment(phase === "SYN-SENT" ? "SYN" : "SYN ACK");
   const bytes = Math.min(most, tcp.mss, distance(seq, endOfData(tcp, state, context)));
-  if (bytes <= 0) return segmentOf({ ...rest, type: "FIN ACK", data: [] });
+  if (bytes <= 0) return segment("FIN ACK");
   const from = distance(send.iss, seq) - 1;
-  return segmentOf({
-    ...rest,
-    type: "ACK",
-    data: [`${context.self}${connection}`, from, from + bytes],
-  });
+  return segment("ACK", [`${context.self}${connection}`, from, from + bytes]);
 }
 
 const lengthAt = ({ data: [, from = 0, to = 1] }: Segment) => to - from;

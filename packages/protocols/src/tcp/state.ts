@@ -111,12 +111,15 @@ export type Rules = {
 
 export type Tcp = Options & { readonly rules: Rules };
 
-export const userOf = ({ users }: Options, node: NodeId, cluster: readonly NodeId[]): User => ({
-  opens: node === cluster[0] ? "actively" : "passively",
-  connections: 1,
-  bytes: node === cluster[0] ? 3_000 : 0,
-  closes: node === cluster[0] ? "first" : "last",
-  reads: null,
-  keepAlive: null,
-  ...users[node],
-});
+export function userOf({ users }: Options, node: NodeId, cluster: readonly NodeId[]): User {
+  const isFirst = node === cluster[0];
+  const {
+    opens = isFirst ? "actively" : "passively",
+    connections = 1,
+    bytes = isFirst ? 3_000 : 0,
+    closes = isFirst ? "first" : "last",
+    reads = null,
+    keepAlive = null,
+  } = users[node] ?? {};
+  return { opens, connections, bytes, closes, reads, keepAlive };
+}
