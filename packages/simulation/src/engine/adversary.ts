@@ -33,11 +33,15 @@ export class Adversary {
     return this.watching.length > 0;
   }
 
-  /** The faults that are due after `events` events. Each one strikes once. */
-  due(events: number, nodes: Views): WorldFault[] {
-    const now = this.watching.filter(({ on }) =>
-      "afterEvents" in on ? events >= on.afterEvents : "when" in on && on.when(nodes),
-    );
+  /** The faults that are due after `events` events. Each one strikes once. Only a condition needs the `views`. */
+  due(events: number, views: () => Views): WorldFault[] {
+    const now: WorldFault[] = [];
+    let nodes: Views | null = null;
+    for (const fault of this.watching) {
+      const { on } = fault;
+      if ("afterEvents" in on ? events >= on.afterEvents : "when" in on && on.when((nodes ??= views())))
+        now.push(fault);
+    }
     if (now.length > 0) this.watching = this.watching.filter((fault) => !now.includes(fault));
     return now;
   }

@@ -19,7 +19,7 @@ export function commit(
   handler: string,
   result: readonly unknown[],
 ): void {
-  if (needsCheck(world, result)) checkStep(result, entity.record, handler, entity.name);
+  if (needsCheck(world, result)) check(world, entity, handler, result);
   entity.steps++;
   entity.state = result[0];
   if (entity.hasComplexSteps) return commitComplex(world, entity, happening, record, cause, handler, result);
@@ -54,6 +54,12 @@ function commitComplex(
 const needsCheck = ({ metrics: { events }, checkedSteps }: World, result: readonly unknown[]): boolean =>
   events < checkedSteps || (events & 255) === 0 || !Array.isArray(result) || result.length === 0;
 
+/** Checks a handler's result. During the first steps of a run, the entity's previous state has been checked too. */
+function check(world: World, entity: Entity, handler: string, result: readonly unknown[]): void {
+  const checkedState = world.metrics.events < world.checkedSteps ? entity.state : null;
+  checkStep(result, entity.record, handler, entity.name, checkedState);
+}
+
 /** Resolves the choices of a step in order. The effects that follow from a choice replace it in the list. */
 function choose(
   world: World,
@@ -66,7 +72,7 @@ function choose(
     const effect = result[i];
     if (isChoice(effect)) {
       const next = answerChoice(entity, effect, handler, world.options.seed);
-      if (needsCheck(world, next)) checkStep(next, entity.record, `onChoice.${effect.choice}`, entity.name);
+      if (needsCheck(world, next)) check(world, entity, `onChoice.${effect.choice}`, next);
       entity.state = next[0];
       choose(world, entity, handler, next, resolved);
     } else resolved.push(effect);

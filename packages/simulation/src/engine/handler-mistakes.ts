@@ -7,12 +7,18 @@ import { Mistake, nearest } from "../values/mistake.ts";
 /**
  * Checks and freezes everything that a handler returned: `[state, ...effects]`, all of it canonical plain data. This is
  * expensive, so a long run checks only some of its steps. In the others, an impossible effect is found when the kernel
- * carries it out.
+ * carries it out. `checkedState` is an earlier state that has passed this check, so the parts that both share are skipped.
  */
-export function checkStep(result: unknown, protocol: AnyProtocol, handler: string, node: NodeId): void {
+export function checkStep(
+  result: unknown,
+  protocol: AnyProtocol,
+  handler: string,
+  node: NodeId,
+  checkedState: unknown = null,
+): void {
   const where = placeOf(protocol, handler, node);
   if (!Array.isArray(result) || result.length === 0) noStep(result, protocol, handler, node);
-  seal(result[0], () => `The state that ${where} returned`);
+  seal(result[0], () => `The state that ${where} returned`, checkedState);
   for (let i = 1; i < result.length; i++) checkEffect(result[i], protocol, where);
 }
 

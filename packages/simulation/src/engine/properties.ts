@@ -2,7 +2,6 @@ import { microseconds } from "../protocol/delay.ts";
 import type {
   Always,
   EventView,
-  Eventually,
   Monitor,
   NodeView,
   OnStep,
@@ -17,6 +16,20 @@ export type Violation = { readonly property: string; readonly event: number };
 /** The violated properties, and the `sometimes` properties that never held. */
 export type Verdicts = { readonly violations: readonly Violation[]; readonly unreached: readonly string[] };
 
+type Named<Holds> = { readonly name: string; readonly holds: Holds };
+
+/** An `eventually` property. Its times are in microseconds, and it is due once the first one has been reached. */
+type Goal = Named<Always<never>> & { readonly from: number; readonly until: number; isDue: boolean };
+
+const named = <Holds>(properties: Readonly<Record<string, Holds>> | undefined): Named<Holds>[] =>
+  Object.entries(properties ?? {}).map(([name, holds]) => ({ name, holds }));
+
+const isReached = ({ name, holds }: Named<Always<never>>, nodes: readonly NodeView<never>[]): boolean =>
+  truth("property", name, holds(nodes));
+
+/** Returns a new list, so a loop over the old one can go on. */
+const without = <Item>(list: readonly Item[], item: Item): Item[] => list.filter((other) => other !== item);
+
 /**
  * Watches a protocol's properties. They are evaluated only after a node has changed, and no longer once their result is
  * known. A node is included once it has started. Byzantine nodes and clients are never included.
@@ -26,12 +39,10 @@ export class Properties {
   nodes: readonly NodeView<never>[];
   private readonly places: readonly (number | null)[];
   private readonly waitingFor: Set<number>;
-  private always: [string, Always<never>][];
-  private sometimes: [string, Always<never>][];
-  private eventually: [string, Eventually<never>][];
-  /** The `eventually` properties whose time has begun. */
-  private readonly isDue = new Set<string>();
-  private onStep: [string, OnStep<never>][];
+  private always: Named<Always<never>>[];
+  private sometimes: Named<Always<never>>[];
+  private eventually: Goal[];
+  private onStep: Named<OnStep<never>>[];
   private monitors: { readonly name: string; readonly monitor: Monitor<never>; memory: never }[];
   /** Whether some property needs events that change no state. */
   private readonly seesEvents: boolean;
@@ -41,10 +52,18 @@ export class Properties {
     this.nodes = ids.map((id) => ({ id, up: true, state: null as never }));
     this.places = nodes.map((id, place) => (watched[place] ? ids.indexOf(id) : null));
     this.waitingFor = new Set(ids.keys());
-    this.always = Object.entries(properties.always ?? {});
-    this.sometimes = Object.entries(properties.sometimes ?? {});
-    this.eventually = Object.entries(properties.eventually ?? {});
-    this.onStep = Object.entries(properties.onStep ?? {});
+    this.always = named(properties.always);
+    this.sometimes = named(properties.sometimes);
+    this.eventually = Object.entries(properties.eventually ?? {}).map(
+      ([name, { holds, withinMs, afterMs = 0 }]) => ({
+        name,
+        holds,
+        from: microseconds(afterMs),
+        until: microseconds(afterMs + withinMs),
+        isDue: false,
+      }),
+    );
+    this.onStep = named(properties.onStep);
     this.monitors = Object.entries(properties.monitors ?? {}).map(([name, monitor]) => ({
       name,
       monitor,
@@ -58,36 +77,33 @@ export class Properties {
   /** Whether the protocol has any properties. */
   readonly isWatching: boolean;
 
-  /** Evaluates the properties after an event. `view` describes the event and is called only if a property needs it. */
-  observe(
-    event: number,
-    now: number,
-    place: number,
-    up: boolean,
-    state: unknown,
-    view: () => EventView,
-  ): void {
+  /** Evaluates the properties after an event. */
+  observe(event: number, now: number, place: number, up: boolean, state: unknown, view: EventView): void {
     const index = this.places[place] ?? null;
     if (index === null) return;
     const before = this.nodes[index]!;
-    const isFirst = this.waitingFor.delete(index);
+    const isFirst = this.waitingFor.size > 0 && this.waitingFor.delete(index);
     const previous = this.nodes;
     const hasChanged = before.state !== state || before.up !== up || isFirst;
-    if (hasChanged) this.nodes = this.nodes.with(index, { id: before.id, up, state: state as never });
+    if (hasChanged) {
+      const nodes = previous.slice(); // much faster than `with`
+      nodes[index] = { id: before.id, up, state: state as never };
+      this.nodes = nodes;
+    }
     if (this.waitingFor.size > 0) return;
-    if (this.seesEvents) this.checkStep(event, view(), isFirst ? null : before.state, state as never);
+    if (this.seesEvents) this.checkStep(event, view, isFirst ? null : before.state, state as never);
     if (this.eventually.length > 0) this.checkDeadlines(event, now, isFirst ? this.nodes : previous);
     if (hasChanged) this.checkStates(event, now);
   }
 
   /** The names of the `sometimes` properties that have not held yet. */
   get unreached(): readonly string[] {
-    return this.sometimes.map(([name]) => name);
+    return this.sometimes.map(({ name }) => name);
   }
 
   /** The names of the `eventually` properties that have not held yet. */
   get awaited(): readonly string[] {
-    return this.eventually.map(([name]) => name);
+    return this.eventually.map(({ name }) => name);
   }
 
   /** Ends the run. An `eventually` property is violated if its time is over, or if nothing more can happen. */
@@ -97,35 +113,41 @@ export class Properties {
   }
 
   private checkStates(event: number, now: number): void {
-    this.always = this.always.filter(([name, holds]) => this.check(name, holds(this.nodes), event));
-    this.sometimes = this.sometimes.filter(([name, holds]) => !truth("property", name, holds(this.nodes)));
-    this.eventually = this.eventually.filter(
-      ([name, { holds, afterMs = 0 }]) =>
-        now < microseconds(afterMs) || !truth("property", name, holds(this.nodes)),
-    );
+    const { nodes } = this;
+    for (const property of this.always) {
+      const { name, holds } = property;
+      if (!this.check(name, holds(nodes), event)) this.always = without(this.always, property);
+    }
+    for (const property of this.sometimes)
+      if (isReached(property, nodes)) this.sometimes = without(this.sometimes, property);
+    for (const goal of this.eventually)
+      if (now >= goal.from && isReached(goal, nodes)) this.eventually = without(this.eventually, goal);
   }
 
   private checkStep(event: number, view: EventView, before: never | null, after: never): void {
     if (before !== null)
-      this.onStep = this.onStep.filter(([name, holds]) =>
-        this.check(name, holds(before, view, after), event),
-      );
-    this.monitors = this.monitors.filter((entry) => {
-      entry.memory = entry.monitor.step(entry.memory, view, this.nodes);
-      return this.check(entry.name, entry.monitor.holds(entry.memory), event);
-    });
+      for (const property of this.onStep) {
+        const { name, holds } = property;
+        if (!this.check(name, holds(before, view, after), event))
+          this.onStep = without(this.onStep, property);
+      }
+    for (const entry of this.monitors) {
+      const { name, monitor } = entry;
+      entry.memory = monitor.step(entry.memory, view, this.nodes);
+      if (!this.check(name, monitor.holds(entry.memory), event))
+        this.monitors = without(this.monitors, entry);
+    }
   }
 
   /** `previous` are the nodes before this event. They matter if a condition became true before `afterMs` and still holds. */
   private checkDeadlines(event: number, now: number, previous: readonly NodeView<never>[]): void {
-    this.eventually = this.eventually.filter(([name, { holds, withinMs, afterMs = 0 }]) => {
-      if (now < microseconds(afterMs)) return true;
-      if (!this.isDue.has(name) && this.waitingFor.size === 0) {
-        this.isDue.add(name);
-        if (truth("property", name, holds(previous))) return false;
-      }
-      return this.check(name, now <= microseconds(afterMs + withinMs), event);
-    });
+    for (const goal of this.eventually) {
+      if (now < goal.from) continue;
+      const begins = !goal.isDue && this.waitingFor.size === 0;
+      if (begins) goal.isDue = true;
+      if ((begins && isReached(goal, previous)) || !this.check(goal.name, now <= goal.until, event))
+        this.eventually = without(this.eventually, goal);
+    }
   }
 
   /** Records a violation. Returns false if the property has failed and need not be evaluated again. */

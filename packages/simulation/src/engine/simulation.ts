@@ -87,7 +87,7 @@ export class Simulation {
 
   private strikeDueFaults(): void {
     const { world } = this;
-    for (const fault of world.adversary.due(world.metrics.events, world.views()))
+    for (const fault of world.adversary.due(world.metrics.events, () => world.views()))
       strike(world, fault, this.restart);
   }
 

@@ -154,15 +154,16 @@ export class World {
   private observe(entity: Entity, number: number, event: number, cause: unknown): void {
     const happening = happenings[number]!;
     const isRequest = happening === "message" && isClientRequest(entity.record, cause as Tagged);
-    const view = (): EventView => ({ kind: isRequest ? "request" : happening, node: entity.name, cause });
+    const view: EventView = { kind: isRequest ? "request" : happening, node: entity.name, cause };
     this.properties.observe(event, this.now, entity.place, !entity.isDown, entity.state, view);
   }
 
   /** The nodes as the conditions of faults see them, once all have started. */
   views(): readonly NodeView<never>[] {
-    return this.entities
-      .filter(({ isClient }) => !isClient)
-      .map(({ name, isDown, state }) => ({ id: name, up: !isDown, state: state as never }));
+    const views: NodeView<never>[] = [];
+    for (const { isClient, name, isDown, state } of this.entities)
+      if (!isClient) views.push({ id: name, up: !isDown, state: state as never });
+    return views;
   }
 
   /** How long a step keeps its node busy: up to phi. */

@@ -46,6 +46,16 @@ describe("canonicalText", () => {
 });
 
 describe("seal", () => {
+  it("checks and freezes the new parts of a value that shares others with an earlier one", () => {
+    const earlier = { log: [{ term: 1 }], votes: ["A"] };
+    seal(earlier, () => "state");
+    const state = { ...earlier, log: [...earlier.log, { term: 2 }] };
+    seal(state, () => "state", earlier);
+    expect([state, state.log, ...state.log, state.votes].every(Object.isFrozen)).toBe(true);
+    const wrong = { ...state, log: [...state.log, { term: NaN }] };
+    expect(() => seal(wrong, () => "state", state)).toThrowError("state.log[2].term is NaN");
+  });
+
   it("accepts plain data and freezes it at every depth", () => {
     const state = { log: [{ term: 1 }], leader: null };
     seal(state, () => "state");

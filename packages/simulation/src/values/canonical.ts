@@ -19,23 +19,25 @@ const deepest = 200;
 /**
  * Checks a value and freezes it, so that no handler can change it later. Parts that were sealed before are skipped.
  * Throws a `Mistake` that begins with `what()` and the path to the part that is not plain data.
+ *
+ * `earlier` must be a sealed value, such as the previous state. Parts that it has in the same place are skipped too.
  */
-export function seal(value: unknown, what: () => string): void {
-  if (!freezePlain(value)) throw new Mistake(explain(value, what()));
+export function seal(value: unknown, what: () => string, earlier: unknown = null): void {
+  if (!freezePlain(value, earlier)) throw new Mistake(explain(value, what()));
 }
 
 /**
  * The hot path, which builds no text. Returns the number of parts that another check of the value would visit, or 0 at
  * the first part that is not plain data.
  */
-function freezePlain(value: unknown, depth = 0): number {
+function freezePlain(value: unknown, earlier: unknown = null, depth = 0): number {
   if (typeof value !== "object" || value === null) return isPlainScalar(value) ? 1 : 0;
-  if (sealed.has(value)) return 1;
+  if (value === earlier || sealed.has(value)) return 1;
   if (depth > deepest) return 0;
   let parts = 1;
   if (Array.isArray(value)) {
     for (let i = 0; i < value.length; i++) {
-      const inner = freezePlain(value[i], depth + 1);
+      const inner = freezePart(value[i], earlier, i, depth);
       if (inner === 0) return 0;
       parts += inner;
     }
@@ -43,7 +45,7 @@ function freezePlain(value: unknown, depth = 0): number {
     const prototype: unknown = Object.getPrototypeOf(value);
     if (prototype !== Object.prototype && prototype !== null) return 0;
     for (const key in value) {
-      const inner = freezePlain((value as Record<string, unknown>)[key], depth + 1);
+      const inner = freezePart((value as Record<string, unknown>)[key], earlier, key, depth);
       if (inner === 0) return 0;
       parts += inner;
     }
@@ -52,6 +54,13 @@ function freezePlain(value: unknown, depth = 0): number {
   if (parts < worthRemembering) return parts;
   sealed.add(value);
   return 1;
+}
+
+/** Like `freezePlain`, for the part at this key. Only a part that is an object is looked up in `earlier`. */
+function freezePart(part: unknown, earlier: unknown, key: string | number, depth: number): number {
+  if (typeof part !== "object" || part === null) return isPlainScalar(part) ? 1 : 0;
+  const before = typeof earlier === "object" ? (earlier as Record<string, unknown> | null)?.[key] : null;
+  return freezePlain(part, before, depth + 1);
 }
 
 const isPlainScalar = (value: unknown): boolean =>
@@ -94,9 +103,37 @@ export function canonicalText(value: unknown): string {
     return `[${text}]`;
   }
   const record = value as Record<string, unknown>;
-  for (const key of sortedKeys(record))
-    text += `${text === "" ? "" : ","}${quoted(key)}:${canonicalText(record[key])}`;
-  return `{${text}}`;
+  for (const { key, label } of fieldsOf(Object.keys(record))) text += label + canonicalText(record[key]);
+  return text === "" ? "{}" : `${text}}`;
+}
+
+/** A key, and the text between the previous value and its own. */
+type Field = { readonly key: string; readonly label: string };
+type Layout = { readonly keys: readonly string[]; readonly fields: readonly Field[] };
+
+/** A cache of the latest layouts by their last key. Most records have one of a few layouts, and sorting is slow. */
+const layouts = new Map<string | undefined, Layout[]>();
+const mostLastKeys = 2 ** 9;
+const mostPerLastKey = 8;
+const mostKeys = 64;
+
+/** The fields of a record with these keys, in order. */
+function fieldsOf(keys: readonly string[]): readonly Field[] {
+  const last = keys.at(-1);
+  const similar = layouts.get(last) ?? [];
+  for (const layout of similar) if (areSame(layout.keys, keys)) return layout.fields;
+  const fields = keys.toSorted().map((key, i) => ({ key, label: `${i === 0 ? "{" : ","}${quoted(key)}:` }));
+  if (keys.some((key) => key.length > longestKnown) || keys.length > mostKeys) return fields;
+  if (layouts.size === mostLastKeys) layouts.clear();
+  if (similar.unshift({ keys, fields }) > mostPerLastKey) similar.pop();
+  layouts.set(last, similar);
+  return fields;
+}
+
+function areSame(some: readonly string[], others: readonly string[]): boolean {
+  if (some.length !== others.length) return false;
+  for (let i = 0; i < some.length; i++) if (some[i] !== others[i]) return false;
+  return true;
 }
 
 /** A cache of quoted keys and short strings, because the same ones occur again and again. */
@@ -112,13 +149,6 @@ function quoted(text: string): string {
   if (known.size === mostKnown) known.clear();
   known.set(text, result);
   return result;
-}
-
-/** Returns the keys in order. Most records have them in order already, so nothing is sorted. */
-function sortedKeys(record: Readonly<Record<string, unknown>>): readonly string[] {
-  const keys = Object.keys(record);
-  for (let i = 1; i < keys.length; i++) if (keys[i - 1]! > keys[i]!) return keys.sort();
-  return keys;
 }
 
 /** A 64-bit hash of a sequence of values. */
