@@ -69,16 +69,16 @@ export function graphOf<State>(
   space.initial().forEach((step, number) => enter(step, -1, number));
   for (let from = 0; from < states.length; from++) {
     if (states.length > limit) return null;
-    const steps = space.steps(states[from]!);
-    const changing = steps
-      .map((step, number) => ({ step, to: enter(step, from, number) }))
-      .filter(({ to }) => to !== from);
-    possible.push(new Set(changing.map(({ step }) => step.action)));
-    edges.push(
-      changing.flatMap(({ step, to }) =>
-        to === absent ? [] : [{ from, to, action: step.action, step: steps.indexOf(step) }],
-      ),
-    );
+    const actions = new Set<number>();
+    const leaving: Edge[] = [];
+    space.steps(states[from]!).forEach((next, step) => {
+      const to = enter(next, from, step);
+      if (to === from) return;
+      actions.add(next.action);
+      if (to !== absent) leaving.push({ from, to, action: next.action, step });
+    });
+    possible.push(actions);
+    edges.push(leaving);
   }
   return {
     size: states.length,

@@ -82,9 +82,10 @@ export class ProtocolSpace implements Space<World> {
     const { stepper } = this;
     stepper.look(world);
     const { count, codes } = stepper.enabled;
-    return Array.from({ length: count }, (_, step) =>
-      this.step(stepper.take(world, step), step, codes[step]!),
-    );
+    const steps: SpaceStep<World>[] = [];
+    for (let step = 0; step < count; step++)
+      steps.push(this.step(stepper.take(world, step), step, codes[step]!));
+    return steps;
   }
 
   reach(world: World, unreached: Set<string>): void {

@@ -1,10 +1,10 @@
-import { type Context, type Effect, type EventView, Mistake } from "@lightcone/simulation";
+import { type Effect, type EventView, Mistake } from "@lightcone/simulation";
 import { checkStep, handlerMissing } from "@lightcone/simulation/parts";
 import type { Participant } from "../plan/membership.ts";
 import type { Plan } from "../plan/plan.ts";
 import { type AppliedEffects, EffectApplier } from "./apply-effects.ts";
 import { type Ask, branchesOf } from "./branches.ts";
-import { contextOf } from "./contexts.ts";
+import { contextsOf, type ContextWith } from "./contexts.ts";
 import { damaged, synced, written } from "./disk.ts";
 import { halted, type Local, type SetTimer, withoutTimer } from "./local.ts";
 
@@ -22,7 +22,15 @@ export type Branch = Omit<AppliedEffects, "local"> & {
   readonly cut: { readonly left: number; readonly of: number } | null;
 };
 
-const nothingMore = { sends: [], clientEvents: [], sets: [], picks: [], cut: null };
+const withoutEffects = (after: Local, events: readonly EventView[]): Branch => ({
+  sends: [],
+  clientEvents: [],
+  sets: [],
+  after,
+  events,
+  picks: [],
+  cut: null,
+});
 
 type Result = readonly unknown[];
 type Computed = {
@@ -56,7 +64,9 @@ export class Behavior {
       writes: [],
     };
     const event = this.event(participant, "start", null);
-    return this.branches(participant, nothing, "init", event, (context) => participant.record.init(context));
+    return this.branches(participant, nothing, "init", event, (context) =>
+      participant.record.init(context({})),
+    );
   }
 
   receive(
@@ -70,7 +80,7 @@ export class Behavior {
     const received = this.event(participant, "message", message);
     if (handler)
       return this.branches(participant, local, message.type, received, (context) =>
-        handler(local.state as never, message as never, withMore(context, { from: from.name })),
+        handler(local.state as never, message as never, context({ from: from.name })),
       );
     if (message.type !== "Request" || !record.onRequest || from.role !== "client") {
       if (this.plan.knownMessages?.has(message.type))
@@ -79,7 +89,7 @@ export class Behavior {
     }
     const asked = this.event(participant, "request", message);
     return this.branches(participant, local, "onRequest", asked, (context) =>
-      record.onRequest!(local.state as never, message as never, withMore(context, { client: from.name })),
+      record.onRequest!(local.state as never, message as never, context({ client: from.name })),
     );
   }
 
@@ -88,7 +98,7 @@ export class Behavior {
     const handler = own(record.onTimer, name) ?? handlerMissing(record, "onTimer", name);
     const before = withoutTimer(local, name, key);
     return this.branches(participant, before, name, this.event(participant, "timer", name), (context) =>
-      handler(local.state as never, withMore(context, { key })),
+      handler(local.state as never, context({ key })),
     );
   }
 
@@ -104,18 +114,18 @@ export class Behavior {
     const event = this.event(participant, "restart", null);
     if (!local.disk)
       return this.branches(participant, { ...local, up: true }, "init", event, (context) =>
-        record.init(context),
+        record.init(context({})),
       ).map((branch) => ({ snapshot: null, branch }));
     return local.disk.flatMap((snapshot) =>
       this.branches(participant, { ...local, up: true, disk: [snapshot] }, "onRestart", event, (context) =>
-        record.onRestart!(snapshot as never, context),
+        record.onRestart!(snapshot as never, context({})),
       ).map((branch) => ({ snapshot, branch })),
     );
   }
 
   crash(participant: Participant, local: Local): Branch {
     const events = this.event(participant, "crash", null);
-    return { ...nothingMore, after: halted(local), events };
+    return withoutEffects(halted(local), events);
   }
 
   /** The possible results of damage to the disk. */
@@ -124,7 +134,7 @@ export class Behavior {
     if (storage.kind === "amnesic" || !local.disk) return [];
     return storage.corruptible.map((field) => ({
       field,
-      branch: { ...nothingMore, after: damaged(local, field), events: [] },
+      branch: withoutEffects(damaged(local, field), []),
     }));
   }
 
@@ -133,16 +143,19 @@ export class Behavior {
     before: Local,
     handler: string,
     events: readonly EventView[],
-    run: (context: Context) => Result,
+    run: (context: ContextWith) => Result,
   ): Branch[] {
     const { record } = participant;
-    return branchesOf((ask) => this.compute(participant, handler, run, ask)).flatMap(
-      ({ state, effects, picks }) => {
-        const disk = before.disk && written(before.disk, record.durable!(state as never), this.plan.mayTear);
-        const after = { ...before, state, disk };
-        return this.withCuts(participant, after, effects, handler, picks, events);
-      },
-    );
+    const branches: Branch[] = [];
+    for (const { state, effects, picks } of branchesOf((ask) =>
+      this.compute(participant, before, handler, run, ask),
+    )) {
+      const disk = before.disk && written(before.disk, record.durable!(state as never), this.plan.mayTear);
+      const after = { ...before, state, disk };
+      for (const branch of this.withCuts(participant, after, effects, handler, picks, events))
+        branches.push(branch);
+    }
+    return branches;
   }
 
   /** The whole step and, if the node can crash, the step cut short before each message that it sends. */
@@ -156,8 +169,16 @@ export class Behavior {
   ): Branch[] {
     const { mayCut, cutsAnyPart } = this.plan;
     const applied = (most: number) => this.applier.applyEffects(participant, before, effects, handler, most);
-    const { local, ...whole } = applied(Infinity);
-    const full = { ...whole, after: local, events, picks, cut: null };
+    const whole = applied(Infinity);
+    const full = {
+      sends: whole.sends,
+      clientEvents: whole.clientEvents,
+      sets: whole.sets,
+      after: whole.local,
+      events,
+      picks,
+      cut: null,
+    };
     if (!mayCut || participant.role !== "node") return [full];
     const of = whole.sends.length;
     const leaving = cutsAnyPart
@@ -165,10 +186,10 @@ export class Behavior {
       : whole.sends.map((_, left) => whole.sends.slice(0, left));
     const cuts = leaving.map((sends): Branch => {
       const left = sends.length;
-      const { local: partial, ...rest } = applied(left);
+      const { local, clientEvents, sets } = applied(left);
       const crash = this.event(participant, "crash", null);
-      const after = halted(partial);
-      return { ...rest, sends, after, events: [...events, ...crash], picks, cut: { left, of } };
+      const after = halted(local);
+      return { sends, clientEvents, sets, after, events: [...events, ...crash], picks, cut: { left, of } };
     });
     return [full, ...cuts];
   }
@@ -182,11 +203,12 @@ export class Behavior {
   /** Calls the handler, and a choice handler for each `choose` effect, at that effect's place in the list (T4). */
   private compute(
     participant: Participant,
+    before: Local,
     handler: string,
-    run: (context: Context) => Result,
+    run: (context: ContextWith) => Result,
     ask: Ask,
   ): Computed {
-    const { membership, model, readingsMs } = this.plan;
+    const { membership, model, readingsMs, symmetry } = this.plan;
     const picks: string[] = [];
     const reading = (): number => {
       if (!readingsMs)
@@ -197,22 +219,26 @@ export class Behavior {
       picks.push(`its clock reads ${reading} ms`);
       return reading;
     };
-    const context = contextOf(membership, model, participant, reading, {});
-    let state: unknown;
-    const taken = (result: Result, name: string): Effect[] => {
+    const context = contextsOf(membership, model, participant, reading);
+    let { state } = before;
+    const effects: Effect[] = [];
+    const take = (result: Result, name: string): void => {
       this.runs++;
-      checkStep(result, participant.record, name, participant.name);
+      const checkedState = symmetry ? null : state; // a renamed state has never been checked
+      checkStep(result, participant.record, name, participant.name, checkedState);
       state = result[0];
-      return (result.slice(1) as Effect[]).flatMap((effect) => {
-        if (effect.type !== "choose") return [effect];
-        const place = ask(effect.values.length);
-        const value = effect.values[place];
+      for (const effect of result.slice(1) as Effect[]) {
+        if (effect.type !== "choose") {
+          effects.push(effect);
+          continue;
+        }
+        const value = effect.values[ask(effect.values.length)];
         if (effect.values.length > 1) picks.push(`${effect.choice} = ${JSON.stringify(value)}`);
         const answer = participant.record.onChoice![effect.choice]!;
-        return taken(answer(state as never, value as never, context), `onChoice.${effect.choice}`);
-      });
+        take(answer(state as never, value as never, context({})), `onChoice.${effect.choice}`);
+      }
     };
-    const effects = taken(run(context), handler);
+    take(run(context), handler);
     return { state, effects, picks };
   }
 
@@ -234,7 +260,3 @@ const properParts = <Item>(items: readonly Item[]): Item[][] =>
  */
 const own = <Handler>(handlers: Readonly<Record<string, Handler>>, name: string): Handler | undefined =>
   Object.hasOwn(handlers, name) ? handlers[name] : undefined;
-
-/** The same context with more fields. A spread would read the clock. */
-const withMore = <More extends object>(context: Context, more: More): Context & More =>
-  Object.freeze(Object.create(context, Object.getOwnPropertyDescriptors(more))) as Context & More;

@@ -1,36 +1,61 @@
-import { type Context, type SystemModel } from "@lightcone/simulation";
+import { type Context, type NodeId, type SystemModel } from "@lightcone/simulation";
 import { clockless, neighborsUnder } from "@lightcone/simulation/parts";
 import type { Membership, Participant } from "../plan/membership.ts";
 
+/** Makes the context of a handler call, with more fields such as the sender. */
+export type ContextWith = <More extends object>(more: More) => Context & More;
+
 /**
- * The context of a handler call. It reads the clock through `reading`, at most once per step, because a step happens at
- * one instant.
+ * The contexts of one step. They read the clock through `reading`, at most once, because a step happens at one instant.
  */
-export function contextOf<More extends object>(
+export function contextsOf(
   { nodes }: Membership,
   model: SystemModel,
-  { name, role }: Participant,
+  participant: Participant,
   reading: () => number,
-  more: More,
-): Context & More {
-  const isNode = role !== "client";
+): ContextWith {
   let read: number | null = null;
-  const clock = (): number => (read ??= model.clocks.kind === "none" ? clockless(name) : reading());
-  const uncertainty = uncertaintyOf(model);
-  return Object.freeze({
-    ...more,
-    self: name,
-    peers: nodes.filter((node) => node !== name),
-    cluster: nodes,
-    neighbors: isNode ? neighborsUnder(model.topology, nodes, name) : [...nodes],
-    get clock() {
-      return clock();
-    },
-    get interval() {
-      return { earliestMs: clock() - uncertainty, latestMs: clock() + uncertainty };
-    },
-    sign: <Signed>(value: Signed) => ({ by: name, value }),
-  });
+  const clock = (): number =>
+    (read ??= model.clocks.kind === "none" ? clockless(participant.name) : reading());
+  const time = { clock, uncertainty: uncertaintyOf(model) };
+  return (more) => {
+    const context = Object.assign(new StepContext(nodes, model, participant, time), more);
+    Object.freeze(context);
+    return context;
+  };
+}
+
+type Time = { readonly clock: () => number; readonly uncertainty: number };
+
+/** The key of a context's time. A private field would be missing in an object that inherits from the context. */
+const timeKey = Symbol("time");
+
+/** This is a class, as in the kernel, because an object with getters of its own is slow to create. */
+class StepContext implements Context {
+  readonly self: NodeId;
+  readonly peers: readonly NodeId[];
+  readonly cluster: readonly NodeId[];
+  readonly neighbors: readonly NodeId[];
+  readonly sign: Context["sign"];
+  readonly [timeKey]: Time;
+
+  constructor(nodes: readonly NodeId[], model: SystemModel, { name, role }: Participant, time: Time) {
+    this.self = name;
+    this.peers = nodes.filter((node) => node !== name);
+    this.cluster = nodes;
+    this.neighbors = role === "client" ? [...nodes] : neighborsUnder(model.topology, nodes, name);
+    this.sign = (value) => ({ by: name, value });
+    this[timeKey] = time;
+  }
+
+  get clock(): number {
+    return this[timeKey].clock();
+  }
+
+  get interval(): Context["interval"] {
+    const { clock, uncertainty } = this[timeKey];
+    return { earliestMs: clock() - uncertainty, latestMs: clock() + uncertainty };
+  }
 }
 
 /** The maximum error of a clock reading in milliseconds, as far as the node knows. */

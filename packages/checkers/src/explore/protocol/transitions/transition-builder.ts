@@ -78,7 +78,7 @@ export class TransitionBuilder {
       ["losses", cause.kind === "loss" && cause.omittedBy === null],
       ["duplicates", isDuplication],
     ];
-    return costs.flatMap(([budget, isDue]) => (isDue && budgets[budget] < Infinity ? [budget] : []));
+    return costs.filter(([budget, isDue]) => isDue && budgets[budget] < Infinity).map(([budget]) => budget);
   }
 
   private envelopes(from: number, { sends }: Branch): number[] {

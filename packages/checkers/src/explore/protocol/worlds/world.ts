@@ -9,11 +9,12 @@ import type { Messages } from "./messages.ts";
  */
 export class World {
   readonly slots: Int32Array;
-  items = new Int32Array(64);
+  items: Int32Array;
   count = 0;
 
-  constructor(slots: number) {
+  constructor(slots: number, capacity = 64) {
     this.slots = new Int32Array(slots);
+    this.items = new Int32Array(capacity);
   }
 
   copyFrom({ slots, items, count }: World): void {
@@ -25,7 +26,7 @@ export class World {
   }
 
   clone(): World {
-    const copy = new World(this.slots.length);
+    const copy = new World(this.slots.length, this.count + 1); // small typed arrays are much faster to create
     copy.copyFrom(this);
     return copy;
   }
