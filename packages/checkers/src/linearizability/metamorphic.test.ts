@@ -53,7 +53,7 @@ const objects: Record<string, [AnySpecification, (n: number, random: () => numbe
 };
 
 const recordings = Object.entries(objects).flatMap(([name, [specification, ask]]) =>
-  Array.from({ length: deep(4, 20) }, (_, i) => {
+  Array.from({ length: deep(2, 20) }, (_, i) => {
     // With open dequeues it is unknown which items are gone, which is hard for every search.
     const operations = specification === queue ? 50 : 150;
     const history = record({ specification, operations, clients: 5, ask, unknown: 0.03, seed: i + 1 });
@@ -139,7 +139,7 @@ describe("L6 known kinds of violations are found at any position", () => {
 
   it("an item that leaves a queue twice, or overtakes another one", () => {
     const [specification, toQueue] = objects["a queue of unique items"]!;
-    for (let seed = 1; seed <= deep(5, 50); seed++) {
+    for (let seed = 1; seed <= deep(2, 50); seed++) {
       const operations = deep(100, 200);
       const history = record({ specification, operations, clients: 5, ask: toQueue, unknown: 0, seed });
       const exits = history.filter(({ kind, result }) => kind === "ok" && result !== null);

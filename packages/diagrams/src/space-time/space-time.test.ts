@@ -17,12 +17,18 @@ const points = (path: string): Point[] => {
 };
 const hasFolds = ({ axis }: Drawing) => axis.folds.length > 0;
 
+/** All tests try the same cases, so each is drawn only once. */
+const drawings = new Map<string, Drawing>();
+
 /** Draws random executions in both orientations. */
 function everywhere(check: (drawing: Drawing, execution: Execution) => void) {
   fc.assert(
-    fc.property(executions(), orientations, widths, (execution, orientation, width) =>
-      check(spaceTime(execution, { orientation, width }), execution),
-    ),
+    fc.property(executions(), orientations, widths, (execution, orientation, width) => {
+      const key = JSON.stringify([execution, orientation, width]);
+      const drawing = drawings.get(key) ?? spaceTime(execution, { orientation, width });
+      drawings.set(key, drawing);
+      check(drawing, execution);
+    }),
   );
 }
 
@@ -45,10 +51,9 @@ describe("a space-time diagram", () => {
         ...drawing.timers.map(({ path }) => path),
       ];
       const all = [...paths.flatMap(points), ...drawing.events.map(({ at }) => at)];
-      for (const { x, y } of all) {
-        expect([x, y]).toEqual([Math.round(x * 10) / 10, Math.round(y * 10) / 10]);
-        expect(x >= 0 && x <= drawing.width && y >= 0 && y <= drawing.height).toBe(true);
-      }
+      const fits = (at: number, size: number) =>
+        Object.is(at, Math.round(at * 10) / 10) && at >= 0 && at <= size;
+      expect(all.filter(({ x, y }) => !fits(x, drawing.width) || !fits(y, drawing.height))).toEqual([]);
     });
   });
 

@@ -1,6 +1,7 @@
 import { explore } from "@lightcone/checkers";
 import { covered, deep } from "@lightcone/config/covered";
 import type { NodeView, Protocol } from "@lightcone/simulation";
+import { canonicalText } from "@lightcone/simulation/parts";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import allRuns from "../all-runs.ts";
@@ -28,7 +29,7 @@ type AnyProtocol = Protocol<never, never, never>;
 function explored({ protocol, options }: Setup, reduction: Reduction, states = 30_000) {
   const seen = new Set<string>();
   const texts = new Map<object, string>();
-  const textOf = (node: object) => texts.get(node) ?? texts.set(node, sortedText(node)).get(node);
+  const textOf = (node: object) => texts.get(node) ?? texts.set(node, canonicalText(node)).get(node);
   const see = (nodes: readonly NodeView<never>[]) => Boolean(seen.add(nodes.map(textOf).join()));
   const watched = {
     ...protocol,
@@ -38,13 +39,6 @@ function explored({ protocol, options }: Setup, reduction: Reduction, states = 3
   covered({ states: exploration.distinct });
   return { ...exploration, seen };
 }
-
-const sortedText = (node: object): string =>
-  JSON.stringify(node, (_, value: unknown) =>
-    typeof value === "object" && value !== null && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : value,
-  );
 
 /** Compares each reduction with the full search. A search that finds a violation stops, so its counts say nothing. */
 function compare(setup: Setup, symmetry?: Symmetry, full = explored(setup, {})) {
@@ -101,7 +95,11 @@ describe("partial-order reduction and symmetry agree with the full search", () =
       if (!complete) expect(compare({ protocol: unjudged, options }, symmetry).complete).toBe(true);
     });
 
-    it.each(Object.entries(mutants))("when %s", (name, mutant) => {
+    // Each protocol's own tests catch its mutants. Here they only add variety, so a normal run takes every fifth.
+    const all = Object.entries(mutants);
+    const some = all.filter(([name], i) => i % 5 === 1 || asymmetric.includes(name));
+
+    it.each(deep(some, all))("when %s", (name, mutant) => {
       const caught = mutant.own && explored(mutant.own, {}, deep(400, 8_000));
       if (caught && caught.verdict.kind !== "unknown") return void compare(mutant.own!, undefined, caught);
       const setup = { options, ...mutant };

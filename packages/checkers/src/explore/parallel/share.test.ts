@@ -66,7 +66,7 @@ describe("EP1 several workers have the result of one", () => {
         expect(findings(result)).toEqual(findings(explore(system, { limits })));
         kinds.add(result.verdict.kind);
       }),
-      { numRuns: deep(100, 2_000) },
+      { numRuns: deep(50, 2_000) },
     );
     expect([...kinds].sort()).toEqual(["illegal", "ok", "unknown"]);
   });
@@ -93,14 +93,14 @@ describe("EP1 several workers have the result of one", () => {
         expect([findings(result), isRepeated]).toEqual([findings(alone), false]);
         states += alone.distinct;
       }),
-      { numRuns: deep(15, 100) },
+      { numRuns: deep(5, 100) },
     );
     expect(states).toBeGreaterThan(100);
     covered({ states });
   });
 
   it.each([
-    ["objects", twoPhaseCommit(6), {}],
+    ["objects", twoPhaseCommit(deep(5, 6)), {}],
     ["packed states", packedTwoPhaseCommit(6), {}],
     ["symmetric states", symmetricTwoPhaseCommit(4), {}],
     [
@@ -115,7 +115,7 @@ describe("EP1 several workers have the result of one", () => {
 });
 
 describe("EP1 a shared table", () => {
-  it.each([2, 3])("loses no identity when %i workers make it grow", (workers) => {
+  it.each(deep([3], [2, 3]))("loses no identity when %i workers make it grow", (workers) => {
     const { result, isRepeated } = together(packedTwoPhaseCommit(7), {}, workers, { sharesMemory: true });
     expect([result.distinct, result.generated, isRepeated]).toEqual([296_448, 2_744_706, false]);
   });

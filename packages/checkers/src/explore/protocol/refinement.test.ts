@@ -30,7 +30,7 @@ import { register, writeThenRead } from "../fixtures/register.ts";
 import type { ExploreOptions } from "./plan/options.ts";
 
 const limit = deep(3_000, 30_000);
-const protocols = deep(8, 60);
+const protocols = deep(6, 60);
 const runs = deep(10, 60);
 
 type Case = {
@@ -147,7 +147,7 @@ describe("E7 the same for clients, Byzantine nodes and rounds", () => {
     const history = { seen: (events: readonly HistoryEvent[]) => Boolean(histories.add(toldBy(events))) };
     expect(explore(watched, { nodes: 2, model, workload, history }).complete).toBe(true);
     const outcomes = new Set<string>();
-    const count = deep(100, 1_000);
+    const count = deep(50, 1_000);
     for (let seed = 0; seed < count; seed++) {
       const run = simulate(register(false), { nodes: 2, model, workload, seed });
       expect(untried(run, tried)).toEqual([]);

@@ -114,7 +114,7 @@ describe("I2 FLP", () => {
   });
 
   it("gives a bivalent run of any requested length", () => {
-    for (const steps of [10, 120]) {
+    for (const steps of deep([10, 50], [10, 120])) {
       const answer = flp(clever["ballots that grow"], { steps, configurations: 2_000 });
       expect(answer).toMatchObject({ kind: "refuted", staysBivalent: true, loopsTo: null });
       expect(answer.kind === "refuted" && answer.steps).toBeGreaterThanOrEqual(steps);

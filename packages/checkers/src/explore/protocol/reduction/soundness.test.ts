@@ -122,7 +122,7 @@ describe("E23 partial-order reduction shows properties everything that the full 
   it.each(Object.keys(settings) as Setting[])("%s", (setting) => {
     const states = { full: 0, reduced: 0 };
     for (const family of Object.keys(families) as Family[])
-      for (const seed of seedsUpTo(family === "choosy" ? deep(8, 40) : deep(2, 8))) {
+      for (const seed of seedsUpTo(family === "choosy" ? deep(4, 40) : deep(1, 8))) {
         if (family === "random" && setting === "a Byzantine node") continue; // it has other messages
         const { full, reduced } = compare(family, setting, seed) ?? {};
         if (!full || !reduced) continue;

@@ -92,7 +92,9 @@ const strategies = ["breadth-first", "depth-first"] as const;
 
 describe("E27 learning next changes no result", () => {
   it.each(Object.entries(tricks))("if next %s", (_, trick) => {
-    const hits = strategies.map((strategy) => compare(trickySystem([trick], 4, 10), { strategy }));
+    const hits = strategies
+      .slice(0, deep(1, 2))
+      .map((strategy) => compare(trickySystem([trick], 4, 10), { strategy }));
     if (trick !== tricks["searches one field for another"]) expect(hits[0]).toBeGreaterThan(100);
   });
 
@@ -107,7 +109,7 @@ describe("E27 learning next changes no result", () => {
       strategy: fc.constantFrom(...strategies),
     });
     const weight = ({ work = [], log }: Tricky) => work.reduce((sum, digit) => sum + digit, log?.length ?? 0);
-    const numRuns = deep(25, 300);
+    const numRuns = deep(10, 300);
     let hits = 0;
     fc.assert(
       fc.property(settings, ({ chosen, late, bad, cut, depth, ...setting }) => {
@@ -129,13 +131,15 @@ describe("E27 learning next changes no result", () => {
     compare(alternatingBit(2), {
       within: (state) => state.messages.length + state.acknowledgments.length <= 4,
     });
-    compare(asynchronousTermination(3), { within: ({ pending }) => pending.every((count) => count <= 3) });
-    compare(changRoberts(4));
-    compare(coffeeCan(30));
+    compare(asynchronousTermination(deep(2, 3)), {
+      within: ({ pending }) => pending.every((count) => count <= 3),
+    });
+    compare(changRoberts(deep(3, 4)));
+    compare(coffeeCan(deep(10, 30)));
     compare(ewd840(3));
     compare(prisoners(4));
-    compare(simpleAllocator(3, 2, "weak"));
-    compare(teachingConcurrency(5));
+    compare(simpleAllocator(deep(2, 3), 2, "weak"));
+    compare(teachingConcurrency(deep(4, 5)));
     compare(voting(2, 2));
   });
 
