@@ -16,7 +16,14 @@ import {
   readForkAnswer,
 } from "@lightcone/diagrams/executions";
 import { wrapOutput } from "@lightcone/notebook";
-import { type CellSource, executeChain, type Library, type RunRequest } from "@lightcone/runtime";
+import {
+  type CellSource,
+  executeChain,
+  type Library,
+  openStanding,
+  type RunRequest,
+  type Standing,
+} from "@lightcone/runtime";
 import fc from "fast-check";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -26,11 +33,24 @@ const { library } = (await import(
 )) as { readonly library: Required<Library> };
 await library.load(["@lightcone/simulation", "@lightcone/protocols/ping"]);
 
+let standing: Standing | undefined;
+
+/** Prepares the realm once for all runs of `work`, because that takes longer than a run. */
+function inOneRealm(work: () => void): void {
+  standing = openStanding(library, globalThis, { keepsValues: false });
+  try {
+    work();
+  } finally {
+    standing.prepared.remove();
+    standing = undefined;
+  }
+}
+
 /** Runs the last source, and returns its pictures and the number of its outputs. */
 function run(sources: readonly string[], more: Partial<RunRequest> = {}) {
   const chain = sources.map((source, place): CellSource => ({ id: `cell-${place}`, source }));
   const request = { chain, seed: 1, budget: 100_000, ...more };
-  const { outputs, error } = executeChain(request, { library, realm: globalThis });
+  const { outputs, error } = executeChain(request, { library, realm: globalThis, standing });
   expect(error, sources.at(-1)).toBeNull();
   const place = outputs.findIndex(({ kind }) => kind === "shown");
   const picture = outputs[place]!;
@@ -141,23 +161,22 @@ describe("faults that become code", () => {
       [protocols[(place + 1) % 3]!, models[place % 3]!, shape, place],
       everyAction.filter(([action], step) => action === "crash" || step % 3 === place % 3),
     ]);
-    fc.assert(
-      fc.property(cases, steps, (parts, steps) => {
-        const cells = cellsOf(...parts);
-        let [edits, without, fork] = [[] as ForkEdit[], [] as string[], null as Fork | null];
-        for (const [action, pick] of steps) {
-          const edit = editOf(fork?.execution ?? executionIn(cells), action, pick);
-          const fewer = [...without];
-          const next = edit && changed(cells, [...edits, edit], fewer);
-          if (!next) continue;
-          [edits, without, fork] = [[...edits, edit], fewer, next];
-          used.add(action);
-        }
-        if (fork === null) return;
-        expect(executionIn(withCode(cells, edits, fork)).fingerprint).toBe(fork.execution.fingerprint);
-      }),
-      { numRuns: deep(8, 1_000), seed: 1, examples },
-    );
+    const property = fc.property(cases, steps, (parts, steps) => {
+      const cells = cellsOf(...parts);
+      let [edits, without, fork] = [[] as ForkEdit[], [] as string[], null as Fork | null];
+      for (const [action, pick] of steps) {
+        const edit = editOf(fork?.execution ?? executionIn(cells), action, pick);
+        const fewer = [...without];
+        const next = edit && changed(cells, [...edits, edit], fewer);
+        if (!next) continue;
+        [edits, without, fork] = [[...edits, edit], fewer, next];
+        used.add(action);
+      }
+      if (fork === null) return;
+      expect(executionIn(withCode(cells, edits, fork)).fingerprint).toBe(fork.execution.fingerprint);
+    });
+    const numRuns = deep(8, 1_000);
+    inOneRealm(() => fc.assert(property, { numRuns, seed: 1, examples }));
     expect([...used].sort()).toEqual(actions.toSorted());
   });
 

@@ -122,8 +122,11 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
     if (exhaustion !== null) return failAt(overBudget(budget), exhaustion, place);
     if ("thrown" in outcome) return failAt(failureOf(outcome.thrown), outcome.thrown, place);
     const { 0: value, 1: names } = outcome.value; // by index, because the cell may have replaced the iterator
-    if (isLast) outputs.value(value);
-    else freezeDeeply(Object.values(names), prepared.intrinsics);
+    if (isLast) {
+      outputs.value(value);
+      break; // `evaluate` restores the realm
+    }
+    freezeDeeply(Object.values(names), prepared.intrinsics);
     prepared.restore(); // a proxy may have run the cell's code again
     share(cell, names);
     if (works() === before.works) memory?.keep(cell, { names, events: budget.spent() - before.events });

@@ -42,7 +42,8 @@ type Remembered = ReadonlyMap<string, Known>;
 
 const mostBodies = 200;
 
-export function openStanding(library: Library, realm: Realm): Standing {
+/** With `keepsValues: false`, every cell of every chain runs, and only the realm, the modules and the code are kept. */
+export function openStanding(library: Library, realm: Realm, { keepsValues = true } = {}): Standing {
   const prepared = prelude(realm, 0);
   let meter: Meter = { spend() {} };
   let divide: Divide = (work) => work.compute(0, work.count);
@@ -70,6 +71,7 @@ export function openStanding(library: Library, realm: Realm): Standing {
       return made;
     },
     memory(cells, seed) {
+      if (!keepsValues) return null;
       if (cells.some(({ ownImports }) => ownImports.length > 0)) return null; // these modules may have a state
       if (!cells.every(({ transpiled }) => transpiled.cell.isStill)) return null;
       const chain = JSON.stringify([seed, cells.at(-1)!.transpiled.id]);

@@ -30,6 +30,23 @@ const toyCells = requests({
   thrown: `${total}\nconsole.log("before");\ntotal(60, (n) => {\n  if (n > 30) throw new RangeError("at " + n);\n  return n;\n});`,
 });
 
+test("chains in one thread do not see what earlier ones have done", async () => {
+  const change = "globalThis.left = 1; Array.prototype.left = 2; Math.random();";
+  const look = "[typeof left, [].left, Math.random()]";
+  const run = async (...sources: readonly string[]) => {
+    const cells = sources.flatMap((cell) => requests({ cell }));
+    return (await execute(cells, { ...course, division: alone })).map(
+      ({ outputs, error }) => error ?? outputs,
+    );
+  };
+  const [first, , afterCell, , afterPromise, , afterImport] = await run(
+    ...[look, change, look, `void Promise.resolve().then(() => { ${change} });`, look],
+    ...[`import { ping } from "@lightcone/protocols/ping"; ${change}`, look],
+  );
+  expect(first).toMatchObject([{ text: expect.stringMatching(/^\["undefined", undefined, 0\./) }]);
+  expect([afterCell, afterPromise, afterImport]).toEqual([first, first, first]);
+});
+
 describe("cells whose work is divided among threads", () => {
   test("have the same results as in one thread, and exceed their budget at the same event", async () => {
     const cells = [...toyCells, ...dear];

@@ -2,12 +2,18 @@ import { runInThisContext } from "node:vm";
 import type { Library, Script } from "@lightcone/runtime";
 import { mayUse, type FullRequest } from "../modules/with-modules.ts";
 
-/**
- * The library for a request, with the course's own modules. Loads only those modules of the library whose names occur in the
- * request, so that a thread starts quickly.
- */
+/** The modules of the library whose names occur in a request. A thread loads only these, so that it starts quickly. */
+export const doorsFor = ({ names = [] }: Library, request: FullRequest): readonly string[] =>
+  names.filter((name) => mayUse(request, name));
+
+/** Loads the modules for a request. Returns the library with the course's own modules. */
 export async function loadDoors(library: Library, request: FullRequest): Promise<Library> {
-  await library.load?.((library.names ?? []).filter((name) => mayUse(request, name)));
+  await library.load?.(doorsFor(library, request));
+  return withScripts(library, request);
+}
+
+/** The library with the course's own modules. */
+export function withScripts(library: Library, request: FullRequest): Library {
   if (request.scripts === undefined) return library;
   const scripts = Object.entries(request.scripts).map(
     ([name, { code }]) => [name, runInThisContext(`(${code})`, name) as Script] as const,

@@ -3,7 +3,7 @@ import { pathToFileURL } from "node:url";
 import { parentPort, workerData } from "node:worker_threads";
 import { attemptChain, inspect, type CellResult, type Library } from "@lightcone/runtime";
 import type { FromThread, ToThread } from "./messages.ts";
-import { loadDoors } from "./load-doors.ts";
+import { openHost } from "./open-host.ts";
 import { throttled } from "./progress.ts";
 
 const post = (message: FromThread) => parentPort!.postMessage(message);
@@ -13,11 +13,11 @@ let rejections: unknown[] = [];
 process.on("unhandledRejection", (reason) => rejections.push(reason));
 
 /** Runs one chain in the same way as the worker of the page. */
-async function answer({ request, answers, handOver }: ToThread, standard: Library): Promise<void> {
-  const library = await loadDoors(standard, request);
+async function answer({ request, answers, handOver }: ToThread): Promise<void> {
+  const host = await hostFor(request);
   const onProgress = throttled(() => post({ type: "progress" }));
   rejections = [];
-  const attempt = attemptChain(request, { library, realm: globalThis, onProgress }, answers, handOver);
+  const attempt = attemptChain(request, { ...host, onProgress }, answers, handOver);
   // All promises are settled, and their rejections are reported, before the next turn of the event loop.
   setImmediate(() => post({ type: "done", attempt: { ...attempt, result: withRejection(attempt.result) } }));
 }
@@ -33,8 +33,9 @@ function withRejection(result: CellResult): CellResult {
 
 const { library } = (await import(pathToFileURL(workerData as string).href)) as { library?: Library };
 if (library === undefined) throw new Error("it does not export `library`");
+const hostFor = openHost(library);
 parentPort!.on("message", (asked: ToThread) => {
-  answer(asked, library).catch((cause: unknown) =>
+  answer(asked).catch((cause: unknown) =>
     setImmediate(() => {
       throw cause;
     }),
