@@ -12,5 +12,7 @@ if ("text" in command) {
 } else {
   const { loadCommand } = await import("../src/compiled/load-command.mjs");
   const main = await loadCommand();
+  const { tuneEngineFor } = await import("../src/optimize-later.mjs");
+  tuneEngineFor(command);
   process.exitCode = await main(args);
 }

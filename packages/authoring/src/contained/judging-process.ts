@@ -3,6 +3,7 @@ import { createInterface } from "node:readline";
 import { mostMegabytes } from "../execute/limits.ts";
 import { openPatience } from "../execute/patience.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
+import { optimizeLater } from "../optimize-later.mjs";
 
 export type Task = {
   /** The number of the script for the realm. Only the first task with this number has its `code`. */
@@ -22,15 +23,7 @@ const barrier = [
   "--no-warnings",
 ];
 
-/**
- * V8 optimizes each realm again. Doing that only for the hottest functions halves the time of a test with a thousand runs. Node does
- * not start with a flag that its V8 has dropped, so other versions than these get none.
- */
-const optimizeLater = {
-  "20": "--interrupt-budget=1000000",
-  "22": "--invocation-count-for-turbofan=30000",
-  "24": "--invocation-count-for-turbofan=30000",
-}[process.versions.node.split(".")[0]!];
+/** V8 optimizes each realm again. Doing that later halves the time of a test with a thousand runs. */
 const speed = optimizeLater ? [optimizeLater, "--min-semi-space-size=16", "--single-threaded-gc"] : [];
 
 /** An answer that makes progress is stopped after this multiple of the time that it may stall. */
