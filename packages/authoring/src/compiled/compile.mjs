@@ -13,10 +13,10 @@ const scattered = ["sucrase"];
  *
  * @param {Pick<import("./plan.mjs").Plan, "modules" | "doors" | "external">} plan
  * @param {string} outDir
- * @param {string | null} previous The folder of an earlier copy, which has the hashes of unchanged files.
+ * @param {readonly string[]} earlier The folders of earlier copies, which have the hashes of unchanged files.
  * @returns {Promise<Map<string, Buffer>>} The contents of all compiled files, by their paths.
  */
-export async function compile({ modules, doors, external }, outDir, previous = null) {
+export async function compile({ modules, doors, external }, outDir, earlier = []) {
   /** @type {Map<string, Buffer>} */
   const contents = new Map();
   const { metafile } = await build({
@@ -37,7 +37,7 @@ export async function compile({ modules, doors, external }, outDir, previous = n
   refuseInexactImports(metafile);
   const sources = Object.values(modules);
   const claims = [...contents.keys()].filter((path) => /[\\/]claims?\.ts$/.test(path));
-  const texts = await codesOfTexts(contents, previous);
+  const texts = await codesOfTexts(contents, earlier);
   await writeFile(join(outDir, "texts.json"), JSON.stringify(Object.fromEntries(texts.values())));
   const hashes = new Map([...texts].map(([path, [, code]]) => [path, code]));
   const codes = codesBehind(metafile, hashes, [...sources, ...claims]);
@@ -91,14 +91,13 @@ function remember(bundle, contents) {
  * Two hashes for each file: one of its text, and one of its code without comments and types.
  *
  * @param {ReadonlyMap<string, Buffer>} contents
- * @param {string | null} previous
+ * @param {readonly string[]} earlier
  * @returns {Promise<Map<string, readonly [text: string, code: string]>>} By the paths.
  */
-async function codesOfTexts(contents, previous) {
-  const file =
-    previous === null ? null : await readFile(join(previous, "texts.json"), "utf8").catch(() => null);
+async function codesOfTexts(contents, earlier) {
+  const files = earlier.map((folder) => readFile(join(folder, "texts.json"), "utf8").catch(() => "{}"));
   /** @type {Readonly<Record<string, string>>} */
-  const known = file === null ? {} : JSON.parse(file);
+  const known = Object.assign({}, ...(await Promise.all(files)).map((file) => JSON.parse(file)));
   const read = [...contents].map(async ([path, content]) => {
     const loader = loaderOf(path);
     const text = createHash("sha1").update(`${version} ${loader} `).update(content).digest("base64url");

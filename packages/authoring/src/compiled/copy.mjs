@@ -35,7 +35,7 @@ export async function currentCopy(plan, cache) {
   try {
     fs.mkdirSync(cache, { recursive: true });
     removeUnused(cache, 1); // days; no command runs that long
-    return await makeCopy(plan, cache, memory, known && join(cache, known.name));
+    return await makeCopy(plan, cache, memory);
   } catch {
     return null; // for example, because of a syntax error in a source, or a read-only folder
   }
@@ -47,13 +47,12 @@ export async function currentCopy(plan, cache) {
  * @param {Plan} plan
  * @param {string} cache
  * @param {string} memory
- * @param {string | null} previous The folder of the copy that is out of date.
  */
-async function makeCopy(plan, cache, memory, previous) {
+async function makeCopy(plan, cache, memory) {
   const folder = join(cache, randomUUID());
   try {
     const { compile } = await import("./compile.mjs");
-    const contents = await compile(plan, folder, previous);
+    const contents = await compile(plan, folder, newestCopies(cache));
     for (const path of plan.rules) contents.set(path, fs.readFileSync(path));
     const files = [...contents.keys()].sort();
     const hash = hashOf(files.map((path) => /** @type {Buffer} */ (contents.get(path))));
@@ -63,6 +62,16 @@ async function makeCopy(plan, cache, memory, previous) {
     fs.rmSync(folder, { recursive: true, force: true });
     throw error;
   }
+}
+
+/**
+ * The folder of the newest finished copy for each plan. Different plans have most of their sources in common.
+ *
+ * @param {string} cache
+ */
+function newestCopies(cache) {
+  const memories = fs.readdirSync(cache).filter((name) => name.endsWith(".json"));
+  return memories.flatMap((name) => recall(join(cache, name))?.name ?? []).map((name) => join(cache, name));
 }
 
 /**
