@@ -1,6 +1,7 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { dataTypes, levelNames } from "@lightcone/checkers/examine";
+import { deep } from "@lightcone/config/covered";
 import { describe, expect, test } from "vitest";
 import { dataTypes as namedModels, help, levelNames as namedLevels } from "./help.mjs";
 import { courseIn } from "./fixtures/course-in.ts";
@@ -64,14 +65,18 @@ describe("the command", () => {
     expect(await checkedWith()).toEqual([...lessons, ...claims]);
   });
 
-  test("finds the same problems from its compiled copy as from the sources", async () => {
-    const bench = { root: sound, typeCheck: createTypeCheck(), stallSeconds: 60 };
-    const lesson = { slug: "broken-throws", path: "lessons/broken-throws/lesson.mdx", formerSlugs: [] };
-    const outcome = await checkLesson(bench, lesson);
-    const problems = outcome.ok
-      ? []
-      : outcome.problems.map((problem) => ["", ...lines(formatProblem(problem))]);
-    const { status, printed } = await courseIn(sound, ["check", "--lesson", lesson.slug]);
-    expect([status, printed.slice(1)]).toEqual([1, problems.flat()]);
-  });
+  // Only in the full test, because the sources take seconds to start. `load-command.test.ts` runs them every day.
+  test.runIf(deep(false, true))(
+    "finds the same problems from its compiled copy as from the sources",
+    async () => {
+      const bench = { root: sound, typeCheck: createTypeCheck(), stallSeconds: 60 };
+      const lesson = { slug: "broken-throws", path: "lessons/broken-throws/lesson.mdx", formerSlugs: [] };
+      const outcome = await checkLesson(bench, lesson);
+      const problems = outcome.ok
+        ? []
+        : outcome.problems.map((problem) => ["", ...lines(formatProblem(problem))]);
+      const { status, printed } = await courseIn(sound, ["check", "--lesson", lesson.slug]);
+      expect([status, printed.slice(1)]).toEqual([1, problems.flat()]);
+    },
+  );
 });

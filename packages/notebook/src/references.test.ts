@@ -140,8 +140,8 @@ const unresolved = new Set([2304, 2503, 2552, 2583, 2585, 2662, 2663, 2693, 2749
 /** The codes for two declarations that cannot share a name. */
 const conflicting = new Set([2300, 2395, 2432, 2440, 2451, 2481, 2492, 2567, 2813, 2814]);
 
-const unresolvedByTypeScript = (source: string): string[] =>
-  diagnostics(source)
+const unresolvedByTypeScript = (source: string, found = diagnostics(source)): string[] =>
+  found
     .filter(({ code }) => unresolved.has(code))
     .map(({ start = 0, length = 0 }) => `${start}:${source.slice(start, start + length)}`);
 
@@ -185,8 +185,10 @@ const program = fc.letrec<{ statement: string; block: string }>((tie) => ({
 test("[REF-2] TypeScript's checker agrees for random nested scopes", () => {
   fc.assert(
     fc.property(program, (source) => {
-      fc.pre(parseCell(source).ok && !diagnostics(source).some(({ code }) => conflicting.has(code)));
-      expect(sorted(offsets(source))).toEqual(sorted(unresolvedByTypeScript(source)));
+      fc.pre(parseCell(source).ok);
+      const found = diagnostics(source);
+      fc.pre(!found.some(({ code }) => conflicting.has(code)));
+      expect(sorted(offsets(source))).toEqual(sorted(unresolvedByTypeScript(source, found)));
     }),
     { numRuns: deep(80, 800) },
   );

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { explore } from "@lightcone/checkers";
+import { deep } from "@lightcone/config/covered";
 import { expect, test } from "vitest";
 import { compiledFile, importCompiled } from "../fixtures/compiled.ts";
 import { broken, correct } from "../fixtures/divided/explorations.ts";
@@ -31,11 +32,19 @@ test("threads that fill one table at the same time, and make it grow, count each
   expect([distinct, generated, depth]).toEqual([25 ** 4, 1 + 4 * 24 * 25 ** 3, 1 + 4 * 24]);
 });
 
-test("the counterexample is that of explore, also if the module is TypeScript", async () => {
-  const result = await fromSources({ module: pathToFileURL(source).href, name: "broken" }, { workers: 2 });
-  expect(result.verdict.kind).toBe("illegal");
-  expect(result).toEqual(explore(broken.system));
-});
+const ways = [
+  { language: "JavaScript", run: exploreOverCores, module },
+  { language: "TypeScript", run: fromSources, module: pathToFileURL(source).href }, // its threads take seconds to start
+];
+
+test.each(deep(ways.slice(0, 1), ways))(
+  "the counterexample is that of explore, for a module in $language",
+  async ({ run, module }) => {
+    const result = await run({ module, name: "broken" }, { workers: 2 });
+    expect(result.verdict.kind).toBe("illegal");
+    expect(result).toEqual(explore(broken.system));
+  },
+);
 
 test.each([
   ["missing", 2, 'must export "missing" as { protocol, options } or { system, options }.'],

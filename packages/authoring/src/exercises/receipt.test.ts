@@ -50,7 +50,7 @@ const exercises = [
 ] as const;
 
 describe("a receipt of the first release", () => {
-  test.each(exercises)("for %s of %s passes", async (exercise, lesson) => {
+  test.each(deep(exercises.slice(2), exercises))("for %s of %s passes", async (exercise, lesson) => {
     const receipt = receiptOf(`${lesson}-${exercise}`);
     expect(JSON.parse(await readFile(receipt, "utf8"))).toMatchObject({ version: 1 });
     expect(await judgedIn(released, receipt)).toEqual(passes(exercise, lesson));
@@ -116,7 +116,8 @@ describe("an exercise that has a receipt", () => {
     );
   });
 
-  test("is found in a lesson that was split off", async () => {
+  // Only in the full test, because the tests before and after it cover a move and a former slug.
+  test.runIf(deep(false, true))("is found in a lesson that was split off", async () => {
     const split = (text: string) =>
       text.replace('"slug": "method"', '"slug": "method", "formerSlugs": ["system-models"]');
     expect(await judgedIn(await courseWithMoved(["../course.json", split]), receipt)).toEqual(
