@@ -9,7 +9,9 @@ export const patience = ({ options }: MultiPaxos) => setTimer("patience", { betw
 
 /** Another node leads or wants to lead. This one gives up its own role, and restarts its random timeout. */
 export const follow = (paxos: MultiPaxos, state: State, ballot: Ballot): Step => [
-  { ...state, promised: ballot, role: { is: "follower" } },
+  state.role.is === "follower" && state.promised === ballot
+    ? state
+    : { ...state, promised: ballot, role: { is: "follower" } },
   patience(paxos),
 ];
 

@@ -13,6 +13,7 @@ import {
   broadcast,
   cancelTimer,
   type Command,
+  leading,
   type MultiPaxos,
   type Of,
   type Promised,
@@ -77,12 +78,12 @@ function leadIfPromised(paxos: MultiPaxos, state: State, context: Context): Step
   );
   if (!hasPromised) return [state];
   const waiting = rules.toFinish(role.promises, replica.slot + 1);
-  const leading: Step = [
-    { ...state, role: { is: "leader", open: {}, waiting } },
+  const elected: Step = [
+    { ...state, role: leading({}, waiting) },
     cancelTimer("patience"),
     setTimer("heartbeat", { afterMs: options.heartbeatMs }),
   ];
-  return andThen(leading, (next) => proposeWaiting(paxos, next, context));
+  return andThen(elected, (next) => proposeWaiting(paxos, next, context));
 }
 
 /**
@@ -90,16 +91,18 @@ function leadIfPromised(paxos: MultiPaxos, state: State, context: Context): Step
  */
 export const isUnderWay = ({ role, accepted }: Pick<State, "role" | "accepted">, id: string): boolean =>
   role.is === "leader" &&
-  [...role.waiting, ...Object.keys(role.open).map((slot) => accepted[Number(slot)]?.command)].some(
-    (command) => command?.type === "Operation" && command.id === id,
-  );
+  (role.waiting.some((command) => isRequest(command, id)) ||
+    Object.keys(role.open).some((slot) => isRequest(accepted[Number(slot)]?.command, id)));
+
+const isRequest = (command: Command | undefined, id: string): boolean =>
+  command?.type === "Operation" && command.id === id;
 
 /** Queues a client's command for the next free slot. */
 export function proposeNext(paxos: MultiPaxos, state: State, command: Command, context: Context): Step {
   const { role } = state;
   if (role.is !== "leader") return [state];
   const waiting = [...role.waiting, command];
-  return proposeWaiting(paxos, { ...state, role: { ...role, waiting } }, context);
+  return proposeWaiting(paxos, { ...state, role: leading(role.open, waiting) }, context);
 }
 
 /** Proposes queued commands, as long as the window allows: beyond it, the members of a slot are not known yet. */
@@ -109,7 +112,7 @@ function proposeWaiting(paxos: MultiPaxos, state: State, context: Context): Step
   const slot = Math.max(replica.slot, ...Object.keys(role.open).map(Number)) + 1;
   if (slot > replica.slot + paxos.options.window) return [state];
   const [command, ...waiting] = role.waiting;
-  const proposing: State = { ...state, role: { ...role, waiting } };
+  const proposing: State = { ...state, role: leading(role.open, waiting) };
   return andThen(propose(paxos, proposing, slot, command!, context), (next) =>
     proposeWaiting(paxos, next, context),
   );
@@ -138,7 +141,8 @@ function count({ rules }: MultiPaxos, state: State, slot: Slot, acceptedBy: read
   const { role, replica } = state;
   if (role.is !== "leader") return state;
   const isChosen = isQuorumOf(membersAt(replica, slot), acceptedBy, rules.isQuorum.toAccept);
-  return { ...state, role: { ...role, open: { ...role.open, [slot]: isChosen ? "chosen" : acceptedBy } } };
+  const open = { ...role.open, [slot]: isChosen ? ("chosen" as const) : acceptedBy };
+  return { ...state, role: leading(open, role.waiting) };
 }
 
 /** Learns chosen commands in the order of their slots. */
@@ -146,7 +150,7 @@ function learnChosen(paxos: MultiPaxos, state: State): Step {
   const slot = state.replica.slot + 1;
   if (state.role.is !== "leader" || state.role.open[slot] !== "chosen") return [state];
   const { [slot]: _, ...open } = state.role.open;
-  const closed: State = { ...state, role: { ...state.role, open } };
+  const closed: State = { ...state, role: leading(open, state.role.waiting) };
   return andThen(learn(paxos, closed, state.accepted[slot]!.command), (next) => learnChosen(paxos, next));
 }
 

@@ -1,7 +1,7 @@
 /** Properties of Multi-Paxos: those of Paxos for each slot, and one order of commands for all replicas. */
 import type { Monitor, NodeView, Protocol } from "@lightcone/simulation";
 import { ofEachPair } from "../each-pair.ts";
-import type { Accepted, Command, Message, Proposal, Slot, State, Timer } from "./state.ts";
+import type { Accepted, Command, Message, Proposal, State, Timer } from "./state.ts";
 
 type Properties = Pick<Protocol<State, Message, Timer>, "always" | "onStep" | "monitors" | "sometimes">;
 type Nodes = readonly NodeView<State>[];
@@ -19,53 +19,67 @@ const isSame = (a: Command, b: Command): boolean =>
 
 /** Every log must be a prefix of the longest one. Commands that a snapshot has replaced cannot be compared. */
 function haveOnePrefix(nodes: Nodes): boolean {
-  const all = nodes.map(({ state }) => state);
-  const longest = all.reduce((a, b) => (b.replica.slot > a.replica.slot ? b : a));
-  return all.every(({ chosen, snapshot }) =>
-    chosen.every((command, i) => {
-      const other = longest.chosen[snapshot.slot + i - longest.snapshot.slot];
-      return other === undefined || isSame(command, other);
-    }),
-  );
+  const { state: longest } = nodes.reduce((a, b) => (b.state.replica.slot > a.state.replica.slot ? b : a));
+  return nodes.every(({ state }) => state === longest || isPrefix(state, longest));
+}
+
+function isPrefix({ chosen, snapshot }: State, longest: State): boolean {
+  const shift = snapshot.slot - longest.snapshot.slot;
+  const end = Math.min(chosen.length, longest.chosen.length - shift);
+  for (let i = Math.max(0, -shift); i < end; i++)
+    if (!isSame(chosen[i]!, longest.chosen[i + shift]!)) return false;
+  return true;
 }
 
 function agreeInBallots(a: Accepted, b: Accepted): boolean {
   for (const slot in a) {
-    const [one, other] = [a[slot]!, b[slot]];
+    const one = a[slot]!;
+    const other = b[slot];
     if (one.ballot === other?.ballot && !isSame(one.command, other.command)) return false;
   }
   return true;
 }
 
-/** Commands that a leader knows to be chosen, with the first such ballot; null after a violation. */
-type Known = Readonly<Record<Slot, Proposal>> | null;
+/** For each slot, the command that a leader knows to be chosen, with the first such ballot; null if there is none. */
+type Known = readonly (Proposal | null)[];
 
-const chosen: Monitor<State, Known> = {
-  init: {},
+/** The memory is null after a violation. */
+const chosen: Monitor<State, Known | null> = {
+  init: [],
   step(memory, { node }, nodes) {
     if (memory === null) return null;
-    const { accepted, chosen, snapshot, promised, role } = nodes.find(({ id }) => id === node)!.state;
-    const fresh = chosen.flatMap((command, i) => {
-      const slot = snapshot.slot + i + 1;
-      const isFresh = role.is === "leader" && memory[slot] === undefined;
-      return isFresh ? [[slot, { ballot: promised, command }] as const] : [];
-    });
-    const known: Known = fresh.length === 0 ? memory : { ...memory, ...Object.fromEntries(fresh) };
-    return isKept(known, accepted) ? known : null;
+    const { state } = nodes.find(({ id }) => id === node)!;
+    const known = state.role.is === "leader" ? withChosen(memory, state) : memory;
+    return isKept(known, state.accepted) ? known : null;
   },
   holds: (memory) => memory !== null,
 };
 
-const isKept = (known: Readonly<Record<Slot, Proposal>>, accepted: Accepted): boolean =>
-  Object.entries(known).every(([slot, { ballot, command }]) => {
-    const proposal = accepted[Number(slot)];
-    return !proposal || proposal.ballot < ballot || isSame(proposal.command, command);
+function withChosen(before: Known, { chosen, snapshot, promised: ballot }: State): Known {
+  let known = before;
+  for (let i = 0; i < chosen.length; i++) {
+    const slot = snapshot.slot + i + 1;
+    if (known[slot]) continue;
+    const gap = new Array<null>(Math.max(0, slot + 1 - known.length)).fill(null);
+    known = [...known, ...gap].with(slot, { ballot, command: chosen[i]! });
+  }
+  return known;
+}
+
+const isKept = (known: Known, accepted: Accepted): boolean =>
+  known.every((first, slot) => {
+    const proposal = accepted[slot];
+    return !first || !proposal || proposal.ballot < first.ballot || isSame(proposal.command, first.command);
   });
 
-const acceptsNothingBelow = (promised: number, before: Accepted, after: Accepted): boolean =>
-  Object.entries(after).every(
-    ([slot, { ballot }]) => before[Number(slot)]?.ballot === ballot || ballot >= promised,
-  );
+function acceptsNothingBelow(promised: number, before: Accepted, after: Accepted): boolean {
+  if (before === after) return true;
+  for (const slot in after) {
+    const { ballot } = after[slot]!;
+    if (ballot < promised && ballot !== before[slot]?.ballot) return false;
+  }
+  return true;
+}
 
 export const properties: Properties = {
   always: {

@@ -11,6 +11,7 @@ import {
   type Known,
   type MultiPaxos,
   type Of,
+  type Proposal,
   type Replica,
   reply,
   send,
@@ -19,8 +20,11 @@ import {
   type Step,
 } from "./state.ts";
 
-export const acceptedFrom = ({ accepted }: Pick<State, "accepted">, first: Slot): State["accepted"] =>
-  Object.fromEntries(Object.entries(accepted).filter(([slot]) => Number(slot) >= first));
+export function acceptedFrom({ accepted }: Pick<State, "accepted">, first: Slot): State["accepted"] {
+  const later: Record<Slot, Proposal> = {};
+  for (const slot in accepted) if (Number(slot) >= first) later[slot] = accepted[slot]!;
+  return later;
+}
 
 /** Applies the next command in the common order. The leader answers the client. */
 export function learn(paxos: MultiPaxos, given: State, command: Command): Step {
@@ -35,17 +39,18 @@ export function learn(paxos: MultiPaxos, given: State, command: Command): Step {
 /** A request is performed only once, even if it was chosen for two slots. */
 function perform({ options, rules }: MultiPaxos, before: Replica, command: Command): Replica {
   const slot = before.slot + 1;
-  const replica = { ...before, slot, configurations: since(before.configurations, slot + 1) };
+  const configurations = since(before.configurations, slot + 1);
+  const replica = { slot, machine: before.machine, results: before.results, configurations };
   if (command.type === "Noop" || rules.isDone(replica.results, command.id)) return replica;
   const { id, operation } = command;
   if (isConfigure(operation)) {
     const members = [...new Set(operation.members)].sort();
     const chosen = { from: rules.rulesFrom(slot, options.window), members };
-    const configurations = since([...replica.configurations, chosen], slot + 1);
-    return { ...replica, configurations, results: { ...replica.results, [id]: null } };
+    const changed = since([...configurations, chosen], slot + 1);
+    return { ...replica, configurations: changed, results: { ...replica.results, [id]: null } };
   }
   const [machine, result] = options.machine.apply(replica.machine, operation);
-  return { ...replica, machine, results: { ...replica.results, [id]: result } };
+  return { slot, machine, results: { ...replica.results, [id]: result }, configurations };
 }
 
 function compact({ options, rules }: MultiPaxos, state: State): State {

@@ -80,6 +80,14 @@ export type Role =
       readonly waiting: readonly Command[];
     };
 
+type Leading = Extract<Role, { is: "leader" }>;
+
+export const leading = (open: Leading["open"], waiting: Leading["waiting"]): Leading => ({
+  is: "leader",
+  open,
+  waiting,
+});
+
 export type State = {
   // The acceptor, on disk.
   readonly promised: Ballot; //               accepts no lower ballot, in any slot

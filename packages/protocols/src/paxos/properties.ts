@@ -4,7 +4,7 @@ import type { Proposal, State, Value } from "./single-decree.ts";
 
 type Nodes = readonly NodeView<State>[];
 
-const learned = (nodes: Nodes) => nodes.flatMap(({ state }) => state.chosen ?? []);
+const learned = (nodes: Nodes) => nodes.map(({ state }) => state.chosen).filter((value) => value !== null);
 
 export const consistency = "only a single value is learned";
 export const nontriviality = "only a value that was proposed is learned";
