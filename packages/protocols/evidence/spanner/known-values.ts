@@ -22,17 +22,21 @@ export class Numbered<Value> {
   }
 }
 
+/** The calls that begin with the same arguments: the result if these are all, and the calls with one more. */
+type Calls<Result> = { result?: Result; longer?: Map<string | number, Calls<Result>> };
+
 /** Memoizes a pure function. */
 export function remembering<Given extends readonly (string | number)[], Result>(
   compute: (...given: Given) => Result,
 ): (...given: Given) => Result {
-  const known = new Map<string, { readonly result: Result }>();
+  const all: Calls<Result> = {};
   return (...given) => {
-    const key = given.join();
-    const before = known.get(key);
-    if (before) return before.result;
-    const result = compute(...given);
-    known.set(key, { result });
-    return result;
+    let calls = all;
+    for (const argument of given) {
+      const longer = (calls.longer ??= new Map<string | number, Calls<Result>>());
+      if (!longer.has(argument)) longer.set(argument, {});
+      calls = longer.get(argument)!;
+    }
+    return (calls.result ??= compute(...given));
   };
 }

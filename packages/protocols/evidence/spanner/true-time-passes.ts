@@ -30,8 +30,11 @@ export type Scene = {
   readonly lateMs?: Readonly<Record<NodeId, number>>;
 };
 
-/** How many more times each message may arrive, by its number. Equal messages have the same number. */
-type Network = Readonly<Record<number, number>>;
+/** The numbers of the messages, sorted, each as often as the message may still arrive. Equal messages have the same number. */
+type Network = readonly number[];
+
+const distinct = (network: Network): readonly number[] =>
+  network.filter((number, i) => i === 0 || number !== network[i - 1]);
 
 /** Leaders, messages and commits are stored as numbers, because the same ones occur in thousands of worlds. */
 export type World = {
@@ -77,18 +80,34 @@ export function trueTimePasses(
   const messages = new Numbered<Envelope>();
   const commits = new Numbered<unknown>();
 
-  const sent = (network: Network, envelopes: readonly number[]): Network =>
-    envelopes.length === 0
-      ? network
-      : { ...network, ...Object.fromEntries(envelopes.map((number) => [number, arrivals])) };
-  const underWay = (network: Network): readonly Envelope[] =>
-    Object.keys(network).map((number) => messages.valueOf(Number(number)));
+  function sent(network: Network, envelopes: readonly number[]): Network {
+    if (envelopes.length === 0) return network;
+    const all = network.filter((number) => !envelopes.includes(number));
+    for (const number of new Set(envelopes)) for (let i = 0; i < arrivals; i++) all.push(number);
+    return all.sort((a, b) => a - b);
+  }
 
-  function askToCommit(world: World, one: Asked, heard: readonly Envelope[]): World {
-    const asking = commitOf(one, heard);
-    const read = { ...world.read, [one.transaction.id]: asking.values };
-    const asked = asking.commits.map((commit) => messages.numberOf(commit));
-    return { ...world, network: sent(world.network, asked), read };
+  /** The ways in which a transaction can ask for its commit, if these answers are under way to its client. */
+  const asksOf = remembering((index: number, ...answers: readonly number[]) => {
+    const one = asked[index]!;
+    return heardBy(
+      one,
+      answers.map((number) => messages.valueOf(number)),
+    ).map((heard) => {
+      const { values, commits } = commitOf(one, heard);
+      return { values, said: commits.map((commit) => messages.numberOf(commit)) };
+    });
+  });
+
+  /** Every world in which this transaction has just asked for its commit. */
+  function askingToCommit(world: World, index: number): readonly World[] {
+    const { id } = asked[index]!.transaction;
+    const answers = distinct(world.network).filter((number) => messages.valueOf(number).to === id);
+    return asksOf(index, ...answers).map(({ values, said }) => ({
+      ...world,
+      network: sent(world.network, said),
+      read: { ...world.read, [id]: values },
+    }));
   }
 
   const leaderOf = (node: NodeId): State => {
@@ -101,14 +120,15 @@ export function trueTimePasses(
   const quiet: World = {
     trueMs: 0,
     leaders: Object.fromEntries(nodes.map((node) => [node, leaders.numberOf(leaderOf(node))])),
-    network: sent({}, reads),
+    network: sent([], reads),
     read: {},
     commits: commits.numberOf(external!.init),
   };
 
   /** The possible beginnings of TT.now(). */
-  const beginnings = (trueMs: number, node: NodeId): readonly number[] =>
-    Array.from({ length: widthMs + 1 }, (_, i) => trueMs - i - (lateMs[node] ?? 0));
+  const beginnings = remembering((trueMs: number, node: NodeId): readonly number[] =>
+    Array.from({ length: widthMs + 1 }, (_, i) => trueMs - i - (lateMs[node] ?? 0)),
+  );
 
   /** A leader's next state and messages after it receives a message or checks its commit wait. */
   const stepOf = remembering(
@@ -142,51 +162,54 @@ export function trueTimePasses(
   );
 
   function after(world: World, node: NodeId, earliestMs: number, received: number | "wait"): World {
+    const { trueMs, network, read } = world;
     const { leader, said } = stepOf(node, world.leaders[node]!, earliestMs, received);
+    const left = received === "wait" ? network : network.toSpliced(network.indexOf(received), 1);
     return {
-      ...world,
-      leaders: { ...world.leaders, [node]: leader },
-      network: sent(world.network, said),
+      trueMs,
+      leaders: leader === world.leaders[node] ? world.leaders : { ...world.leaders, [node]: leader },
+      network: sent(left, said),
+      read,
       commits: commitsAfter(world.commits, node, leader),
     };
   }
 
-  function* stepsOf(world: World, node: NodeId, earliestMs: number): Iterable<Transition> {
-    const { paxos, store } = leaders.valueOf(world.leaders[node]!);
+  const labelOf = remembering((node: NodeId, earliestMs: number, received: number | "wait") => {
     const at = `${node}, at ${earliestMs} to ${earliestMs + widthMs} ms,`;
-    if (paxos.chosen.length > store.applied)
-      yield {
-        label: `${at} looks whether its commit wait is over`,
-        state: after(world, node, earliestMs, "wait"),
-      };
-    for (const [key, left] of Object.entries(world.network)) {
-      const number = Number(key);
-      const { from, to, message } = messages.valueOf(number);
-      if (to !== node) continue;
-      const { [number]: _, ...others } = world.network;
-      const network = left > 1 ? { ...others, [number]: left - 1 } : others;
-      yield {
-        label: `${at} receives ${message.type} from ${from}`,
-        state: after({ ...world, network }, node, earliestMs, number),
-      };
-    }
+    if (received === "wait") return `${at} looks whether its commit wait is over`;
+    const { from, message } = messages.valueOf(received);
+    return `${at} receives ${message.type} from ${from}`;
+  });
+
+  function* stepsOf(world: World, node: NodeId): Iterable<Transition> {
+    const { paxos, store } = leaders.valueOf(world.leaders[node]!);
+    const arriving = distinct(world.network).filter((number) => messages.valueOf(number).to === node);
+    const causes = paxos.chosen.length > store.applied ? (["wait", ...arriving] as const) : arriving;
+    for (const earliestMs of beginnings(world.trueMs, node))
+      for (const cause of causes)
+        yield { label: labelOf(node, earliestMs, cause), state: after(world, node, earliestMs, cause) };
   }
 
   return {
     initial: [
-      asked
-        .filter(({ reads }) => reads.length === 0)
-        .reduce<World>((world, one) => askToCommit(world, one, []), quiet),
+      asked.reduce(
+        (world, { reads }, i) => (reads.length === 0 ? askingToCommit(world, i)[0]! : world),
+        quiet,
+      ),
     ] as readonly World[],
 
     *next(world: World): Iterable<Transition> {
-      const { trueMs, network, read } = world;
+      const { trueMs, read } = world;
       if (trueMs < untilMs) yield { label: "1 ms passes", state: { ...world, trueMs: trueMs + 1 } };
-      for (const one of asked.filter(({ transaction }) => !(transaction.id in read)))
-        for (const heard of heardBy(one, underWay(network)))
-          yield { label: `${one.transaction.id} asks for its commit`, state: askToCommit(world, one, heard) };
-      for (const node of nodes)
-        for (const earliestMs of beginnings(trueMs, node)) yield* stepsOf(world, node, earliestMs);
+      for (const [
+        i,
+        {
+          transaction: { id },
+        },
+      ] of asked.entries())
+        if (!(id in read))
+          for (const state of askingToCommit(world, i)) yield { label: `${id} asks for its commit`, state };
+      for (const node of nodes) yield* stepsOf(world, node);
     },
 
     always: {

@@ -3,7 +3,7 @@ import type { Context, MessageContext, NodeId } from "@lightcone/simulation";
 import { andThen } from "../and-then.ts";
 import { afterPaxos, groupContext, type Spanner } from "./group.ts";
 import { isHeld, voteFor, withVote } from "./leases.ts";
-import { broadcast, type Of, send, setTimer, type State, type Step, sync } from "./state.ts";
+import { broadcast, type Of, send, setTimer, type State, type Step, sync, withLease } from "./state.ts";
 
 const candidate = (state: State, { self }: Context) => `${self}, life ${state.lives}`;
 
@@ -22,8 +22,8 @@ export function startElection(spanner: Spanner, state: State, context: Context):
 }
 
 const prepare = (spanner: Spanner, state: State, context: Context): Step => {
-  const inside = { ...groupContext(spanner, context), key: "" };
-  return afterPaxos(spanner, state, spanner.paxos.onTimer.patience(state.paxos, inside), context);
+  const step = spanner.paxos.onTimer.patience(state.paxos, groupContext(spanner, context));
+  return afterPaxos(spanner, state, step, context);
 };
 
 /**
@@ -37,7 +37,7 @@ export function requestVotes(spanner: Spanner, state: State, context: Context): 
   if (!spanner.rules.mayVote(lease.vote, by, now)) return [state]; // another replica has this vote, and perhaps a lease
   const isFirst = paxos.role.is === "leader" || isHeld(lease, now);
   const vote = isFirst ? voteFor(by, now, spanner.options.leaseMs) : lease.vote;
-  const voted: State = { ...state, lease: { ...lease, vote } };
+  const voted = withLease(state, { ...lease, vote });
   const request = {
     type: "LeaseRequest",
     by,
@@ -57,10 +57,10 @@ function countVote(spanner: Spanner, state: State, from: NodeId, askedMs: number
   const ballots = { by, group: groupContext(spanner, context).cluster, leaseMs };
   const lease = withVote(state.lease, from, askedMs, now, ballots);
   const isNew = isHeld(lease, now) && !isHeld(state.lease, now);
-  if (!isNew || state.paxos.role.is === "leader") return [{ ...state, lease }];
+  if (!isNew || state.paxos.role.is === "leader") return [withLease(state, lease)];
   if (!spanner.rules.mayVote(lease.vote, by, now))
-    return [{ ...state, lease: { ...lease, held: state.lease.held } }];
-  const voted: State = { ...state, lease: { ...lease, vote: voteFor(by, now, leaseMs) } };
+    return [withLease(state, { ...lease, held: state.lease.held })];
+  const voted = withLease(state, { ...lease, vote: voteFor(by, now, leaseMs) });
   return prepare(spanner, voted, context);
 }
 
@@ -71,11 +71,11 @@ export const election = (spanner: Spanner) => ({
     const { promised } = state.paxos;
     if (ballot < promised) return [state, send(context.from, { type: "Preempted", ballot: promised })];
     const isUpToDate = state.store.applied >= chosen;
-    const known = isUpToDate ? { ...state, safeMs: Math.max(state.safeMs, safeMs) } : state;
+    const known = isUpToDate && safeMs > state.safeMs ? { ...state, safeMs } : state;
     return andThen(spanner.answer(spanner, known), (next) => {
       if (!spanner.rules.mayVote(next.lease.vote, by, next.now)) return [next];
       const vote = voteFor(by, next.now, spanner.options.leaseMs);
-      const voted = { ...next, lease: { ...next.lease, vote } };
+      const voted = withLease(next, { ...next.lease, vote });
       return [voted, sync(), send(context.from, { type: "LeaseVote", by, askedMs })];
     });
   },

@@ -2,7 +2,14 @@
  * A Paxos group, whose replicas share a log through Multi-Paxos. They apply chosen records in the log's order, and a commit only
  * after its commit wait.
  */
-import type { Context, MessageContext, NodeId, TimeInterval } from "@lightcone/simulation";
+import type {
+  Context,
+  MessageContext,
+  NodeId,
+  RequestContext,
+  TimeInterval,
+  TimerContext,
+} from "@lightcone/simulation";
 import { andThen } from "../and-then.ts";
 import type {
   Command,
@@ -12,7 +19,7 @@ import type {
 } from "../multi-paxos/index.ts";
 import { isHeld } from "./leases.ts";
 import type { Rules } from "./rules.ts";
-import { type Group, type Options, setTimer, type State, type Step } from "./state.ts";
+import { type Group, type Options, setTimer, type State, type Step, withPaxos } from "./state.ts";
 import { applied, type Logged } from "./store.ts";
 import { justAfter } from "./true-time.ts";
 
@@ -20,6 +27,7 @@ export type Spanner = {
   readonly options: Options;
   readonly rules: Rules;
   readonly paxos: ReturnType<typeof multiPaxos>;
+  membersIn(cluster: readonly NodeId[]): ReadonlyMap<NodeId, Members>;
   /** The leader's work after a record is applied. */
   finish(state: State, logged: Logged, context: Context): Step;
   /** Answers the reads whose time is safe. */
@@ -31,15 +39,35 @@ export const replicasOf = (group: Group, cluster: readonly NodeId[], groups: num
   cluster.slice((group * cluster.length) / groups, ((group + 1) * cluster.length) / groups);
 
 export const groupAt = (node: NodeId, cluster: readonly NodeId[], groups: number): Group =>
-  Math.ceil(((cluster.indexOf(node) + 1) * groups) / cluster.length) - 1;
+  groupOfPlace(cluster.indexOf(node), cluster.length, groups);
+
+/** The group of the node with this index, in a cluster of this size. */
+export const groupOfPlace = (place: number, size: number, groups: number): Group =>
+  Math.ceil(((place + 1) * groups) / size) - 1;
+
+/** The members of a node's group, with and without the node itself. */
+type Members = Pick<Context, "cluster" | "peers">;
+
+export const membersByNode = (all: readonly NodeId[], groups: number): ReadonlyMap<NodeId, Members> =>
+  new Map(
+    all.map((self) => {
+      const cluster = replicasOf(groupAt(self, all, groups), all, groups);
+      return [self, { cluster, peers: cluster.filter((node) => node !== self) }];
+    }),
+  );
 
 /** The context for Paxos, which sees only the replicas of its own group. */
-export function groupContext({ options: { groups } }: Spanner, context: Context): MessageContext {
-  const { self } = context;
-  const cluster = replicasOf(groupAt(self, context.cluster, groups), context.cluster, groups);
-  const peers = cluster.filter((node) => node !== self);
-  return { ...context, self, cluster, peers, from: (context as MessageContext).from };
+export function groupContext(
+  spanner: Spanner,
+  context: Context,
+): MessageContext & RequestContext & TimerContext {
+  const { self, from } = context as MessageContext;
+  const { cluster, peers } = spanner.membersIn(context.cluster).get(self)!;
+  return { self, cluster, peers, from } as never; // Paxos reads nothing else
 }
+
+const isAlone = (spanner: Spanner, context: Context): boolean =>
+  groupContext(spanner, context).peers.length === 0;
 
 /** A leader acts only during its lease, and after it has applied the records of earlier leaders. */
 export const isLeading = ({ paxos, lease, store, since, now }: State): boolean =>
@@ -50,20 +78,25 @@ export type PaxosStep = ReturnType<ReturnType<typeof multiPaxos>["init"]>;
 /** Continues after a step of Paxos. Replies are dropped, because Paxos has no clients of its own here. */
 export function afterPaxos(spanner: Spanner, state: State, step: PaxosStep, context: Context): Step {
   const [paxos, ...effects] = step;
-  const [was, is] = [state.paxos.role.is === "leader", paxos.role.is === "leader"];
-  const next: State = {
+  const next = followRole(state, paxos);
+  const others = effects.filter(({ type }) => type !== "reply");
+  const hasChosen = paxos.chosen.length > state.paxos.chosen.length;
+  if (hasChosen && isAlone(spanner, context)) others.push(waitForDisk(spanner, next) as PaxosStep[1]);
+  return andThen<State, Step[1]>([next, ...others], (after) => apply(spanner, after, context));
+}
+
+/** A new leader notes where the records of earlier leaders end. A former leader forgets its transactions. */
+function followRole(state: State, paxos: PaxosState): State {
+  if (paxos === state.paxos) return state;
+  const was = state.paxos.role.is === "leader";
+  const is = paxos.role.is === "leader";
+  if (is === was) return withPaxos(state, paxos);
+  if (was) return { ...state, paxos, holding: {}, waiting: [], prepared: {} };
+  return {
     ...state,
     paxos,
-    ...(is && !was
-      ? { since: Math.max(paxos.chosen.length, ...Object.keys(paxos.accepted).map(Number)) }
-      : {}),
-    ...(was && !is ? { holding: {}, waiting: [], prepared: {} } : {}),
+    since: Math.max(paxos.chosen.length, ...Object.keys(paxos.accepted).map(Number)),
   };
-  const others = effects.filter(({ type }) => type !== "reply");
-  const isAlone = groupContext(spanner, context).peers.length === 0;
-  const saved =
-    isAlone && paxos.chosen.length > state.paxos.chosen.length ? [waitForDisk(spanner, next)] : [];
-  return andThen<State, Step[1]>([next, ...others, ...saved], (after) => apply(spanner, after, context));
 }
 
 /**
@@ -86,17 +119,16 @@ function remainingWaitMs({ rules }: Spanner, command: Command, now: TimeInterval
 /** A leader writes a record to the group's log. All timestamps that it assigns later are higher (§4.1.2). */
 export function log(spanner: Spanner, state: State, logged: Logged, context: Context): Step {
   const request = { id: `${logged.f} ${logged.id}`, operation: logged };
-  const inside = { ...groupContext(spanner, context), client: context.self };
   const lastMs = logged.f === "abort" ? state.lastMs : Math.max(state.lastMs, logged.atMs);
-  const step = spanner.paxos.onRequest!(state.paxos, request, inside);
+  const step = spanner.paxos.onRequest!(state.paxos, request, groupContext(spanner, context));
   return afterPaxos(spanner, { ...state, lastMs }, step, context);
 }
 
 /** Applies chosen records. No replica shows a commit's writes before its timestamp has definitely passed (§4.2.1). */
 export function apply(spanner: Spanner, state: State, context: Context): Step {
   const command = state.paxos.chosen[state.store.applied];
-  const isAlone = groupContext(spanner, context).peers.length === 0;
-  if (!command || (isAlone && state.store.applied >= state.saved)) return spanner.answer(spanner, state);
+  if (!command || (state.store.applied >= state.saved && isAlone(spanner, context)))
+    return spanner.answer(spanner, state);
   const waitMs = remainingWaitMs(spanner, command, state.now);
   if (waitMs > 0) return [state, setTimer("wait", { afterMs: waitMs })];
   const logged = loggedIn(command);

@@ -2,7 +2,7 @@
  * Leader leases (§4.1.1 and appendix A): a leader needs the votes of a majority. Each vote lasts 10 s, and until then the replica
  * votes for no other candidate. So the leases of two leaders are disjoint in true time, as long as TrueTime is right.
  */
-import { isMajority, type NodeId, type TimeInterval } from "@lightcone/simulation";
+import type { NodeId, TimeInterval } from "@lightcone/simulation";
 import { isAfter, isBefore } from "./true-time.ts";
 
 /** A node and the number of its starts. After a restart it is a different candidate, because it has forgotten its lease. */
@@ -42,10 +42,11 @@ export function withVote(
   now: TimeInterval,
   { by, group, leaseMs }: Ballots,
 ): Lease {
+  const { vote, held } = lease;
   const votes = { ...lease.votes, [from]: Math.max(askedMs, lease.votes[from] ?? askedMs) };
   const newestFirst = Object.values(votes).sort((a, b) => b - a);
-  const last = newestFirst.find((_, i) => isMajority(group.slice(0, i + 1), group));
-  if (last === undefined || !isBefore(now, last + leaseMs)) return { ...lease, votes };
-  const startMs = isHeld(lease, now) ? lease.held!.startMs : now.latestMs;
-  return { ...lease, votes, held: { by, startMs, endMs: last + leaseMs } };
+  const last = newestFirst.find((_, i) => 2 * (i + 1) > group.length); // the oldest vote of a majority
+  if (last === undefined || !isBefore(now, last + leaseMs)) return { vote, votes, held };
+  const startMs = isHeld(lease, now) ? held!.startMs : now.latestMs;
+  return { vote, votes, held: { by, startMs, endMs: last + leaseMs } };
 }

@@ -117,5 +117,5 @@ export const retry = (spanner: Spanner, state: State, context: Context, granted:
       andThen(step, (next) =>
         hasLost(spanner, next, request) ? [next] : acquire(spanner, next, request, context, granted),
       ),
-    [{ ...state, waiting: [] }],
+    [state.waiting.length === 0 ? state : { ...state, waiting: [] }],
   );

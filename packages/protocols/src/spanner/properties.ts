@@ -1,7 +1,9 @@
 /** The properties that must hold after every event. `client-history.ts` judges the clients' results. */
 import type { EventView, Monitor, NodeId, NodeView, Protocol } from "@lightcone/simulation";
-import { replicasOf } from "./group.ts";
+import { groupOfPlace } from "./group.ts";
+import type { Lease } from "./leases.ts";
 import type { Message, State, Timer } from "./state.ts";
+import type { Store } from "./store.ts";
 
 type Properties = Pick<Protocol<State, Message, Timer>, "always" | "monitors" | "sometimes">;
 type Nodes = readonly NodeView<State>[];
@@ -38,27 +40,31 @@ type Commits = {
 /** A transaction begins when its first request reaches a leader. It has committed when a replica shows its writes. */
 function follow(memory: Commits, { node }: EventView, nodes: Nodes): Commits {
   const { holding, waiting, store } = stateOf(nodes, node);
-  const present = [...Object.keys(holding), ...waiting.map(({ transaction }) => transaction.id)];
-  const fresh = present.filter((id) => memory.seen[id] === undefined);
-  const begun =
-    fresh.length === 0
-      ? memory
-      : {
-          ...memory,
-          seen: { ...memory.seen, ...Object.fromEntries(fresh.map((id) => [id, memory.latestMs])) },
-        };
-  if (memory.applied[node] === store.applied) return begun;
-  const outcomes = Object.entries(store.outcomes);
-  const commits = outcomes.flatMap(([id, atMs]) => (atMs === null ? [] : [{ id, atMs }]));
-  const news = commits.filter(({ id }) => memory.outcomes[id] === undefined); // a transaction that is not in `seen` began in this step
-  return {
-    ...begun,
-    applied: { ...memory.applied, [node]: store.applied },
-    outcomes: { ...store.outcomes, ...memory.outcomes },
-    latestMs: Math.max(memory.latestMs, ...commits.map(({ atMs }) => atMs)),
-    isExternal: memory.isExternal && news.every(({ id, atMs }) => atMs > (begun.seen[id] ?? memory.latestMs)),
-    isAtomic: memory.isAtomic && outcomes.every(([id, atMs]) => (memory.outcomes[id] ?? atMs) === atMs),
-  };
+  let begun = memory;
+  for (const id in holding) begun = begin(begun, id);
+  for (const { transaction } of waiting) begun = begin(begun, transaction.id);
+  return memory.applied[node] === store.applied ? begun : withOutcomes(begun, node, store);
+}
+
+const begin = (memory: Commits, id: string): Commits =>
+  memory.seen[id] === undefined ? { ...memory, seen: { ...memory.seen, [id]: memory.latestMs } } : memory;
+
+function withOutcomes(memory: Commits, node: NodeId, store: Store): Commits {
+  const { seen } = memory;
+  let { outcomes, latestMs, isExternal, isAtomic } = memory;
+  for (const id in store.outcomes) {
+    const atMs = store.outcomes[id] as number | null;
+    const known = memory.outcomes[id];
+    if (known === undefined) {
+      outcomes = { ...outcomes, [id]: atMs };
+      // A transaction that is not in `seen` began in this step.
+      isExternal &&= atMs === null || atMs > (seen[id] ?? memory.latestMs);
+    }
+    isAtomic &&= (known ?? atMs) === atMs;
+    latestMs = Math.max(latestMs, atMs ?? latestMs);
+  }
+  const applied = { ...memory.applied, [node]: store.applied };
+  return { applied, outcomes, seen, latestMs, isExternal, isAtomic };
 }
 
 const stateOf = (nodes: Nodes, node: NodeId): State => nodes.find(({ id }) => id === node)!.state;
@@ -69,33 +75,18 @@ const commits = (holds: (memory: Commits) => boolean): Monitor<State, Commits> =
   holds,
 });
 
-/** Whether the replicas' last leases are disjoint. Each replica keeps only its last one, which may have been renewed. */
-const areDisjoint = (replicas: Nodes): boolean =>
-  replicas.every(
-    (
-      {
-        state: {
-          lease: { held },
-        },
-      },
-      i,
-    ) =>
-      replicas.slice(i + 1).every(
-        ({
-          state: {
-            lease: { held: other },
-          },
-        }) => !held || !other || held.endMs <= other.startMs || other.endMs <= held.startMs,
-      ),
-  );
+/** Whether the last leases of two replicas are disjoint. Each replica keeps only its last one, which may have been renewed. */
+const areDisjoint = ({ held }: Lease, { held: other }: Lease): boolean =>
+  !held || !other || held.endMs <= other.startMs || other.endMs <= held.startMs;
 
 export const properties = (groups: number): Properties => ({
   always: {
     [disjointLeases](nodes) {
-      const ids = nodes.map(({ id }) => id);
-      return Array.from({ length: groups }, (_, group) => replicasOf(group, ids, groups)).every((replicas) =>
-        areDisjoint(nodes.filter(({ id }) => replicas.includes(id))),
-      );
+      const groupOf = (place: number) => groupOfPlace(place, nodes.length, groups);
+      for (let i = 0; i < nodes.length; i++)
+        for (let j = i + 1; j < nodes.length && groupOf(j) === groupOf(i); j++)
+          if (!areDisjoint(nodes[i]!.state.lease, nodes[j]!.state.lease)) return false;
+      return true;
     },
   },
   monitors: {

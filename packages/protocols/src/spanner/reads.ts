@@ -21,7 +21,8 @@ export function promiseSafeTime(state: State): State {
 }
 
 export function answer(spanner: Spanner, state: State): Step {
-  const promising = state.reads.length > 0 ? promiseSafeTime(state) : state;
+  if (state.reads.length === 0) return [state];
+  const promising = promiseSafeTime(state);
   const safeMs = safeTime(spanner, promising);
   const isSafe = ({ atMs }: ReadAt) => atMs <= safeMs;
   const [ready, others] = [state.reads.filter(isSafe), state.reads.filter((read) => !isSafe(read))];

@@ -7,10 +7,11 @@
  * Departs from the paper: each replica does the commit wait itself before it applies a commit; in the paper the leader delays the
  * commit for all of them. A replica that does not lead forwards requests to the leader.
  */
-import { defineProtocol, type MessageContext } from "@lightcone/simulation";
+import { defineProtocol, type MessageContext, type NodeId } from "@lightcone/simulation";
 import { benignFaults } from "../assumptions.ts";
 import { clocksWithinBounds } from "../timing-assumptions.ts";
 import { andThen } from "../and-then.ts";
+import { cached } from "../cached.ts";
 import { multiPaxos } from "../multi-paxos/index.ts";
 import { proposerOf } from "../paxos/index.ts";
 import { election, requestVotes, startElection } from "./election.ts";
@@ -19,6 +20,7 @@ import {
   apply,
   groupContext,
   isLeading,
+  membersByNode,
   paxosMessages,
   type PaxosStep,
   type Spanner,
@@ -35,6 +37,7 @@ import {
   type State,
   type Step,
   type Timer,
+  withNow,
 } from "./state.ts";
 import { type Rules, standardRules } from "./rules.ts";
 import { empty } from "./store.ts";
@@ -60,6 +63,7 @@ export function spanner(given: Partial<Options> = {}, rules: Rules = standardRul
     options,
     rules,
     paxos: multiPaxos({ patienceMs, heartbeatMs, machine: logMachine, window: 1_000_000 }),
+    membersIn: cached((cluster: readonly NodeId[]) => membersByNode(cluster, options.groups)),
     answer,
     finish: (...step) => leading.finish(...step),
   };
@@ -84,7 +88,7 @@ export function spanner(given: Partial<Options> = {}, rules: Rules = standardRul
   const timed =
     <Asked>(handler: Handler<Asked>): Handler<Asked> =>
     (state, asked, context) =>
-      handler({ ...state, now: context.interval }, asked, context);
+      handler(withNow(state, context.interval), asked, context);
   const atLeader = <Asked extends Message>(handler: Handler<Asked>) =>
     timed<Asked>((state, message, context) => {
       if (isLeading(state)) return handler(state, message, context);
@@ -129,17 +133,14 @@ export function spanner(given: Partial<Options> = {}, rules: Rules = standardRul
     },
 
     onTimer: {
-      patience: (state, context) => startElection(self, { ...state, now: context.interval }, context),
+      patience: (state, context) => startElection(self, withNow(state, context.interval), context),
       wait(state, context) {
         const saved = Math.max(state.saved, Number(context.key));
-        return apply(self, { ...state, now: context.interval, saved }, context);
+        return apply(self, { ...withNow(state, context.interval), saved }, context);
       },
       heartbeat(state, context) {
-        const now = { ...state, now: context.interval };
-        const afterHeartbeat = self.paxos.onTimer.heartbeat(state.paxos, {
-          ...groupContext(self, context),
-          key: "",
-        });
+        const now = withNow(state, context.interval);
+        const afterHeartbeat = self.paxos.onTimer.heartbeat(state.paxos, groupContext(self, context));
         return andThen<State, Step[1]>(afterPaxos(self, now, afterHeartbeat as PaxosStep, context), (next) =>
           next.paxos.role.is === "leader"
             ? andThen<State, Step[1]>(requestVotes(self, promiseSafeTime(next), context), (asked) =>
