@@ -10,10 +10,17 @@
  * Departs from the papers, which do not describe how a partition's replicas change: see `partitions.ts`. One replica is
  * replaced at a time, and the next one only after the others have their items.
  */
-import { type Context, defineProtocol, type MessageContext, type TimerContext } from "@lightcone/simulation";
+import {
+  type Context,
+  defineProtocol,
+  type MessageContext,
+  type NodeId,
+  type TimerContext,
+} from "@lightcone/simulation";
 import { benignFaults } from "../assumptions.ts";
 import { noJumps } from "../timing-assumptions.ts";
 import { andThen } from "../and-then.ts";
+import { cached } from "../cached.ts";
 import { multiPaxos, standardRules as paxosRules } from "../multi-paxos/index.ts";
 import { nextWait } from "./retries.ts";
 import { afterPause, leases } from "./lease.ts";
@@ -26,6 +33,7 @@ import {
   cancelTimer,
   type Durable,
   type DynamoDB,
+  listOf,
   type Message,
   type Of,
   type Operation,
@@ -91,7 +99,12 @@ export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRu
     { machine: { ...machine, apply: rules.apply as typeof machine.apply }, patienceMs, heartbeatMs },
     { ...rules.paxos, isDone: (results, id) => rules.paxos.isDone(results, id) && isDone(results, id) },
   );
-  const self: DynamoDB = { options, rules, log };
+  const self: DynamoDB = {
+    options,
+    rules,
+    log,
+    firstPartitions: cached((cluster: readonly NodeId[]) => firstPartitions(cluster, options.partitions)),
+  };
   const ask = (server: Server, id: string, request: Request, context: Context) =>
     route(self, server, { id, request, hops }, context);
   const [coordinator, keeper] = [transactions(self, ask), repairing(self)];
@@ -101,17 +114,18 @@ export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRu
     Object.fromEntries(
       Object.entries(handlers).map(([name, handle]) => [
         name,
-        (server: Server, ...given: readonly [...unknown[], Context]): Step =>
+        // The context is the second argument of a timer's handler, and the third of a message's.
+        (server: Server, second: unknown, third?: unknown): Step =>
           (handle as (...all: unknown[]) => Step)(
-            withoutOldLeases(server, given.at(-1) as Context),
-            ...given,
+            withoutOldLeases(server, (third ?? second) as Context),
+            second,
+            third,
           ),
       ]),
     ) as Handlers;
   const withoutOldLeases = (server: Server, context: Context): Server => {
     let now = server;
-    for (const of in server.replicas) {
-      const replica = server.replicas[of]!;
+    for (const replica of listOf(server.replicas)) {
       const next =
         replica.paxos.role.is === "leader" ? afterPause(replica, context.clock, heartbeatMs) : replica;
       if (next !== replica) now = withReplica(now, next);
@@ -119,12 +133,20 @@ export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRu
     return now;
   };
 
+  const onDisk = cached((replicas: Server["replicas"]) => {
+    const kept: Record<string, Durable["replicas"][string]> = {};
+    for (const { partition, beginning, paxos } of listOf(replicas))
+      kept[partition.id] = { partition, beginning, paxos: rules.paxos.keeps(paxos) };
+    return kept;
+  });
+
   return defineProtocol<Server, Message, Timer>({
     name: "DynamoDB",
     assumes: { ...benignFaults, ...noJumps },
 
     init: (context) =>
-      firstPartitions(context.cluster, options.partitions)
+      self
+        .firstPartitions(context.cluster)
         .filter(({ replicas }) => replicas.includes(context.self))
         .reduce<Step>(
           (step, partition) =>
@@ -151,7 +173,7 @@ export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRu
         const handle = log.onMessage[message.type] as (...given: unknown[]) => PaxosStep;
         const { from } = context;
         return runPaxos(self, server, of, context, (paxos) =>
-          handle(paxos, message, among(replica.partition, context, { from })),
+          handle(paxos, message, among(replica.partition, context, from)),
         );
       },
     }),
@@ -171,13 +193,12 @@ export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRu
         const { [context.key]: replica } = server.replicas;
         if (!replica || tableOf(replica).successors) return [server, cancelTimer("heartbeat", context.key)];
         const wait = nextWait(replica.wait, replica.paxos);
+        const waited = wait === replica.wait ? server : withReplica(server, { ...replica, wait });
         const log = beatOf(self, replica.partition, context, wait);
-        return andThen(
-          runPaxos(self, withReplica(server, { ...replica, wait }), context.key, context, log),
-          (after) =>
-            andThen(beat(self, after, after.replicas[context.key]!, context), (next) =>
-              unstick(next, context.key, context),
-            ),
+        return andThen(runPaxos(self, waited, context.key, context, log), (after) =>
+          andThen(beat(self, after, after.replicas[context.key]!, context), (next) =>
+            unstick(next, context.key, context),
+          ),
         );
       },
 
@@ -187,14 +208,7 @@ export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRu
 
     onChoice: { replica: (server, to: Route) => forward(server, to) },
 
-    durable({ ended, replicas }): Durable {
-      const kept: Record<string, Durable["replicas"][string]> = {};
-      for (const id in replicas) {
-        const { partition, beginning, paxos } = replicas[id]!;
-        kept[id] = { partition, beginning, paxos: rules.paxos.keeps(paxos) };
-      }
-      return { ended, replicas: kept };
-    },
+    durable: ({ ended, replicas }): Durable => ({ ended, replicas: onDisk(replicas) }),
     onRestart: ({ ended, replicas }: Durable) => [
       {
         ended,

@@ -3,7 +3,7 @@ import type { Monitor, NodeId, NodeView, Protocol } from "@lightcone/simulation"
 import { properties as paxosProperties } from "../multi-paxos/index.ts";
 import { isLeading, leases } from "./lease.ts";
 import { overlap, type PartitionId } from "./partitions.ts";
-import { type Message, type Replica, type Server, tableOf, type Timer } from "./state.ts";
+import { listOf, type Message, type Replica, type Server, tableOf, type Timer } from "./state.ts";
 
 type Properties = Pick<Protocol<Server, Message, Timer>, "always" | "monitors" | "sometimes">;
 type Nodes = readonly NodeView<Server>[];
@@ -20,7 +20,7 @@ function inEach<Found>(
   const known: { readonly state: Server; readonly found: Found }[] = [];
   return (nodes, place) => {
     const { state } = nodes[place]!;
-    if (known[place]?.state !== state) known[place] = { state, found: find(Object.values(state.replicas)) };
+    if (known[place]?.state !== state) known[place] = { state, found: find(listOf(state.replicas)) };
     return known[place].found;
   };
 }
@@ -32,9 +32,9 @@ const some = (holds: (replica: Replica) => boolean) => {
 
 /** The replicas of a log, in the form that Multi-Paxos's properties expect. */
 const logOf = (nodes: Nodes, of: PartitionId): readonly NodeView<Replica["paxos"]>[] =>
-  nodes.flatMap(({ id, up, state: { replicas } }) =>
-    replicas[of] ? [{ id, up, state: replicas[of].paxos }] : [],
-  );
+  nodes
+    .filter(({ state }) => of in state.replicas)
+    .map(({ id, up, state }) => ({ id, up, state: state.replicas[of]!.paxos }));
 
 /**
  * Checks a property of Multi-Paxos for the log of each partition. Most events change one log or none, so unchanged logs
@@ -42,11 +42,11 @@ const logOf = (nodes: Nodes, of: PartitionId): readonly NodeView<Replica["paxos"
  */
 function ofEachLog(holds: (nodes: never) => boolean) {
   let sound: Nodes = [];
-  const isSound = (nodes: Nodes, { replicas }: Server, before: Server["replicas"]): boolean => {
-    for (const of in replicas)
-      if (replicas[of]!.paxos !== before[of]?.paxos && !holds(logOf(nodes, of) as never)) return false;
-    return true;
-  };
+  const isSound = (nodes: Nodes, { replicas }: Server, before: Server["replicas"]): boolean =>
+    replicas === before ||
+    listOf(replicas).every(
+      ({ partition: { id }, paxos }) => paxos === before[id]?.paxos || holds(logOf(nodes, id) as never),
+    );
   return (nodes: Nodes): boolean => {
     const last = sound.length === nodes.length ? sound : null;
     const areSound = nodes.every(({ state }, place) => {

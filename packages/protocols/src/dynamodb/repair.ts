@@ -70,6 +70,12 @@ export function stuckIn(replica: Replica): readonly [Replica, readonly string[]]
   return [{ ...replica, prepared }, prepared.filter((name) => replica.prepared.includes(name))];
 }
 
+/** The sorted list with or without this node. */
+function withMember(nodes: readonly NodeId[], node: NodeId, isMember: boolean): readonly NodeId[] {
+  if (nodes.includes(node) === isMember) return nodes;
+  return isMember ? [...nodes, node].sort() : nodes.filter((other) => other !== node);
+}
+
 export const repairing = (dynamodb: DynamoDB) => {
   /** Starts to copy the items to that node, unless this has been done before. */
   const copy = (server: Server, replica: Replica, to: NodeId): Step =>
@@ -101,8 +107,7 @@ export const repairing = (dynamodb: DynamoDB) => {
         const renewed = isVoid
           ? lease.renewed
           : { ...lease.renewed, [from]: Math.max(beat, lease.renewed[from] ?? 0) };
-        const others = replica.whole.filter((node) => node !== from);
-        const whole = hasItems ? [...others, from].sort() : others;
+        const whole = withMember(replica.whole, from, hasItems);
         const next = { ...replica, whole, lease: { ...lease, renewed } };
         return hasItems ? [withReplica(server, next)] : copy(withReplica(server, next), next, from);
       },

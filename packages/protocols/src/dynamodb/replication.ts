@@ -26,12 +26,13 @@ import {
 import type { Table } from "./table.ts";
 
 /** The context for a partition's Multi-Paxos, in which its replicas are the only nodes. */
-export const among = ({ replicas }: Partition, { self }: Context, more: object = {}): never =>
-  ({ self, cluster: replicas, peers: replicas.filter((node) => node !== self), ...more }) as never;
+export const among = ({ replicas }: Partition, { self }: Context, from?: NodeId): never =>
+  ({ self, cluster: replicas, peers: replicas.filter((node) => node !== self), from }) as never;
 
 export const withReplica = (server: Server, replica: Replica): Server => ({
-  ...server,
+  ended: server.ended,
   replicas: { ...server.replicas, [replica.partition.id]: replica },
+  transactions: server.transactions,
 });
 
 /** The coordinator of a transaction, or null. The ids of its requests begin with its name. */
@@ -63,18 +64,12 @@ const lifted = ({ partition: { id: of }, lease }: Replica, effect: PaxosStep[1])
   }
 };
 
-/**
- * Whether a follower's state is unchanged. Most heartbeats change nothing, and then the old state is kept, so that
- * caches still recognize it.
- */
-const isStill = (before: Paxos, after: Paxos): boolean =>
-  before.role.is === "follower" &&
-  after.role.is === "follower" &&
-  before.promised === after.promised &&
-  before.accepted === after.accepted &&
-  before.snapshot === after.snapshot &&
-  before.replica === after.replica &&
-  before.chosen === after.chosen;
+/** The node's step with the effects of a step of Multi-Paxos. */
+function liftedStep(server: Server, replica: Replica, step: PaxosStep): Step {
+  const result: [Server, ...AnyEffect[]] = [server];
+  for (let i = 1; i < step.length; i++) result.push(...lifted(replica, step[i] as PaxosStep[1]));
+  return result;
+}
 
 /** Runs one step of a partition's Multi-Paxos, and its consequences for the node. */
 export function runPaxos(
@@ -85,18 +80,17 @@ export function runPaxos(
   step: (paxos: Paxos) => PaxosStep,
 ): Step {
   const replica = server.replicas[of]!;
-  const [after, ...effects] = step(replica.paxos);
-  const paxos = isStill(replica.paxos, after) ? replica.paxos : after;
+  const result = step(replica.paxos);
+  const paxos = result[0];
+  if (paxos === replica.paxos) return liftedStep(server, replica, result);
   const isElected = paxos.role.is === "leader" && replica.paxos.role.is !== "leader";
-  if (paxos === replica.paxos) return [server, ...effects.flatMap((effect) => lifted(replica, effect))];
   const next: Replica = isElected
     ? { ...replica, paxos, lease: newLease, wait: noWait }
     : { ...replica, paxos };
   const { successors } = tableOf(next);
   const isEnd = successors !== null && tableOf(replica).successors === null;
-  return andThen<Server, AnyEffect>(
-    [withReplica(server, next), ...effects.flatMap((effect) => lifted(next, effect))],
-    (after) => (isEnd ? succeed(dynamodb, after, next, successors, context) : [after]),
+  return andThen(liftedStep(withReplica(server, next), next, result), (after) =>
+    isEnd ? succeed(dynamodb, after, next, successors, context) : [after],
   );
 }
 

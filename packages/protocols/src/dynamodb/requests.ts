@@ -7,11 +7,12 @@ import { isUnderWay } from "../multi-paxos/index.ts";
 import { proposerOf } from "../paxos/index.ts";
 import { unitsOf } from "./admission.ts";
 import { isLeased, isLeading } from "./lease.ts";
-import { firstPartitions, type Partition, partitionOf, replaced, split } from "./partitions.ts";
+import { type Partition, partitionOf, replaced, split } from "./partitions.ts";
 import { among, answer, mayReplace, runPaxos, withReplica } from "./replication.ts";
 import {
   choose,
   type DynamoDB,
+  listOf,
   type Replica,
   type Request,
   send,
@@ -37,8 +38,8 @@ export function route(
   isForwarded = false,
 ): Step {
   const known = [
-    ...firstPartitions(context.cluster, dynamodb.options.partitions),
-    ...Object.values(server.replicas).map((replica) => replica.partition),
+    ...dynamodb.firstPartitions(context.cluster),
+    ...listOf(server.replicas).map((replica) => replica.partition),
   ];
   const partition = partitionOf(known, server.ended, request.key);
   const replica = server.replicas[partition.id];

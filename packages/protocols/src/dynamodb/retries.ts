@@ -14,10 +14,11 @@ export const noWait: Wait = { slot: 0, beats: 0 };
 const longest = 16;
 
 /** Counts a heartbeat. The log does not wait for a slot without a command. */
-export function nextWait({ slot, beats }: Wait, { role, replica }: Paxos): Wait {
-  const next = replica.slot + 1;
-  const isOpen = role.is === "leader" && next in role.open;
-  return { slot: next, beats: isOpen && next === slot ? beats + 1 : 0 };
+export function nextWait(wait: Wait, { role, replica }: Paxos): Wait {
+  const slot = replica.slot + 1;
+  const isOpen = role.is === "leader" && slot in role.open;
+  const beats = isOpen && slot === wait.slot ? wait.beats + 1 : 0;
+  return slot === wait.slot && beats === wait.beats ? wait : { slot, beats };
 }
 
 /** True after one heartbeat, and then each time after twice as many as before. */
@@ -30,7 +31,7 @@ export const isDue = ({ beats }: Wait): boolean =>
  */
 export function withDueSlot(paxos: Paxos, wait: Wait): Paxos {
   const { role } = paxos;
-  if (role.is !== "leader") return paxos;
+  if (role.is !== "leader" || Object.keys(role.open).length === 0) return paxos;
   const first = isDue(wait) ? role.open[wait.slot] : undefined;
   return { ...paxos, role: { ...role, open: first ? { [wait.slot]: first } : {} } };
 }

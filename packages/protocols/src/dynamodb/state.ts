@@ -1,5 +1,6 @@
 /** The state of a DynamoDB node, the messages between nodes, and the requests of clients. */
 import { type Effect, effects, type NodeId, type Step as StepOf, type Value } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 import type {
   Durable as Acceptor,
   Message as PaxosMessage,
@@ -134,11 +135,15 @@ export type DynamoDB = {
   readonly rules: Rules;
   /** The protocol that keeps the log of every partition. */
   readonly log: ReturnType<typeof multiPaxos>;
+  firstPartitions(cluster: readonly NodeId[]): readonly Partition[];
 };
 export type Step = StepOf<Server, Message, Timer>;
 export type PaxosStep = StepOf<Paxos, PaxosMessage, "patience" | "heartbeat">;
 export type AnyEffect = Effect<Message, Timer>;
 export type Of<Type extends Message["type"]> = Extract<Message, { type: Type }>;
 export const { send, broadcast, setTimer, cancelTimer, choose, reply, refuse } = effects<Message, Timer>();
+
+/** The replicas of a node as a list. Every event needs it several times, and most events change no replica. */
+export const listOf = cached((replicas: Server["replicas"]): readonly Replica[] => Object.values(replicas));
 
 export const tableOf = ({ paxos }: Pick<Replica, "paxos">): Table => paxos.replica.machine as Table;
