@@ -107,13 +107,13 @@ export const trialsWith = (
   }),
   protocol({ syncCommits, goneMs, asksFor: _, timeoutMs: __, ...options }) {
     const protocol = zookeeper({ znodes, ...options }, { ...rules, syncCommits }, below);
-    const clients = goneMs === null ? ["c1", "c2", "c3"] : ["c1", "c2"];
+    const reports = (goneMs === null ? ["c1", "c2", "c3"] : ["c1", "c2"]).map(isDone);
     return {
       ...protocol,
       sometimes: {
         ...protocol.sometimes,
         [allAreDone]: (nodes) =>
-          nodes.some(({ state }) => clients.every((client) => isDone(client) in treeIn(state).znodes)),
+          nodes.some(({ state }) => reports.every((path) => path in treeIn(state).znodes)),
       },
     };
   },

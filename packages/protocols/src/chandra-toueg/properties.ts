@@ -5,7 +5,7 @@ import type { State, Value } from "./rounds.ts";
 type Nodes = readonly NodeView<State>[];
 
 const decisions = (nodes: Nodes): readonly Value[] =>
-  nodes.flatMap(({ state }) => (state.decision === null ? [] : [state.decision]));
+  nodes.map(({ state }) => state.decision).filter((decision) => decision !== null);
 
 /** The values that nodes have adopted, by round and node, sorted. */
 type Adoptions = readonly { readonly round: number; readonly node: NodeId; readonly value: Value }[];
@@ -13,15 +13,17 @@ type Adoptions = readonly { readonly round: number; readonly node: NodeId; reado
 /** The reason for agreement: once a majority has adopted a value in a round, no later round adopts another one. */
 const locked: Monitor<State, { readonly nodes: number; readonly adoptions: Adoptions }> = {
   init: { nodes: 0, adoptions: [] },
-  step({ adoptions }, _, nodes) {
+  step(memory, _, nodes) {
+    const { adoptions } = memory;
     const found = nodes
       .filter(
         ({ id, state }) =>
           state.stamp > 0 && !adoptions.some((a) => a.round === state.stamp && a.node === id),
       )
       .map(({ id, state }) => ({ round: state.stamp, node: id, value: state.estimate }));
+    if (found.length === 0 && memory.nodes === nodes.length) return memory;
     const all = [...adoptions, ...found].sort((a, b) => a.round - b.round || (a.node < b.node ? -1 : 1));
-    return { nodes: nodes.length, adoptions: found.length > 0 ? all : adoptions };
+    return { nodes: nodes.length, adoptions: all };
   },
   holds: ({ nodes, adoptions }) =>
     adoptions.every(
@@ -38,7 +40,7 @@ export const locking = "a value that a majority adopted in a round is the only o
 
 export const properties = {
   always: {
-    [agreement]: (nodes: Nodes) => new Set(decisions(nodes)).size <= 1,
+    [agreement]: (nodes: Nodes) => decisions(nodes).every((decision, _, all) => decision === all[0]),
     [validity]: (nodes: Nodes) =>
       decisions(nodes).every((decision) => nodes.some(({ state }) => state.input === decision)),
   },

@@ -12,19 +12,21 @@ type Nodes = readonly NodeView<{ readonly inner: { readonly decision: number | n
 const decisionsOf = (nodes: Nodes): readonly number[] =>
   nodes.map(({ state }) => state.inner.decision).filter((decision) => decision !== null);
 
+const areEqual = (values: readonly number[]): boolean => values.every((value) => value === values[0]);
+
 export const agreement = "agreement: no two nodes decide differently";
 export const validity = "validity: if all begin with the same value, no other is decided";
 export const termination = "termination: every node that stays up decides";
 
 export const alwaysOf = (inputs: Inputs) => ({
-  [agreement]: (nodes: Nodes) => new Set(decisionsOf(nodes)).size <= 1,
+  [agreement]: (nodes: Nodes) => areEqual(decisionsOf(nodes)),
   [validity]: (nodes: Nodes) =>
-    new Set(inputs).size > 1 || decisionsOf(nodes).every((decision) => decision === inputs[0]),
+    !areEqual(inputs) || decisionsOf(nodes).every((decision) => decision === inputs[0]),
 });
 
 export const sometimesOf = (inputs: Inputs) => ({
   "a value is decided though the inputs differ": (nodes: Nodes) =>
-    new Set(inputs).size > 1 && decisionsOf(nodes).length > 0,
+    !areEqual(inputs) && decisionsOf(nodes).length > 0,
 });
 
 export const eventuallyWithin = (withinMs: number) => ({

@@ -38,6 +38,9 @@ export const defaultValue = 0;
 /** Decides the only known value, or the default if there are several. */
 export const decide = (W: readonly number[]): number => (W.length === 1 ? W[0]! : defaultValue);
 
+const areSame = (a: readonly number[], b: readonly number[]): boolean =>
+  a.length === b.length && a.every((value, i) => value === b[i]);
+
 /**
  * Only the rounds, without a clock: for `inRounds` or `playRounds`.
  *
@@ -53,10 +56,7 @@ export const floodSetRounds = ({ inputs, f, rounds = f + 1 }: Options): RoundAlg
   send: ({ W }, _round, { peers }) => peers.map((to) => ({ to, content: W })),
 
   receive(state, inbox, round) {
-    const W = union(
-      state.W,
-      inbox.flatMap(({ content }) => content),
-    );
+    const W = inbox.reduce((known, { content }) => union(known, content), state.W);
     return { W, decision: round === rounds ? decide(W) : null };
   },
 
@@ -70,8 +70,9 @@ export const floodSetRounds = ({ inputs, f, rounds = f + 1 }: Options): RoundAlg
   sometimes: {
     ...sometimesOf(inputs),
     "a crash leaves nodes that know different values": (nodes) => {
-      const known = nodes.filter(({ up }) => up).map(({ state }) => JSON.stringify(state.inner.W));
-      return nodes.some(({ up, state }) => !up && state.round > 0) && new Set(known).size > 1;
+      if (!nodes.some(({ up, state }) => !up && state.round > 0)) return false;
+      const known = nodes.filter(({ up }) => up).map(({ state }) => state.inner.W);
+      return known.some((W) => !areSame(W, known[0]!));
     },
   },
 });

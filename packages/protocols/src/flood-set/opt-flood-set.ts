@@ -38,10 +38,7 @@ export const optFloodSetRounds = ({
   receive(state, inbox, round) {
     const value = news(state);
     const told = value === undefined ? state.told : union(state.told, [value]);
-    const W = union(
-      state.W,
-      inbox.flatMap(({ content }) => content),
-    );
+    const W = inbox.reduce((known, { content }) => union(known, content), state.W);
     return { W, told, decision: round === rounds ? decide(W) : null };
   },
 

@@ -64,7 +64,7 @@ export function receiveRequest(
 /** The primary assigns the next sequence numbers to waiting requests, up to the high watermark. */
 export function propose(pbft: Pbft, state: State, context: Context): Step {
   const { view, stable, service, log, waiting } = state;
-  if (state.isChanging || primaryOf(view, context) !== context.self) return [state];
+  if (waiting.length === 0 || state.isChanging || primaryOf(view, context) !== context.self) return [state];
   const seq = Math.max(stable.seq, service.seq, ...Object.keys(log).map(Number)) + 1;
   const ordered = Object.values(log).map(({ proposal }) => proposal?.vote.value.digest);
   const request = waiting.find((one) => !ordered.includes(digestOfRequest(one)));

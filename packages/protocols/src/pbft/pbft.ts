@@ -92,9 +92,10 @@ export function pbft(given: Partial<Options> = {}, rules: Rules = standardRules)
 
   /** With `writesFirst`, no message leaves before the state is on disk. Timers do not wait for that. */
   function onceOnDisk(step: Step): Step {
+    if (!options.writesFirst) return step;
     const [state, ...effects] = step;
     const messages = effects.filter(({ type }) => type === "send");
-    if (!options.writesFirst || messages.length === 0) return step;
+    if (messages.length === 0) return step;
     return [state, ...effects.filter(({ type }) => type !== "send"), sync(), ...messages];
   }
 
@@ -107,7 +108,7 @@ export function pbft(given: Partial<Options> = {}, rules: Rules = standardRules)
 
   /** After each step, handles early messages that are due now, and proposes waiting requests. */
   function settle(before: State, step: Step, context: Context): Step {
-    const [after] = step;
+    const after = step[0];
     const hasMoved =
       after.view !== before.view ||
       after.isChanging !== before.isChanging ||

@@ -3,6 +3,7 @@
  * §4).
  */
 import type { Monitor, Protocol } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 import { ofEachPair } from "../each-pair.ts";
 import type { Digest, Message, Seq, Service, State, Timer, View } from "./state.ts";
 
@@ -16,18 +17,19 @@ export const oneState = "correct replicas that have executed as many requests ha
 export const linearizable = "clients see one register";
 export const live = "every client is answered, once messages arrive in time";
 
+type Committed = { readonly view: View; readonly seq: Seq; readonly digest: Digest };
+type Observed = { readonly key: Seq | string; readonly value: Committed };
+
 /** Observed values by key; null after a contradiction. */
 type Seen<Value> = Readonly<Record<string, Value>> | null;
 
 /** A monitor that records the digests in each new state. It fails if a key gets two different digests. */
-const neverChanges = (
-  now: (state: State) => readonly (readonly [key: string, digest: Digest])[],
-): Monitor<State> => {
+const neverChanges = (now: (state: State) => readonly Observed[]): Monitor<State> => {
   const monitor: Monitor<State, Seen<Digest>> = {
     init: {},
     step(memory, { node }, nodes) {
       const state = nodes.find(({ id }) => id === node)!.state;
-      return now(state).reduce<Seen<Digest>>((seen, [key, digest]) => {
+      return now(state).reduce<Seen<Digest>>((seen, { key, value: { digest } }) => {
         if (seen === null) return null;
         const known = seen[key];
         if (known === undefined) return { ...seen, [key]: digest };
@@ -39,41 +41,28 @@ const neverChanges = (
   return monitor as unknown as Monitor<State>;
 };
 
-/** Caches a result for each part of a state. Parts are immutable, and most steps change only a few. */
-function cached<Part extends object, Found>(find: (part: Part) => Found): (part: Part) => Found {
-  const known = new WeakMap<Part, Found>();
-  return (part) => {
-    const found = known.get(part) ?? find(part);
-    known.set(part, found);
-    return found;
-  };
-}
-
 const committedIn = cached((log: State["log"]) =>
-  Object.entries(log).flatMap(([seq, { stage, proposal }]) =>
-    stage === "committed" ? [[seq, proposal!.vote.value] as const] : [],
-  ),
+  Object.keys(log)
+    .map(Number)
+    .filter((seq) => log[seq]!.stage === "committed")
+    .map((seq) => ({ key: seq, value: log[seq]!.proposal!.vote.value })),
 );
-const digestsIn = cached((log: State["log"]) =>
-  committedIn(log).map(([seq, { digest }]) => [seq, digest] as const),
-);
-
 const certificatesIn = cached((prepared: State["prepared"]) =>
   Object.values(prepared).map(({ proposal }) => proposal.vote.value),
 );
-const digestsOfViews = cached((prepared: State["prepared"]) =>
-  certificatesIn(prepared).map(({ view, seq, digest }) => [`${view}/${seq}`, digest] as const),
+const certificatesByView = cached((prepared: State["prepared"]) =>
+  certificatesIn(prepared).map((value) => ({ key: `${value.view}/${value.seq}`, value })),
 );
-
-type Committed = { readonly view: View; readonly seq: Seq; readonly digest: Digest };
 
 const staysCommitted: Monitor<State, Seen<Committed>> = {
   init: {},
   step(memory, { node }, nodes) {
     if (memory === null) return null;
     const state = nodes.find(({ id }) => id === node)!.state;
-    const fresh = committedIn(state.log).filter(([seq]) => !(seq in memory));
-    const known = fresh.length === 0 ? memory : { ...memory, ...Object.fromEntries(fresh) };
+    const known = committedIn(state.log).reduce(
+      (seen, { key, value }) => (key in seen ? seen : { ...seen, [key]: value }),
+      memory,
+    );
     const isKept = certificatesIn(state.prepared).every(({ view, seq, digest }) => {
       const first = known[seq];
       return !first || view <= first.view || digest === first.digest;
@@ -98,8 +87,8 @@ export const properties: Properties = {
     ),
   },
   monitors: {
-    [oneOrder]: neverChanges(({ log }) => digestsIn(log)),
-    [oneCertificate]: neverChanges(({ prepared }) => digestsOfViews(prepared)),
+    [oneOrder]: neverChanges(({ log }) => committedIn(log)),
+    [oneCertificate]: neverChanges(({ prepared }) => certificatesByView(prepared)),
     [committedStays]: staysCommitted as unknown as Monitor<State>,
   },
   sometimes: {

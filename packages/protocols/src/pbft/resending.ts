@@ -32,13 +32,10 @@ const committedIn = ({ log }: State): readonly Seq[] =>
     .filter((seq) => log[seq]!.stage === "committed");
 
 /** Starts the timer when a replica begins to wait. Called after each step. */
-export function startStatusTimer(
-  { options: { resendMs } }: Pbft,
-  before: State,
-  [after, ...effects]: Step,
-): Step {
-  const begins = resendMs !== null && isWaiting(after) && !isWaiting(before);
-  return [after, ...effects, ...(begins ? [setTimer("status", { afterMs: resendMs })] : [])];
+export function startStatusTimer({ options: { resendMs } }: Pbft, before: State, step: Step): Step {
+  const after = step[0];
+  const begins = resendMs !== null && after !== before && isWaiting(after) && !isWaiting(before);
+  return begins ? [...step, setTimer("status", { afterMs: resendMs })] : step;
 }
 
 /** A replica that still waits sends its status. If it wants another view, it repeats that, too. */

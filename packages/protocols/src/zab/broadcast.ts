@@ -45,11 +45,11 @@ export function propose(zab: Zab, state: State, { id, operation }: Asked, contex
 function append({ options }: Zab, state: State, transaction: Transaction): State {
   const { delivered, application } = state;
   const old = state.history.log.filter(({ zxid }) => !isAfter(zxid, delivered)).length;
-  const history =
+  const { snapshot, log } =
     old < options.logLength
       ? state.history
       : compacted(state.history, { zxid: delivered, state: application });
-  return { ...state, history: { ...history, log: [...history.log, transaction] } };
+  return { ...state, history: { snapshot, log: [...log, transaction] } };
 }
 
 /** Applies all transactions up to `upTo`. The primary also answers the requests of its own epoch. */
@@ -76,15 +76,13 @@ export function commit(zab: Zab, state: State, context: Context, isNew: boolean)
   const { role, history, delivered } = state;
   if (role.is !== "leading") return [state];
   const { rules } = zab;
-  const acked = Object.entries(role.followers).flatMap(([node, { acked }]) =>
-    acked ? [{ node, acked }] : [],
-  );
+  const { followers } = role;
+  const all = Object.keys(followers).filter((node) => followers[node]!.acked);
   const whoHas = (zxid: Zxid) => [
     context.self,
-    ...acked.filter(({ acked }) => !isAfter(zxid, acked)).map(({ node }) => node),
+    ...all.filter((node) => !isAfter(zxid, followers[node]!.acked!)),
   ];
   const tell = (to: readonly NodeId[], zxid: Zxid): Effects => toEach(to, { type: "Commit", zxid });
-  const all = acked.map(({ node }) => node);
   if (role.phase === "synchronization") {
     if (!rules.isQuorum(whoHas(lastOf(history)), context.cluster)) return [state];
     const established: State = { ...state, role: { ...role, phase: "broadcast" } };
@@ -118,6 +116,8 @@ export const broadcast = (zab: Zab) => ({
   Commit(state: State, { zxid }: Of<"Commit">, { from }: MessageContext): Step {
     const { role } = state;
     if (role.is !== "following" || role.leader !== from || role.phase === "discovery") return [state];
-    return deliver(zab, { ...state, role: { ...role, phase: "broadcast" } }, zxid);
+    const serving: State =
+      role.phase === "broadcast" ? state : { ...state, role: { ...role, phase: "broadcast" } };
+    return deliver(zab, serving, zxid);
   },
 });

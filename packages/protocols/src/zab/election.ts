@@ -21,10 +21,8 @@ import {
 
 /** Compares votes by epoch, then by zxid, then by id. */
 function isBetter(a: Vote, b: Vote): boolean {
-  const [one, other] = [a, b].map(({ epoch, zxid }) => ({ currentEpoch: epoch, last: zxid })) as [
-    Recency,
-    Recency,
-  ];
+  const one: Recency = { currentEpoch: a.epoch, last: a.zxid };
+  const other: Recency = { currentEpoch: b.epoch, last: b.zxid };
   return isMoreRecent(one, other) || (!isMoreRecent(other, one) && a.leader > b.leader);
 }
 

@@ -1,6 +1,6 @@
 /** The paper's properties. They cover all transactions that any server has ever broadcast or delivered. */
 import type { EventView, Monitor, NodeId, NodeView, Protocol } from "@lightcone/simulation";
-import { between, lastOf, type Transaction } from "./history.ts";
+import { between, type History, lastOf, type Transaction } from "./history.ts";
 import type { Message, State, Timer } from "./state.ts";
 import { first, isAfter, isSame, next, type Zxid } from "./zxid.ts";
 
@@ -46,8 +46,9 @@ const totalOrderMonitor = monitor<Order>({ all: [], upTo: {} }, (memory, { id, s
   const { zxid: before } = history.snapshot;
   const start = isSame(before, first) ? 0 : 1 + all.findIndex(({ zxid }) => isSame(zxid, before));
   if (!own.every((one, i) => start + i >= all.length || isEqual(one, all[start + i]!))) return null;
+  const fresh = own.slice(Math.max(0, all.length - start));
   return {
-    all: [...all, ...own.slice(Math.max(0, all.length - start))],
+    all: fresh.length === 0 ? all : [...all, ...fresh],
     upTo: { ...upTo, [id]: delivered },
   };
 });
@@ -81,14 +82,19 @@ const onePrimaryMonitor = monitor<Readonly<Record<number, string>>>({}, (primari
   return state.currentEpoch in primaries ? null : { ...primaries, [state.currentEpoch]: id };
 });
 
+function hasNoGap({ snapshot, log }: History): boolean {
+  let last = snapshot.zxid;
+  for (let i = 0; i < log.length; i++) {
+    const { zxid } = log[i]!;
+    if (zxid[0] < last[0] || !isSame(zxid, next(last, zxid[0]))) return false;
+    last = zxid;
+  }
+  return true;
+}
+
 export const properties: Properties = {
   onStep: {
-    [primaryOrder]: ({ history: before }, _, { history }) =>
-      history === before ||
-      history.log.every(({ zxid }, i) => {
-        const last = history.log[i - 1]?.zxid ?? history.snapshot.zxid;
-        return zxid[0] >= last[0] && isSame(zxid, next(last, zxid[0]));
-      }),
+    [primaryOrder]: (before, _, after) => after.history === before.history || hasNoGap(after.history),
     [epochs]: (before, { kind }, after) =>
       after.currentEpoch <= after.acceptedEpoch &&
       (kind === "restart" ||

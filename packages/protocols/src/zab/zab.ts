@@ -107,8 +107,8 @@ export function zab(given: Partial<Options> = {}, rules: Rules = standardRules) 
       },
       Pong(state, _, { from }) {
         const { role } = state;
-        if (role.is !== "leading") return [state];
-        return [{ ...state, role: { ...role, heard: [...new Set([...role.heard, from])].sort() } }];
+        if (role.is !== "leading" || role.heard.includes(from)) return [state];
+        return [{ ...state, role: { ...role, heard: [...role.heard, from].sort() } }];
       },
     },
 

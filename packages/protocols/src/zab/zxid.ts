@@ -3,13 +3,10 @@ export type Zxid = readonly [epoch: number, counter: number];
 
 export const first: Zxid = [0, 0];
 
-export const isAfter = ([epoch, counter]: Zxid, [otherEpoch, otherCounter]: Zxid): boolean =>
-  epoch > otherEpoch || (epoch === otherEpoch && counter > otherCounter);
+/** Compares the epochs, and then the counters. */
+export const isAfter = (a: Zxid, b: Zxid): boolean => a[0] > b[0] || (a[0] === b[0] && a[1] > b[1]);
 
 export const isSame = (a: Zxid, b: Zxid): boolean => a[0] === b[0] && a[1] === b[1];
 
 /** The next zxid that a primary assigns in its epoch. */
-export const next = ([epoch, counter]: Zxid, inEpoch: number): Zxid => [
-  inEpoch,
-  epoch === inEpoch ? counter + 1 : 1,
-];
+export const next = (last: Zxid, inEpoch: number): Zxid => [inEpoch, last[0] === inEpoch ? last[1] + 1 : 1];

@@ -19,8 +19,15 @@ const isEqual = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a
 const eachTree = (holds: (tree: Tree) => boolean) => (before: Server, _: unknown, after: Server) =>
   before.application === after.application || holds(treeIn(after));
 
-const isSameTree = (a: Tree, b: Tree): boolean =>
-  Object.keys(a.znodes).every((path) => isEqual(a.znodes[path], b.znodes[path]));
+/** For each tree, the last one that was found to have its znodes. Most events change no tree. */
+const matches = new WeakMap<Tree["znodes"], Tree["znodes"]>();
+
+function isSameTree({ znodes }: Tree, { znodes: others }: Tree): boolean {
+  if (znodes === others || matches.get(znodes) === others) return true;
+  for (const path in znodes) if (!isEqual(znodes[path], others[path])) return false;
+  matches.set(znodes, others);
+  return true;
+}
 
 export const properties = {
   ...zabsProperties,

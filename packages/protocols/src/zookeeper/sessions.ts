@@ -28,7 +28,9 @@ const timer = (server: Server, session: string) =>
 export function newTimers(before: Server, now: Server) {
   if (!isPrimary(now)) return [];
   const known = isPrimary(before) ? treeIn(before).sessions : {};
-  return Object.keys(treeIn(now).sessions)
+  const { sessions } = treeIn(now);
+  if (sessions === known) return [];
+  return Object.keys(sessions)
     .filter((session) => !(session in known))
     .map((session) => timer(now, session));
 }

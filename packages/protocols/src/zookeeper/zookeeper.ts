@@ -87,7 +87,7 @@ export function zookeeper(
 
   /** Continues after a step of Zab: tells the clients about new transactions, in order, or closes their connections. */
   function afterZab(before: Server, [state, ...effects]: ZabsStep): Step {
-    const server: Server = { ...before, ...state };
+    const server = "connections" in state ? (state as Server) : { ...before, ...state }; // Zab copies unknown fields
     const own = effects.filter(({ type }) => type !== "reply"); // a client gets its answer from the server that it asked
     if (!isServing(state)) return andThen<Server, Step[1]>([server, ...own], closeConnections);
     const fresh = between(state.history, before.delivered, state.delivered);
