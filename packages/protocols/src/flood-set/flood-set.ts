@@ -10,6 +10,7 @@
  */
 import { inRounds, type RoundAlgorithm } from "@lightcone/simulation";
 import { crashesOnly, faultLimit, noLoss } from "../assumptions.ts";
+import { areIdentical } from "../cached.ts";
 import { timelyRounds } from "../timing-assumptions.ts";
 import { alwaysOf, eventuallyWithin, inputOf, type Inputs, sometimesOf, union } from "./consensus.ts";
 
@@ -37,9 +38,6 @@ export const defaultValue = 0;
 
 /** Decides the only known value, or the default if there are several. */
 export const decide = (W: readonly number[]): number => (W.length === 1 ? W[0]! : defaultValue);
-
-const areSame = (a: readonly number[], b: readonly number[]): boolean =>
-  a.length === b.length && a.every((value, i) => value === b[i]);
 
 /**
  * Only the rounds, without a clock: for `inRounds` or `playRounds`.
@@ -72,7 +70,7 @@ export const floodSetRounds = ({ inputs, f, rounds = f + 1 }: Options): RoundAlg
     "a crash leaves nodes that know different values": (nodes) => {
       if (!nodes.some(({ up, state }) => !up && state.round > 0)) return false;
       const known = nodes.filter(({ up }) => up).map(({ state }) => state.inner.W);
-      return known.some((W) => !areSame(W, known[0]!));
+      return known.some((W) => !areIdentical(W, known[0]!));
     },
   },
 });

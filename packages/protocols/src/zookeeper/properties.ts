@@ -1,5 +1,6 @@
 /** The properties of ZooKeeper's servers, in addition to those of Zab. */
 import type { NodeView } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 import { isSame, properties as zabsProperties } from "../zab/index.ts";
 import { type Server, treeIn } from "./server.ts";
 import { parentOf, type Tree } from "./tree.ts";
@@ -19,15 +20,14 @@ const isEqual = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a
 const eachTree = (holds: (tree: Tree) => boolean) => (before: Server, _: unknown, after: Server) =>
   before.application === after.application || holds(treeIn(after));
 
-/** For each tree, the last one that was found to have its znodes. Most events change no tree. */
-const matches = new WeakMap<Tree["znodes"], Tree["znodes"]>();
+type Znodes = Tree["znodes"];
 
-function isSameTree({ znodes }: Tree, { znodes: others }: Tree): boolean {
-  if (znodes === others || matches.get(znodes) === others) return true;
-  for (const path in znodes) if (!isEqual(znodes[path], others[path])) return false;
-  matches.set(znodes, others);
+const areSameZnodes = cached((a: Znodes, b: Znodes): boolean => {
+  for (const path in a) if (!isEqual(a[path], b[path])) return false;
   return true;
-}
+});
+
+const isSameTree = (a: Tree, b: Tree): boolean => areSameZnodes(a.znodes, b.znodes);
 
 export const properties = {
   ...zabsProperties,
