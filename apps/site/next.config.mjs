@@ -26,15 +26,16 @@ export default {
     "@lightcone/simulation",
   ],
   // They compile lessons on the server. If they are bundled, they cannot find their own files.
-  serverExternalPackages: [
-    "esbuild",
-    "shiki",
-    "rehype-pretty-code",
-    "monaco-editor", // needed only in the browser; bundling it for the server would be the longest part of a build
-  ],
+  serverExternalPackages: ["esbuild", "shiki", "rehype-pretty-code"],
+  turbopack: {
+    // Only a browser loads the editor. The server gets this module as text, so the bundler does not read all of Monaco again.
+    rules: { "monaco-editor.ts": { condition: { not: "browser" }, type: "text" } },
+  },
   typescript: { ignoreBuildErrors: true }, // the `typecheck` target checks them
   experimental: {
     isrFlushToDisk: false, // the server must not change the compiled site
+    preloadEntriesOnStart: false, // a check after an edit needs only a few routes
+    turbopackFileSystemCacheForBuild: false, // this cache slows down the first build, and Nx skips an unchanged one
     // The compiled site does not use the 22 MB of source maps of its server.
     ...(process.env.NODE_ENV === "production" && {
       turbopackSourceMaps: false,
