@@ -14,7 +14,7 @@ import { fileURLToPath } from "node:url";
 import { exportsOf, programOf } from "./door-exports.mjs";
 import { sourcesOf } from "./door-sources.mjs";
 import { provided } from "./provided.mjs";
-import { referenceOf } from "./reference/extract.mjs";
+import { storedReferenceOf } from "./reference/stored-reference.mjs";
 
 const site = fileURLToPath(new URL("..", import.meta.url));
 const { resolve: locate } = createRequire(import.meta.url);
@@ -56,7 +56,7 @@ export async function buildDoors({ outDir, dev = false }) {
     "doors/exports.json",
     JSON.stringify(Object.fromEntries(exportsOf(names, program))),
   );
-  await writeFile(join(outDir, "reference.json"), JSON.stringify(referenceOf(names, program)));
+  await writeFile(join(outDir, "reference.json"), JSON.stringify(storedReferenceOf(names, program)));
   await writeFile(join(outDir, "doors.json"), JSON.stringify({ provided, exports: exported, doors }));
 }
 

@@ -4,7 +4,6 @@ import { importBundled } from "@lightcone/config/import-bundled";
 import type * as Monaco from "monaco-editor/languages/features/typescript/tsWorker";
 import { beforeAll, describe, expect, test } from "vitest";
 import { namesOf } from "./build-doors.mjs";
-import { exportsOf } from "./door-exports.mjs";
 import { type DoorSources, sourcesOf } from "./door-sources.mjs";
 
 const names = await namesOf(createRequire(import.meta.url).resolve("@lightcone/content/library"));
@@ -104,16 +103,6 @@ test("sources keep their comments, no test is shipped, and no file twice in a pa
   const parts = Object.keys(sources.get("@lightcone/simulation/parts")!.files);
   expect(parts.filter((path) => path in files)).toEqual([]);
   expect(sources.get("@lightcone/checkers")!.needs).toContain("@lightcone/simulation/parts");
-});
-
-test("what doors export is known by name and kind, with the first sentence of its comment", () => {
-  const exported = exportsOf(["@lightcone/protocols/ping", "@lightcone/simulation"]);
-  const find = (door: string, name: string) => exported.get(door)?.find((each) => each.name === name);
-  expect(find("@lightcone/protocols/ping", "ping")).toMatchObject({ isType: false });
-  expect(find("@lightcone/protocols/ping", "State")).toMatchObject({ isType: true });
-  expect(find("@lightcone/simulation", "simulate")?.says).toMatch(
-    /^Runs a protocol under a system model[^.]*\.$/,
-  );
 });
 
 test("what is no package of ours is an error with its name", async () => {

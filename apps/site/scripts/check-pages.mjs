@@ -1,35 +1,32 @@
 // @ts-check
 /**
- * Checks that every page of the course can be rendered, and that the reference lacks no example. A page that was rendered before is skipped until one of its inputs changes,
- * so an edited lesson costs one page and not an export.
+ * Checks that the pages of the course can be rendered, and that the reference lacks no example. A page that was rendered before is
+ * skipped until one of its inputs changes, so an edited lesson costs one page and not an export.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { checkExamples } from "./check-examples.mjs";
 import { compiled, site } from "./folders.mjs";
-import { missingExamples } from "./reference/missing-examples.mjs";
 import { partsOf, startRenderer } from "./renderer.mjs";
+import { cache, hashOfFolder } from "./stored-results.mjs";
 
 const content = join(site, "../../content");
 const reference = join(compiled.files, "generated/reference.json");
-const memory = join(site, "../../node_modules/.cache/lightcone/pages.json");
+const memory = join(cache, "pages.json");
 
-/** @param {string} folder @returns {string} A hash of all files in the folder. */
-function hashOf(folder) {
-  const hash = createHash("sha256");
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((file) => file.isFile());
-  const paths = files.map(({ parentPath, name }) => join(parentPath, name));
-  for (const path of paths.filter((each) => !each.includes("node_modules")).sort())
-    hash.update(`${path.slice(folder.length)}\0`).update(readFileSync(path));
-  return hash.digest("base64url");
+/** A hash of the compiled site and of the names of its modules for cells. */
+function hashOfSite() {
+  return createHash("sha256")
+    .update(readFileSync(join(compiled.server, ".next/BUILD_ID"))) // each compilation has a new one
+    .update(readdirSync(compiled.files, { recursive: true }).sort().join("\0"))
+    .digest("base64url");
 }
 
 /** A hash of the inputs of all pages: the shared files of the course, and the compiled site. */
 function hashOfShared() {
-  const hash = createHash("sha256")
-    .update(readFileSync(join(compiled.server, ".next/BUILD_ID"))) // each compilation has a new one
-    .update(readdirSync(compiled.files, { recursive: true }).sort().join("\0"));
+  const hash = createHash("sha256").update(hashOfSite());
   for (const name of readdirSync(content).sort())
     if (name.endsWith(".json")) hash.update(`${name}\0`).update(readFileSync(join(content, name)));
   return hash.digest("base64url");
@@ -51,8 +48,8 @@ function recall() {
  */
 function keysOf(pages) {
   const shared = hashOfShared();
-  const all = hashOf(content);
-  const guides = hashOf(compiled.guides);
+  const all = hashOfFolder(content);
+  const guides = hashOfFolder(compiled.guides);
   /** @type {{ parts: { lessons: { slug: string, path: string }[] }[] }} */
   const { parts } = JSON.parse(readFileSync(join(content, "course.json"), "utf8"));
   const folders = new Map(
@@ -61,7 +58,7 @@ function keysOf(pages) {
   return new Map(
     pages.map((page) => {
       const folder = folders.get(/^\/(?:lessons|cards|embed)\/([^/.]+)/.exec(page)?.[1] ?? "");
-      if (folder !== undefined) return [page, `${shared} ${hashOf(join(content, folder))}`];
+      if (folder !== undefined) return [page, `${shared} ${hashOfFolder(join(content, folder))}`];
       if (page.startsWith("/docs/")) return [page, `${shared} ${docsInputs(page, guides)}`];
       return [page, /^\/glossary\/./.test(page) ? shared : `${shared} ${all}`];
     }),
@@ -84,34 +81,30 @@ function docsInputs(page, guides) {
     .digest("base64url");
 }
 
+/** These pages and files are numerous, and repeat what the page of a lesson or the glossary shows. */
+const repeating = [
+  /^\/embed\/[^/]+\/[^/]+\/$/,
+  /^\/embed\/.+\/oembed\.json$/,
+  /^\/embed\/.+\/index\.html$/,
+  /^\/cards\//,
+  /^\/glossary\/./,
+  /^\/lessons\/.+\/notebook\.json$/,
+];
+
 /**
- * Keeps the first and the last embed of each lesson: a cell, and an exercise if there is one. The lesson's page renders all their parts.
+ * Keeps only the first and the last address of each repeating kind. An export renders all of them.
  * @param {readonly string[]} addresses
  */
-function withFewEmbeds(addresses) {
-  const lessons = addresses.map((address) => /^\/embed\/([^/]+)/.exec(address)?.[1]);
-  return addresses.filter((_, at) => {
-    const lesson = lessons[at];
-    return lesson === undefined || lesson !== lessons[at - 1] || lesson !== lessons[at + 1];
-  });
-}
-
-/** Checks that the API reference has an example for every function that the lessons import. */
-function checkExamples() {
-  const lessons = readdirSync(join(content, "lessons"), { recursive: true, encoding: "utf8" })
-    .filter((path) => /\.(?:mdx|ts)$/.test(path) && !path.includes(".test."))
-    .filter((path) => !path.endsWith("claims.ts")) // readers never see this code
-    .map((path) => readFileSync(join(content, "lessons", path), "utf8"));
-  const missing = missingExamples(JSON.parse(readFileSync(reference, "utf8")), lessons);
-  for (const problem of missing) console.error(problem);
-  if (missing.length > 0) process.exitCode = 1;
+function withFewRepeats(addresses) {
+  const between = repeating.flatMap((kind) => addresses.filter((address) => kind.test(address)).slice(1, -1));
+  return addresses.filter((address) => !between.includes(address));
 }
 
 async function checkPages() {
-  const renderer = await startRenderer({ stays: true });
+  const renderer = await startRenderer({ stays: true, parsedBy: hashOfSite() });
   try {
     const { pages, files } = await partsOf(renderer);
-    const keys = keysOf([...withFewEmbeds(pages), ...withFewEmbeds(files)]);
+    const keys = keysOf(withFewRepeats([...pages, ...files]));
     const before = recall();
     const changed = [...keys].filter(([page, key]) => before[page] !== key);
     console.log(`${changed.length} of ${keys.size} pages have to be rendered.`);

@@ -17,6 +17,7 @@ import { compiled, site } from "./folders.mjs";
  * @property {string} [shownAs] The folder in messages; by default, only its own name.
  * @property {boolean} [isExport] The pages name generated files as an export does.
  * @property {boolean} [stays] The files do not change while the renderer runs: it reads them once.
+ * @property {string} [parsedBy] Identifies the compiled site. Renderers with the same value share their parsed lessons and guides on disk.
  */
 
 /** @typedef {{ status: number, type: string, location: string | null, headers: Headers, body: Buffer }} Rendered */
@@ -43,6 +44,7 @@ export async function startRenderer({
   shownAs,
   isExport = false,
   stays = false,
+  parsedBy,
 } = {}) {
   if (!existsSync(compiled.notices) || !existsSync(compiled.files))
     throw new Error("The site is not compiled yet: `npx nx run-many -t compile doors` does it.");
@@ -62,6 +64,7 @@ export async function startRenderer({
     ...(shownAs !== undefined && { LIGHTCONE_COURSE_SHOWN_AS: shownAs }),
     ...(isExport && { LIGHTCONE_EXPORT: "yes" }),
     ...(stays && { LIGHTCONE_COURSE_STAYS: "yes" }),
+    ...(parsedBy !== undefined && { LIGHTCONE_PARSED_BY: `${parsedBy} ${basePath}` }), // the links of guides have the base path
   };
   const program = join(dirname(fileURLToPath(import.meta.url)), "server.mjs");
   // Rendering creates many small objects. With more memory for new objects, garbage collection takes far less time.

@@ -7,6 +7,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { compiled } from "./folders.mjs";
+import { cache, storedResults } from "./stored-results.mjs";
 
 process.on("disconnect", () => process.exit());
 // The parent asks for an answer to be sure that it has all earlier messages: the reasons of failed pages.
@@ -16,6 +17,10 @@ Object.assign(globalThis, {
   onPageFailure: (/** @type {string} */ path, /** @type {string} */ reason) =>
     process.send?.({ path, reason }),
 });
+
+const parsedBy = process.env["LIGHTCONE_PARSED_BY"];
+if (parsedBy !== undefined)
+  Object.assign(globalThis, { lightconeParsed: storedResults(join(cache, "parsed"), parsedBy) });
 
 process.chdir(compiled.server);
 const require = createRequire(join(compiled.server, "package.json"));

@@ -1,17 +1,14 @@
+import { deep } from "@lightcone/config/covered";
 import { isNotebook, lessonOf, notebookOfLesson, textTree } from "@lightcone/lessons/notebook";
-import { fileURLToPath } from "node:url";
-import { expect, test, vi } from "vitest";
-import { course } from "./content.ts";
+import { expect, test } from "vitest";
+import { realCourse } from "./fixtures/real-course.ts";
 
-// @reads content/*.json content/lessons
-
-vi.stubEnv("LIGHTCONE_COURSE", fileURLToPath(new URL("../../../content", import.meta.url)));
-const { opening, parts, data } = await course();
-vi.unstubAllEnvs();
+const { opening, parts, data } = await realCourse();
 const lessons = [opening!, ...parts.flatMap((part) => part.lessons)];
+const tried = deep([...lessons.slice(0, 2), lessons.at(-1)!], lessons);
 
 // Each lesson has its own test, so that the limit for a hanging test does not depend on the size of the course.
-test.each(lessons)("$slug becomes a valid notebook with the same cells and inputs", (lesson) => {
+test.each(tried)("$slug becomes a valid notebook with the same cells and inputs", (lesson) => {
   const notebook = notebookOfLesson(lesson, data);
   expect(isNotebook(notebook), lesson.slug).toBe(true);
   const { cells, inputs } = lessonOf(notebook);

@@ -1,10 +1,7 @@
 import { anchorsOf } from "@lightcone/lessons";
-import { fileURLToPath } from "node:url";
-import { expect, test, vi } from "vitest";
-import { course } from "./content.ts";
+import { expect, test } from "vitest";
+import { realCourse } from "./fixtures/real-course.ts";
 import released from "./released-anchors.json" with { type: "json" };
-
-// @reads content/*.json content/lessons
 
 /** The ids of the parts of a lesson that links and saved work use. */
 function partsOf(lesson) {
@@ -20,9 +17,7 @@ function partsOf(lesson) {
 }
 
 test("every part of a released lesson can still be found under its old address, also if the lesson was renamed or split", async () => {
-  // The site's reader parses each lesson once for this test and for those of the search.
-  vi.stubEnv("LIGHTCONE_COURSE", fileURLToPath(new URL("../../../content", import.meta.url)));
-  const { parts: all, successors: renamed } = await course();
+  const { parts: all, successors: renamed } = await realCourse();
   const lessons = all.flatMap((part) => part.lessons);
   for (const [slug, parts] of Object.entries(released)) {
     const successors = renamed.get(slug) ?? lessons.filter((lesson) => lesson.slug === slug);

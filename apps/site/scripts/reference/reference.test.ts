@@ -1,5 +1,6 @@
 // @reads packages/simulation packages/checkers packages/matrix packages/protocols
 import { join } from "node:path";
+import { deep } from "@lightcone/config/covered";
 import { library, names } from "@lightcone/content/library";
 import { notebook, parseCell } from "@lightcone/notebook";
 import { executeChain } from "@lightcone/runtime";
@@ -7,17 +8,27 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { cellsOf, exampleLimits } from "../../src/docs/examples.ts";
 import type { EntryPoint } from "../../src/docs/model.ts";
 import { ts } from "../compiler.mjs";
-import { programOf } from "../door-exports.mjs";
+import { exportsOf, programOf } from "../door-exports.mjs";
 import { site } from "../folders.mjs";
-import { referenceOf } from "./extract.mjs";
 import { missingExamples } from "./missing-examples.mjs";
+import { storedReferenceOf } from "./stored-reference.mjs";
 
 const program = programOf(names);
-const entryPoints: readonly EntryPoint[] = referenceOf(names, program);
+const entryPoints: readonly EntryPoint[] = storedReferenceOf(names, program);
 const find = (slug: string, name: string) =>
   entryPoints.find((own) => own.slug === slug)!.items.find((item) => item.name === name)!;
 
 beforeAll(() => library.load(names), 120_000);
+
+test("what doors export is known by name and kind, with the first sentence of its comment", () => {
+  const exported = exportsOf(["@lightcone/protocols/ping", "@lightcone/simulation"], program);
+  const named = (door: string, name: string) => exported.get(door)?.find((each) => each.name === name);
+  expect(named("@lightcone/protocols/ping", "ping")).toMatchObject({ isType: false });
+  expect(named("@lightcone/protocols/ping", "State")).toMatchObject({ isType: true });
+  expect(named("@lightcone/simulation", "simulate")?.says).toMatch(
+    /^Runs a protocol under a system model[^.]*\.$/,
+  );
+});
 
 describe("the reference", () => {
   test("has every name that an entry point exports at run time, and the globals of cells", async () => {
@@ -96,7 +107,7 @@ describe("examples", () => {
       const page = notebook(cells);
       expect(page.problems).toEqual([]);
       expect(cells.filter(({ id }) => page.dependenciesOf(id).length > 0)).toEqual([]);
-      const failures = cells.flatMap((cell) => {
+      const failures = deep(cells.slice(0, 3), cells).flatMap((cell) => {
         const { error, outputs } = executeChain(
           { chain: [cell], ...exampleLimits },
           { library, realm: globalThis },

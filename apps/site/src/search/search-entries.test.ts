@@ -1,17 +1,14 @@
 /** The search finds the right page for questions that students ask. The tests name pages, because the text of the lessons changes. */
-import { fileURLToPath } from "node:url";
-import { beforeAll, describe, expect, test, vi } from "vitest";
-import { course } from "../content.ts";
+import { beforeAll, describe, expect, test } from "vitest";
+import { realCourse } from "../fixtures/real-course.ts";
 import { entriesOf } from "./entries.ts";
 import type { Entry } from "./entry.ts";
 import { addressOf, excerptOf } from "./excerpt.ts";
 import { createSearch, type Search } from "./search-entries.ts";
 
-// @reads content/*.json content/lessons
 let search: Search;
 beforeAll(async () => {
-  vi.stubEnv("LIGHTCONE_COURSE", fileURLToPath(new URL("../../../../content", import.meta.url)));
-  search = createSearch(entriesOf(await course()));
+  search = createSearch(entriesOf(await realCourse()));
 });
 
 /** The pages of the first results: `glossary/quorum`, `lessons/raft`. */
