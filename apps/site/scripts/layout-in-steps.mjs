@@ -1,8 +1,9 @@
 // @ts-check
 
 /**
- * Marks each block of the lesson's text as the parser adds it, and removes the marks once the reader scrolls or points, for 6 ms at a time. `lesson.css` and
- * `code.css` of the components let browsers skip marked blocks and code that are far away.
+ * Marks each block of the lesson's text as the parser adds it, and removes the marks once the reader scrolls or points, for 6 ms at a time.
+ * `lesson.css` and `code.css` of the components let browsers skip marked blocks and code that are far away. Chromium reports a pointer that
+ * rests over a new page as a move by zero pixels, which does not count.
  *
  * Browsers only guess the height of a skipped block, so a jump to a place below it would lead beside that place. Therefore nothing is
  * skipped if the address names a place or the browser restores one, and a key or a click on a link ends the skipping. Any other click frees
@@ -19,7 +20,8 @@ const step=()=>{for(const until=performance.now()+6;performance.now()<until;root
 const next=root.dataset.layout&&document.querySelector("[data-skipped],.lc-listing>pre[style]");if(!next)return end();
 next.removeAttribute("skipped"in next.dataset?"data-skipped":"style")}setTimeout(step,20)};
 let isBegun;const begin=()=>{isBegun||setTimeout(step);isBegun=true},on=(signs,hear)=>signs.forEach(sign=>addEventListener(sign,hear,{capture:true,passive:true}));
-on(["scroll","pointermove","pointerdown"],()=>document.readyState=="loading"?on(["DOMContentLoaded"],begin):begin());
+const use=()=>document.readyState=="loading"?on(["DOMContentLoaded"],begin):begin();
+on(["scroll","pointerdown"],use);on(["pointermove"],move=>(move.movementX||move.movementY)&&use());
 on(["keydown","hashchange"],()=>root.dataset.layout&&end());
 on(["click"],({target})=>target.closest?.("a,dialog")?root.dataset.layout&&end():target.closest?.("[data-skipped]")?.removeAttribute("data-skipped"))})()`;
 
