@@ -1,7 +1,8 @@
 /** Compares the work from an embed with the reader's saved work. All functions are pure. */
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { inputId, type InputValue } from "@lightcone/notebook/inputs";
-import { isInputChanged, valueOf, valueText } from "../notebook/inputs.ts";
+import { isInputChanged } from "../notebook/current-inputs.ts";
+import { valueOf, valueText } from "../notebook/inputs.ts";
 import type { LessonState } from "../notebook/lesson-state.ts";
 import { isEdited } from "../saved-work/cell-work.ts";
 import type { CarriedWork } from "./carried-work.ts";

@@ -1,6 +1,7 @@
 /** The work that "Open in the course" takes from an embed to its lesson, and its form in an address. */
 import type { InputValue } from "@lightcone/notebook/inputs";
-import { isInputChanged, valueOf } from "../notebook/inputs.ts";
+import { isInputChanged } from "../notebook/current-inputs.ts";
+import { valueOf } from "../notebook/inputs.ts";
 import type { LessonState } from "../notebook/lesson-state.ts";
 import { isEdited } from "../saved-work/cell-work.ts";
 

@@ -2,7 +2,7 @@
 import { environment, exerciseOfTest, withTest } from "@lightcone/notebook/exercises";
 import { inputCell } from "@lightcone/notebook/inputs";
 import { acceptedSource } from "./accepted.ts";
-import { inputsNow } from "./inputs.ts";
+import { inputsNow } from "./current-inputs.ts";
 import type { LessonState } from "./lesson-state.ts";
 
 /** A cell as another cell sees it. `original` is the lesson's own code, if the reader may have changed the cell. */

@@ -1,9 +1,6 @@
 import type { LessonInput } from "@lightcone/lessons";
-import { type InputValue, inputCell, inputId } from "@lightcone/notebook/inputs";
-import type { CellSource } from "../result.ts";
+import { type InputValue, inputId } from "@lightcone/notebook/inputs";
 import type { Json } from "../saved-work/work.ts";
-import { acceptedSource } from "./accepted.ts";
-import type { LessonState } from "./lesson-state.ts";
 
 /**
  * The value of an input: the saved one, or the lesson's own if the reader has set none or the lesson no longer allows
@@ -35,27 +32,6 @@ export function valueText(input: LessonInput, value: InputValue): string {
   return input.kind === "slider" && input.unit !== null ? `${value} ${input.unit}` : String(value);
 }
 
-type Inputs = Pick<LessonState, "inputs" | "answers">;
-
 /** The inputs of a lesson by their cell ids. */
 export const inputsById = (inputs: readonly LessonInput[]): Readonly<Record<string, LessonInput>> =>
   Object.fromEntries(inputs.map((input) => [inputId(input.name), input]));
-
-/** The inputs as cells, with their current values. */
-export const inputsNow = ({ inputs, answers }: Inputs): readonly CellSource[] =>
-  Object.entries(inputs).map(([id, input]) => inputCell(input, valueOf(input, answers[id])));
-
-/** Whether an input has another value than in the lesson. */
-export function isInputChanged({ inputs, answers }: Inputs, id: string): boolean {
-  const input = inputs[id];
-  return input !== undefined && valueOf(input, answers[id]) !== input.value;
-}
-
-/** The current source of a cell or an input, as other cells see it; undefined if the lesson has none with this id. */
-export function sourceNow(state: LessonState, id: string): string | undefined {
-  const { cells, inputs, answers } = state;
-  const input = inputs[id];
-  return input === undefined
-    ? (acceptedSource(state, id) ?? cells[id]?.source)
-    : inputCell(input, valueOf(input, answers[id])).source;
-}

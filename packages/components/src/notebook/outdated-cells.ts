@@ -3,7 +3,7 @@ import type { LessonCell } from "@lightcone/lessons";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { inputNameOf } from "@lightcone/notebook/inputs";
 import { isEdited } from "../saved-work/cell-work.ts";
-import { isInputChanged, sourceNow } from "./inputs.ts";
+import { isInputChanged, sourceNow } from "./current-inputs.ts";
 import type { LessonState } from "./lesson-state.ts";
 import { isAsWritten, shownOutput } from "./shown-output.ts";
 

@@ -7,7 +7,7 @@ import { referencesOf } from "./accepted.ts";
 import { createAutoRun } from "./auto-run.ts";
 import { ancestorsIn, needsNow } from "./chain.ts";
 import { sourcesAsWritten } from "./environment.ts";
-import { isInputChanged } from "./inputs.ts";
+import { isInputChanged } from "./current-inputs.ts";
 import { earnedReceipt } from "./judgment.ts";
 import { withAnswers, type Lesson } from "./lesson.ts";
 import { initialState } from "./lesson-state.ts";

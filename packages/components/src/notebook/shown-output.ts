@@ -6,7 +6,7 @@ import type { CellError } from "../result.ts";
 import { isEdited } from "../saved-work/cell-work.ts";
 import { acceptedSource } from "./accepted.ts";
 import type { Need } from "./chain.ts";
-import { isInputChanged, sourceNow } from "./inputs.ts";
+import { isInputChanged, sourceNow } from "./current-inputs.ts";
 import type { LessonState, Run } from "./lesson-state.ts";
 
 export type ShownOutput = {
