@@ -1,4 +1,3 @@
-import { LessonProgress } from "@lightcone/components";
 import type { LessonIR } from "@lightcone/lessons";
 import { address } from "../src/address.ts";
 import { course, type ReadPart } from "../src/content.ts";
@@ -6,7 +5,7 @@ import { Frame } from "../src/frame.tsx";
 import { LessonText } from "../src/lesson-text.tsx";
 import { formerLessons, formerSlugs } from "../src/moved.tsx";
 import { Paths, PathsNote } from "../src/paths.tsx";
-import { Begin, HereMark, Returning } from "../src/returning/returning.tsx";
+import { Begin, HereMark, ListedProgress, Returning } from "../src/returning/returning.tsx";
 
 export default async function Home() {
   const read = await course();
@@ -91,11 +90,7 @@ function Part({ title, summary, lessons, former }: PartProps) {
             <HereMark slug={lesson.slug} />
             <a href={address(`/lessons/${lesson.slug}/`)}>{lesson.title}</a>
             <span className="minutes">{lesson.readingMinutes} min</span>
-            <LessonProgress
-              lesson={lesson.slug}
-              former={former(lesson)}
-              exercises={lesson.exercises.map(({ id }) => id)}
-            />
+            <ListedProgress lesson={{ ...listed(lesson), former: former(lesson) }} />
             <p>{lesson.summary}</p>
           </li>
         ))}

@@ -17,10 +17,8 @@ export type Place = Pick<Listed, "slug" | "title"> & { readonly anchor: string |
  * The place of the reader's last change in a lesson. If all exercises of that lesson are solved, it is the beginning of the next lesson
  * that has unsolved ones. Null if there is no work on any of the lessons.
  */
-export function placeToContinue(
-  { edits, answers, progress }: Work,
-  lessons: readonly Listed[],
-): Place | null {
+export function placeToContinue(work: Work, lessons: readonly Listed[]): Place | null {
+  const { edits, answers, progress } = work;
   const lessonOf = (name: string) =>
     lessons.find(({ slug }) => slug === name) ?? lessons.find(({ former }) => former?.includes(name));
   const changes = [
@@ -36,13 +34,15 @@ export function placeToContinue(
   });
   if (changes.length === 0) return null;
   const { lesson, anchor } = changes.reduce((latest, change) => (change.at > latest.at ? change : latest));
-  const isSolved = ({ slug, exercises, former = [] }: Listed) =>
-    exercises.length > 0 &&
-    exercises.every((id) =>
-      progress.some((done) => done.id === id && [slug, ...former].includes(done.lesson)),
-    );
+  const isSolved = (each: Listed) =>
+    each.exercises.length > 0 && each.exercises.every((id) => solvedIn(work, each).includes(id));
   const later = lessons.slice(lessons.indexOf(lesson));
   const next = isSolved(lesson) ? later.find((each) => !isSolved(each)) : undefined;
   const { slug, title } = next ?? lesson;
   return { slug, title, anchor: next ? null : anchor };
+}
+
+/** The ids of the exercises that the reader has solved in a lesson, also under its earlier slugs. */
+export function solvedIn({ progress }: Work, { slug, former = [] }: Listed): string[] {
+  return progress.filter(({ lesson }) => lesson === slug || former.includes(lesson)).map(({ id }) => id);
 }

@@ -1,9 +1,10 @@
 "use client";
-import { useSavedWork } from "@lightcone/components/returning";
+import { SolvedCount, useSavedWork, type Work } from "@lightcone/components/returning";
 import { createContext, use, useMemo, type ReactNode } from "react";
-import { placeToContinue, type Listed, type Place } from "./place.ts";
+import { placeToContinue, solvedIn, type Listed, type Place } from "./place.ts";
 
 const PlaceContext = createContext<Place | null>(null);
+const WorkContext = createContext<Work | null>(null);
 
 type Props = { readonly lessons: readonly Listed[]; readonly children: ReactNode };
 
@@ -13,7 +14,9 @@ export function Returning({ lessons, children }: Props) {
   const place = useMemo(() => work && placeToContinue(work, lessons), [work, lessons]);
   return (
     <PlaceContext value={place}>
-      <div className="home-page">{children}</div>
+      <WorkContext value={work}>
+        <div className="home-page">{children}</div>
+      </WorkContext>
     </PlaceContext>
   );
 }
@@ -39,4 +42,10 @@ export function Begin({ lessons, children }: { readonly lessons: string; readonl
 /** Marks the lesson in a list with which the reader continues. It takes no space. */
 export function HereMark({ slug }: { readonly slug: string }) {
   return use(PlaceContext)?.slug === slug && <span className="here">Continue here</span>;
+}
+
+/** The reader's progress in a lesson of a list. The page reads the saved work once for all lessons. */
+export function ListedProgress({ lesson }: { readonly lesson: Listed }) {
+  const work = use(WorkContext);
+  return <SolvedCount exercises={lesson.exercises} solved={work ? solvedIn(work, lesson) : []} />;
 }

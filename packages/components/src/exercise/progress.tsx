@@ -26,7 +26,6 @@ export function useSolved(lesson: string, former: readonly string[] = []): DoneI
     };
     // If the saved work cannot be read, there are no marks. The lesson itself reports the problem.
     const refresh = () => void look().catch(() => {});
-    // The home page opens a channel for every lesson, so each one gets a task of its own.
     void inOwnTask().then(() => {
       if (isGone) return;
       end = broadcastTabs().listen((changed) => changed.some((slug) => lessons.includes(slug)) && refresh());
@@ -47,9 +46,15 @@ export type ProgressProps = {
   readonly exercises: readonly string[];
 };
 
-/** For example "2 of 3 exercises". It always takes the same space. */
+/** The reader's progress in one lesson, from the saved work. */
 export function LessonProgress({ lesson, former, exercises }: ProgressProps) {
-  const solved = useSolved(lesson, former);
+  return <SolvedCount exercises={exercises} solved={useSolved(lesson, former)} />;
+}
+
+type SolvedProps = { readonly exercises: DoneIds; readonly solved: DoneIds };
+
+/** For example "2 of 3 exercises". It always takes the same space. */
+export function SolvedCount({ exercises, solved }: SolvedProps) {
   const all = exercises.length;
   if (all === 0) return null;
   const count = exercises.filter((id) => solved.includes(id)).length;
@@ -61,13 +66,7 @@ export function LessonProgress({ lesson, former, exercises }: ProgressProps) {
 }
 
 /** The progress next to a heading in the table of contents: one ring for each exercise, filled if it is solved. */
-export function SectionProgress({
-  exercises,
-  solved,
-}: {
-  readonly exercises: DoneIds;
-  readonly solved: DoneIds;
-}) {
+export function SectionProgress({ exercises, solved }: SolvedProps) {
   if (exercises.length === 0) return null;
   const count = exercises.filter((id) => solved.includes(id)).length;
   return (

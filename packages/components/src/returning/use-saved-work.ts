@@ -6,6 +6,7 @@ import { mayHaveWork } from "../saved-work/may-have-work.ts";
 import { broadcastTabs } from "../saved-work/tabs.ts";
 import type { Work } from "../saved-work/work.ts";
 
+export { SolvedCount } from "../exercise/progress.tsx";
 export type { Work } from "../saved-work/work.ts";
 
 /** The work on all lessons that this browser has saved; null until it is read. It follows changes in other tabs. */
