@@ -33,32 +33,23 @@ export function cachedByFields<Fields, Others extends readonly unknown[]>(
   fields: readonly NoInfer<keyof Fields>[],
   holds: (nodes: NodesWith<Fields>, ...others: Others) => boolean,
 ): (nodes: NodesWith<Fields>, ...others: Others) => boolean {
-  let last:
-    | { readonly nodes: NodesWith<Fields>; readonly others: Others; readonly result: boolean }
-    | undefined;
+  let last: { readonly nodes: NodesWith<Fields>; readonly others: Others; readonly result: boolean } | undefined;
   return (nodes, ...others) => {
-    if (!last || !areIdentical(last.others, others) || !agreeIn(fields, last.nodes, nodes))
-      last = {
-        nodes: nodes.map(({ id, state }) => ({ id, state })),
-        others,
-        result: holds(nodes, ...others),
-      };
-    return last.result;
+    const result =
+      last && areIdentical(last.others, others) && agreeIn(fields, last.nodes, nodes)
+        ? last.result
+        : holds(nodes, ...others);
+    last = { nodes: [...nodes], others, result };
+    return result;
   };
 }
 
-function agreeIn<Fields>(
-  fields: readonly (keyof Fields)[],
-  a: NodesWith<Fields>,
-  b: NodesWith<Fields>,
-): boolean {
-  if (a.length !== b.length) return false;
-  for (let i = 0; i < a.length; i++) {
-    const { id, state } = a[i]!;
-    const other = b[i]!;
-    if (id !== other.id) return false;
-    if (state !== other.state)
-      for (const field of fields) if (state[field] !== other.state[field]) return false;
-  }
-  return true;
+function agreeIn<Fields>(fields: readonly (keyof Fields)[], a: NodesWith<Fields>, b: NodesWith<Fields>): boolean {
+  return (
+    a.length === b.length &&
+    a.every((node, i) => {
+      const other = b[i]!;
+      return node === other || (node.id === other.id && fields.every((field) => node.state[field] === other.state[field]));
+    })
+  );
 }

@@ -31,7 +31,7 @@ export function firstFailure<Options, State, Message extends Tagged, Timer exten
     const isSame = (other: Run<State>) => other.nodes.length === run.nodes.length && brokenIn(other) === what;
     const { run: smallest, story } = shrink(replay(run), isSame, { limit: shrinkLimit });
     const { workload: _, ...options } = optionsOf(smallest);
-    const head = `Seed ${seed} of ${declaration.name}: ${what}.\n${drawn.words}`;
+    const head = `Seed ${seed} of ${declaration.name}: ${what}.\n${drawn.words()}`;
     return `${head}\n\nThe smallest run:\n${story}\n\n${JSON.stringify(options)}`;
   }
   return null;

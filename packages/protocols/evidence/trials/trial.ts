@@ -24,7 +24,7 @@ export type Trial<State, Message extends Tagged, Timer extends string> = {
   /** Every request must be answered within this time after the last fault. */
   readonly answersWithinMs: number;
   /** The drawn setting, in words. */
-  readonly words: string;
+  readonly words: () => string;
 };
 
 /** Draws the trial of this seed: options, system model, faults, and requests. */
@@ -62,7 +62,7 @@ export function trial<Options, State, Message extends Tagged, Timer extends stri
     },
     calmAtMs,
     answersWithinMs,
-    words: `${nodes.length} nodes; ${describeModel(model)}; ${faults.length} faults until ${calmAtMs} ms; ${lying.map((node) => `${node} lies; `).join("")}options ${JSON.stringify(options)}`,
+    words: () => `${nodes.length} nodes; ${describeModel(model)}; ${faults.length} faults until ${calmAtMs} ms; ${lying.map((node) => `${node} lies; `).join("")}options ${JSON.stringify(options)}`,
   };
 }
 

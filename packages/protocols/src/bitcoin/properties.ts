@@ -1,10 +1,11 @@
 /** The invariants of Bitcoin. Agreement among nodes is not one of them: `measures.ts` measures it. */
-import type { NodeView, Protocol } from "@lightcone/simulation";
+import type { Protocol } from "@lightcone/simulation";
 import { cached } from "../cached.ts";
+import { ofEachNode } from "../each-node.ts";
 import { activeChain } from "./chain.ts";
 import { totalOf } from "./coins.ts";
 import { difficultyAfter } from "./difficulty.ts";
-import type { Bitcoin, Blocks, Hash, Message, Placed, State, Timer, Transaction } from "./state.ts";
+import type { Bitcoin, Blocks, Hash, Message, State, Timer, Transaction } from "./state.ts";
 
 type Properties = Pick<Protocol<State, Message, Timer>, "always" | "onStep" | "sometimes">;
 
@@ -19,27 +20,9 @@ export const nothingForgotten =
   "what a reorganization takes out of the chain waits again, unless it was spent otherwise";
 
 /** Evaluates a condition once per active chain: the object `coins` is a new one whenever the tip changes. */
-function ofEachChain(holds: (state: State) => boolean) {
-  const known = new WeakMap<object, boolean>();
-  return (nodes: readonly NodeView<State>[]): boolean =>
-    nodes.every(({ state }) => {
-      if (!known.has(state.coins)) known.set(state.coins, holds(state));
-      return known.get(state.coins);
-    });
-}
+const ofEachChain = (holds: (state: State) => boolean) => ofEachNode(({ coins }: State) => coins, holds);
 
 type InChain = Transaction & { readonly height: number; readonly isCoinbase: boolean };
-
-const transactionsIn = cached(({ block, height }: Placed): readonly InChain[] =>
-  block.transactions.map(({ id, by, spends, pays }, i) => ({
-    id,
-    by,
-    spends,
-    pays,
-    height,
-    isCoinbase: i === 0,
-  })),
-);
 
 const listed = new WeakMap<object, readonly InChain[]>();
 
@@ -48,7 +31,8 @@ function transactionsOf(state: State): readonly InChain[] {
   const known = listed.get(state.coins);
   if (known) return known;
   const all: InChain[] = [];
-  for (const placed of activeChain(state)) all.push(...transactionsIn(placed));
+  for (const { block, height } of activeChain(state))
+    block.transactions.forEach(({ id, by, spends, pays }, i) => all.push({ id, by, spends, pays, height, isCoinbase: i === 0 }));
   listed.set(state.coins, all);
   return all;
 }

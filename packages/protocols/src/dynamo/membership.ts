@@ -3,6 +3,7 @@
  * Each node finds out for itself which nodes it can reach — DeCandia et al. (2007), §4.8.
  */
 import type { Context, MessageContext, NodeId } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 import { handOff, reassign } from "./replica.ts";
 import {
   choose,
@@ -19,17 +20,17 @@ import {
   type Step,
 } from "./state.ts";
 
-export const firstMembers = (cluster: readonly NodeId[], spare: readonly NodeId[]): Members =>
-  Object.fromEntries(
-    [...cluster].sort().map((node) => [node, { changes: 0, isMember: !spare.includes(node) }]),
-  );
+/** All nodes begin with the same object, so they also share its ring. */
+export const firstMembers = cached((cluster: readonly NodeId[], spare: readonly NodeId[]): Members =>
+  Object.fromEntries([...cluster].sort().map((node) => [node, { changes: 0, isMember: !spare.includes(node) }])),
+);
 
 /** The later change wins. If two nodes received opposite changes at the same time, the removal wins everywhere. */
 const isNews = (one: Members[NodeId], other: Members[NodeId]): boolean =>
   one.changes > other.changes || (one.changes === other.changes && !one.isMember && other.isMember);
 
 export const newer = (one: Members, other: Members): Members =>
-  Object.keys(one).some((node) => isNews(other[node]!, one[node]!))
+  one !== other && Object.keys(one).some((node) => isNews(other[node]!, one[node]!))
     ? Object.fromEntries(
         Object.keys(one).map((node) => [node, isNews(other[node]!, one[node]!) ? other[node]! : one[node]!]),
       )

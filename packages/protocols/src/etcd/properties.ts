@@ -1,6 +1,5 @@
 /** Properties of etcd's stores, in addition to all properties of Raft. */
-import type { NodeView } from "@lightcone/simulation";
-import { cached } from "../cached.ts";
+import { ofEachNode } from "../each-node.ts";
 import { ofEachPair } from "../each-pair.ts";
 import { properties as raftsProperties } from "../raft/index.ts";
 import type { KeyValue } from "./operations.ts";
@@ -31,10 +30,7 @@ function agree(a: Store, b: Store): boolean {
   return own.length === others.length && own.every((change, i) => isSame(change, others[i]!));
 }
 
-function each(holds: (store: Store) => boolean) {
-  const holdsFor = cached(holds);
-  return (nodes: readonly NodeView<Server>[]) => nodes.every(({ state }) => holdsFor(storeOf(state)));
-}
+const each = (holds: (store: Store) => boolean) => ofEachNode<Server>(storeOf, (server) => holds(storeOf(server)));
 
 export const properties = {
   ...raftsProperties,

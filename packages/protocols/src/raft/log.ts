@@ -38,7 +38,7 @@ export const entryAt = ({ base, entries }: Log, index: number): Entry | undefine
  */
 export const lastOf = ({ base, entries }: Log): Place => ({
   index: base.index + entries.length,
-  term: entries.at(-1)?.term ?? base.term,
+  term: entries.length === 0 ? base.term : entries[entries.length - 1]!.term,
 });
 
 /**
