@@ -100,7 +100,7 @@ describe("FLP", () => {
   it("does not apply to Ben-Or, which is not deterministic: it runs forever with probability 0", () => {
     const answer = flp(
       { protocol: (inputs) => benOr({ inputs, f: 1 }), decision },
-      { configurations: deep(150, 500), steps: 10 },
+      { configurations: deep(60, 500), steps: 10 },
     );
     expect(answer).toMatchObject({ kind: "drops", hypothesis: "deterministic" });
     expect(answer.kind === "drops" && answer.why).toContain("probability 0");

@@ -33,7 +33,9 @@ export function cachedByFields<Fields, Others extends readonly unknown[]>(
   fields: readonly NoInfer<keyof Fields>[],
   holds: (nodes: NodesWith<Fields>, ...others: Others) => boolean,
 ): (nodes: NodesWith<Fields>, ...others: Others) => boolean {
-  let last: { readonly nodes: NodesWith<Fields>; readonly others: Others; readonly result: boolean } | undefined;
+  let last:
+    | { readonly nodes: NodesWith<Fields>; readonly others: Others; readonly result: boolean }
+    | undefined;
   return (nodes, ...others) => {
     const result =
       last && areIdentical(last.others, others) && agreeIn(fields, last.nodes, nodes)
@@ -44,12 +46,19 @@ export function cachedByFields<Fields, Others extends readonly unknown[]>(
   };
 }
 
-function agreeIn<Fields>(fields: readonly (keyof Fields)[], a: NodesWith<Fields>, b: NodesWith<Fields>): boolean {
+function agreeIn<Fields>(
+  fields: readonly (keyof Fields)[],
+  a: NodesWith<Fields>,
+  b: NodesWith<Fields>,
+): boolean {
   return (
     a.length === b.length &&
     a.every((node, i) => {
       const other = b[i]!;
-      return node === other || (node.id === other.id && fields.every((field) => node.state[field] === other.state[field]));
+      return (
+        node === other ||
+        (node.id === other.id && fields.every((field) => node.state[field] === other.state[field]))
+      );
     })
   );
 }

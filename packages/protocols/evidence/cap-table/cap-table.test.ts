@@ -1,4 +1,4 @@
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
 import { capTable, type Row, rowOf, type Scene } from "../../src/cap-table/cap-table.ts";
 import { modes } from "../../src/cap-table/stores.ts";
@@ -110,7 +110,7 @@ describe("the leader is cut off", () => {
 });
 
 it("CAP: if the majority has written, the minority does not read the new value", () => {
-  const scenes: readonly Scene[] = [0, 1_000, 3_000].flatMap((cutForMs) => [
+  const scenes: readonly Scene[] = deep([3_000], [0, 1_000, 3_000]).flatMap((cutForMs) => [
     { cutForMs },
     { cutForMs, cutOff: "the leader" },
   ]);

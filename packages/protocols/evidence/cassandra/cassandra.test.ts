@@ -183,7 +183,7 @@ describe("in every order of events", () => {
   it("two lightweight transactions are linearizable", () => {
     const cas = (to: string): Operation => ({ f: "cas", key: "x", from: null, to });
     const scene: Scene = { asks: { c1: [cas("c1")], c2: [cas("c2")] }, ballots: 2 };
-    const states = deep(15_000, 3_000_000);
+    const states = deep(6_000, 3_000_000);
     expect(tried(scene, { limits: { states } })).toMatchObject(
       deep<object>({ verdict: "unknown" }, { verdict: "ok", distinct: 902_731 }),
     );

@@ -104,7 +104,7 @@ describe("rumor mongering", () => {
   });
 
   it.each(variants)("gives the same results as the model with the same choices: %s", (_, variant) => {
-    const count = deep(15, 150);
+    const count = deep(8, 150);
     const [sites, cycles] = [10, 30];
     let missed = 0;
     for (let seed = 1; seed <= count; seed++) {

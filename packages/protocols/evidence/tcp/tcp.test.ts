@@ -195,7 +195,7 @@ describe("in every order of events", () => {
   it("keeps its properties up to a limit of states: two connections, a duplicated segment", () => {
     const users = { A: { bytes: 2, connections: 2 }, B: { connections: 2 } };
     const { protocol, options } = stage({ users, timeouts: 2, duplicates: 1 });
-    const states = deep(20_000, 500_000);
+    const states = deep(8_000, 500_000);
     const { verdict, distinct } = explore(protocol, { ...options, limits: { states } });
     expect(verdict.kind).not.toBe("illegal");
     covered({ states: distinct });

@@ -62,7 +62,8 @@ export function trial<Options, State, Message extends Tagged, Timer extends stri
     },
     calmAtMs,
     answersWithinMs,
-    words: () => `${nodes.length} nodes; ${describeModel(model)}; ${faults.length} faults until ${calmAtMs} ms; ${lying.map((node) => `${node} lies; `).join("")}options ${JSON.stringify(options)}`,
+    words: () =>
+      `${nodes.length} nodes; ${describeModel(model)}; ${faults.length} faults until ${calmAtMs} ms; ${lying.map((node) => `${node} lies; `).join("")}options ${JSON.stringify(options)}`,
   };
 }
 

@@ -32,7 +32,9 @@ function transactionsOf(state: State): readonly InChain[] {
   if (known) return known;
   const all: InChain[] = [];
   for (const { block, height } of activeChain(state))
-    block.transactions.forEach(({ id, by, spends, pays }, i) => all.push({ id, by, spends, pays, height, isCoinbase: i === 0 }));
+    block.transactions.forEach(({ id, by, spends, pays }, i) =>
+      all.push({ id, by, spends, pays, height, isCoinbase: i === 0 }),
+    );
   listed.set(state.coins, all);
   return all;
 }

@@ -22,7 +22,9 @@ import {
 
 /** All nodes begin with the same object, so they also share its ring. */
 export const firstMembers = cached((cluster: readonly NodeId[], spare: readonly NodeId[]): Members =>
-  Object.fromEntries([...cluster].sort().map((node) => [node, { changes: 0, isMember: !spare.includes(node) }])),
+  Object.fromEntries(
+    [...cluster].sort().map((node) => [node, { changes: 0, isMember: !spare.includes(node) }]),
+  ),
 );
 
 /** The later change wins. If two nodes received opposite changes at the same time, the removal wins everywhere. */

@@ -30,7 +30,8 @@ function agree(a: Store, b: Store): boolean {
   return own.length === others.length && own.every((change, i) => isSame(change, others[i]!));
 }
 
-const each = (holds: (store: Store) => boolean) => ofEachNode<Server>(storeOf, (server) => holds(storeOf(server)));
+const each = (holds: (store: Store) => boolean) =>
+  ofEachNode<Server>(storeOf, (server) => holds(storeOf(server)));
 
 export const properties = {
   ...raftsProperties,
