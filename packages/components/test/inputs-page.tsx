@@ -8,8 +8,8 @@ const cells = [
   cellOf("wait", "const waitMs = 2 * delta;"),
   cellOf("told", "`${waitMs} ms, ${quorum}, ${writeBack}, seed ${seed}`;"),
   cellOf("alone", "let runs = 0;\nruns + 1;"),
-  // With a delay of 60 ms, this runs for a very long time.
-  cellOf("slow", "let sum = 0;\nfor (let i = 0; i < (delta === 60 ? 1e12 : 10); i++) sum += i;\ndelta;"),
+  // With a delay of 60 ms, this cell never ends.
+  cellOf("slow", 'import { hang } from "@lightcone/simulation";\nif (delta === 60) hang();\ndelta;'),
 ];
 
 showPage("inputs", (slug) => (

@@ -67,9 +67,9 @@ test("RUN-3 results are the same as in a new sandbox", async () => {
         for (const { request, how } of actions) {
           if (how === "stopped" || how === "broken") {
             const trouble = how === "broken" ? 'reportError(new Error("no more"));' : "";
-            const loop = [{ id: "loop", source: `console.log(1); ${trouble} for (;;);` }];
+            const source = `import { hang } from "toy"; console.log(1); ${trouble} hang();`;
             const onOutput = () => how === "stopped" && used.stop();
-            await used.run({ chain: loop, seed: 1, budget: 1 }, { onOutput });
+            await used.run({ chain: [{ id: "endless", source }], seed: 1, budget: 1 }, { onOutput });
           }
           const result = await used[how === "rerun" ? "rerun" : "run"](request);
           const fresh = createSandbox({ url });

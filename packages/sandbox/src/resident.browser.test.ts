@@ -49,7 +49,8 @@ describe("STAY-1 runs in a resident worker", () => {
       ["globalThis.left = (globalThis.left ?? 0) + n; Array.prototype.map = null; left"],
       ['import { total } from "toy"; const sum = total(40_000);', "sum + n"],
     ];
-    for (const cells of lessons) {
+    // The tests of STAY-4 and RUN-3 also have cells that fail or change the realm.
+    for (const cells of deep([lessons[0]!, lessons[3]!], lessons)) {
       const values = deep([1, 3], [1, 2, 3, 2]);
       expect(await runs("rerun", values, ...cells)).toEqual(await runs("run", values, ...cells));
     }

@@ -107,7 +107,9 @@ describe("a run ends because of (and RUN-4 the next one works)", () => {
   });
 
   test("TIME-5 the crash of its worker", async () => {
-    const result = await run(`console.log("before"); reportError(new Error("no more")); while (true) {}`);
+    const result = await run(
+      `import { hang } from "toy"; console.log("before"); reportError(new Error("no more")); hang();`,
+    );
     expect(formatResult(result)).toBe(
       "log: before\ncrashed: The cell's worker broke down: Uncaught Error: no more",
     );

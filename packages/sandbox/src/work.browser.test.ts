@@ -10,7 +10,8 @@ let stage: Stage;
 let page: Page;
 beforeAll(async () => {
   stage = await setStage("../test/toy-worker.ts");
-  page = await stage.open();
+  // The same number of workers on every machine, also on one with a single core.
+  page = await stage.open("/", () => Object.defineProperty(navigator, "hardwareConcurrency", { value: 2 }));
 });
 afterAll(() => stage.close());
 
@@ -46,7 +47,7 @@ const run = (sources: readonly string[], budget?: number) =>
     requestOf(sources, budget),
   );
 
-const total = 'import { total } from "toy";';
+const total = 'import { hang, total } from "toy";';
 
 describe("WORK-1 long work is divided", () => {
   test.each<[string, string[], number?]>([
@@ -140,7 +141,7 @@ describe("WORK-3 a run and its helpers end because of", () => {
         impatient.dispose();
         return result;
       },
-      requestOf([`${total} total(60_000, (n) => { while (n > 30_000); return n; })`]),
+      requestOf([`${total} total(60_000, (n) => (n > 30_000 ? hang() : n))`]),
     );
     expect(formatResult(result)).toBe(
       "timeout: The run was ended: for 1.5 seconds the cell made no progress.",
@@ -149,7 +150,7 @@ describe("WORK-3 a run and its helpers end because of", () => {
   });
 
   test("the crash of a helper", async () => {
-    const cell = `${total} total(60_000, (n) => { if (n === 50_000) { reportError(new Error("no more")); while (true); } return n; })`;
+    const cell = `${total} total(60_000, (n) => { if (n === 50_000) { reportError(new Error("no more")); hang(); } return n; })`;
     const { result } = await run([cell]);
     expect(formatResult(result)).toBe("crashed: The cell's worker broke down: Uncaught Error: no more");
     await works();

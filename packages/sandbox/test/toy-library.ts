@@ -3,6 +3,12 @@ import type { Library } from "@lightcone/runtime";
 /** A number that identifies the worker. */
 const me = Math.random();
 
+// The worker hides these from cells after it has loaded the library.
+const [{ wait }, { Memory }] = [Atomics, WebAssembly];
+
+/** Blocks the worker like an endless loop, which would keep a core busy until Chromium ends it, two seconds after `terminate`. */
+const hang = () => wait(new Int32Array(new Memory({ initial: 1, maximum: 1, shared: true }).buffer), 0, 0);
+
 class Picture {
   readonly data: unknown;
   constructor(data: unknown) {
@@ -22,6 +28,7 @@ export const toyLibrary: Library = {
         for (let event = 0; event < events; event += 1) meter.spend(1);
         return events;
       },
+      hang,
       me: () => me,
       picture: (data: unknown) => new Picture(data),
       total: (count: number, of: (part: number) => number = (part) => part) =>

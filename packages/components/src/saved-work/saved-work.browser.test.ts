@@ -70,7 +70,8 @@ describe("an edit", () => {
 });
 
 describe("two tabs", () => {
-  test("show the same text and say where it came from", async () => {
+  // Only in the full test, because the next test also sends edits between two tabs.
+  test.runIf(deep(false, true))("show the same text and say where it came from", async () => {
     const one = await openAnew();
     const two = await openLesson(one.page.context(), one.page.url());
     onTestFinished(() => two.page.close());
@@ -128,23 +129,27 @@ describe("a changed lesson", () => {
 });
 
 describe("a browser that cannot save work", () => {
-  test("because it has no space left: the page says so, works and exports", async () => {
-    const reader = await newReader();
-    const lesson = await openLesson(reader);
-    const debug = await reader.newCDPSession(lesson.page);
-    await debug.send("Storage.overrideQuotaForOrigin", { origin: stage.site, quotaSize: 1 });
-    const vote = lesson.cell("vote");
-    await vote.write(newVote);
-    const said = lesson.page.getByRole("alert");
-    await expect.poll(() => said.textContent()).toContain("no space left");
-    const downloading = lesson.page.waitForEvent("download");
-    await lesson.page.locator(".lc-trouble").getByRole("button").click();
-    expect(JSON.parse(await textOf(await downloading))).toMatchObject({ edits: [{ source: newVote }] });
-    await debug.send("Storage.overrideQuotaForOrigin", { origin: stage.site });
-    await vote.write(`${newVote}\n`);
-    await expect.poll(() => sources(lesson)).toEqual([`${newVote}\n`]);
-    await expect.poll(() => said.count()).toBe(0);
-  });
+  // Only in the full test, because the next test shows the same warning and the same export.
+  test.runIf(deep(false, true))(
+    "because it has no space left: the page says so, works and exports",
+    async () => {
+      const reader = await newReader();
+      const lesson = await openLesson(reader);
+      const debug = await reader.newCDPSession(lesson.page);
+      await debug.send("Storage.overrideQuotaForOrigin", { origin: stage.site, quotaSize: 1 });
+      const vote = lesson.cell("vote");
+      await vote.write(newVote);
+      const said = lesson.page.getByRole("alert");
+      await expect.poll(() => said.textContent()).toContain("no space left");
+      const downloading = lesson.page.waitForEvent("download");
+      await lesson.page.locator(".lc-trouble").getByRole("button").click();
+      expect(JSON.parse(await textOf(await downloading))).toMatchObject({ edits: [{ source: newVote }] });
+      await debug.send("Storage.overrideQuotaForOrigin", { origin: stage.site });
+      await vote.write(`${newVote}\n`);
+      await expect.poll(() => sources(lesson)).toEqual([`${newVote}\n`]);
+      await expect.poll(() => said.count()).toBe(0);
+    },
+  );
 
   test("because it refuses a database: the page says so, works and exports", async () => {
     const reader = await newReader();

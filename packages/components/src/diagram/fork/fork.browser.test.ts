@@ -1,4 +1,5 @@
 /** A reader changes a run in a real browser: by mouse, by keyboard only, on a phone, and with assistive technology. */
+import { deep } from "@lightcone/config/covered";
 import type { BrowserContextOptions, Page } from "@playwright/test";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { barriers } from "../../../test/barriers.ts";
@@ -96,10 +97,13 @@ test("a picture without a run offers no changes", async () => {
   await expect.poll(() => page.getByRole("group", { name: "Break it" }).count()).toBe(0);
 });
 
-test.each([
-  ["light", 1_000],
+const sights = [
   ["dark", 360],
-] as const)(
+  ["light", 1_000],
+] as const;
+
+// A phone has the least room, and the tests above use a wide window.
+test.each(sights.slice(0, deep(1, 2)))(
   "every tool of a changed run works, axe finds no problems, and nothing is too wide: %s, %i pixels",
   async (colorScheme, width) => {
     const isPhone = width < 600;

@@ -231,7 +231,7 @@ test.each([
   ["dark", 360],
 ] as const)("axe finds no problems in any picture: %s, %i pixels wide", async (colorScheme, width) => {
   for (const what of ["short", "long", "exploration", "history", "sweep"]) {
-    await open(what, { colorScheme, width });
+    await open(what, { colorScheme, width, reducedMotion: "reduce" });
     for (const table of await page.getByText("Show as table").all()) await table.click();
     if (what === "short") {
       await event(3).click();

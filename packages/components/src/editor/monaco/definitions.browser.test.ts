@@ -57,25 +57,30 @@ describe("Go to definition", () => {
     await expect.poll(() => cell("share").text()).toContain("const our_share = ");
   });
 
-  test("scrolls to the definition in a long cell that was never opened", async () => {
-    await showNew(page, "long");
-    await cell("free").open();
-    await cell("free").write("last;");
-    await cell("free").goTo(1, 2);
-    await pressUntil("F12", async () => (await editedCell(page)) === "long");
-    const isVisible = () =>
-      page.evaluate(() => {
-        const cursor = document.querySelector("#cell-long .cursor")!.getBoundingClientRect();
-        const [code, { innerHeight }] = [document.querySelector("#cell-long .monaco-editor")!, window];
-        const { top, bottom } = code.getBoundingClientRect();
-        return cursor.top >= Math.max(top, 0) && cursor.bottom <= Math.min(bottom, innerHeight);
-      });
-    await expect.poll(isVisible).toBe(true);
-    await page.keyboard.type("the_");
-    await expect.poll(() => cell("long").text()).toContain("const the_last = 1;");
-  });
+  // Only in the full test, because the test above also opens the editor of another cell.
+  test.runIf(deep(false, true))(
+    "scrolls to the definition in a long cell that was never opened",
+    async () => {
+      await showNew(page, "long");
+      await cell("free").open();
+      await cell("free").write("last;");
+      await cell("free").goTo(1, 2);
+      await pressUntil("F12", async () => (await editedCell(page)) === "long");
+      const isVisible = () =>
+        page.evaluate(() => {
+          const cursor = document.querySelector("#cell-long .cursor")!.getBoundingClientRect();
+          const [code, { innerHeight }] = [document.querySelector("#cell-long .monaco-editor")!, window];
+          const { top, bottom } = code.getBoundingClientRect();
+          return cursor.top >= Math.max(top, 0) && cursor.bottom <= Math.min(bottom, innerHeight);
+        });
+      await expect.poll(isVisible).toBe(true);
+      await page.keyboard.type("the_");
+      await expect.poll(() => cell("long").text()).toContain("const the_last = 1;");
+    },
+  );
 
-  test("moves into an open editor and uses its current text", async () => {
+  // Only in the full test, because the next test also uses the current text of another editor.
+  test.runIf(deep(false, true))("moves into an open editor and uses its current text", async () => {
     await cell("share").open();
     await cell("share").write("const before = 1;\nconst share = (n: number) => n;");
     await cell("use").open();
@@ -173,7 +178,8 @@ describe("completion", () => {
     expect(names.filter((name) => /^ha/.test(name))).toEqual(["half", "habit"]);
   });
 
-  test("extends an existing import", async () => {
+  // Only in the full test, because the first test of completion also writes an import.
+  test.runIf(deep(false, true))("extends an existing import", async () => {
     await cell("share").open();
     await page.keyboard.press("ControlOrMeta+End");
     await page.keyboard.type("\nrul");
