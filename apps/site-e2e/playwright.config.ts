@@ -2,6 +2,7 @@ import { findBrowser } from "@lightcone/config/browser";
 import { installedEngines } from "@lightcone/config/engines";
 import { defineConfig } from "@playwright/test";
 import type { EngineOptions } from "./src/engines/fixtures.ts";
+import { expectTimeoutMs } from "./src/expect.ts";
 
 const found = findBrowser();
 if (!found) throw new Error("No Chromium was found: install one, or set CHROMIUM_PATH to its path.");
@@ -17,7 +18,7 @@ export default defineConfig<object, EngineOptions>({
   testDir: "src",
   // These limits only end tests that hang. Slow tests are normal on a busy machine.
   timeout: 600_000,
-  expect: { timeout: 120_000 },
+  expect: { timeout: expectTimeoutMs },
   workers: 2,
   fullyParallel: true,
   forbidOnly: true,
@@ -51,5 +52,7 @@ export default defineConfig<object, EngineOptions>({
     browserName: "chromium",
     launchOptions: { executablePath: found.path, args: found.args },
     viewport: { width: 1280, height: 900 },
+    // Without a graphics card, smooth scrolling and the animation of a running cell keep half a core busy.
+    reducedMotion: "reduce",
   },
 });

@@ -104,7 +104,7 @@ test("a dropped file is checked in the browser, and its page works from the disk
   expect(requests.filter((request) => request !== `GET ${saved}`)).toEqual([]);
 });
 
-test("examples, options, pasted text and several files work under a base path", async ({
+test("examples, options, pasted text and several files work under a base path @deep", async ({
   page,
   basePathSite,
 }) => {

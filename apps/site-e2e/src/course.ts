@@ -1,9 +1,10 @@
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { test as base, expect, type Locator, type Page } from "@playwright/test";
+import { test as base, type Locator, type Page } from "@playwright/test";
+import { expect } from "./expect.ts";
 import { type Site, withSite } from "./sites.ts";
 
-export { expect } from "@playwright/test";
+export { expect };
 
 const lesson = "lessons/system-models/";
 
@@ -61,7 +62,10 @@ export const test = base.extend<OfTest, OfWorker>({
 
   workerTab: [
     async ({ browser, site }, use) => {
-      const context = await browser.newContext({ viewport: { width: 1280, height: 900 } });
+      const context = await browser.newContext({
+        viewport: { width: 1280, height: 900 },
+        reducedMotion: "reduce",
+      });
       await context.addInitScript(withoutServiceWorkers);
       const course = new Course(await context.newPage(), site.url);
       await course.open();

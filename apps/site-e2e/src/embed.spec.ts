@@ -81,7 +81,7 @@ test("a copied cell runs in another site without storage, and takes its work to 
   await expect(tab).toHaveURL(/\/lessons\/system-models\/#cell-gst$/);
 });
 
-test("an embedded exercise is checked, and its answer replaces saved work only by choice", async ({
+test("an embedded exercise is checked, and its answer replaces saved work only by choice @deep", async ({
   course,
   page,
   site,
@@ -271,7 +271,7 @@ test.describe("with a service worker", { tag: "@deep" }, () => {
     otherSite,
   }) => {
     await course.open();
-    await expect(page.locator("script[data-offline]")).toHaveAttribute("data-state", "stored");
+    await expect(page.locator("script[data-offline][data-state=stored]")).toBeAttached();
     await otherSite.open(frameOf(embedAt(site, "gst")), "localhost");
     const cell = cellIn(page, "gst");
     expect(await cell.locator.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);

@@ -118,7 +118,7 @@ test(
   },
 );
 
-test("a prediction by keyboard shows the output, and is saved", async ({ course }) => {
+test("a prediction by keyboard shows the output, and is saved @deep", async ({ course }) => {
   await course.open();
   const { page } = course;
   const cell = course.cell("three-networks");

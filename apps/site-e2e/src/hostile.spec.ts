@@ -7,10 +7,11 @@ import { expect, test } from "./course.ts";
 import { controlTimeLimit, playOn } from "./hostile/play.ts";
 import { everyTime, table, untested } from "./hostile/table.ts";
 
-test.use({ isLight: true });
+// The page jumps between two cells all the time, and a small window is cheaper to paint.
+test.use({ isLight: true, viewport: { width: 800, height: 450 } });
 
 /** The number of cells on one page: most of the time of a test is for the page. */
-const together = deep(5, 12);
+const together = 12;
 const chosen = Object.entries(deep(everyTime, table)).flatMap(([kind, hostiles]) =>
   hostiles.map((hostile) => ({ kind, hostile })),
 );

@@ -20,10 +20,13 @@ async function freePort(): Promise<number> {
 }
 
 /** Starts a browser that keeps running if Playwright believes that a page has crashed. */
-async function withBrowser(use: (connect: () => Promise<Browser>) => Promise<void>): Promise<void> {
+async function withBrowser(
+  flags: readonly string[],
+  use: (connect: () => Promise<Browser>) => Promise<void>,
+): Promise<void> {
   const port = await freePort();
   const found = findBrowser()!;
-  const args = [...found.args, `--remote-debugging-port=${port}`];
+  const args = [...found.args, ...flags, `--remote-debugging-port=${port}`];
   const browser = await chromium.launch({ executablePath: found.path, args });
   try {
     await use(() => chromium.connectOverCDP(`http://127.0.0.1:${port}`));
@@ -44,11 +47,12 @@ async function attack(
   site: string,
   canary: Canary,
   isOver: (page: Page) => Promise<unknown>,
-  hasServiceWorker = false,
+  { hasServiceWorker = false, hasSmallHeap = false },
 ): Promise<void> {
-  await withBrowser(async (connect) => {
+  await withBrowser(hasSmallHeap ? ["--js-flags=--max-old-space-size=128"] : [], async (connect) => {
     const first = await connect();
     const page = await first.contexts()[0]!.newPage();
+    await page.emulateMedia({ reducedMotion: "reduce" });
     await page.addInitScript(saveData);
     if (!hasServiceWorker) await page.addInitScript(withoutServiceWorkers);
     await page.goto(new URL("lessons/system-models/", site).href);
@@ -70,12 +74,19 @@ async function attack(
 
 const note = "the reader's own";
 
+// Filling the usual heap of gigabytes takes all cores for seconds, so only the first cell does. The others fill a small one.
 for (const hostile of bombs)
   test(`memory: ${hostile.name}`, { tag: "@deep" }, async ({ site, canary }) => {
-    await attack(hostile, site.url, canary, (page) => {
-      const ended = page.waitForFunction(() => !document.querySelector("#cell-gst[aria-busy=true]"));
-      return Promise.race([page.waitForEvent("crash"), ended.catch(() => null)]);
-    });
+    await attack(
+      hostile,
+      site.url,
+      canary,
+      (page) => {
+        const ended = page.locator("#cell-gst[aria-busy=true]").waitFor({ state: "detached" });
+        return Promise.race([page.waitForEvent("crash"), ended.catch(() => null)]);
+      },
+      { hasSmallHeap: hostile !== bombs[0] },
+    );
   });
 
 for (const hasServiceWorker of [false, true])
@@ -94,7 +105,7 @@ for (const hasServiceWorker of [false, true])
           const process = await page.context().newCDPSession(frame); // the frame has its own process
           await Promise.all([page.waitForEvent("crash"), process.send("Page.crash").catch(() => null)]);
         },
-        hasServiceWorker,
+        { hasServiceWorker },
       );
     },
   );

@@ -5,7 +5,8 @@ import { expect, test } from "./course.ts";
 const topOf = (page: Page, id: string) =>
   page.evaluate((id) => Math.round(document.getElementById(id)!.getBoundingClientRect().top), id);
 
-test.use({ viewport: { width: 390, height: 844 } });
+// These tests need the smooth scrolling that most readers have.
+test.use({ viewport: { width: 390, height: 844 }, reducedMotion: "no-preference" });
 
 test("an address with a place opens the lesson there", async ({ course, page }) => {
   await course.arrive("lessons/system-models/#an-election");

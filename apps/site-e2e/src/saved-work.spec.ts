@@ -59,7 +59,7 @@ async function open(context: BrowserContext, site: string) {
   return tabOf(page);
 }
 
-test("an edit survives a reload, and closing the page while typing", async ({ context, site }) => {
+test("an edit survives a reload, and closing the page while typing @deep", async ({ context, site }) => {
   const tab = await open(context, site.url);
   await tab.write(mine);
   await tab.keeps(mine);
@@ -81,7 +81,7 @@ test("an edit survives a crash of its tab", { tag: "@deep" }, async ({ context, 
   await (await open(context, site.url)).shows(mine);
 });
 
-test("an edit survives a cell that breaks the sandbox", async ({ context, site }) => {
+test("an edit survives a cell that breaks the sandbox @deep", async ({ context, site }) => {
   const tab = await open(context, site.url);
   const source = 'reportError(new Error("no more")); while (true);';
   await tab.write(source);

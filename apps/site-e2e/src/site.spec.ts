@@ -18,8 +18,14 @@ const pages = {
   missing: "no-such-page/",
 };
 
+/** The other pages share their frame and their styles with these. The tests of `components` check pictures and inputs. */
+const everyTime = ["home", "another lesson", "map", "notebook", "glossary", "missing"];
+
 for (const [name, path] of Object.entries(pages))
-  test(`axe finds no problem, and the page fits on a phone: ${name}`, async ({ course, page }) => {
+  test(`axe finds no problem, and the page fits on a phone: ${name}${everyTime.includes(name) ? "" : " @deep"}`, async ({
+    course,
+    page,
+  }) => {
     await course.open(path);
     await expect(page.getByRole("button", { name: "Search" })).toBeEnabled(); // the scripts run
     expect(await barriersInBothPalettes(page)).toEqual([]);

@@ -20,14 +20,17 @@ export async function addCode(page: Page, source: string): Promise<void> {
 
 /** Presses Tab, or Shift+Tab if the element is before the focus, until the element has the focus. */
 export async function tabTo(target: Locator): Promise<void> {
+  const found = (await target.elementHandle())!; // a search by role examines the whole page
   for (let presses = 0; presses < 120; presses += 1) {
-    const key = await target.evaluate((element) => {
+    const key = await found.evaluate((element) => {
+      if (!element.isConnected) return "replaced";
       const focused = document.activeElement!;
       if (element === focused) return null;
       const isBefore = focused.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_PRECEDING;
       return isBefore ? "Shift+Tab" : "Tab";
     });
     if (key === null) return;
+    if (key === "replaced") return tabTo(target);
     await target.page().keyboard.press(key);
   }
   throw new Error(`The keyboard does not reach ${String(target)}.`);

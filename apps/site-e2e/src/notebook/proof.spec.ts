@@ -8,11 +8,8 @@ import * as ring from "./token-ring.ts";
 
 test.use({ isLight: true });
 
-for (const [width, tag] of [
-  [390, ""],
-  [1280, " @deep"],
-] as const)
-  test(`from the keyboard at ${width} px, a student writes a token ring, breaks it, and shares it${tag}`, async ({
+for (const width of [390, 1280])
+  test(`from the keyboard at ${width} px, a student writes a token ring, breaks it, and shares it @deep`, async ({
     course,
     page,
     browser,
@@ -73,8 +70,8 @@ for (const [width, tag] of [
 
     await press(button(page, "Share"));
     const file = await downloaded(page, () => press(button(page, "Save as a file")));
-    // Starting the compiler takes seconds, and the authoring package checks a notebook's file in every run.
-    if (tag !== "") await expectToPassCheck(file.buffer, outputDir);
+    // Starting the compiler takes seconds, and the file does not depend on the width.
+    if (width === 1280) await expectToPassCheck(file.buffer, outputDir);
   });
 
 async function expectToPassCheck(lesson: Buffer, folder: string): Promise<void> {

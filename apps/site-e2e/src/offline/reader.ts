@@ -20,7 +20,7 @@ export const test = base.extend<{ host: Host }>({
 
 /** Waits until the service worker has handled the visit. */
 export const expectState = (page: Page, state: "stored" | "failed" | "unsupported") =>
-  expect(page.locator("script[data-offline]")).toHaveAttribute("data-state", state);
+  expect(page.locator(`script[data-offline][data-state=${state}]`)).toBeAttached();
 
 /** Opens a page, does nothing, and waits until the page is stored. */
 export async function onlyRead(course: Course, path?: string): Promise<void> {

@@ -3,7 +3,7 @@ import { awkwardControls, devices, pointsOn, swipe } from "./device.ts";
 
 for (const [name, device] of Object.entries(devices))
   test.describe(`on a ${name} @deep`, () => {
-    test.use(device);
+    test.use({ ...device, reducedMotion: "no-preference" });
 
     test("a finger moves a slider and steps through seeds, and the picture follows", async ({
       course,
