@@ -6,17 +6,19 @@ import { element } from "./element.ts";
 import { renderSvg } from "./render-svg.ts";
 import { standaloneSvg } from "./standalone-svg.ts";
 
+const names = ["svg", "g", "path", "line", "rect", "circle", "text", "title", "style"];
+
 /** Removes the tags of well-formed output and checks each one. The remaining text cannot contain markup. */
 function textOf(markup: string): string {
   const open: string[] = [];
+  const wrong: string[] = [];
   const tag = /<(\/?)([a-z]+)((?: [a-zA-Z0-9-]+="[^"<>]*")*)(\/?)>/g;
-  const text = markup.replace(tag, (_, closing: string, name: string, _attributes, empty: string) => {
-    expect(["svg", "g", "path", "line", "rect", "circle", "text", "title", "style"]).toContain(name);
-    if (closing) expect(open.pop()).toBe(name);
-    else if (!empty) open.push(name);
+  const text = markup.replace(tag, (whole, closing: string, name: string, _attributes, empty: string) => {
+    if (!names.includes(name) || (closing && open.pop() !== name)) wrong.push(whole);
+    if (!closing && !empty) open.push(name);
     return "";
   });
-  expect(open).toEqual([]);
+  expect({ wrong, open }).toEqual({ wrong: [], open: [] });
   return text;
 }
 

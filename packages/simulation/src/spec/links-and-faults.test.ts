@@ -32,15 +32,15 @@ describe("in any world", () => {
     inRandomWorlds(
       ({ envelopes }) => {
         const latest = new Map<string, { arrivesAt: number; deliveredBy: number }>();
-        for (const { from, to, arrivesAt, deliveredBy } of envelopes) {
+        const overtaking = envelopes.filter(({ from, to, arrivesAt, deliveredBy }) => {
           const last = latest.get(`${from} to ${to}`) ?? { arrivesAt: 0, deliveredBy: -1 };
-          if (arrivesAt !== null) expect(arrivesAt).toBeGreaterThanOrEqual(last.arrivesAt);
-          if (deliveredBy !== null) expect(deliveredBy).toBeGreaterThan(last.deliveredBy);
           latest.set(`${from} to ${to}`, {
             arrivesAt: arrivesAt ?? last.arrivesAt,
             deliveredBy: deliveredBy ?? last.deliveredBy,
           });
-        }
+          return !((arrivesAt ?? Infinity) >= last.arrivesAt && (deliveredBy ?? Infinity) > last.deliveredBy);
+        });
+        expect(overtaking).toEqual([]);
         return envelopes.length;
       },
       withLinks({ fifo: true }),
@@ -57,11 +57,11 @@ describe("in any world", () => {
         return Math.max(sentAt, 1_000 * gstMs) + 1_000 * deltaMs;
       };
       const arriving = envelopes.filter(({ arrivesAt }) => arrivesAt !== null);
-      for (const { sentAt, arrivesAt, deliveredBy } of arriving) {
-        expect(arrivesAt).toBeGreaterThan(sentAt);
-        expect(arrivesAt).toBeLessThanOrEqual(latest(sentAt));
-        if (deliveredBy !== null) expect(events[deliveredBy]!.at).toBeGreaterThanOrEqual(arrivesAt!);
-      }
+      const isInTime = ({ sentAt, arrivesAt, deliveredBy }: (typeof envelopes)[number]) =>
+        arrivesAt! > sentAt &&
+        arrivesAt! <= latest(sentAt) &&
+        (deliveredBy === null || events[deliveredBy]!.at >= arrivesAt!);
+      expect(arriving.filter((envelope) => !isInTime(envelope))).toEqual([]);
       return arriving.length;
     });
   });
@@ -71,14 +71,17 @@ describe("in any world", () => {
     inRandomWorlds(({ nodes, events, timers }) => {
       const isDown = nodes.map(() => false);
       const life = nodes.map(() => 0);
-      const lifeAt = events.map(({ node, kind }) => {
-        expect(isDown[node]).toBe(kind === "restart");
+      const impossible: number[] = [];
+      const lifeAt = events.map(({ node, kind }, event) => {
+        if (isDown[node] !== (kind === "restart")) impossible.push(event);
         isDown[node] = kind === "crash";
         if (kind === "crash") crashes++;
         return kind === "restart" ? ++life[node]! : life[node]!;
       });
-      for (const { firedBy, setBy } of timers)
-        if (firedBy !== null) expect(lifeAt[firedBy]).toBe(lifeAt[setBy]);
+      expect(impossible).toEqual([]);
+      expect(
+        timers.filter(({ firedBy, setBy }) => firedBy !== null && lifeAt[firedBy] !== lifeAt[setBy]),
+      ).toEqual([]);
       return events.length;
     });
     expect(crashes).toBeGreaterThan(numRuns / 15);

@@ -11,39 +11,38 @@ export function componentsOf(
   isIn: (state: number) => boolean,
 ): number[][] {
   const order = new Map<number, number>(); // when each state was discovered
-  const lowest = new Map<number, number>(); // the earliest open state that each one can reach
+  const isOpen: boolean[] = []; // by order
   const open: number[] = [];
-  const isOpen = new Set<number>();
   const components: number[][] = [];
 
-  const meet = (state: number): void => {
-    lowest.set(state, order.size);
-    order.set(state, order.size);
+  /** `lowest` is the order of the earliest open state that this one can reach, and `next` is its next edge. */
+  const meet = (state: number) => {
+    const own = order.size;
+    order.set(state, own);
+    isOpen.push(true);
     open.push(state);
-    isOpen.add(state);
+    return { state, own, lowest: own, next: 0 };
   };
-  const lower = (state: number, to: number): void => void lowest.set(state, Math.min(lowest.get(state)!, to));
 
   for (const root of states) {
     if (order.has(root) || !isIn(root)) continue;
-    meet(root);
-    const path = [{ state: root, next: 0 }];
+    const path = [meet(root)];
     while (path.length > 0) {
       const top = path.at(-1)!;
       const edge = edges[top.state]![top.next++];
       if (edge) {
-        if (!isIn(edge.to)) continue;
-        if (!order.has(edge.to)) {
-          meet(edge.to);
-          path.push({ state: edge.to, next: 0 });
-        } else if (isOpen.has(edge.to)) lower(top.state, order.get(edge.to)!);
+        const known = order.get(edge.to);
+        if (known === undefined) {
+          if (isIn(edge.to)) path.push(meet(edge.to));
+        } else if (isOpen[known]) top.lowest = Math.min(top.lowest, known);
         continue;
       }
       path.pop();
-      if (path.length > 0) lower(path.at(-1)!.state, lowest.get(top.state)!);
-      if (lowest.get(top.state) === order.get(top.state)) {
+      const parent = path.at(-1);
+      if (parent) parent.lowest = Math.min(parent.lowest, top.lowest);
+      if (top.lowest === top.own) {
         const component = open.splice(open.lastIndexOf(top.state));
-        for (const state of component) isOpen.delete(state);
+        for (const state of component) isOpen[order.get(state)!] = false;
         components.push(component);
       }
     }

@@ -24,6 +24,7 @@ export function fairComponents(
 ): FairComponent[] {
   const isIn = new Set(region);
   return componentsOf(region, graph.edges, (state) => isIn.has(state)).flatMap((component) => {
+    if (isPassedThrough(graph, component, fairnessOf)) return [];
     const { visits, neglected, isFair } = obligations(graph, component, fairnessOf);
     if (isFair) return [{ states: new Set(component), visits }];
     if (neglected.length === 0) return [];
@@ -33,8 +34,24 @@ export function fairComponents(
 }
 
 /** Whether a run that ends in this state is fair: no fair action is enabled there. */
-export const mayEndIn = (graph: Graph, state: number, fairnessOf: (action: number) => Fairness): boolean =>
-  [...graph.possible[state]!].every((action) => fairnessOf(action) === "none");
+export function mayEndIn(graph: Graph, state: number, fairnessOf: (action: number) => Fairness): boolean {
+  for (const action of graph.possible[state]!) if (fairnessOf(action) !== "none") return false;
+  return true;
+}
+
+/** Whether a component is a single state that every fair run must leave. Most components are. */
+function isPassedThrough(
+  graph: Graph,
+  component: readonly number[],
+  fairnessOf: (action: number) => Fairness,
+): boolean {
+  const state = component[0]!;
+  return (
+    component.length === 1 &&
+    graph.edges[state]!.every(({ to }) => to !== state) &&
+    !mayEndIn(graph, state, fairnessOf)
+  );
+}
 
 /**
  * The fairness obligations of a run that stays in a component, and whether it can meet them. `neglected` are the

@@ -43,7 +43,7 @@ export function graphOf<State>(
   limit: number,
 ): Graph | null {
   const numbers = new PairTable();
-  const states: State[] = [];
+  const states: (State | null)[] = []; // null once its steps are known, which frees the memory
   const answers: boolean[][] = [];
   const origins: Edge[] = [];
   const edges: Edge[][] = [];
@@ -71,12 +71,13 @@ export function graphOf<State>(
     if (states.length > limit) return null;
     const actions = new Set<number>();
     const leaving: Edge[] = [];
-    space.steps(states[from]!).forEach((next, step) => {
+    space.steps(states[from] as State).forEach((next, step) => {
       const to = enter(next, from, step);
       if (to === from) return;
       actions.add(next.action);
       if (to !== absent) leaving.push({ from, to, action: next.action, step });
     });
+    states[from] = null;
     possible.push(actions);
     edges.push(leaving);
   }

@@ -11,7 +11,7 @@ const plain = fc
 const numRuns = deep(300, 3_000);
 
 const identity = (hash: StructuralHash, value: unknown): string => {
-  expect(hash.take(value)).toBe(true);
+  if (!hash.take(value)) throw new Error(`The hash refuses ${JSON.stringify(value)}`);
   return `${hash.low} ${hash.high}`;
 };
 
