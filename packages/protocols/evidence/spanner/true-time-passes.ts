@@ -201,14 +201,10 @@ export function trueTimePasses(
     *next(world: World): Iterable<Transition> {
       const { trueMs, read } = world;
       if (trueMs < untilMs) yield { label: "1 ms passes", state: { ...world, trueMs: trueMs + 1 } };
-      for (const [
-        i,
-        {
-          transaction: { id },
-        },
-      ] of asked.entries())
-        if (!(id in read))
-          for (const state of askingToCommit(world, i)) yield { label: `${id} asks for its commit`, state };
+      for (const [i, { transaction }] of asked.entries())
+        if (!(transaction.id in read))
+          for (const state of askingToCommit(world, i))
+            yield { label: `${transaction.id} asks for its commit`, state };
       for (const node of nodes) yield* stepsOf(world, node);
     },
 

@@ -59,8 +59,7 @@ function withOutcomes(memory: Commits, node: NodeId, store: Store): Commits {
       outcomes = { ...outcomes, [id]: atMs };
       // A transaction that is not in `seen` began in this step.
       isExternal &&= atMs === null || atMs > (seen[id] ?? memory.latestMs);
-    }
-    isAtomic &&= (known ?? atMs) === atMs;
+    } else isAtomic &&= known === atMs;
     latestMs = Math.max(latestMs, atMs ?? latestMs);
   }
   const applied = { ...memory.applied, [node]: store.applied };

@@ -104,27 +104,9 @@ export type State = {
   readonly prepared: Readonly<Record<string, Prepares>>; // the participants' votes, by transaction
 };
 
-export const withNow = (state: State, now: TimeInterval): State => copy(state, now, state.paxos, state.lease);
-export const withPaxos = (state: State, paxos: PaxosState): State =>
-  copy(state, state.now, paxos, state.lease);
-export const withLease = (state: State, lease: Lease): State => copy(state, state.now, state.paxos, lease);
-
-/** Most steps change only these three fields. Naming all fields is several times as fast as `{ ...state }`. */
-const copy = (state: State, now: TimeInterval, paxos: PaxosState, lease: Lease): State => ({
-  now,
-  paxos,
-  lease,
-  lives: state.lives,
-  saved: state.saved,
-  store: state.store,
-  safeMs: state.safeMs,
-  reads: state.reads,
-  lastMs: state.lastMs,
-  since: state.since,
-  holding: state.holding,
-  waiting: state.waiting,
-  prepared: state.prepared,
-});
+export const withNow = (state: State, now: TimeInterval): State => ({ ...state, now });
+export const withPaxos = (state: State, paxos: PaxosState): State => ({ ...state, paxos });
+export const withLease = (state: State, lease: Lease): State => ({ ...state, lease });
 
 export type Prepares = Readonly<Record<Group, Of<"Prepared">>>;
 
