@@ -32,7 +32,7 @@ export type ReferenceData = {
 };
 
 /** Next loads this module once for pages and once for other routes, so they share the course through a global. */
-const shared = globalThis as { lightconeCourse?: Promise<ReadCourse> };
+const shared = globalThis as { lightconeCourse?: Promise<ReadCourse>; lightconeParsed?: typeof remembered };
 
 /**
  * The course, or one error that lists all its problems. A build sets LIGHTCONE_COURSE_STAYS and reads the files once for all
@@ -43,7 +43,10 @@ export const course = (): Promise<ReadCourse> =>
 
 const readAgain = cache(read);
 
-const parsed = memory<LessonReading>();
+const remembered = memory<LessonReading>();
+
+/** Checks and tests provide a memory on disk; see `scripts/stored-results.mjs`. */
+const parsed: typeof remembered = (...given) => (shared.lightconeParsed ?? remembered)(...given);
 
 /**
  * The site is compiled without a course, and shows the folder that LIGHTCONE_COURSE names. The scripts that start the server

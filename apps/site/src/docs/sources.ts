@@ -23,30 +23,37 @@ export const docsPath = (slug: string) => `/docs/${slug}/` as const;
 export const inRepository = (path: string) => `${thisRepository}/blob/HEAD/${path}`;
 
 /** Next loads this module once for pages and once for other routes, so they share the texts through a global. */
-const shared = globalThis as { lightconeDocs?: Promise<Docs> };
+const shared = globalThis as { lightconeDocs?: Promise<Docs>; lightconeParsed?: typeof remembered };
 
 /** A build reads the files once for all pages. Otherwise every request reads them again. */
 export const docs = (): Promise<Docs> =>
   process.env["LIGHTCONE_COURSE_STAYS"] === undefined ? readAgain() : (shared.lightconeDocs ??= read());
 
 const readAgain = cache(read);
-const parsed = memory<Guide>();
+const remembered = memory<Guide>();
+
+/** The check of the pages provides a memory on disk; see `scripts/stored-results.mjs`. */
+const parsed: typeof remembered = (...given) => (shared.lightconeParsed ?? remembered)(...given);
 
 async function read(): Promise<Docs> {
   const here = (path: string) => join(/* turbopackIgnore: true */ process.cwd(), path);
   const file = process.env["LIGHTCONE_REFERENCE"] ?? here("public/generated/reference.json");
   const entryPoints = JSON.parse(await readFile(/* turbopackIgnore: true */ file, "utf8")) as EntryPoint[];
-  const guides = await readGuides(process.env["LIGHTCONE_GUIDES"] ?? here("../../docs"), entryPoints);
   // The sites for tests are exported often, so they have only a few pages.
   const only = process.env["LIGHTCONE_DOCS"]?.split(",");
-  const isShown = ({ slug }: { readonly slug: string }) => only?.includes(slug) ?? true;
-  return { entryPoints: entryPoints.filter(isShown), guides: guides.filter(isShown) };
+  const isShown = (slug: string) => only?.includes(slug) ?? true;
+  const folder = process.env["LIGHTCONE_GUIDES"] ?? here("../../docs");
+  return {
+    entryPoints: entryPoints.filter(({ slug }) => isShown(slug)),
+    guides: await readGuides(folder, entryPoints, isShown),
+  };
 }
 
 /** The Markdown files of a folder: the first guide, and then the others by their titles. */
 export async function readGuides(
   folder: string,
   entryPoints: readonly EntryPoint[],
+  isShown: (slug: string) => boolean = () => true,
 ): Promise<Docs["guides"]> {
   const files = (await readdir(/* turbopackIgnore: true */ folder)).filter((name) => name.endsWith(".md"));
   const addressOf = (link: string) => {
@@ -59,8 +66,9 @@ export async function readGuides(
     );
   };
   const canImport = (name: string) => entryPoints.some(({ module }) => module === name.replace(/^@/, ""));
+  const shown = files.filter((name) => isShown(name.slice(0, -".md".length)));
   const guides = await Promise.all(
-    files.map(async (name) => {
+    shown.map(async (name) => {
       const slug = name.slice(0, -".md".length);
       if (entryPoints.some((each) => each.slug === slug))
         throw new Error(`docs/${name} has the address of an entry point's reference: rename the file.`);
