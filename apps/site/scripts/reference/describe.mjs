@@ -59,6 +59,11 @@ function shapeOf(checker, name, symbol, declaration) {
     return { kind: "class", signature, members: membersOf(checker, checker.getDeclaredTypeOfSymbol(symbol)) };
   }
   const type = checker.getTypeOfSymbol(symbol);
+  if (ts.isSourceFile(declaration)) {
+    // The compiler would write the type of `export * as name` with the file's path on this machine.
+    const names = type.getProperties().map((each) => each.name);
+    return { kind: "constant", signature: `const ${name}: { ${names.join(", ")} }`, members: [] };
+  }
   const calls = type.getCallSignatures();
   if (calls.length === 0) {
     const written = ts.isVariableDeclaration(declaration) ? declaration.type : undefined;

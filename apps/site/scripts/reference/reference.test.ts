@@ -39,6 +39,11 @@ describe("the reference", () => {
     expect(find("globals", "show").signature).toBe("function show(value: unknown, caption?: string): void");
   });
 
+  test("lists the names of an exported module, and has no path of this machine", () => {
+    expect(find("protocols/reliable-broadcast", "bracha").signature).toMatch(/^const bracha: \{ \w+, .* \}$/);
+    expect(JSON.stringify(entryPoints)).not.toContain(join(site, "../.."));
+  });
+
   test("has options with their types, defaults and comments, and links types to their places", () => {
     expect(find("simulation", "simulate").members).toContainEqual(
       expect.objectContaining({
