@@ -15,7 +15,7 @@ type Options = {
 
 /** Opens the course in a folder, or in the folder `content` in it. */
 export function openCourseAt(path: string, { memory, cwd }: Options = {}): CourseReader {
-  const known = memory?.about(["cli"]); // a result depends on all code of the command
+  const known = memory?.about(["load"]); // not all code of the command, which includes the protocols
   const folder = courseFolder(path);
   const shownAs = cwd === undefined ? undefined : relative(cwd, folder).replaceAll(sep, "/");
   const parseOnce: ParseMemory = (texts, parse) => {

@@ -35,6 +35,7 @@ const command = {
   parts: "src/execute/parts.ts",
   "answer-process": "src/contained/answer-process.mjs",
   "answer-realm": "src/contained/answer-realm.mjs",
+  load: "src/load.ts",
   "type-check": "src/type-check.ts",
   memory: "src/memory/memory.ts",
   compute: "src/reproduce/compute.ts",

@@ -5,7 +5,7 @@ import { libraryFile } from "../course-files.mjs";
 import { openMemory, type Memory } from "./memory.ts";
 
 /** The modules whose code answers depend on. In an installed package, they all change only with its version. */
-const modules = ["cli", "type-check", "thread", "parts"];
+const modules = ["cli", "load", "type-check", "thread", "parts"];
 
 /**
  * The memory of an installed package for a course. It is in the nearest `node_modules`, beside the caches of other programs. Null if there
