@@ -1,13 +1,15 @@
 import { type Driver, type Engine, startBrowser } from "@lightcone/config/engines";
-import { expect, test as base } from "../course.ts";
-import { withRealCourse, withSite } from "../sites.ts";
+import { expect, test as base, withoutServiceWorkers } from "../course.ts";
+import { type Site, withRealCourse, withSite } from "../sites.ts";
 import { Tab } from "./tab.ts";
 
 export { expect } from "../course.ts";
 
 export type EngineOptions = { readonly engine: Engine };
 
-export const test = base.extend<{ tab: Tab; realTab: Tab }, EngineOptions & { driver: Driver }>({
+type OfWorker = EngineOptions & { readonly driver: Driver; readonly realSite: Site };
+
+export const test = base.extend<{ tab: Tab; realTab: Tab }, OfWorker>({
   engine: ["chromium", { option: true, scope: "worker" }],
 
   driver: [
@@ -19,16 +21,22 @@ export const test = base.extend<{ tab: Tab; realTab: Tab }, EngineOptions & { dr
     { scope: "worker" },
   ],
 
-  /** A new reader of the test course. Each test has a server of its own, so it has a new origin without saved work. */
-  tab: ({ driver }, use) => withSite("root", ({ url }) => visit(new Tab(driver, url), use)),
+  realSite: [async ({}, use) => withRealCourse(use), { scope: "worker" }],
 
-  /** A new reader of the real course. */
-  realTab: ({ driver }, use) => withRealCourse(({ url }) => visit(new Tab(driver, url), use)),
+  /** A new reader of the test course. Each test has a server of its own, so it has a new origin without saved work. */
+  tab: ({ driver, hasServiceWorker }, use) =>
+    withSite("root", ({ url }) => visit(new Tab(driver, url), hasServiceWorker, use)),
+
+  /** A reader of the real course. These tests save no work, so they share an origin and the browser's cache. */
+  realTab: ({ driver, realSite, hasServiceWorker }, use) =>
+    visit(new Tab(driver, realSite.url), hasServiceWorker, use),
 });
 
 /** Every error of the browser fails the test, unless the test takes it. */
-async function visit(tab: Tab, use: (tab: Tab) => Promise<void>): Promise<void> {
+async function visit(tab: Tab, hasServiceWorker: boolean, use: (tab: Tab) => Promise<void>): Promise<void> {
+  const removeScript = hasServiceWorker ? null : await tab.driver.addInitScript(withoutServiceWorkers);
   await use(tab);
+  await removeScript?.();
   const errors = await tab.driver.takeErrors();
   await tab.driver.open("about:blank");
   await tab.driver.takeErrors(); // leaving a page cancels its requests

@@ -28,6 +28,9 @@ const otherWords: Readonly<Record<string, RegExp>> = {
   "Maximum call stack size exceeded": /too many (?:function )?arguments|Maximum call stack size exceeded/,
 };
 
+// A service worker changes how the sandbox gets its opaque origin, and most readers have one.
+test.use({ hasServiceWorker: true });
+
 for (const [kind, hostiles] of Object.entries(table))
   test(`${kind} @deep`, async ({ tab, canary }) => {
     await tab.open("lessons/first-run/");

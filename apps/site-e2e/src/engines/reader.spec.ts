@@ -169,14 +169,14 @@ test.describe("a reader", { tag: "@deep" }, () => {
     expect(name).toBe("ping-5.svg");
     expect(text).toMatch(/<svg[^]+<\/svg>/);
   });
+});
 
-  test("searches the course, and opens a result", async ({ tab }) => {
-    await tab.open("lessons/first-run/");
-    await tab.click(".search-button");
-    await tab.count(".search-field input:focus").toBe(1);
-    await tab.driver.type("system models");
-    // `tab.click` would ask the page about the click while that page is leaving.
-    await tab.driver.clickAt(await tab.pointOf("[role=option][aria-label='System models, Models']"));
-    await expect(() => tab.text("h1").toBe("System models")).toPass(); // a page that is leaving answers no question
-  });
+test("a reader searches the course, and opens a result @deep", async ({ tab }) => {
+  await tab.open("lessons/first-run/");
+  await tab.click(".search-button");
+  await tab.count(".search-field input:focus").toBe(1);
+  await tab.driver.type("system models");
+  // `tab.click` would ask the page about the click while that page is leaving.
+  await tab.driver.clickAt(await tab.pointOf("[role=option][aria-label='System models, Models']"));
+  await expect(() => tab.text("h1").toBe("System models")).toPass(); // a page that is leaving answers no question
 });

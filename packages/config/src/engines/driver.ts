@@ -22,12 +22,20 @@ export type Key =
 /** A position in the viewport, in CSS pixels. */
 export type Point = { readonly x: number; readonly y: number };
 
-/** One tab of a browser with a new profile. Pointer and keys are real input, not events made by a script. */
+/**
+ * One tab of a browser with a new profile. Pointer and keys are real input, not events made by a script. The browser
+ * prefers reduced motion, because the processor would paint every frame of an animation.
+ */
 export type Driver = {
   readonly engine: Engine;
   /** Opens an address, and waits until the page has loaded. */
   open(url: string): Promise<void>;
   reload(): Promise<void>;
+  /**
+   * Calls a function in every page that opens from now on, and returns a function that ends this. The call comes before
+   * the page's scripts, except in WebKit, where it comes when `open` or `reload` has loaded the page.
+   */
+  addInitScript(run: () => void): Promise<() => Promise<void>>;
   /** Calls a function in the page. It sees only its arguments, and both they and its result must be JSON. */
   evaluate<Values extends unknown[], Result>(
     run: (...values: Values) => Result | Promise<Result>,

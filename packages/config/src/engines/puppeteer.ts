@@ -1,5 +1,5 @@
 /** Chromium and Firefox through Puppeteer, which speaks WebDriver BiDi to an unchanged Firefox. */
-import { type KeyInput, launch, type LaunchOptions } from "puppeteer-core";
+import type { KeyInput, LaunchOptions } from "puppeteer-core";
 import { findBrowser } from "../../bin/find-browser.mjs";
 import { ownHosts } from "./dead-end.ts";
 import { callOf, type Driver, type Engine, hangMs, resultOf, viewport } from "./driver.ts";
@@ -22,7 +22,7 @@ export async function startChromium(proxyPort: number): Promise<Driver> {
   return drive("chromium", {
     executablePath: found.path,
     headless: /headless.shell/.test(found.path) ? "shell" : true,
-    args: [...found.args, ...proxy, finePointer, noPrerendering],
+    args: [...found.args, ...proxy, finePointer, noPrerendering, "--force-prefers-reduced-motion"],
   });
 }
 
@@ -49,16 +49,26 @@ export async function startFirefox(proxyPort: number): Promise<Driver> {
     "ui.allPointerCapabilities": 6,
     // Spare processes make the start slower.
     "dom.ipc.processPrelaunch.enabled": false,
+    "browser.newtab.preload": false,
+    "extensions.webextensions.remote": false,
+    "ui.prefersReducedMotion": 1,
+    // The browser's own features would work on every page.
+    "browser.ml.enable": false,
+    "browser.translations.enable": false,
+    "places.history.enabled": false,
+    "reader.parse-on-load.enabled": false,
   };
   return drive("firefox", { browser: "firefox", executablePath, extraPrefsFirefox });
 }
 
 async function drive(engine: Engine, options: LaunchOptions): Promise<Driver> {
+  const { launch } = await import("puppeteer-core"); // many processes load this file and start no browser with it
   const browser = await launch({
     ...options,
     defaultViewport: viewport,
     timeout: hangMs,
     protocolTimeout: hangMs,
+    networkEnabled: false, // no test reads requests, and reporting each one slows down Firefox
   });
   const page = await browser.newPage();
   page.setDefaultTimeout(hangMs);
@@ -71,6 +81,10 @@ async function drive(engine: Engine, options: LaunchOptions): Promise<Driver> {
     engine,
     open: async (url) => void (await page.goto(url)),
     reload: async () => void (await page.reload()),
+    async addInitScript(run) {
+      const { identifier } = await page.evaluateOnNewDocument(`(${run.toString()})()`);
+      return () => page.removeScriptToEvaluateOnNewDocument(identifier);
+    },
     evaluate: async (run, ...values) => resultOf(await page.evaluate(callOf(run, values))),
     moveTo: ({ x, y }) => page.mouse.move(x, y),
     clickAt: ({ x, y }) => page.mouse.click(x, y),

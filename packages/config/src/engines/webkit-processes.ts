@@ -5,7 +5,7 @@
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -26,6 +26,7 @@ export async function startWebKitServer(): Promise<WebKitServer> {
   const programs = findWebKit();
   if (programs === undefined) throw new Error(missingLines.webkit);
   const home = mkdtempSync(join(tmpdir(), "lightcone-webkit-"));
+  reduceMotion(home);
   const children: ChildProcess[] = [];
   const end = () => children.forEach((child) => child.kill());
   process.once("exit", end);
@@ -40,7 +41,7 @@ export async function startWebKitServer(): Promise<WebKitServer> {
   try {
     // Xvfb picks a free display and writes its number when it is ready. With `-terminate` it ends after its last client.
     const screen = `${viewport.width + 100}x${viewport.height + 200}x24`;
-    const options = ["-displayfd", "1", "-screen", "0", screen, "-nolisten", "tcp", "-terminate", "30"];
+    const options = ["-displayfd", "1", "-screen", "0", screen, "-nolisten", "tcp", "-terminate", "5"];
     const display = spawn(programs.display, options, { stdio: ["ignore", "pipe", "ignore"] });
     children.push(display);
     const gone = new AbortController();
@@ -63,6 +64,13 @@ export async function startWebKitServer(): Promise<WebKitServer> {
     await stop();
     throw error;
   }
+}
+
+/** WebKit takes `prefers-reduced-motion` from the settings of GTK. */
+function reduceMotion(home: string): void {
+  const folder = join(home, ".config", "gtk-3.0");
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, "settings.ini"), "[Settings]\ngtk-enable-animations=false\n");
 }
 
 const hasEnded = ({ exitCode, signalCode }: ChildProcess) => exitCode !== null || signalCode !== null;

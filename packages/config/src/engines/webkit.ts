@@ -23,7 +23,7 @@ const codes: Readonly<Record<string, string>> = {
   Tab: "\uE004",
 } satisfies Record<Key, string>;
 
-/** In rare cases the browser ends while it starts, before any page is open. It then gets up to two more attempts. */
+/** Sometimes the browser ends while it starts, before any page is open. It then gets up to two more attempts. */
 export async function startWebKit(proxyPort: number, attempts = 3): Promise<Driver> {
   const server = await startWebKitServer();
   try {
@@ -38,9 +38,11 @@ export async function startWebKit(proxyPort: number, attempts = 3): Promise<Driv
       resultOf(await post("/execute/sync", { script: `return ${callOf(run, values)}`, args: [] }));
     const errors: string[] = [];
     const collect = async () => void errors.push(...(await evaluate(heardErrors)));
+    const initScripts = new Set<() => void>();
     const navigate = async (path: string, body?: object) => {
       await collect();
       await post(path, body);
+      for (const run of initScripts) await evaluate(run);
       await collect();
     };
     await post("/window/rect", { width: viewport.width, height: viewport.height + toolbarHeight });
@@ -48,6 +50,10 @@ export async function startWebKit(proxyPort: number, attempts = 3): Promise<Driv
       engine: "webkit",
       open: (url) => navigate("/url", { url }),
       reload: () => navigate("/refresh"),
+      async addInitScript(run) {
+        initScripts.add(run);
+        return async () => void initScripts.delete(run);
+      },
       evaluate,
       moveTo: (point) => pointer(moveTo(point)),
       clickAt: (point) =>
@@ -55,7 +61,15 @@ export async function startWebKit(proxyPort: number, attempts = 3): Promise<Driv
       type: (text) => keyboard([...text].flatMap((letter) => chord([letter === "\n" ? "Enter" : letter]))),
       press: (...keys) => keyboard(chord(keys)),
       takeErrors: () => collect().then(() => errors.splice(0)),
-      close: () => send<void>(server, "DELETE", session).finally(server.stop),
+      async close() {
+        try {
+          await send(server, "DELETE", session);
+        } catch (error) {
+          if (!server.browserGone.aborted) throw error; // on a busy machine, the answer may come long after the end
+        } finally {
+          await server.stop();
+        }
+      },
     };
   } catch (error) {
     const hasEnded = server.browserGone.aborted;
