@@ -1,24 +1,51 @@
-/** Runs the lessons of the real course in a browser and compares their outputs with those that were recorded in Node. */
+/** Visits each lesson of the real course once, and tries its cells, its inputs and its exercises. */
+import { exercisesIn, expectVerdicts, isTold } from "./answers.ts";
 import { type Course, expect } from "./course.ts";
+import { apartInputs, idleInputs, openLesson, screens } from "./inputs/on-screen.ts";
 import { lessons, test } from "./real-course.ts";
 
-for (const { slug } of lessons)
-  test(`the cells of a lesson have the recorded outputs: ${slug}`, async ({ course }) => {
-    await course.open(`lessons/${slug}/`);
-    const { page } = course;
-    const first = page.locator(".lc-run:visible").first();
-    await expect(first).toBeEnabled();
-    await course.showAll();
-    const recorded = await textsOf(course);
-    expect(Object.values(recorded).join("")).not.toBe("");
+test.use({ isLight: true, viewport: screens.laptop });
 
-    await first.focus();
-    await page.keyboard.press("ControlOrMeta+Shift+Enter");
-    await expect
-      .poll(() => page.locator(`${cells} [data-standing]`).allTextContents(), { timeout: 540_000 })
-      .toEqual(Object.keys(recorded).map(() => "up to date"));
-    expect(await textsOf(course)).toEqual(recorded);
+// The order matters: changed inputs and solved exercises change outputs, but a verdict depends only on its answer.
+for (const { slug, folder } of lessons)
+  test(`the cells, inputs and exercises of a lesson work: ${slug}`, async ({ course, page }) => {
+    await openLesson(course, `lessons/${slug}/`);
+
+    await test.step("the cells have the outputs that were recorded in Node", () =>
+      expectRecordedTexts(course));
+
+    await test.step("inputs are beside the output that they change", async () => {
+      expect.soft(await apartInputs(course), "laptop").toEqual([]);
+      await page.setViewportSize(screens.phone);
+      expect.soft(await apartInputs(course), "phone").toEqual([]);
+      expect.soft(await idleInputs(course)).toEqual([]);
+      await page.setViewportSize(screens.laptop);
+    });
+
+    for (const exercise of exercisesIn(folder))
+      await test.step(`a wrong answer gets its feedback, and a right one passes: ${exercise.id}`, () =>
+        expectVerdicts(course, exercise));
   });
+
+if (process.env["LIGHTCONE_E2E_LESSONS"] === undefined)
+  test("the exercises of the course have at least 40 wrong and 40 right answers", () => {
+    const all = lessons.flatMap(({ folder }) => exercisesIn(folder));
+    expect(all.filter(({ answers }) => answers.some(isTold)).length).toBeGreaterThanOrEqual(40);
+    expect(all.length).toBeGreaterThanOrEqual(40);
+  });
+
+async function expectRecordedTexts(course: Course): Promise<void> {
+  const { page } = course;
+  const recorded = await textsOf(course);
+  expect(Object.values(recorded).join("")).not.toBe("");
+
+  await page.locator(".lc-run:visible").first().focus();
+  await page.keyboard.press("ControlOrMeta+Shift+Enter");
+  await expect
+    .poll(() => page.locator(`${cells} [data-standing]`).allTextContents(), { timeout: 540_000 })
+    .toEqual(Object.keys(recorded).map(() => "up to date"));
+  expect(await textsOf(course)).toEqual(recorded);
+}
 
 /** All cells except those of exercises, which need an answer. */
 const cells = ".lc-cell:not(.lc-exercise *)";

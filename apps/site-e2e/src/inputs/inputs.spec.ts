@@ -1,4 +1,4 @@
-/** The inputs of the test course. `lessons.spec.ts` checks those of the real one. */
+/** The inputs of the test course. `../lessons.spec.ts` checks those of the real one. */
 import { expect, test } from "../course.ts";
 import { apartInputs, idleInputs, openLesson, screens } from "./on-screen.ts";
 
