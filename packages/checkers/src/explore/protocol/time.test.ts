@@ -118,4 +118,18 @@ describe("E13 time", () => {
       "A read a clock, but in this model there are none",
     );
   });
+
+  it("a copy of a context keeps the reading of its clock", () => {
+    const copying = defineProtocol({
+      name: "copying",
+      init: (context) => [{ ...context }.clock],
+      onMessage: {},
+      always: { "the reading is 5": ([node]) => node.state === 5 },
+    });
+    const model = systemModel({ timing: asynchronous(), clocks: trueTime({ baseMs: 2, driftPpm: 0 }) });
+    const storyWith = (clockReadingsMs) =>
+      storyOf(explore(copying, { nodes: 1, model, bounds: { clockReadingsMs } }));
+    expect(storyWith([5])).not.toContain("VIOLATES");
+    expect(storyWith([5, 70])).toContain("VIOLATES");
+  });
 });

@@ -208,7 +208,7 @@ export class Behavior {
     run: (context: ContextWith) => Result,
     ask: Ask,
   ): Computed {
-    const { membership, model, readingsMs, symmetry } = this.plan;
+    const { readingsMs, symmetry } = this.plan;
     const picks: string[] = [];
     const reading = (): number => {
       if (!readingsMs)
@@ -219,7 +219,7 @@ export class Behavior {
       picks.push(`its clock reads ${reading} ms`);
       return reading;
     };
-    const context = contextsOf(membership, model, participant, reading);
+    const context = contextsOf(this.plan, participant, reading);
     let { state } = before;
     const effects: Effect[] = [];
     const take = (result: Result, name: string): void => {

@@ -1,6 +1,7 @@
 import { type Context, type NodeId, type SystemModel } from "@lightcone/simulation";
 import { clockless, neighborsUnder } from "@lightcone/simulation/parts";
-import type { Membership, Participant } from "../plan/membership.ts";
+import type { Participant } from "../plan/membership.ts";
+import type { Plan } from "../plan/plan.ts";
 
 /** Makes the context of a handler call, with more fields such as the sender. */
 export type ContextWith = <More extends object>(more: More) => Context & More;
@@ -9,8 +10,7 @@ export type ContextWith = <More extends object>(more: More) => Context & More;
  * The contexts of one step. They read the clock through `reading`, at most once, because a step happens at one instant.
  */
 export function contextsOf(
-  { nodes }: Membership,
-  model: SystemModel,
+  { membership: { nodes }, model, readingsMs }: Plan,
   participant: Participant,
   reading: () => number,
 ): ContextWith {
@@ -20,6 +20,7 @@ export function contextsOf(
   const time = { clock, uncertainty: uncertaintyOf(model) };
   return (more) => {
     const context = Object.assign(new StepContext(nodes, model, participant, time), more);
+    if (readingsMs) Object.defineProperties(context, ownTime);
     Object.freeze(context);
     return context;
   };
@@ -57,6 +58,14 @@ class StepContext implements Context {
     return { earliestMs: clock() - uncertainty, latestMs: clock() + uncertainty };
   }
 }
+
+const inherited = Object.getOwnPropertyDescriptors(StepContext.prototype);
+
+/** If there are readings to try, the time is a field of the context itself, so that `{ ...context }` has it too. */
+const ownTime: PropertyDescriptorMap = {
+  clock: { ...inherited.clock, enumerable: true },
+  interval: { ...inherited.interval, enumerable: true },
+};
 
 /** The maximum error of a clock reading in milliseconds, as far as the node knows. */
 function uncertaintyOf({ clocks }: SystemModel): number {
