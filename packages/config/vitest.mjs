@@ -2,6 +2,7 @@ import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { bundleTests } from "./bin/bundle-tests.mjs";
 import { constantExports } from "./bin/constant-exports.mjs";
+import { optimizeLater } from "./bin/optimize-later.mjs";
 import { LongestFirst } from "./bin/longest-first.mjs";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
@@ -23,6 +24,7 @@ export default defineConfig({
     testTimeout: process.env["LIGHTCONE_DEEP"] ? 3_600_000 : 120_000,
     sequence: { sequencer: LongestFirst },
     maxWorkers: 3, // more than the usual two cores, because browser tests mostly wait
+    execArgv: optimizeLater,
     isolate: false, // test files share loaded modules, which saves half of the time; no test may change global state
     expect: { poll: { timeout: 60_000 } }, // also only for hangs: a browser is slow on a busy machine
     hookTimeout: 120_000,
