@@ -124,6 +124,7 @@ describe("E13 time", () => {
       name: "copying",
       init: (context) => [{ ...context }.clock],
       onMessage: {},
+      onTimer: {},
       always: { "the reading is 5": ([node]) => node.state === 5 },
     });
     const model = systemModel({ timing: asynchronous(), clocks: trueTime({ baseMs: 2, driftPpm: 0 }) });
