@@ -57,7 +57,6 @@ export function openProgram({ roots, files = new Map(), modules, disk, previous 
   const host: ts.CompilerHost = {
     ...ts.createCompilerHost(options),
     ...disk,
-    jsDocParsingMode: ts.JSDocParsingMode.ParseForTypeErrors, // as in `tsc`: most comments are skipped
     fileExists: (path) => files.has(path) || disk.fileExists(path),
     readFile: (path) => files.get(path) ?? disk.readFile(path),
     getSourceFile(path, languageVersion) {
