@@ -27,16 +27,16 @@ function fromDebian() {
 
 try {
   const browser = findBrowser() || (fromDebian() && findBrowser()) || (fromPlaywright() && findBrowser());
-  if (browser) process.exit(0);
-  console.error(
-    [
-      "The browser tests need Chromium, which was not found and could not be installed. Use one of these:",
-      "  Debian, Ubuntu     sudo apt-get install -y chromium-headless-shell",
-      "  macOS, Windows     npx playwright install chromium",
-      "  anywhere           CHROMIUM_PATH=/path/to/chrome npm test",
-    ].join("\n"),
-  );
+  if (!browser)
+    throw new Error(
+      [
+        "The browser tests need Chromium, which was not found and could not be installed. Use one of these:",
+        "  Debian, Ubuntu     sudo apt-get install -y chromium-headless-shell",
+        "  macOS, Windows     npx playwright install chromium",
+        "  anywhere           CHROMIUM_PATH=/path/to/chrome npm test",
+      ].join("\n"),
+    );
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
+  process.exit(1);
 }
-process.exit(1);

@@ -14,7 +14,9 @@ test("the check of the format looks at what has changed, and at everything after
   const after = (files) => {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
     const { status, stdout } = spawnSync(process.execPath, [command], { cwd, encoding: "utf8" });
-    return status === 0 ? (/on \d+ files/.exec(stdout)?.[0] ?? "nothing to check") : stdout.match(/[ab]\.ts/g);
+    return status === 0
+      ? (/on \d+ files/.exec(stdout)?.[0] ?? "nothing to check")
+      : stdout.match(/[ab]\.ts/g);
   };
 
   expect(after({ ".gitignore": "node_modules\n", "a.ts": "one();\n", "b.ts": "two();\n" })).toBe(
