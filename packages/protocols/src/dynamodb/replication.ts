@@ -30,9 +30,8 @@ export const among = ({ replicas }: Partition, { self }: Context, from?: NodeId)
   ({ self, cluster: replicas, peers: replicas.filter((node) => node !== self), from }) as never;
 
 export const withReplica = (server: Server, replica: Replica): Server => ({
-  ended: server.ended,
+  ...server,
   replicas: { ...server.replicas, [replica.partition.id]: replica },
-  transactions: server.transactions,
 });
 
 /** The coordinator of a transaction, or null. The ids of its requests begin with its name. */
