@@ -32,11 +32,12 @@ export class FoundWithNews extends Found {
 /** The slots for this many words are prefetched at once, so that the waits for memory overlap. */
 const batch = 256;
 
-/** Adds the news of another worker to a table. */
-export function addAll(table: IdentitySet, news: Int32Array): void {
+/** Adds news to a table. Writes 1 into `known` for each identity that the table already had. */
+export function addAll(table: IdentitySet, news: Int32Array, known: Uint8Array | null = null): void {
   for (let first = 0; first < news.length; first += batch) {
     const words = news.subarray(first, first + batch);
     table.foresee(words, words.length / 2);
-    for (let i = 0; i < words.length; i += 2) table.add(words[i]!, words[i + 1]!);
+    for (let i = 0; i < words.length; i += 2)
+      if (!table.add(words[i]!, words[i + 1]!) && known !== null) known[(first + i) >> 1] = 1;
   }
 }

@@ -26,10 +26,6 @@ export class NextLevel {
     this.loads = Array.from({ length: workers }, () => 0);
   }
 
-  get isEmpty(): boolean {
-    return this.loads.every((load) => load === 0);
-  }
-
   /** Adds the states that the workers stored in one round. */
   add(reports: readonly Report[]): void {
     reports.forEach(({ stored }, worker) => (this.loads[worker]! += stored));

@@ -7,15 +7,18 @@ export type Report = {
   readonly bytes: number;
   /** For each `sometimes` property: 1 if the worker has seen it hold, otherwise 0. */
   readonly reached: ArrayLike<number>;
-  /** The number of states that were new to it in this round. */
+  /** The number of identities that it added to its table in this round. */
   readonly stored: number;
-  /** Their identities, two words each, in the order of its store. The list is empty if the workers share their table. */
+  /** These identities, two words each, in the order of its store. The list is empty if the workers share their table. */
   readonly news: Int32Array;
 };
 
 /** A worker gives up if it finds a violation. One worker then repeats the search. */
 const statuses = ["within a level", "at the end of a level", "at a limit", "gives up"] as const;
 export type Status = (typeof statuses)[number];
+
+/** Yields a message of this worker and gets those of all workers, any number of times. */
+export type Talk<Result> = Generator<Int32Array, Result, readonly Int32Array[]>;
 
 const headWords = 5;
 

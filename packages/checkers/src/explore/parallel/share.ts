@@ -5,14 +5,15 @@ import { Guard, progressInWords, type Watch } from "../search/guard.ts";
 import type { Space } from "../search/space.ts";
 import { addAll, FoundWithNews } from "./news.ts";
 import { NextLevel } from "./next-level.ts";
-import { packReport, type Report, type Status, unpackReport } from "./report.ts";
-import { SharedIdentitySet } from "./shared-identity-set.ts";
+import { Queue } from "./queue.ts";
+import { packReport, type Report, type Status, type Talk, unpackReport } from "./report.ts";
+import { SharedSearch } from "./shared-search.ts";
 
 /** The sizes that decide when workers talk. They change only the speed. */
 export type Pace = {
   /** All workers search the first levels in full, until a level has this many states for each of them. */
   readonly width: number;
-  /** A round ends after about this many generated states in each worker. */
+  /** A round ends after about this many generated states in a worker. */
   readonly round: number;
 };
 
@@ -32,16 +33,13 @@ export class Share<State> {
   private readonly workers: number;
   private readonly pace: Pace;
   private readonly found: FoundWithNews;
-  private readonly guard: Guard;
+  private readonly queue: Queue;
   private readonly following: NextLevel;
-  /** The table of identities, if it is in shared memory. */
-  private shared: SharedIdentitySet | null = null;
-  /** For each stored state of the current level: 1 if another worker expands it. */
-  private level: Uint8Array = new Uint8Array(0);
-  /** The next state to expand: its index in `level`, and its place in the store. */
-  private index = 0;
-  private place = 0;
+  /** This is not null once the table of identities is in shared memory. */
+  private shared: SharedSearch | null = null;
+  /** The depth of the level that not all workers have finished, and whether a worker has stored a state below it. */
   private depth = 0;
+  private goesDeeper = false;
   /** The states that all workers had generated at the last exchange, and those that the meter has counted. */
   private generated = 0;
   private spent = 0;
@@ -57,7 +55,8 @@ export class Share<State> {
     this.pace = pace;
     this.found = new FoundWithNews(subject.sometimes);
     const meter: Meter = { spend: (_, status) => this.spend(status) };
-    this.guard = new Guard(this.found, this.space, { limits: watch.limits, onProgress: null, meter });
+    const guard = new Guard(this.found, this.space, { limits: watch.limits, onProgress: null, meter });
+    this.queue = new Queue(this.space, this.found, guard, watch.limits.depth);
     this.following = new NextLevel(me, workers);
   }
 
@@ -65,8 +64,9 @@ export class Share<State> {
    * Yields this worker's message in each round, and gets those of all workers. Returns the totals, or null if one worker
    * must repeat the search.
    */
-  *rounds(sharesMemory: boolean): Generator<Int32Array, Totals | null, readonly Int32Array[]> {
-    const { found, following, me } = this;
+  *rounds(sharesMemory: boolean): Talk<Totals | null> {
+    const { found, queue, me } = this;
+    const mustPause = () => found.generated - this.own >= this.pace.round;
     let report = this.report(this.begin(), me === 0 ? found.generated : 0);
     for (;;) {
       const reports = (yield packReport(report)).map(unpackReport);
@@ -77,74 +77,58 @@ export class Share<State> {
       const limit = exceeded(this.watch.limits, this.depth, found.visited.size, isCut ? Infinity : bytes);
       if (limit !== null) return this.totals(limit, bytes);
       if (reports.every(({ status }) => status === "at the end of a level")) {
-        if (following.isEmpty) return this.totals(null, bytes);
-        this.enter(following.take());
+        if (!this.goesDeeper) return this.totals(null, bytes);
+        this.descend();
       }
-      if (sharesMemory)
-        found.visited = this.shared = yield* SharedIdentitySet.withRoom(found.visited, me, this.workers);
-      report = this.report(this.expand(this.own + this.pace.round), found.generated - this.own);
+      if (sharesMemory) {
+        this.shared ??= yield* SharedSearch.create(found, queue, me, this.workers);
+        const { status, stored } = yield* this.shared.play(mustPause);
+        report = { ...this.report(status, found.generated - this.own), stored };
+      } else report = this.report(queue.expand(mustPause), found.generated - this.own);
     }
   }
 
   /** Searches the first levels, which are too narrow to be shared. All workers then report the whole next level. */
   private begin(): Status {
-    const { found } = this;
+    const { found, queue } = this;
     this.space.begin(found);
     let status: Status = found.violation === null ? "at the end of a level" : "gives up";
     const wide = this.pace.width * this.workers;
     while (status === "at the end of a level" && found.newsCount > 0 && found.newsCount < wide) {
-      this.enter(new Uint8Array(found.takeNews().length / 2));
-      status = this.expand(Infinity);
+      found.takeNews();
+      queue.enter(new Uint8Array(0));
+      status = queue.expand(() => false);
     }
+    this.depth = queue.depth;
     return status;
   }
 
-  private enter(level: Uint8Array): void {
-    this.level = level;
-    this.index = 0;
+  private descend(): void {
     this.depth++;
-  }
-
-  /** Expands states of the current level, until this worker has generated `most` states. */
-  private expand(most: number): Status {
-    const { found, space, guard, level, depth, shared } = this;
-    if (depth === this.watch.limits.depth) return "at a limit";
-    while (this.index < level.length) {
-      if (found.generated >= most || shared?.isDue) return "within a level";
-      if (guard.reached(depth) !== null) return "at a limit";
-      if (level[this.index++] === 0) space.expand(found, this.place);
-      else space.skip(found, this.place);
-      if (found.violation !== null || shared?.isFull) return "gives up";
-      this.place = found.store.after(this.place);
-    }
-    return "at the end of a level";
+    this.goesDeeper = false;
+    if (this.shared) this.shared.descend();
+    else this.queue.enter(this.following.take());
   }
 
   private report(status: Status, generated: number): Report {
     const { found } = this;
     const reached = this.sometimes.map((name) => Number(!found.unreached.has(name)));
-    const bytes = found.store.bytes + this.space.bytes;
-    const news = found.takeNews();
-    return {
-      status,
-      generated,
-      bytes,
-      reached,
-      stored: news.length / 2,
-      news: this.shared ? new Int32Array(0) : news,
-    };
+    const bytes = found.store.bytes + this.space.bytes + (this.shared?.bytes ?? 0);
+    const news = this.shared ? new Int32Array(0) : found.takeNews();
+    return { status, generated, bytes, reached, stored: news.length / 2, news };
   }
 
   private hear(reports: readonly Report[]): void {
     const { visited, unreached } = this.found;
     reports.forEach(({ generated, reached, stored, news }, worker) => {
       this.generated += generated;
+      this.goesDeeper ||= stored > 0;
       this.sometimes.forEach((name, i) => reached[i] === 1 && unreached.delete(name));
       if (worker === this.me) return;
       if (this.shared) visited.size += stored;
       else addAll(visited, news);
     });
-    this.following.add(reports);
+    if (!this.shared) this.following.add(reports);
     this.own = this.found.generated;
     this.spend(progressInWords(visited.size, this.depth));
   }

@@ -1,4 +1,5 @@
 import { IdentitySet } from "../table/identity-set.ts";
+import type { Talk } from "./report.ts";
 
 /** The fractions of the slots in use at which the table grows, at which a round ends, and at which a worker gives up. */
 const [crowded, due, full] = [0.55, 0.65, 0.95];
@@ -11,38 +12,44 @@ const leastSlotsForEach = 2 ** 16;
  * with shared hash tables", FMCAD 2010). `size` includes what other workers added until the last round.
  */
 export class SharedIdentitySet extends IdentitySet {
+  /** While this is not null, new identities go there, and neither other workers nor `size` know them. */
+  aside: IdentitySet | null = null;
+  private readonly me: number;
+  private readonly workers: number;
   private dueAt = 0;
-  private fullAt = Infinity;
+  private fullAt = 0;
 
-  private constructor(slots: Int32Array) {
+  private constructor(me: number, workers: number) {
     super();
-    this.slots = slots;
+    this.me = me;
+    this.workers = workers;
   }
 
-  /**
-   * The table for the next round of a worker. If `old` is a private table or crowded, the workers take two rounds to
-   * make a new one: worker 0 sends it to all, and then each fills a part.
-   */
-  static *withRoom(
-    old: IdentitySet,
-    me: number,
-    workers: number,
-  ): Generator<Int32Array, SharedIdentitySet, readonly Int32Array[]> {
-    const isShared = old instanceof SharedIdentitySet;
-    if (isShared && old.size < (crowded * old.slots.length) / 2) return old.allotted(old.size, workers);
+  /** A shared table with the identities of `old`, which is the same in all workers. */
+  static *from(old: IdentitySet, me: number, workers: number): Talk<SharedIdentitySet> {
+    const table = new SharedIdentitySet(me, workers);
     let length = 2 * old.slots.length;
     while (length < 2 * leastSlotsForEach * workers) length *= 2;
-    const [slots] = yield me === 0 ? new Int32Array(new SharedArrayBuffer(4 * length)) : new Int32Array(0);
-    const table = new SharedIdentitySet(slots!);
-    if (isShared) table.copyPart(old.slots, me, workers);
-    else if (me === 0) table.addAll(old.slots);
-    yield new Int32Array(0);
-    return table.allotted(old.size, workers);
+    yield* table.replaceSlots(length, () => {
+      table.fullAt = length;
+      if (me === 0) table.addAll(old.slots);
+    });
+    table.size = old.size;
+    return table;
   }
 
-  /** Whether this worker has used its part of the free slots, so that its round must end. */
-  get isDue(): boolean {
-    return this.size >= this.dueAt;
+  /** Prepares a round: the table grows if it is crowded, and each worker gets a part of the free slots. */
+  *makeRoom(): Talk<void> {
+    const { slots: old, size, workers } = this;
+    if (size >= (crowded * old.length) / 2) yield* this.replaceSlots(2 * old.length, () => this.copyPart(old));
+    const part = (fraction: number) => Math.floor(((fraction * this.slots.length) / 2 - size) / workers);
+    this.dueAt = size + part(due);
+    this.fullAt = size + part(full);
+  }
+
+  /** The number of identities that this worker may add before its round must end. */
+  get room(): number {
+    return this.dueAt - this.size;
   }
 
   /** Whether identities were lost, because one state had more new successors than there was room. */
@@ -57,7 +64,11 @@ export class SharedIdentitySet extends IdentitySet {
     const { slots } = this;
     const mask = slots.length - 2;
     for (let slot = (low << 1) & mask; ; slot = (slot + 2) & mask) {
-      const there = slots[slot]! || Atomics.compareExchange(slots, slot, 0, low);
+      let there = slots[slot]!;
+      if (there === 0) {
+        if (this.aside !== null) return this.aside.add(low, high);
+        there = Atomics.compareExchange(slots, slot, 0, low);
+      }
       if (there === 0) {
         slots[slot + 1] = high;
         this.size++;
@@ -70,12 +81,12 @@ export class SharedIdentitySet extends IdentitySet {
     }
   }
 
-  private allotted(size: number, workers: number): this {
-    const room = (fraction: number) => Math.floor(((fraction * this.slots.length) / 2 - size) / workers);
-    this.size = size;
-    this.dueAt = size + room(due);
-    this.fullAt = size + room(full);
-    return this;
+  /** Takes two rounds: worker 0 sends new slots to all, and then each worker fills its part. */
+  private *replaceSlots(length: number, fill: () => void): Talk<void> {
+    const [slots] = yield this.me === 0 ? new Int32Array(new SharedArrayBuffer(4 * length)) : new Int32Array(0);
+    this.slots = slots!;
+    fill();
+    yield new Int32Array(0);
   }
 
   private addAll(old: Int32Array): void {
@@ -86,8 +97,8 @@ export class SharedIdentitySet extends IdentitySet {
    * Copies one part of a table of half the size. A part begins and ends at an empty slot. Its identities stay between
    * these two places, in one half of the new table or the other, so no two workers write the same slot.
    */
-  private copyPart(old: Int32Array, me: number, workers: number): void {
-    const { slots } = this;
+  private copyPart(old: Int32Array): void {
+    const { slots, me, workers } = this;
     const [oldMask, mask] = [old.length - 2, slots.length - 2];
     const border = (worker: number): number => {
       let i = 2 * Math.floor((worker * old.length) / 2 / workers);
