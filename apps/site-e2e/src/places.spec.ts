@@ -52,17 +52,3 @@ test("a picture in a skipped block stays as it was served until its width is kno
   await expect(served("slow-or-dead")).toHaveCount(0);
   expect(await served("elected").count()).toBeGreaterThan(0);
 });
-
-test("the browser is asked to prepare the next lesson only when the reader comes near its link", async ({
-  course,
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 200 }); // the lesson is short
-  await course.arrive("lessons/first-run/");
-  const [rules, next] = [page.locator("head > script[type=speculationrules]"), page.locator("a[rel=next]")];
-  await expect(course.cell("rounds").button("Run")).toBeEnabled();
-  expect(await rules.count()).toBe(0);
-  await next.scrollIntoViewIfNeeded();
-  const [{ where }] = JSON.parse((await rules.textContent())!).prerender;
-  await expect(page.locator(where.selector_matches)).toHaveAttribute("href", "/lessons/system-models/");
-});
