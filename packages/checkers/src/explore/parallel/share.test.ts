@@ -13,13 +13,18 @@ import {
 import { unpackReport } from "./report.ts";
 import { shareExploration } from "./share-exploration.ts";
 
-/** Lets workers take turns in this thread. `generated` has the states that each one generated after the first round. */
+/**
+ * Lets workers take turns in this thread. The first turn of a round goes to each of them in turn, because it can end the
+ * round for all. `generated` has the states that each one generated after the first round.
+ */
 function together(subject, options, workers, sharing = {}) {
   const shared = shareExploration(subject, options, null, sharing);
   const team = Array.from({ length: workers }, (_, me) => shared.join(me, workers));
   const generated = team.map(() => 0);
-  for (let messages = []; ;) {
-    const replies = team.map((explorer) => explorer(messages));
+  for (let messages = [], round = 0; ; round++) {
+    const replies = [];
+    for (let turn = round; turn < round + workers; turn++)
+      replies[turn % workers] = team[turn % workers](messages);
     const [first] = replies;
     if (!(first instanceof Int32Array)) {
       expect(new Set(replies).size).toBe(1);
@@ -128,6 +133,42 @@ describe("EP1 a shared table", () => {
       width: 1,
     });
     expect([result.distinct, isRepeated]).toEqual([140_002, true]);
+  });
+});
+
+describe("EP1 a worker that runs ahead", () => {
+  /** Of these 100 initial states, 0 and 50 belong to different workers. */
+  const lanes = (edges, always = {}) => ({
+    initial: Array.from({ length: 100 }, (_, i) => i),
+    next: (state) => (edges[state]?.() ?? []).map((target) => ({ label: "goes on", state: target })),
+    always,
+  });
+  const sharing = { sharesMemory: true, width: 1 };
+  const sides = [
+    [0, 50],
+    [50, 0],
+  ];
+
+  it.each(sides)("does not make a state deeper, with the detour from %i and the shortcut from %i", (a, b) => {
+    const system = lanes({ [a]: () => ["detour"], detour: () => ["goal"], [b]: () => ["goal"] });
+    const { result, isRepeated } = together(system, {}, 2, sharing);
+    expect([result.distinct, result.depth, isRepeated]).toEqual([102, 2, false]);
+  });
+
+  it.each(sides)("throws an error behind %i only if no violation behind %i ends the search", (a, b) => {
+    const trap = () => {
+      throw new Error("This state has no steps.");
+    };
+    const edges = { [a]: () => ["trap"], trap, [b]: () => ["bad"] };
+    const broken = lanes(edges, { "is good": (state) => state !== "bad" });
+    expect(together(broken, {}, 2, sharing).result.verdict.kind).toBe("illegal");
+    expect(() => together(lanes(edges), {}, 2, sharing)).toThrow("This state has no steps.");
+  });
+
+  it("claims more states than the table has room for", () => {
+    const many = () => Array.from({ length: 200_000 }, (_, i) => 100 + i);
+    const { result, isRepeated } = together(lanes({ 0: () => ["hub"], hub: many }), {}, 2, sharing);
+    expect([result.distinct, result.depth, isRepeated]).toEqual([200_101, 3, false]);
   });
 });
 

@@ -7,6 +7,7 @@ import { addAll, FoundWithNews } from "./news.ts";
 import { NextLevel } from "./next-level.ts";
 import { Queue } from "./queue.ts";
 import { packReport, type Report, type Status, type Talk, unpackReport } from "./report.ts";
+import { SharedIdentitySet } from "./shared-identity-set.ts";
 import { SharedSearch } from "./shared-search.ts";
 
 /** The sizes that decide when workers talk. They change only the speed. */
@@ -22,8 +23,8 @@ export const usualPace: Pace = { width: 256, round: 2 ** 18 };
 /**
  * One worker's share of a breadth-first search. The workers go through the levels together, in rounds (Valiant, "A
  * bridging model for parallel computation", CACM 33(8), 1990). Each one expands its own states as a single search
- * would, and no state is ever sent. The workers can share one table of identities. Without shared memory, each has a
- * copy, and after a round they exchange the identities that were new: 8 bytes for each state.
+ * would, and no state is ever sent. The workers can share one table of identities (`SharedSearch`). Without shared
+ * memory, each has a copy, and after a round they exchange the identities that were new: 8 bytes for each state.
  */
 export class Share<State> {
   private readonly space: Space<State>;
@@ -66,6 +67,7 @@ export class Share<State> {
    */
   *rounds(sharesMemory: boolean): Talk<Totals | null> {
     const { found, queue, me } = this;
+    const table = sharesMemory ? (found.visited = new SharedIdentitySet(me, this.workers)) : null;
     const mustPause = () => found.generated - this.own >= this.pace.round;
     let report = this.report(this.begin(), me === 0 ? found.generated : 0);
     for (;;) {
@@ -80,8 +82,8 @@ export class Share<State> {
         if (!this.goesDeeper) return this.totals(null, bytes);
         this.descend();
       }
-      if (sharesMemory) {
-        this.shared ??= yield* SharedSearch.create(found, queue, me, this.workers);
+      if (table !== null) {
+        this.shared ??= yield* SharedSearch.create(found, queue, table);
         const { status, stored } = yield* this.shared.play(mustPause);
         report = { ...this.report(status, found.generated - this.own), stored };
       } else report = this.report(queue.expand(mustPause), found.generated - this.own);

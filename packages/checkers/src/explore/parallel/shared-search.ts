@@ -3,7 +3,7 @@ import { Bell } from "./bell.ts";
 import { addAll, type FoundWithNews } from "./news.ts";
 import type { Queue } from "./queue.ts";
 import type { Status, Talk } from "./report.ts";
-import { SharedIdentitySet } from "./shared-identity-set.ts";
+import type { SharedIdentitySet } from "./shared-identity-set.ts";
 
 /**
  * One worker's part of a search with a table in shared memory. A state belongs to the worker that adds it first, so a
@@ -32,10 +32,10 @@ export class SharedSearch {
     this.bell = bell;
   }
 
-  /** Replaces the private table of a worker by the shared one. */
-  static *create(found: FoundWithNews, queue: Queue, me: number, workers: number): Talk<SharedSearch> {
-    const bell = yield* Bell.create(me, workers);
-    const table = (found.visited = yield* SharedIdentitySet.from(found.visited, me, workers));
+  /** Moves the table of `found` into shared memory. */
+  static *create(found: FoundWithNews, queue: Queue, table: SharedIdentitySet): Talk<SharedSearch> {
+    const bell = yield* Bell.create(table.me, table.workers);
+    yield* table.share();
     return new SharedSearch(found, queue, table, bell);
   }
 
