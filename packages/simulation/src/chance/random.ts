@@ -5,10 +5,13 @@
  */
 
 /** Maps 32 bits to 32 well-mixed bits, one to one. */
-export function mix(x: number): number {
+export const mix = (x: number): number => signedMix(x) >>> 0;
+
+/** The same bits as a signed integer, which V8 can return without allocating a number. */
+function signedMix(x: number): number {
   x = Math.imul(x ^ (x >>> 16), 0x21f0aaad);
   x = Math.imul(x ^ (x >>> 15), 0x735a2d97);
-  return (x ^ (x >>> 15)) >>> 0;
+  return x ^ (x >>> 15);
 }
 
 /** A 32-bit hash of a string. */
@@ -48,6 +51,9 @@ export function stream(seed: number, ...words: readonly string[]): Stream {
  * const rolls = stream(7, "rolls");
  * [0, 1, 2, 3, 4].map((index) => 1 + Math.floor(6 * draw(rolls, index)));
  */
-export function draw({ high, low }: Stream, index: number): number {
-  return mix(mix(high + Math.imul(index, weyl)) ^ low) / 2 ** 32;
+export function draw(stream: Stream, index: number): number {
+  return (bitsOf(stream, index) >>> 0) / 2 ** 32;
 }
+
+const bitsOf = ({ high, low }: Stream, index: number): number =>
+  signedMix(signedMix(((high | 0) + Math.imul(index, weyl)) | 0) ^ low);

@@ -47,7 +47,10 @@ export function arrivalUnder({ timing, links }: SystemModel, seed: number): Arri
 function bounded(latency: Latency | null, delta: number): Arrival {
   const latest = (sentAt: number) => sentAt + delta;
   if (!latency)
-    return { drawn: (sentAt, chance, index) => sentAt + between(1, delta, draw(chance, 2 * index)), latest };
+    return {
+      drawn: (sentAt, chance, index) => sentAt + (1 + Math.floor(draw(chance, 2 * index) * delta)),
+      latest,
+    };
   const delay = sampled(latency);
   return { drawn: (sentAt, chance, index) => sentAt + Math.min(delay(chance, index), delta), latest };
 }

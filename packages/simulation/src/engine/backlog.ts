@@ -1,168 +1,146 @@
-import type { EventTree } from "./event-tree.ts";
+import type { Tagged } from "../protocol/protocol.ts";
+import { type Bucket, Buckets, emptyBucket, usualBuckets } from "./buckets.ts";
+import { Slots } from "./slots.ts";
+import { SlotSorter } from "./sort-slots.ts";
 
-/** The events of one interval of time, unsorted. They are in a list of pages, of which only the first may have room. */
-export type Bucket = { earliest: number; latest: number; size: number; page: number };
-
-/** A split aims at this many events in each part, and makes at most this many parts. */
-const eventsPerPart = 64;
-const mostParts = 128;
-/** A power of two. */
-const rowsPerPage = 16;
-const noPage = -1;
+/** A batch is a small share of the backlog, so few new events fall into its time, and it fits into the processor's cache. */
+const batchSize = { least: 256, share: 1 / 16, most: 4_096 };
+/** Powers of two. */
+const slotsPerPage = 64;
+const readAhead = 64;
 
 /**
- * The later events of a large queue, sorted only as far as needed, as in a ladder queue (Tang, Goh and Thng, 2005). The
- * events wait in buckets of consecutive intervals, and only the first bucket is ever split. An event is one row, and the
- * rows of a bucket fill whole pages, so moving a bucket reads memory in sequence instead of missing the cache for each event.
+ * Most events of a large queue. They are sorted only as far as needed, as in a ladder queue
+ * (Tang, Goh and Thng, 2005): they wait in buckets of consecutive intervals, and the first bucket is split until it is
+ * small enough to be sorted as a batch. Every step reads pages in sequence instead of missing the cache for each event.
  */
 export class Backlog {
+  readonly slots = new Slots(16 * slotsPerPage);
   /** The number of events, and the time of the earliest one. */
   size = 0;
   earliest = Infinity;
-  /** The buckets and their earliest times, latest first. No bucket is empty, and equal times share a bucket. */
-  private readonly buckets: Bucket[] = [];
-  private readonly starts: number[] = [];
-  /** A row has 32 bytes: time and index as floats, and then target, source, record and kind as integers. */
-  private floats = new Float64Array(4 * 4_096);
-  private integers = new Int32Array(this.floats.buffer);
-  private readonly payloads: unknown[] = [];
-  /** By page: the next page of its bucket, or the next free page. */
-  private readonly nextPage: number[] = [];
-  private freePage = noPage;
+  /** The number of payloads that were read ahead. It exists so that the compiler cannot omit the reading. */
+  prefetched = 0;
+  private readonly buckets = new Buckets();
+  /** The batch is earlier than all buckets. Its remaining events are those in `order`, from position `next` on. */
+  private batch = emptyBucket(Infinity);
+  private order: Int32Array = new Int32Array(0);
+  private next = 0;
+  /** The number of new events that were too early since the batch was sorted. */
+  private refused = 0;
+  private readonly sorter = new SlotSorter();
+  private list = new Int32Array(batchSize.most);
+  /** A page is known by its first slot. */
+  private readonly freePages: number[] = [];
+  private usedSlots = 0;
 
-  /** Starts a new first bucket. The caller then adds an event at this time, which is before all others. */
-  open(time: number): void {
-    this.prepend(emptyBucket(time));
+  /** Whether an event at this time can be added: it must be later than the batch. A batch that is often in the way is split. */
+  accepts(time: number): boolean {
+    if (this.next === this.order.length || time > this.batch.latest) return true;
+    if (++this.refused === batchSize.most && this.earliest < this.batch.latest) this.splitBatch();
+    return false;
   }
 
-  /** Adds an event that is not before `earliest`. */
-  add(
-    time: number,
-    target: number,
-    source: number,
-    index: number,
-    kind: number,
-    record: number,
-    payload: unknown,
-  ): void {
-    const row = this.newRow(this.bucketOf(time), time);
-    const { floats, integers } = this;
-    floats[4 * row] = time;
-    floats[4 * row + 1] = index;
-    integers[8 * row + 4] = target;
-    integers[8 * row + 5] = source;
-    integers[8 * row + 6] = record;
-    integers[8 * row + 7] = kind;
-    this.payloads[row] = payload;
+  /** Returns the slot for a new event, which the caller fills. */
+  add(time: number): number {
+    if (time < this.earliest) this.earliest = time;
     this.size++;
+    return this.newSlot(this.buckets.at(time), time);
   }
 
-  /** Removes the first bucket. It has at most `most` events, unless they all have the same time. */
-  takeFirst(most: number): Bucket {
-    for (;;) {
-      const bucket = this.buckets.pop()!;
-      this.starts.pop();
-      this.earliest = this.starts.at(-1) ?? Infinity;
-      if (bucket.size <= most || !(bucket.earliest < bucket.latest)) return bucket;
-      this.split(bucket);
+  /** The slot of the earliest event. The backlog must have one. */
+  first(): number {
+    if (this.next === this.order.length) this.sortBatch();
+    return this.order[this.next]!;
+  }
+
+  /** Removes the earliest event and returns its slot. */
+  removeFirst(): number {
+    const slot = this.first();
+    if ((this.next & (readAhead - 1)) === 0) this.prefetch();
+    this.size--;
+    this.earliest =
+      ++this.next < this.order.length ? this.slots.time(this.order[this.next]!) : this.buckets.earliest;
+    return slot;
+  }
+
+  /** Makes the first bucket the batch. A bucket that is too large is split first, unless its events have the same time. */
+  private sortBatch(): void {
+    this.free(this.batch);
+    const most = Math.min(batchSize.most, Math.max(batchSize.least, this.size * batchSize.share));
+    let bucket = this.buckets.removeFirst();
+    for (; bucket.size > most && bucket.earliest < bucket.latest; bucket = this.buckets.removeFirst()) {
+      this.split(this.slotsOf(bucket), bucket, Math.min(usualBuckets, Math.ceil((4 * bucket.size) / most)));
+      this.free(bucket);
     }
+    this.batch = bucket;
+    this.order = this.sorter.sort(this.slots, this.slotsOf(bucket), bucket.earliest, bucket.latest);
+    this.next = this.refused = 0;
   }
 
-  /** Moves the events of a bucket that was removed into the first slots of a tree. */
-  unload(bucket: Bucket, { time, target, source, index, kind, record, payload }: EventTree): void {
-    const { floats, integers, payloads } = this;
-    this.size -= bucket.size;
-    while (bucket.size > 0) {
-      const row = this.takeRow(bucket);
-      const slot = bucket.size;
-      time[slot] = floats[4 * row]!;
-      index[slot] = floats[4 * row + 1]!;
-      target[slot] = integers[8 * row + 4]!;
-      source[slot] = integers[8 * row + 5]!;
-      record[slot] = integers[8 * row + 6]!;
-      kind[slot] = integers[8 * row + 7]!;
-      payload[slot] = payloads[row];
-      payloads[row] = null;
-    }
+  private splitBatch(): void {
+    this.batch.earliest = this.earliest;
+    this.split(this.order.subarray(this.next), this.batch, usualBuckets);
+    this.next = this.order.length;
   }
 
-  private prepend(bucket: Bucket): void {
-    this.buckets.push(bucket);
-    this.starts.push(bucket.earliest);
-    this.earliest = bucket.earliest;
+  /** Messages have left the cache while they waited. In this short loop, the processor fetches many of them at once. */
+  private prefetch(): void {
+    const { slots, order, next } = this;
+    const end = Math.min(order.length, next + readAhead);
+    let count = 0;
+    for (let i = next; i < end; i++)
+      if ((slots.payload(order[i]!) as Partial<Tagged> | null)?.type !== undefined) count++;
+    this.prefetched = count;
   }
 
-  /** Finds the latest bucket that starts by this time, with a binary search without branches. */
-  private bucketOf(time: number): Bucket {
-    const { starts } = this;
-    let place = 0;
-    for (let count = starts.length; count > 1; count -= count >> 1)
-      place += Math.imul(count >> 1, Number(starts[place + (count >> 1) - 1]! > time));
-    return this.buckets[place]!;
-  }
-
-  /** Splits a bucket into parts of equal duration, which become the first buckets. The latest time gets a part of its own,
-   * because it may be infinite. */
-  private split(bucket: Bucket): void {
-    const { earliest, latest } = bucket;
-    const count = Math.min(mostParts, Math.ceil(bucket.size / eventsPerPart));
+  /**
+   * Copies events into `count` parts of equal duration, which become the first buckets. The latest time gets a part of
+   * its own, because it may be infinite.
+   */
+  private split(list: Int32Array, { earliest, latest }: Bucket, count: number): void {
     const parts = new Array<Bucket | undefined>(count + 1);
     const partsPerMicrosecond = count / (latest - earliest);
-    while (bucket.size > 0) {
-      const from = this.takeRow(bucket);
-      const time = this.floats[4 * from]!;
+    list.forEach((slot) => {
+      const time = this.slots.time(slot);
       const place = time === latest ? count : ((time - earliest) * partsPerMicrosecond) | 0;
-      const to = this.newRow((parts[place] ??= emptyBucket(time)), time);
-      const { floats, integers, payloads } = this;
-      floats[4 * to] = time;
-      floats[4 * to + 1] = floats[4 * from + 1]!;
-      integers[8 * to + 4] = integers[8 * from + 4]!;
-      integers[8 * to + 5] = integers[8 * from + 5]!;
-      integers[8 * to + 6] = integers[8 * from + 6]!;
-      integers[8 * to + 7] = integers[8 * from + 7]!;
-      const payload = payloads[from];
-      payloads[from] = null;
-      payloads[to] = payload;
-    }
-    for (const part of parts.reverse()) if (part) this.prepend(part);
+      this.slots.copy(slot, this.newSlot((parts[place] ??= emptyBucket(time)), time));
+    });
+    for (const part of parts.reverse()) if (part) this.buckets.prepend(part);
   }
 
-  /** Adds a row for an event at this time to a bucket, and returns it. */
-  private newRow(bucket: Bucket, time: number): number {
+  /** The slots of a bucket, in the order in which they were added. The result is valid until the next call. */
+  private slotsOf({ size, pages }: Bucket): Int32Array {
+    if (size > this.list.length) this.list = new Int32Array(2 * size);
+    const { list } = this;
+    let i = 0;
+    for (const page of pages)
+      for (let slot = page, end = Math.min(size, i + slotsPerPage); i < end; i++) list[i] = slot++;
+    return list.subarray(0, size);
+  }
+
+  /** Adds a slot for an event at this time to a bucket, and returns it. */
+  private newSlot(bucket: Bucket, time: number): number {
     if (time < bucket.earliest) bucket.earliest = time;
     if (time > bucket.latest) bucket.latest = time;
-    const offset = bucket.size++ & (rowsPerPage - 1);
-    if (offset === 0) {
-      const page = this.freePage === noPage ? this.addPage() : this.freePage;
-      this.freePage = this.nextPage[page]!;
-      this.nextPage[page] = bucket.page;
-      bucket.page = page;
-    }
-    return bucket.page * rowsPerPage + offset;
+    if ((bucket.size++ & (slotsPerPage - 1)) === 0) this.addPage(bucket);
+    return bucket.end++;
   }
 
-  /** Removes the last row from a bucket and returns it. The row keeps its data until a new one is filled. */
-  private takeRow(bucket: Bucket): number {
-    const { page } = bucket;
-    const offset = --bucket.size & (rowsPerPage - 1);
-    if (offset === 0) {
-      bucket.page = this.nextPage[page]!;
-      this.nextPage[page] = this.freePage;
-      this.freePage = page;
+  private addPage(bucket: Bucket): void {
+    if (this.freePages.length === 0) {
+      if (this.usedSlots === this.slots.count) this.slots.grow();
+      this.freePages.push(this.usedSlots);
+      this.usedSlots += slotsPerPage;
     }
-    return page * rowsPerPage + offset;
+    bucket.end = this.freePages.pop()!;
+    bucket.pages.push(bucket.end);
   }
 
-  private addPage(): number {
-    if (4 * this.payloads.length === this.floats.length) {
-      const floats = new Float64Array(2 * this.floats.length);
-      floats.set(this.floats);
-      this.floats = floats;
-      this.integers = new Int32Array(floats.buffer);
+  private free({ pages }: Bucket): void {
+    for (const page of pages) {
+      this.slots.release(page, page + slotsPerPage);
+      this.freePages.push(page);
     }
-    for (let row = 0; row < rowsPerPage; row++) this.payloads.push(null);
-    return this.nextPage.push(noPage) - 1;
   }
 }
-
-const emptyBucket = (time: number): Bucket => ({ earliest: time, latest: time, size: 0, page: noPage });

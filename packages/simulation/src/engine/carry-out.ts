@@ -36,6 +36,7 @@ export function carryOut(
   handler: string,
 ): void {
   const at = Math.max(world.now, entity.busyUntil);
+  if (at > world.now) world.trace?.events.markEnd(at);
   for (let i = next; i < end; i++) {
     const effect = effects[i] as Effect;
     if (effect?.type === "send") {
@@ -99,16 +100,8 @@ function setTimer(
   timer.inForce = timer.set++;
   const onNodeClock = sampleDelay(delay, draw(timer.delays, timer.inForce));
   const dueAt = at + entity.clock.trueDuration(onNodeClock);
-  const record = world.trace
-    ? world.trace.timers.add(
-        entity.place,
-        key === "" ? name : `${name} ${key}`,
-        timer.inForce,
-        event,
-        at,
-        dueAt,
-      )
-    : none;
+  const record =
+    world.trace?.timers.add(key === "" ? name : `${name} ${key}`, timer.inForce, event, dueAt) ?? none;
   world.queue.push(dueAt, entity.place, timer.source, timer.inForce, kinds.timer, record, timer);
 }
 

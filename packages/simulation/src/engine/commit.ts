@@ -50,9 +50,13 @@ function commitComplex(
   halt(world, entity, "any");
 }
 
+/** Whether the next step is one of those whose results are checked and frozen. */
+export const isChecked = ({ metrics: { events }, checkedSteps }: World): boolean =>
+  events < checkedSteps || (events & 255) === 0;
+
 /** Whether this is one of the checked steps, or its result is not a step at all. */
-const needsCheck = ({ metrics: { events }, checkedSteps }: World, result: readonly unknown[]): boolean =>
-  events < checkedSteps || (events & 255) === 0 || !Array.isArray(result) || result.length === 0;
+const needsCheck = (world: World, result: readonly unknown[]): boolean =>
+  isChecked(world) || !Array.isArray(result) || result.length === 0;
 
 /** Checks a handler's result. During the first steps of a run, the entity's previous state has been checked too. */
 function check(world: World, entity: Entity, handler: string, result: readonly unknown[]): void {

@@ -17,12 +17,13 @@ const inOrder = (a: Pending, b: Pending) =>
   a.time - b.time || a.target - b.target || a.source - b.source || a.index - b.index;
 
 const popped = (queue: EventQueue): Pending => {
-  const slot = queue.pop();
+  const slot = queue.pop(Infinity);
+  const slots = queue.popped;
   return {
-    time: queue.now,
-    target: queue.target[slot]!,
-    source: queue.source[slot]!,
-    index: queue.index[slot]!,
+    time: slots.time(slot),
+    target: slots.target(slot),
+    source: slots.source(slot),
+    index: slots.index(slot),
   };
 };
 
@@ -34,7 +35,7 @@ describe("EventQueue", () => {
         for (const { time, target, source, index } of list)
           queue.push(time, target, source, index, kinds.message, 0, null);
         expect(list.map(() => popped(queue))).toEqual([...list].sort(inOrder));
-        expect(queue.nextTime()).toBe(Infinity);
+        expect(queue.pop(Infinity)).toBe(-1);
       }),
     );
   });
@@ -50,8 +51,11 @@ describe("EventQueue", () => {
             model.push({ ...command, index: payload, payload });
           } else if (model.length > 0) {
             model.sort(inOrder);
-            const slot = queue.pop();
-            expect([queue.payload[slot], queue.record[slot]]).toEqual([model[0]!.payload, model[0]!.payload]);
+            const slot = queue.pop(Infinity);
+            expect([queue.popped.payload(slot), queue.popped.record(slot)]).toEqual([
+              model[0]!.payload,
+              model[0]!.payload,
+            ]);
             model.shift();
           }
           expect(queue.size).toBe(model.length);
@@ -77,6 +81,8 @@ const loads: Record<string, (random: Random, pushes: number) => number> = {
   "times of every magnitude": (random) => 2 ** below(1_000, random),
   "times beyond exact integers": (random, pushes) => (pushes < 50 ? 2 ** 53 - 9_000 : below(5_000, random)),
   "infinite times": (random) => (random() < 0.3 ? Infinity : below(1_000, random)),
+  "a burst among far timers": (random, pushes) => below(pushes < 7_000 ? 1e9 : 1e4, random),
+  "fractions of a microsecond": (random) => 5 * random(),
   "a pace that keeps changing": (random, pushes) => below(1_000 ** ((pushes >> 11) % 4), random),
 };
 
@@ -87,11 +93,11 @@ function compareWithList(load: (typeof loads)[string], sizes: readonly number[],
   const random = () => draw(chance, draws++);
   const queue = new EventQueue();
   const latestFirst: (Pending & { kind: Kind; record: number })[] = [];
-  let pushes = 0;
+  let [pushes, now] = [0, 0];
 
   const push = () => {
     const event = {
-      time: queue.now + load(random, pushes),
+      time: now + load(random, pushes),
       target: below(4, random) - 1,
       source: below(4, random) - 1,
       index: below(4, random) * 2 ** 32 + pushes,
@@ -110,11 +116,12 @@ function compareWithList(load: (typeof loads)[string], sizes: readonly number[],
 
   const pop = () => {
     const event = latestFirst.pop()!;
-    const slot = queue.pop();
-    const columns = ["target", "source", "index", "kind", "record"] as const;
+    const slot = queue.pop((now = event.time));
+    const columns = ["time", "target", "source", "index", "kind", "record"] as const;
     const isSame =
-      queue.payload[slot] === event && columns.every((name) => queue[name][slot] === event[name]);
-    if (!isSame || queue.now !== event.time) expect.fail(`Seed ${seed}: expected ${JSON.stringify(event)}.`);
+      queue.popped.payload(slot) === event &&
+      columns.every((name) => queue.popped[name](slot) === event[name]);
+    if (!isSame) expect.fail(`Seed ${seed}: expected ${JSON.stringify(event)}.`);
   };
 
   for (const size of sizes) {
@@ -122,7 +129,10 @@ function compareWithList(load: (typeof loads)[string], sizes: readonly number[],
       if (latestFirst.length === 0 || random() < (latestFirst.length < size ? 0.7 : 0.3)) push();
       else pop();
       const nextTime = latestFirst.at(-1)?.time ?? Infinity;
-      if (queue.size !== latestFirst.length || (random() < 0.5 && queue.nextTime() !== nextTime))
+      if (
+        queue.size !== latestFirst.length ||
+        (random() < 0.5 && queue.pop(Math.min(nextTime / 2, 2 ** 60) - 1) !== -1)
+      )
         expect.fail(`Seed ${seed}: expected ${latestFirst.length} events from the time ${nextTime} on.`);
     }
   }

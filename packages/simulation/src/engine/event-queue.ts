@@ -1,5 +1,6 @@
 import { Backlog } from "./backlog.ts";
 import { EventTree } from "./event-tree.ts";
+import type { Slots } from "./slots.ts";
 
 /**
  * The kinds of pending events: a fault strikes, a node starts, a message arrives, a timer fires, a write is on disk, a
@@ -10,23 +11,19 @@ export type Kind = (typeof kinds)[keyof typeof kinds];
 
 /** A tree with this many events still fits into the processor's cache. */
 const mostInTree = 2_048;
-/** The tree takes up to this many events at once from a large backlog. */
-const batch = 255;
 
 /**
  * The pending events, earliest first. Events at the same time are ordered by (target, source, index), so the order
  * depends only on the events themselves.
  *
- * A tournament tree orders the events, and most runs need nothing else. If the tree gets too large, its events move to a
- * backlog, which returns them in small batches. Every event in the tree is earlier than every event in the backlog.
+ * A tournament tree orders the events, and most runs need nothing else. While the queue is large, new events go to a
+ * backlog, which sorts them in batches. The next event is the earlier one of the tree's first and the backlog's first.
  */
 export class EventQueue extends EventTree {
-  /** The time of the event that was popped last, in integer microseconds. */
-  now = 0;
-  /** Null if the tree has all events. */
+  /** The slots that contain the event that was popped last: those of the tree or of the backlog. */
+  popped: Slots = this.slots;
+  /** Null until the queue is large for the first time. */
   private backlog: Backlog | null = null;
-  /** How many more events a full tree accepts. A batch of equal times can fill it, and must not move back at once. */
-  private allowance = 0;
 
   /** The number of pending events. */
   get size(): number {
@@ -42,55 +39,38 @@ export class EventQueue extends EventTree {
     record: number,
     payload: unknown,
   ): void {
+    const backlog = this.size < mostInTree ? null : (this.backlog ??= new Backlog());
+    const isLate = backlog !== null && backlog.accepts(time);
+    const slot = isLate ? backlog.add(time) : this.freeSlot();
+    (isLate ? backlog.slots : this.slots).fill(slot, time, target, source, index, kind, record, payload);
+    if (!isLate) this.insert(slot, time);
+  }
+
+  /**
+   * Removes the earliest event and returns its slot in `popped`, which stays readable until the next `push` or `pop`.
+   * Returns -1 if there is no event up to the time `end`.
+   */
+  pop(end: number): number {
     const { backlog } = this;
-    if (backlog !== null && time >= backlog.earliest)
-      backlog.add(time, target, source, index, kind, record, payload);
-    else {
-      this.insert(time, target, source, index, kind, record, payload);
-      if (this.count >= mostInTree && --this.allowance < 0) this.spill();
+    if (backlog !== null && this.isNext(backlog)) {
+      this.popped = backlog.slots;
+      return backlog.earliest > end ? -1 : backlog.removeFirst();
     }
-  }
-
-  /** The time of the earliest event; Infinity if there is none. */
-  nextTime(): number {
-    return this.count > 0 ? this.time[this.first()]! : (this.backlog?.earliest ?? Infinity);
-  }
-
-  /** Removes the earliest event and returns its slot. Its columns stay readable until the next `push` or `pop`. */
-  pop(): number {
-    if (this.count === 0) this.loadBatch();
-    const slot = this.removeFirst();
-    this.now = this.time[slot]!;
+    if (this.count === 0) return -1;
+    const slot = this.first();
+    if (this.slots.time(slot) > end) return -1;
+    if (backlog !== null) this.popped = this.slots;
+    this.remove(slot);
     return slot;
   }
 
-  /** Moves all events of the tree to the backlog. */
-  private spill(): void {
-    const backlog = (this.backlog ??= new Backlog());
-    const { time, target, source, index, kind, record, payload } = this;
-    backlog.open(time[this.first()]!);
-    for (const slot of this.slots())
-      backlog.add(
-        time[slot]!,
-        target[slot]!,
-        source[slot]!,
-        index[slot]!,
-        kind[slot]!,
-        record[slot]!,
-        payload[slot],
-      );
-    this.reset(0);
-  }
-
-  /** Moves the backlog's first events into the empty tree. A queue that has become small again stops splitting them. */
-  private loadBatch(): void {
-    const backlog = this.backlog!;
-    const bucket = backlog.takeFirst(this.size <= mostInTree / 2 ? this.size : batch);
-    const count = bucket.size;
-    this.reset(count);
-    backlog.unload(bucket, this);
-    this.round(bucket.earliest, bucket.latest - bucket.earliest);
-    this.allowance = count;
-    if (backlog.size === 0) this.backlog = null;
+  /** Whether the backlog has the earliest event. */
+  private isNext(backlog: Backlog): boolean {
+    if (backlog.size === 0) return false;
+    if (this.count === 0) return true;
+    const slot = this.first();
+    const time = this.slots.time(slot);
+    if (time !== backlog.earliest) return time > backlog.earliest;
+    return backlog.slots.compare(backlog.first(), this.slots, slot) < 0;
   }
 }

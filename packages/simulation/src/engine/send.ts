@@ -9,7 +9,10 @@ import type { World } from "./world.ts";
 /** Replaces a corrupted message whose checksum does not match. */
 export const refusedByChecksum = Symbol("refused by checksum");
 
-/** Sends a message at the time `at`, on behalf of the event with the number `event`. */
+/**
+ * Sends a message at the time `at`, on behalf of the event with the number `event`. The rare cases stay in this function,
+ * because V8 would otherwise inline it into `deliver` and have no budget left for the handler.
+ */
 export function send(
   world: World,
   entity: Entity,
@@ -19,41 +22,26 @@ export function send(
   at: number,
 ): void {
   if (world.checksSends && !isAllowed(world, entity, to, message, event)) return;
-  const { network, trace } = world;
+  const { network, trace, queue } = world;
   const { place } = entity;
   const link = network.link(place, to);
   const index = link.sent++;
-  const arrivesAt = network.arrival.drawn(at, link.delay, index);
+  const drawn = network.arrival.drawn(at, link.delay, index);
   world.metrics.sent++;
-  if (network.canDisturb || entity.omissions !== null || arrivesAt === lost)
-    return sendDisturbed(world, entity, to, index, arrivesAt, message, event, at);
-  const record =
-    trace === null ? none : trace.envelopes.add(place, to, index, 0, event, at, arrivesAt, message);
-  world.queue.push(arrivesAt, to, place, 2 * index, kinds.message, record, message);
-}
-
-/** Sends a message that may be lost, held back, corrupted or duplicated. Otherwise it arrives at `drawn`. */
-function sendDisturbed(
-  world: World,
-  entity: Entity,
-  to: number,
-  index: number,
-  drawn: number,
-  message: unknown,
-  event: number,
-  at: number,
-): void {
-  const { network, trace, queue } = world;
-  const { place } = entity;
+  if (!network.canDisturb && entity.omissions === null && drawn !== lost) {
+    const record = trace === null ? none : trace.envelopes.add(to, 0, event, drawn, message);
+    return queue.push(drawn, to, place, 2 * index, kinds.message, record, message);
+  }
+  // The message may be lost, held back, corrupted or duplicated.
   const route: Route = { index, arrivesAt: drawn, copyArrivesAt: lost, message, isCorrupted: false };
-  network.disturb(route, network.link(place, to), at);
+  network.disturb(route, link, at);
   if (omits(world, entity, "sends", to, index)) route.arrivesAt = route.copyArrivesAt = lost;
   const { arrivesAt, copyArrivesAt } = route;
-  const record = trace?.envelopes.add(place, to, index, 0, event, at, arrivesAt, route.message) ?? none;
+  const record = trace?.envelopes.add(to, 0, event, arrivesAt, route.message) ?? none;
   if (arrivesAt === lost) world.metrics.lost++;
   else queue.push(arrivesAt, to, place, 2 * index, kinds.message, record, arriving(world, route));
   if (copyArrivesAt === lost) return;
-  const copy = trace?.envelopes.add(place, to, index, 1, event, at, copyArrivesAt, message) ?? none;
+  const copy = trace?.envelopes.add(to, 1, event, copyArrivesAt, message) ?? none;
   queue.push(copyArrivesAt, to, place, 2 * index + 1, kinds.message, copy, message);
 }
 

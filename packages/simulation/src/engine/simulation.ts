@@ -1,12 +1,11 @@
 import { withMissingAssumptions } from "../protocol/assumptions.ts";
-import type { AnyProtocol, MessageContext, Tagged } from "../protocol/protocol.ts";
+import type { AnyProtocol } from "../protocol/protocol.ts";
 import type { WorldFault } from "../faults/fault.ts";
-import type { Request } from "../clients/client.ts";
-import { AskingContext, DeliveryContext } from "./contexts.ts";
 import type { Outcome } from "../runs/run.ts";
 import { happeningNumbers, none } from "../trace/trace.ts";
 import { type AfterSync, carryOut } from "./carry-out.ts";
 import { commit } from "./commit.ts";
+import { deliver } from "./deliver.ts";
 import type { Entity, TimerSlot } from "./entity.ts";
 import { type Kind, kinds } from "./event-queue.ts";
 import { changesItsInput, handlerMissing, impure, placeOf } from "./handler-mistakes.ts";
@@ -14,12 +13,12 @@ import { microseconds } from "../protocol/delay.ts";
 import type { ReadOptions } from "./options.ts";
 import { omits, refusedByChecksum } from "./send.ts";
 import type { SoFar } from "./simulate.ts";
+import type { Slots } from "./slots.ts";
 import { strike } from "./strike.ts";
 import { World } from "./world.ts";
 
 // An engine compiles a module's own constants into the code, but it looks up an imported one every time.
 const { fault: faultKind, message: messageKind } = kinds;
-const { message: messageHappening } = happeningNumbers;
 
 /** One run, event by event. */
 export class Simulation {
@@ -46,10 +45,9 @@ export class Simulation {
     const limit = Math.min(events, world.options.maxEvents);
     try {
       while (metrics.events < limit) {
-        if (queue.nextTime() > end) return false;
-        this.slot = queue.pop();
-        world.now = queue.now;
-        this.step(this.slot);
+        const slot = queue.pop(end);
+        if (slot < 0) return false;
+        this.step(queue.popped, (this.slot = slot));
         if (adversary.isWatching) this.strikeDueFaults();
       }
       return metrics.events >= events;
@@ -62,9 +60,9 @@ export class Simulation {
   /** Names the handler that was called for the event in this slot, for error messages. */
   private handlerOf(slot: number): string {
     const { queue, entities } = this.world;
-    const { record, name } = entities[queue.target[slot]!] ?? entities[0]!;
-    const payload = queue.payload[slot];
-    const kind = queue.kind[slot];
+    const { record, name } = entities[queue.popped.target(slot)] ?? entities[0]!;
+    const payload = queue.popped.payload(slot);
+    const kind = queue.popped.kind(slot);
     if (kind === kinds.message)
       return placeOf(record, `onMessage.${(payload as { type: string }).type}`, name);
     if (kind === kinds.timer) return placeOf(record, `onTimer.${(payload as TimerSlot).name}`, name);
@@ -72,17 +70,18 @@ export class Simulation {
   }
 
   /** Processes the event in this slot. Most events are messages for an entity that can take them at once. */
-  private step(slot: number): void {
-    const { queue, entities, now } = this.world;
-    const kind = queue.kind[slot] as Kind;
-    const payload = queue.payload[slot];
-    if (kind === faultKind) return strike(this.world, payload as WorldFault, this.restart);
-    const entity = entities[queue.target[slot]!]!;
-    const source = queue.source[slot]!;
-    const record = queue.record[slot]!;
+  private step(slots: Slots, slot: number): void {
+    const { world } = this;
+    const now = (world.now = slots.time(slot));
+    const kind = slots.kind(slot) as Kind;
+    const payload = slots.payload(slot);
+    if (kind === faultKind) return strike(world, payload as WorldFault, this.restart);
+    const entity = world.entities[slots.target(slot)]!;
+    const source = slots.source(slot);
+    const record = slots.record(slot);
     if (kind === messageKind && entity.busyUntil <= now && !entity.isDown && entity.omissions === null)
-      this.deliver(entity, source, record, payload);
-    else this.process(entity, kind, source, queue.index[slot]!, record, payload);
+      deliver(world, entity, source, record, payload);
+    else this.process(entity, kind, source, slots.index(slot), record, payload);
   }
 
   private strikeDueFaults(): void {
@@ -178,50 +177,7 @@ export class Simulation {
   private receive(entity: Entity, from: number, index: number, record: number, payload: unknown): void {
     if (payload !== refusedByChecksum && omits(this.world, entity, "receives", from, index >> 1))
       this.world.trace?.envelopes.settle(record, "omitted");
-    else this.deliver(entity, from, record, payload);
-  }
-
-  private deliver(entity: Entity, from: number, record: number, payload: unknown): void {
-    const { world } = this;
-    // With `typeof` first, the engine compares identities instead of calling its general comparison.
-    if (typeof payload === "symbol" && payload === refusedByChecksum)
-      return world.trace?.envelopes.settle(record, "corrupted");
-    const message = payload as Tagged;
-    const { metrics, trace } = world;
-    metrics.delivered++;
-    entity.lastSender = from;
-    if (entity.isByzantine) world.coalition?.learn(message);
-    const type = message.type;
-    const handler = entity.record.onMessage[type];
-    const result =
-      handler === undefined
-        ? this.handleOther(entity, from, message)
-        : handler(
-            entity.state as never,
-            message as never,
-            entity.messageContexts[from] ?? this.addContext(entity, from),
-          );
-    if (trace !== null) trace.envelopes.markDelivered(record, metrics.events);
-    commit(world, entity, messageHappening, record, message, type, result);
-  }
-
-  private addContext(entity: Entity, from: number): MessageContext {
-    return (entity.messageContexts[from] = new DeliveryContext(
-      entity.surroundings,
-      this.world.entities[from]!.name,
-    ));
-  }
-
-  /** Handles a message that has no handler in `onMessage`. */
-  private handleOther(entity: Entity, from: number, message: Tagged): readonly unknown[] {
-    const { record, state } = entity;
-    const sender = this.world.entities[from]!;
-    if (message.type === "Request" && record.onRequest && sender.isClient) {
-      const known = (entity.requestContexts[from] ??= new AskingContext(entity.surroundings, sender.name));
-      return record.onRequest(state as never, message as Request, known);
-    }
-    if (this.world.knownMessages?.has(message.type)) return [state];
-    return handlerMissing(record, "onMessage", message.type);
+    else deliver(this.world, entity, from, record, payload);
   }
 
   private fire(entity: Entity, timer: TimerSlot, index: number, record: number): void {
@@ -229,7 +185,6 @@ export class Simulation {
     timer.inForce = none;
     const handler = entity.record.onTimer[timer.name] ?? handlerMissing(entity.record, "onTimer", timer.name);
     const result = handler(entity.state as never, timer.context);
-    this.world.trace?.timers.markFired(record, this.world.metrics.events);
     commit(this.world, entity, happeningNumbers.timer, record, timer.name, timer.name, result);
   }
 

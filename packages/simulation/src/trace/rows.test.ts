@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { draw, stream } from "../chance/random.ts";
 import type { Column } from "./column.ts";
-import { EnvelopeRows, EventRows, fates, none, TimerRows } from "./rows.ts";
+import { EnvelopeRows, EventRows, fates, type Happening, happeningNumbers, none, TimerRows } from "./rows.ts";
 
 /** Enough rows to fill the first chunk in all its sizes, and two more chunks. */
 const count = 5_000;
@@ -41,47 +41,68 @@ it("the rows of events keep their numbers, and the same states that they were gi
   expect(table.state.map((state, row) => state === states[row])).toEqual(rows.map(() => true));
 });
 
-it("an envelope gets its fate long after it was added, and its neighbors keep theirs", () => {
-  const table = new EnvelopeRows();
-  const fateOf = (row: number) => fates[row % fates.length]!;
-  const records = rows.map((row) => ({
-    from: node("from", row),
-    to: node("to", row),
-    index: integer("index", row),
-    copy: valueOf("copy", row, 2),
-    sentBy: integer("sentBy", row),
-    sentAt: time("sentAt", row),
-    arrivesAt: fateOf(row) === "lost" ? Infinity : time("arrivesAt", row),
-    deliveredBy: fateOf(row) === "delivered" ? integer("deliveredBy", row) : none,
-    fate: fates.indexOf(fateOf(row)),
+/** Events on three nodes, of which every fifth takes time. One event of this kind follows for each record. */
+function eventsWith(happening: Happening, records: readonly number[]) {
+  const events = new EventRows();
+  const steps = rows.map((row) => ({
+    node: valueOf("node", row, 3),
+    end: time("at", row) + (row % 5 === 0 ? 7 : 0),
   }));
-  const numbers = records.map(({ from, to, index, copy, sentBy, sentAt, arrivesAt }, row) =>
-    table.add(from, to, index, copy, sentBy, sentAt, arrivesAt, row),
+  steps.forEach(({ node }, row) => {
+    events.add(happeningNumbers.sync, node, time("at", row), row, null);
+    if (row % 5 === 0) events.markEnd(steps[row]!.end);
+  });
+  for (const record of records) events.add(happeningNumbers[happening], 0, 0, record, null);
+  return { events, steps, eventOf: new Map(records.map((record, i) => [record, count + i])) };
+}
+
+it("an envelope gets its sender, number and delivery from the events, and its neighbors keep their fates", () => {
+  const fateOf = (row: number) => fates[row % fates.length]!;
+  const { events, steps, eventOf } = eventsWith(
+    "message",
+    rows.filter((row) => fateOf(row) === "delivered").reverse(),
   );
-  for (const row of rows) {
-    const fate = fateOf(row);
-    if (fate === "delivered") table.markDelivered(row, records[row]!.deliveredBy);
-    else if (fate !== "pending" && fate !== "lost") table.settle(row, fate);
-  }
+  const table = new EnvelopeRows(events, 3);
+  const sent = new Map<string, number>();
+  const records = rows.map((row) => {
+    const copy = Number(row % 7 === 6);
+    const sentBy = row - copy;
+    const [from, to] = [steps[sentBy]!.node, valueOf("to", sentBy, 3)];
+    const index = (sent.get(`${from} ${to}`) ?? -1) + 1 - copy;
+    sent.set(`${from} ${to}`, index);
+    const arrivesAt = fateOf(row) === "lost" ? Infinity : time("arrivesAt", row);
+    const [sentAt, deliveredBy, fate] = [steps[sentBy]!.end, eventOf.get(row) ?? none, row % fates.length];
+    return { from, to, index, copy, sentBy, sentAt, arrivesAt, deliveredBy, fate };
+  });
+  const numbers = records.map(({ to, copy, sentBy, arrivesAt }, row) =>
+    table.add(to, copy, sentBy, arrivesAt, row),
+  );
+  for (const row of rows)
+    if (!["pending", "delivered", "lost"].includes(fateOf(row))) table.settle(row, fateOf(row));
   expect(numbers).toEqual(rows);
   expect(table.message).toEqual(rows);
   expectColumns(table, records);
 });
 
 it("only the timers that fired have an event", () => {
-  const table = new TimerRows();
-  const records = rows.map((row) => ({
-    node: node("node", row),
-    index: integer("index", row),
-    setBy: integer("setBy", row),
-    setAt: time("setAt", row),
-    dueAt: time("dueAt", row),
-    firedBy: row % 2 === 0 ? integer("firedBy", row) : none,
-  }));
-  records.forEach((timer, row) =>
-    table.add(timer.node, String(row), timer.index, timer.setBy, timer.setAt, timer.dueAt),
+  const { events, steps, eventOf } = eventsWith(
+    "timer",
+    rows.filter((row) => row % 2 === 0),
   );
-  for (const row of rows) if (row % 2 === 0) table.markFired(row, records[row]!.firedBy);
+  const table = new TimerRows(events);
+  const records = rows.map((row) => {
+    const setBy = valueOf("setBy", row, count);
+    const { node, end } = steps[setBy]!;
+    return {
+      node,
+      index: integer("index", row),
+      setBy,
+      setAt: end,
+      dueAt: time("dueAt", row),
+      firedBy: eventOf.get(row) ?? none,
+    };
+  });
+  records.forEach(({ index, setBy, dueAt }, row) => table.add(String(row), index, setBy, dueAt));
   expect(table.name).toEqual(rows.map(String));
   expectColumns(table, records);
 });

@@ -17,142 +17,158 @@ const fateNumbers = numbersOf(fates);
 /** The value for "none" in a column of numbers. */
 export const none = -1;
 
-/** Where each column starts in a row, in bytes, and where the row ends. */
-const inEvent = { at: 0, record: 8, node: 12, kind: 14, end: 15 } as const;
-const inEnvelope = {
-  sentAt: 0,
-  arrivesAt: 8,
-  index: 16,
-  sentBy: 20,
-  deliveredBy: 24,
-  from: 28,
-  to: 30,
-  copy: 32,
-  fate: 33,
-  end: 34,
-} as const;
-const inTimer = { setAt: 0, dueAt: 8, setBy: 16, firedBy: 20, index: 24, node: 28, end: 30 } as const;
-
-export class EventRows extends Table<unknown> {
-  readonly kind = new Column(this, Uint8Array, inEvent.kind);
-  readonly node = new Column(this, Uint16Array, inEvent.node);
-  readonly at = new Column(this, Float64Array, inEvent.at);
+export class EventRows {
+  /** The time, the record, the kind above the node's 16 bits, and the state. */
+  private readonly table = new Table<unknown>();
+  /** By event: when its step ended, or 0 if it took no time. The list ends with the last step that took time. */
+  private readonly ends: number[] = [];
+  readonly kind = new Column(this.table, Uint8Array, (row) => this.table.tag(row) >> 16);
+  readonly node = new Column(this.table, Uint16Array, (row) => this.nodeOf(row));
+  readonly at = new Column(this.table, Float64Array, (row) => this.table.time(row));
   /** The delivered envelope, the timer that fired, or the event whose write was synced. */
-  readonly record = new Column(this, Int32Array, inEvent.record);
+  readonly record = new Column(this.table, Int32Array, (row) => this.table.link(row));
 
-  constructor() {
-    super(inEvent.end);
+  get length(): number {
+    return this.table.length;
   }
 
   /** The node's state after the event. */
   get state(): unknown[] {
-    return this.items;
+    return this.table.items;
   }
 
   /** `kind` is an index in `happenings`. */
   add(kind: number, node: number, at: number, record: number, state: unknown): void {
-    const start = this.addRow(state);
-    const { chunk } = this;
-    chunk.setFloat64(start + inEvent.at, at, true);
-    chunk.setInt32(start + inEvent.record, record, true);
-    chunk.setUint16(start + inEvent.node, node, true);
-    chunk.setUint8(start + inEvent.kind, kind);
+    this.table.add(at, record, (kind << 16) | node, state);
+  }
+
+  /** Records that the effects of the newest event took place later than the event. */
+  markEnd(at: number): void {
+    while (this.ends.length < this.length - 1) this.ends.push(0);
+    this.ends.push(at);
+  }
+
+  nodeOf(event: number): number {
+    return this.table.tag(event) & 0xffff;
+  }
+
+  /** The time at which the effects of an event took place. */
+  endOf(event: number): number {
+    return (event < this.ends.length && this.ends[event]) || this.table.time(event);
+  }
+
+  /** For each of `count` envelopes or timers, the event of this kind that it caused, or `none`. */
+  causedBy(count: number, happening: Happening): Int32Array {
+    const { table } = this;
+    const kind = happeningNumbers[happening];
+    const events = new Int32Array(count).fill(none);
+    for (let event = 0; event < table.length; event++)
+      if (table.tag(event) >> 16 === kind) events[table.link(event)] = event;
+    return events;
   }
 }
 
-export class EnvelopeRows extends Table<unknown> {
-  readonly from = new Column(this, Uint16Array, inEnvelope.from);
-  readonly to = new Column(this, Uint16Array, inEnvelope.to);
+/**
+ * The envelopes of a run. A row stores only what does not follow from the events and the earlier envelopes. Two columns
+ * need a pass over these, which is made when they are first read, after the run.
+ */
+export class EnvelopeRows {
+  /** The arrival, the sending event, the fate and the copy above the receiver's 16 bits, and the message. */
+  private readonly table = new Table<unknown>();
+  private readonly events: EventRows;
+  private readonly nodes: number;
+  private indexes: Int32Array | null = null;
+  private deliveries: Int32Array | null = null;
+  readonly from = new Column(this.table, Uint16Array, (row) => this.events.nodeOf(this.table.link(row)));
+  readonly to = new Column(this.table, Uint16Array, (row) => this.table.tag(row) & 0xffff);
   /** Its number on its link, from 0, and whether it is a second copy. */
-  readonly index = new Column(this, Int32Array, inEnvelope.index);
-  readonly copy = new Column(this, Uint8Array, inEnvelope.copy);
-  readonly sentBy = new Column(this, Int32Array, inEnvelope.sentBy);
-  readonly sentAt = new Column(this, Float64Array, inEnvelope.sentAt);
+  readonly index = new Column(this.table, Int32Array, (row) => (this.indexes ??= this.count())[row]!);
+  readonly copy = new Column(this.table, Uint8Array, (row) => (this.table.tag(row) >> 16) & 1);
+  readonly sentBy = new Column(this.table, Int32Array, (row) => this.table.link(row));
+  readonly sentAt = new Column(this.table, Float64Array, (row) => this.events.endOf(this.table.link(row)));
   /** Infinity if it was lost. */
-  readonly arrivesAt = new Column(this, Float64Array, inEnvelope.arrivesAt);
-  readonly deliveredBy = new Column(this, Int32Array, inEnvelope.deliveredBy);
-  readonly fate = new Column(this, Uint8Array, inEnvelope.fate);
+  readonly arrivesAt = new Column(this.table, Float64Array, (row) => this.table.time(row));
+  readonly deliveredBy = new Column(this.table, Int32Array, (row) => this.deliveryOf(row));
+  readonly fate = new Column(this.table, Uint8Array, (row) => this.fateOf(row));
 
-  constructor() {
-    super(inEnvelope.end);
+  constructor(events: EventRows, nodes: number) {
+    this.events = events;
+    this.nodes = nodes;
+  }
+
+  get length(): number {
+    return this.table.length;
   }
 
   get message(): unknown[] {
-    return this.items;
+    return this.table.items;
   }
 
-  /** Returns the envelope's number. */
-  add(
-    from: number,
-    to: number,
-    index: number,
-    copy: number,
-    sentBy: number,
-    sentAt: number,
-    arrivesAt: number,
-    message: unknown,
-  ): number {
-    const start = this.addRow(message);
-    const { chunk } = this;
-    chunk.setFloat64(start + inEnvelope.sentAt, sentAt, true);
-    chunk.setFloat64(start + inEnvelope.arrivesAt, arrivesAt, true);
-    chunk.setInt32(start + inEnvelope.index, index, true);
-    chunk.setInt32(start + inEnvelope.sentBy, sentBy, true);
-    chunk.setInt32(start + inEnvelope.deliveredBy, none, true);
-    chunk.setUint16(start + inEnvelope.from, from, true);
-    chunk.setUint16(start + inEnvelope.to, to, true);
-    // A new row is all zeros, which means a pending first copy.
-    if (copy !== 0) chunk.setUint8(start + inEnvelope.copy, copy);
-    if (arrivesAt === Infinity) this.settle(this.length - 1, "lost");
-    return this.length - 1;
-  }
-
-  /** Records the event that delivered an envelope. */
-  markDelivered(envelope: number, event: number): void {
-    const chunk = this.chunkOf(envelope);
-    const start = this.startOf(envelope);
-    chunk.setInt32(start + inEnvelope.deliveredBy, event, true);
-    chunk.setUint8(start + inEnvelope.fate, fateNumbers.delivered);
+  /** Returns the envelope's number. A second copy must directly follow the first one. */
+  add(to: number, copy: number, sentBy: number, arrivesAt: number, message: unknown): number {
+    return this.table.add(arrivesAt, sentBy, (copy << 16) | to, message);
   }
 
   /** Records why an envelope that arrived was not delivered. */
   settle(envelope: number, fate: FateName): void {
-    this.chunkOf(envelope).setUint8(this.startOf(envelope) + inEnvelope.fate, fateNumbers[fate]);
+    this.table.setTag(envelope, (fateNumbers[fate] << 17) | (this.table.tag(envelope) & 0x1ffff));
+  }
+
+  private deliveryOf(envelope: number): number {
+    return (this.deliveries ??= this.events.causedBy(this.length, "message"))[envelope]!;
+  }
+
+  private fateOf(envelope: number): number {
+    if (this.deliveryOf(envelope) !== none) return fateNumbers.delivered;
+    return this.table.time(envelope) === Infinity ? fateNumbers.lost : this.table.tag(envelope) >> 17;
+  }
+
+  /** Numbers the envelopes of each link. */
+  private count(): Int32Array {
+    const { table, events, nodes } = this;
+    const sent = new Int32Array(nodes * nodes);
+    const indexes = new Int32Array(table.length);
+    for (let row = 0; row < indexes.length; row++) {
+      const tag = table.tag(row);
+      const link = events.nodeOf(table.link(row)) * nodes + (tag & 0xffff);
+      indexes[row] = (tag >> 16) & 1 ? indexes[row - 1]! : sent[link]!++;
+    }
+    return indexes;
   }
 }
 
-export class TimerRows extends Table<string> {
-  readonly node = new Column(this, Uint16Array, inTimer.node);
-  readonly setBy = new Column(this, Int32Array, inTimer.setBy);
-  readonly setAt = new Column(this, Float64Array, inTimer.setAt);
-  readonly dueAt = new Column(this, Float64Array, inTimer.dueAt);
-  readonly firedBy = new Column(this, Int32Array, inTimer.firedBy);
+/** The timers of a run. As with envelopes, the other columns follow from the events. */
+export class TimerRows {
+  /** The due time, the setting event, the index, and the name. */
+  private readonly table = new Table<string>();
+  private readonly events: EventRows;
+  private firings: Int32Array | null = null;
+  readonly node = new Column(this.table, Uint16Array, (row) => this.events.nodeOf(this.table.link(row)));
+  readonly setBy = new Column(this.table, Int32Array, (row) => this.table.link(row));
+  readonly setAt = new Column(this.table, Float64Array, (row) => this.events.endOf(this.table.link(row)));
+  readonly dueAt = new Column(this.table, Float64Array, (row) => this.table.time(row));
+  readonly firedBy = new Column(
+    this.table,
+    Int32Array,
+    (row) => (this.firings ??= this.events.causedBy(this.length, "timer"))[row]!,
+  );
   /** How often this timer of this node was set before. */
-  readonly index = new Column(this, Int32Array, inTimer.index);
+  readonly index = new Column(this.table, Int32Array, (row) => this.table.tag(row));
 
-  constructor() {
-    super(inTimer.end);
+  constructor(events: EventRows) {
+    this.events = events;
+  }
+
+  get length(): number {
+    return this.table.length;
   }
 
   get name(): string[] {
-    return this.items;
+    return this.table.items;
   }
 
   /** Returns the timer's number. */
-  add(node: number, name: string, index: number, setBy: number, setAt: number, dueAt: number): number {
-    const start = this.addRow(name);
-    const { chunk } = this;
-    chunk.setFloat64(start + inTimer.setAt, setAt, true);
-    chunk.setFloat64(start + inTimer.dueAt, dueAt, true);
-    chunk.setInt32(start + inTimer.setBy, setBy, true);
-    chunk.setInt32(start + inTimer.firedBy, none, true);
-    chunk.setInt32(start + inTimer.index, index, true);
-    chunk.setUint16(start + inTimer.node, node, true);
-    return this.length - 1;
-  }
-
-  /** Records the event in which a timer fired. */
-  markFired(timer: number, event: number): void {
-    this.chunkOf(timer).setInt32(this.startOf(timer) + inTimer.firedBy, event, true);
+  add(name: string, index: number, setBy: number, dueAt: number): number {
+    return this.table.add(dueAt, setBy, index, name);
   }
 }

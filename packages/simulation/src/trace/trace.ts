@@ -19,13 +19,13 @@ export type Strike = {
 };
 
 /**
- * Everything that happened in a run, in columns: one row per event, envelope and timer. A row takes tens of bytes, and
+ * Everything that happened in a run, in columns: one row per event, envelope and timer. A row takes 24 bytes, and
  * objects are created only when needed (`executionOf`). States and messages are stored as the handlers returned them.
  */
 export class Trace {
   readonly events = new EventRows();
-  readonly envelopes = new EnvelopeRows();
-  readonly timers = new TimerRows();
+  readonly envelopes: EnvelopeRows;
+  readonly timers = new TimerRows(this.events);
   /** The partitions of the run. */
   cuts: readonly CutRecord[] = [];
   /** The faults on nodes and the network, in order. */
@@ -36,6 +36,7 @@ export class Trace {
 
   constructor(nodes: number) {
     this.nodes = nodes;
+    this.envelopes = new EnvelopeRows(this.events, nodes);
   }
 
   get length(): number {
