@@ -10,11 +10,19 @@ export type Body = (
 export const functionIn = (realm: Realm, parameters: readonly string[], code: string, place: number): Body =>
   new realm.Function(...parameters, `"use strict";\n${code}\n//# sourceURL=${sourceUrl(place)}`) as Body;
 
+const measuredLines = new WeakMap<Realm, number>();
+
 /**
- * The number of lines that an engine counts before the first line of the code: its own wrapper and ours. Measured,
- * because engines differ.
+ * The number of lines that an engine counts before the first line of the code: its own wrapper and ours. It is
+ * measured once, because engines differ.
  */
 export function linesBefore(realm: Realm): number {
+  const lines = measuredLines.get(realm) ?? measureLines(realm);
+  measuredLines.set(realm, lines);
+  return lines;
+}
+
+function measureLines(realm: Realm): number {
   try {
     functionIn(realm, ["a"], "throw new Error();", 0)();
   } catch (error) {

@@ -1,12 +1,13 @@
 import { functionIn, linesBefore } from "./compile.ts";
 import { failureOf, isOverflow, overBudget, type Failure } from "./failure.ts";
-import { freezeDeeply } from "./freeze.ts";
+import { freezeDeeply, isObject } from "./freeze.ts";
 import type { Exports, Script } from "./library.ts";
 import { link } from "./link.ts";
 import type { Marks } from "./locate/marks.ts";
 import type { Budget } from "./meter.ts";
 import { openOutputs, type Outputs } from "./outputs.ts";
 import type { Prepared } from "./prepare.ts";
+import { descriptorOf, valuesOf } from "./pristine.ts";
 import { prelude, type Prelude } from "./realm/prelude.ts";
 import type { Realm } from "./realm/realm.ts";
 import type { CellError } from "./result.ts";
@@ -39,12 +40,15 @@ type Context = {
 export function evaluate(cells: readonly Prepared[], context: Context): CellError | null {
   const { standing } = context;
   const prepared = standing?.prepared ?? prelude(context.realm, context.seed);
+  let isRestored = false; // without an error, `evaluateIn` leaves a restored realm
   try {
     if (standing === null) freezeDeeply([context.doors], prepared.intrinsics);
-    return evaluateIn(prepared, cells, context);
+    const error = evaluateIn(prepared, cells, context);
+    isRestored = error === null;
+    return error;
   } finally {
     if (standing === null) prepared.remove();
-    else prepared.restore(); // reading an error may have run the cell's code again
+    else if (!isRestored) prepared.restore(); // reading an error may have run the cell's code again
   }
 }
 
@@ -115,19 +119,20 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
     const values = [...scope.values()];
     prepared.seed(transpiled.id, seed);
     const outcome = attempt(() => body.value(...values));
+    // Restoring takes longer than most cells. It comes after freezing, in which a proxy may run the cell's code again.
+    if (!isLast && isDone(outcome)) freezeDeeply(valuesOf(outcome.value[1]), prepared.intrinsics);
     prepared.restore();
 
     if (isSuspended()) return null;
     const exhaustion = budget.exhaustion();
     if (exhaustion !== null) return failAt(overBudget(budget), exhaustion, place);
-    if ("thrown" in outcome) return failAt(failureOf(outcome.thrown), outcome.thrown, place);
+    if (!isDone(outcome)) return failAt(failureOf(outcome.thrown), outcome.thrown, place);
     const { 0: value, 1: names } = outcome.value; // by index, because the cell may have replaced the iterator
     if (isLast) {
       outputs.value(value);
-      break; // `evaluate` restores the realm
+      if (isObject(value)) prepared.restore(); // reading it may have run the cell's code again
+      break;
     }
-    freezeDeeply(Object.values(names), prepared.intrinsics);
-    prepared.restore(); // a proxy may have run the cell's code again
     share(cell, names);
     if (works() === before.works) memory?.keep(cell, { names, events: budget.spent() - before.events });
   }
@@ -135,6 +140,10 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
 }
 
 type Outcome<Value> = { readonly value: Value } | { readonly thrown: unknown };
+
+/** Looks only at own properties, because a cell may have added others to `Object.prototype`. */
+const isDone = <Value>(outcome: Outcome<Value>): outcome is { readonly value: Value } =>
+  descriptorOf(outcome, "value") !== undefined;
 
 function attempt<Value>(run: () => Value): Outcome<Value> {
   try {

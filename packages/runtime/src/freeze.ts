@@ -1,49 +1,75 @@
+import { defineProperty, descriptorOf, freeze, ownKeys, setPrototypeOf, uncurried } from "./pristine.ts";
+
+const [OriginalMap, OriginalSet] = [Map, Set];
+const { hasOwn } = Object;
+const { isView } = ArrayBuffer;
+const isPrototypeOf = uncurried(Object.prototype.isPrototypeOf);
+const has = uncurried(Set.prototype.has);
+const add = uncurried(Set.prototype.add);
+const forEachInMap = uncurried(Map.prototype.forEach);
+const forEachInSet = uncurried(Set.prototype.forEach);
+
 /**
  * Freezes values and everything that they refer to, so that no cell can change what another one sees. The methods that
  * change maps and sets throw. Getters are not called. Objects in `kept` are left alone. Some things cannot be frozen:
  * numbers in typed arrays, private fields, and variables that a function closes over.
+ *
+ * The function uses no method that a cell can have replaced, so it can run before the realm is restored.
  */
 export function freezeDeeply(
   values: readonly unknown[],
-  kept: Iterable<object>,
+  kept: readonly object[],
   mayFreeze: (value: object) => boolean = () => true,
 ): void {
-  const seen = new Set<unknown>(kept);
-  const waiting = [...values];
-  while (waiting.length > 0) {
-    const value = waiting.pop();
-    const isObject = (typeof value === "object" && value !== null) || typeof value === "function";
-    if (!isObject || seen.has(value) || ArrayBuffer.isView(value) || !mayFreeze(value)) continue;
-    seen.add(value);
+  const seen = new OriginalSet<object>();
+  for (let at = 0; at < kept.length; at += 1) add(seen, kept[at]);
+  const waiting: object[] = [];
+  setPrototypeOf(waiting, null); // a cell may have added setters to the prototype of arrays
+  let count = 0;
+  const visit = (value: unknown) => {
+    if (isObject(value) && !has(seen, value)) waiting[count++] = value;
+  };
+  for (let at = 0; at < values.length; at += 1) visit(values[at]);
+  while (count > 0) {
+    const value = waiting[--count]!;
+    if (has(seen, value) || isView(value) || !mayFreeze(value)) continue;
+    add(seen, value);
     try {
-      for (const inner of contentsOf(value)) waiting.push(inner);
-      Object.freeze(value);
+      freezeOne(value, visit);
     } catch {
       // A proxy or a module's namespace object cannot always be frozen.
     }
   }
 }
 
-/**
- * The values inside an object. For a map or set, it also replaces the methods that change it, before the object is
- * frozen.
- */
-function* contentsOf(value: object): Iterable<unknown> {
-  for (const key of Reflect.ownKeys(value)) yield Reflect.getOwnPropertyDescriptor(value, key)?.value;
-  if (value instanceof Map) {
-    yield* value.keys();
-    yield* value.values();
-    refuse(value, "map", ["set", "delete", "clear"]);
+export const isObject = (value: unknown): value is object =>
+  (typeof value === "object" && value !== null) || typeof value === "function";
+
+/** Freezes an object, and calls `visit` with the values inside it. */
+function freezeOne(object: object, visit: (value: unknown) => void): void {
+  const keys = ownKeys(object);
+  for (let at = 0; at < keys.length; at += 1) {
+    const descriptor = descriptorOf(object, keys[at]!);
+    if (descriptor !== undefined && hasOwn(descriptor, "value")) visit(descriptor.value);
   }
-  if (value instanceof Set) {
-    yield* value;
-    refuse(value, "set", ["add", "delete", "clear"]);
+  if (isPrototypeOf(OriginalMap.prototype, object)) {
+    forEachInMap(object, (value, key) => {
+      visit(key);
+      visit(value);
+    });
+    refuse(object, "map", ["set", "delete", "clear"]);
   }
+  if (isPrototypeOf(OriginalSet.prototype, object)) {
+    forEachInSet(object, visit);
+    refuse(object, "set", ["add", "delete", "clear"]);
+  }
+  freeze(object);
 }
 
 function refuse(collection: object, kind: string, methods: readonly string[]): void {
   const value = () => {
     throw new TypeError(`Cannot change this ${kind}: it is read-only, because another cell made it.`);
   };
-  for (const method of methods) Object.defineProperty(collection, method, { value });
+  for (let at = 0; at < methods.length; at += 1)
+    defineProperty(collection, methods[at]!, { __proto__: null, value } as PropertyDescriptor);
 }

@@ -14,7 +14,7 @@ export const {
   setPrototypeOf,
 } = Reflect;
 export const { isArray } = Array;
-export const { freeze, is } = Object;
+export const { freeze, is, values: valuesOf } = Object;
 
 type Method = (this: never, ...rest: never[]) => unknown;
 
