@@ -4,7 +4,7 @@ import { library } from "./library.ts";
 import { samples } from "./samples.ts";
 
 // The worker discards the results of its samples, so nobody would notice that one of them stops early.
-test("the samples that warm up a worker run to their end, and show a run and a sweep", async () => {
+test("the samples that warm up a worker run to their end, and show runs and a sweep", async () => {
   await library.load(["@lightcone/simulation"]);
   const results = samples.map((source) =>
     executeChain(
@@ -12,7 +12,7 @@ test("the samples that warm up a worker run to their end, and show a run and a s
       { library, realm: globalThis },
     ),
   );
-  expect(results.map(({ error }) => error)).toEqual([null, null]);
+  expect(results.map(({ error }) => error)).toEqual([null, null, null]);
   const shown = results.flatMap(({ outputs }) => outputs.filter((output) => output.kind === "shown"));
-  expect(shown.map((output) => output.shown.type)).toEqual(["execution", "sweep"]);
+  expect(shown.map((output) => output.shown.type)).toEqual(["execution", "sweep", "execution"]);
 });

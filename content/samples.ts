@@ -3,7 +3,8 @@
  * syntax and the parts of the kernel that most cells of a course use.
  */
 const counter = `import {
-  closedLoop, constant, defineProtocol, effects, links, partiallySynchronous, simulate, sweep, synchronous, systemModel,
+  asynchronous, closedLoop, constant, crash, crashStop, defineProtocol, effects, links, partiallySynchronous, simulate,
+  storyOf, sweep, synchronous, systemModel,
 } from "@lightcone/simulation";
 
 type State = { readonly count: number; readonly heard: readonly string[] };
@@ -18,7 +19,7 @@ function counted(state: State, from: string): State {
 
 const counter = defineProtocol<State, Message, "tick">({
   name: "counter",
-  init: () => [{ count: 0, heard: [] }, setTimer("tick", { afterMs: 10 })],
+  init: () => [{ count: 0, heard: [] }, setTimer("tick", { betweenMs: [5, 15] })],
   onTimer: { tick: (state, { peers }) => [state, ...broadcast(peers, { type: "Ping", count: state.count })] },
   onMessage: {
     Ping: (state, _, { from }) => [counted(state, from), send(from, { type: "Pong" })],
@@ -26,6 +27,7 @@ const counter = defineProtocol<State, Message, "tick">({
   },
   onRequest: (state, { id }) => [state, reply(id, state.count)],
   always: { "no count is negative": (nodes) => nodes.every(({ state }) => state.count >= 0) },
+  sometimes: { "a ping is counted": (nodes) => nodes.some(({ state }) => state.count > 0) },
 });
 `;
 
@@ -44,4 +46,12 @@ const options = { nodes: 3, model, until: { timeMs: 100 } };
 show(sweep(counter, options, { from: 1, count: 2, measure: ({ metrics }) => ({ messages: metrics.sent }) }));
 for (const seed of [1, 2]) console.log(\`Seed \${seed}:\`, simulate(counter, { ...options, seed }).metrics);
 ({ nodes: ["A", "B"].map((name, index) => ({ name, index })) });`,
+
+  `${counter}
+const model = systemModel({ timing: asynchronous(), failures: crashStop({ f: 1 }) });
+const faults = [crash("West", { atMs: 30 })];
+const run = simulate(counter, { nodes: ["North", "East", "West"], model, faults, until: { timeMs: 100 } });
+show(run);
+console.log(storyOf(run));
+({ fingerprint: run.fingerprint, nodes: run.worldAt(5).nodes });`,
 ];

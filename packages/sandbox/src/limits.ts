@@ -20,15 +20,20 @@ const { isFinite } = Number;
 /** A copy of plain data, and its size. */
 export type Measured = { readonly copy: unknown; readonly size: number };
 
+type Put = (object: object, key: PropertyKey, value: unknown) => void;
+
 /** The size of plain data, which is data that JSON can represent. Infinity if `measured` returns null. */
-export const sizeOf = (value: unknown): number => measured(value)?.size ?? Infinity;
+export const sizeOf = (value: unknown): number => measure(value, () => {})?.size ?? Infinity;
 
 /**
  * Measures and copies plain data. The copy is exactly what was measured, while a getter or a proxy could return
  * something else the next time. Returns null if the value is not plain data (a function, NaN, a hole in an array, a
  * Map, a cycle), throws when it is read, or exceeds the limits. It reads no more data than the limit allows.
  */
-export function measured(value: unknown): Measured | null {
+export const measured = (value: unknown): Measured | null => measure(value, define);
+
+/** `put` adds a property to the copy. That takes most of the time, so `sizeOf` leaves it out. */
+function measure(value: unknown, put: Put): Measured | null {
   let size = 0;
 
   const grow = (by: number) => {
@@ -83,7 +88,7 @@ export function measured(value: unknown): Measured | null {
 const refusal = new Error("This is not plain data, or it is too large.");
 
 /** Defines an own property, even if a cell has added setters to prototypes. */
-const put = (object: object, key: PropertyKey, value: unknown) =>
+const define: Put = (object, key, value) =>
   defineProperty(object, key, {
     __proto__: null,
     value,

@@ -1,3 +1,4 @@
+import { executeChain } from "@lightcone/runtime";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { warmUp } from "./warm-up.ts";
 
@@ -8,11 +9,12 @@ function begin(...samples: readonly string[]) {
   const values: string[] = [];
   const warming = warmUp(
     samples,
-    {
-      library: { names: [], doors: () => ({}), present: () => null },
-      realm: globalThis,
-      emit: (output) => void (output.kind === "value" && values.push(output.text)),
-    },
+    (request) =>
+      executeChain(request, {
+        library: { names: [], doors: () => ({}), present: () => null },
+        realm: globalThis,
+        emit: (output) => void (output.kind === "value" && values.push(output.text)),
+      }),
     globalThis,
   );
   return { values, cancel: warming.end, expectCells: warming.expect };

@@ -1,6 +1,9 @@
-import { type CellSource, executeChain, type Host, transpile } from "@lightcone/runtime";
+import { type CellSource, type RunRequest, transpile } from "@lightcone/runtime";
 
-const plainSample = "const first: number = 1; first;";
+const plainChain = [
+  { id: "first", source: "const first: { count: number } = { count: 1 };" },
+  { id: "sample", source: "first.count;" },
+];
 
 /** A task may have to wait until a cell is parsed, so longer cells are not parsed in advance (characters). */
 const longestExpected = 10_000;
@@ -19,7 +22,11 @@ export type WarmUp = {
  * runs sample cells and discards their results. Each step has a timer of its own, so a task waits for at most one of
  * them.
  */
-export function warmUp(samples: readonly string[], host: Host, { setTimeout, clearTimeout }: Timers): WarmUp {
+export function warmUp(
+  samples: readonly string[],
+  run: (request: RunRequest) => void,
+  { setTimeout, clearTimeout }: Timers,
+): WarmUp {
   const waiting: (() => unknown)[] = [];
   let timer = 0;
   const runNext = () => {
@@ -29,8 +36,8 @@ export function warmUp(samples: readonly string[], host: Host, { setTimeout, cle
   const add = (step: () => unknown) => {
     if (waiting.push(step) === 1) timer = setTimeout(runNext);
   };
-  for (const source of [plainSample, ...samples])
-    add(() => executeChain({ chain: [{ id: "sample", source }], seed: 1, budget: 10_000 }, host));
+  for (const chain of [plainChain, ...samples.map((source) => [{ id: "sample", source }])])
+    add(() => run({ chain, seed: 1, budget: 10_000 }));
   return {
     expect(cells) {
       for (const cell of cells) if (cell.source.length <= longestExpected) add(() => transpile(cell));

@@ -61,8 +61,16 @@ export function startWorker(library: Library, samples: readonly string[] = []): 
     host.standing.prepared.remove(); // promises of a cell now see the real globals, so tests can try the policy itself
   };
   addEventListener("message", start);
-  const warming = warmUp(samples, prepared, timers);
+  const runSample = (request: RunRequest) =>
+    attempt(
+      { request, answers: [], sentOutputs: 0 },
+      { ...prepared, onProgress: throttled(discard, now) },
+      discard,
+    );
+  const warming = warmUp(samples, runSample, timers);
 }
+
+const discard: Post = () => {};
 
 function throttled(post: Post, now: () => number) {
   let reportedAt = now();
