@@ -82,7 +82,7 @@ for (const hostile of bombs)
       site.url,
       canary,
       (page) => {
-        const ended = page.locator("#cell-gst[aria-busy=true]").waitFor({ state: "detached" });
+        const ended = page.locator("#cell-gst [data-turn]:not([data-standing=running])").waitFor();
         return Promise.race([page.waitForEvent("crash"), ended.catch(() => null)]);
       },
       { hasSmallHeap: hostile !== bombs[0] },

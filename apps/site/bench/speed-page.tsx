@@ -68,7 +68,7 @@ function when(id: string, isSo: (cell: Element) => boolean): Promise<void> {
 }
 
 const isDone = (cell: Element) => cell.querySelector("[data-standing]")!.textContent === "up to date";
-const isRunning = (cell: Element) => cell.querySelector("[data-standing=running]") !== null;
+const turnOf = (cell: Element) => cell.querySelector("[data-standing]")!.getAttribute("data-turn");
 
 /** A pause like that of a reader between two clicks. It gives the next worker time to start. */
 const readersPause = () => new Promise((resolve) => setTimeout(resolve, 500));
@@ -79,10 +79,10 @@ async function timeClicks(id: string, count: number, isSeen: (cell: Element) => 
   for (let n = 0; n < count; n += 1) {
     await readersPause();
     const begun = performance.now();
-    const running = when(id, isRunning);
+    const turn = turnOf(document.querySelector(`#cell-${id}`)!);
+    const ended = when(id, (cell) => turnOf(cell) !== turn && isDone(cell) && isSeen(cell));
     document.querySelector<HTMLElement>(`#cell-${id} .lc-run`)!.click();
-    await running;
-    await when(id, (cell) => isDone(cell) && isSeen(cell));
+    await ended;
     await painted();
     times.push(performance.now() - begun);
   }

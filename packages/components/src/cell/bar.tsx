@@ -25,7 +25,7 @@ export type BarProps = {
 /** The buttons of a cell, its menu, and its state in words. */
 export function Bar(props: BarProps) {
   const { id, name, recorded, actions } = props;
-  const { session, about, state } = useNotebook();
+  const { session, about, state } = useNotebook(id);
   const [note, setNote] = useState<ReactNode>(null);
   const isAlive = useIsAlive();
   const cell = state.cells[id]!;
@@ -58,7 +58,7 @@ export function Bar(props: BarProps) {
         <MenuButton text={words.menu} label={words.menuOf(name)} onNear={prefetchMenu}>
           {(menu) => <LoadedMenu {...props} menu={menu} onNote={setNote} />}
         </MenuButton>
-        <span className={`lc-standing lc-standing-${kind}`} data-standing={kind}>
+        <span className={`lc-standing lc-standing-${kind}`} data-standing={kind} data-turn={cell.turn}>
           <WithLinks text={text} />
         </span>
       </div>

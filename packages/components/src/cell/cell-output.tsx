@@ -13,7 +13,7 @@ export type CellOutputProps = { readonly id: string; readonly recorded: CellResu
 
 /** What a cell shows: the result of its last run, or the recorded one. */
 export function CellOutput({ id, recorded }: CellOutputProps) {
-  const { session, project, about, state } = useNotebook();
+  const { session, project, about, state } = useNotebook(id);
   const { run } = state.cells[id]!;
   const isRunning = run.phase === "running";
   const isRecording = !isRunning && about.shownOutput(state, id).from === "recording";
@@ -69,7 +69,7 @@ function useHeldHeight(isHeld: boolean) {
 
 /** Covers the output until the reader has predicted it, if the lesson asks for a prediction; never without scripts. */
 function PredictFirst({ id, children }: { readonly id: string; readonly children: ReactNode }) {
-  const { session, state, isAlive } = useNotebook();
+  const { session, state, isAlive } = useNotebook(id);
   const question = session.lesson.questions?.find(({ cell }) => cell === id);
   if (question === undefined) return children;
   const isCovered = givenIn(question, state.answers[question.id]) === null;

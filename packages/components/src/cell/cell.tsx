@@ -1,5 +1,5 @@
 "use client";
-import { useRef, useState, type ReactNode } from "react";
+import { Fragment, useRef, useState, type ReactNode } from "react";
 import { prefetchDrawing } from "../diagram/drawing-code.ts";
 import { cellAnchor } from "../notebook/anchors.ts";
 import { useNotebook } from "../notebook/context.ts";
@@ -30,7 +30,7 @@ export type CellProps = {
 
 /** A cell of the lesson: its code, a bar with buttons, its inputs and its output. */
 export function Cell({ id, recorded, highlighted, isFolded, children }: CellProps) {
-  const { session, about, state } = useNotebook();
+  const { session, about, state } = useNotebook(id);
   const cell = state.cells[id];
   if (cell === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no cell “${id}”.`);
 
@@ -127,7 +127,8 @@ export function Cell({ id, recorded, highlighted, isFolded, children }: CellProp
         </>
       )}
       <p role="status" className="lc-unseen">
-        {about.announcement(state, id)}
+        {/* A screen reader repeats the same words only if they are a new node. */}
+        <Fragment key={cell.turn}>{about.announcement(state, id)}</Fragment>
       </p>
     </section>
   );

@@ -17,7 +17,7 @@ export type CodeProps = {
 
 /** The code of a cell, in an editor once the reader opens one, with marks on the lines where runs failed. */
 export function Code({ id, name, highlighted, onLeave }: CodeProps) {
-  const { session, project, state } = useNotebook();
+  const { session, project, state } = useNotebook(id);
   const cell = state.cells[id]!;
   const { source } = cell;
   const [isEditorReady, setEditorReady] = useState(false);

@@ -46,7 +46,7 @@ export function CellPanel(props: PanelProps) {
 
 /** Says which solution of an exercise this cell uses: the reader's own, or the reference until that one passes. */
 export function UsedAnswers({ id }: { readonly id: string }) {
-  const { session, state } = useNotebook();
+  const { session, state } = useNotebook(null);
   const used = session.lesson.exercises?.filter(({ usedBy }) => usedBy.includes(id)) ?? [];
   return used.map(({ id: exercise, title }) => {
     const own = passedAnswer(state, exercise);

@@ -21,7 +21,7 @@ export type ExerciseProps = {
 
 /** An exercise: the task, the answer as an ordinary cell, hints, the solution and the verdict. */
 export function Exercise({ id, highlighted, children }: ExerciseProps) {
-  const { session, state } = useNotebook();
+  const { session, state } = useNotebook(testId(id));
   const exercise = session.lesson.exercises?.find((one) => one.id === id);
   if (exercise === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no exercise “${id}”.`);
   const titleId = useId();

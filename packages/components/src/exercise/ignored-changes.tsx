@@ -4,7 +4,7 @@ import { isEdited } from "../saved-work/cell-work.ts";
 
 /** Says that a check ignores the reader's changes to the lesson's cells, if there are any. */
 export function IgnoredChanges({ exercise }: { readonly exercise: string }) {
-  const { session, state } = useNotebook();
+  const { session, state } = useNotebook(null);
   const isLessonEdited = session.lesson.cells.some(
     ({ id }) =>
       id !== exercise && exerciseOfTest(id) === null && isEdited(state.cells[id]!) && !state.references[id],

@@ -10,7 +10,7 @@ import { words } from "./words.ts";
 
 /** A question with a prepared set of answers: a quiz, or the prediction of a cell's output. */
 export function Quiz({ id }: { readonly id: string }) {
-  const { session, state } = useNotebook();
+  const { session, state } = useNotebook(null);
   const question = session.lesson.questions?.find((one) => one.id === id);
   if (question === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no question “${id}”.`);
   const saved = givenIn(question, state.answers[id]);

@@ -47,7 +47,7 @@ type InputOf<K extends Kind> = Extract<LessonInput, { kind: K }>;
 
 /** The input with this name and kind, its current value, and a function that sets it. */
 export function useInput<K extends Kind>(name: string, kind: K) {
-  const { session, state } = useNotebook();
+  const { session, state } = useNotebook(null);
   const id = useId();
   const input = state.inputs[inputId(name)];
   if (input?.kind !== kind) throw new Error(`The lesson “${session.lesson.slug}” has no ${kind} “${name}”.`);

@@ -1,4 +1,4 @@
-import { createContext, useContext, useSyncExternalStore } from "react";
+import { createContext, useCallback, useContext, useSyncExternalStore } from "react";
 import type { Project } from "../editor/editor.ts";
 import { useIsHydrated } from "../hydration.ts";
 import type { SourceView } from "../sources/source-view.tsx";
@@ -24,13 +24,23 @@ export type NotebookParts = {
 
 export const NotebookContext = createContext<NotebookParts | null>(null);
 
-/** The session and the current state of the notebook around this component. */
-export function useNotebook(): NotebookParts & { readonly state: LessonState } {
+/**
+ * The session and the current state of the notebook around this component. With `cell`, the component ignores the runs
+ * of other cells unless they fail. With null, it ignores the runs of all cells.
+ */
+export function useNotebook(cell?: string | null): NotebookParts & { readonly state: LessonState } {
   const context = useContext(NotebookContext);
   if (context === null)
     throw new Error("This component is outside a notebook: wrap the lesson in <Notebook>.");
   const { store } = context.session;
-  const state = useSyncExternalStore(store.subscribe, store.get, store.get);
+  const subscribe = useCallback(
+    (update: () => void) =>
+      store.subscribe((only) => {
+        if (only === undefined || cell === undefined || only === cell) update();
+      }),
+    [store, cell],
+  );
+  const state = useSyncExternalStore(subscribe, store.get, store.get);
   return { ...context, state };
 }
 

@@ -33,7 +33,12 @@ export type Run =
       readonly isBarred: boolean;
     };
 
-export type CellState = CellWork & { readonly editing: boolean; readonly run: Run };
+export type CellState = CellWork & {
+  readonly editing: boolean;
+  readonly run: Run;
+  /** Alternates with each start, so that the page can acknowledge a short run that changes nothing else. */
+  readonly turn?: "odd" | "even";
+};
 
 export type LessonState = {
   readonly cells: Readonly<Record<string, CellState>>;

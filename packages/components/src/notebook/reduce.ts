@@ -80,6 +80,7 @@ function reduceCell(cell: CellState, action: CellAction, isRecordingShown: boole
       return {
         ...cell,
         run: { phase: "running", events: 0, status: null, outputs: [], work: null, previous },
+        turn: cell.turn === "odd" ? "even" : "odd",
       };
     }
     case "progressed": {

@@ -1,4 +1,5 @@
 import type { LessonCell } from "@lightcone/lessons";
+import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import type { DoorCode, Sandbox } from "@lightcone/sandbox";
 import type { CellError, CellResult, CellSource, RunRequest, Shown } from "../result.ts";
 import { chainFor, chainShown, type Notebook } from "./chain.ts";
@@ -77,13 +78,14 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
     const own = now.filter(({ id }) => id === cell.id);
     if (own.length === 0) return;
     // While the reader moves an input, the worker computes the next result as the page draws this one.
-    const when = superseded === null ? "now" : "later";
+    const delayMs = superseded === null ? undefined : 0;
     const end = (result: CellResult, chain: readonly CellSource[] = own) =>
-      store.dispatch({ type: "ended", cell: cell.id, result, chain }, when);
+      store.dispatch({ type: "ended", cell: cell.id, result, chain }, delayMs);
     const fail = (error: CellError) => end({ cell: cell.id, outputs: [], error, events: 0 });
 
-    // The request leaves first, so that the worker computes while the page shows the start.
-    if (superseded === null) store.dispatch({ type: "started", cell: cell.id }, "later");
+    // A check always shows its start, because nothing else may change if the verdict stays the same.
+    const isCheck = exerciseOfTest(cell.id) !== null;
+    if (superseded === null) store.dispatch({ type: "started", cell: cell.id }, isCheck ? 0 : shortRunMs);
     const loaded = await Promise.race([load(now).catch(() => null), whenAborted(stopped)]);
     if (isSilenced()) return;
     if (stopped.aborted) return fail(error(cell.id, "stopped", "You stopped the run.", null));
@@ -197,6 +199,12 @@ export const unanswered = (message: string): Shown => ({
 });
 
 const interrupted = "Another run interrupted this. Try again.";
+
+/**
+ * The page shows a reader's run as running only after this time, in milliseconds. The sandbox's frame often shares the
+ * page's thread, so drawing the start would delay the request and the result by more than a short run takes.
+ */
+export const shortRunMs = 50;
 
 /**
  * An automatic run is shown as running only after this time, in milliseconds: a bar that changes at every step would

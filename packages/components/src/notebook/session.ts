@@ -12,7 +12,7 @@ import { earnedReceipt } from "./judgment.ts";
 import { withAnswers, type Lesson } from "./lesson.ts";
 import { initialState } from "./lesson-state.ts";
 import { firstReaders, outdatedCells } from "./outdated-cells.ts";
-import { type Ask, createRunner, type RunnerParts } from "./runner.ts";
+import { type Ask, createRunner, type RunnerParts, shortRunMs } from "./runner.ts";
 import { createSavedWork, type SavedWork, type SavedWorkParts, storageTrouble } from "./saved-work.ts";
 import { createStore, type Store } from "./store.ts";
 
@@ -121,7 +121,7 @@ export function createSession(given: Lesson, parts: SessionParts): Session {
   async function relate() {
     const notebook = await parts.notebook().catch(() => null);
     if (notebook === null || store.get().ancestors === null) return;
-    store.dispatch({ type: "related", needs: needsNow(notebook, lesson.cells, store.get()) }, "later");
+    store.dispatch({ type: "related", needs: needsNow(notebook, lesson.cells, store.get()) }, shortRunMs);
   }
 
   return {

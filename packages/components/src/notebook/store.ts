@@ -5,31 +5,45 @@ import { reduce, type Action } from "./reduce.ts";
 export type Store = {
   get(): LessonState;
   /**
-   * Changes the state at once. With `later`, listeners are notified in a new task, so that the next run can start
-   * first.
+   * Changes the state at once. With `delayMs`, listeners are notified after that time, or with the next change, so that
+   * drawing does not hold up a run.
    */
-  dispatch(action: Action, when?: "now" | "later"): void;
-  subscribe(listener: () => void): () => void;
+  dispatch(action: Action, delayMs?: number): void;
+  subscribe(listener: Listener): () => void;
 };
+
+/** `only` names a cell if nothing but its run has changed, and no other cell shows anything of that run. */
+type Listener = (only?: string) => void;
 
 export function createStore(initial: LessonState): Store {
   let state = initial;
-  const listeners = new Set<() => void>();
-  const tell = () => {
-    for (const listener of listeners) listener();
-  };
+  const listeners = new Set<Listener>();
   return {
     get: () => state,
-    dispatch(action, when = "now") {
+    dispatch(action, delayMs) {
       const next = reduce(state, action);
       if (next === state) return;
+      const only = soleCellOf(action, state, next);
+      const tell = () => {
+        for (const listener of listeners) listener(only);
+      };
       state = next;
-      if (when === "now") tell();
-      else setTimeout(tell);
+      if (delayMs === undefined) tell();
+      else setTimeout(tell, delayMs);
     },
     subscribe(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
   };
+}
+
+/** A failed run concerns other cells too, because it marks the line of its error there. */
+function soleCellOf(action: Action, before: LessonState, after: LessonState): string | undefined {
+  if (action.type !== "started" && action.type !== "progressed" && action.type !== "ended") return undefined;
+  const hasFailed = ({ cells }: LessonState) => {
+    const { run } = cells[action.cell]!;
+    return run.phase === "ended" && run.result.error !== null;
+  };
+  return hasFailed(before) || hasFailed(after) ? undefined : action.cell;
 }

@@ -5,7 +5,7 @@ import type * as downloads from "./downloads.ts";
 
 /** The downloads that a lesson offers. `trouble` says why the last one failed; null if it did not. */
 export function useDownloads() {
-  const { session, project } = useNotebook();
+  const { session, project } = useNotebook(null);
   const [trouble, setTrouble] = useState<string | null>(null);
   const attempt = (download: (code: typeof downloads) => Promise<void>) => {
     setTrouble(null);

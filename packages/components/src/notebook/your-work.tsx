@@ -7,7 +7,7 @@ import { useDownloads } from "./use-downloads.ts";
 
 /** The end of a lesson: how the reader's work is saved, with its export and import; and a warning if it is not saved. */
 export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
-  const { state } = useNotebook();
+  const { state } = useNotebook(null);
   const downloads = useDownloads();
   return (
     <>
@@ -26,7 +26,7 @@ export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
 }
 
 function SavedWork({ trouble, downloadLesson, exportWork }: ReturnType<typeof useDownloads>) {
-  const { savedWork } = useNotebook().session;
+  const { savedWork } = useNotebook(null).session;
   const isAlive = useIsAlive();
   const input = useRef<HTMLInputElement>(null);
   const [file, setFile] = useState<File | null>(null);

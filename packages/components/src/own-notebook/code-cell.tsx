@@ -1,5 +1,5 @@
 import type { CodeBlock } from "@lightcone/lessons/notebook";
-import { useRef, useState } from "react";
+import { Fragment, useRef, useState } from "react";
 import { onCellKey, onCellKeyCapture, type CellActions } from "../cell/cell-keys.ts";
 import { CellOutput } from "../cell/cell-output.tsx";
 import { Code } from "../cell/code.tsx";
@@ -73,7 +73,11 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
             { label: "Link to this cell", onChoose: () => shareCell(id) },
             { label: "Show the imported sources", onChoose: () => void showSources() },
           ])}
-        <span className={`lc-standing lc-standing-${status.kind}`} data-standing={status.kind}>
+        <span
+          className={`lc-standing lc-standing-${status.kind}`}
+          data-standing={status.kind}
+          data-turn={cell.turn}
+        >
           <WithLinks text={status.text} />
         </span>
       </div>
@@ -103,7 +107,7 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
         <CellOutput id={id} recorded={null} />
       </div>
       <p role="status" className="lc-unseen">
-        {about.announcement(state, id)}
+        <Fragment key={cell.turn}>{about.announcement(state, id)}</Fragment>
       </p>
     </section>
   );
