@@ -31,7 +31,7 @@ export function systemTask<State>(
   return {
     subject: {
       space: canLearn
-        ? new LearningSpace(space, system, isWithin, method.strategy, new Payoff(watch.limits.bytes))
+        ? new LearningSpace(space, new Payoff(watch.limits.bytes))
         : space,
       sometimes: Object.keys(system.sometimes ?? {}),
       livenessProperties: livenessPropertiesOf(system),

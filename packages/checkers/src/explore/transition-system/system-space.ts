@@ -31,13 +31,13 @@ type Packed<State> = { readonly identities: CodeIdentities<State>; readonly sour
 
 /** The state space of a transition system. */
 export class SystemSpace<State> implements Space<State> {
-  private readonly system: TransitionSystem<State>;
-  private readonly isWithin: ((state: State) => boolean) | null;
-  private readonly identities: Identities<State>;
-  private readonly frontier: Frontier<State>;
+  readonly system: TransitionSystem<State>;
+  readonly isWithin: ((state: State) => boolean) | null;
+  readonly frontier: Frontier<State>;
+  readonly identities: Identities<State>;
   private readonly packed: Packed<State> | null;
-  private readonly always: Named<State>;
-  private readonly sometimes: Named<State>;
+  readonly always: Named<State>;
+  readonly sometimes: Named<State>;
   private readonly actions = new Map<string, number>();
   private readonly fairness: Fairness[] = [];
   private readonly hash = new StructuralHash();
@@ -71,7 +71,8 @@ export class SystemSpace<State> implements Space<State> {
   expand(found: Found, place: number): void {
     const state = this.frontier.take(found, place);
     if (this.packed !== null) return this.expandPacked(found, this.packed, state, place);
-    const transitions = this.transitions(state);
+    const transitions = this.transitions(state, this.isCheckDue());
+    this.identities.compareWith(state);
     for (let step = 0; step < transitions.length; step++)
       this.offer(found, transitions[step]!.state, place, step);
   }
@@ -85,7 +86,9 @@ export class SystemSpace<State> implements Space<State> {
   }
 
   steps(state: State): SpaceStep<State>[] {
-    return this.transitions(state).map(({ label, state: after }) => this.stepTo(after, this.action(label)));
+    const transitions = this.transitions(state, this.isCheckDue());
+    this.identities.compareWith(state);
+    return transitions.map(({ label, state: after }) => this.stepTo(after, this.action(label)));
   }
 
   reach(state: State, unreached: Set<string>): void {
@@ -97,14 +100,31 @@ export class SystemSpace<State> implements Space<State> {
   readonly fairnessOf = (action: number): Fairness =>
     action === anyAction ? "weak" : this.fairness[action]!;
 
-  private transitions(state: State): readonly Transition<State>[] {
-    this.identities.compareWith(state);
-    return this.spotChecked(state) ?? transitionsFrom(this.system, state);
+  /** Counts an expanded state. Returns true if it is due for a spot check. */
+  isCheckDue(): boolean {
+    return isSpotChecked(this.expanded++, checkedStates);
   }
 
-  /** Counts an expanded state. Returns its transitions if it is due for a spot check, and null otherwise. */
-  private spotChecked(state: State): readonly Transition<State>[] | null {
-    if (!isSpotChecked(this.expanded++, checkedStates)) return null;
+  transitions(state: State, isChecked: boolean): readonly Transition<State>[] {
+    return isChecked ? this.checkedTransitions(state) : transitionsFrom(this.system, state);
+  }
+
+  /** Counts a state if it is within the bounds. Returns true if it is also new. */
+  meets(found: Found, state: State): boolean {
+    const { identities } = this;
+    if (this.isWithin !== null && !this.isWithin(state)) return false;
+    identities.take(state);
+    return found.meets(identities.low, identities.high);
+  }
+
+  /** Checks the properties of a new state. */
+  judge(found: Found, state: State, place: number): void {
+    const broken = this.broken(state);
+    if (broken !== null) found.breaks(broken, place);
+    this.reach(state, found.unreached);
+  }
+
+  private checkedTransitions(state: State): readonly Transition<State>[] {
     this.checkSymmetry(state);
     return pureTransitions(this.system, state, this.hash);
   }
@@ -121,10 +141,7 @@ export class SystemSpace<State> implements Space<State> {
   }
 
   private offer(found: Found, state: State, parent: number, step: number): void {
-    const { identities } = this;
-    if (this.isWithin !== null && !this.isWithin(state)) return;
-    identities.take(state);
-    if (found.meets(identities.low, identities.high)) this.admit(found, state, parent, step);
+    if (this.meets(found, state)) this.admit(found, state, parent, step);
   }
 
   /** Does the same as `offer` for each successor of a state, but faster. */
@@ -134,7 +151,7 @@ export class SystemSpace<State> implements Space<State> {
     state: State,
     parent: number,
   ): void {
-    const all = this.spotChecked(state) ?? uncheckedTransitionsFrom(this.system, state);
+    const all = this.isCheckDue() ? this.checkedTransitions(state) : uncheckedTransitionsFrom(this.system, state);
     const steps = this.isWithin === null ? null : stepsWithin(all, this.isWithin);
     const transitions = steps === null ? all : pick(all, steps);
     const count = identities.sift(found.visited, source, transitions);
@@ -149,10 +166,7 @@ export class SystemSpace<State> implements Space<State> {
 
   /** Stores a new state and checks its properties. */
   private admit(found: Found, state: State, parent: number, step: number): void {
-    const place = this.frontier.put(found, parent, step, state);
-    const broken = this.broken(state);
-    if (broken !== null) found.breaks(broken, place);
-    this.reach(state, found.unreached);
+    this.judge(found, state, this.frontier.put(found, parent, step, state));
   }
 
   private stepTo(state: State, action: number): SpaceStep<State> {

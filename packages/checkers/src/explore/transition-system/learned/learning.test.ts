@@ -13,7 +13,7 @@ import { simpleAllocator } from "../../fixtures/tla-examples/simple-allocator.ts
 import { teachingConcurrency } from "../../fixtures/tla-examples/teaching-concurrency.ts";
 import { voting } from "../../fixtures/tla-examples/voting.ts";
 import { type Tricky, tricks, trickySystem } from "../../fixtures/tricky-systems.ts";
-import { twoPhaseCommit } from "../../fixtures/two-phase-commit.ts";
+import { twoPhaseCommit, type TwoPhaseState } from "../../fixtures/two-phase-commit.ts";
 import type { SearchOptions } from "../../options.ts";
 import { systemTask } from "../explore-system.ts";
 import { SystemSpace } from "../system-space.ts";
@@ -32,13 +32,20 @@ class Eager extends Payoff {
     this.period = period;
   }
 
-  override record(event: Parameters<Payoff["record"]>[0]): void {
-    if (event === "state") this.seen++;
-    if (event === "hit") this.hits++;
+  override countState(): void {
+    this.seen++;
+  }
+
+  override countHit(): void {
+    this.hits++;
   }
 
   override allowsProbes(): boolean {
     return Math.floor(this.seen / this.period) % 2 === 0;
+  }
+
+  override allowsDrafts(): boolean {
+    return this.allowsProbes();
   }
 
   override allowsConversion(): boolean {
@@ -64,7 +71,7 @@ function compare<State>(given: TransitionSystem<State>, setting: Setting<State> 
     const system = { ...given, always: { isListed, ...given.always } };
     const task = systemTask(system, options, null);
     const plain = new SystemSpace(system, within, strategy);
-    const space = payoff ? new LearningSpace(plain, system, within, strategy, payoff) : plain;
+    const space = payoff ? new LearningSpace(plain, payoff) : plain;
     try {
       const subject = { ...task.subject, space, fairnessOf: plain.fairnessOf };
       const { bytes: _, ...result } = exploreSpace({ ...task, subject });
@@ -143,6 +150,23 @@ describe("E27 learning next changes no result", () => {
     compare(voting(2, 2));
   });
 
+  it("if properties read one field each, and are called for only some states", () => {
+    const { always: _, ...system } = twoPhaseCommit(4);
+    let calls = 0;
+    const sometimes = { ...system.sometimes, never: ({ messages }: TwoPhaseState) => ++calls < 0 && !messages };
+    const isLate = ({ managers }: TwoPhaseState) => managers.filter((one) => one === "committed").length > 2;
+    const properties = [
+      {},
+      { "one field": (state: TwoPhaseState) => !isLate(state) },
+      { "two fields": (state: TwoPhaseState) => !isLate(state) || state.heardFrom.length < 4 },
+      { "no answer": (state: TwoPhaseState) => (isLate(state) ? (null as never) : true) },
+    ];
+    for (const always of properties) compare({ ...system, always, sometimes });
+    calls = 0;
+    compare({ ...system, sometimes });
+    expect(calls).toBeLessThan(1.6 * 1_568); // both searches together
+  });
+
   it("if next distinguishes equal data, the search notices before it relies on a leaf", () => {
     const sizes = new WeakMap<object, number>();
     const { initial, next } = trickySystem([{ play: () => null }], 4, 10);
@@ -157,9 +181,48 @@ describe("E27 learning next changes no result", () => {
   });
 });
 
+describe("E27 copies of states change no result", () => {
+  type Walk = { readonly n: number; readonly log: readonly number[]; readonly isSeen: boolean };
+  const start: Walk = { n: 0, log: [], isSeen: false };
+  const shared = [1];
+
+  /** Counts up with a new log, and reaches `end` at the last step. Only that very object takes one more step. */
+  const walk = (end: Walk, logAt: (n: number) => Walk["log"] | null): TransitionSystem<Walk> => ({
+    initial: [start],
+    next: (state) => {
+      if (state === end) return [{ label: "ends", state: { ...state, isSeen: true } }];
+      if (state.n === end.n) return [];
+      const n = state.n + 1;
+      return [{ label: "on", state: n === end.n ? end : { ...state, n, log: logAt(n) ?? state.log } }];
+    },
+  });
+
+  it.each<[string, Walk["log"], (n: number) => Walk["log"] | null]>([
+    ["shares nothing", [2], (n) => (n === 2 ? [1] : null)],
+    ["shares a part of the initial state", start.log, () => null],
+    ["shares another constant", shared, (n) => (n === 2 ? shared : null)],
+  ])("if a late constant state %s", (_, log, logAt) => {
+    expect(explore(walk({ n: 300, log, isSeen: false }, logAt)).distinct).toBe(302);
+  });
+
+  it("next receives copies, but the initial state itself", () => {
+    const { initial, next } = twoPhaseCommit(2);
+    const returned = new Set<TwoPhaseState>(initial);
+    const originals: TwoPhaseState[] = [];
+    const watched = (state: TwoPhaseState) => {
+      if (returned.has(state)) originals.push(state);
+      return [...next(state)].map((transition) => (returned.add(transition.state), transition));
+    };
+    explore({ initial, next: watched });
+    expect([...new Set(originals)]).toEqual(initial);
+  });
+});
+
 describe("the search learns only if that pays", () => {
-  it("a small search calls next once for each state", () => {
-    expect(callsPerState(twoPhaseCommit(4))).toBe(1);
+  it("a small search calls next once for each state, and again only to find constants", () => {
+    const { eventually: _, ...prison } = prisoners(4);
+    expect(callsPerState(prison)).toBe(1);
+    expect(callsPerState(twoPhaseCommit(4))).toBeLessThan(1.15);
   });
 
   it("a larger two-phase commit saves a third of the calls, probes included", () => {

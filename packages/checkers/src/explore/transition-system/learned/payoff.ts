@@ -1,13 +1,17 @@
 /** The time that each event saves or costs, roughly, if expanding a state with `next` takes 100. */
 const gains = {
   /** Not a real gain: the search may become this much slower while it tries to learn. */
-  state: 4,
+  state: 2,
+  /** The same if leaves are being reused. While the levels grow, the hits lag far behind the cost of new leaves. */
+  hopefulState: 25,
   /** A waiting object was converted to a row. */
   conversion: -25,
+  /** The successors that `next` returned were converted to rows. */
+  draft: -5,
   /** A probe ended at a tripwire. */
   trip: -60,
   /** A probe ran to its end. */
-  leaf: -220,
+  leaf: -160,
   /** A leaf served a state. If `next` had to confirm it, the gain comes later, from successors that wait as rows. */
   hit: 90,
 };
@@ -16,7 +20,10 @@ const gains = {
 const warmUpStates = 5_000;
 
 /** The balance when learning begins. It pays for the first leaves, because their hits come some levels later. */
-const stake = 300_000;
+const stake = 200_000;
+
+/** Drafts go on until the balance is this far below zero, so that a short pause of the probes does not end the rows. */
+const reserve = 80_000;
 
 /** If conversions lead to no known leaf, the search skips more and more objects between them, up to this number. */
 const longestGap = 31;
@@ -31,6 +38,8 @@ const mostTableBytes = 2 ** 27;
 export class Payoff {
   private readonly mostBytes: number;
   private states = 0;
+  private leaves = 0;
+  private hits = 0;
   private samples = 0;
   private promising = 0;
   private hasBegun = false;
@@ -38,8 +47,6 @@ export class Payoff {
   /** The conversions since a leaf was last reused, and the objects to skip before the next one. */
   private fruitless = 0;
   private gap = 0;
-  /** True if the last event added a leaf. That leaf has not proved its use by serving the state that it came from. */
-  private isLeafNew = false;
 
   constructor(searchBytes: number) {
     this.mostBytes = Math.min(searchBytes / 4, mostTableBytes);
@@ -58,12 +65,23 @@ export class Payoff {
     this.balance = stake;
   }
 
-  record(event: keyof typeof gains): void {
+  /** The two most frequent events have methods of their own, which need no look-up by name. */
+  countState(): void {
+    this.states++;
+    this.balance += 10 * this.hits > 11 * this.leaves ? gains.hopefulState : gains.state;
+  }
+
+  countHit(): void {
+    this.hits++;
+    this.balance += gains.hit;
+    this.fruitless = this.gap = 0;
+  }
+
+  record(event: "conversion" | "draft" | "trip" | "leaf"): void {
     this.balance += gains[event];
-    if (event === "state") this.states++;
-    else if (event === "conversion") this.gap = Math.min(longestGap, ++this.fruitless >> 3);
-    else if (event === "hit" && !this.isLeafNew) this.fruitless = this.gap = 0;
-    this.isLeafNew = event === "leaf";
+    if (event === "leaf") this.leaves++;
+    if (event === "conversion") this.gap = Math.min(longestGap, ++this.fruitless >> 3);
+    else if (event !== "trip") this.fruitless = this.gap = 0;
   }
 
   /** Whether the search may probe `next`, given the size of its tables. */
@@ -71,8 +89,13 @@ export class Payoff {
     return this.hasBegun && this.balance > 0 && tableBytes < this.mostBytes;
   }
 
-  /** Whether the search may convert the next waiting object, and probe `next` for it. */
-  allowsConversion(tableBytes: number): boolean {
-    return this.allowsProbes(tableBytes) && this.gap-- <= 0;
+  /** Whether the search may convert successors to rows. It goes on for a while when probes pause. */
+  allowsDrafts(tableBytes: number): boolean {
+    return this.balance > -reserve && tableBytes < this.mostBytes;
+  }
+
+  /** Whether the search converts the next waiting object, given that it may probe. */
+  allowsConversion(): boolean {
+    return this.gap-- <= 0;
   }
 }

@@ -1,6 +1,6 @@
 import type { Transition, TransitionSystem } from "../transition-system.ts";
 import { transitionsFrom } from "../transitions-from.ts";
-import type { Fields } from "./rows.ts";
+import { copyOf, type Fields } from "./copies.ts";
 
 /** The result of calling `next` with tripwires in place of some fields. */
 export type Probe =
@@ -13,6 +13,9 @@ const tripped = Object.freeze({ message: "The search is finding out which fields
 
 const traps = Object.getOwnPropertyNames(Reflect);
 
+const withGetter = (shell: object, get: () => never): object =>
+  Object.defineProperty(shell, "tripwire", { get, enumerable: true });
+
 /**
  * Finds out whether `next` looks into fields of a state. Reading the field itself says nothing, because `{ ...state }`
  * and destructuring read all of them. So the value is replaced by a tripwire, which throws when code looks inside.
@@ -20,9 +23,9 @@ const traps = Object.getOwnPropertyNames(Reflect);
 export class Prober {
   private readonly system: TransitionSystem<unknown>;
   private readonly keys: readonly string[];
-  /** For each field: the handler of its proxies, and the getter of its decoys. */
+  /** For each field: the handler of its proxies, and its decoys for a list and for a record. */
   private readonly handlers: readonly ProxyHandler<object>[];
-  private readonly getters: readonly PropertyDescriptor[];
+  private readonly decoys: readonly { readonly list: object; readonly record: object }[];
   /** The field whose tripwire was touched first, even if `next` caught the exception. */
   private read: number | null = null;
 
@@ -34,7 +37,7 @@ export class Prober {
       throw tripped;
     });
     this.handlers = trips.map((trip) => Object.fromEntries(traps.map((trap) => [trap, trip])));
-    this.getters = trips.map((get) => ({ get, enumerable: true }));
+    this.decoys = trips.map((get) => ({ list: withGetter([], get), record: withGetter({}, get) }));
   }
 
   /**
@@ -53,8 +56,8 @@ export class Prober {
     this.read = null;
     let isKept = false;
     try {
-      const given = this.wired(state, hidden, (shell, field) => new Proxy(shell, this.handlers[field]!));
-      const transitions = transitionsFrom(this.system, { ...given }); // a copy, in case `next` assigns to it
+      const given = this.wired(state, hidden, (isList, field) => new Proxy(isList ? [] : {}, this.handlers[field]!));
+      const transitions = transitionsFrom(this.system, copyOf(given)); // in case `next` assigns to it
       if (this.read === null && this.isRepeatable(state, hidden, transitions))
         isKept = keep(given, transitions);
     } catch {
@@ -65,8 +68,8 @@ export class Prober {
   }
 
   private isRepeatable(state: Fields, hidden: number, transitions: readonly Transition<unknown>[]): boolean {
-    const decoys = this.wired(state, hidden, (shell, field) =>
-      Object.defineProperty(shell, "tripwire", this.getters[field]!),
+    const decoys = this.wired(state, hidden, (isList, field) =>
+      isList ? this.decoys[field]!.list : this.decoys[field]!.record,
     );
     const again = transitionsFrom(this.system, decoys);
     return (
@@ -77,10 +80,10 @@ export class Prober {
   }
 
   /** A tripwire for a list is a list, because `Array.isArray` passes through a proxy unnoticed. */
-  private wired(state: Fields, hidden: number, tripwire: (shell: object, field: number) => object): Fields {
-    const given = { ...state };
+  private wired(state: Fields, hidden: number, tripwire: (isList: boolean, field: number) => object): Fields {
+    const given: Record<string, unknown> = copyOf(state);
     this.keys.forEach((key, field) => {
-      if ((hidden >> field) & 1) given[key] = tripwire(Array.isArray(state[key]) ? [] : {}, field);
+      if ((hidden >> field) & 1) given[key] = tripwire(Array.isArray(state[key]), field);
     });
     return given;
   }

@@ -1,16 +1,18 @@
 import { grown } from "../../table/interner.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
 import { StructuralHash } from "../structural-hash.ts";
+import { type Fields, isRecord } from "./copies.ts";
+import { Edits } from "./edits.ts";
 import { isObject, isSameData } from "./same-data.ts";
-
-/** A state that is a record. */
-export type Fields = Readonly<Record<string, unknown>>;
 
 /** A set of fields is one integer with a bit for each. */
 export const mostFields = 30;
 
 /** Equal values with different orders of keys are searched one by one, so their number is limited. */
 const mostVariants = 16;
+
+/** The same holds for the new objects of one state. */
+const mostObjects = 256;
 
 /**
  * Whether a tripwire may replace a value. It cannot replace a primitive. Nor can it replace an object that might be a
@@ -36,47 +38,56 @@ export class Rows {
   /** The field of each object within `values`. */
   private readonly owners = new Map<object, number>();
   private readonly hash = new StructuralHash();
-  private readonly template: Fields;
+  /** Keeps the hidden class of rebuilt states alive. Without it, V8 would store a state with many keys as a hash table. */
+  readonly example: Fields;
+  private readonly edits = new Edits();
+  /** For each field: a value that no state has. */
+  private readonly strangers: readonly object[];
+  /** The objects without an owner in the state that is being written. */
+  private readonly objects: object[] = [];
+  private objectCount = 0;
   private valueBytes = 0;
 
   constructor(keys: readonly string[]) {
     this.keys = keys;
-    this.template = Object.fromEntries(keys.map((key) => [key, null]));
+    this.strangers = keys.map(() => ({}));
+    this.example = Object.fromEntries(keys.map((key) => [key, null]));
   }
 
   get bytes(): number {
-    return this.valueBytes + this.numbers.bytes + 20 * this.low.length;
+    return this.valueBytes + this.numbers.bytes + this.edits.bytes + 20 * this.low.length;
   }
 
   stateOf(row: Int32Array): Record<string, unknown> {
     const { keys, values } = this;
-    const state = { ...this.template };
+    const state: Record<string, unknown> = {};
     for (let field = 0; field < keys.length; field++) state[keys[field]!] = values[row[field]!];
     return state;
   }
 
   /**
-   * Writes the numbers of a state's fields into `row`, but leaves those whose value is the same as in `before`. Returns
-   * false if the state has no row.
+   * Changes `row` to the numbers of a state's fields. Before, it holds the row of a state with the values `before`, or
+   * `absent` where that state has no number. Returns false if the state has no row. Only `isCopyable` tells whether the
+   * row may also replace the state.
    */
-  write(state: unknown, row: Int32Array, before: Fields | null): boolean {
-    if (!this.hasShape(state)) return false;
+  write(state: unknown, row: Int32Array, before: readonly unknown[]): boolean {
+    if (!isRecord(state)) return false;
     const { keys } = this;
-    const objects: object[] = [];
-    for (let field = 0; field < keys.length; field++) {
-      const value = state[keys[field]!];
-      if (before !== null && Object.is(value, before[keys[field]!])) continue;
-      if (!this.hash.takeField(keys[field]!, value)) return false;
-      const first = objects.length;
-      if (isObject(value) && !this.collect(value, field, objects)) return false;
-      if (first > 0 && overlap(objects, first)) return false;
-      const count = this.values.length;
-      const number = this.number(value);
-      if (number === absent) return false;
-      if (number === count) for (let i = first; i < objects.length; i++) this.owners.set(objects[i]!, field);
-      row[field] = number;
+    let field = 0;
+    this.objectCount = 0;
+    for (const key in state) {
+      if (key !== keys[field]) return false;
+      const value = state[key];
+      if (!Object.is(value, before[field]) && (row[field] = this.changed(field, row[field]!, value)) === absent)
+        return false;
+      field++;
     }
-    return true;
+    return field === keys.length;
+  }
+
+  /** Writes the numbers of all fields into `row`. Returns false if the state has no row. */
+  convert(state: unknown, row: Int32Array): boolean {
+    return this.write(state, row.fill(absent), this.strangers);
   }
 
   /** Whether a state has the same data as a row. */
@@ -84,34 +95,64 @@ export class Rows {
     const { keys, values } = this;
     if (!isObject(state)) return false;
     let field = 0;
-    for (const key in state)
-      if (key !== keys[field] || !isSameData(state[key], values[row[field++]!])) return false;
+    try {
+      for (const key in state)
+        if (key !== keys[field] || !isSameData(state[key], values[row[field++]!])) return false;
+    } catch {
+      return false; // nested too deeply
+    }
     return field === keys.length;
   }
 
-  /** Whether the state could be rebuilt from the values of its fields. */
-  private hasShape(state: unknown): state is Fields {
-    if (!isObject(state) || Object.getPrototypeOf(state) !== Object.prototype) return false;
-    let count = 0;
-    for (const key in state) if (key !== this.keys[count++]) return false;
-    return (
-      count === this.keys.length &&
-      Object.isExtensible(state) &&
-      Object.getOwnPropertyNames(state).length === count &&
-      Object.getOwnPropertySymbols(state).length === 0
-    );
+  /** The number of a field's new value, or `absent`. The field had the value with the number `old`. */
+  private changed(field: number, old: number, value: unknown): number {
+    const before = old === absent ? null : this.values[old];
+    const edit = Array.isArray(value) && Array.isArray(before) ? this.edits.between(before, value) : absent;
+    const known = edit === absent ? absent : this.edits.get(old, edit);
+    if (known !== absent) {
+      if (!this.claim(value as object, field, this.objectCount)) return absent;
+      if (this.kind[known] === kinds.pinned && value !== this.values[known]) this.kind[known] = kinds.list;
+      return known;
+    }
+    const number = this.intern(field, value);
+    if (edit !== absent && number !== absent) this.edits.set(old, edit, number);
+    return number;
   }
 
-  /** Adds the objects within a value that have no owner yet. Returns false if one belongs to another field. */
-  private collect(value: object, field: number, objects: object[]): boolean {
-    const owner = this.owners.get(value);
-    if (owner !== undefined) return owner === field;
-    objects.push(value);
+  private intern(field: number, value: unknown): number {
+    const first = this.objectCount;
+    const count = this.values.length;
+    try {
+      if (!this.hash.takeField(this.keys[field]!, value)) return absent;
+      if (isObject(value) && !this.collect(value, field, first)) return absent;
+      const number = this.number(value);
+      if (number === count) for (let i = first; i < this.objectCount; i++) this.owners.set(this.objects[i]!, field);
+      return number;
+    } catch {
+      return absent; // a tripwire, which the probe notices, or endless nesting, which the ordinary search reports
+    }
+  }
+
+  /** Claims all objects within a value. */
+  private collect(value: object, field: number, first: number): boolean {
+    const count = this.objectCount;
+    if (!this.claim(value, field, first)) return false;
+    if (this.objectCount === count) return true; // it has an owner, and so have its parts
     const parts: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
     for (let i = 0; i < parts.length; i++) {
       const part = parts[i];
-      if (isObject(part) && !this.collect(part, field, objects)) return false;
+      if (isObject(part) && !this.collect(part, field, first)) return false;
     }
+    return true;
+  }
+
+  /** Adds an object to `objects` if it has no owner. Returns false if it belongs to another field, or precedes `first`. */
+  private claim(object: object, field: number, first: number): boolean {
+    const owner = this.owners.get(object);
+    if (owner !== undefined) return owner === field;
+    if (first > mostObjects) return false;
+    for (let i = 0; i < first; i++) if (this.objects[i] === object) return false;
+    this.objects[this.objectCount++] = object;
     return true;
   }
 
@@ -150,10 +191,4 @@ export class Rows {
     if (!isObject(value) || this.owners.has(value)) return 0;
     return Object.values(value).reduce((sum: number, part) => sum + 8 + this.bytesOf(part), 80);
   }
-}
-
-/** Whether an object from place `first` on also occurs before that place. */
-function overlap(objects: readonly object[], first: number): boolean {
-  const earlier = new Set(objects.slice(0, first));
-  return objects.some((object, i) => i >= first && earlier.has(object));
 }
