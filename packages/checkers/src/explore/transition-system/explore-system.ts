@@ -30,9 +30,7 @@ export function systemTask<State>(
   const canLearn = !system.encode && !system.symmetry;
   return {
     subject: {
-      space: canLearn
-        ? new LearningSpace(space, new Payoff(watch.limits.bytes))
-        : space,
+      space: canLearn ? new LearningSpace(space, new Payoff(watch.limits.bytes)) : space,
       sometimes: Object.keys(system.sometimes ?? {}),
       livenessProperties: livenessPropertiesOf(system),
       fairnessOf: space.fairnessOf,

@@ -151,7 +151,9 @@ export class SystemSpace<State> implements Space<State> {
     state: State,
     parent: number,
   ): void {
-    const all = this.isCheckDue() ? this.checkedTransitions(state) : uncheckedTransitionsFrom(this.system, state);
+    const all = this.isCheckDue()
+      ? this.checkedTransitions(state)
+      : uncheckedTransitionsFrom(this.system, state);
     const steps = this.isWithin === null ? null : stepsWithin(all, this.isWithin);
     const transitions = steps === null ? all : pick(all, steps);
     const count = identities.sift(found.visited, source, transitions);

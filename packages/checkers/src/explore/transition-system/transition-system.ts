@@ -18,7 +18,7 @@ export type TransitionSystem<State> = {
    * that `next` does not look into. To find those, it calls `next` with stand-ins that throw when they are read.
    */
   next(state: State): Iterable<Transition<State>>;
-  /** Must hold in every state. */
+  /** Must hold in every state. A long search may reuse an answer for states that agree in the one field that it reads. */
   readonly always?: Predicates<State>;
   /**
    * Should hold in some state. One that never does is reported, because whatever it was meant to exercise was not

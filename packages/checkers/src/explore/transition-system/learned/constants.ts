@@ -49,13 +49,17 @@ export class Constants<State> {
     }
     const twin = this.again[step]?.state;
     if (twin === after) this.note(after, () => true);
-    else if (isObject(twin)) this.note(after, (key) => after[key] === twin[key] && after[key] !== source[key]);
+    else if (isObject(twin))
+      this.note(after, (key) => after[key] === twin[key] && after[key] !== source[key]);
     return twin !== after;
   }
 
   /** Whether `next` spreads its argument, and passes on an object. If so, notes the constants in the initial states. */
   private begins(source: State, transitions: readonly Transition<State>[]): boolean {
-    if (!isCopyable(source) || !transitions.some(({ state }) => isObject(state) && this.sharesValue(source, state)))
+    if (
+      !isCopyable(source) ||
+      !transitions.some(({ state }) => isObject(state) && this.sharesValue(source, state))
+    )
       return false;
     try {
       const marked = transitionsFrom(this.system, Object.assign(copyOf(source), { [mark]: true }));

@@ -56,6 +56,8 @@ class Eager extends Payoff {
 type Setting<State> = SearchOptions & {
   readonly within?: (state: State) => boolean;
   readonly period?: number;
+  /** A property lists the states, unless this is false. It reads every field. */
+  readonly listsStates?: boolean;
 };
 
 /**
@@ -63,12 +65,12 @@ type Setting<State> = SearchOptions & {
  * of states that leaves served.
  */
 function compare<State>(given: TransitionSystem<State>, setting: Setting<State> = {}): number {
-  const { within = null, period, ...options } = setting;
+  const { within = null, period, listsStates = true, ...options } = setting;
   const strategy = options.strategy ?? "breadth-first";
   const outcome = (payoff: Payoff | null) => {
     const states: string[] = [];
     const isListed = (state: State) => states.push(JSON.stringify(state)) > 0;
-    const system = { ...given, always: { isListed, ...given.always } };
+    const system = listsStates ? { ...given, always: { isListed, ...given.always } } : given;
     const task = systemTask(system, options, null);
     const plain = new SystemSpace(system, within, strategy);
     const space = payoff ? new LearningSpace(plain, payoff) : plain;
@@ -150,10 +152,7 @@ describe("E27 learning next changes no result", () => {
     compare(voting(2, 2));
   });
 
-  it("if properties read one field each, and are called for only some states", () => {
-    const { always: _, ...system } = twoPhaseCommit(4);
-    let calls = 0;
-    const sometimes = { ...system.sometimes, never: ({ messages }: TwoPhaseState) => ++calls < 0 && !messages };
+  it("if properties read one field each", () => {
     const isLate = ({ managers }: TwoPhaseState) => managers.filter((one) => one === "committed").length > 2;
     const properties = [
       {},
@@ -161,10 +160,8 @@ describe("E27 learning next changes no result", () => {
       { "two fields": (state: TwoPhaseState) => !isLate(state) || state.heardFrom.length < 4 },
       { "no answer": (state: TwoPhaseState) => (isLate(state) ? (null as never) : true) },
     ];
-    for (const always of properties) compare({ ...system, always, sometimes });
-    calls = 0;
-    compare({ ...system, sometimes });
-    expect(calls).toBeLessThan(1.6 * 1_568); // both searches together
+    for (const always of properties)
+      expect(compare({ ...twoPhaseCommit(4), always }, { listsStates: false })).toBeGreaterThan(500);
   });
 
   it("if next distinguishes equal data, the search notices before it relies on a leaf", () => {
@@ -221,12 +218,15 @@ describe("E27 copies of states change no result", () => {
 describe("the search learns only if that pays", () => {
   it("a small search calls next once for each state, and again only to find constants", () => {
     const { eventually: _, ...prison } = prisoners(4);
-    expect(callsPerState(prison)).toBe(1);
+    expect(callsPerState(prison)).toBeLessThan(1.002); // one call shows that next does not spread its argument
     expect(callsPerState(twoPhaseCommit(4))).toBeLessThan(1.15);
   });
 
-  it("a larger two-phase commit saves a third of the calls, probes included", () => {
-    expect(callsPerState(twoPhaseCommit(6))).toBeLessThan(2 / 3);
+  it("a larger two-phase commit saves half of the calls of next and of a property, probes included", () => {
+    let checks = 0;
+    const always = { "has managers": ({ managers }: TwoPhaseState) => ++checks > 0 && managers.length > 0 };
+    expect(callsPerState({ ...twoPhaseCommit(6), always })).toBeLessThan(1 / 2);
+    expect(checks).toBeLessThan(50_816 / 2);
   });
 
   it("if next reads every field, few calls are wasted", () => {

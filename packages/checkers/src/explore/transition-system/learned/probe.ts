@@ -56,7 +56,11 @@ export class Prober {
     this.read = null;
     let isKept = false;
     try {
-      const given = this.wired(state, hidden, (isList, field) => new Proxy(isList ? [] : {}, this.handlers[field]!));
+      const given = this.wired(
+        state,
+        hidden,
+        (isList, field) => new Proxy(isList ? [] : {}, this.handlers[field]!),
+      );
       const transitions = transitionsFrom(this.system, copyOf(given)); // in case `next` assigns to it
       if (this.read === null && this.isRepeatable(state, hidden, transitions))
         isKept = keep(given, transitions);

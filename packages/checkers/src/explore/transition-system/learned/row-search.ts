@@ -26,7 +26,12 @@ export class RowSearch<State> {
   private identities = new Int32Array(64);
   private confirmed = 0;
 
-  constructor(plain: SystemSpace<State>, keys: readonly string[], payoff: Payoff, constants: Constants<State>) {
+  constructor(
+    plain: SystemSpace<State>,
+    keys: readonly string[],
+    payoff: Payoff,
+    constants: Constants<State>,
+  ) {
     this.plain = plain;
     this.payoff = payoff;
     this.constants = constants;
@@ -115,7 +120,12 @@ export class RowSearch<State> {
   }
 
   /** A draft has the identities and rows of the successors, but their objects are at hand, and may be constants. */
-  private followDraft(found: Found, place: number, draft: number, transitions: readonly Transition<State>[]): true {
+  private followDraft(
+    found: Found,
+    place: number,
+    draft: number,
+    transitions: readonly Transition<State>[],
+  ): true {
     const { plain } = this;
     const { row } = this.batch;
     const { leaves } = this.tree;

@@ -78,7 +78,10 @@ export class Rows {
     for (const key in state) {
       if (key !== keys[field]) return false;
       const value = state[key];
-      if (!Object.is(value, before[field]) && (row[field] = this.changed(field, row[field]!, value)) === absent)
+      if (
+        !Object.is(value, before[field]) &&
+        (row[field] = this.changed(field, row[field]!, value)) === absent
+      )
         return false;
       field++;
     }
@@ -126,7 +129,8 @@ export class Rows {
       if (!this.hash.takeField(this.keys[field]!, value)) return absent;
       if (isObject(value) && !this.collect(value, field, first)) return absent;
       const number = this.number(value);
-      if (number === count) for (let i = first; i < this.objectCount; i++) this.owners.set(this.objects[i]!, field);
+      if (number === count)
+        for (let i = first; i < this.objectCount; i++) this.owners.set(this.objects[i]!, field);
       return number;
     } catch {
       return absent; // a tripwire, which the probe notices, or endless nesting, which the ordinary search reports

@@ -49,7 +49,9 @@ export class TransitionTree {
   }
 
   get bytes(): number {
-    return this.rows.bytes + this.roots.bytes + this.edges.bytes + this.leaves.bytes + 4 * this.streaks.length;
+    return (
+      this.rows.bytes + this.roots.bytes + this.edges.bytes + this.leaves.bytes + 4 * this.streaks.length
+    );
   }
 
   /**
@@ -60,7 +62,7 @@ export class TransitionTree {
     const { edges } = this;
     for (let i = 0; i < count; i++)
       nodes[i] = this.roots.get(this.fieldsOf(rows[i]!, kinds.list), this.fieldsOf(rows[i]!, kinds.record));
-    for (let isDescending = true; isDescending; ) {
+    for (let isDescending = true; isDescending;) {
       isDescending = false;
       for (let i = 0; i < count; i++) {
         const tag = nodes[i]! & unlearnableTag; // `absent` has all bits
@@ -118,7 +120,8 @@ export class TransitionTree {
     if (pinned !== 0) return this.test(31 - Math.clz32(pinned));
     const streak = this.streaks[parent]! >> tagBits;
     const last = this.streaks[parent]! & unlearnableTag;
-    const isGuessed = parent !== origin && last < leafTag && streak >= shortestStreak && streak % probeStride !== 0;
+    const isGuessed =
+      parent !== origin && last < leafTag && streak >= shortestStreak && streak % probeStride !== 0;
     const node = !isGuessed ? this.probe(row, untested) : untested === 1 << last ? absent : this.test(last);
     const tag = isGuessed ? last : node & unlearnableTag;
     this.streaks[parent] = ((tag === last ? streak + 1 : 1) << tagBits) | tag;
