@@ -38,6 +38,17 @@ test("a link to a place also leads there while blocks above it are still skipped
   expect(await page.locator("[data-layout], [data-skipped]").count()).toBe(0);
 });
 
+test("a lesson skips only far blocks, also after a click on a link to another page", async ({
+  course,
+  page,
+}) => {
+  await course.arrive("lessons/system-models/");
+  await page.evaluate(() => addEventListener("click", (click) => click.preventDefault()));
+  await page.locator("a[rel=prev]").dispatchEvent("click");
+  expect(await page.locator(".prose > :first-child[data-skipped]").count()).toBe(0);
+  expect(await page.locator(".prose > [data-skipped]").count()).toBeGreaterThan(10);
+});
+
 test("a picture in a skipped block stays as it was served until its width is known", async ({
   course,
   page,
@@ -46,7 +57,7 @@ test("a picture in a skipped block stays as it was served until its width is kno
   const served = (cell: string) => page.locator(`#cell-${cell} .lc-space-time .lc-still`);
   await course
     .cell("slow-or-dead")
-    .locator.evaluate((cell) => cell.closest("[data-skipped]")!.removeAttribute("data-skipped"));
+    .locator.evaluate((cell) => cell.closest("[data-skipped]")?.removeAttribute("data-skipped"));
   await expect(course.cell("timeouts").button("Run")).toBeEnabled();
   await page.dispatchEvent("body", "focusin"); // loads the drawing code, and lays nothing out
   await expect(served("slow-or-dead")).toHaveCount(0);

@@ -1,4 +1,5 @@
 // @ts-check
+import { inAscii } from "./ascii-page.mjs";
 import { underBasePath } from "./base-path.mjs";
 import { withControlsNotRestored } from "./disabled-controls.mjs";
 import { withLayoutInSteps } from "./layout-in-steps.mjs";
@@ -7,6 +8,7 @@ import { changePage, withDataInParts } from "./page-data.mjs";
 import { withScriptsAfterPaint } from "./paint-first.mjs";
 import { withParserPauses } from "./parser-pauses.mjs";
 import { pagePolicy, withPolicy } from "./policy.mjs";
+import { withShortScripts } from "./short-scripts.mjs";
 
 /** The changes that make a page appear sooner and respond while it loads, in their order. */
 const speedUps = [
@@ -15,6 +17,8 @@ const speedUps = [
   withScriptsAfterPaint,
   withLayoutInSteps,
   withNextPagePrepared,
+  withShortScripts,
+  inAscii,
 ];
 
 /**

@@ -50,9 +50,13 @@ const quoted = (text) => JSON.stringify(text).replaceAll("<", "\\u003c");
 /** @param {string} data */
 const asOneScript = (data) => `<script>self.__next_f.push([1,${quoted(data)}])</script>`;
 
-/** The flag `u` keeps both halves of a surrogate pair in one part. @param {string} data */
+/**
+ * The first part is short, because React's code for it runs for the first time. The flag `u` keeps both halves of a surrogate pair in
+ * one part.
+ * @param {string} data
+ */
 const asParts = (data) =>
-  (data.match(/[^]{1,40000}/gu) ?? [])
+  (data.match(/^[^]{1,4000}|[^]{1,20000}/gu) ?? [])
     .map((part) => `<script type="application/json" data-part>${quoted(part)}</script>${pause}`)
     .join("");
 

@@ -12,9 +12,9 @@ const long = `1:"/old</script>${"🙂".repeat(90_000)}"\n`;
 test("long data becomes several parts, each of them whole text, that add one script to the policy", () => {
   const page = withDataInParts(pageWith(long));
   const parts = partsOf(page);
-  expect(parts).toHaveLength(3);
+  expect(parts).toHaveLength(6);
   expect(parts.join("") === long).toBe(true);
-  expect(parts.map((part) => part.isWellFormed())).toEqual([true, true, true]);
+  expect(parts.every((part) => part.isWellFormed())).toBe(true);
   expect(new Set(inlineScripts(page))).toEqual(new Set(inlineScripts(pause)));
 });
 
@@ -25,10 +25,19 @@ test("a page with parts can be changed, and equals one that was changed before",
   expect(moved).not.toContain("/old");
 });
 
-test("the parser pauses at the end of a text every 20,000 characters, and never in a short page", () => {
-  const page = `<body>${`<p>${"x".repeat(993)}</p>`.repeat(50)}`;
-  const pieces = withParserPauses(page).split(pause);
-  expect(pieces.map(({ length }) => length)).toEqual([20_002, 20_000, 10_004]);
-  expect(pieces.slice(1).map((piece) => piece.slice(0, 4))).toEqual(["</p>", "</p>"]);
-  expect(withParserPauses("<body><p>Short</p>")).toBe("<body><p>Short</p>");
+test("the parser pauses at the start of the body, then at the ends of texts, often at first and later every 20,000 characters", () => {
+  const [start, ...pieces] = withParserPauses(`<body>${`<p>${"x".repeat(993)}</p>`.repeat(200)}`).split(
+    pause,
+  );
+  const gaps = pieces.slice(1, -1).map(({ length }) => length);
+  expect(start).toBe("<body>");
+  expect(gaps).toEqual(gaps.toSorted((a, b) => a - b));
+  expect([gaps[0], gaps.at(-1)]).toEqual([1_000, 20_000]);
+  expect(pieces.slice(1).every((piece) => piece.startsWith("</p>"))).toBe(true);
+});
+
+test("the parser also pauses inside a long picture", () => {
+  const picture = `<body><svg>${'<g><path d="M0 0"></path></g>'.repeat(5_000)}</svg>`;
+  const pieces = withParserPauses(picture).split(pause);
+  expect(Math.max(...pieces.map(({ length }) => length))).toBeLessThan(20_100);
 });

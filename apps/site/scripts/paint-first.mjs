@@ -3,10 +3,11 @@
 /**
  * A browser does not load or run the content of a template until it moves into the page. The second move finds an empty template.
  * The first paint may be only a background, so the scripts wait for the first text, and then for the page's data at its end.
- * The timer is for pages in background tabs, which are not painted, and for browsers that do not report the first paint. A page that
+ * They start in a task of their own: the threads that compile them would take the cores from the rest of a frame.
+ * The long timer is for pages in background tabs, which are not painted, and for browsers that do not report the first paint. A page that
  * the browser only prepares (`next-page.mjs`) runs nothing until the reader opens it.
  */
-const mover = `{const{content}=document.currentScript.previousSibling,move=()=>document.head.append(content),
+const mover = `{const{content}=document.currentScript.previousSibling,move=()=>setTimeout(()=>document.head.append(content)),
 load=()=>document.readyState=="loading"?addEventListener("DOMContentLoaded",move):move(),wait=()=>setTimeout(load,3e3);
 document.prerendering?document.addEventListener("prerenderingchange",wait):wait();
 new PerformanceObserver(seen=>seen.getEntriesByName("first-contentful-paint")[0]&&load()).observe({type:"paint",buffered:true})}`;

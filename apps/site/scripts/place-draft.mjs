@@ -1,6 +1,7 @@
 // @ts-check
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
+import { inAscii } from "./ascii-page.mjs";
 import { compressFolder } from "./compress.mjs";
 import { draftPlace, hasPlaceholder } from "./draft-place.mjs";
 import { formatHeaders, parseHeaders, withinLimits } from "./headers.mjs";
@@ -26,7 +27,7 @@ export async function placeDraft(draft, out, { basePath = "", origin = "http://l
   const policies = new Map();
   /** @param {string} html */
   const placePage = (html) => {
-    const page = changePage(html, change);
+    const page = inAscii(changePage(html, change));
     const [before, after] = [pagePolicy(html), pagePolicy(page)];
     policies.set(before, after);
     return page.replace(before, after);

@@ -31,7 +31,7 @@ export function useLive<Code>(code: Lazily<Code>, wasServed: boolean): Code | "f
       if (!isGone) startTransition(() => setLive({ code: value }));
     };
     const wanted = wasServed ? firstMove() : Promise.resolve();
-    wanted.then(code.load).then(settle, () => settle("failed"));
+    void wanted.then(() => code.load().then(settle, () => settle("failed")));
     return () => {
       isGone = true;
     };
