@@ -5,16 +5,15 @@
  * The ceiling is the speedup that the machine allows: it comes from one independent search on each core at once.
  * The arguments choose some of the explorations by name, and may repeat them.
  */
-import { execFile } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { promisify } from "node:util";
 import { currentCopy } from "../src/compiled/copy.mjs";
+import { takeTurns } from "./take-turns.ts";
 
 const packages = join(import.meta.dirname, "../..");
 const modules = {
-  "time-exploration": join(packages, "authoring/bench/time-exploration.ts"),
+  "run-exploration": join(packages, "authoring/bench/run-exploration.ts"),
   "explorer-thread": join(packages, "authoring/src/execute/explorer-thread.ts"),
   "five-servers": join(packages, "protocols/bench/five-servers.ts"),
   "long-explorations": join(packages, "checkers/bench/long-explorations.ts"),
@@ -26,6 +25,9 @@ const explorations: Readonly<Record<string, keyof typeof modules>> = {
   objects: "long-explorations",
 };
 const cores = availableParallelism();
+const turnMs = 400;
+/** The team gets shorter turns, so that all searches end at about the same time. */
+const teamTurn = Math.min(1, 1.2 / cores);
 
 const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(explorations);
 const unknown = names.find((name) => !Object.hasOwn(explorations, name));
@@ -39,23 +41,18 @@ const copy = await currentCopy({ modules, doors: {}, external: [], rules: [] }, 
 if (copy === null) throw new Error("The explorations cannot be compiled.");
 const compiled = (module: keyof typeof modules): string => join(copy, `${module}.mjs`);
 
-async function time(name: string, workers: number): Promise<{ seconds: number; counts: string }> {
-  const module = pathToFileURL(compiled(explorations[name]!)).href;
-  const args = [compiled("time-exploration"), module, name, String(workers)];
-  const { stdout } = await promisify(execFile)(process.execPath, args);
-  return JSON.parse(stdout) as { seconds: number; counts: string };
-}
-
 for (const name of names) {
-  const alone = await time(name, 1);
-  const team = await time(name, cores);
-  const rivals = await Promise.all(Array.from({ length: cores }, () => time(name, 1)));
-  if (team.counts !== alone.counts)
-    throw new Error(`One core has ${alone.counts}, but all have ${team.counts}.`);
-  const ceiling = rivals.reduce((sum, { seconds }) => sum + alone.seconds / seconds, 0);
-  console.log(`${name}: ${alone.counts}`);
+  const module = pathToFileURL(compiled(explorations[name]!)).href;
+  const command = (workers: number) => [compiled("run-exploration"), module, name, String(workers)];
+  const [ones, teams, rivals] = await takeTurns([
+    { commands: [command(1)], turnMs },
+    { commands: [command(cores)], turnMs: turnMs * teamTurn },
+    { commands: Array.from({ length: cores }, () => command(1)), turnMs },
+  ]);
+  const [alone, team] = [ones![0]!, teams![0]!];
+  if (team.result !== alone.result) throw new Error(`One core has ${alone.result}, but all have ${team.result}.`);
+  const ceiling = rivals!.reduce((sum, { seconds }) => sum + alone.seconds / seconds, 0);
+  console.log(`${name}: ${alone.result}`);
   console.log(`  ${alone.seconds.toFixed(1)} s on one core, ${team.seconds.toFixed(1)} s on ${cores}`);
-  console.log(
-    `  ${(alone.seconds / team.seconds).toFixed(2)} times as fast; the ceiling is ${ceiling.toFixed(2)}\n`,
-  );
+  console.log(`  ${(alone.seconds / team.seconds).toFixed(2)} times as fast; the ceiling is ${ceiling.toFixed(2)}\n`);
 }
