@@ -50,9 +50,12 @@ for (const name of names) {
     { commands: Array.from({ length: cores }, () => command(1)), turnMs },
   ]);
   const [alone, team] = [ones![0]!, teams![0]!];
-  if (team.result !== alone.result) throw new Error(`One core has ${alone.result}, but all have ${team.result}.`);
+  if (team.result !== alone.result)
+    throw new Error(`One core has ${alone.result}, but all have ${team.result}.`);
   const ceiling = rivals!.reduce((sum, { seconds }) => sum + alone.seconds / seconds, 0);
   console.log(`${name}: ${alone.result}`);
   console.log(`  ${alone.seconds.toFixed(1)} s on one core, ${team.seconds.toFixed(1)} s on ${cores}`);
-  console.log(`  ${(alone.seconds / team.seconds).toFixed(2)} times as fast; the ceiling is ${ceiling.toFixed(2)}\n`);
+  console.log(
+    `  ${(alone.seconds / team.seconds).toFixed(2)} times as fast; the ceiling is ${ceiling.toFixed(2)}\n`,
+  );
 }
