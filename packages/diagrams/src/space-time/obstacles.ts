@@ -73,7 +73,8 @@ function isAlong([a, b]: Shape, [c, d]: Shape): boolean {
 /** The cells that an extent touches, as numbers. */
 function cellsOf({ left, top, right, bottom }: Extent): number[] {
   const found: number[] = [];
-  const [firstRow, lastRow] = [Math.floor(top / CELL), Math.floor(bottom / CELL)];
+  const firstRow = Math.floor(top / CELL);
+  const lastRow = Math.floor(bottom / CELL);
   for (let column = Math.floor(left / CELL); column <= Math.floor(right / CELL); column++) {
     for (let row = firstRow; row <= lastRow; row++) found.push(column * ROWS + row);
   }

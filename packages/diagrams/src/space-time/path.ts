@@ -17,13 +17,15 @@ export function zigzag(from: Point, steps: readonly Point[], count: number): str
 
 /** The unit vector from one point to another; it points to the right if they coincide. */
 export function direction(from: Point, to: Point): Point {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   const length = Math.sqrt(dx * dx + dy * dy);
   return length === 0 ? { x: 1, y: 0 } : { x: dx / length, y: dy / length };
 }
 
 export function distance(from: Point, to: Point): number {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   return Math.sqrt(dx * dx + dy * dy);
 }
 

@@ -62,7 +62,7 @@ function placeOne(candidate: LabelCandidate, around: Obstacles, bounds: Bounds):
     for (const position of positionsFor(candidate, width, bounds)) {
       const shape = box(position.middle, width + 2, LINE_HEIGHT, position.direction);
       if (!isWithin(shape, bounds)) continue;
-      const cost = around.costOf(shape, maxCost(candidate.rank));
+      const cost: number = around.costOf(shape, Math.min(maxCost(candidate.rank), best?.cost ?? Infinity));
       if (cost < (best?.cost ?? Infinity)) best = { position, shape, cost };
       if (cost === 0) break;
     }

@@ -10,15 +10,11 @@ export function box(
   height: number,
   { x: cosine, y: sine }: Point = { x: 1, y: 0 },
 ): Shape {
-  return [
-    [-1, -1],
-    [1, -1],
-    [1, 1],
-    [-1, 1],
-  ].map(([right = 0, down = 0]) => ({
+  const corner = (right: number, down: number): Point => ({
     x: middle.x + (right * width * cosine - down * height * sine) / 2,
     y: middle.y + (right * width * sine + down * height * cosine) / 2,
-  }));
+  });
+  return [corner(-1, -1), corner(1, -1), corner(1, 1), corner(-1, 1)];
 }
 
 /** The bounding box of a shape. */
@@ -30,8 +26,12 @@ export type Extent = {
 };
 
 export function extentOf(shape: Shape): Extent {
-  let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
-  for (const { x, y } of shape) {
+  let left = Infinity;
+  let top = Infinity;
+  let right = -Infinity;
+  let bottom = -Infinity;
+  for (let at = 0; at < shape.length; at++) {
+    const { x, y } = shape[at]!;
     left = Math.min(left, x);
     top = Math.min(top, y);
     right = Math.max(right, x);
@@ -49,25 +49,24 @@ export function overlap(a: Shape, b: Shape): boolean {
   return !isSeparatedBySide(a, b) && !isSeparatedBySide(b, a);
 }
 
+/** Uses indices, because a picture is drawn before the engine has optimized iterators away. */
 function isSeparatedBySide(a: Shape, b: Shape): boolean {
-  let from = a.at(-1);
-  for (const to of a) {
+  for (let at = 0; at < a.length; at++) {
+    const from = a[(at === 0 ? a.length : at) - 1]!;
+    const to = a[at]!;
     // The normal of this side; a side of length zero has none.
-    const [nx, ny] = from === undefined ? [0, 0] : [from.y - to.y, to.x - from.x];
-    from = to;
+    const nx = from.y - to.y;
+    const ny = to.x - from.x;
     if (nx === 0 && ny === 0) continue;
-    let [lowA, highA, lowB, highB] = [Infinity, -Infinity, Infinity, -Infinity];
-    for (const { x, y } of a) {
-      const place = x * nx + y * ny;
-      lowA = Math.min(lowA, place);
-      highA = Math.max(highA, place);
-    }
-    for (const { x, y } of b) {
-      const place = x * nx + y * ny;
-      lowB = Math.min(lowB, place);
-      highB = Math.max(highB, place);
-    }
-    if (highA < lowB || highB < lowA) return true;
+    if (isBefore(a, b, nx, ny) || isBefore(b, a, nx, ny)) return true;
   }
   return false;
+}
+
+/** Whether all points of `a` come before all points of `b` in a direction. */
+function isBefore(a: Shape, b: Shape, dx: number, dy: number): boolean {
+  let high = -Infinity;
+  for (let at = 0; at < a.length; at++) high = Math.max(high, a[at]!.x * dx + a[at]!.y * dy);
+  for (let at = 0; at < b.length; at++) if (!(high < b[at]!.x * dx + b[at]!.y * dy)) return false;
+  return true;
 }
