@@ -55,3 +55,34 @@ show(run);
 console.log(storyOf(run));
 ({ fingerprint: run.fingerprint, nodes: run.worldAt(5).nodes });`,
 ];
+
+/**
+ * A sweep of a protocol whose names and states are its own. An engine that had seen only one protocol would optimize the
+ * kernel for that one, and start over with the reader's.
+ */
+const sweepOf = (
+  kind: number,
+) => `import { defineProtocol, effects, sweep, synchronous, systemModel } from "@lightcone/simulation";
+
+const { send, setTimer } = effects();
+const protocol = defineProtocol({
+  name: "kind ${kind}",
+  init: () => [${["null", "0", `{ field${kind}: [] }`][kind % 3]}, setTimer("timer${kind}", { betweenMs: [0, 50] })],
+  onTimer: { timer${kind}: (state, { peers }) => [state, send(peers[0], { type: "Ask${kind}" })] },
+  onMessage: {
+    Ask${kind}: (_, message, { from }) => [from, send(from, { type: "Answer" })],
+    Answer: (state) => [state],
+  },
+  always: { always${kind}: (nodes) => nodes.length > 0 },
+  sometimes: { sometimes${kind}: (nodes) => nodes.some(({ state }) => state === "B") },
+});
+const model = systemModel({ timing: synchronous({ deltaMs: 5 }) });
+sweep(protocol, { nodes: ${kind % 2 === 0 ? 3 : '["B", "C", "D"]'}, model }, { from: 1, count: 60 }).runs;`;
+
+/**
+ * Further samples for a worker that expects a cell with this word. They run long enough for the engine to optimize the
+ * code, which would be wasted on most cells.
+ */
+export const samplesByWord: Readonly<Record<string, readonly string[]>> = {
+  sweep: Array.from({ length: 8 }, (_, kind) => sweepOf(kind)),
+};

@@ -14,8 +14,8 @@ const cells = { "own-coin": "a value", "two-tickets": "a picture", "thousand-mor
 const warmRounds = 2;
 const rounds = 5;
 
-/** A reader's pause between two clicks. It lets the next worker start before another browser is measured. */
-const pauseMs = 600;
+/** A reader's pause between two clicks. It lets the next worker warm up before another browser is measured. */
+const pauseMs = 1_000;
 
 /** In the page: notes when a request goes to the sandbox and when its result arrives, and waits until Run works. */
 async function prepare() {
@@ -92,7 +92,7 @@ try {
     for (const browser of browsers) await browser.evaluate(scrollToCell, id);
     for (let round = 0; round < warmRounds; round += 1)
       await Promise.all(browsers.map((browser) => browser.evaluate(timeRun, id)));
-    await pause(2 * pauseMs);
+    await pause(1.5 * pauseMs);
     for (let round = 0; round < rounds; round += 1)
       for (const browser of browsers) {
         runs.push({ engine: browser.engine, id, ...(await browser.evaluate(timeRun, id)) });

@@ -2,7 +2,7 @@
 // modules along with the first run that needs them.
 import { kernel } from "@lightcone/content/kernel";
 import { libraryOf } from "@lightcone/content/library";
-import { samples } from "@lightcone/content/samples";
+import { samples, samplesByWord } from "@lightcone/content/samples";
 import { courseScripts, openDoors, startWorker } from "@lightcone/sandbox/worker";
 
-startWorker({ ...libraryOf(openDoors(kernel)), scripts: courseScripts() }, samples);
+startWorker({ ...libraryOf(openDoors(kernel)), scripts: courseScripts() }, samples, samplesByWord);

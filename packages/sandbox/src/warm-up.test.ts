@@ -8,7 +8,7 @@ afterEach(() => void vi.useRealTimers());
 function begin(...samples: readonly string[]) {
   const values: string[] = [];
   const warming = warmUp(
-    samples,
+    { always: samples, byWord: { many: ["5;", "6;"], rare: ["7;"] } },
     (request) =>
       executeChain(request, {
         library: { names: [], doors: () => ({}), present: () => null },
@@ -46,4 +46,14 @@ test("RUN-6 a waiting worker parses the expected cells that are not long, and ru
   let steps = 0;
   for (; vi.getTimerCount() > 0; steps += 1) vi.advanceTimersToNextTimer();
   expect({ steps, values }).toEqual({ steps: 2, values: ["1"] });
+});
+
+test("RUN-6 a waiting worker runs the samples for the words in the expected cells, once", () => {
+  const { values, expectCells } = begin();
+  expectCells([
+    { id: "a", source: "const many = 2;" },
+    { id: "b", source: "many;" },
+  ]);
+  vi.runAllTimers();
+  expect(values).toEqual(["1", "5", "6"]);
 });

@@ -10,8 +10,14 @@ const longestExpected = 10_000;
 
 type Timers = { setTimeout(callback: () => void): number; clearTimeout(timer: number): void };
 
+/** The sources of cells that a waiting worker runs: in any case, or if an expected cell contains a word. */
+export type Samples = {
+  readonly always: readonly string[];
+  readonly byWord: Readonly<Record<string, readonly string[]>>;
+};
+
 export type WarmUp = {
-  /** Parses cells that the task probably contains. It does not run them. */
+  /** Parses cells that the task probably contains, and runs the samples for their words. It does not run the cells. */
   expect(cells: readonly CellSource[]): void;
   /** Cancels the steps that have not begun. */
   end(): void;
@@ -23,7 +29,7 @@ export type WarmUp = {
  * them.
  */
 export function warmUp(
-  samples: readonly string[],
+  { always, byWord }: Samples,
   run: (request: RunRequest) => void,
   { setTimeout, clearTimeout }: Timers,
 ): WarmUp {
@@ -36,11 +42,15 @@ export function warmUp(
   const add = (step: () => unknown) => {
     if (waiting.push(step) === 1) timer = setTimeout(runNext);
   };
-  for (const chain of [plainChain, ...samples.map((source) => [{ id: "sample", source }])])
-    add(() => run({ chain, seed: 1, budget: 10_000 }));
+  const addChain = (chain: readonly CellSource[]) => add(() => run({ chain, seed: 1, budget: 10_000 }));
+  const addSample = (source: string) => addChain([{ id: "sample", source }]);
+  addChain(plainChain);
+  always.forEach(addSample);
   return {
     expect(cells) {
       for (const cell of cells) if (cell.source.length <= longestExpected) add(() => transpile(cell));
+      for (const [word, samples] of Object.entries(byWord))
+        if (cells.some(({ source }) => source.includes(word))) samples.forEach(addSample);
     },
     end: () => clearTimeout(timer),
   };

@@ -11,7 +11,7 @@ import { limits } from "./limits.ts";
 import { removeGlobals } from "./removed-globals.ts";
 import type { FromWorker, ToHelper, ToResident, ToSpare, ToWorker } from "./messages.ts";
 import { outputGate } from "./output-gate.ts";
-import { warmUp } from "./warm-up.ts";
+import { type Samples, warmUp } from "./warm-up.ts";
 
 export { courseScripts, openDoors } from "./open-doors.ts";
 
@@ -37,8 +37,13 @@ type Task<Type extends ToWorker["type"]> = Extract<ToWorker, { type: Type }>;
  * global `postMessage`. The result is posted before any promise of a cell can run.
  *
  * @param samples The sources of typical cells. The worker runs them while it waits for its task; see `warmUp`.
+ * @param samplesByWord Further samples, which it runs only if it expects a cell that contains their word.
  */
-export function startWorker(library: Library, samples: readonly string[] = []): void {
+export function startWorker(
+  library: Library,
+  samples: readonly string[] = [],
+  samplesByWord: Samples["byWord"] = {},
+): void {
   if (self.origin !== "null")
     throw new Error("Cells run only in the sandbox document: this document has a real origin.");
   // The runtime hides the clock and the timers from cells.
@@ -67,7 +72,7 @@ export function startWorker(library: Library, samples: readonly string[] = []): 
       { ...prepared, onProgress: throttled(discard, now) },
       discard,
     );
-  const warming = warmUp(samples, runSample, timers);
+  const warming = warmUp({ always: samples, byWord: samplesByWord }, runSample, timers);
 }
 
 const discard: Post = () => {};
