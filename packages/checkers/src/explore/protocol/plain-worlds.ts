@@ -1,7 +1,7 @@
 import type { Found } from "../search/found.ts";
-import { absent } from "../table/pair-table.ts";
 import type { Stepper } from "./stepper.ts";
-import type { Difference, LocalTransition } from "./transitions/local-transitions.ts";
+import type { LocalTransition } from "./transitions/local-transitions.ts";
+import { writeSuccessor } from "./worlds/successor-row.ts";
 import type { Universe } from "./worlds/universe.ts";
 import { type UpcomingWorld, UpcomingWorlds } from "./worlds/upcoming-worlds.ts";
 
@@ -12,7 +12,8 @@ import { type UpcomingWorld, UpcomingWorlds } from "./worlds/upcoming-worlds.ts"
 export class PlainWorlds {
   private readonly universe: Universe;
   private readonly upcoming: UpcomingWorlds;
-  private readonly checksSteps: boolean;
+  /** Whether bounds or `onStep` properties must see every step. */
+  readonly checksSteps: boolean;
   private row = new Int32Array(64);
 
   constructor(stepper: Stepper) {
@@ -58,42 +59,22 @@ export class PlainWorlds {
   /** Stores the successor by a step and checks its properties. */
   private keep(found: Found, world: UpcomingWorld, step: number): void {
     const difference = this.universe.cache.transitions.differences[this.upcoming.steps.codes[step]!]!;
-    const length = this.writeSuccessor(world, difference);
+    const needed = world.length + difference.added.length;
+    if (needed > this.row.length) this.row = new Int32Array(2 * needed);
+    const length = writeSuccessor(
+      world.row,
+      0,
+      world.length,
+      this.universe.participantCount,
+      difference,
+      this.row,
+      0,
+    );
     const kept = found.keep(world.place, step - world.start, this.row, length);
     if (difference.after === world.row[difference.place]) return; // properties see no change
     const { broken, reached } = this.universe.evaluations.of(this.row);
     if (broken !== null) found.breaks(broken, kept);
     if (found.unreached.size > 0) for (const name of reached) found.unreached.delete(name);
-  }
-
-  /**
-   * Writes the world after a transition into `row`, as `World.writeTo` would, and returns its length. The old and the
-   * new items are both in order, so one pass merges them.
-   */
-  private writeSuccessor({ row: old, length }: UpcomingWorld, difference: Difference): number {
-    const { participantCount } = this.universe;
-    const { place, after, added, removed } = difference;
-    if (length + added.length > this.row.length) this.row = new Int32Array(2 * (length + added.length));
-    const { row } = this;
-    for (let i = 0; i < participantCount; i++) row[i] = old[i]!;
-    row[place] = after;
-    let end = participantCount;
-    let previous = 0;
-    let next = 0;
-    let unwanted = removed;
-    for (let i = participantCount, item = 0; i < length; i++) {
-      item += old[i]!;
-      if (item === unwanted) {
-        unwanted = absent;
-        continue;
-      }
-      for (; next < added.length && added[next]! < item; previous = added[next++]!)
-        row[end++] = added[next]! - previous;
-      row[end++] = item - previous;
-      previous = item;
-    }
-    for (; next < added.length; previous = added[next++]!) row[end++] = added[next]! - previous;
-    return end;
   }
 
   private isWithin({ row }: UpcomingWorld, { place, after }: LocalTransition): boolean {

@@ -6,6 +6,7 @@ import { Actions } from "./actions.ts";
 import { type InitialWorld, initialWorlds } from "./initial-worlds.ts";
 import { PlainWorlds } from "./plain-worlds.ts";
 import type { Plan } from "./plan/plan.ts";
+import { SleepSetSearch } from "./sleep-sets/sleep-set-search.ts";
 import { Stepper } from "./stepper.ts";
 import { Universe } from "./worlds/universe.ts";
 import { World } from "./worlds/world.ts";
@@ -22,6 +23,7 @@ export class ProtocolSpace implements Space<World> {
   private readonly actions: Actions;
   private readonly world: World;
   private readonly plain: PlainWorlds;
+  private sleeping: SleepSetSearch | null = null;
   private row = new Int32Array(64);
   private expanded = 0;
 
@@ -36,7 +38,7 @@ export class ProtocolSpace implements Space<World> {
   }
 
   get bytes(): number {
-    return this.universe.bytes;
+    return this.universe.bytes + (this.sleeping?.bytes ?? 0);
   }
 
   /** How much had to be computed. */
@@ -54,9 +56,12 @@ export class ProtocolSpace implements Space<World> {
       this.stepper.next.copyFrom(world);
       if (this.stepper.arrive(-1)) this.offer(found, -1, i);
     });
+    const canSleep = found.isQueue && this.universe.plan.isPlain && !this.plain.checksSteps;
+    this.sleeping = canSleep ? new SleepSetSearch(this.stepper, this.first, found.store) : null;
   }
 
   expand(found: Found, place: number): void {
+    if (this.sleeping !== null) return this.sleeping.expand(found, place);
     if (this.universe.plan.isPlain) return this.plain.expand(found, place);
     const { stepper } = this;
     const world = this.open(found, place);

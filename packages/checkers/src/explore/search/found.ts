@@ -18,6 +18,8 @@ export class Found {
   readonly unreached: Set<string>;
   /** If this is not null, the places of new states are added to it. A depth-first search empties it onto its stack. */
   fresh: number[] | null = null;
+  /** Whether the search expands the stored states in the order of the store, and skips none. */
+  isQueue = false;
 
   constructor(sometimes: readonly string[]) {
     this.unreached = new Set(sometimes);
@@ -46,7 +48,8 @@ export class Found {
     this.violation ??= { property, trail: parent < 0 ? [step] : [...this.trailTo(parent), step] };
   }
 
-  private trailTo(place: number): number[] {
+  /** The steps that the store has recorded on the way to the state at `place`. */
+  trailTo(place: number): number[] {
     const trail: number[] = [];
     for (let at = place; at >= 0;) {
       const { parent, step } = this.store.origin(at);

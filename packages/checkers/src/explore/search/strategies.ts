@@ -15,6 +15,7 @@ export type Ending = { readonly depth: number; readonly limit: string | null };
 export function breadthFirst<State>(space: Space<State>, found: Found, watch: Watch): Ending {
   const guard = new Guard(found, space, watch);
   const { store } = found;
+  found.isQueue = true;
   space.begin(found);
   let depth = 0;
   for (let place = 0, level = 0; place < store.end && found.violation === null; place = store.after(place)) {

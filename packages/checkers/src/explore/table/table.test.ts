@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { IdentitySet } from "./identity-set.ts";
 import { absent, PairTable } from "./pair-table.ts";
 import { RandomWords } from "./random-words.ts";
+import { RecordQueue } from "./record-queue.ts";
 import { StateStore } from "./state-store.ts";
 
 /** Only a few different words, so that sets share elements and chains of slots grow long. */
@@ -80,6 +81,31 @@ describe("tables of the explorer", () => {
         for (const [key, value] of theirs)
           expect(ours.get(...(key.split(" ").map(Number) as [number, number]))).toBe(value);
       }),
+    );
+  });
+
+  it("a record queue returns its records in order, and frees their memory", () => {
+    const size = fc.oneof(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 10_000 }));
+    fc.assert(
+      fc.property(fc.array(fc.option(size, { freq: 2 }), { maxLength: 200, size: "max" }), (sizes) => {
+        const ours = new RecordQueue();
+        const theirs: number[] = [];
+        const take = (): void => {
+          const length = theirs.shift()!;
+          ours.advance();
+          const record = ours.reading.subarray(ours.head, (ours.head += length));
+          expect(record.filter((value) => value === length).length).toBe(length);
+        };
+        for (const length of sizes)
+          if (length !== null) {
+            const start = ours.add(length);
+            ours.writing.fill(length, start, start + length);
+            theirs.push(length);
+          } else if (theirs.length > 0) take();
+        while (theirs.length > 0) take();
+        expect(ours.bytes).toBeLessThanOrEqual(2 * 16 * 10_000); // the last chunk and a spare one
+      }),
+      { numRuns: 15 },
     );
   });
 

@@ -70,6 +70,8 @@ export type Difference = {
   /** The participant that changes, and its situation afterward. */
   readonly place: number;
   readonly after: number;
+  /** Whether the transition uses up a message and changes no situation, such as the answer to an outdated request. */
+  readonly isQuiet: boolean;
 };
 
 /** The estimated memory of a transition with its details. */
@@ -87,6 +89,8 @@ export class LocalTransitions {
   high = new Int32Array(64);
   /** 1 if the participant's situation alone does not decide whether the transition is possible. */
   guarded = new Int32Array(64);
+  /** The size of each transition's group. */
+  groupSize = new Int32Array(64);
   /** The first transition of each group, and the size of the group. */
   readonly starts: number[] = [];
   readonly sizes: number[] = [];
@@ -107,12 +111,13 @@ export class LocalTransitions {
         this.high[number] = difference.high;
       }
       this.guarded[number] = isGuarded ? 1 : 0;
+      this.groupSize[number] = entries.length;
     }
     this.sizes.push(entries.length);
     return this.starts.push(start) - 1;
   }
 
   private grow(): void {
-    for (const column of ["low", "high", "guarded"] as const) this[column] = grown(this[column]);
+    for (const column of ["low", "high", "guarded", "groupSize"] as const) this[column] = grown(this[column]);
   }
 }

@@ -1,5 +1,4 @@
 import { grown } from "../../table/interner.ts";
-import { absent } from "../../table/pair-table.ts";
 import type { Universe } from "../worlds/universe.ts";
 import { slotOf } from "./group-table.ts";
 
@@ -53,28 +52,7 @@ export class PlainSteps {
 
   /** Computes the transitions of a world that are not cached yet, and makes room for its steps. */
   learn(row: Int32Array, length: number): void {
-    const { participantCount, cache } = this.universe;
-    const { situations, messages, transitions } = cache;
-    let needed = this.count;
-    const note = (situation: number, item: number, low: number, high: number, group: number): void => {
-      cache.plainGroups.add([
-        situation,
-        item,
-        low,
-        high,
-        transitions.starts[group]!,
-        transitions.sizes[group]!,
-      ]);
-      needed += transitions.sizes[group]!;
-    };
-    for (const own of row.subarray(0, participantCount))
-      note(own, absent, situations.low[own]!, situations.high[own]!, cache.onOwnInitiative(own));
-    for (let i = participantCount, item = 0; i < length; i++) {
-      item += row[i]!;
-      const situation = row[messages.to[item]!]!;
-      const { low, high } = messages.items;
-      note(situation, item, low[item]!, high[item]!, cache.onArrival(situation, item));
-    }
+    const needed = this.count + this.universe.cache.learnPlainWorld(row, length);
     while (this.codes.length <= needed) {
       this.codes = grown(this.codes);
       this.identities = grown(this.identities);

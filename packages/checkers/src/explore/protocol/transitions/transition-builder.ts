@@ -116,6 +116,7 @@ export class TransitionBuilder {
       const gained = added.reduce((sum, one) => sum + items[word][one]!, situations[word][after]!);
       return (gained - situations[word][before]! - (removed === absent ? 0 : items[word][removed]!)) | 0;
     };
-    return { low: change("low"), high: change("high"), added, removed, place, after };
+    const isQuiet = after === before && removed !== absent && !added.includes(removed);
+    return { low: change("low"), high: change("high"), added, removed, place, after, isQuiet };
   }
 }

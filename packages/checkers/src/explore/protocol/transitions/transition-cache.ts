@@ -67,6 +67,30 @@ export class TransitionCache {
     return group;
   }
 
+  /**
+   * Enters the groups of a plain world's row into `plainGroups`, in the order in which `AnyOrder` asks for them. Returns
+   * the sum of their sizes.
+   */
+  learnPlainWorld(row: Int32Array, length: number): number {
+    const { situations, messages, transitions } = this;
+    const participantCount = this.plan.membership.participants.length;
+    let steps = 0;
+    const note = (situation: number, item: number, low: number, high: number, group: number): void => {
+      const size = transitions.sizes[group]!;
+      this.plainGroups.add([situation, item, low, high, transitions.starts[group]!, size]);
+      steps += size;
+    };
+    for (const own of row.subarray(0, participantCount))
+      note(own, absent, situations.low[own]!, situations.high[own]!, this.onOwnInitiative(own));
+    for (let i = participantCount, item = 0; i < length; i++) {
+      item += row[i]!;
+      const situation = row[messages.to[item]!]!;
+      const { low, high } = messages.items;
+      note(situation, item, low[item]!, high[item]!, this.onArrival(situation, item));
+    }
+    return steps;
+  }
+
   /** The ways in which a participant can start. A Byzantine node without handlers starts with an empty state. */
   starts(participant: Participant): LocalTransition[] {
     const nothing: Local = { up: true, state: null, timers: [], disk: null, writes: [] };
