@@ -29,7 +29,7 @@ function compare(managers: number, spin: Verifier): void {
       "packed states": contestant("packed states", () => explore(packed, { limits })),
       "plain objects": contestant("plain objects", () => explore(objects, { limits })),
     },
-    { rounds: managers < 8 ? 5 : 3 },
+    { rounds: managers < 8 ? 9 : 5 },
   );
   printCounts(counts);
   console.log(

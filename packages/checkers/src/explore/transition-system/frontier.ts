@@ -1,6 +1,6 @@
 import type { Strategy } from "../exploration.ts";
 import type { Found } from "../search/found.ts";
-import type { StoredCode } from "./code-identities.ts";
+import { EncodedFrontier } from "./packed/encoded-frontier.ts";
 import type { TransitionSystem } from "./transition-system.ts";
 
 /** Holds the states that the search has found but not yet expanded. */
@@ -18,51 +18,10 @@ export const frontierFor = <State>(
   strategy: Strategy,
 ): Frontier<State> =>
   encode && decode
-    ? new EncodedFrontier(encode, decode)
+    ? new EncodedFrontier(encode, decode, strategy === "breadth-first")
     : strategy === "depth-first"
       ? new StackFrontier<State>()
       : new LevelFrontier<State>();
-
-/** Keeps the code of each state in the store. */
-export class EncodedFrontier<State> implements Frontier<State>, StoredCode {
-  private readonly encode: (state: State) => ArrayLike<number>;
-  private readonly decode: (code: readonly number[]) => State;
-  private row = new Int32Array(64);
-  readonly bytes = 0;
-  /** The code of the state that was taken last. */
-  words = new Int32Array(64);
-  length = 0;
-
-  constructor(encode: (state: State) => ArrayLike<number>, decode: (code: readonly number[]) => State) {
-    this.encode = encode;
-    this.decode = decode;
-  }
-
-  put(found: Found, parent: number, step: number, state: State): number {
-    const code = this.encode(state);
-    const { length } = code;
-    if (length > this.row.length) this.row = new Int32Array(2 * length);
-    const { row } = this;
-    for (let i = 0; i < length; i++) {
-      const value = code[i]!;
-      row[i] = (value << 1) ^ (value >> 31); // zigzag encoding: small numbers take one byte, negative ones too
-    }
-    return found.keep(parent, step, row, length);
-  }
-
-  take(found: Found, place: number): State {
-    if (this.words.length < this.row.length) this.words = new Int32Array(this.row.length);
-    const { words } = this;
-    const length = (this.length = found.store.read(place, words));
-    const code = new Array<number>(length);
-    for (let i = 0; i < length; i++) {
-      const value = words[i]!;
-      code[i] = words[i] = (value >>> 1) ^ -(value & 1);
-    }
-    for (let i = length; i < 4; i++) words[i] = 0;
-    return this.decode(code);
-  }
-}
 
 const nothing = new Int32Array(0);
 

@@ -1,7 +1,7 @@
 import { Mistake } from "@lightcone/simulation";
 import { permutationsOf } from "../permutations.ts";
-import { CodeIdentities } from "./code-identities.ts";
 import { explainNotPlain } from "./not-plain.ts";
+import { CodeIdentities } from "./packed/code-identities.ts";
 import { StructuralHash } from "./structural-hash.ts";
 import type { Symmetry, TransitionSystem } from "./transition-system.ts";
 

@@ -4,14 +4,16 @@ import type { Fairness } from "../liveness/graph.ts";
 import type { Found } from "../search/found.ts";
 import type { Space, SpaceStep } from "../search/space.ts";
 import { isSpotChecked } from "../spot-checks.ts";
-import { CodeIdentities, type StoredCode } from "./code-identities.ts";
-import { EncodedFrontier, type Frontier, frontierFor } from "./frontier.ts";
+import { type Frontier, frontierFor } from "./frontier.ts";
 import { type Identities, identitiesOf } from "./identities.ts";
+import { CodeIdentities } from "./packed/code-identities.ts";
+import { EncodedFrontier } from "./packed/encoded-frontier.ts";
+import { PackedSearch } from "./packed/packed-search.ts";
 import { pureTransitions } from "./pure-transitions.ts";
 import { StructuralHash } from "./structural-hash.ts";
 import { checkSymmetry } from "./symmetry-check.ts";
 import type { Predicates, Transition, TransitionSystem } from "./transition-system.ts";
-import { targetOf, transitionsFrom, uncheckedTransitionsFrom } from "./transitions-from.ts";
+import { transitionsFrom } from "./transitions-from.ts";
 
 /**
  * For this many states at first, the search checks that `next` does not change them and that the declared symmetry is
@@ -26,16 +28,14 @@ type Named<State> = readonly { readonly name: string; readonly holds: (state: St
 const named = <State>(predicates: Predicates<State> | undefined): Named<State> =>
   Object.entries(predicates ?? {}).map(([name, holds]) => ({ name, holds }));
 
-/** For states with codes and without symmetry: their identities, and the code of the state that is being expanded. */
-type Packed<State> = { readonly identities: CodeIdentities<State>; readonly source: StoredCode };
-
 /** The state space of a transition system. */
 export class SystemSpace<State> implements Space<State> {
   readonly system: TransitionSystem<State>;
   readonly isWithin: ((state: State) => boolean) | null;
   readonly frontier: Frontier<State>;
   readonly identities: Identities<State>;
-  private readonly packed: Packed<State> | null;
+  /** For states with codes and without symmetry. */
+  private readonly packed: PackedSearch<State> | null;
   readonly always: Named<State>;
   readonly sometimes: Named<State>;
   private readonly actions = new Map<string, number>();
@@ -54,7 +54,7 @@ export class SystemSpace<State> implements Space<State> {
     const source = (this.frontier = frontierFor(system, strategy));
     this.packed =
       identities instanceof CodeIdentities && source instanceof EncodedFrontier
-        ? { identities, source }
+        ? new PackedSearch(this, identities, source)
         : null;
     this.always = named(system.always);
     this.sometimes = named(system.sometimes);
@@ -69,8 +69,8 @@ export class SystemSpace<State> implements Space<State> {
   }
 
   expand(found: Found, place: number): void {
+    if (this.packed !== null) return this.packed.expand(found, place);
     const state = this.frontier.take(found, place);
-    if (this.packed !== null) return this.expandPacked(found, this.packed, state, place);
     const transitions = this.transitions(state, this.isCheckDue());
     this.identities.compareWith(state);
     for (let step = 0; step < transitions.length; step++)
@@ -78,7 +78,8 @@ export class SystemSpace<State> implements Space<State> {
   }
 
   skip(found: Found, place: number): void {
-    this.frontier.take(found, place);
+    if (this.packed !== null) this.packed.skip(found, place);
+    else this.frontier.take(found, place);
   }
 
   initial(): SpaceStep<State>[] {
@@ -144,28 +145,6 @@ export class SystemSpace<State> implements Space<State> {
     if (this.meets(found, state)) this.admit(found, state, parent, step);
   }
 
-  /** Does the same as `offer` for each successor of a state, but faster. */
-  private expandPacked(
-    found: Found,
-    { identities, source }: Packed<State>,
-    state: State,
-    parent: number,
-  ): void {
-    const all = this.isCheckDue()
-      ? this.checkedTransitions(state)
-      : uncheckedTransitionsFrom(this.system, state);
-    const steps = this.isWithin === null ? null : stepsWithin(all, this.isWithin);
-    const transitions = steps === null ? all : pick(all, steps);
-    const count = identities.sift(found.visited, source, transitions);
-    const { candidates, words } = identities;
-    found.generated += transitions.length - count;
-    for (let i = 0; i < count; i++) {
-      const index = candidates[i]!;
-      if (!found.meets(words[2 * index]!, words[2 * index + 1]!)) continue;
-      this.admit(found, transitions[index]!.state, parent, steps === null ? index : steps[index]!);
-    }
-  }
-
   /** Stores a new state and checks its properties. */
   private admit(found: Found, state: State, parent: number, step: number): void {
     this.judge(found, state, this.frontier.put(found, parent, step, state));
@@ -193,16 +172,3 @@ export class SystemSpace<State> implements Space<State> {
     checkSymmetry(plain, this.system.symmetry, this.isWithin, identitiesOf(plain), state);
   }
 }
-
-function stepsWithin<State>(
-  transitions: readonly Transition<State>[],
-  isWithin: (state: State) => boolean,
-): number[] {
-  const steps: number[] = [];
-  for (let step = 0; step < transitions.length; step++)
-    if (isWithin(targetOf(transitions[step]))) steps.push(step);
-  return steps;
-}
-
-const pick = <Element>(list: readonly Element[], indexes: readonly number[]): Element[] =>
-  indexes.map((index) => list[index]!);

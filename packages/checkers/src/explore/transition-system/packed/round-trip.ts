@@ -1,5 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
-import { StructuralHash } from "./structural-hash.ts";
+import { StructuralHash } from "../structural-hash.ts";
 
 /** Checks that decoding restores an encoded state. Otherwise the search would explore a different system. */
 export class RoundTrip<State> {

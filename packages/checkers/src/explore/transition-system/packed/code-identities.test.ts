@@ -1,10 +1,10 @@
 import { covered } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { strategies } from "../exploration.ts";
-import { explore } from "../explore.ts";
-import { packedTwoPhaseCommit } from "../fixtures/two-phase-commit.ts";
-import type { TransitionSystem } from "./transition-system.ts";
+import { strategies } from "../../exploration.ts";
+import { explore } from "../../explore.ts";
+import { packedTwoPhaseCommit } from "../../fixtures/two-phase-commit.ts";
+import type { TransitionSystem } from "../transition-system.ts";
 
 type Code = readonly number[];
 
