@@ -23,6 +23,7 @@ const explorations: Readonly<Record<string, keyof typeof modules>> = {
   election: "long-explorations",
   packed: "long-explorations",
   objects: "long-explorations",
+  moreObjects: "long-explorations",
 };
 const cores = availableParallelism();
 const turnMs = 400;
