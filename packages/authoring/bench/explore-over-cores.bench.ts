@@ -23,7 +23,6 @@ const explorations: Readonly<Record<string, keyof typeof modules>> = {
   election: "long-explorations",
   packed: "long-explorations",
   objects: "long-explorations",
-  moreObjects: "long-explorations",
 };
 const cores = availableParallelism();
 const turnMs = 400;

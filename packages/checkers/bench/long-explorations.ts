@@ -7,7 +7,6 @@ const limits = { states: 100_000_000, memoryMb: 4_000 };
 
 export const packed = { system: packedTwoPhaseCommit(9), options: { limits } };
 export const objects = { system: twoPhaseCommit(8), options: { limits } };
-export const moreObjects = { system: twoPhaseCommit(9), options: { limits } };
 export const election = {
   protocol: raftElection,
   options: {
