@@ -19,19 +19,20 @@ export class Constants<State> {
   /** The objects in fields that are known to be constants. */
   private readonly values = new Set<object>();
   /** Whether replacing states pays. The first state decides, and too many repetitions end it. */
-  isActive = false;
+  isActive: boolean;
   private credit = freeRepetitions;
   private source: State | null = null;
   private isChecked = false;
   private again: readonly Transition<State>[] | null = null;
 
-  constructor(system: TransitionSystem<State>) {
+  constructor(system: TransitionSystem<State>, mayCopy: boolean) {
+    this.isActive = mayCopy;
     this.system = system;
   }
 
   /** Announces the state whose successors follow. */
   consider(source: State, transitions: readonly Transition<State>[], isChecked: boolean): void {
-    if (this.source === null) this.isActive = this.begins(source, transitions);
+    if (this.source === null) this.isActive &&= this.begins(source, transitions);
     this.credit += 0.5;
     if (this.credit < 0) this.isActive = false;
     this.source = source;

@@ -5,6 +5,9 @@
  */
 import { isObject } from "./same-data.ts";
 
+/** Copies would only cost time in newer engines. `Object.groupBy` came with Node 21, and with the browsers of that year. */
+export const needsCopies = !("groupBy" in Object);
+
 /** A state that is a record. */
 export type Fields = Readonly<Record<string, unknown>>;
 

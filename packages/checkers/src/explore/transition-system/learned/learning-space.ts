@@ -3,7 +3,7 @@ import type { Space, SpaceStep } from "../../search/space.ts";
 import type { SystemSpace } from "../system-space.ts";
 import type { Transition } from "../transition-system.ts";
 import { Constants } from "./constants.ts";
-import { copyOf, type Fields, isCopyable } from "./copies.ts";
+import { copyOf, type Fields, isCopyable, needsCopies } from "./copies.ts";
 import type { Payoff } from "./payoff.ts";
 import { RowSearch } from "./row-search.ts";
 import { mostFields } from "./rows.ts";
@@ -21,10 +21,10 @@ export class LearningSpace<State> implements Space<State> {
   /** Null until the first state is converted to a row. That state decides the keys of rows. */
   private rows: RowSearch<State> | null = null;
 
-  constructor(plain: SystemSpace<State>, payoff: Payoff) {
+  constructor(plain: SystemSpace<State>, payoff: Payoff, mayCopy = needsCopies) {
     this.plain = plain;
     this.payoff = payoff;
-    this.constants = new Constants(plain.system);
+    this.constants = new Constants(plain.system, mayCopy);
   }
 
   get bytes(): number {
@@ -69,9 +69,8 @@ export class LearningSpace<State> implements Space<State> {
   /** Converts a waiting object to a row, if that may pay. */
   private converts(state: State, transitions: readonly Transition<State>[]): boolean {
     const { rows, payoff } = this;
-    if (rows?.isRefuted || !payoff.allowsProbes(rows?.bytes ?? 0)) return false;
-    if (!rows?.mayDraft && !isPromising(state, transitions)) return false;
-    if (!payoff.allowsConversion() || !isCopyable(state)) return false;
+    if (rows?.isRefuted || !payoff.allowsConversion() || !payoff.allowsProbes(rows?.bytes ?? 0)) return false;
+    if ((!rows?.mayDraft && !isPromising(state, transitions)) || !isCopyable(state)) return false;
     payoff.record("conversion");
     if (rows === null) {
       const keys = Object.keys(state);

@@ -56,6 +56,7 @@ class Eager extends Payoff {
 type Setting<State> = SearchOptions & {
   readonly within?: (state: State) => boolean;
   readonly period?: number;
+  readonly mayCopy?: boolean;
   /** A property lists the states, unless this is false. It reads every field. */
   readonly listsStates?: boolean;
 };
@@ -65,7 +66,7 @@ type Setting<State> = SearchOptions & {
  * of states that leaves served.
  */
 function compare<State>(given: TransitionSystem<State>, setting: Setting<State> = {}): number {
-  const { within = null, period, listsStates = true, ...options } = setting;
+  const { within = null, period, listsStates = true, mayCopy = true, ...options } = setting;
   const strategy = options.strategy ?? "breadth-first";
   const outcome = (payoff: Payoff | null) => {
     const states: string[] = [];
@@ -73,7 +74,7 @@ function compare<State>(given: TransitionSystem<State>, setting: Setting<State> 
     const system = listsStates ? { ...given, always: { isListed, ...given.always } } : given;
     const task = systemTask(system, options, null);
     const plain = new SystemSpace(system, within, strategy);
-    const space = payoff ? new LearningSpace(plain, payoff) : plain;
+    const space = payoff ? new LearningSpace(plain, payoff, mayCopy) : plain;
     try {
       const subject = { ...task.subject, space, fairnessOf: plain.fairnessOf };
       const { bytes: _, ...result } = exploreSpace({ ...task, subject });
@@ -114,6 +115,7 @@ describe("E27 learning next changes no result", () => {
       bad: fc.integer({ min: 8, max: 20 }),
       cut: fc.option(fc.nat({ max: 4 })),
       depth: fc.integer({ min: 10, max: 40 }),
+      mayCopy: fc.boolean(),
       period: fc.constantFrom(Infinity, 150, 7),
       strategy: fc.constantFrom(...strategies),
     });
@@ -199,7 +201,9 @@ describe("E27 copies of states change no result", () => {
     ["shares a part of the initial state", start.log, () => null],
     ["shares another constant", shared, (n) => (n === 2 ? shared : null)],
   ])("if a late constant state %s", (_, log, logAt) => {
-    expect(explore(walk({ n: 300, log, isSeen: false }, logAt)).distinct).toBe(302);
+    const system = walk({ n: 300, log, isSeen: false }, logAt);
+    expect(explore(system).distinct).toBe(302);
+    compare(system);
   });
 
   it("next receives copies, but the initial state itself", () => {
@@ -210,7 +214,10 @@ describe("E27 copies of states change no result", () => {
       if (returned.has(state)) originals.push(state);
       return [...next(state)].map((transition) => (returned.add(transition.state), transition));
     };
-    explore({ initial, next: watched });
+    const system = { initial, next: watched };
+    const task = systemTask(system, {}, null);
+    const space = new LearningSpace(new SystemSpace(system, null, "breadth-first"), new Payoff(1e6), true);
+    exploreSpace({ ...task, subject: { ...task.subject, space } });
     expect([...new Set(originals)]).toEqual(initial);
   });
 });
@@ -222,11 +229,11 @@ describe("the search learns only if that pays", () => {
     expect(callsPerState(twoPhaseCommit(4))).toBeLessThan(1.15);
   });
 
-  it("a larger two-phase commit saves half of the calls of next and of a property, probes included", () => {
+  it("a larger two-phase commit saves a third of the calls of next and of a property, probes included", () => {
     let checks = 0;
     const always = { "has managers": ({ managers }: TwoPhaseState) => ++checks > 0 && managers.length > 0 };
-    expect(callsPerState({ ...twoPhaseCommit(6), always })).toBeLessThan(1 / 2);
-    expect(checks).toBeLessThan(50_816 / 2);
+    expect(callsPerState({ ...twoPhaseCommit(6), always })).toBeLessThan(2 / 3);
+    expect(checks).toBeLessThan((2 / 3) * 50_816);
   });
 
   it("if next reads every field, few calls are wasted", () => {

@@ -47,6 +47,8 @@ export class Payoff {
   /** The conversions since a leaf was last reused, and the objects to skip before the next one. */
   private fruitless = 0;
   private gap = 0;
+  /** True if the last event added a leaf. That leaf has not proved its use by serving the state that it came from. */
+  private isLeafNew = false;
 
   constructor(searchBytes: number) {
     this.mostBytes = Math.min(searchBytes / 4, mostTableBytes);
@@ -74,14 +76,16 @@ export class Payoff {
   countHit(): void {
     this.hits++;
     this.balance += gains.hit;
-    this.fruitless = this.gap = 0;
+    if (!this.isLeafNew) this.fruitless = this.gap = 0;
+    this.isLeafNew = false;
   }
 
   record(event: "conversion" | "draft" | "trip" | "leaf"): void {
     this.balance += gains[event];
     if (event === "leaf") this.leaves++;
     if (event === "conversion") this.gap = Math.min(longestGap, ++this.fruitless >> 3);
-    else if (event !== "trip") this.fruitless = this.gap = 0;
+    else if (event === "draft") this.fruitless = this.gap = 0;
+    this.isLeafNew = event === "leaf";
   }
 
   /** Whether the search may probe `next`, given the size of its tables. */
@@ -94,8 +98,8 @@ export class Payoff {
     return this.balance > -reserve && tableBytes < this.mostBytes;
   }
 
-  /** Whether the search converts the next waiting object, given that it may probe. */
+  /** Whether the search may try to convert the next waiting object. */
   allowsConversion(): boolean {
-    return this.gap-- <= 0;
+    return this.hasBegun && this.gap-- <= 0;
   }
 }
