@@ -33,7 +33,7 @@ export class SystemSpace<State> implements Space<State> {
   readonly system: TransitionSystem<State>;
   readonly isWithin: ((state: State) => boolean) | null;
   readonly frontier: Frontier<State>;
-  readonly identities: Identities<State>;
+  private readonly identities: Identities<State>;
   /** For states with codes and without symmetry. */
   private readonly packed: PackedSearch<State> | null;
   readonly always: Named<State>;
@@ -71,7 +71,11 @@ export class SystemSpace<State> implements Space<State> {
   expand(found: Found, place: number): void {
     if (this.packed !== null) return this.packed.expand(found, place);
     const state = this.frontier.take(found, place);
-    const transitions = this.transitions(state, this.isCheckDue());
+    this.offerAll(found, place, state, this.transitions(state, this.isCheckDue()));
+  }
+
+  /** Adds the successors that `next` returned for the state at a place. */
+  offerAll(found: Found, place: number, state: State, transitions: readonly Transition<State>[]): void {
     this.identities.compareWith(state);
     for (let step = 0; step < transitions.length; step++)
       this.offer(found, transitions[step]!.state, place, step);
@@ -110,14 +114,6 @@ export class SystemSpace<State> implements Space<State> {
     return isChecked ? this.checkedTransitions(state) : transitionsFrom(this.system, state);
   }
 
-  /** Counts a state if it is within the bounds. Returns true if it is also new. */
-  meets(found: Found, state: State): boolean {
-    const { identities } = this;
-    if (this.isWithin !== null && !this.isWithin(state)) return false;
-    identities.take(state);
-    return found.meets(identities.low, identities.high);
-  }
-
   /** Checks the properties of a new state. */
   judge(found: Found, state: State, place: number): void {
     const broken = this.broken(state);
@@ -142,12 +138,11 @@ export class SystemSpace<State> implements Space<State> {
   }
 
   private offer(found: Found, state: State, parent: number, step: number): void {
-    if (this.meets(found, state)) this.admit(found, state, parent, step);
-  }
-
-  /** Stores a new state and checks its properties. */
-  private admit(found: Found, state: State, parent: number, step: number): void {
-    this.judge(found, state, this.frontier.put(found, parent, step, state));
+    const { identities } = this;
+    if (this.isWithin !== null && !this.isWithin(state)) return;
+    identities.take(state);
+    if (found.meets(identities.low, identities.high))
+      this.judge(found, state, this.frontier.put(found, parent, step, state));
   }
 
   private stepTo(state: State, action: number): SpaceStep<State> {

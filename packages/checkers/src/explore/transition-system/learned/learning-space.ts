@@ -2,9 +2,8 @@ import type { Found } from "../../search/found.ts";
 import type { Space, SpaceStep } from "../../search/space.ts";
 import type { SystemSpace } from "../system-space.ts";
 import type { Transition } from "../transition-system.ts";
-import { Constants } from "./constants.ts";
-import { copyOf, type Fields, isCopyable, needsCopies } from "./copies.ts";
 import type { Payoff } from "./payoff.ts";
+import { isCopyable } from "./records.ts";
 import { RowSearch } from "./row-search.ts";
 import { mostFields } from "./rows.ts";
 import { isObject } from "./same-data.ts";
@@ -17,14 +16,12 @@ import { isObject } from "./same-data.ts";
 export class LearningSpace<State> implements Space<State> {
   private readonly plain: SystemSpace<State>;
   private readonly payoff: Payoff;
-  private readonly constants: Constants<State>;
   /** Null until the first state is converted to a row. That state decides the keys of rows. */
   private rows: RowSearch<State> | null = null;
 
-  constructor(plain: SystemSpace<State>, payoff: Payoff, mayCopy = needsCopies) {
+  constructor(plain: SystemSpace<State>, payoff: Payoff) {
     this.plain = plain;
     this.payoff = payoff;
-    this.constants = new Constants(plain.system, mayCopy);
   }
 
   get bytes(): number {
@@ -44,10 +41,9 @@ export class LearningSpace<State> implements Space<State> {
     const state = isRow ? rows.state() : plain.frontier.take(found, place);
     const transitions = plain.transitions(state, isChecked);
     if (isChecked) this.payoff.sample(isPromising(state, transitions));
-    this.constants.consider(state, transitions, isChecked);
     const hasRow = isRow || this.converts(state, transitions);
-    if (!hasRow || !this.rows!.expandWith(found, place, state as Fields, transitions, !isRow))
-      this.offer(found, place, state, transitions);
+    if (!hasRow || !this.rows!.expandWith(found, place, transitions, !isRow))
+      plain.offerAll(found, place, state, transitions);
   }
 
   skip(found: Found, place: number): void {
@@ -70,26 +66,14 @@ export class LearningSpace<State> implements Space<State> {
   private converts(state: State, transitions: readonly Transition<State>[]): boolean {
     const { rows, payoff } = this;
     if (rows?.isRefuted || !payoff.allowsConversion() || !payoff.allowsProbes(rows?.bytes ?? 0)) return false;
-    if ((!rows?.mayDraft && !isPromising(state, transitions)) || !isCopyable(state)) return false;
+    if (!isPromising(state, transitions) || !isCopyable(state)) return false;
     payoff.record("conversion");
     if (rows === null) {
       const keys = Object.keys(state);
       if (keys.length > mostFields) return false;
-      this.rows = new RowSearch(this.plain, keys, payoff, this.constants);
+      this.rows = new RowSearch(this.plain, keys, payoff);
     }
     return this.rows!.convert(state);
-  }
-
-  /** Adds the successors that `next` returned as objects. */
-  private offer(found: Found, place: number, source: State, transitions: readonly Transition<State>[]): void {
-    const { plain } = this;
-    plain.identities.compareWith(source);
-    for (let step = 0; step < transitions.length; step++) {
-      const { state } = transitions[step]!;
-      if (!plain.meets(found, state)) continue;
-      const kept = !this.rows?.isRefuted && this.constants.mayReplace(state, step) ? copyOf(state) : state;
-      plain.judge(found, state, plain.frontier.put(found, place, step, kept));
-    }
   }
 }
 

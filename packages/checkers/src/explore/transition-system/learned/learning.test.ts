@@ -44,10 +44,6 @@ class Eager extends Payoff {
     return Math.floor(this.seen / this.period) % 2 === 0;
   }
 
-  override allowsDrafts(): boolean {
-    return this.allowsProbes();
-  }
-
   override allowsConversion(): boolean {
     return this.allowsProbes();
   }
@@ -56,7 +52,6 @@ class Eager extends Payoff {
 type Setting<State> = SearchOptions & {
   readonly within?: (state: State) => boolean;
   readonly period?: number;
-  readonly mayCopy?: boolean;
   /** A property lists the states, unless this is false. It reads every field. */
   readonly listsStates?: boolean;
 };
@@ -66,7 +61,7 @@ type Setting<State> = SearchOptions & {
  * of states that leaves served.
  */
 function compare<State>(given: TransitionSystem<State>, setting: Setting<State> = {}): number {
-  const { within = null, period, listsStates = true, mayCopy = true, ...options } = setting;
+  const { within = null, period, listsStates = true, ...options } = setting;
   const strategy = options.strategy ?? "breadth-first";
   const outcome = (payoff: Payoff | null) => {
     const states: string[] = [];
@@ -74,7 +69,7 @@ function compare<State>(given: TransitionSystem<State>, setting: Setting<State> 
     const system = listsStates ? { ...given, always: { isListed, ...given.always } } : given;
     const task = systemTask(system, options, null);
     const plain = new SystemSpace(system, within, strategy);
-    const space = payoff ? new LearningSpace(plain, payoff, mayCopy) : plain;
+    const space = payoff ? new LearningSpace(plain, payoff) : plain;
     try {
       const subject = { ...task.subject, space, fairnessOf: plain.fairnessOf };
       const { bytes: _, ...result } = exploreSpace({ ...task, subject });
@@ -115,7 +110,6 @@ describe("E27 learning next changes no result", () => {
       bad: fc.integer({ min: 8, max: 20 }),
       cut: fc.option(fc.nat({ max: 4 })),
       depth: fc.integer({ min: 10, max: 40 }),
-      mayCopy: fc.boolean(),
       period: fc.constantFrom(Infinity, 150, 7),
       strategy: fc.constantFrom(...strategies),
     });
@@ -180,7 +174,7 @@ describe("E27 learning next changes no result", () => {
   });
 });
 
-describe("E27 copies of states change no result", () => {
+describe("E27 next may compare its argument with a constant state", () => {
   type Walk = { readonly n: number; readonly log: readonly number[]; readonly isSeen: boolean };
   const start: Walk = { n: 0, log: [], isSeen: false };
   const shared = [1];
@@ -200,33 +194,17 @@ describe("E27 copies of states change no result", () => {
     ["shares nothing", [2], (n) => (n === 2 ? [1] : null)],
     ["shares a part of the initial state", start.log, () => null],
     ["shares another constant", shared, (n) => (n === 2 ? shared : null)],
-  ])("if a late constant state %s", (_, log, logAt) => {
+    ["shares a constant that also comes late", shared, (n) => (n === 250 ? [3] : n === 280 ? shared : null)],
+  ])("if that state comes late and %s", (_, log, logAt) => {
     const system = walk({ n: 300, log, isSeen: false }, logAt);
     expect(explore(system).distinct).toBe(302);
     compare(system);
   });
-
-  it("next receives copies, but the initial state itself", () => {
-    const { initial, next } = twoPhaseCommit(2);
-    const returned = new Set<TwoPhaseState>(initial);
-    const originals: TwoPhaseState[] = [];
-    const watched = (state: TwoPhaseState) => {
-      if (returned.has(state)) originals.push(state);
-      return [...next(state)].map((transition) => (returned.add(transition.state), transition));
-    };
-    const system = { initial, next: watched };
-    const task = systemTask(system, {}, null);
-    const space = new LearningSpace(new SystemSpace(system, null, "breadth-first"), new Payoff(1e6), true);
-    exploreSpace({ ...task, subject: { ...task.subject, space } });
-    expect([...new Set(originals)]).toEqual(initial);
-  });
 });
 
 describe("the search learns only if that pays", () => {
-  it("a small search calls next once for each state, and again only to find constants", () => {
-    const { eventually: _, ...prison } = prisoners(4);
-    expect(callsPerState(prison)).toBeLessThan(1.002); // one call shows that next does not spread its argument
-    expect(callsPerState(twoPhaseCommit(4))).toBeLessThan(1.15);
+  it("a small search calls next once for each state", () => {
+    expect(callsPerState(twoPhaseCommit(4))).toBe(1);
   });
 
   it("a larger two-phase commit saves a third of the calls of next and of a property, probes included", () => {

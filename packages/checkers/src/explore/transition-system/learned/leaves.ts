@@ -2,7 +2,7 @@ import { grown } from "../../table/interner.ts";
 import { absent } from "../../table/pair-table.ts";
 import { StructuralHash } from "../structural-hash.ts";
 import type { Transition } from "../transition-system.ts";
-import { type Fields, isCopyable } from "./copies.ts";
+import { type Fields, isCopyable } from "./records.ts";
 import type { Rows } from "./rows.ts";
 
 /** A leaf begins with the number of its transitions and the number of its moves. The moves follow. */
@@ -96,10 +96,10 @@ export class Leaves {
   }
 
   /**
-   * Writes a leaf that lasts until the next one is written. `given` is the state of `row`, with tripwires in the `hidden`
-   * fields. Returns `absent` if a successor has no row.
+   * Adds a leaf. `given` is the state of `row`, with tripwires in the `hidden`
+   * fields. Returns `absent` if no row can replace a successor.
    */
-  draft(row: Int32Array, hidden: number, given: Fields, transitions: readonly Transition<unknown>[]): number {
+  add(row: Int32Array, hidden: number, given: Fields, transitions: readonly Transition<unknown>[]): number {
     const { rows, width, after, before, end: leaf } = this;
     while (this.placeOf(leaf, transitions.length) > this.words.length) this.words = grown(this.words);
     let count = 0;
@@ -107,21 +107,14 @@ export class Leaves {
     let moves = 0;
     for (let step = 0; step < transitions.length; step++) {
       for (let field = 0; field < width; field++) after[field] = (hidden >> field) & 1 ? absent : row[field]!;
-      if (!rows.write(transitions[step]!.state, after, before)) return absent;
-      if (!this.stays(row, hidden)) this.writeMove(this.placeOf(leaf, moves++), step);
+      const { state } = transitions[step]!;
+      if (!rows.write(state, after, before)) return absent;
+      if (this.stays(row, hidden)) continue;
+      if (!isCopyable(state)) return absent;
+      this.writeMove(this.placeOf(leaf, moves++), step);
     }
     this.words[leaf] = transitions.length;
     this.words[leaf + 1] = moves;
-    return leaf;
-  }
-
-  /** Like `draft`, but the leaf lasts. Its rows must be able to replace the successors. */
-  add(row: Int32Array, hidden: number, given: Fields, transitions: readonly Transition<unknown>[]): number {
-    const leaf = this.draft(row, hidden, given, transitions);
-    if (leaf === absent) return absent;
-    const moves = this.moveCount(leaf);
-    for (let move = 0; move < moves; move++)
-      if (!isCopyable(transitions[this.step(leaf, move)]!.state)) return absent;
     this.end = this.placeOf(leaf, moves);
     return leaf;
   }

@@ -6,8 +6,6 @@ const gains = {
   hopefulState: 25,
   /** A waiting object was converted to a row. */
   conversion: -25,
-  /** The successors that `next` returned were converted to rows. */
-  draft: -5,
   /** A probe ended at a tripwire. */
   trip: -60,
   /** A probe ran to its end. */
@@ -21,9 +19,6 @@ const warmUpStates = 5_000;
 
 /** The balance when learning begins. It pays for the first leaves, because their hits come some levels later. */
 const stake = 200_000;
-
-/** Drafts go on until the balance is this far below zero, so that a short pause of the probes does not end the rows. */
-const reserve = 80_000;
 
 /** If conversions lead to no known leaf, the search skips more and more objects between them, up to this number. */
 const longestGap = 31;
@@ -80,22 +75,16 @@ export class Payoff {
     this.isLeafNew = false;
   }
 
-  record(event: "conversion" | "draft" | "trip" | "leaf"): void {
+  record(event: "conversion" | "trip" | "leaf"): void {
     this.balance += gains[event];
     if (event === "leaf") this.leaves++;
     if (event === "conversion") this.gap = Math.min(longestGap, ++this.fruitless >> 3);
-    else if (event === "draft") this.fruitless = this.gap = 0;
     this.isLeafNew = event === "leaf";
   }
 
   /** Whether the search may probe `next`, given the size of its tables. */
   allowsProbes(tableBytes: number): boolean {
     return this.hasBegun && this.balance > 0 && tableBytes < this.mostBytes;
-  }
-
-  /** Whether the search may convert successors to rows. It goes on for a while when probes pause. */
-  allowsDrafts(tableBytes: number): boolean {
-    return this.balance > -reserve && tableBytes < this.mostBytes;
   }
 
   /** Whether the search may try to convert the next waiting object. */

@@ -1,6 +1,6 @@
 import type { Transition, TransitionSystem } from "../transition-system.ts";
 import { transitionsFrom } from "../transitions-from.ts";
-import { copyOf, type Fields } from "./copies.ts";
+import { copyOf, type Fields } from "./records.ts";
 
 /** The result of calling `next` with tripwires in place of some fields. */
 export type Probe =

@@ -3,9 +3,8 @@ import { absent } from "../../table/pair-table.ts";
 import type { SystemSpace } from "../system-space.ts";
 import type { Transition, TransitionSystem } from "../transition-system.ts";
 import { Batch } from "./batch.ts";
-import type { Constants } from "./constants.ts";
-import type { Fields } from "./copies.ts";
 import type { Payoff } from "./payoff.ts";
+import type { Fields } from "./records.ts";
 import { TransitionTree } from "./transition-tree.ts";
 import { Verdicts } from "./verdicts.ts";
 
@@ -18,7 +17,6 @@ export class RowSearch<State> {
   isRefuted = false;
   private readonly plain: SystemSpace<State>;
   private readonly payoff: Payoff;
-  private readonly constants: Constants<State>;
   private readonly tree: TransitionTree;
   private readonly batch: Batch;
   private readonly verdicts: Verdicts<State>;
@@ -26,15 +24,9 @@ export class RowSearch<State> {
   private identities = new Int32Array(64);
   private confirmed = 0;
 
-  constructor(
-    plain: SystemSpace<State>,
-    keys: readonly string[],
-    payoff: Payoff,
-    constants: Constants<State>,
-  ) {
+  constructor(plain: SystemSpace<State>, keys: readonly string[], payoff: Payoff) {
     this.plain = plain;
     this.payoff = payoff;
-    this.constants = constants;
     this.tree = new TransitionTree(plain.system as TransitionSystem<unknown>, keys, payoff);
     this.batch = new Batch(this.tree);
     this.verdicts = new Verdicts(plain, this.tree.rows);
@@ -42,11 +34,6 @@ export class RowSearch<State> {
 
   get bytes(): number {
     return this.tree.bytes + this.verdicts.bytes;
-  }
-
-  /** Whether the successors of a state without a leaf may become rows. */
-  get mayDraft(): boolean {
-    return this.isTrusted && this.constants.isActive;
   }
 
   /** Chooses the state at a place. Returns false if it waits as an object. */
@@ -79,28 +66,17 @@ export class RowSearch<State> {
   expandWith(
     found: Found,
     place: number,
-    state: Fields,
     transitions: readonly Transition<State>[],
     wasObject: boolean,
   ): boolean {
     if (this.isRefuted) return false;
-    const { tree, payoff } = this;
+    const { tree } = this;
     const { row } = this.batch;
     const leaf = wasObject ? tree.leafOf(row, true) : this.batch.leaf;
-    if (leaf !== absent) {
-      this.isRefuted = !tree.leaves.predicts(leaf, row, transitions);
-      this.confirmed++;
-      return this.isTrusted && this.follow(found, place, leaf, this.identified(found, leaf), 0);
-    }
-    if (!this.mayDraft || !payoff.allowsDrafts(tree.bytes)) return false;
-    payoff.record("draft");
-    // The values of an object are only equal to those of its row, so their links to other fields are still unknown.
-    const draft = tree.leaves.draft(row, 0, wasObject ? tree.rows.stateOf(row) : state, transitions);
-    return draft !== absent && this.followDraft(found, place, draft, transitions);
-  }
-
-  private get isTrusted(): boolean {
-    return !this.isRefuted && this.confirmed > trialLeaves;
+    if (leaf === absent) return false;
+    this.isRefuted = !tree.leaves.predicts(leaf, row, transitions);
+    if (this.isRefuted || ++this.confirmed <= trialLeaves) return false;
+    return this.follow(found, place, leaf, this.identified(found, leaf), 0);
   }
 
   private follow(found: Found, place: number, leaf: number, identities: Int32Array, start: number): true {
@@ -115,32 +91,6 @@ export class RowSearch<State> {
       if (!found.meets(identities[at]!, identities[at + 1]!)) continue;
       const after = leaves.successor(leaf, move, row);
       this.verdicts.judge(found, after, found.keep(place, leaves.step(leaf, move), after, after.length));
-    }
-    return true;
-  }
-
-  /** A draft has the identities and rows of the successors, but their objects are at hand, and may be constants. */
-  private followDraft(
-    found: Found,
-    place: number,
-    draft: number,
-    transitions: readonly Transition<State>[],
-  ): true {
-    const { plain } = this;
-    const { row } = this.batch;
-    const { leaves } = this.tree;
-    const count = leaves.moveCount(draft);
-    const identities = this.identified(found, draft);
-    found.generated += transitions.length - count;
-    for (let move = 0; move < count; move++) {
-      const step = leaves.step(draft, move);
-      const { state } = transitions[step]!;
-      if (plain.isWithin !== null && !plain.isWithin(state)) continue;
-      if (!found.meets(identities[2 * move]!, identities[2 * move + 1]!)) continue;
-      const kept = this.constants.mayReplace(state, step)
-        ? found.keep(place, step, leaves.successor(draft, move, row), row.length)
-        : plain.frontier.put(found, place, step, state);
-      plain.judge(found, state, kept);
     }
     return true;
   }

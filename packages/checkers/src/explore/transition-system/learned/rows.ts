@@ -1,7 +1,7 @@
 import { grown } from "../../table/interner.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
 import { StructuralHash } from "../structural-hash.ts";
-import { type Fields, isRecord } from "./copies.ts";
+import { type Fields, isRecord } from "./records.ts";
 import { Edits } from "./edits.ts";
 import { isObject, isSameData } from "./same-data.ts";
 

@@ -1,12 +1,4 @@
-/**
- * In Node 20, `{ ...state }` gives its result a new hidden class for each hidden class of `state`. If such results are
- * passed to `next` again, V8 gives up its fast copy after four classes, for good, and `next` becomes three to four times
- * slower. So the search passes objects that were built key by key, which all have the same hidden class.
- */
 import { isObject } from "./same-data.ts";
-
-/** Copies would only cost time in newer engines. `Object.groupBy` came with Node 21, and with the browsers of that year. */
-export const needsCopies = !("groupBy" in Object);
 
 /** A state that is a record. */
 export type Fields = Readonly<Record<string, unknown>>;
@@ -29,4 +21,5 @@ export function isCopyable(state: unknown): state is Fields {
   );
 }
 
+/** Unlike a spread in Node 20, this gives all states with the same keys one hidden class, which keeps `next` fast. */
 export const copyOf = <State extends Fields>(state: State): State => Object.assign({}, state);
