@@ -12,7 +12,7 @@ import { median } from "./median.mjs";
 const lesson = "lessons/method/";
 const cells = { "own-coin": "a value", "two-tickets": "a picture", "thousand-mornings": "1,000 seeds" };
 const warmRounds = 2;
-const rounds = 5;
+const rounds = 11;
 
 /** A reader's pause between two clicks. It lets the next worker warm up before another browser is measured. */
 const pauseMs = 1_000;

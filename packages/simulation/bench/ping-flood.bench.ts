@@ -2,8 +2,8 @@
  * Five nodes keep 20 messages in flight by returning each one. The kernel is compared with a loop written by hand for
  * this experiment, and with the library simjs.
  *
- * The baseline runs right after the full trace of the previous round, so the garbage collector is still busy with that
- * trace. "baseline again" is the same loop without this burden.
+ * The first row runs right after the full trace of the previous round, while the garbage collector is still busy with that
+ * trace. It shows this cost, and keeps it out of the baseline.
  */
 import { race } from "@lightcone/config/bench";
 import { flood } from "./flood.ts";
@@ -13,9 +13,9 @@ import { simJs } from "./sim-js.ts";
 const events = 300_000;
 race(
   {
-    baseline: () => handWritten(events),
+    "the loop after a trace": () => handWritten(events),
     simjs: () => simJs(events),
-    "baseline again": () => handWritten(events),
+    baseline: () => handWritten(events),
     "simulate, no trace": () => flood(events, { trace: false }).metrics.events,
     "simulate, full trace": () => flood(events, { trace: true }).metrics.events,
   },
