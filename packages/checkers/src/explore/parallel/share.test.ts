@@ -119,6 +119,11 @@ describe("EP1 several workers have the result of one", () => {
   });
 });
 
+it("EP1 workers that skip each other's packed states still find the common successors of those states", () => {
+  const { result, isRepeated } = together(packedTwoPhaseCommit(6), {}, 5, { width: 4, round: 1_000_000 });
+  expect([result.distinct, isRepeated]).toEqual([50_816, false]);
+});
+
 describe("EP1 a shared table", () => {
   it.each(deep([3], [2, 3]))("loses no identity when %i workers make it grow", (workers) => {
     const { result, isRepeated } = together(packedTwoPhaseCommit(7), {}, workers, { sharesMemory: true });

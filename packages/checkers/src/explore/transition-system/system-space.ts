@@ -82,8 +82,7 @@ export class SystemSpace<State> implements Space<State> {
   }
 
   skip(found: Found, place: number): void {
-    if (this.packed !== null) this.packed.skip(found, place);
-    else this.frontier.take(found, place);
+    this.frontier.take(found, place);
   }
 
   initial(): SpaceStep<State>[] {

@@ -66,11 +66,13 @@ describe("E28 reading packed states ahead", () => {
     expect(explore({ ...tree, ...codes, next }).distinct).toBe(last + 1);
   });
 
-  it("expands the right states if others are skipped, also one with an error", () => {
+  it("expands the right states if others are skipped, also one with an error or with the same successors", () => {
     const searched = (system: TransitionSystem<number>) => {
       const next = (n: number) => {
-        if (n === 3_500) throw new Error("this state is skipped");
-        return [2 * n + 1, 2 * n + 2].filter((to) => to <= last).map((state) => ({ label: "down", state }));
+        if (n === 2_506) throw new Error("this state is skipped");
+        return [2 * n + 1, 2 * n + 2, 2 * n + 3]
+          .filter((to) => to <= last)
+          .map((state) => ({ label: "down", state }));
       };
       const judged: number[] = [];
       const always = { "is noted": (n: number) => judged.push(n) > 0 };

@@ -38,6 +38,9 @@ const leastStatesToReadAhead = 4_096;
  * Expands states that have codes. A breadth-first search lists the successors of several states of one level at once, so
  * that it waits for memory once for all of them. Counts, properties and errors wait for each state's turn, so the
  * results do not depend on reading ahead.
+ *
+ * Every listed state must be expanded, because `Successors` leaves its targets out of later lists. So a search that skips
+ * states, such as a worker of a team, lists one state at a time.
  */
 export class PackedSearch<State> {
   private readonly checks: Checks<State>;
@@ -70,16 +73,6 @@ export class PackedSearch<State> {
       if (found.meets(identities[i << 1]!, identities[(i << 1) | 1]!)) this.admit(found, place, i, steps);
   }
 
-  /** Called instead of `expand`. */
-  skip(found: Found, place: number): void {
-    if (this.next < this.count) this.next++;
-    else if (this.failure !== null) this.failure = null;
-    else {
-      this.frontier.take(found, place);
-      this.leftInLevel--;
-    }
-  }
-
   /** Stores a new successor and checks its properties. */
   private admit(found: Found, parent: number, successor: number, steps: readonly number[] | null): void {
     const { records, starts } = this.successors;
@@ -94,7 +87,8 @@ export class PackedSearch<State> {
     const { successors, upcoming } = this;
     if (this.failure !== null) throw this.failure.error;
     if (this.leftInLevel <= 0) this.leftInLevel = this.frontier.queued;
-    const most = found.visited.size < leastStatesToReadAhead ? 1 : Math.min(mostStates, this.leftInLevel);
+    const readsAhead = found.isQueue && found.visited.size >= leastStatesToReadAhead;
+    const most = readsAhead ? Math.min(mostStates, this.leftInLevel) : 1;
     this.next = this.count = 0;
     successors.clear();
     try {
