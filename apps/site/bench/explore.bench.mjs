@@ -41,5 +41,6 @@ for (const [title, code, subject, options] of cases) {
   console.log(`  one worker  ${(alone.ms / 1_000).toFixed(1)} s  ${alone.text}`);
   console.log(`  all cores   ${(together.ms / 1_000).toFixed(1)} s  ${together.text}`);
   console.log(`  ${(alone.ms / together.ms).toFixed(2)} times as fast`);
+  if (alone.text !== together.text) console.log("  THE RESULTS DIFFER, so the ratio means nothing.");
 }
 await close();
