@@ -23,7 +23,10 @@ const listen = program(
   `import { register } from "node:module"; register(${JSON.stringify(program(hooks))});`,
 );
 
-/** Runs the command. Returns its exit status, the first printed line, and the loaded files, seen from the folder `packages`. */
+/**
+ * Runs the command. Returns its exit status, the first printed line, and the loaded files, seen from the folder `packages`.
+ * The files are sorted, because Node loads the imports of a module concurrently.
+ */
 function run(args: readonly string[], cwd = packages) {
   const { status, stdout, stderr } = spawnSync(process.execPath, ["--import", listen, bin, ...args], {
     cwd,
@@ -33,8 +36,8 @@ function run(args: readonly string[], cwd = packages) {
     .trim()
     .split("\n")
     .filter((line) => !/^\[\d+ s\] /.test(line)) // on a busy machine, check-history reports its progress
-    .map((url) => relative(packages, fileURLToPath(url)));
-  return { status, told: stdout.split("\n")[0], loaded: paths.map((path) => path.replaceAll("\\", "/")) };
+    .map((url) => relative(packages, fileURLToPath(url)).replaceAll("\\", "/"));
+  return { status, told: stdout.split("\n")[0], loaded: paths.sort() };
 }
 
 test("help and error messages are printed before any package, TypeScript or source of the workspace is loaded", () => {
