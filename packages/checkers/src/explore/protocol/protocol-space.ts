@@ -8,6 +8,8 @@ import { PlainWorlds } from "./plain-worlds.ts";
 import type { Plan } from "./plan/plan.ts";
 import { SleepSetSearch } from "./sleep-sets/sleep-set-search.ts";
 import { Stepper } from "./stepper.ts";
+import type { Evaluation } from "./worlds/evaluations.ts";
+import { SuccessorWorlds } from "./worlds/successor-worlds.ts";
 import { Universe } from "./worlds/universe.ts";
 import { World } from "./worlds/world.ts";
 
@@ -23,6 +25,7 @@ export class ProtocolSpace implements Space<World> {
   private readonly actions: Actions;
   private readonly world: World;
   private readonly plain: PlainWorlds;
+  private readonly successors: SuccessorWorlds;
   private sleeping: SleepSetSearch | null = null;
   private row = new Int32Array(64);
   private expanded = 0;
@@ -35,6 +38,7 @@ export class ProtocolSpace implements Space<World> {
     this.fairnessOf = this.actions.fairnessOf;
     this.world = new World(this.universe.slots);
     this.plain = new PlainWorlds(this.stepper);
+    this.successors = new SuccessorWorlds(this.stepper);
   }
 
   get bytes(): number {
@@ -63,14 +67,20 @@ export class ProtocolSpace implements Space<World> {
   expand(found: Found, place: number): void {
     if (this.sleeping !== null) return this.sleeping.expand(found, place);
     if (this.universe.plan.isPlain) return this.plain.expand(found, place);
-    const { stepper } = this;
+    const { stepper, successors } = this;
+    const { identities, list } = successors;
     const world = this.open(found, place);
     stepper.look(world);
-    for (let step = 0; step < stepper.enabled.count; step++) {
-      if (!stepper.take(world, step)) continue;
-      const broken = stepper.brokenByStep(step);
-      if (broken !== null) found.breaksAt(broken, place, step);
-      this.offer(found, place, step);
+    for (let first = 0; first < stepper.enabled.count;) {
+      first = successors.fill(world, first);
+      found.visited.foresee(identities, successors.count);
+      for (let i = 0; i < successors.count; i++) {
+        const { world: next, step, evaluation } = list[i]!;
+        const broken = stepper.brokenByStep(step);
+        if (broken !== null) found.breaksAt(broken, place, step);
+        if (found.meets(identities[i << 1]!, identities[(i << 1) | 1]!))
+          this.admit(found, place, step, next, evaluation);
+      }
     }
   }
 
@@ -128,17 +138,16 @@ export class ProtocolSpace implements Space<World> {
   /** Counts the stepper's world. If it is new, stores it and checks its properties. */
   protected offer(found: Found, parent: number, step: number): void {
     const { stepper } = this;
-    if (!found.meets(stepper.low, stepper.high)) return;
-    const place = this.keep(found, parent, step, stepper.next);
-    const broken = stepper.brokenInWorld();
-    if (broken !== null) found.breaks(broken, place);
-    if (found.unreached.size > 0)
-      for (const name of stepper.evaluation!.reached) found.unreached.delete(name);
+    if (found.meets(stepper.low, stepper.high))
+      this.admit(found, parent, step, stepper.next, stepper.evaluation!);
   }
 
-  private readonly keep = (found: Found, parent: number, step: number, world: World): number => {
+  private admit(found: Found, parent: number, step: number, world: World, evaluation: Evaluation): void {
     const needed = world.slots.length + world.count;
     if (needed > this.row.length) this.row = new Int32Array(2 * needed);
-    return found.keep(parent, step, this.row, world.writeTo(this.row));
-  };
+    const place = found.keep(parent, step, this.row, world.writeTo(this.row));
+    const broken = this.stepper.brokenInWorld(world, evaluation);
+    if (broken !== null) found.breaks(broken, place);
+    if (found.unreached.size > 0) for (const name of evaluation.reached) found.unreached.delete(name);
+  }
 }

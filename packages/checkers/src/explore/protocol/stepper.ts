@@ -14,8 +14,8 @@ export class Stepper {
   readonly universe: Universe;
   readonly scheduler: Scheduler;
   readonly enabled = new EnabledSteps();
-  /** The world after the last step, its identity, and the evaluation of its properties. */
-  readonly next: World;
+  /** The world after the last step, its identity, and the evaluation of its properties. Each step overwrites `next`. */
+  next: World;
   low = 0;
   high = 0;
   evaluation: Evaluation | null = null;
@@ -78,13 +78,12 @@ export class Stepper {
     return code < 0 ? null : this.universe.cache.transitions.list[code]!.broken;
   }
 
-  /** The `always` property, monitor or history property that the world `next` violates; null if there is none. */
-  brokenInWorld(): string | null {
+  /** The `always` property, monitor or history property that a world violates; null if there is none. */
+  brokenInWorld({ slots }: World = this.next, evaluation = this.evaluation!): string | null {
     const { memorySlot, monitors, historySlot, histories } = this.universe;
-    const { slots } = this.next;
     const byMemory = memorySlot < 0 ? null : monitors.broken(slots[memorySlot]!);
     const byHistory = historySlot < 0 ? null : histories.broken(slots[historySlot]!);
-    return this.evaluation!.broken ?? byMemory ?? byHistory;
+    return evaluation.broken ?? byMemory ?? byHistory;
   }
 
   private remember(code: number, evaluation: number): void {

@@ -7,6 +7,9 @@ import { StateStore } from "../table/state-store.ts";
  */
 export type Violation = { readonly property: string; readonly trail: readonly number[] };
 
+/** No level has so many states, because a store has fewer than 2^31 bytes, and a state takes at least three. */
+export const wholeLevel = (1 << 30) - 1;
+
 /** What a search has found so far. */
 export class Found {
   visited = new IdentitySet();
@@ -20,6 +23,8 @@ export class Found {
   fresh: number[] | null = null;
   /** Whether the search expands the stored states in the order of the store, and skips none. */
   isQueue = false;
+  /** The search will expand this many stored states in a row, beginning with the current one, unless its level ends. */
+  inARow = 1;
 
   constructor(sometimes: readonly string[]) {
     this.unreached = new Set(sometimes);

@@ -82,6 +82,7 @@ export class SystemSpace<State> implements Space<State> {
   }
 
   skip(found: Found, place: number): void {
+    if (this.packed !== null) return this.packed.skip(found, place);
     this.frontier.take(found, place);
   }
 

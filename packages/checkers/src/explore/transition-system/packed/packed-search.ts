@@ -39,8 +39,8 @@ const leastStatesToReadAhead = 4_096;
  * that it waits for memory once for all of them. Counts, properties and errors wait for each state's turn, so the
  * results do not depend on reading ahead.
  *
- * Every listed state must be expanded, because `Successors` leaves its targets out of later lists. So a search that skips
- * states, such as a worker of a team, lists one state at a time.
+ * Every listed state must be expanded, because `Successors` leaves its targets out of later lists. So a worker of a team
+ * lists states only up to the next one that it skips.
  */
 export class PackedSearch<State> {
   private readonly checks: Checks<State>;
@@ -73,6 +73,13 @@ export class PackedSearch<State> {
       if (found.meets(identities[i << 1]!, identities[(i << 1) | 1]!)) this.admit(found, place, i, steps);
   }
 
+  /** Drops the next state, which is not listed. */
+  skip(found: Found, place: number): void {
+    if (this.leftInLevel <= 0) this.leftInLevel = this.frontier.queued;
+    this.leftInLevel--;
+    this.frontier.take(found, place);
+  }
+
   /** Stores a new successor and checks its properties. */
   private admit(found: Found, parent: number, successor: number, steps: readonly number[] | null): void {
     const { records, starts } = this.successors;
@@ -87,8 +94,8 @@ export class PackedSearch<State> {
     const { successors, upcoming } = this;
     if (this.failure !== null) throw this.failure.error;
     if (this.leftInLevel <= 0) this.leftInLevel = this.frontier.queued;
-    const readsAhead = found.isQueue && found.visited.size >= leastStatesToReadAhead;
-    const most = readsAhead ? Math.min(mostStates, this.leftInLevel) : 1;
+    const readsAhead = found.visited.size >= leastStatesToReadAhead;
+    const most = readsAhead ? Math.min(mostStates, this.leftInLevel, found.inARow) : 1;
     this.next = this.count = 0;
     successors.clear();
     try {
