@@ -54,6 +54,10 @@ function commitComplex(
 export const isChecked = ({ metrics: { events }, checkedSteps }: World): boolean =>
   events < checkedSteps || (events & 255) === 0;
 
+/** The number of the first checked step from now on. */
+export const nextCheckedStep = ({ metrics: { events }, checkedSteps }: World): number =>
+  events < checkedSteps ? events : events + (-events & 255);
+
 /** Whether this is one of the checked steps, or its result is not a step at all. */
 const needsCheck = (world: World, result: readonly unknown[]): boolean =>
   isChecked(world) || !Array.isArray(result) || result.length === 0;

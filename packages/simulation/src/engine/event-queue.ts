@@ -30,6 +30,11 @@ export class EventQueue extends EventTree {
     return this.count + (this.backlog?.size ?? 0);
   }
 
+  /** Whether there are events, and the queue has never needed a backlog. */
+  get isOneTree(): boolean {
+    return this.backlog === null && this.count > 0;
+  }
+
   push(
     time: number,
     target: number,

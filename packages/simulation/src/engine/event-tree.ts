@@ -16,7 +16,7 @@ const removalsPerLeaf = 8;
  * equal, the events are compared in full. The rounding therefore affects only speed, never the order.
  */
 export class EventTree {
-  protected readonly slots = new Slots(leastLeaves);
+  readonly slots = new Slots(leastLeaves);
   /** The number of events in the tree. They occupy any slots below `leaves`, which is a power of two. */
   protected count = 0;
   private leaves = leastLeaves;
@@ -48,19 +48,30 @@ export class EventTree {
   }
 
   /** The slot of the earliest event. The tree must have one. */
-  protected first(): number {
+  first(): number {
     if (this.hole !== noSlot) this.closeHole();
     return this.keys[1]! & (this.leaves - 1);
   }
 
   /** Removes the event that `first` returned. */
-  protected remove(slot: number): void {
+  remove(slot: number): void {
     if (--this.countdown === 0) this.roundFrom(this.slots.time(slot));
     this.count--;
     this.hole = slot;
   }
 
+  /** Sorts in a slot that was filled with another event. This is faster than `remove` and `insert`. */
+  move(slot: number, time: number): void {
+    this.replay(slot, this.keyOf(slot, time));
+  }
+
+  /** Counts moves as removals, so that the rounding keeps up with the time. */
+  countMoves(moves: number, now: number): void {
+    if ((this.countdown -= moves) <= 0) this.roundFrom(now);
+  }
+
   private roundFrom(now: number): void {
+    this.slots.renew();
     this.round(now, now - this.origin);
   }
 

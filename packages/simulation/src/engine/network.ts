@@ -47,11 +47,11 @@ export class Network {
   private readonly names: readonly NodeId[];
   private readonly seed: number;
   /** By sender and receiver. Created for the first message. */
-  private readonly links: (Link | undefined)[];
+  readonly links: (Link | undefined)[];
   /** Faults on single messages, by link and then by the message's number, from 1. */
   private readonly faults = new Map<string, Map<number, MessageFault>>();
   /** False if links only delay messages. */
-  private readonly hasLinkRules: boolean;
+  readonly hasLinkRules: boolean;
 
   constructor(model: SystemModel, names: readonly NodeId[], seed: number, faults: readonly Fault[]) {
     this.model = model;

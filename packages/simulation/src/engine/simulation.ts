@@ -12,6 +12,7 @@ import { changesItsInput, handlerMissing, impure, placeOf } from "./handler-mist
 import { microseconds } from "../protocol/delay.ts";
 import type { ReadOptions } from "./options.ts";
 import { omits, refusedByChecksum } from "./send.ts";
+import { relay, suitsRelay } from "./relay.ts";
 import type { SoFar } from "./simulate.ts";
 import type { Slots } from "./slots.ts";
 import { strike } from "./strike.ts";
@@ -25,13 +26,14 @@ export class Simulation {
   private readonly protocol: AnyProtocol;
   private readonly world: World;
   private readonly end: number;
-  /** The slot of the current event in the queue. */
-  private slot = 0;
+  /** The number of the event from which the run tries to relay messages. */
+  private relaysAt: number;
 
   constructor(protocol: AnyProtocol, options: ReadOptions) {
     this.protocol = protocol;
     this.world = new World(protocol, options);
     this.end = microseconds(options.untilMs);
+    this.relaysAt = suitsRelay(this.world) ? this.world.checkedSteps : Infinity;
   }
 
   get events(): number {
@@ -47,12 +49,13 @@ export class Simulation {
       while (metrics.events < limit) {
         const slot = queue.pop(end);
         if (slot < 0) return false;
-        this.step(queue.popped, (this.slot = slot));
+        this.step(queue.popped, (world.slot = slot));
         if (adversary.isWatching) this.strikeDueFaults();
+        else if (metrics.events >= this.relaysAt) this.relaysAt = relay(world, limit, end);
       }
       return metrics.events >= events;
     } catch (error) {
-      if (changesItsInput(error)) throw impure(error, this.handlerOf(this.slot));
+      if (changesItsInput(error)) throw impure(error, this.handlerOf(world.slot));
       throw withMissingAssumptions(error, this.protocol, this.world.options);
     }
   }

@@ -98,6 +98,11 @@ export class Slots {
     );
   }
 
+  /** Moves the payloads to a new array, because storing a new object in an old one is work for the garbage collector. */
+  renew(): void {
+    this.payloads = this.payloads.slice();
+  }
+
   /** Doubles the number of slots. */
   grow(): void {
     const floats = new Float64Array(2 * this.floats.length);

@@ -53,6 +53,8 @@ export class World {
   readonly checkedSteps: number;
   /** Integer microseconds. */
   now = 0;
+  /** The slot of the current event in the queue. */
+  slot = 0;
 
   constructor(protocol: AnyProtocol, options: ReadOptions) {
     this.options = options;
@@ -151,7 +153,8 @@ export class World {
     this.trace?.strikes.push({ fault, node, at: this.now, events: this.metrics.events });
   }
 
-  private observe(entity: Entity, number: number, event: number, cause: unknown): void {
+  /** Checks the properties after an event. */
+  observe(entity: Entity, number: number, event: number, cause: unknown): void {
     const happening = happenings[number]!;
     const isRequest = happening === "message" && isClientRequest(entity.record, cause as Tagged);
     const view: EventView = { kind: isRequest ? "request" : happening, node: entity.name, cause };
