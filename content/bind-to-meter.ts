@@ -73,7 +73,7 @@ function exploreInParallel(
   const exploration = divide({
     count: 1,
     compute: shared.alone,
-    join: shared.join,
+    ...(shared.isFasterAlone ? {} : { join: shared.join }),
     merge: (whole) => whole,
     write: JSON.stringify,
     read: shared.conclude,

@@ -14,6 +14,8 @@ export type Explorer = (messages: readonly Int32Array[]) => Int32Array | string 
 
 /** An exploration that several workers can do together. Each worker creates its own from the same arguments. */
 export type SharedExploration = {
+  /** True if `alone` needs about one look-up for each state, and every worker of a team would need as many. */
+  readonly isFasterAlone: boolean;
   /** Takes part as worker number `me` of `workers`, counted from 0. */
   join(me: number, workers: number): Explorer;
   /** The result of the search that ended with this text. One worker also checks liveness here. */
@@ -46,8 +48,9 @@ export function shareExploration(
   { repeatsAtLimits = false, sharesMemory = false, ...pace }: Sharing = {},
 ): SharedExploration {
   const read = (counting = meter) => readTask(subject, { ...options, parallel: true }, counting);
-  const { explored } = read();
+  const { explored, task } = read();
   return {
+    isFasterAlone: !sharesMemory && task.subject.space.hasSleepSets === true,
     join(me, workers) {
       if (!Number.isInteger(me) || !Number.isInteger(workers) || me < 0 || me >= workers)
         throw new Mistake(

@@ -124,6 +124,25 @@ it("EP1 workers that skip each other's packed states still find the common succe
   expect([result.distinct, isRepeated]).toEqual([50_816, false]);
 });
 
+it.each([false, true])(
+  "EP1 workers that read ahead in short rounds lose no packed state; shared memory: %s",
+  (sharesMemory) => {
+    const { result, isRepeated } = together(packedTwoPhaseCommit(6), {}, 3, { round: 3_000, sharesMemory });
+    expect([findings(result), isRepeated]).toEqual([findings(explore(packedTwoPhaseCommit(6))), false]);
+  },
+);
+
+it("only a protocol with sleep sets is faster alone, and only without shared memory", () => {
+  const options = (parts) => ({ nodes: 3, model: modelWith(parts) });
+  const shared = [
+    shareExploration(raftElection, options({})),
+    shareExploration(raftElection, options({}), null, { sharesMemory: true }),
+    shareExploration(raftElection, options({ failures: crashStop({ f: 1 }) })),
+    shareExploration(twoPhaseCommit(2)),
+  ];
+  expect(shared.map(({ isFasterAlone }) => isFasterAlone)).toEqual([true, false, false, false]);
+});
+
 describe("EP1 a shared table", () => {
   it.each(deep([3], [2, 3]))("loses no identity when %i workers make it grow", (workers) => {
     const { result, isRepeated } = together(packedTwoPhaseCommit(7), {}, workers, { sharesMemory: true });

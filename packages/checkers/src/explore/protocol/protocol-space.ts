@@ -45,6 +45,10 @@ export class ProtocolSpace implements Space<World> {
     return this.universe.bytes + (this.sleeping?.bytes ?? 0);
   }
 
+  get hasSleepSets(): boolean {
+    return this.universe.plan.isPlain && !this.plain.checksSteps;
+  }
+
   /** How much had to be computed. */
   get effort() {
     const { behavior, situations, messages } = this.universe.cache;
@@ -60,7 +64,7 @@ export class ProtocolSpace implements Space<World> {
       this.stepper.next.copyFrom(world);
       if (this.stepper.arrive(-1)) this.offer(found, -1, i);
     });
-    const canSleep = found.isQueue && this.universe.plan.isPlain && !this.plain.checksSteps;
+    const canSleep = found.isQueue && this.hasSleepSets;
     this.sleeping = canSleep ? new SleepSetSearch(this.stepper, this.first, found.store) : null;
   }
 

@@ -32,4 +32,6 @@ export interface Space<State> {
   reach(state: State, unreached: Set<string>): void;
   /** The memory in use beside the tables of `Found`. */
   readonly bytes: number;
+  /** Whether a single worker saves most look-ups, which a team cannot. */
+  readonly hasSleepSets?: boolean;
 }
