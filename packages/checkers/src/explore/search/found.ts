@@ -7,7 +7,7 @@ import { StateStore } from "../table/state-store.ts";
  */
 export type Violation = { readonly property: string; readonly trail: readonly number[] };
 
-/** No level has so many states, because a store has fewer than 2^31 bytes, and a state takes at least three. */
+/** More states than any level has: a store has fewer than 2^31 bytes, and a state takes at least three. */
 export const wholeLevel = (1 << 30) - 1;
 
 /** What a search has found so far. */
