@@ -42,8 +42,9 @@ export class LearningSpace<State> implements Space<State> {
     const transitions = plain.transitions(state, isChecked);
     if (isChecked) this.payoff.sample(isPromising(state, transitions));
     const hasRow = isRow || this.converts(state, transitions);
-    if (!hasRow || !this.rows!.expandWith(found, place, transitions, !isRow))
-      plain.offerAll(found, place, state, transitions);
+    if (hasRow && this.rows!.expandWith(found, place, transitions, !isRow)) return;
+    plain.offerAll(found, place, state, transitions);
+    this.rows?.copies.search(state, transitions);
   }
 
   skip(found: Found, place: number): void {

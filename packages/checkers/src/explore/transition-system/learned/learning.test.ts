@@ -207,11 +207,30 @@ describe("the search learns only if that pays", () => {
     expect(callsPerState(twoPhaseCommit(4))).toBe(1);
   });
 
-  it("a larger two-phase commit saves a third of the calls of next and of a property, probes included", () => {
+  it("a larger two-phase commit saves half of the calls of next and of a property, probes included", () => {
     let checks = 0;
     const always = { "has managers": ({ managers }: TwoPhaseState) => ++checks > 0 && managers.length > 0 };
-    expect(callsPerState({ ...twoPhaseCommit(6), always })).toBeLessThan(2 / 3);
-    expect(checks).toBeLessThan((2 / 3) * 50_816);
+    expect(callsPerState({ ...twoPhaseCommit(6), always })).toBeLessThan(1 / 2);
+    expect(checks).toBeLessThan(50_816 / 2);
+  });
+
+  it("a list is released if its only copies are in duplicates", () => {
+    type Count = { readonly tag: readonly number[]; readonly digits: readonly number[] };
+    // Counting reaches a state before tagging does, so all kept states with one tag share one list.
+    const tagged = ({ tag, digits }: Count) =>
+      tag.length === 0 ? Array.from({ length: 40 }, (_, number) => ({ tag: [number], digits })) : [];
+    const counted = ({ tag, digits }: Count) =>
+      digits.flatMap((digit, i) => (digit < 9 ? [{ tag, digits: digits.with(i, digit + 1) }] : []));
+    const system: TransitionSystem<Count> = {
+      initial: [{ tag: [], digits: [0, 0, 0] }],
+      next: (state) =>
+        [...(state.digits[0] === 0 ? tagged(state) : []), ...counted(state)].map((after) => ({
+          label: "on",
+          state: after,
+        })),
+    };
+    expect(callsPerState(system)).toBeLessThan(1 / 2);
+    compare(system, { limits: { states: 3_000 } });
   });
 
   it("if next reads every field, few calls are wasted", () => {

@@ -20,7 +20,7 @@ const warmUpStates = 5_000;
 /** The balance when learning begins. It pays for the first leaves, because their hits come some levels later. */
 const stake = 200_000;
 
-/** If conversions lead to no known leaf, the search skips more and more objects between them, up to this number. */
+/** If conversions lead to no leaf, the search skips more and more objects between them, up to this number. */
 const longestGap = 31;
 
 /** The tables take at most a quarter of the search's memory, and never more than this. */
@@ -39,11 +39,9 @@ export class Payoff {
   private promising = 0;
   private hasBegun = false;
   private balance = 0;
-  /** The conversions since a leaf was last reused, and the objects to skip before the next one. */
+  /** The conversions since a leaf last served a state, and the objects to skip before the next one. */
   private fruitless = 0;
   private gap = 0;
-  /** True if the last event added a leaf. That leaf has not proved its use by serving the state that it came from. */
-  private isLeafNew = false;
 
   constructor(searchBytes: number) {
     this.mostBytes = Math.min(searchBytes / 4, mostTableBytes);
@@ -71,15 +69,13 @@ export class Payoff {
   countHit(): void {
     this.hits++;
     this.balance += gains.hit;
-    if (!this.isLeafNew) this.fruitless = this.gap = 0;
-    this.isLeafNew = false;
+    this.fruitless = this.gap = 0;
   }
 
   record(event: "conversion" | "trip" | "leaf"): void {
     this.balance += gains[event];
     if (event === "leaf") this.leaves++;
     if (event === "conversion") this.gap = Math.min(longestGap, ++this.fruitless >> 3);
-    this.isLeafNew = event === "leaf";
   }
 
   /** Whether the search may probe `next`, given the size of its tables. */

@@ -3,6 +3,7 @@ import { absent } from "../../table/pair-table.ts";
 import type { SystemSpace } from "../system-space.ts";
 import type { Transition, TransitionSystem } from "../transition-system.ts";
 import { Batch } from "./batch.ts";
+import { CopyFinder } from "./copy-finder.ts";
 import type { Payoff } from "./payoff.ts";
 import type { Fields } from "./records.ts";
 import { TransitionTree } from "./transition-tree.ts";
@@ -15,6 +16,7 @@ const trialLeaves = 32;
 export class RowSearch<State> {
   /** True after a leaf was wrong. Then `next` is not a function of a state's content, and learning ends for good. */
   isRefuted = false;
+  readonly copies: CopyFinder;
   private readonly plain: SystemSpace<State>;
   private readonly payoff: Payoff;
   private readonly tree: TransitionTree;
@@ -28,6 +30,7 @@ export class RowSearch<State> {
     this.plain = plain;
     this.payoff = payoff;
     this.tree = new TransitionTree(plain.system as TransitionSystem<unknown>, keys, payoff);
+    this.copies = new CopyFinder(this.tree.rows);
     this.batch = new Batch(this.tree);
     this.verdicts = new Verdicts(plain, this.tree.rows);
   }
@@ -73,7 +76,10 @@ export class RowSearch<State> {
     const { tree } = this;
     const { row } = this.batch;
     const leaf = wasObject ? tree.leafOf(row, true) : this.batch.leaf;
-    if (leaf === absent) return false;
+    if (leaf === absent) {
+      if (wasObject) this.copies.want(row);
+      return false;
+    }
     this.isRefuted = !tree.leaves.predicts(leaf, row, transitions);
     if (this.isRefuted || ++this.confirmed <= trialLeaves) return false;
     return this.follow(found, place, leaf, this.identified(found, leaf), 0);

@@ -93,6 +93,16 @@ export class Rows {
     return this.write(state, row.fill(absent), this.strangers);
   }
 
+  isPinnedObject(number: number): boolean {
+    return this.kind[number] === kinds.pinned && isObject(this.values[number]);
+  }
+
+  /** Numbers the value of one field, without a row for its state. This releases an equal object. */
+  meet(field: number, value: unknown): void {
+    this.objectCount = 0;
+    this.intern(field, value);
+  }
+
   /** Whether a state has the same data as a row. */
   matches(state: unknown, row: Int32Array): boolean {
     const { keys, values } = this;
