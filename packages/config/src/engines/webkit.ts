@@ -23,8 +23,7 @@ const codes: Readonly<Record<string, string>> = {
   Tab: "\uE004",
 } satisfies Record<Key, string>;
 
-/** Sometimes the browser ends while it starts, before any page is open. It then gets up to two more attempts. */
-export async function startWebKit(proxyPort: number, attempts = 3): Promise<Driver> {
+export async function startWebKit(proxyPort: number): Promise<Driver> {
   const server = await startWebKitServer();
   try {
     const session = await openSession(server, proxyPort);
@@ -72,9 +71,7 @@ export async function startWebKit(proxyPort: number, attempts = 3): Promise<Driv
       },
     };
   } catch (error) {
-    const hasEnded = server.browserGone.aborted;
     await server.stop();
-    if (hasEnded && attempts > 1) return startWebKit(proxyPort, attempts - 1);
     throw error;
   }
 }
@@ -98,11 +95,14 @@ function heardErrors(): string[] {
   return [];
 }
 
-/** Starts the browser, and returns the path of its session. */
+/**
+ * Starts the browser, and returns the path of its session. The browser gets its proxy as arguments, because the standard
+ * capability `noProxy` makes WebKitGTK 2.50 follow an invalid pointer, and sometimes crash while it starts.
+ */
 async function openSession(server: WebKitServer, proxyPort: number): Promise<string> {
-  const proxy = `127.0.0.1:${proxyPort}`;
+  const proxy = [`--proxy=http://127.0.0.1:${proxyPort}`, ...ownHosts.map((host) => `--ignore-host=${host}`)];
   const alwaysMatch = {
-    proxy: { proxyType: "manual", httpProxy: proxy, sslProxy: proxy, noProxy: ownHosts },
+    "webkitgtk:browserOptions": { args: ["--automation", ...proxy] },
     timeouts: { script: hangMs, pageLoad: hangMs },
   };
   const { sessionId } = await send<{ sessionId: string }>(server, "POST", "/session", {
