@@ -44,7 +44,9 @@ function tabOf(page: Page) {
     async importFile(text: string) {
       const buffer = Buffer.from(text);
       const file = { name: "work.json", mimeType: "application/json", buffer };
-      await page.locator("input[type=file]").setInputFiles(file);
+      const choosing = page.waitForEvent("filechooser");
+      await page.getByRole("button", { name: "Import saved work" }).click(); // waits until the page reacts
+      await (await choosing).setFiles(file);
       await page.getByRole("button", { name: "Import", exact: true }).click();
       await expect(page.getByText("Imported.")).toBeVisible();
     },
