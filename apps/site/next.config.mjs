@@ -26,7 +26,7 @@ export default {
     "@lightcone/simulation",
   ],
   // They compile lessons on the server. If they are bundled, they cannot find their own files.
-  serverExternalPackages: ["esbuild", "shiki", "rehype-pretty-code"],
+  serverExternalPackages: ["mdx-bundler", "esbuild", "shiki", "rehype-pretty-code"],
   turbopack: {
     // Only a browser loads the editor. The server gets this module as text, so the bundler does not read all of Monaco again.
     rules: { "monaco-editor.ts": { condition: { not: "browser" }, type: "text" } },

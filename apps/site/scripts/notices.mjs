@@ -17,6 +17,7 @@ import { dirname, join } from "node:path";
  * @property {string} name
  * @property {string} version
  * @property {string} [license]
+ * @property {{ type: string }[]} [licenses] The form that old packages use.
  * @property {string | { name: string }} [author]
  * @property {Record<string, string>} [dependencies]
  * @property {Record<string, string>} [peerDependencies]
@@ -65,13 +66,13 @@ const sameRepository = new Map([
 ]);
 
 /**
- * The license of an installed package. Some packages only name the MIT license, whose text is then added.
+ * The license of an installed package. Some packages only name theirs: they get the text of MIT, or the address of ISC.
  * @param {string} folder
  * @returns {Notice}
  * @throws {Error} if the package has none.
  */
 export function noticeOf(folder) {
-  const { name, version, license, author } = readManifest(folder);
+  const { name, version, licenses, license = licenses?.[0]?.type, author } = readManifest(folder);
   const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice|third-?party)/i.test(file));
   const other = sameRepository.get(name);
   const holder = typeof author === "string" ? author : author?.name;
@@ -83,6 +84,8 @@ export function noticeOf(folder) {
     return { name, version, license, text: noticeOf(findPackage(other, folder)).text };
   if (license === "MIT" && holder !== undefined)
     return { name, version, license, text: ours().replace(/^Copyright.*$/m, `Copyright (c) ${holder}`) };
+  if (license === "ISC" && holder !== undefined)
+    return { name, version, license, text: `Copyright (c) ${holder}\n\nhttps://spdx.org/licenses/ISC.html` };
   throw new Error(`${name} ${version} has no license file: find its license before you publish it.`);
 }
 

@@ -1,6 +1,7 @@
 import * as grammar from "@lightcone/components";
 import type { FormerLesson, LessonIR } from "@lightcone/lessons";
 import { compileLesson } from "@lightcone/lessons/compile";
+import { getMDXComponent } from "mdx-bundler/client/index.js";
 import type { TextElement } from "@lightcone/lessons/load";
 import type { ReactNode } from "react";
 import { recorded, type ReferenceData } from "./content.ts";
@@ -10,7 +11,7 @@ import { LessonReferences } from "./lesson-references.tsx";
 import { listing } from "./listings.ts";
 import { ownElements } from "./own-components/own-elements.tsx";
 import { packageVersions } from "./package-versions.ts";
-import { evaluateText, textElements } from "./text-elements.tsx";
+import { textElements } from "./text-elements.tsx";
 
 /**
  * The text of a lesson, with the code and the recorded output of its cells. The MDX is compiled and evaluated here, on the server, so
@@ -60,7 +61,7 @@ export async function LessonText({
     </grammar.Exercise>
   );
   const own = await ownElements(lesson);
-  const Text = evaluateText(code);
+  const Text = getMDXComponent(code);
   return (
     <grammar.Notebook
       key={sandbox} // a new sandbox needs a new notebook

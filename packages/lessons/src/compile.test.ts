@@ -1,9 +1,9 @@
+import { getMDXComponent } from "mdx-bundler/client/index.js";
 import { describe, expect, test } from "vitest";
 import { compileLesson } from "./compile.ts";
 import { type LessonReading, parseLesson } from "./parse-lesson.ts";
 
 type Rendered = { type: unknown; props: { children?: unknown; [name: string]: unknown } };
-type Compiled = { default(props: { components: Record<string, unknown> }): Rendered };
 
 /** Evaluates compiled code with a JSX runtime that only collects elements, and returns the elements of the lesson. */
 async function elementsOf(body: string, frontMatter = ""): Promise<Rendered[]> {
@@ -12,8 +12,8 @@ async function elementsOf(body: string, frontMatter = ""): Promise<Rendered[]> {
   if (!reading.ok) throw new Error(JSON.stringify(reading.problems));
   const code = await compileLesson(reading.lesson);
   const jsx = (type: unknown, props: Rendered["props"]): Rendered => ({ type, props });
-  const evaluate = new Function("_jsx_runtime", code) as (runtime: unknown) => Compiled;
-  const content = evaluate({ jsx, jsxs: jsx, Fragment: "fragment" }).default({
+  const Text = getMDXComponent(code, { _jsx_runtime: { jsx, jsxs: jsx, Fragment: "fragment" } });
+  const content = Text({
     components: { Cell: "Cell", Note: "Note", Quiz: "Quiz", Slider: "Slider", Toggle: "Toggle" },
   });
   return flatten(content);

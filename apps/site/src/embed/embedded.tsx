@@ -2,6 +2,7 @@ import { Choice, Exercise, Notebook, SeedStepper, Slider, Toggle } from "@lightc
 import { EmbeddedCell, embedsOf, OpenInCourse, type EmbeddedLesson } from "@lightcone/components/embed";
 import type { LessonIR, LessonInput } from "@lightcone/lessons";
 import { compileLesson } from "@lightcone/lessons/compile";
+import { getMDXComponent } from "mdx-bundler/client/index.js";
 import type { ReactNode } from "react";
 import { address } from "../address.ts";
 import { recorded, type ReadCourse, type ReferenceData } from "../content.ts";
@@ -12,7 +13,7 @@ import { listing } from "../listings.ts";
 import { ownElements } from "../own-components/own-elements.tsx";
 import { packageVersions } from "../package-versions.ts";
 import { lessonPath } from "../pages.ts";
-import { evaluateText, textElements } from "../text-elements.tsx";
+import { textElements } from "../text-elements.tsx";
 import type { Embed } from "./pages.ts";
 import { taskOf } from "./task.ts";
 
@@ -96,7 +97,7 @@ type ExerciseProps = {
 
 async function LessonExercise({ lesson, exercise, controls, data }: ExerciseProps) {
   const { tree, contains } = taskOf(lesson, exercise);
-  const Task = evaluateText(await compileLesson({ tree, formerAnchors: {} }));
+  const Task = getMDXComponent(await compileLesson({ tree, formerAnchors: {} }));
   const own = await ownElements(lesson);
   const Cell = ({ id }: { readonly id: string }) => <LessonCell lesson={lesson} id={id} />;
   const mentions = lesson.mentions.filter(contains);
