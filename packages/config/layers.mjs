@@ -54,6 +54,7 @@ export const layers = {
     platform: "node",
     imports: ["lessons", "runtime", "notebook", "diagrams", "matrix", "protocols", "checkers", "simulation"],
   },
+  "site-builder": { folder: "packages/site-builder", platform: "node", imports: ["lessons", "sandbox"] },
   site: {
     folder: "apps/site",
     platform: "browser",
@@ -67,8 +68,8 @@ export const layers = {
     imports: ["protocols", "checkers", "simulation"],
   },
   // It makes the package `lightcone` from everything that a user needs.
-  release: { folder: "packages/release", platform: "node", imports: ["authoring", "content", "site"] },
-  "site-e2e": { folder: "apps/site-e2e", platform: "node", imports: ["site"] },
+  release: { folder: "packages/release", platform: "node", imports: ["authoring", "content", "site", "site-builder"] },
+  "site-e2e": { folder: "apps/site-e2e", platform: "node", imports: ["site", "site-builder"] },
   config: { folder: "packages/config", platform: "node", imports: [] },
 };
 

@@ -4,7 +4,7 @@
  * all of them alike. The baseline is Chromium. Needs an exported site: the last build, or the folder in the argument.
  */
 import { engines, startBrowser } from "@lightcone/config/engines";
-import { serve } from "@lightcone/site/serve";
+import { serve } from "@lightcone/site-builder";
 import { resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { median } from "./median.mjs";

@@ -5,7 +5,7 @@
  * The arguments are the slugs of lessons. Needs the last build of the site.
  */
 import { findBrowser } from "@lightcone/config/browser";
-import { serve } from "@lightcone/site/serve";
+import { serve } from "@lightcone/site-builder";
 import { launch } from "puppeteer-core";
 import { median } from "./median.mjs";
 

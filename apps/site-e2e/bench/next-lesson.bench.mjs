@@ -3,7 +3,7 @@
  * Measures the time from a click on "Next" to the first painted text of the next lesson, in Chromium. The baseline is the same click
  * if the browser has not prepared the lesson. Needs the last build of the site.
  */
-import { serve } from "@lightcone/site/serve";
+import { serve } from "@lightcone/site-builder";
 import { setTimeout as pause } from "node:timers/promises";
 import { median } from "./median.mjs";
 import { openTab } from "./plain-tab.mjs";

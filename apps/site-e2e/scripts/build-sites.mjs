@@ -5,10 +5,10 @@
 import { spawnSync } from "node:child_process";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { unlessMade } from "@lightcone/site/unless-made";
+import { unlessMade } from "@lightcone/site-builder/unless-made";
 
 const here = fileURLToPath(new URL("..", import.meta.url));
-const site = fileURLToPath(new URL("..", import.meta.resolve("@lightcone/site/serve")));
+const site = fileURLToPath(new URL(".", import.meta.resolve("@lightcone/site/package.json")));
 
 await unlessMade(join(here, "out"), () => {
   for (const [folder, basePath] of [
@@ -16,7 +16,7 @@ await unlessMade(join(here, "out"), () => {
     ["course", "/course"],
   ]) {
     const out = relative(site, join(here, "out", String(folder)));
-    const { status } = spawnSync(process.execPath, [join(site, "scripts/build.mjs"), out], {
+    const { status } = spawnSync(process.execPath, [join(site, "../../packages/site-builder/bin/build.mjs"), out], {
       stdio: "inherit",
       env: {
         ...process.env,

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
-import { serve } from "@lightcone/site/course";
+import { serve } from "@lightcone/site-builder";
 import { Course, expect, saveData, test } from "./course.ts";
 
 const command = fileURLToPath(new URL("../../../packages/authoring/bin/lightcone.mjs", import.meta.url));

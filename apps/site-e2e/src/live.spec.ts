@@ -3,7 +3,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { serveCourse } from "@lightcone/site/course";
+import { serveCourse } from "@lightcone/site-builder";
 import { Course, expect, test } from "./course.ts";
 
 test("a saved lesson appears in the open page, which keeps its state and survives mistakes", async ({

@@ -3,7 +3,7 @@ import { copyFile, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { serveCourse } from "@lightcone/site/course";
+import { serveCourse } from "@lightcone/site-builder";
 import { Course, expect, test as base } from "./course.ts";
 
 const files = {

@@ -1,7 +1,7 @@
 /** The sites for the tests, served like `npm start` does, with the real content security policy. */
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { serve } from "@lightcone/site/serve";
+import { serve } from "@lightcone/site-builder";
 
 export type Site = { readonly url: string };
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import type { Response } from "@playwright/test";
-import { firstLoads } from "@lightcone/site/measure";
+import { firstLoads } from "@lightcone/site-builder/measure";
 import { expect, test } from "./course.ts";
 import { folderOf } from "./sites.ts";
 

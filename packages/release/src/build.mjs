@@ -2,7 +2,7 @@
 /** Makes the package in the folder `dist`. The site must be compiled already; the target `package` of this project does both. */
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { unlessMade } from "@lightcone/site/unless-made";
+import { unlessMade } from "@lightcone/site-builder/unless-made";
 import { buildDeclarations } from "./declarations.mjs";
 import { buildLibrary } from "./library.mjs";
 import { writeAllNotices } from "./notices.mjs";

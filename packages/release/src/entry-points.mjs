@@ -60,7 +60,7 @@ export const inside = {
   "answer-realm": "packages/authoring/src/contained/answer-realm.mjs",
   compute: "packages/authoring/src/reproduce/compute.ts",
   "compute-entry": "packages/authoring/src/matrix/compute-entry.ts",
-  server: "apps/site/scripts/server.mjs",
+  server: "packages/site-builder/src/render/server.mjs",
   library: "content/library.ts",
 };
 

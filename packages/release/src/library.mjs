@@ -61,7 +61,7 @@ export async function buildLibrary() {
 /** Modules that know the folders of this repository, and those that take their places in the package. */
 const replaced = new Map(
   [
-    ["apps/site/scripts/folders.mjs", "folders.mjs"],
+    ["packages/site-builder/src/folders.mjs", "folders.mjs"],
     ["packages/authoring/src/installation.mjs", "installation.mjs"],
     ["packages/authoring/src/compiled/load-command.mjs", "load-command.mjs"],
   ].map(([path = "", name = ""]) => [join(root, path), join(root, "packages/release/src/installed", name)]),

@@ -2,8 +2,8 @@
 /** Writes the licenses of everything in the package. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { site } from "@lightcone/site/folders";
-import { noticeOf, noticesOf } from "@lightcone/site/notices";
+import { site } from "@lightcone/site-builder/folders";
+import { noticeOf, noticesOf } from "@lightcone/site-builder/notices";
 import { made, root } from "./places.mjs";
 
 /** @typedef {ReturnType<typeof noticeOf>} Notice */

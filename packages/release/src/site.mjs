@@ -3,7 +3,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
-import { compiled } from "@lightcone/site/folders";
+import { compiled } from "@lightcone/site-builder/folders";
 import { made, root } from "./places.mjs";
 
 /**

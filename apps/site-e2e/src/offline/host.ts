@@ -3,7 +3,7 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/pr
 import { createHash } from "node:crypto";
 import { tmpdir } from "node:os";
 import { dirname, join, relative, sep } from "node:path";
-import { serve } from "@lightcone/site/serve";
+import { serve } from "@lightcone/site-builder";
 import { folderOf } from "../sites.ts";
 
 export type Host = Awaited<ReturnType<typeof openHost>>;

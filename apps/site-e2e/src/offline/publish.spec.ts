@@ -3,7 +3,7 @@ import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { serveCourse } from "@lightcone/site/course";
+import { serveCourse } from "@lightcone/site-builder";
 import { Course, expect } from "../course.ts";
 import { savedEdits } from "../saved-work.ts";
 import { nextMark } from "./host.ts";

@@ -2,7 +2,7 @@ import { library, names } from "@lightcone/content/library";
 import { notebook } from "@lightcone/notebook";
 import { executeChain } from "@lightcone/runtime";
 import { describe, expect, test } from "vitest";
-import { compiled } from "../../scripts/folders.mjs";
+import { compiled } from "../../../../packages/site-builder/src/folders.mjs";
 import { pageOf } from "./entry-point.ts";
 import { exampleLimits } from "./examples.ts";
 import type { EntryPoint, Item } from "./model.ts";

@@ -13,5 +13,5 @@ export const installation = {
   template: located("../template"),
   course: located("../course"),
   library: located("./library.mjs"),
-  loadSite: () => import("@lightcone/site/course"),
+  loadSite: () => import("@lightcone/site-builder"),
 };

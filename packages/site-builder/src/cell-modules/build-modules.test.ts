@@ -1,0 +1,110 @@
+import { createRequire } from "node:module";
+import { deep } from "@lightcone/config/covered";
+import { importBundled } from "@lightcone/config/import-bundled";
+import type * as Monaco from "monaco-editor/languages/features/typescript/tsWorker";
+import { beforeAll, describe, expect, test } from "vitest";
+import { namesOf } from "./build-modules.mjs";
+import { type DoorSources, sourcesOf } from "./module-sources.mjs";
+
+const names = await namesOf(createRequire(import.meta.url).resolve("@lightcone/content/library"));
+
+/** The doors that a cell imports. All protocols have doors of one form; to read them all takes Monaco's TypeScript seconds. */
+const tried = deep(
+  names.filter((name) => /^@lightcone\/(simulation|checkers|protocols\/ping$)/.test(name)),
+  names,
+);
+
+const bundlerResolution = 100;
+const provided = "declare function show(value: unknown, caption?: string): void;";
+
+const everyDoor = tried.map((name, place) => `import * as door${place} from "${name}";`).join("\n");
+/** Two lessons' cells, by their files. */
+const cells = {
+  "file:///right/cell.ts": `${everyDoor}
+    import { checkLinearizability, explore, register } from "@lightcone/checkers";
+    import { ping } from "@lightcone/protocols/ping";
+    import { simulate, synchronous, systemModel } from "@lightcone/simulation";
+    const model = systemModel({ timing: synchronous({ deltaMs: 50 }) });
+    const run = simulate(ping({}), { nodes: 3, model, seed: 1, until: { timeMs: 900 } });
+    const events: number = run.metrics.events;
+    const distinct: number = explore(ping(), { nodes: 2, model }).distinct;
+    const kind: "ok" | "illegal" | "unknown" = checkLinearizability(register, run.history).kind;
+    ${tried.map((_, place) => `show(door${place});`).join(" ")}
+    show([events, distinct, kind], "All");
+  `,
+  "file:///wrong/cell.ts": `
+    import { simulate, nothing } from "@lightcone/simulation";
+    import { inspect } from "@lightcone/runtime";
+    import { synchronous } from "@lightcone/simulation";
+    synchronous({ deltaMs: "50" });
+    document.title;
+  `,
+};
+
+let sources: ReadonlyMap<string, DoorSources>;
+let texts: Readonly<Record<string, string>>;
+/** Monaco's TypeScript, with the cells and nothing but the built sources. */
+let worker: Monaco.TypeScriptWorker;
+
+beforeAll(async () => {
+  sources = await sourcesOf(names);
+  const reached = new Set(tried);
+  for (const door of reached) for (const inner of sources.get(door)!.needs) reached.add(inner);
+  const built = [...reached].flatMap((door) => Object.entries(sources.get(door)!.files));
+  texts = {
+    ...Object.fromEntries(built.map(([path, text]) => [`file:///${path}`, text])),
+    "file:///provided.d.ts": provided,
+    ...cells,
+  };
+  const extraLibs = Object.fromEntries(
+    Object.entries(texts).map(([path, content]) => [path, { content, version: 1 }]),
+  );
+  const compilerOptions = {
+    target: 99,
+    lib: ["lib.es2023.d.ts"],
+    module: 99,
+    moduleResolution: bundlerResolution,
+    allowImportingTsExtensions: true,
+    strict: true,
+    noEmit: true,
+  };
+  const { TypeScriptWorker } = await importBundled<typeof Monaco>(
+    "monaco-editor/languages/features/typescript/tsWorker",
+    import.meta.dirname,
+  );
+  worker = new TypeScriptWorker({ getMirrorModels: () => [] }, { compilerOptions, extraLibs });
+});
+
+const problems = async (cell: keyof typeof cells) =>
+  (await worker.getSemanticDiagnostics(cell)).map(({ code }) => `TS${code}`);
+
+describe("a cell in the editor", () => {
+  test("finds every door, and types behind it, those of inner doors too", async () => {
+    expect(await problems("file:///right/cell.ts")).toEqual([]);
+  });
+
+  test("is told of a wrong argument, of what a door does not have, and of what is no door", async () => {
+    expect(await problems("file:///wrong/cell.ts")).toEqual(["TS2305", "TS2307", "TS2322", "TS2584"]);
+  });
+});
+
+test("Monaco's TypeScript can read every source", () => {
+  const program = worker.getLanguageService().getProgram()!; // one question for each file would take seconds
+  expect(Object.keys(texts).filter((file) => !program.getSourceFile(file))).toEqual([]);
+  const problems = program.getSyntacticDiagnostics();
+  expect(problems.map(({ file, messageText }) => [file?.fileName, messageText])).toEqual([]);
+});
+
+test("sources keep their comments, no test is shipped, and no file twice in a package's own doors", () => {
+  const { files } = sources.get("@lightcone/simulation")!;
+  expect(Object.values(files).join("\n")).toMatch(/\/\*\*[^]*export (?:const|function) simulate/);
+  const paths = [...sources.values()].flatMap(({ files }) => Object.keys(files));
+  expect(paths.filter((path) => /test|fixtures|claims/.test(path))).toEqual([]);
+  const parts = Object.keys(sources.get("@lightcone/simulation/parts")!.files);
+  expect(parts.filter((path) => path in files)).toEqual([]);
+  expect(sources.get("@lightcone/checkers")!.needs).toContain("@lightcone/simulation/parts");
+});
+
+test("what is no package of ours is an error with its name", async () => {
+  await expect(sourcesOf(["@lightcone/nowhere"])).rejects.toThrow('There is no "@lightcone/nowhere"');
+});

@@ -1,0 +1,33 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { doorFiles } from "./course-modules.mjs";
+
+test("a course's modules join the standard ones, and a change gives them new addresses", () => {
+  const standard = mkdtempSync(join(tmpdir(), "doors-"));
+  onTestFinished(() => rmSync(standard, { recursive: true }));
+  mkdirSync(join(standard, "doors"));
+  writeFileSync(join(standard, "doors.json"), JSON.stringify({ doors: { ours: {} } }));
+  writeFileSync(join(standard, "doors/exports.json"), JSON.stringify({ ours: [] }));
+  const filesWith = (code: string) => {
+    const ring = {
+      name: "course/ring",
+      code,
+      imports: ["course/shared.A"],
+      sources: { files: {}, needs: [], exports: [] },
+    };
+    const shared = { name: "course/shared.A", code: "", imports: [], sources: null };
+    return doorFiles({ doors: [ring, shared], notices: [] }, standard);
+  };
+  const files = filesWith("one");
+  const { doors, exports } = JSON.parse(files.get("doors.json")!);
+  expect(doors).toMatchObject({
+    ours: {},
+    "course/ring": { isInner: false, imports: ["course/shared.A"] },
+    "course/shared.A": { isInner: true },
+  });
+  expect(JSON.parse(files.get(exports)!)).toEqual({ ours: [], "course/ring": [] });
+  expect(files.get(doors["course/ring"].code)).toBe("one");
+  expect(filesWith("two").has(doors["course/ring"].code)).toBe(false);
+});
