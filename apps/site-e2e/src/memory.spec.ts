@@ -72,6 +72,12 @@ async function attack(
   });
 }
 
+async function crashFrame(page: Page): Promise<void> {
+  const frame = page.frames().find((each) => each !== page.mainFrame())!;
+  const process = await page.context().newCDPSession(frame); // the frame has its own process
+  await Promise.all([page.waitForEvent("crash"), process.send("Page.crash").catch(() => null)]);
+}
+
 const note = "the reader's own";
 
 // Filling the usual heap of gigabytes takes all cores for seconds, so only the first cell does. The others fill a small one.
@@ -101,11 +107,18 @@ for (const hasServiceWorker of [false, true])
         canary,
         async (page) => {
           await expect(page.locator("#cell-gst .lc-output")).toContainText("begun");
-          const frame = page.frames().find((each) => each !== page.mainFrame())!;
-          const process = await page.context().newCDPSession(frame); // the frame has its own process
-          await Promise.all([page.waitForEvent("crash"), process.send("Page.crash").catch(() => null)]);
+          await crashFrame(page);
         },
         { hasServiceWorker },
       );
     },
   );
+
+test("the process of the frame ends after the time limit", { tag: "@deep" }, async ({ site, canary }) => {
+  const [loop] = endless(["a loop", "for (;;);"]) as [Hostile];
+  const crashLate = async (page: Page) => {
+    await playOn(page, canary.url).ends(loop);
+    await crashFrame(page);
+  };
+  await attack(loop, site.url, canary, crashLate, {});
+});

@@ -191,6 +191,7 @@ test("RUN-4 whatever page, frame and worker do, each run ends once and in time, 
     ({ say }) => say({ type: "work", progress: part }),
     ({ say }) => say(done),
     ({ sayGarbage }) => sayGarbage("garbage"),
+    ({ die }) => die(),
     ({ clock }) => clock.pass(1),
     ({ clock }) => clock.pass(3),
   ];

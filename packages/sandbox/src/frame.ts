@@ -138,7 +138,7 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
       spare?.terminate();
       prepare();
       send({ type: "ready" });
-    }
+    } else if (message?.type === "ping") send({ type: "pong" });
   };
 
   prepare();

@@ -5,13 +5,13 @@ import { limits, sizeOf } from "./limits.ts";
 import { areSameDoors, type DoorCode, type FromFrame, fromFrame, read, toFrame } from "./messages.ts";
 import type { Frame } from "./open-frame.ts";
 import type { RunListener, Sandbox } from "./sandbox.ts";
+import { type After, createWatchdog } from "./watchdog.ts";
 
 /** The functions of the browser that the host needs. Tests replace them. */
 export type Surroundings = {
   /** Opens a sandbox document. Its messages are passed to `hear`. */
   open(hear: (received: unknown) => void): Frame;
-  /** Calls back after this many milliseconds, unless the returned function was called first. */
-  after(ms: number, callback: () => void): () => void;
+  readonly after: After;
   readonly stallSeconds: number;
 };
 
@@ -25,6 +25,9 @@ type Run = {
   size: number; //   the total size of the outputs so far
   events: number; // the number of events spent so far, as far as is known
   effort: number; // the number of events in all its workers; negative until the first of them begins
+  restarts: number; // how often it has moved to a new document
+  repeated: number; // the number of coming outputs that an earlier document has already reported
+  isEndangered: boolean; // whether the worker of an earlier run may have been running when it began
 };
 
 /**
@@ -38,6 +41,13 @@ const replaceSeconds = 2;
 const stallParts = 5;
 
 /**
+ * Chromium lets a busy worker run for about two seconds after its end. If it fills the memory then, it ends the process of the
+ * document, which a new document may share. A run that begins this soon after an interrupted one is not blamed for that (seconds).
+ */
+const lingerSeconds = 5;
+const mostRestarts = 2;
+
+/**
  * The page's side of the sandbox. There are four states: no frame; a frame that is getting ready (`isReady` is false);
  * a frame that waits for a run, perhaps with the worker of the last one; and a frame with a run. A timer is set in the
  * second and the last state, so nothing waits forever.
@@ -48,6 +58,8 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
   let isReady = false;
   let run: Run | null = null;
   let cancelTimer = () => {};
+  let lingering = 0; // interrupted runs whose workers may still be running
+  const watchdog = createWatchdog(after, () => isReady && frame?.post({ type: "ping" }));
 
   const setTimer = (seconds: number, callback: () => void) => {
     cancelTimer();
@@ -58,6 +70,20 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
     frame = open(hear);
     sentDoors = null;
     setTimer(openSeconds, () => discard(failures.unreachable(openSeconds)));
+    if (lingering > 0) watch(lingerSeconds);
+  };
+
+  const watch = (seconds: number) => {
+    if (run !== null && run.restarts < mostRestarts) watchdog.start(seconds, restart);
+  };
+
+  /** Moves the run from a dead document to a new one. Cells are deterministic, so it repeats its outputs there. */
+  const restart = () => {
+    if (run === null) return;
+    run.restarts += 1;
+    run.repeated = run.outputs.length;
+    run.effort = -1;
+    reopen();
   };
 
   /** Removes the frame and ends the current run. */
@@ -69,7 +95,10 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
     settle(failure);
   };
 
-  const begin = ({ request, doors, stays }: Run) => {
+  const begin = (run: Run) => {
+    const { request, doors, stays } = run;
+    run.isEndangered = lingering > 0;
+    if (run.isEndangered || sentDoors !== null) watch(replaceSeconds); // a used document may have died since its last run
     const isKnown = sentDoors !== null && areSameDoors(sentDoors, doors);
     frame?.post({ type: "run", request, doors: isKnown ? null : doors, stays });
     sentDoors = [...doors];
@@ -77,9 +106,20 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
   };
 
   const restartTimeLimit = (parts = stallParts) =>
-    setTimer(stallSeconds / stallParts, () =>
-      parts > 1 ? restartTimeLimit(parts - 1) : end(failures.stalled(stallSeconds)),
-    );
+    setTimer(stallSeconds / stallParts, () => {
+      if (parts > 1) restartTimeLimit(parts - 1);
+      else if (watchdog.isOverdue()) restart();
+      else interrupt(failures.stalled(stallSeconds));
+    });
+
+  /** Ends the current run, whose worker may be busy. */
+  const interrupt = (failure: Failure) => {
+    if (run !== null && isReady) {
+      lingering += 1;
+      after(lingerSeconds * 1_000, () => (lingering -= 1));
+    }
+    end(failure);
+  };
 
   /** Ends the current run. Its worker is replaced even if it answered, because it contains leftovers of the cells. */
   const end = (error: Failure | CellResult["error"]) => {
@@ -94,8 +134,10 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
 
   /** Removes a document that does not respond. A waiting run gets a new one. */
   const reopen = () => {
+    watchdog.stop();
     frame?.close();
     frame = null;
+    isReady = false;
     if (run !== null) connect();
   };
 
@@ -104,26 +146,31 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
     const { request, resolve, outputs, events } = run;
     const cell = lastCell(request);
     run = null;
+    watchdog.stop();
     resolve({ cell, outputs, events, error: error && { cell, line: null, column: null, ...error } });
   };
 
   const hear = (received: unknown) => {
     const message = read(fromFrame, received);
     if (message === null) return discard(failures.garbled);
+    watchdog.reset();
+    if (message.type === "pong") return;
     if (message.type === "ready") {
       if (isReady) return;
       isReady = true;
       cancelTimer();
+      watchdog.stop();
       if (run !== null) begin(run);
     } else if (isReady && run !== null) hearForRun(run, message);
   };
 
-  const hearForRun = (run: Run, message: Exclude<FromFrame, { type: "ready" }>) => {
+  const hearForRun = (run: Run, message: Exclude<FromFrame, { type: "ready" | "pong" }>) => {
+    if (!run.isEndangered) watchdog.stop(); // if the document dies from now on, this run is the cause
     switch (message.type) {
       case "blocked":
         return end(failures.blocked);
       case "crashed":
-        return end(failures.crashed(message.reason));
+        return interrupt(failures.crashed(message.reason));
       case "progress":
         if (message.effort <= run.effort) return;
         run.effort = message.effort;
@@ -135,6 +182,10 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
         restartTimeLimit();
         return run.listen.onWork?.(message.progress);
       case "output":
+        if (run.repeated > 0) {
+          run.repeated -= 1;
+          return restartTimeLimit();
+        }
         run.outputs.push(message.output);
         run.size += sizeOf(message.output);
         if (run.outputs.length > limits.outputs || run.size > limits.size) return discard(failures.garbled);
@@ -155,9 +206,10 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
     doors: readonly DoorCode[],
     stays: boolean,
   ): Promise<CellResult> => {
-    end(failures.replaced);
+    interrupt(failures.replaced);
     return new Promise((resolve) => {
-      run = { request, doors, stays, listen, resolve, outputs: [], size: 0, events: 0, effort: -1 };
+      const counts = { size: 0, events: 0, effort: -1, restarts: 0, repeated: 0 };
+      run = { request, doors, stays, listen, resolve, outputs: [], isEndangered: false, ...counts };
       if (read(toFrame, { type: "run", request, doors, stays }) === null) settle(failures.refused);
       else if (frame === null) connect();
       else if (isReady) begin(run);
@@ -167,7 +219,7 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
   return {
     run: (request, listen = {}, doors = []) => start(request, listen, doors, false),
     rerun: (request, listen = {}, doors = []) => start(request, listen, doors, true),
-    stop: () => end(failures.stopped),
+    stop: () => interrupt(failures.stopped),
     dispose: () => discard(failures.stopped),
   };
 }

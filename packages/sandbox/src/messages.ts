@@ -42,7 +42,8 @@ export type ToFrame =
       readonly doors: readonly DoorCode[] | null;
       readonly stays: boolean;
     }
-  | { readonly type: "end" };
+  | { readonly type: "end" }
+  | { readonly type: "ping" };
 
 /**
  * From the frame to a new worker, with the port for its answers. `attempt` runs a chain with the given answers for its
@@ -86,6 +87,8 @@ export type FromWorker =
  */
 export type FromFrame =
   | { readonly type: "ready" }
+  /** The answer to `ping`. */
+  | { readonly type: "pong" }
   /** No worker can be started. */
   | { readonly type: "blocked" }
   | { readonly type: "crashed"; readonly reason: string }
@@ -168,10 +171,12 @@ export const fromWorker = z.discriminatedUnion("type", [
 export const toFrame = z.discriminatedUnion("type", [
   z.object({ type: z.literal("run"), request, doors: z.nullable(z.array(door)), stays: z.boolean() }),
   z.object({ type: z.literal("end") }),
+  z.object({ type: z.literal("ping") }),
 ]) satisfies z.ZodMiniType<ToFrame>;
 
 export const fromFrame = z.discriminatedUnion("type", [
   z.object({ type: z.literal("ready") }),
+  z.object({ type: z.literal("pong") }),
   z.object({ type: z.literal("blocked") }),
   z.object({ type: z.literal("crashed"), reason: z.string() }),
   z.object({ type: z.literal("progress"), events: count, effort: count, status }),

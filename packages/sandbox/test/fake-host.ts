@@ -41,14 +41,17 @@ export function stage() {
   const log: string[] = [];
   const sentDoors: unknown[] = [];
   let hear: ((received: unknown) => void) | null = null;
+  let isAlive = true;
   const sandbox = createHost({
     open(listener) {
       expect(hear, "one frame at a time").toBeNull();
       log.push("open");
       hear = listener;
+      isAlive = true;
       return {
         post(message) {
-          log.push(message.type);
+          if (message.type !== "ping") log.push(message.type);
+          else if (isAlive) listener({ type: "pong" });
           if (message.type === "run") sentDoors.push(message.doors);
         },
         close() {
@@ -68,6 +71,8 @@ export function stage() {
     sandbox,
     say: (message: FromFrame) => say(message),
     sayGarbage: say,
+    /** The frame no longer answers pings. */
+    die: () => void (isAlive = false),
     run(source?: string): Promise<CellResult> {
       const result = sandbox.run(request(source));
       void result.then(({ error }) => log.push(error === null ? "result" : `result: ${error.kind}`));
