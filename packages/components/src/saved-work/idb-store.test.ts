@@ -1,7 +1,7 @@
 import "fake-indexeddb/auto";
 import { IDBFactory } from "fake-indexeddb";
 import { openDB } from "idb";
-import { beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { idbStore } from "./idb-store.ts";
 import type { Change, Version } from "./work.ts";
 
@@ -90,4 +90,28 @@ test("does not block a newer page", async () => {
   const newer = await openDB("lightcone", 3);
   expect(newer.version).toBe(3);
   newer.close();
+});
+
+describe("persistent storage", () => {
+  const solved: Change = { kind: "progress", put: { lesson: "a", id: "b", doneAt: 3, receipt: null } };
+  afterEach(() => void vi.unstubAllGlobals());
+
+  test("is requested once, when an exercise is solved", async () => {
+    const persist = vi.fn(() => new Promise(() => {})); // the reader ignores the browser's question
+    vi.stubGlobal("navigator", { storage: { persist } });
+    await idbStore().write([put(version("a", "cell", "1"))]);
+    expect(persist).not.toHaveBeenCalled();
+    await idbStore().write([solved]);
+    await idbStore().write([solved]);
+    expect(persist).toHaveBeenCalledOnce();
+  });
+
+  test.each([
+    ["does not offer it", {}],
+    ["rejects the request", { storage: { persist: () => Promise.reject(new TypeError("opaque origin")) } }],
+  ])("is not needed to save work in a browser that %s", async (_, navigator) => {
+    vi.stubGlobal("navigator", navigator);
+    await idbStore().write([solved]);
+    expect((await idbStore().read()).progress).toHaveLength(1);
+  });
 });

@@ -1,6 +1,7 @@
 import { openDB, type DBSchema, type IDBPDatabase } from "idb";
 import type { WorkStore } from "./keeper.ts";
 import { databaseName } from "./may-have-work.ts";
+import { requestPersistence } from "./persistence.ts";
 import { keyOf, kinds, rowOf, type Answer, type Done, type Version } from "./work.ts";
 
 type Schema = DBSchema & {
@@ -48,6 +49,7 @@ export function idbStore(): WorkStore {
         abort(transaction);
         throw cause;
       }
+      if (changes.some((change) => change.kind === "progress" && "put" in change)) void requestPersistence();
     },
   };
 }
