@@ -29,6 +29,11 @@ describe("keep-alive", () => {
     expect(endOf(idle(crash("B", { atMs: 1_000 })))).toMatchObject({ ended: "timed out", timeMs: 16_200 });
   });
 
+  it("is sure to survive only an outage shorter than interval × (probes − 1)", () => {
+    const after = (forMs: number) => endOf(idle(partition({ isolate: "B" }, { atMs: 10_150, forMs }))).ended;
+    expect([3_900, 4_200].map(after)).toEqual([null, "timed out"]);
+  });
+
   it("counts only probes in a row", () => {
     const outages = [10_000, 24_000].map((atMs) => partition({ isolate: "B" }, { atMs, forMs: 3_000 }));
     const run = idle(...outages);

@@ -91,7 +91,7 @@ export const claims: readonly Claim[] = [
   claim({
     id: "zookeeper.stale-reads",
     sentence:
-      "A read may return an outdated value; after a sync it does not. With or without sync, no client ever sees an older state than before.",
+      "A read may return an outdated value; after the model's sync, which asks a majority, it does not. With or without sync, no client ever sees an older state than before.",
     source: hunt,
     published: [
       { at: { reads: "at once" }, figures: { "a read is stale": 1, "a client goes back": 0 } },
