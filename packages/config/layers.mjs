@@ -58,7 +58,7 @@ export const layers = {
   site: {
     folder: "apps/site",
     platform: "browser",
-    imports: ["components", "lessons", "content", "sandbox"],
+    imports: ["components", "lessons", "content", "sandbox", "site-builder"],
     // Its tests run the examples of the docs as cells.
     development: ["runtime", "notebook"],
   },
@@ -68,7 +68,11 @@ export const layers = {
     imports: ["protocols", "checkers", "simulation"],
   },
   // It makes the package `lightcone` from everything that a user needs.
-  release: { folder: "packages/release", platform: "node", imports: ["authoring", "content", "site", "site-builder"] },
+  release: {
+    folder: "packages/release",
+    platform: "node",
+    imports: ["authoring", "content", "site", "site-builder"],
+  },
   "site-e2e": { folder: "apps/site-e2e", platform: "node", imports: ["site", "site-builder"] },
   config: { folder: "packages/config", platform: "node", imports: [] },
 };
@@ -81,8 +85,8 @@ export const layers = {
  */
 const alsoReachable = {
   pure: [],
-  browser: ["platform:browser", "layer:lessons"],
-  node: ["platform:node", "layer:site"], // the site's only entry point, ./serve, is for Node
+  browser: ["platform:browser", "layer:lessons", "layer:site-builder"], // the tasks of the site run in Node
+  node: ["platform:node", "layer:site", "layer:sandbox"], // they have entry points for Node
 };
 
 /**

@@ -5,7 +5,7 @@ import { address } from "../src/address.ts";
 import { assetAddress } from "../src/assets.ts";
 import { course } from "../src/content.ts";
 import { mediaType } from "../src/media-type.ts";
-import { origin } from "../src/origin.ts";
+import { origin, previewImages } from "../src/origin.ts";
 import { themeScript } from "../src/theme-script.ts";
 import { themeStyle } from "../src/theme-style.ts";
 import "@lightcone/components/styles.css";
@@ -41,13 +41,13 @@ export async function generateMetadata(): Promise<Metadata> {
     title: { default: subtitle === undefined ? title : `${title}: ${subtitle}`, template: `%s · ${title}` },
     description,
     ...(theme.icon && { icons: [{ url: assetAddress(theme.icon), type: mediaType(theme.icon.name) }] }),
-    metadataBase: new URL(origin()),
+    metadataBase: origin(),
     openGraph: {
       type: "website",
       siteName: title,
       title,
       description,
-      images: [{ url: address("/cards/course.png"), width: 1200, height: 630, alt: title }],
+      images: previewImages("course", title),
     },
     twitter: { card: "summary_large_image" },
   };

@@ -8,7 +8,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { buildSandbox } from "../../../packages/site-builder/src/cell-modules/build-sandbox.mjs";
+import { buildSandbox } from "@lightcone/site-builder/cell-modules";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
 

@@ -8,7 +8,7 @@ import { memory } from "./memory.ts";
 import { report } from "./report.ts";
 
 /**
- * `scripts/dev.mjs` rewrites this file after each change of the course or of the code in the sandbox. Next then sees a changed
+ * `tasks/dev.ts` rewrites this file after each change of the course or of the code in the sandbox. Next then sees a changed
  * module and renders the open pages again. A compiled site has no such file.
  */
 const changes = import.meta.glob("../public/generated/changes.json");
@@ -32,7 +32,7 @@ export type ReferenceData = {
 };
 
 /** Next loads this module once for pages and once for other routes, so they share the course through a global. */
-const shared = globalThis as { lightconeCourse?: Promise<ReadCourse>; lightconeParsed?: typeof remembered };
+const shared = globalThis as { lightconeCourse?: Promise<ReadCourse> };
 
 /**
  * The course, or one error that lists all its problems. A build sets LIGHTCONE_COURSE_STAYS and reads the files once for all
@@ -43,10 +43,7 @@ export const course = (): Promise<ReadCourse> =>
 
 const readAgain = cache(read);
 
-const remembered = memory<LessonReading>();
-
-/** Checks and tests provide a memory on disk; see `scripts/stored-results.mjs`. */
-const parsed: typeof remembered = (...given) => (shared.lightconeParsed ?? remembered)(...given);
+const parsed = memory<LessonReading>();
 
 /**
  * The site is compiled without a course, and shows the folder that LIGHTCONE_COURSE names. The scripts that start the server

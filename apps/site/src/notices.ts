@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Notice } from "../../../packages/site-builder/src/compile/notices.mjs";
+import type { Notice } from "@lightcone/site-builder/notices";
 import { course } from "./content.ts";
 
 export type Notices = {

@@ -16,5 +16,5 @@ export const installation = {
   template: fileURLToPath(new URL("../template", import.meta.url)),
   course: join(root, "content"),
   library: standardLibrary,
-  loadSite: () => import(pathToFileURL(join(siteFolder(), "../../packages/site-builder/src/index.mjs")).href),
+  loadSite: () => import(pathToFileURL(join(siteFolder(), "scripts/course.mjs")).href),
 };

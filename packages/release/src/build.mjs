@@ -2,25 +2,22 @@
 /** Makes the package in the folder `dist`. The site must be compiled already; the target `package` of this project does both. */
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { unlessMade } from "@lightcone/site-builder/unless-made";
 import { buildDeclarations } from "./declarations.mjs";
 import { buildLibrary } from "./library.mjs";
 import { writeAllNotices } from "./notices.mjs";
 import { made } from "./places.mjs";
 import { copyCourse, copySite, copyTemplate } from "./site.mjs";
 
-await unlessMade(made.dist, async () => {
-  await rm(made.dist, { recursive: true, force: true });
-  await mkdir(made.dist);
-  // On the branch `release`, git must not change the line endings of built files.
-  await writeFile(join(made.dist, ".gitattributes"), "* -text\n");
-  const sources = await timed("modules", buildLibrary);
-  await timed("declarations", buildDeclarations);
-  await timed("site", copySite);
-  await timed("course", copyCourse);
-  await timed("templates", copyTemplate);
-  await timed("licenses", () => writeAllNotices(sources));
-});
+await rm(made.dist, { recursive: true, force: true });
+await mkdir(made.dist);
+// On the branch `release`, git must not change the line endings of built files.
+await writeFile(join(made.dist, ".gitattributes"), "* -text\n");
+const sources = await timed("modules", buildLibrary);
+await timed("declarations", buildDeclarations);
+await timed("site", copySite);
+await timed("course", copyCourse);
+await timed("templates", copyTemplate);
+await timed("licenses", () => writeAllNotices(sources));
 
 /**
  * @template Result

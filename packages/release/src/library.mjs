@@ -61,7 +61,7 @@ export async function buildLibrary() {
 /** Modules that know the folders of this repository, and those that take their places in the package. */
 const replaced = new Map(
   [
-    ["packages/site-builder/src/folders.mjs", "folders.mjs"],
+    ["packages/site-builder/src/folders.ts", "folders.mjs"],
     ["packages/authoring/src/installation.mjs", "installation.mjs"],
     ["packages/authoring/src/compiled/load-command.mjs", "load-command.mjs"],
   ].map(([path = "", name = ""]) => [join(root, path), join(root, "packages/release/src/installed", name)]),
@@ -69,7 +69,7 @@ const replaced = new Map(
 
 /** @param {import("esbuild").PluginBuild} bundle */
 function replaceModules(bundle) {
-  bundle.onResolve({ filter: /^\.{1,2}\/.*\.mjs$/ }, ({ path, resolveDir }) => {
+  bundle.onResolve({ filter: /^\.{1,2}\/.*\.(mjs|ts)$/ }, ({ path, resolveDir }) => {
     const found = replaced.get(resolve(resolveDir, path));
     return found === undefined ? undefined : { path: found };
   });

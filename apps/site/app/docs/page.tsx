@@ -1,6 +1,6 @@
 import { address } from "../../src/address.ts";
 import { summaryOf, titleOf } from "../../src/docs/entry-point.ts";
-import type { EntryPoint } from "../../src/docs/model.ts";
+import type { EntryPoint } from "@lightcone/site-builder/reference";
 import { docs, docsPath, firstGuide } from "../../src/docs/sources.ts";
 import { Frame } from "../../src/frame.tsx";
 import "../../styles/docs.css";

@@ -3,12 +3,15 @@ import { course } from "../../src/content.ts";
 import { docsAddresses } from "../../src/docs/pages.ts";
 import { embedAddresses } from "../../src/embed/pages.ts";
 import { movedPages } from "../../src/moved.tsx";
+import { origin } from "../../src/origin.ts";
 import { lessonPath, pagesOf } from "../../src/pages.ts";
 import { picturesOf } from "../../src/pictures.ts";
 
 export const dynamic = "force-dynamic";
 
-/** For `scripts/renderer.mjs`: the addresses of all pages and files of the site, or the problems of the course. */
+const needsOrigin = /^\/(?:sitemap\.xml|embed\/.+\/oembed\.json)$/;
+
+/** For the site builder: the addresses of all pages and files of the site, or the problems of the course. */
 export async function GET(): Promise<Response> {
   try {
     const read = await course();
@@ -32,7 +35,10 @@ export async function GET(): Promise<Response> {
       ...new Set(assetsOf(read).map(assetPath)),
     ];
     const pages = [...pagesOf(read), ...movedPages(read), ...docs.pages, ...embeds.pages];
-    return Response.json({ pages, files });
+    return Response.json({
+      pages,
+      files: files.filter((file) => origin() !== null || !needsOrigin.test(file)),
+    });
   } catch (error) {
     return Response.json({ problem: error instanceof Error ? error.message : String(error) });
   }

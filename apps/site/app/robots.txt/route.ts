@@ -3,7 +3,7 @@ import { origin } from "../../src/origin.ts";
 
 export const dynamic = "force-dynamic";
 
-export const GET = (): Response =>
-  new Response(`User-agent: *\nAllow: /\nSitemap: ${origin()}${address("/sitemap.xml")}\n`, {
-    headers: { "Content-Type": "text/plain" },
-  });
+export function GET(): Response {
+  const sitemap = origin() === null ? "" : `Sitemap: ${origin()}${address("/sitemap.xml")}\n`;
+  return new Response(`User-agent: *\nAllow: /\n${sitemap}`, { headers: { "Content-Type": "text/plain" } });
+}

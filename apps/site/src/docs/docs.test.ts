@@ -2,10 +2,10 @@ import { library, names } from "@lightcone/content/library";
 import { notebook } from "@lightcone/notebook";
 import { executeChain } from "@lightcone/runtime";
 import { describe, expect, test } from "vitest";
-import { compiled } from "../../../../packages/site-builder/src/folders.mjs";
+import { compiled } from "@lightcone/site-builder/folders";
 import { pageOf } from "./entry-point.ts";
 import { exampleLimits } from "./examples.ts";
-import type { EntryPoint, Item } from "./model.ts";
+import type { EntryPoint, Item } from "@lightcone/site-builder/reference";
 import { firstGuide, readGuides } from "./sources.ts";
 
 const importable = names.map((name) => ({

@@ -3,7 +3,7 @@ import type { Heading } from "@lightcone/lessons";
 import { type GuideBlock, markdownHtml } from "@lightcone/lessons/compile";
 import { address } from "../address.ts";
 import { cellsOf } from "./examples.ts";
-import type { EntryPoint, Item, Member } from "./model.ts";
+import type { EntryPoint, Item, Member } from "@lightcone/site-builder/reference";
 import { inRepository } from "./sources.ts";
 
 const sections = { function: "Functions", class: "Classes", constant: "Constants", type: "Types" } as const;

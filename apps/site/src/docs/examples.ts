@@ -1,4 +1,4 @@
-import type { Item } from "./model.ts";
+import type { Item } from "@lightcone/site-builder/reference";
 
 /** Examples have the seed and the budget of events that a lesson's cell has by default, so they also run in a notebook. */
 export const exampleLimits = { seed: 1, budget: 100_000 } as const;

@@ -7,7 +7,7 @@ import { cache } from "react";
 import { address } from "../address.ts";
 import { memory } from "../memory.ts";
 import { thisRepository } from "../this-repository.ts";
-import type { EntryPoint } from "./model.ts";
+import type { EntryPoint } from "@lightcone/site-builder/reference";
 
 export type Docs = {
   readonly entryPoints: readonly EntryPoint[];
@@ -23,17 +23,14 @@ export const docsPath = (slug: string) => `/docs/${slug}/` as const;
 export const inRepository = (path: string) => `${thisRepository}/blob/HEAD/${path}`;
 
 /** Next loads this module once for pages and once for other routes, so they share the texts through a global. */
-const shared = globalThis as { lightconeDocs?: Promise<Docs>; lightconeParsed?: typeof remembered };
+const shared = globalThis as { lightconeDocs?: Promise<Docs> };
 
 /** A build reads the files once for all pages. Otherwise every request reads them again. */
 export const docs = (): Promise<Docs> =>
   process.env["LIGHTCONE_COURSE_STAYS"] === undefined ? readAgain() : (shared.lightconeDocs ??= read());
 
 const readAgain = cache(read);
-const remembered = memory<Guide>();
-
-/** The check of the pages provides a memory on disk; see `scripts/stored-results.mjs`. */
-const parsed: typeof remembered = (...given) => (shared.lightconeParsed ?? remembered)(...given);
+const parsed = memory<Guide>();
 
 async function read(): Promise<Docs> {
   const here = (path: string) => join(/* turbopackIgnore: true */ process.cwd(), path);

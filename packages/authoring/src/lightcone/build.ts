@@ -36,9 +36,7 @@ export async function build(
       modulesOf: modulesForSite(surroundings),
       ...(origin !== null && { origin }),
     };
-    const built = await (list === undefined ? exportCourse(options) : exportCourses(options, list));
-    if (built === "rewritten")
-      print("Only the address has changed, so the files of the last build were rewritten.\n");
+    await (list === undefined ? exportCourse(options) : exportCourses(options, list));
   } catch (error) {
     print(`✗ The site was not built.\n${(error as Error).message}\n`);
     return 1;

@@ -20,9 +20,9 @@ export type Site = {
     readonly reword?: (message: string) => string;
   }): Promise<ServedCourse>;
   /** Writes the site of a course to a folder. Rejects with all mistakes of the course. */
-  exportCourse(options: Export): Promise<Built | void>;
+  exportCourse(options: Export): Promise<void>;
   /** Does the same for several courses, and adds their front page. */
-  exportCourses(options: Export, list: CourseList): Promise<Built>;
+  exportCourses(options: Export, list: CourseList): Promise<void>;
   /** Serves the front page of several courses. `open` gives the address of a course's own server. */
   serveFront(options: {
     readonly port: number;
@@ -52,9 +52,6 @@ type Export = {
   readonly origin?: string;
   readonly shownAs?: string;
 };
-
-/** If only the place of a site has changed, the files of its last build are rewritten. */
-type Built = "rendered" | "rewritten";
 
 export type ServedCourse = {
   readonly url: string;

@@ -36,7 +36,7 @@ test("the site gets the types, the versions and the licenses of packages", async
   ]);
   expect(site.notices.at(-1)!.text).toBe("Use sum freely.");
 
-  const sources = site.doors[0]!.sources!;
+  const sources = site.entries[0]!.sources!;
   expect(sources.exports).toContainEqual({ name: "total", isType: false, says: "One." });
   expect(JSON.parse(sources.files["project/course/a"]!)).toEqual({
     dependencies: { sum: "1.2.3", "@types/sum": "1.2.3", loose: "git+https://example.org/loose.git" },

@@ -6,7 +6,7 @@ import { noticesOf, requirementOf, type Notice } from "./packages.ts";
 
 /** Everything that the site needs of a course's modules. */
 export type SiteModules = {
-  readonly doors: readonly {
+  readonly entries: readonly {
     readonly name: string;
     readonly code: string;
     /** The scripts and the modules of Lightcone that the code imports. */
@@ -23,7 +23,7 @@ export function siteModules(
   typed: ReadonlyMap<string, ModuleSources>,
   folder: string,
 ): SiteModules {
-  const doors = [...bundled.scripts].map(([name, { code, needs: imports }]) => {
+  const entries = [...bundled.scripts].map(([name, { code, needs: imports }]) => {
     const sources = typed.get(name);
     if (sources === undefined) return { name, code, imports, sources: null };
     const files = {
@@ -33,7 +33,7 @@ export function siteModules(
     return { name, code, imports, sources: { files, needs: sources.needs, exports: sources.exports } };
   });
   return {
-    doors,
+    entries,
     notices: noticesOf([bundled, ...typed.values()].flatMap(({ packageFiles }) => packageFiles)),
   };
 }

@@ -1,5 +1,5 @@
 // @ts-check
-/** The folders of the compiled site in the package. This module replaces `packages/site-builder/src/folders.mjs`, which has those of a clone. */
+/** The folders of the compiled site in the package. This module replaces `packages/site-builder/src/folders.ts`, which has those of a clone. */
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 

@@ -3,8 +3,8 @@ import { deep } from "@lightcone/config/covered";
 import { importBundled } from "@lightcone/config/import-bundled";
 import type * as Monaco from "monaco-editor/languages/features/typescript/tsWorker";
 import { beforeAll, describe, expect, test } from "vitest";
-import { namesOf } from "./build-modules.mjs";
-import { type DoorSources, sourcesOf } from "./module-sources.mjs";
+import { namesOf } from "./build-modules.ts";
+import { type ModuleSources, sourcesOf } from "./module-sources.ts";
 
 const names = await namesOf(createRequire(import.meta.url).resolve("@lightcone/content/library"));
 
@@ -41,7 +41,7 @@ const cells = {
   `,
 };
 
-let sources: ReadonlyMap<string, DoorSources>;
+let sources: ReadonlyMap<string, ModuleSources>;
 let texts: Readonly<Record<string, string>>;
 /** Monaco's TypeScript, with the cells and nothing but the built sources. */
 let worker: Monaco.TypeScriptWorker;

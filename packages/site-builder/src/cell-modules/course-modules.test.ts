@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { doorFiles } from "./course-modules.mjs";
+import { moduleFiles, readStandardModules } from "./course-modules.ts";
 
 test("a course's modules join the standard ones, and a change gives them new addresses", () => {
-  const standard = mkdtempSync(join(tmpdir(), "doors-"));
+  const standard = mkdtempSync(join(tmpdir(), "modules-"));
   onTestFinished(() => rmSync(standard, { recursive: true }));
   mkdirSync(join(standard, "doors"));
   writeFileSync(join(standard, "doors.json"), JSON.stringify({ doors: { ours: {} } }));
@@ -18,7 +18,7 @@ test("a course's modules join the standard ones, and a change gives them new add
       sources: { files: {}, needs: [], exports: [] },
     };
     const shared = { name: "course/shared.A", code: "", imports: [], sources: null };
-    return doorFiles({ doors: [ring, shared], notices: [] }, standard);
+    return moduleFiles({ entries: [ring, shared], notices: [] }, readStandardModules(standard));
   };
   const files = filesWith("one");
   const { doors, exports } = JSON.parse(files.get("doors.json")!);

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { noticeOf, noticesOf } from "./notices.mjs";
+import { noticeOf, noticesOf } from "./notices.ts";
 
 const notices = noticesOf(fileURLToPath(new URL("../../../../apps/site", import.meta.url)));
 const named = (name: string) => notices.find((notice) => notice.name === name);

@@ -1,10 +1,10 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
-import { exportPages, htmlFiles } from "./export-pages.mjs";
-import { headersFor, parseHeaders } from "./headers.mjs";
-import { inlineScripts, scriptHash } from "../html/policy.mjs";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { openPages, htmlFiles } from "./export-pages.ts";
+import { headersFor } from "./headers.ts";
+import { inlineScripts, scriptHash } from "../html/policy.ts";
 
 const html = (script: string) =>
   `<html><head><meta charSet="utf-8"/></head><body><script>${script}</script>` +
@@ -19,6 +19,12 @@ function siteOf(answers: Record<string, string>) {
   return { render, close: async () => {} };
 }
 
+async function exportPages(...given: Parameters<typeof openPages>) {
+  const site = await openPages(...given);
+  await site.writeAll();
+  return site;
+}
+
 async function folder() {
   const dir = await mkdtemp(join(tmpdir(), "export-"));
   onTestFinished(() => rm(dir, { recursive: true }));
@@ -29,8 +35,8 @@ test("every page is saved with the policy for its own scripts, in the page and i
   const out = await folder();
   const pages = JSON.stringify({ pages: ["/", "/lessons/a/"], files: ["/cards/a.png"] });
   const answers = { "/": html("home()"), "/lessons/a/": html("a()"), "/cards/a.png": "card" };
-  await exportPages(siteOf({ ...answers, "/pages.json": pages }), out, "/course");
-  const rules = parseHeaders(await readFile(join(out, "_headers"), "utf8"));
+  const site = await exportPages(siteOf({ ...answers, "/pages.json": pages }), out, "/course");
+  const rules = site.rules();
   for (const [file, address, script] of [
     ["index.html", "/course/", "home()"],
     ["lessons/a/index.html", "/course/lessons/a/", "a()"],
@@ -61,8 +67,19 @@ test("an embed page does not store the course for offline use", async () => {
   expect(await readFile(join(out, "embed/a/cell/index.html"), "utf8")).toContain(scriptHash("cell()"));
 });
 
-test("a course with problems is not exported, and all of them are said", async () => {
+test("a course with problems is not exported, and all of them are reported", async () => {
   const problem = "The content has 2 problems:\ncontent/a.mdx:3:1 one\ncontent/b.mdx:4:1 another";
   const site = siteOf({ "/pages.json": JSON.stringify({ problem }) });
   await expect(exportPages(site, await folder(), "")).rejects.toThrow(problem);
+});
+
+test("a single page is rendered once, and again after a failure", async () => {
+  const out = await folder();
+  const renderer = siteOf({ "/pages.json": JSON.stringify({ pages: ["/", "/a/"], files: ["/a.png"] }) });
+  const site = await openPages(renderer, out, "");
+  const render = vi.spyOn(renderer, "render").mockRejectedValueOnce(new Error("a mistake"));
+  await expect(site.write("a/index.html")).rejects.toThrow("a mistake");
+  await Promise.all(["a/index.html", "a/index.html", "unknown/index.html"].map(site.write));
+  expect(render.mock.calls).toEqual([["/a/"], ["/a/"]]);
+  expect(await readFile(join(out, "a/index.html"), "utf8")).toContain("Content-Security-Policy");
 });

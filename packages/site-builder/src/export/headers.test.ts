@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { formatHeaders, headerRules, headersFor, parseHeaders, withinLimits } from "./headers.mjs";
+import { formatHeaders, headerRules, headersFor, parseHeaders, withinLimits } from "./headers.ts";
 
 const rules = headerRules(
   [

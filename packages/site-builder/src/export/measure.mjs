@@ -10,9 +10,8 @@ import { createRequire } from "node:module";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import { addressOf, htmlFiles } from "./export-pages.mjs";
-import { site } from "../folders.mjs";
-
+import { addressOf, htmlFiles } from "./export-pages.ts";
+import { site } from "../folders.ts";
 
 /**
  * The scripts that a browser loads with a page: those in script elements and in preloads. Current browsers ignore the scripts for

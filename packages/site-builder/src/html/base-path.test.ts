@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { moveScripts, underBasePath } from "./base-path.mjs";
+import { moveScripts, underBasePath } from "./base-path.ts";
 
 test("what Next writes gets the base path, in elements and in React's data; the text of a page stays as it is", () => {
   const page =

@@ -1,13 +1,13 @@
 // @ts-check
 import { inAscii } from "./ascii-page.mjs";
-import { underBasePath } from "./base-path.mjs";
+import { underBasePath } from "./base-path.ts";
 import { withControlsNotRestored } from "./disabled-controls.mjs";
 import { withLayoutInSteps } from "./layout-in-steps.mjs";
 import { withNextPagePrepared } from "./next-page.mjs";
 import { changePage, withDataInParts } from "./page-data.mjs";
 import { withScriptsAfterPaint } from "./paint-first.mjs";
 import { withParserPauses } from "./parser-pauses.mjs";
-import { pagePolicy, withPolicy } from "./policy.mjs";
+import { pagePolicy, withPolicy } from "./policy.ts";
 import { withShortScripts } from "./short-scripts.mjs";
 
 /** The changes that make a page appear sooner and respond while it loads, in their order. */

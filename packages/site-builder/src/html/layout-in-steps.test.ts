@@ -1,7 +1,7 @@
 import { runInNewContext } from "node:vm";
 import { expect, test, vi } from "vitest";
 import { withLayoutInSteps } from "./layout-in-steps.mjs";
-import { inlineScripts } from "./policy.mjs";
+import { inlineScripts } from "./policy.ts";
 
 /** Whether a loaded lesson begins to lay out its far blocks after this event. */
 function beginsAfter(type: string, fields: object = {}): boolean {

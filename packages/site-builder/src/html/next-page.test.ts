@@ -1,7 +1,7 @@
 import { runInNewContext } from "node:vm";
 import { expect, test, vi } from "vitest";
 import { withNextPagePrepared } from "./next-page.mjs";
-import { inlineScripts } from "./policy.mjs";
+import { inlineScripts } from "./policy.ts";
 
 /** Runs the script of a loaded lesson that has a next one. `rules` are the speculation rules in its head. */
 function openLesson(navigator: object = { deviceMemory: 8 }, { isExported = true } = {}) {

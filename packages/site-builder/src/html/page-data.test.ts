@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { changePage, withDataInParts } from "./page-data.mjs";
 import { pause, withParserPauses } from "./parser-pauses.mjs";
-import { inlineScripts } from "./policy.mjs";
+import { inlineScripts } from "./policy.ts";
 
 const pageWith = (data: string) =>
   `<body><a href="/old"></a><script>self.__next_f.push(${JSON.stringify([1, data]).replaceAll("<", "\\u003c")})</script></body>`;

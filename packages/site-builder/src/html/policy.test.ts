@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import { inlineScripts, pagePolicy, scriptHash, withPolicy } from "./policy.mjs";
+import { inlineScripts, pagePolicy, scriptHash, withPolicy } from "./policy.ts";
 
 const page = (head: string, body = "") =>
   `<!DOCTYPE html><html><head><meta charSet="utf-8"/>${head}</head><body>${body}</body></html>`;

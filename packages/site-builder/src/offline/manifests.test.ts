@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { filesOf, type Manifest, manifestIn } from "../service-worker/manifest.ts";
-import { prepareOffline } from "./manifests.mjs";
-import { hashOf } from "./versioned-files.mjs";
+import { prepareOffline } from "./manifests.ts";
+import { hashOf } from "../cell-modules/module-index.ts";
 
-const door = (name: string, more: object = {}) => ({
+const entry = (name: string, more: object = {}) => ({
   code: `doors/${name}.js?c0de`,
   sources: `doors/${name}.json?5005`,
   needs: [],
@@ -16,9 +16,9 @@ const door = (name: string, more: object = {}) => ({
 const index = JSON.stringify({
   exports: "doors/exports.json?e0",
   doors: {
-    "@lightcone/raft": door("raft", { needs: ["@lightcone/log"] }),
-    "@lightcone/log": door("log"),
-    "@lightcone/paxos": door("paxos"),
+    "@lightcone/raft": entry("raft", { needs: ["@lightcone/log"] }),
+    "@lightcone/log": entry("log"),
+    "@lightcone/paxos": entry("paxos"),
   },
 });
 const compiled = {
@@ -50,7 +50,7 @@ const files = new Map(
     "/assets/dial.css": "url(font.woff2)",
     "/assets/font.woff2": "",
     "/assets/unused.js": "",
-  }).map(([path, text]) => [path, Buffer.from(text)]),
+  }).map(([path, text]) => [path, async () => Buffer.from(text)]),
 );
 
 /** Exports one page with this body under /course. */
@@ -64,7 +64,7 @@ async function exported(path: string, body: string) {
   const head = `<link rel="stylesheet" href="/_next/static/chunks/style.css"/><script src="/_next/static/chunks/page.js"></script>
     <script src="/_next/static/chunks/old-browsers.js" noModule=""></script>`;
   const forOffline = await prepareOffline(out, "/course");
-  const html = await forOffline({ html: `<head>${head}</head>${body}`, path, place: 3, files });
+  const html = await forOffline({ html: `<head>${head}</head>${body}`, path, position: 3, files });
   const read = (file: string) => readFile(join(out, file), "utf8");
   return { out, html, read, manifest: JSON.parse(await read(manifestIn(html)!)) as Manifest };
 }

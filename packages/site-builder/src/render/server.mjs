@@ -1,13 +1,11 @@
 // @ts-check
 /**
- * Runs the compiled site in its own process, on a free port that only this machine can reach. `renderer.mjs` starts it, sets the
+ * Runs the compiled site in its own process, on a free port that only this machine can reach. `renderer.ts` starts it, sets the
  * course in environment variables, and gets the port. The process ends with its parent, even if the parent crashes.
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { compiled } from "../folders.mjs";
-import { cache, storedResults } from "../stored-results.mjs";
 
 process.on("disconnect", () => process.exit());
 // The parent asks for an answer to be sure that it has all earlier messages: the reasons of failed pages.
@@ -18,18 +16,13 @@ Object.assign(globalThis, {
     process.send?.({ path, reason }),
 });
 
-const parsedBy = process.env["LIGHTCONE_PARSED_BY"];
-if (parsedBy !== undefined)
-  Object.assign(globalThis, { lightconeParsed: storedResults(join(cache, "parsed"), parsedBy) });
-
-process.chdir(compiled.server);
-const require = createRequire(join(compiled.server, "package.json"));
+const require = createRequire(join(process.cwd(), "package.json"));
 const { config } = JSON.parse(readFileSync(".next/required-server-files.json", "utf8"));
 process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(config);
 require("next");
 const { startServer } = require("next/dist/server/lib/start-server");
 await startServer({
-  dir: compiled.server,
+  dir: process.cwd(),
   isDev: false,
   hostname: "127.0.0.1",
   port: 0,

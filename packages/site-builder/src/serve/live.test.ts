@@ -1,7 +1,7 @@
 import { EventEmitter } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { expect, test } from "vitest";
-import { openLive, problemPage, withScript } from "./live.mjs";
+import { openLive, problemPage, withScript } from "./live.ts";
 
 /** A course in which the pages with these addresses cannot be rendered, and its open pages. */
 function liveCourse(broken: Set<string>) {

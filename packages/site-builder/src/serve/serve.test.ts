@@ -3,8 +3,8 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { compressFolder } from "../export/compress.mjs";
-import { serve } from "./serve.mjs";
+import { compressFolder } from "../export/compress.ts";
+import { serve } from "./serve.ts";
 
 let dir = "";
 
@@ -37,7 +37,7 @@ describe("serving an export", () => {
     expect([await lesson.text(), lesson.headers.get("x-lesson")]).toEqual(["lesson", "yes"]);
   });
 
-  test("sends pages compressed to who takes them so", async () => {
+  test("sends compressed pages to clients that accept them", async () => {
     const server = await serve({ dir, port: 0 });
     onTestFinished(() => server.close());
     const encodingFor = async (accepted: string) => {
@@ -54,7 +54,7 @@ describe("serving an export", () => {
     expect([response.status, response.headers.get("location")]).toEqual([308, "/lessons/a%20b/"]);
   });
 
-  test("what is not there gets the 404 page and status; so does an address that is none", async () => {
+  test("unknown and invalid addresses get the 404 page and status", async () => {
     const get = await serving();
     for (const path of ["/nothing/", "/lessons/", "/%E0%A4%A", "/../package.json"]) {
       const response = await get(path);
@@ -84,7 +84,7 @@ describe("serving an export", () => {
     expect(server.port).toBeGreaterThan(port);
   });
 
-  test("takes the next port where its own is taken", async () => {
+  test("takes the next port if its own is taken", async () => {
     const other = createServer().listen(0, "127.0.0.1");
     onTestFinished(() => void other.close());
     await new Promise((resolve) => other.once("listening", resolve));

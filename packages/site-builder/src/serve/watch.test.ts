@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { onChange, repeatable } from "./watch.mjs";
+import { onChange, repeatable } from "./watch.ts";
 
 test("work that is asked for during a run runs once more afterwards, and never twice at once", async () => {
   const ends: (() => void)[] = [];

@@ -10,6 +10,7 @@ import { referencesHeading } from "../../../src/lesson-references.tsx";
 import { formerLessons, formerSlugs, movedLesson, MovedParts } from "../../../src/moved.tsx";
 import { LessonText } from "../../../src/lesson-text.tsx";
 import { LessonContents } from "../../../src/lesson-contents.tsx";
+import { previewImages } from "../../../src/origin.ts";
 
 type Props = { params: Promise<{ slug: string }> };
 
@@ -21,7 +22,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
     return { title: moved.lesson.title, robots: { index: false }, alternates: { canonical: moved.address } };
   const { lesson } = find(all, slug);
   const { title, summary: description } = lesson;
-  const images = [{ url: address(`/cards/${lesson.slug}.png`), width: 1200, height: 630, alt: title }];
+  const images = previewImages(lesson.slug, title);
   return { title, description, openGraph: { type: "article", title, description, images } };
 }
 

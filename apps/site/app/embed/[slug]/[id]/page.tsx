@@ -9,6 +9,7 @@ import { course } from "../../../../src/content.ts";
 import { Embedded } from "../../../../src/embed/embedded.tsx";
 import { oEmbedAddress } from "../../../../src/embed/oembed.ts";
 import { findEmbed, movedEmbeds } from "../../../../src/embed/pages.ts";
+import { origin } from "../../../../src/origin.ts";
 import { lessonPath } from "../../../../src/pages.ts";
 
 type Props = { params: Promise<{ slug: string; id: string }> };
@@ -33,7 +34,14 @@ export default async function EmbedPage({ params }: Props) {
   return (
     <EmbedFrame title={embed.title} lesson={address(lessonPath(slug))}>
       {/* React moves it into the head. Next may put metadata into the body, where other sites do not look. */}
-      <link rel="alternate" type="application/json+oembed" href={oEmbedAddress(embed)} title={embed.title} />
+      {origin() !== null && (
+        <link
+          rel="alternate"
+          type="application/json+oembed"
+          href={oEmbedAddress(embed)}
+          title={embed.title}
+        />
+      )}
       <Embedded embed={embed} course={all} />
     </EmbedFrame>
   );

@@ -1,0 +1,3 @@
+import "tsx/esm";
+
+await import("../tasks/cell-modules.ts");

@@ -1,0 +1,168 @@
+// @reads packages/simulation packages/checkers packages/matrix packages/protocols
+import { join } from "node:path";
+import { deep } from "@lightcone/config/covered";
+import { library, names } from "@lightcone/content/library";
+import { notebook, parseCell } from "@lightcone/notebook";
+import { executeChain } from "@lightcone/runtime";
+import { beforeAll, describe, expect, test } from "vitest";
+import { cellsOf, exampleLimits } from "./examples.ts";
+import { site } from "@lightcone/site-builder/folders";
+import {
+  exportsOf,
+  missingExamples,
+  programOf,
+  referenceOf,
+  ts,
+  type EntryPoint,
+} from "@lightcone/site-builder/reference";
+
+const program = programOf(names);
+const entryPoints: readonly EntryPoint[] = referenceOf(names, program);
+const find = (slug: string, name: string) =>
+  entryPoints.find((own) => own.slug === slug)!.items.find((item) => item.name === name)!;
+
+beforeAll(() => library.load(names), 120_000);
+
+test("each export of an entry point has a name, a kind and the first sentence of its comment", () => {
+  const exported = exportsOf(["@lightcone/protocols/ping", "@lightcone/simulation"], program);
+  const named = (entryPoint: string, name: string) =>
+    exported.get(entryPoint)?.find((each) => each.name === name);
+  expect(named("@lightcone/protocols/ping", "ping")).toMatchObject({ isType: false });
+  expect(named("@lightcone/protocols/ping", "State")).toMatchObject({ isType: true });
+  expect(named("@lightcone/simulation", "simulate")?.says).toMatch(
+    /^Runs a protocol under a system model[^.]*\.$/,
+  );
+});
+
+describe("the reference", () => {
+  test("has every name that an entry point exports at run time, and the globals of cells", async () => {
+    for (const entryPoint of names) {
+      const { items } = entryPoints.find(({ module }) => `@${module}` === entryPoint)!;
+      expect(items.map(({ name }) => name)).toEqual(
+        expect.arrayContaining(Object.keys(await import(entryPoint))),
+      );
+    }
+    expect(find("globals", "show").signature).toBe("function show(value: unknown, caption?: string): void");
+  });
+
+  test("lists the names of an exported module, and has no path of this machine", () => {
+    expect(find("protocols/reliable-broadcast", "bracha").signature).toMatch(/^const bracha: \{ \w+, .* \}$/);
+    expect(JSON.stringify(entryPoints)).not.toContain(join(site, "../.."));
+  });
+
+  test("has options with their types, defaults and comments, and links types to their places", () => {
+    expect(find("simulation", "simulate").members).toContainEqual(
+      expect.objectContaining({
+        name: "seed",
+        type: "number",
+        isOptional: true,
+        comment: expect.stringMatching(/^An integer/),
+      }),
+    );
+    const ping = find("protocols/ping", "ping");
+    expect(ping.members.map(({ name, preset }) => [name, preset])).toEqual([
+      ["periodMs", "200"],
+      ["timeoutMs", "100"],
+    ]);
+    expect(ping.links).toMatchObject({
+      Options: "protocols/ping/#Options",
+      Protocol: "simulation/#Protocol",
+    });
+    expect(find("protocols/ping", "State").members[2]?.comment).toMatch(
+      /^the nodes that the monitor believes/,
+    );
+    expect(find("protocols/raft", "raftsRules").aliasOf).toBe("standardRules");
+  });
+
+  test("describes every entry point, and every name of the simulator", () => {
+    expect(entryPoints.filter(({ comment }) => comment === "").map(({ slug }) => slug)).toEqual([]);
+    const { items } = entryPoints.find(({ slug }) => slug === "simulation")!;
+    expect(
+      items.filter(({ comment, aliasOf }) => comment === "" && aliasOf === null).map(({ name }) => name),
+    ).toEqual([]);
+  });
+
+  test("has each anchor once, and every link to a type leads to one", () => {
+    const all = entryPoints.flatMap(({ slug, items }) =>
+      [
+        "main",
+        ...items.flatMap(({ name, members }) => [name, ...members.map((member) => `${name}.${member.name}`)]),
+      ].map((id) => `${slug}/#${id}`),
+    );
+    const places = new Set(all);
+    expect(places.size).toBe(all.length);
+    const links = entryPoints.flatMap(({ items }) => items.flatMap((item) => Object.values(item.links)));
+    expect(links).toContain("simulation/#SimulateOptions");
+    expect(links.filter((link) => !places.has(link))).toEqual([]);
+  });
+});
+
+describe("examples", () => {
+  const withExamples = entryPoints.map(({ slug, items }) => ({ slug, cells: items.flatMap(cellsOf) }));
+
+  test("are reported if they are missing", () => {
+    const ping = entryPoints.find(({ slug }) => slug === "protocols/ping")!;
+    const bare = { ...ping, items: ping.items.map((item) => ({ ...item, examples: [] })) };
+    const lesson = 'import { type State, pingMutants as broken } from "lightcone/protocols/ping";';
+    expect(missingExamples([bare], [lesson])).toEqual([
+      "lightcone/protocols/ping has no example: add an @example to the comment of its main function.",
+      expect.stringMatching(
+        /^packages\/protocols\/.*:\d+: Lessons import pingMutants: add an @example to its comment\.$/,
+      ),
+    ]);
+  });
+
+  test.each(withExamples)(
+    "of $slug run on their own, and show something",
+    ({ cells }) => {
+      const page = notebook(cells);
+      expect(page.problems).toEqual([]);
+      expect(cells.filter(({ id }) => page.dependenciesOf(id).length > 0)).toEqual([]);
+      const failures = deep(cells.slice(0, 3), cells).flatMap((cell) => {
+        const { error, outputs } = executeChain(
+          { chain: [cell], ...exampleLimits },
+          { library, realm: globalThis },
+        );
+        return error === null && outputs.length > 0
+          ? []
+          : [`${cell.id}: ${error?.message ?? "It shows nothing."}`];
+      });
+      expect(failures).toEqual([]);
+    },
+    120_000,
+  );
+
+  test("use the name that they explain", () => {
+    const unused = entryPoints.flatMap(({ module, items }) =>
+      items.filter(({ name, examples }) =>
+        examples.some((source) => {
+          const parsed = parseCell(source);
+          const imported = parsed.ok ? parsed.cell.imports.filter((each) => each.module === module) : [];
+          return module !== null && !imported.some((each) => each.names.some(({ local }) => local === name));
+        }),
+      ),
+    );
+    expect(unused.map(({ name }) => name)).toEqual([]);
+  });
+
+  test("have no type errors", () => {
+    const files = Object.fromEntries(
+      withExamples.flatMap(({ slug, cells }) =>
+        cells.map(({ id, source }) => [
+          join(site, `${slug.replaceAll("/", "-")}.${id}.ts`).replaceAll("\\", "/"),
+          `${source.replaceAll('from "lightcone/', 'from "@lightcone/')}\nexport {};`,
+        ]),
+      ),
+    );
+    const checked = programOf(names, files, program);
+    const errors = Object.keys(files).flatMap((file) =>
+      checked
+        .getSemanticDiagnostics(checked.getSourceFile(file))
+        .map(
+          ({ messageText }) =>
+            `${file.slice(site.length)}: ${ts.flattenDiagnosticMessageText(messageText, " ")}`,
+        ),
+    );
+    expect(errors).toEqual([]);
+  }, 120_000);
+});

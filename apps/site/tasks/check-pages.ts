@@ -1,0 +1,27 @@
+/** Checks that the pages of the course can be rendered, and that the reference lacks no example. */
+import { partsOf, startRenderer } from "@lightcone/site-builder";
+import "./check-examples.ts";
+
+/** These pages and files are numerous, and repeat what the page of a lesson or the glossary shows. */
+const repeating = [
+  /^\/embed\/[^/]+\/[^/]+\/$/,
+  /^\/embed\/.+\/oembed\.json$/,
+  /^\/embed\/.+\/index\.html$/,
+  /^\/cards\//,
+  /^\/glossary\/./,
+  /^\/lessons\/.+\/notebook\.json$/,
+];
+
+const renderer = await startRenderer({ stays: true, origin: "https://example.org" });
+try {
+  const { pages, files } = await partsOf(renderer);
+  const all = [...pages, ...files];
+  // The first and the last address of each repeating kind are enough. An export renders all of them.
+  const skipped = new Set(
+    repeating.flatMap((kind) => all.filter((address) => kind.test(address)).slice(1, -1)),
+  );
+  for (const address of all) if (!skipped.has(address)) await renderer.render(address);
+  console.log(`Rendered ${all.length - skipped.size} pages and files.`);
+} finally {
+  await renderer.close();
+}

@@ -1,0 +1,3 @@
+import { compileSite } from "@lightcone/site-builder/compile";
+
+await compileSite();

@@ -1,0 +1,55 @@
+/** Runs Nx and the `lightcone` command of this repository. */
+import { spawn, type ChildProcess, type SpawnOptions } from "node:child_process";
+import { once } from "node:events";
+import { existsSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join, resolve } from "node:path";
+import { site } from "@lightcone/site-builder/folders";
+
+export const root = join(site, "../..");
+
+/** The folder of the course: `content`, or LIGHTCONE_COURSE, from the root of the repository or from `apps/site`. */
+export function chosenCourse(): string {
+  const given = process.env["LIGHTCONE_COURSE"] || "content";
+  const found = [root, site]
+    .map((from) => resolve(from, given))
+    .find((folder) => existsSync(join(folder, "course.json")));
+  if (found !== undefined) return found;
+  console.error(
+    `There is no course.json in ${resolve(root, given)}. Set LIGHTCONE_COURSE to the folder of a course.`,
+  );
+  process.exit(1);
+}
+
+/** Runs the command, and returns its exit status. */
+export const lightcone = (args: readonly string[], options: SpawnOptions): Promise<number> =>
+  statusOf(
+    spawn(process.execPath, [join(root, "packages/authoring/bin/lightcone.mjs"), ...args], {
+      stdio: "inherit",
+      ...options,
+    }),
+  );
+
+/** Runs a target of Nx, and returns whether it succeeded. Its output appears only if it fails. */
+export async function runQuietly(target: string): Promise<boolean> {
+  const nx = createRequire(import.meta.url).resolve("nx/bin/nx.js");
+  const child = spawn(process.execPath, [nx, "run", target, "--nx-bail"], {
+    cwd: root,
+    stdio: ["ignore", "pipe", "pipe"],
+  });
+  const output: Buffer[] = [];
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk: Buffer) => output.push(chunk));
+  const status = await statusOf(child);
+  if (status !== 0 && !child.killed) process.stderr.write(Buffer.concat(output));
+  return status === 0 && !child.killed;
+}
+
+/** Waits for a process, and passes on the signals that should end it. */
+export async function statusOf(child: ChildProcess): Promise<number> {
+  // After Ctrl+C the child has SIGINT already, and a second one would interrupt its cleanup.
+  const end = () => child.kill("SIGTERM");
+  process.on("SIGINT", end).on("SIGTERM", end);
+  const [status] = (await once(child, "close")) as [number | null];
+  process.off("SIGINT", end).off("SIGTERM", end);
+  return status ?? 1;
+}

@@ -1,0 +1,45 @@
+import { join, sep } from "node:path";
+import { site } from "../folders.ts";
+
+/** The name under which TypeScript reads `provided`. No such file exists. */
+export const providedFile = join(site, "provided.d.ts").split(sep).join("/");
+
+/** The globals that the runtime gives to cells, besides the language and their imports. */
+export const provided = `/** Every cell can use these names without an import. A cell also shows the value of its last expression. */
+
+/**
+ * Shows a value under the cell, with a caption. These values become pictures; all others are printed.
+ *
+ * - A run becomes a diagram of its messages, which you can explore and break.
+ * - The history of a run's clients, or \`{ history, verdict }\`, becomes a timeline of operations.
+ * - The results of \`sweep\`, \`explore\` and \`judge\` become summaries.
+ * - \`{ columns, rows }\` becomes a table, if it has at most 100 rows of texts and numbers.
+ * - \`{ chart, x, y, points }\` becomes a chart.
+ *
+ * @example
+ * const greeting = simulate(ping(), {
+ *   nodes: 2,
+ *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
+ *   until: { timeMs: 300 },
+ * });
+ * show(greeting, "A asks B twice");
+ * show({ columns: ["sent", "lost"], rows: [[greeting.metrics.sent, greeting.metrics.lost]] }, "Messages");
+ *
+ * @example
+ * show({
+ *   chart: "line",
+ *   x: { label: "Nodes" },
+ *   y: { label: "Messages if every node writes to all others" },
+ *   points: [2, 3, 5, 7, 9].map((nodes) => [nodes, nodes * (nodes - 1)]),
+ * });
+ */
+declare function show(value: unknown, caption?: string): void;
+
+/**
+ * Prints values under the cell. Text that a handler prints during a long sweep may be lost.
+ *
+ * @example
+ * for (const nodes of [3, 4, 5]) console.log(nodes, "nodes have a majority of", Math.floor(nodes / 2) + 1);
+ */
+declare const console: Readonly<Record<"log" | "info" | "warn" | "error" | "table", (...values: readonly unknown[]) => void>>;
+`;

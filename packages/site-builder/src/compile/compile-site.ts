@@ -1,0 +1,28 @@
+import { spawn, type ChildProcess } from "node:child_process";
+import { once } from "node:events";
+import { cp } from "node:fs/promises";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { compiled, site } from "../folders.ts";
+import { writeNotices } from "./notices.ts";
+import { separateWorkerAddresses } from "./worker-addresses.mjs";
+
+/** Compiles the site into a server that renders any course folder. It is in `.next/standalone`, with the pages' scripts and styles. */
+export async function compileSite(): Promise<void> {
+  const [status] = await once(startNext(["build"], { LIGHTCONE_BASE_PATH: "" }), "exit");
+  if (status !== 0)
+    throw new Error("The site was not compiled. Read the reason above, in the output of Next.");
+  await cp(join(site, ".next/static"), compiled.scripts, { recursive: true });
+  await separateWorkerAddresses(join(compiled.scripts, "chunks"));
+  await writeNotices(site, compiled.notices);
+}
+
+/** Runs a command of Next on the site, and shows its output. */
+export function startNext(
+  args: readonly string[],
+  variables: Readonly<Record<string, string>>,
+): ChildProcess {
+  const next = createRequire(join(site, "package.json")).resolve("next/dist/bin/next");
+  const env = { ...process.env, NEXT_TELEMETRY_DISABLED: "1", ...variables };
+  return spawn(process.execPath, [next, ...args], { cwd: site, env, stdio: "inherit" });
+}

@@ -1,0 +1,70 @@
+import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { gunzipSync, gzipSync } from "node:zlib";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { compressFolder } from "./compress.ts";
+import { isExport, replaceSite } from "./site-folder.ts";
+import { frontPage } from "../html/front-page.ts";
+import { headerRules, headersFor, withinLimits } from "./headers.ts";
+
+let folder: string;
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), "site "));
+});
+afterEach(() => rm(folder, { recursive: true }));
+
+const read = (file: string) => readFile(join(folder, "out", file));
+
+test("a build replaces the whole site, unless it fails", async () => {
+  const out = join(folder, "out");
+  const build = (file: string, rules = async () => headerRules([], "")) =>
+    replaceSite(out, (staging) => writeFile(join(staging, file), "").then(rules));
+  await build("first.html");
+  await build("second.html");
+  await expect(build("third.html", () => Promise.reject(new Error("a mistake")))).rejects.toThrow(
+    "a mistake",
+  );
+  expect((await readdir(out)).sort()).toEqual([".nojekyll", "_headers", "second.html"]);
+  expect([isExport(out), isExport(folder)]).toEqual([true, false]);
+  expect((await stat(out)).mode & 0o777).toBe(
+    process.platform === "win32" ? 0o666 : 0o777 & ~process.umask(),
+  );
+});
+
+test.each(["", "/lessons/one"])(
+  "300 lessons at '%s' need few rules, and only the sandbox may be framed",
+  (base) => {
+    const paths = ["/", ...Array.from({ length: 300 }, (_, i) => `/lessons/l${i}/`)];
+    const rules = withinLimits(
+      headerRules(
+        paths.map((path) => ({ address: base + path, policy: "p" })),
+        base,
+      ),
+    );
+    const policiesAt = (path: string) =>
+      headersFor(rules, base + path).filter(([, value]) => value.includes("frame-ancestors")).length;
+    expect(rules).toHaveLength(4);
+    expect(["/", "/lessons/l299/", "/generated/sandbox.html"].map(policiesAt)).toEqual([1, 1, 0]);
+  },
+);
+
+test("titles stay text on the front page", () => {
+  const course = { title: "<b>", description: "<b>", opening: null, parts: [], paths: [] };
+  const { html } = frontPage({ title: '"><b>', courses: [{ name: "a", course }] }, "", "/school");
+  expect(html).toContain('<a href="/school/a/">&#60;b&#62;</a>');
+  expect(html).not.toContain("<b>");
+});
+
+test("only an unchanged file gets the intact compressed copies of an earlier build", async () => {
+  await mkdir(join(folder, "out"));
+  const stored = gzipSync("text", { level: 0 });
+  const earlier = { "same.js": stored, "changed.js": gzipSync("old"), "damaged.js": stored.subarray(0, 15) };
+  for (const [name, copy] of Object.entries(earlier)) {
+    await writeFile(join(folder, `${name}.gz`), copy);
+    await writeFile(join(folder, "out", name), "text");
+  }
+  await compressFolder(join(folder, "out"), [folder]);
+  expect(await read("same.js.gz")).toEqual(stored);
+  for (const name of Object.keys(earlier)) expect(String(gunzipSync(await read(`${name}.gz`)))).toBe("text");
+});

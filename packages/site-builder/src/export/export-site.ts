@@ -1,0 +1,79 @@
+/** The exports that `lightcone build` makes: of one course, or of several with a front page. */
+import { readFile, rm, writeFile } from "node:fs/promises";
+import { join, posix } from "node:path";
+import type { CourseList } from "@lightcone/lessons/load";
+import { frontPage, missingPage } from "../html/front-page.ts";
+import { compressFolder } from "./compress.ts";
+import { headerRules, type Rule } from "./headers.ts";
+import { openBuild, type BuildOptions } from "./open-build.ts";
+import { replaceSite } from "./site-folder.ts";
+
+type Export = BuildOptions & {
+  /** This folder is replaced, but only if the build succeeds. */
+  readonly out: string;
+  /** Whether each text gets a Brotli and a gzip copy; true by default. */
+  readonly compress?: boolean;
+};
+
+/** Exports the site of a course. Rejects with all its mistakes. */
+export const exportCourse = ({ out, compress = true, ...course }: Export): Promise<void> =>
+  replaceSite(out, async (folder) => {
+    const rules = await writeCourse(course, folder);
+    if (compress) await compressFolder(folder, [out]);
+    return rules;
+  });
+
+/** Exports each course of a list under its name, and the front page. Rejects with the mistakes of all courses. */
+export const exportCourses = (
+  { out, compress = true, ...site }: Export & { readonly folder: string },
+  list: CourseList,
+): Promise<void> =>
+  replaceSite(out, async (folder) => {
+    const { basePath = "" } = site;
+    const first = join(folder, list.courses[0]?.name ?? "");
+    const mistakes: string[] = [];
+    const rules: Rule[] = [];
+    for (const { name } of list.courses) {
+      const course = {
+        ...site,
+        folder: join(site.folder, name),
+        shownAs: posix.join(site.shownAs ?? "", name),
+        basePath: `${basePath}/${name}`,
+        allCourses: `${basePath}/`,
+      };
+      try {
+        const own = await writeCourse(course, join(folder, name));
+        rules.push(...own.filter(({ pattern }) => pattern !== `${course.basePath}/*`)); // the site has this rule
+        await rm(join(folder, name, "robots.txt"));
+        if (compress) await compressFolder(join(folder, name), [join(out, name), first]);
+      } catch (error) {
+        mistakes.push((error as Error).message);
+      }
+    }
+    if (mistakes.length > 0) throw new Error(mistakes.join("\n\n"));
+    const top = await writeTop(site, list, folder);
+    if (compress) await compressFolder(folder);
+    return [...top, ...rules];
+  });
+
+async function writeCourse(course: BuildOptions, folder: string): Promise<Rule[]> {
+  const build = await openBuild(course, folder);
+  await build.writeAll().finally(build.close);
+  return build.rules();
+}
+
+/** Writes the files that hosts read only at the top of a site. */
+async function writeTop(
+  { basePath = "", origin = process.env["LIGHTCONE_ORIGIN"] }: BuildOptions,
+  list: CourseList,
+  folder: string,
+): Promise<Rule[]> {
+  const names = list.courses.map(({ name }) => name);
+  const home = await readFile(join(folder, names[0] ?? "", "index.html"), "utf8");
+  const front = frontPage(list, home, basePath);
+  await writeFile(join(folder, "index.html"), front.html);
+  await writeFile(join(folder, "404.html"), missingPage(list, home, basePath).html);
+  const sitemaps = origin ? names.map((name) => `Sitemap: ${origin}${basePath}/${name}/sitemap.xml\n`) : [];
+  await writeFile(join(folder, "robots.txt"), `User-agent: *\nAllow: /\n${sitemaps.join("")}`);
+  return headerRules([{ address: `${basePath}/`, policy: front.policy }], basePath);
+}

@@ -1,0 +1,39 @@
+/** The build of one course. An export writes all of its files, and a preview writes those that a browser asks for. */
+import { cp } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { openCourseModules, type Modules } from "../cell-modules/course-modules.ts";
+import { compiled } from "../folders.ts";
+import { moveScripts } from "../html/base-path.ts";
+import { prepareOffline } from "../offline/manifests.ts";
+import { requireCompiledSite, startRenderer, type Course, type Renderer } from "../render/renderer.ts";
+import { openPages } from "./export-pages.ts";
+
+export type BuildOptions = Omit<Course, "generated" | "isExport" | "stays"> & {
+  /** The own modules of the course in a folder. Rejects with their mistakes. */
+  readonly modulesOf?: (folder: string) => Promise<Modules | null>;
+};
+
+/** Copies the scripts and the modules for cells to `out`, and starts the renderer. Rejects with all mistakes of the course. */
+export async function openBuild({ modulesOf, ...course }: BuildOptions, out: string) {
+  requireCompiledSite();
+  const { folder, basePath = "" } = course;
+  const own = folder === undefined ? null : await modulesOf?.(folder);
+  const modules = own ? openCourseModules(own) : null;
+  let renderer: Renderer | undefined;
+  const close = async () => {
+    await renderer?.close();
+    modules?.close();
+  };
+  try {
+    renderer = await startRenderer({ ...course, generated: modules?.generated, stays: true, isExport: true });
+    await cp(compiled.scripts, join(out, "_next/static"), { recursive: true });
+    // Only the renderer reads the data of the reference.
+    await cp(compiled.files, out, { recursive: true, filter: (path) => basename(path) !== "reference.json" });
+    modules?.addTo(out);
+    if (basePath !== "") await moveScripts(join(out, "_next/static/chunks"), basePath);
+    return { ...(await openPages(renderer, out, basePath, await prepareOffline(out, basePath))), close };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}

@@ -1,0 +1,10 @@
+/** Builds and serves the site of a course with the compiled site. The package `lightcone` ships all of this. */
+export type { Modules } from "./cell-modules/course-modules.ts";
+export { exportCourse, exportCourses } from "./export/export-site.ts";
+export { isExport } from "./export/site-folder.ts";
+export { partsOf, startRenderer } from "./render/renderer.ts";
+export { previewCourse } from "./serve/preview.ts";
+export { serveCourse, type ServedCourse } from "./serve/serve-course.ts";
+export { serveFront } from "./serve/serve-front.ts";
+export { basePathOf, serve } from "./serve/serve.ts";
+export { onChanges } from "./serve/watch.ts";

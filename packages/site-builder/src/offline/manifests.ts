@@ -1,0 +1,130 @@
+/** Makes an export work offline: each page gets a manifest of its files, and the script that reports its visit. */
+import { mkdir, rename, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { underBasePath } from "../html/base-path.ts";
+import { readChunks } from "./chunks.mjs";
+import { offlinePage } from "./offline-page.ts";
+import { hashOf } from "../cell-modules/module-index.ts";
+import { versionFiles, type Generated } from "./versioned-files.ts";
+import { withVisitScript, workerFile } from "./visit-script.mjs";
+import type { Manifest } from "../service-worker/manifest.ts";
+
+export type Page = {
+  /** The page as the compiled site has rendered it. */
+  readonly html: string;
+  /** Its address without the base path. */
+  readonly path: string;
+  /** Its position among the pages of the course. */
+  readonly position: number;
+  /** Renders the files of the course that are not pages, by their addresses without the base path. */
+  readonly files: ReadonlyMap<string, () => Promise<Buffer>>;
+};
+
+const folder = "_next/static/offline";
+
+/** The search loads these files. Editors and error messages also load the second one. */
+const searched = ["/search.json", "/docs/names.json"];
+
+/**
+ * Prepares an export that has its scripts and generated files. The result writes the manifest of a page, and returns the page
+ * with its script.
+ */
+export async function prepareOffline(
+  out: string,
+  basePath: string,
+): Promise<(page: Page) => Promise<string>> {
+  await rename(join(out, "generated", workerFile), join(out, workerFile));
+  const [generated, chunks] = await Promise.all([versionFiles(join(out, "generated")), readChunks(out)]);
+  const version = hashOf([...chunks.names, generated.index, generated.sandbox].join());
+  await mkdir(join(out, folder), { recursive: true });
+  const written = new Map<string, Promise<void>>();
+  const save = async (text: string, ending: string) => {
+    const path = `${folder}/${hashOf(text)}.${ending}`;
+    // Pages share these files, and a server may be sending one already.
+    if (!written.has(path)) written.set(path, writeFile(join(out, path), text));
+    await written.get(path);
+    return path;
+  };
+
+  return async (page) => {
+    const { html, path, position, files } = page;
+    const { others, editor } = chunks.of(html);
+    const hasFormulas = html.includes('class="katex');
+    const unusedFonts = hasFormulas ? [] : others.filter((file) => file.includes("/KaTeX_"));
+    const cells = cellFiles(html, generated);
+    const template = await save(offlinePage(underBasePath(html, basePath)), "txt");
+    const movedTo = /<meta http-equiv="refresh" content="0; url=([^"#]*)/.exec(html)?.[1];
+    const title = /<h1\b[^>]*>(.*?)<\/h1>/s.exec(html)?.[1]?.replace(/<[^>]*>/g, "");
+    const isLesson = path.startsWith("/lessons/") && movedTo === undefined;
+    const manifest: Manifest = {
+      version,
+      lesson: isLesson && title !== undefined ? { title, place: position } : null,
+      movedTo: movedTo?.slice(basePath.length + 1) ?? null,
+      offlinePage: template,
+      needed: [
+        template,
+        ...others.filter((file) => !unusedFonts.includes(file)),
+        ...cells.needed,
+        ...(await listed(await courseFiles(page), files)),
+      ],
+      extras: [
+        ...cells.extras,
+        ...(await listed(
+          searched.filter((file) => files.has(file)),
+          files,
+        )),
+      ],
+      editor,
+      onUse: [...cells.onUse, ...unusedFonts],
+    };
+    return withVisitScript(html, await save(JSON.stringify(manifest), "json"), basePath);
+  };
+}
+
+/** The sandbox and the modules for the cells of a page. */
+function cellFiles(html: string, { sandbox, index, exports, doors: modules }: Generated) {
+  if (!html.includes(sandbox)) return { needed: [], extras: [], onUse: [] };
+  const all = Object.keys(modules);
+  // The page loads a module if a cell contains its name, with or without the "@".
+  const mentioned = all.filter((name) => html.includes(name.replace(/^@/, "")));
+  const following = (link: "imports" | "needs") => {
+    const found = new Set(mentioned);
+    for (const name of found) modules[name]?.[link]?.forEach((next) => found.add(next));
+    return [...found];
+  };
+  const partOf = (names: string[], part: "code" | "sources") =>
+    names.flatMap((name) => modules[name]?.[part] ?? []);
+  const taken = new Set<string>();
+  const take = (paths: string[]) =>
+    paths.filter((path) => !taken.has(path) && taken.add(path)).map((path) => `generated/${path}`);
+  return {
+    needed: take([sandbox, index, ...partOf(following("imports"), "code")]),
+    extras: take([exports, ...partOf(following("needs"), "sources"), ...partOf(all, "code")]),
+    onUse: take(partOf(all, "sources")),
+  };
+}
+
+/** The pictures of a page, the icon, and the files of the theme and of components. */
+async function courseFiles({ html, path, files }: Page) {
+  const shown = [...files.keys()].filter(
+    (file) =>
+      (path.startsWith("/lessons/") && file.startsWith(path)) ||
+      (/^\/(lessons\/|assets\/|icon\.svg)/.test(file) && html.includes(file)),
+  );
+  const styles = (
+    await Promise.all(shown.filter((file) => file.endsWith(".css")).map((file) => files.get(file)!()))
+  ).join();
+  const fonts = [...files.keys()].filter(
+    (file) => file.startsWith("/assets/") && styles.includes(file.slice("/assets/".length)),
+  );
+  return [...new Set([...shown, ...fonts])];
+}
+
+/** The paths of files in a manifest. Only assets have a hash in their names. */
+const listed = (addresses: readonly string[], files: Page["files"]) =>
+  Promise.all(
+    addresses.map(
+      async (file) =>
+        file.slice(1) + (file.startsWith("/assets/") ? "" : `?${hashOf(await files.get(file)!())}`),
+    ),
+  );

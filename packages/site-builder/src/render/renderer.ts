@@ -1,0 +1,145 @@
+/** Renders the pages of a course folder with the compiled site. */
+import { fork } from "node:child_process";
+import { existsSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { compiled, site } from "../folders.ts";
+
+export type Course = {
+  /** Holds `course.json`; this repository's `content` if it is left out. */
+  readonly folder?: string | undefined;
+  /** The folder of the host under which the site is served, such as `/course`. */
+  readonly basePath?: string;
+  /** Where the site will be published, such as `https://example.org`. */
+  readonly origin?: string | undefined;
+  /** The address of the front page, if the site has several courses. */
+  readonly allCourses?: string;
+  /** Replaces the folder "generated" of the compiled site. */
+  readonly generated?: string | undefined;
+  /** Shows only the first lessons, up to this number. */
+  readonly lessons?: number;
+  /** The folder in messages; by default, only its own name. */
+  readonly shownAs?: string;
+  /** The pages name generated files as an export does. */
+  readonly isExport?: boolean;
+  /** The files do not change while the renderer runs: it reads them once. */
+  readonly stays?: boolean;
+};
+
+type Rendered = {
+  status: number;
+  type: string;
+  location: string | null;
+  headers: Headers;
+  body: Buffer;
+};
+
+export type Renderer = {
+  /** The page or file at an address. Rejects with the reason if it cannot be rendered. */
+  readonly render: (path: string, headers?: Readonly<Record<string, string>>) => Promise<Rendered>;
+  readonly close: () => Promise<void>;
+};
+
+export function requireCompiledSite(): void {
+  if (!existsSync(compiled.notices) || !existsSync(compiled.files))
+    throw new Error("The site is not compiled yet: `npx nx run-many -t compile cell-modules` does it.");
+}
+
+/** Starts the compiled site for a course. */
+export async function startRenderer({
+  folder,
+  basePath = "",
+  origin,
+  allCourses,
+  generated,
+  lessons,
+  shownAs,
+  isExport = false,
+  stays = false,
+}: Course = {}): Promise<Renderer> {
+  requireCompiledSite();
+  const env: NodeJS.ProcessEnv = {
+    ...process.env,
+    NODE_ENV: "production",
+    NEXT_TELEMETRY_DISABLED: "1",
+    LIGHTCONE_COURSE: resolve(folder ?? join(site, "../../content")),
+    LIGHTCONE_BASE_PATH: basePath,
+    LIGHTCONE_GENERATED: generated ?? join(compiled.files, "generated"),
+    LIGHTCONE_REFERENCE: join(compiled.files, "generated/reference.json"),
+    LIGHTCONE_GUIDES: compiled.guides,
+    ...(origin !== undefined && { LIGHTCONE_ORIGIN: origin }),
+    ...(allCourses !== undefined && { LIGHTCONE_ALL_COURSES: allCourses }),
+    ...(lessons !== undefined && { LIGHTCONE_LESSONS: String(lessons) }),
+    ...(shownAs !== undefined && { LIGHTCONE_COURSE_SHOWN_AS: shownAs }),
+    ...(isExport && { LIGHTCONE_EXPORT: "yes" }),
+    ...(stays && { LIGHTCONE_COURSE_STAYS: "yes" }),
+  };
+  const program = join(dirname(fileURLToPath(import.meta.url)), "server.mjs");
+  // Rendering creates many small objects. With more memory for new objects, garbage collection takes far less time.
+  const execArgv = ["--max-semi-space-size=64"];
+  const child = fork(program, [], {
+    cwd: compiled.server,
+    env,
+    execArgv,
+    stdio: ["ignore", "ignore", "pipe", "ipc"],
+  });
+  let errors = "";
+  child.stderr?.on("data", (chunk) => (errors = (errors + chunk).slice(-10_000)));
+
+  /** The reasons why pages failed, by their addresses. */
+  const reasons = new Map<string, string>();
+  const waiting: ((message: { port?: number }) => void)[] = [];
+  const ended: Promise<never> = new Promise((_resolve, reject) => {
+    child.once("error", reject);
+    child.once("close", () =>
+      reject(new Error(`The server of the compiled site has ended.\n${errors.trim()}`)),
+    );
+  });
+  ended.catch(() => {}); // `answer` reports it to its caller
+  child.on("message", (message: { path: string; reason: string } | { port?: number }) => {
+    if ("reason" in message) reasons.set(message.path, message.reason);
+    else waiting.shift()?.(message);
+  });
+  /** The next message that is not the reason of a failure. */
+  const answer = (): Promise<{ port?: number }> =>
+    Promise.race([ended, new Promise((done) => waiting.push(done))]);
+
+  const { port } = await answer();
+  return {
+    async render(path, headers = {}) {
+      // Next needs the name of a browser.
+      const request = fetch(`http://127.0.0.1:${port}${path}`, {
+        headers: { ...headers, "User-Agent": "lightcone" },
+        redirect: "manual",
+      });
+      const response = await Promise.race([ended, request]);
+      const body = Buffer.from(await response.arrayBuffer());
+      child.send({});
+      await answer();
+      const { pathname } = new URL(path, "http://host");
+      const reason = reasons.get(path) ?? reasons.get(pathname);
+      for (const each of [path, pathname]) reasons.delete(each);
+      if (reason !== undefined || response.status >= 500)
+        throw new Error(`${path} was not rendered: ${reason ?? `the server answered ${response.status}`}`, {
+          cause: reason,
+        });
+      const type = response.headers.get("Content-Type") ?? "";
+      const location = response.headers.get("Location");
+      return { status: response.status, type, location, headers: response.headers, body };
+    },
+    async close() {
+      if (child.exitCode !== null || child.signalCode !== null) return;
+      const exited = new Promise((done) => child.once("exit", done)); // after our own disconnect(), Node emits no "close"
+      child.disconnect();
+      await exited;
+    },
+  };
+}
+
+/** The addresses of all pages and files of a course's site. Rejects with all problems of the course. */
+export async function partsOf(renderer: Renderer): Promise<{ pages: string[]; files: string[] }> {
+  const { body } = await renderer.render("/pages.json");
+  const parts = JSON.parse(String(body));
+  if ("problem" in parts) throw new Error(parts.problem);
+  return parts;
+}

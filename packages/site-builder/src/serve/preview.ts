@@ -1,0 +1,37 @@
+import { existsSync } from "node:fs";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { compressFile, isWorthCompressing, qualities } from "../export/compress.ts";
+import { openBuild, type BuildOptions } from "../export/open-build.ts";
+import { oncePerKey } from "../once.ts";
+import { startServer, type Served } from "./local-server.ts";
+import { staticHost } from "./serve.ts";
+
+/**
+ * Serves the site that `exportCourse` would write, without waiting for all of it: each file is written and compressed at its first
+ * request. The site's origin is the server's own, unless another one is given. Rejects with all mistakes of the course.
+ */
+export async function previewCourse({
+  port = 0,
+  ...course
+}: BuildOptions & { readonly port?: number }): Promise<Served> {
+  const { basePath = "" } = course;
+  const dir = await mkdtemp(join(tmpdir(), "lightcone-preview-"));
+  const remove = () => rm(dir, { recursive: true, force: true, maxRetries: 3 }); // a last request may still be writing
+  const compress = oncePerKey((file) => compressFile(join(dir, file), qualities.quick));
+  try {
+    const served = await startServer(port, async (origin) => {
+      const { write, rules, close } = await openBuild({ ...course, origin: course.origin ?? origin }, dir);
+      const prepare = async (file: string) => {
+        await write(file);
+        if (isWorthCompressing(file) && existsSync(join(dir, file))) await compress(file);
+      };
+      return { answer: staticHost({ dir, basePath, rules, prepare }), close: () => close().then(remove) };
+    });
+    return { ...served, url: `${served.url.slice(0, -1)}${basePath}/` };
+  } catch (error) {
+    await remove();
+    throw error;
+  }
+}
