@@ -101,8 +101,7 @@ export async function startRenderer({
     else waiting.shift()?.(message);
   });
   /** The next message that is not the reason of a failure. */
-  const answer = (): Promise<{ port?: number }> =>
-    Promise.race([ended, new Promise((done) => waiting.push(done))]);
+  const answer = () => Promise.race([ended, new Promise<{ port?: number }>((done) => waiting.push(done))]);
 
   const { port } = await answer();
   return {
