@@ -8,7 +8,7 @@ import { type ModuleSources, sourcesOf } from "./module-sources.ts";
 
 const names = await namesOf(createRequire(import.meta.url).resolve("@lightcone/content/library"));
 
-/** The doors that a cell imports. All protocols have doors of one form; to read them all takes Monaco's TypeScript seconds. */
+/** The entry points that a cell imports. All protocols have entry points of one form; to read them all takes Monaco's TypeScript seconds. */
 const tried = deep(
   names.filter((name) => /^@lightcone\/(simulation|checkers|protocols\/ping$)/.test(name)),
   names,
@@ -17,10 +17,10 @@ const tried = deep(
 const bundlerResolution = 100;
 const provided = "declare function show(value: unknown, caption?: string): void;";
 
-const everyDoor = tried.map((name, place) => `import * as door${place} from "${name}";`).join("\n");
+const allImports = tried.map((name, place) => `import * as entry${place} from "${name}";`).join("\n");
 /** Two lessons' cells, by their files. */
 const cells = {
-  "file:///right/cell.ts": `${everyDoor}
+  "file:///right/cell.ts": `${allImports}
     import { checkLinearizability, explore, register } from "@lightcone/checkers";
     import { ping } from "@lightcone/protocols/ping";
     import { simulate, synchronous, systemModel } from "@lightcone/simulation";
@@ -29,7 +29,7 @@ const cells = {
     const events: number = run.metrics.events;
     const distinct: number = explore(ping(), { nodes: 2, model }).distinct;
     const kind: "ok" | "illegal" | "unknown" = checkLinearizability(register, run.history).kind;
-    ${tried.map((_, place) => `show(door${place});`).join(" ")}
+    ${tried.map((_, place) => `show(entry${place});`).join(" ")}
     show([events, distinct, kind], "All");
   `,
   "file:///wrong/cell.ts": `
@@ -49,8 +49,8 @@ let worker: Monaco.TypeScriptWorker;
 beforeAll(async () => {
   sources = await sourcesOf(names);
   const reached = new Set(tried);
-  for (const door of reached) for (const inner of sources.get(door)!.needs) reached.add(inner);
-  const built = [...reached].flatMap((door) => Object.entries(sources.get(door)!.files));
+  for (const entry of reached) for (const inner of sources.get(entry)!.needs) reached.add(inner);
+  const built = [...reached].flatMap((entry) => Object.entries(sources.get(entry)!.files));
   texts = {
     ...Object.fromEntries(built.map(([path, text]) => [`file:///${path}`, text])),
     "file:///provided.d.ts": provided,
@@ -79,11 +79,11 @@ const problems = async (cell: keyof typeof cells) =>
   (await worker.getSemanticDiagnostics(cell)).map(({ code }) => `TS${code}`);
 
 describe("a cell in the editor", () => {
-  test("finds every door, and types behind it, those of inner doors too", async () => {
+  test("finds the types of every entry point, including inner ones", async () => {
     expect(await problems("file:///right/cell.ts")).toEqual([]);
   });
 
-  test("is told of a wrong argument, of what a door does not have, and of what is no door", async () => {
+  test("reports a wrong argument, an unknown export and an unknown module", async () => {
     expect(await problems("file:///wrong/cell.ts")).toEqual(["TS2305", "TS2307", "TS2322", "TS2584"]);
   });
 });
@@ -95,7 +95,7 @@ test("Monaco's TypeScript can read every source", () => {
   expect(problems.map(({ file, messageText }) => [file?.fileName, messageText])).toEqual([]);
 });
 
-test("sources keep their comments, no test is shipped, and no file twice in a package's own doors", () => {
+test("sources keep their comments, no test is shipped, and no file twice in a package's own entry points", () => {
   const { files } = sources.get("@lightcone/simulation")!;
   expect(Object.values(files).join("\n")).toMatch(/\/\*\*[^]*export (?:const|function) simulate/);
   const paths = [...sources.values()].flatMap(({ files }) => Object.keys(files));
@@ -105,6 +105,6 @@ test("sources keep their comments, no test is shipped, and no file twice in a pa
   expect(sources.get("@lightcone/checkers")!.needs).toContain("@lightcone/simulation/parts");
 });
 
-test("what is no package of ours is an error with its name", async () => {
+test("third-party code is an error with its name", async () => {
   await expect(sourcesOf(["@lightcone/nowhere"])).rejects.toThrow('There is no "@lightcone/nowhere"');
 });

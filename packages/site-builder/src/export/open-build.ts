@@ -5,7 +5,13 @@ import { openCourseModules, type Modules } from "../cell-modules/course-modules.
 import { compiled } from "../folders.ts";
 import { moveScripts } from "../html/base-path.ts";
 import { prepareOffline } from "../offline/manifests.ts";
-import { requireCompiledSite, startRenderer, type Course, type Renderer } from "../render/renderer.ts";
+import {
+  partsOf,
+  requireCompiledSite,
+  startRenderer,
+  type Course,
+  type Renderer,
+} from "../render/renderer.ts";
 import { openPages } from "./export-pages.ts";
 
 export type BuildOptions = Omit<Course, "generated" | "isExport" | "stays"> & {
@@ -26,6 +32,7 @@ export async function openBuild({ modulesOf, ...course }: BuildOptions, out: str
   };
   try {
     renderer = await startRenderer({ ...course, generated: modules?.generated, stays: true, isExport: true });
+    partsOf(renderer).catch(() => {}); // it reads the course while the files are copied; `openPages` reports the mistakes
     await cp(compiled.scripts, join(out, "_next/static"), { recursive: true });
     // Only the renderer reads the data of the reference.
     await cp(compiled.files, out, { recursive: true, filter: (path) => basename(path) !== "reference.json" });

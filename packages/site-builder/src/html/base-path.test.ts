@@ -22,7 +22,7 @@ test("a script that loads others gets the base path", async () => {
     ["a.js", 'load("/_next/b.js")'],
     ["b.js", "b()"],
   ] as const)
-    for (const ending of ["", ".br", ".gz"]) await writeFile(join(folder, name + ending), text);
+    await writeFile(join(folder, name), text);
   await moveScripts(folder, "/course");
   expect(await readFile(join(folder, "a.js"), "utf8")).toBe('load("/course/_next/b.js")');
 });
