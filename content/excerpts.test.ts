@@ -2,7 +2,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 
-// @reads content/lessons packages/protocols/src packages/checkers/src packages/simulation/src
 const root = join(import.meta.dirname, "..");
 const lessons = readdirSync(join(import.meta.dirname, "lessons"), { recursive: true })
   .map(String)

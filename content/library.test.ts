@@ -1,5 +1,4 @@
 // The exports of each package entry are in its index.ts. The modules behind it have their own tests.
-// @reads packages/protocols/src*index.ts packages/protocols/src/ping packages/protocols/evidence/ping
 import {
   attemptChain,
   executeChain,

@@ -1,4 +1,3 @@
-// @reads packages/simulation packages/checkers packages/matrix packages/protocols/package.json
 /** The library of the cells: the modules that they may import, and the pictures of their values. Learners and authors use the same one. */
 import checkers from "@lightcone/checkers/package.json" with { type: "json" };
 import matrix from "@lightcone/matrix/package.json" with { type: "json" };

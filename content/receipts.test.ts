@@ -1,6 +1,3 @@
-// @reads packages/authoring packages/checkers packages/lessons packages/notebook packages/runtime packages/simulation
-// @reads content/library.ts content/answer.ts content/bind-to-meter.ts content/present.ts content/present-chart.ts content/course.json
-// @reads packages/protocols/package.json content/lessons/01-models
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { fileURLToPath } from "node:url";

@@ -1,4 +1,1 @@
-import { mergeConfig } from "vitest/config";
-import shared from "@lightcone/config/vitest";
-
-export default mergeConfig(shared, { test: { include: ["{src,scripts}/**/*.test.ts"] } });
+export { default } from "@lightcone/config/vitest";

@@ -1,30 +1,16 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
-import { bundleTests } from "./bin/bundle-tests.mjs";
-import { constantExports } from "./bin/constant-exports.mjs";
-import { optimizeLater } from "./bin/optimize-later.mjs";
-import { LongestFirst } from "./bin/longest-first.mjs";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
 
-/** The test configuration of each project and of the workspace. Environment variables reach the tests unchanged. */
+/** The test configuration of every project. */
 export default defineConfig({
-  plugins: [
-    constantExports(),
-    // Short tests gain more from sharing their modules.
-    process.env["LIGHTCONE_DEEP"]
-      ? bundleTests(/\/(protocols|checkers)\/.*(trials|differential)\.test\.ts$/)
-      : null,
-  ],
   test: {
     // Any folder, because a test file that the pattern missed would never run.
     include: ["**/*.test.{ts,tsx}"],
     exclude: ["**/{node_modules,fixtures,out,dist,.next}/**"],
     // Only stops a test that hangs. It is long because the machine may be busy, and a deep run tries more.
     testTimeout: process.env["LIGHTCONE_DEEP"] ? 3_600_000 : 120_000,
-    sequence: { sequencer: LongestFirst },
-    maxWorkers: 3, // more than the usual two cores, because browser tests mostly wait
-    execArgv: optimizeLater,
     isolate: false, // test files share loaded modules, which saves half of the time; no test may change global state
     expect: { poll: { timeout: 60_000 } }, // also only for hangs: a browser is slow on a busy machine
     hookTimeout: 120_000,

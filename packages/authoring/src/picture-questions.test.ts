@@ -1,5 +1,4 @@
 /** The page's questions about a picture, answered by the course's library: faults as code, and the point of no return. */
-// @reads content/library.ts content/answer.ts content/bind-to-meter.ts content/present.ts content/present-chart.ts packages/simulation packages/protocols/src/ping packages/protocols/src/ring-election
 import { deep } from "@lightcone/config/covered";
 import {
   disturbableAt,

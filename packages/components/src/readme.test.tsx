@@ -1,4 +1,3 @@
-// @reads packages/components/README.md#code
 import { readFile } from "node:fs/promises";
 import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";

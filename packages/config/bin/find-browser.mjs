@@ -1,5 +1,4 @@
 // Finds the Chromium for the tests.
-// @reads .
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";

@@ -1,5 +1,4 @@
 // Finds Firefox and WebKit for the tests. `find-browser.mjs` finds Chromium.
-// @reads .
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 

@@ -8,7 +8,6 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { optimizeLater } from "./optimize-later.mjs";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const eslint = join(dirname(createRequire(import.meta.url).resolve("eslint/package.json")), "bin/eslint.js");
@@ -17,7 +16,7 @@ const rules = fileURLToPath(new URL("../eslint.mjs", import.meta.url));
 const cache = cacheFile();
 const caching = ["--cache", "--cache-strategy", "content", "--cache-location", cache];
 const args = ["--max-warnings=0", "--config", rules, ...caching, ...process.argv.slice(2), "."];
-const run = spawnSync(process.execPath, [...optimizeLater, eslint, ...args], { encoding: "utf8" });
+const run = spawnSync(process.execPath, [eslint, ...args], { encoding: "utf8" });
 process.stdout.write(run.stdout);
 process.stderr.write(run.stderr);
 

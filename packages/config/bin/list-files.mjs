@@ -1,4 +1,3 @@
-// @reads .
 import { execFileSync } from "node:child_process";
 
 /** Every file that Git tracks or would track, sorted. @param {string} root */

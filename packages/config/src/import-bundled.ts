@@ -1,4 +1,3 @@
-/** @reads package-lock.json */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,3 @@
-/** @reads . */
 import { type Browser, chromium } from "playwright-core";
 import { findBrowser } from "../bin/find-browser.mjs";
 

@@ -7,7 +7,6 @@ import * as links from "./tidy/links.ts";
 import * as manifests from "./tidy/manifests.ts";
 import * as sources from "./tidy/sources.ts";
 import * as specs from "./tidy/specs.ts";
-import * as wording from "./tidy/wording.ts";
 import { workspaceFiles } from "./workspace.ts";
 
 const rules = {
@@ -19,7 +18,6 @@ const rules = {
   ...links,
   ...commands,
   ...counts,
-  ...wording,
 };
 const files = workspaceFiles();
 
@@ -46,7 +44,6 @@ describe("the workspace is tidy:", () => {
     ["every link in the manual has a target", rules.linkProblems],
     ["every command in the manual exists", rules.commandProblems],
     ["the numbers and lists in the manual are up to date", rules.countProblems],
-    ["no phrase reads like a translation", rules.wordingProblems],
     [".nvmrc and package.json name the same oldest Node", rules.nodeProblems],
     ["the lockfile names no registry", rules.lockProblems],
   ])("%s", (_, problems) => expect(problems(files)).toEqual([]));

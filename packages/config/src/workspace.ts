@@ -1,4 +1,3 @@
-/** @reads * */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listFiles } from "../bin/list-files.mjs";

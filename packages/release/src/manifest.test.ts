@@ -1,4 +1,3 @@
-// @reads package.json packages*package.json
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -1,5 +1,4 @@
 /** Cells that run, misbehave and are stopped in the complete sandbox, in a real browser. */
-// @reads packages/sandbox/README.md#code packages/sandbox packages/runtime packages/notebook packages/simulation
 import type { CellResult } from "@lightcone/runtime";
 import type { Page } from "@playwright/test";
 import { readFile } from "node:fs/promises";

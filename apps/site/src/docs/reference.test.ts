@@ -1,4 +1,3 @@
-// @reads packages/simulation packages/checkers packages/matrix packages/protocols
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
 import { library, names } from "@lightcone/content/library";

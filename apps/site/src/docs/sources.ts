@@ -1,4 +1,3 @@
-// @reads docs#code
 /** Reads the texts of `/docs/`: the data of the API reference, and the guides. */
 import { type Guide, readGuide } from "@lightcone/lessons/compile";
 import { readdir, readFile } from "node:fs/promises";

@@ -1,4 +1,3 @@
-// @reads packages/protocols/src/ping packages/protocols/evidence/ping content/library.ts content/answer.ts content/bind-to-meter.ts content/present.ts content/present-chart.ts
 import { covered, deep } from "@lightcone/config/covered";
 import { join } from "node:path";
 import fc from "fast-check";

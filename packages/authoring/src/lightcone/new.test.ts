@@ -1,5 +1,4 @@
 /** Creates a course, a lesson and an exercise outside of this repository, and runs them as their author would. */
-// @reads content/*.ts packages/authoring/template
 import { spawnSync } from "node:child_process";
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

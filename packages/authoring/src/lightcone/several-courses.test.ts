@@ -1,5 +1,4 @@
 /** The commands in a site with several courses. The proof of the package builds such a site and uses it in a browser. */
-// @reads packages/authoring/template packages/authoring/src/exercises/fixtures/released/receipts
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

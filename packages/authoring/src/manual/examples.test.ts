@@ -1,4 +1,3 @@
-// @reads content/lessons/01-models/06-safety-and-liveness/exercises
 import { expect, test } from "vitest";
 import { type Example, examplesIn, locate, pages, read, withOutputs } from "./fixtures/examples.ts";
 import { run } from "./fixtures/run-examples.ts";

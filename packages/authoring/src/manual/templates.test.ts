@@ -1,4 +1,3 @@
-// @reads packages/components/src/templates content/library.ts content/answer.ts content/bind-to-meter.ts content/present.ts content/present-chart.ts packages/protocols/src
 import { type Chart, readChart } from "@lightcone/diagrams";
 import { type NotebookDocument, readNotebook, writeNotebook } from "@lightcone/lessons/notebook";
 import { inputCell } from "@lightcone/notebook";

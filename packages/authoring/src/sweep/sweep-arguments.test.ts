@@ -1,4 +1,3 @@
-// @reads packages/authoring/batch
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readMerge, readSweep } from "./sweep-arguments.mjs";

@@ -1,4 +1,3 @@
-/** @reads docs/architecture.md *package.json */
 import { expect, test } from "vitest";
 import { currentGraph, drawGraph, shownGraph } from "../../bin/graph.mjs";
 

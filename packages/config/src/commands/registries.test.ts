@@ -1,4 +1,3 @@
-/** @reads packages/protocols/package.json packages/protocols/src*index.ts packages/protocols/evidence*claims.ts packages/protocols/evidence*runs.ts */
 import { expect, test } from "vitest";
 import { listModule, outdated, withEntryPoints } from "../../bin/registries.mjs";
 

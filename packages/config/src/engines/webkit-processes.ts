@@ -1,7 +1,5 @@
 /**
  * The processes behind WebKitGTK: a display server and the WebDriver server, which starts the browser.
- *
- * @reads .
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";

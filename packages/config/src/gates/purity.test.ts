@@ -1,4 +1,3 @@
-/** @reads packages content/*.ts content/*.json tsconfig.base.json */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";

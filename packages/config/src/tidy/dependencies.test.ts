@@ -5,7 +5,6 @@ import { expect, test } from "vitest";
 import { root } from "../root.ts";
 import { lockProblems, nodeProblems, pinProblems } from "./dependencies.ts";
 
-// @reads package.json package-lock.json
 const json = (path: string, value: unknown) => ({ path, text: JSON.stringify(value) });
 
 test("reports a version other than the pinned one, with the reason for the pin", () => {

@@ -1,4 +1,3 @@
-// @reads packages/recorder/recorded/postgres
 /** Runs the statements that a real PostgreSQL was given, and compares every result, wait and abort. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";

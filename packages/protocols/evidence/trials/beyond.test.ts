@@ -1,4 +1,3 @@
-/** @reads packages/protocols/*.ts packages/simulation/src packages/checkers/src */
 import { covered, deep } from "@lightcone/config/covered";
 import { drifting, duplicate, links, simulate, synchronous, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";

@@ -1,0 +1,5 @@
+import { defineConfig } from "vitest/config";
+
+export default defineConfig({
+  test: { projects: ["{apps,packages}/*/vitest.config.ts", "content/vitest.config.ts"] },
+});
