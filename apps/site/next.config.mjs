@@ -21,6 +21,7 @@ export default {
     "@lightcone/diagrams",
     "@lightcone/lessons",
     "@lightcone/notebook",
+    "@lightcone/notebook-files",
     "@lightcone/runtime",
     "@lightcone/sandbox",
     "@lightcone/simulation",

@@ -134,7 +134,7 @@ export default defineConfig(
     },
   },
   {
-    files: shippedIn(({ name }) => ["sandbox", "components"].includes(name)),
+    files: shippedIn(({ name }) => ["sandbox", "notebook-files", "components"].includes(name)),
     rules: {
       "no-restricted-imports": [
         "error",

@@ -34,10 +34,15 @@ export const layers = {
   diagrams: { folder: "packages/diagrams", platform: "pure", imports: ["checkers", "simulation"] },
   sandbox: { folder: "packages/sandbox", platform: "browser", imports: ["runtime"] },
   lessons: { folder: "packages/lessons", platform: "node", imports: ["notebook"] },
+  "notebook-files": {
+    folder: "packages/notebook-files",
+    platform: "browser",
+    imports: ["diagrams", "lessons", "notebook", "runtime"],
+  },
   components: {
     folder: "packages/components",
     platform: "browser",
-    imports: ["sandbox", "diagrams", "lessons", "notebook"],
+    imports: ["sandbox", "diagrams", "lessons", "notebook", "notebook-files"],
     // Tests compare a notebook's output with that of the runtime, without a browser.
     development: ["runtime"],
   },

@@ -2,7 +2,7 @@
  * A page for editor tests: three cells that use one another and a package, and the shortcuts. `?what=alone` shows a
  * lesson whose only cell uses nothing, and `?what=long` one more cell, which is higher than the window.
  */
-import { cellOf } from "../src/examples/lesson.ts";
+import { cellOf } from "./examples/lesson.ts";
 import { Notebook, Shortcuts } from "../src/index.ts";
 import { Cells, showPage } from "./show-page.tsx";
 

@@ -1,6 +1,6 @@
 /** A page with one input of each kind and cells that read them, for browser tests. */
-import { inputs } from "../src/examples/inputs.ts";
-import { cellOf } from "../src/examples/lesson.ts";
+import { inputs } from "./examples/inputs.ts";
+import { cellOf } from "./examples/lesson.ts";
 import { Cell, Choice, Notebook, SeedStepper, Slider, Toggle } from "../src/index.ts";
 import { showPage } from "./show-page.tsx";
 

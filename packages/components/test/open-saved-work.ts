@@ -1,4 +1,4 @@
-import { cells } from "../src/examples/lesson.ts";
+import { cells } from "./examples/lesson.ts";
 import { initialState } from "../src/notebook/lesson-state.ts";
 import { createSavedWork, type Trouble } from "../src/notebook/saved-work.ts";
 import { createStore } from "../src/notebook/store.ts";

@@ -2,9 +2,9 @@
 import { useState } from "react";
 import { AskRunContext } from "../src/diagram/context.ts";
 import { ShownView } from "../src/diagram/shown/shown-view.tsx";
-import { askGreeting } from "../src/examples/forked.ts";
-import { longGreeting, greeting } from "../src/examples/greeting.ts";
-import { history, refuted, swept } from "../src/examples/shown.ts";
+import { askGreeting } from "./examples/forked.ts";
+import { longGreeting, greeting } from "@lightcone/notebook-files/test/greeting";
+import { history, refuted, swept } from "@lightcone/notebook-files/test/shown";
 import { SpaceTime } from "../src/index.ts";
 import { showPage } from "./show-page.tsx";
 

@@ -1,7 +1,7 @@
 import { executeChain, type Library, openStanding, type Realm, type Standing } from "@lightcone/runtime";
 import type { Sandbox } from "@lightcone/sandbox";
 import { runInNewContext } from "node:vm";
-import { failure } from "../src/examples/lesson.ts";
+import { failure } from "./examples/lesson.ts";
 import type { CellResult, RunRequest } from "../src/result.ts";
 
 /** Cells in these tests may roll a die, which costs one event. */

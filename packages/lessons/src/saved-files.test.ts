@@ -1,8 +1,8 @@
 /** Files as people and their programs save them. */
 import { expect, test } from "vitest";
-import { problemsWith } from "./mistakes/read-texts.ts";
-import { exercise, head, lesson } from "./mistakes/texts.ts";
-import { soundCourse } from "./mistakes/mistake.ts";
+import { problemsWith } from "../test/mistakes/read-texts.ts";
+import { exercise, head, lesson } from "../test/mistakes/texts.ts";
+import { soundCourse } from "../test/mistakes/mistake.ts";
 
 const text = `${head}\n## Time\n\nClocks are naïve: “now” is late.\n`;
 

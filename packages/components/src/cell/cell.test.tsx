@@ -1,7 +1,7 @@
 import { renderToString } from "react-dom/server";
 import { describe, expect, test } from "vitest";
-import { greeting } from "../examples/greeting.ts";
-import { cells, failure, resultOf, valueOf } from "../examples/lesson.ts";
+import { greeting } from "@lightcone/notebook-files/test/greeting";
+import { cells, failure, resultOf, valueOf } from "../../test/examples/lesson.ts";
 import { Cell, Notebook } from "../index.ts";
 import type { CellResult, Output } from "../result.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { inlineText } from "../editor/editor.ts";
-import { cells, failure, resultOf } from "../examples/lesson.ts";
+import { cells, failure, resultOf } from "../../test/examples/lesson.ts";
 import { initialState, type LessonState } from "../notebook/lesson-state.ts";
 import { reduce } from "../notebook/reduce.ts";
 import type { CellResult } from "../result.ts";

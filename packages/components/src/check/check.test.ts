@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { type Report, wordsOf } from "@lightcone/diagrams/reports";
 import { describe, expect, test } from "vitest";
-import { tellShown } from "../exchange/tell-shown.ts";
+import { describeShown } from "@lightcone/notebook-files/describe";
 import { answer } from "./answer.ts";
 import { examples } from "./examples.ts";
 import { readForm, textOf } from "./form.ts";
@@ -48,7 +48,7 @@ describe("a file", () => {
   });
 
   test("has a report that a notebook can export with its picture", async () => {
-    const told = tellShown({ type: "report", data: await reportOn(skew) });
+    const told = describeShown({ type: "report", data: await reportOn(skew) });
     expect(told).toContainEqual({
       text: expect.stringContaining("write skew"),
       svg: expect.stringContaining("<svg"),

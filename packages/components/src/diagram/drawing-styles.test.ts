@@ -8,7 +8,7 @@ import {
 import { readdir, readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { greeting } from "../examples/greeting.ts";
+import { greeting } from "@lightcone/notebook-files/test/greeting";
 
 const folder = new URL("../styles/", import.meta.url);
 const header = "/* The style sheet of @lightcone/diagrams; `npx vitest run -u` writes it again. */";

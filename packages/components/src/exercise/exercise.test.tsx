@@ -4,7 +4,7 @@ import { renderToString } from "react-dom/server";
 import { beforeAll, expect, test, vi } from "vitest";
 import { openLesson } from "../../test/open-lesson.ts";
 import { Cell } from "../cell/cell.tsx";
-import { cellOf } from "../examples/lesson.ts";
+import { cellOf } from "../../test/examples/lesson.ts";
 import { atRest } from "../notebook/at-rest.ts";
 import { NotebookContext } from "../notebook/context.ts";
 import type { Lesson } from "../notebook/lesson.ts";

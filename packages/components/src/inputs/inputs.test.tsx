@@ -1,7 +1,7 @@
 import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";
 import { TableView } from "../diagram/shown/table-view.tsx";
-import { inputCells, inputs } from "../examples/inputs.ts";
+import { inputCells, inputs } from "../../test/examples/inputs.ts";
 import { Choice, ChoiceButtons, Notebook, SeedStepper, Slider, Toggle } from "../index.ts";
 
 const urls = { sandbox: "/sandbox/", doors: "/doors.json" };

@@ -1,6 +1,6 @@
 import * as notebook from "@lightcone/notebook";
 import { expect, test } from "vitest";
-import { cells } from "../examples/lesson.ts";
+import { cells } from "../../test/examples/lesson.ts";
 import { ancestorsIn, chainFor } from "./chain.ts";
 
 test("a chain has the cells that a cell depends on, its own source last", () => {

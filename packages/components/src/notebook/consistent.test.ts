@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
-import { cellOf, resultOf, valueOf } from "../examples/lesson.ts";
+import { cellOf, resultOf, valueOf } from "../../test/examples/lesson.ts";
 import type { ExerciseData, Lesson } from "./lesson.ts";
 
 const at = (line: number, id: string, source: string) => ({

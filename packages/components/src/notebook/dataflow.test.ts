@@ -8,7 +8,7 @@ import fc from "fast-check";
 import { beforeAll, expect, test, vi } from "vitest";
 import type { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
-import { cellOf } from "../examples/lesson.ts";
+import { cellOf } from "../../test/examples/lesson.ts";
 
 const cells = [
   cellOf("base", "const a = n;"),

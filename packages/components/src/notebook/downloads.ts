@@ -19,7 +19,7 @@ export async function exportWork(everything: () => Promise<Work>): Promise<void>
  */
 export async function downloadLesson({ lesson, store }: Session, doors: Doors): Promise<void> {
   const [{ projectZip }, standard] = await Promise.all([
-    import("../project/project-files.ts"),
+    import("@lightcone/notebook-files/project"),
     doors.allSources(),
   ]);
   // The sources that later cells see, so that the project runs: an answer that has not passed is left out.

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { failure } from "../examples/lesson.ts";
+import { failure } from "../../test/examples/lesson.ts";
 import { atHandler } from "./handler-mistake.ts";
 
 const chain = [

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { cells, failure, resultOf, valueOf } from "../examples/lesson.ts";
+import { cells, failure, resultOf, valueOf } from "../../test/examples/lesson.ts";
 import type { CellError } from "../result.ts";
 import { isEdited } from "../saved-work/cell-work.ts";
 import type { Need } from "./chain.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { inputCells, inputs } from "../examples/inputs.ts";
-import { resultOf } from "../examples/lesson.ts";
+import { inputCells, inputs } from "../../test/examples/inputs.ts";
+import { resultOf } from "../../test/examples/lesson.ts";
 import type { Json } from "../saved-work/work.ts";
 import { inputsNow, isInputChanged, sourceNow } from "./current-inputs.ts";
 import { valueOf, valueText } from "./inputs.ts";

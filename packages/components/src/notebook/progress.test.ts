@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { valueOf } from "../examples/lesson.ts";
+import { valueOf } from "../../test/examples/lesson.ts";
 import { gatherProgress, grown, type Progress } from "./progress.ts";
 
 function setUp() {

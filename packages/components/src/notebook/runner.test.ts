@@ -2,7 +2,7 @@ import * as notebook from "@lightcone/notebook";
 import type { Sandbox } from "@lightcone/sandbox";
 import { describe, expect, test } from "vitest";
 import { playSandbox } from "../../test/play-sandbox.ts";
-import { cells, failure, resultOf, valueOf } from "../examples/lesson.ts";
+import { cells, failure, resultOf, valueOf } from "../../test/examples/lesson.ts";
 import type { CellResult } from "../result.ts";
 import { initialState } from "./lesson-state.ts";
 import { createRunner } from "./runner.ts";

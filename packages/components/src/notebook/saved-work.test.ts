@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openSavedWork } from "../../test/open-saved-work.ts";
-import { cells } from "../examples/lesson.ts";
+import { cells } from "../../test/examples/lesson.ts";
 
 const lesson = "lesson";
 

@@ -2,7 +2,7 @@ import * as notebook from "@lightcone/notebook";
 import { expect, test } from "vitest";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { settled } from "../../test/open-saved-work.ts";
-import { cells } from "../examples/lesson.ts";
+import { cells } from "../../test/examples/lesson.ts";
 import { createSession } from "./session.ts";
 
 function open(browser = fakeBrowser()) {

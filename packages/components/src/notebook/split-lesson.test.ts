@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
-import { cellOf } from "../examples/lesson.ts";
+import { cellOf } from "../../test/examples/lesson.ts";
 import { planImport } from "../saved-work/import-work.ts";
 import type { FormerLesson } from "../saved-work/former-work.ts";
 import { readWorkFile, writeWorkFile } from "../saved-work/work-file.ts";

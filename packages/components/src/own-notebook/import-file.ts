@@ -7,7 +7,7 @@ type Imported =
 
 /** Reads a notebook from a file of any supported kind. Never rejects. */
 export async function importFile(file: File): Promise<Imported> {
-  const importer = await import("../exchange/import-notebook.ts").catch(() => null);
+  const importer = await import("@lightcone/notebook-files/import").catch(() => null);
   if (importer === null) return { ok: false, message: words.notLoaded };
   // One byte beyond the limit is enough for the importer to refuse the file.
   const bytes = await file

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "react";
-import type { ExportFormat } from "../exchange/export-notebook.ts";
+import type { ExportFormat } from "@lightcone/notebook-files/export";
 import { useNotebook } from "../notebook/context.ts";
 import type { Urls } from "../notebook/lesson.ts";
 import { offerFile } from "../offer-file.ts";
@@ -86,14 +86,14 @@ function Parts(props: PartsProps) {
 
   async function save(format: ExportFormat) {
     setFailure(null);
-    const exporter = await import("../exchange/export-notebook.ts").catch(() => null);
+    const exporter = await import("@lightcone/notebook-files/export").catch(() => null);
     if (exporter === null) return setFailure(words.notLoaded);
     try {
       const { notebook } = draft.content();
       const file = await exporter.exportNotebook(format, {
         notebook,
         results: currentResults(state),
-        doors: project.doors,
+        modules: project.doors,
       });
       offerFile(file.name, file.data as BlobPart, file.type);
     } catch (cause) {

@@ -1,4 +1,4 @@
-import type { ExportFormat } from "../exchange/export-notebook.ts";
+import type { ExportFormat } from "@lightcone/notebook-files/export";
 import { Menu } from "../menu.tsx";
 import { useNotebook } from "../notebook/context.ts";
 import { Shortcuts } from "../shortcuts/shortcuts.tsx";

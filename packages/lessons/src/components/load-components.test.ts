@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { loadWhole, openCourse } from "../load.ts";
-import { dialFile, returning, withDial } from "../mistakes/component-texts.ts";
-import { courseWith } from "../mistakes/mistake.ts";
-import { problemsWith } from "../mistakes/read-texts.ts";
-import { head } from "../mistakes/texts.ts";
+import { dialFile, returning, withDial } from "../../test/mistakes/component-texts.ts";
+import { courseWith } from "../../test/mistakes/mistake.ts";
+import { problemsWith } from "../../test/mistakes/read-texts.ts";
+import { head } from "../../test/mistakes/texts.ts";
 import { createElement, renderToString, requireReact } from "./plain-react.ts";
 
 const installed = (version: string) => ({

@@ -24,7 +24,16 @@ export type Manifest = {
 };
 
 /** Our packages that run in the reader's browser. The site contains their dependencies. */
-const inBrowser = ["components", "sandbox", "runtime", "notebook", "diagrams", "protocols", "simulation"];
+const inBrowser = [
+  "components",
+  "notebook-files",
+  "sandbox",
+  "runtime",
+  "notebook",
+  "diagrams",
+  "protocols",
+  "simulation",
+];
 /** Dependencies of this package that reach the browser. Of `next` only the client does. */
 const own = ["next", "react", "react-dom"];
 const fonts = /^@fontsource/;

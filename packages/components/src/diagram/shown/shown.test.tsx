@@ -2,7 +2,7 @@ import { type CheckedReport, examine } from "@lightcone/diagrams/reports";
 import { renderToString } from "react-dom/server";
 import { describe, expect, test } from "vitest";
 import { examples } from "../../check/examples.ts";
-import { explored, history, refuted, swept } from "../../examples/shown.ts";
+import { explored, history, refuted, swept } from "@lightcone/notebook-files/test/shown";
 import { ShownView } from "./shown-view.tsx";
 import type { ViewKind } from "./views.tsx";
 

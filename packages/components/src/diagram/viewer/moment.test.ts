@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { greeting } from "../../examples/greeting.ts";
+import { greeting } from "@lightcone/notebook-files/test/greeting";
 import { layoutFor } from "../measures.ts";
 import { momentAfter, momentAtSlider, momentOf, placeOf, places, sliderOf, stepped } from "./moment.ts";
 

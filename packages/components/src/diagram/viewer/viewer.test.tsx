@@ -1,7 +1,7 @@
 import type { Execution } from "@lightcone/diagrams/executions";
 import { renderToString } from "react-dom/server";
 import { describe, expect, test } from "vitest";
-import { greeting, longGreeting } from "../../examples/greeting.ts";
+import { greeting, longGreeting } from "@lightcone/notebook-files/test/greeting";
 import { EventTable } from "../event-table.tsx";
 import { layoutFor } from "../measures.ts";
 import { StillPictures } from "../still.tsx";

@@ -1,7 +1,7 @@
 /** A notebook in the format 4.5 of Jupyter, for the Deno kernel. */
 import type { NotebookDocument } from "@lightcone/lessons/notebook";
 import { seedCall } from "../project/seeded-random.ts";
-import type { CellResult } from "../result.ts";
+import type { CellResult } from "@lightcone/runtime";
 import { instructions, setupCode } from "./jupyter-setup.ts";
 import { hashOfText } from "./note.ts";
 import { errorLines, resultWriter, type Part } from "./results.ts";

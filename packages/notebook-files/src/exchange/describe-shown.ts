@@ -23,32 +23,32 @@ import {
   tellSteps,
 } from "@lightcone/diagrams";
 import { readShownReport, reportGist, wordsOf } from "@lightcone/diagrams/reports";
-import type { Shown } from "../result.ts";
+import type { Shown } from "@lightcone/runtime";
 import { escaped, tableOf, type Table } from "./markdown-syntax.ts";
-import { tellTransactions } from "./tell-transactions.ts";
+import { describeTransactions } from "./describe-transactions.ts";
 
 /** Markdown, or a picture with a sentence that describes it. */
-export type Told = string | { readonly text: string; readonly svg: string };
+export type Description = string | { readonly text: string; readonly svg: string };
 
 /** A longer run or history is too dense for a picture without zoom, so it becomes a table. */
 const mostDrawnEvents = 500;
 const mostRows = 40;
 
-const tellers: Readonly<Record<string, (data: unknown) => readonly Told[] | null>> = {
-  chart: tellChart,
-  execution: tellExecution,
-  exploration: tellSearch,
-  history: tellHistory,
-  report: tellReport,
-  sweep: tellSweep,
-  table: tellTable,
-  transactions: tellTransactions,
+const describers: Readonly<Record<string, (data: unknown) => readonly Description[] | null>> = {
+  chart: describeChart,
+  execution: describeExecution,
+  exploration: describeSearch,
+  history: describeHistory,
+  report: describeReport,
+  sweep: describeSweep,
+  table: describeTable,
+  transactions: describeTransactions,
 };
 
-export function tellShown({ type, data }: Shown): readonly Told[] {
+export function describeShown({ type, data }: Shown): readonly Description[] {
   const cannot = ["This file cannot show this result. Run the cell in Lightcone to see it."];
   try {
-    return (Object.hasOwn(tellers, type) ? tellers[type]!(data) : null) ?? cannot;
+    return (Object.hasOwn(describers, type) ? describers[type]!(data) : null) ?? cannot;
   } catch {
     return cannot; // a cell can show data that has the right form and is still invalid
   }
@@ -62,7 +62,7 @@ const firstRows = ({ columns, rows }: Table, count: number): string[] => [
   ...(count > mostRows ? [`The table has the first ${mostRows} of ${grouped(count)} rows.`] : []),
 ];
 
-function tellExecution(data: unknown): Told[] | null {
+function describeExecution(data: unknown): Description[] | null {
   const execution = readExecution(data);
   if (execution === null) return null;
   const { summary } = draw(layOut(execution, { orientation: "horizontal", width: 960 }), { most: 0 });
@@ -78,15 +78,15 @@ function tellExecution(data: unknown): Told[] | null {
   ];
 }
 
-function tellSearch(data: unknown): Told[] | null {
+function describeSearch(data: unknown): Description[] | null {
   const exploration = readExploration(data);
   if (exploration === null) return null;
   const { mark, headline, checked, facts, gaps } = tellExploration(exploration);
-  const told = [
+  const described = [
     `**${mark}** ${escaped(headline)}`,
     ...listOf([checked, ...facts.map(({ name, value }) => `${name}: ${value}`), ...gaps]),
   ];
-  if (exploration.verdict.kind !== "illegal") return told;
+  if (exploration.verdict.kind !== "illegal") return described;
   const { counterexample } = exploration.verdict;
   const rows = tellSteps(counterexample).map(({ step, label, fields }) => [
     String(step),
@@ -95,14 +95,14 @@ function tellSearch(data: unknown): Told[] | null {
   ]);
   const loop = loopSentence(counterexample);
   return [
-    ...told,
+    ...described,
     ...firstRows({ columns: ["Step", "What happened", "State"], rows }, rows.length),
     ...(loop === null ? [] : [loop]),
-    ...(tellExecution(counterexample.execution) ?? []),
+    ...(describeExecution(counterexample.execution) ?? []),
   ];
 }
 
-function tellHistory(data: unknown): Told[] | null {
+function describeHistory(data: unknown): Description[] | null {
   const shown = readShownHistory(data);
   if (shown === null) return null;
   const { history, verdict } = shown;
@@ -116,14 +116,14 @@ function tellHistory(data: unknown): Told[] | null {
   ];
 }
 
-function tellReport(data: unknown): Told[] | null {
+function describeReport(data: unknown): Description[] | null {
   const report = readShownReport(data);
   if (report === null) return null;
   const { headline, details, choices, notes } = wordsOf(report);
   const checked = report.kind === "checked" ? report : null;
   const evidence = checked?.linearizability
-    ? tellHistory({ history: checked.history, verdict: checked.linearizability })
-    : tellTransactions({ verdict: checked?.transactions, history: [] });
+    ? describeHistory({ history: checked.history, verdict: checked.linearizability })
+    : describeTransactions({ verdict: checked?.transactions, history: [] });
   return [
     `**${escaped(reportGist(report))}**`,
     ...listOf([headline, ...details, ...choices, ...notes]),
@@ -131,21 +131,21 @@ function tellReport(data: unknown): Told[] | null {
   ];
 }
 
-function tellSweep(data: unknown): Told[] | null {
+function describeSweep(data: unknown): Description[] | null {
   const sweep = readSweep(data);
   if (sweep === null) return null;
   const { headline, shares, measures } = sweepReport(sweep);
   return [escaped(headline), ...listOf([...shares, ...measures].map(({ sentence }) => sentence))];
 }
 
-function tellTable(data: unknown): Told[] {
+function describeTable(data: unknown): Description[] {
   type Line = readonly (string | number | { readonly text: string })[];
   const { columns, rows } = data as { readonly columns: Line; readonly rows: readonly Line[] };
   const texts = (line: Line) => line.map((cell) => String(typeof cell === "object" ? cell.text : cell));
   return [tableOf({ columns: texts(columns), rows: rows.map(texts) })];
 }
 
-function tellChart(data: unknown): Told[] {
+function describeChart(data: unknown): Description[] {
   const chart = readChart(data);
   if ("mistake" in chart) return [escaped(chart.mistake)];
   const { note, ...rows } = chartTable(chart, mostRows);

@@ -26,17 +26,17 @@ export type ProjectLesson = {
 const packages = "node_modules/@lightcone/";
 
 /**
- * A lesson as a TypeScript project that runs in Node: files by path. `doors` has the sources of our packages by path
+ * A lesson as a TypeScript project that runs in Node: files by path. `modules` has the sources of our packages by path
  * under `node_modules`, as the site serves them to the editor. The project keeps them in its own folder.
  */
 export function projectFiles(
   lesson: ProjectLesson,
-  doors: Readonly<Record<string, string>>,
+  modules: Readonly<Record<string, string>>,
 ): Record<string, string> {
   const { cells } = notebook(lesson.cells);
   const ids = lesson.cells.map(({ id }) => id).filter((id) => inputNameOf(id) === null);
-  const sources = Object.entries(doors).filter(([path]) => path.startsWith(packages));
-  const own = courseModules(doors);
+  const sources = Object.entries(modules).filter(([path]) => path.startsWith(packages));
+  const own = courseModules(modules);
   const library = sources.map(([path, text]) => [`lightcone/${path.slice(packages.length)}`, text] as const);
   const isSeeded = lesson.cells.some(({ seed }) => seed !== undefined);
   return {
@@ -58,8 +58,8 @@ export function projectFiles(
 }
 
 /** The project as a zip, whose files are in a folder with the lesson's name. */
-export const projectZip = (lesson: ProjectLesson, doors: Readonly<Record<string, string>>) =>
-  zipOf(lesson.slug, projectFiles(lesson, doors));
+export const projectZip = (lesson: ProjectLesson, modules: Readonly<Record<string, string>>) =>
+  zipOf(lesson.slug, projectFiles(lesson, modules));
 
 /** A zip with one folder that contains these files. */
 export function zipOf(folder: string, files: Readonly<Record<string, string>>): Uint8Array<ArrayBuffer> {

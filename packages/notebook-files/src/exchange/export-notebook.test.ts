@@ -3,14 +3,14 @@ import { transformSync } from "esbuild";
 import { strFromU8, unzipSync } from "fflate";
 import { runInNewContext } from "node:vm";
 import { describe, expect, test } from "vitest";
-import { greeting } from "../examples/greeting.ts";
-import { failure, resultOf, valueOf } from "../examples/lesson.ts";
-import { history, refuted, swept } from "../examples/shown.ts";
+import { greeting } from "../../test/greeting.ts";
+import { failure, resultOf, valueOf } from "../../test/results.ts";
+import { history, refuted, swept } from "../../test/shown.ts";
 import { seedCall, seededRandom } from "../project/seeded-random.ts";
-import type { Output } from "../result.ts";
+import type { Output } from "@lightcone/runtime";
 import { exportNotebook } from "./export-notebook.ts";
 import { fileName, packageName } from "./file-name.ts";
-import { code, doors, exported, sample } from "./fixtures/notebooks.ts";
+import { code, modules, exported, sample } from "./fixtures/notebooks.ts";
 
 const shown = (type: string, data: unknown, caption: string | null = null): Output => ({
   kind: "shown",
@@ -141,8 +141,8 @@ describe("a Node project", () => {
   });
 
   test("says what to do if the library does not load", async () => {
-    const offline = { ...doors, allSources: () => Promise.reject(new Error("Failed to fetch")) };
-    await expect(exportNotebook("project", { notebook: sample, doors: offline })).rejects.toThrow(
+    const offline = { ...modules, allSources: () => Promise.reject(new Error("Failed to fetch")) };
+    await expect(exportNotebook("project", { notebook: sample, modules: offline })).rejects.toThrow(
       "Check your connection",
     );
   });

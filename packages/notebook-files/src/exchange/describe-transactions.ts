@@ -7,12 +7,12 @@ import {
   transactionsSummary,
 } from "@lightcone/diagrams";
 import { escaped, tableOf } from "./markdown-syntax.ts";
-import type { Told } from "./tell-shown.ts";
+import type { Description } from "./describe-shown.ts";
 
 const mostAnomalies = 10;
 
 /** The picture of the first anomaly, the levels, and the anomalies in words. Null if the data is not a verdict. */
-export function tellTransactions(data: unknown): Told[] | null {
+export function describeTransactions(data: unknown): Description[] | null {
   const verdict = readShownTransactions(data)?.verdict;
   if (verdict === undefined) return null;
   const rows = levelRows(verdict).map(({ name, finding, detail }) => [name, `${finding} ${detail}`]);

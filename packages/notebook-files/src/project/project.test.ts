@@ -12,7 +12,7 @@ import { license } from "./templates.ts";
 const { resolve } = createRequire(import.meta.url);
 
 /** The sources of the simulation as the site serves them, and an entry point with its own path. */
-function doors(): Record<string, string> {
+function modules(): Record<string, string> {
   const folder = dirname(resolve("@lightcone/simulation"));
   const sources = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((path) => path.endsWith(".ts") && !path.endsWith(".test.ts") && !path.startsWith("spec"))
@@ -77,7 +77,7 @@ describe("a lesson as a project", () => {
 
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), "project-"));
-    for (const [path, bytes] of Object.entries(unzipSync(projectZip(lesson, doors())))) {
+    for (const [path, bytes] of Object.entries(unzipSync(projectZip(lesson, modules())))) {
       mkdirSync(dirname(join(folder, path)), { recursive: true });
       writeFileSync(join(folder, path), strFromU8(bytes));
     }

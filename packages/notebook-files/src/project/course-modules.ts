@@ -1,5 +1,5 @@
 import { courseSources, projectNeeds } from "@lightcone/notebook/module-names";
-import type { Sources } from "../doors/doors.ts";
+import type { Sources } from "./sources.ts";
 
 type Texts = Readonly<Record<string, string>>;
 type Needs = { readonly dependencies: Texts; readonly untyped: readonly string[] };

@@ -1,8 +1,8 @@
 /** The result of a cell in forms that other tools can show: printed text, Markdown and SVG. */
 import { grouped } from "@lightcone/diagrams";
-import type { CellError, CellResult, Output } from "../result.ts";
+import type { CellError, CellResult, Output } from "@lightcone/runtime";
 import { escaped } from "./markdown-syntax.ts";
-import { tellShown } from "./tell-shown.ts";
+import { describeShown } from "./describe-shown.ts";
 
 export type Part =
   | { readonly kind: "console"; readonly isError: boolean; readonly text: string }
@@ -51,10 +51,10 @@ function partsOf(output: Output): readonly Part[] {
       ];
     case "shown": {
       const caption = escaped(output.caption ?? "");
-      const told = tellShown(output.shown).map((each): Part =>
+      const described = describeShown(output.shown).map((each): Part =>
         typeof each === "string" ? markdown(each) : { kind: "picture", ...each },
       );
-      return caption === "" ? told : [markdown(`**${caption}**`), ...told];
+      return caption === "" ? described : [markdown(`**${caption}**`), ...described];
     }
   }
 }

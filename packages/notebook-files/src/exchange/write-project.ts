@@ -1,6 +1,6 @@
 /** A notebook as a Node project that contains the library. */
 import { writeNotebook, type NotebookDocument } from "@lightcone/lessons/notebook";
-import type { Doors, Sources } from "../doors/doors.ts";
+import type { ModuleSources, Sources } from "../project/sources.ts";
 import type { ProjectCell } from "../project/cell-file.ts";
 import { projectFiles, zipOf } from "../project/project-files.ts";
 import { packageName } from "./file-name.ts";
@@ -15,7 +15,7 @@ const aboutNotebook = `
 open the zip on the page \`/notebook/\`. Lightcone reads \`${notebookPath}\` and the files in \`cells/\`, and nothing else.
 `;
 
-export async function writeProject(notebook: NotebookDocument, doors: Doors): Promise<Uint8Array> {
+export async function writeProject(notebook: NotebookDocument, modules: ModuleSources): Promise<Uint8Array> {
   const seeds = new Map(runOrder(notebook.blocks).map(({ place, seed }) => [place, seed]));
   const cells = notebook.blocks.flatMap((block, place): ProjectCell[] => {
     if (block.kind === "text") return [];
@@ -23,7 +23,7 @@ export async function writeProject(notebook: NotebookDocument, doors: Doors): Pr
     return [{ ...codeOf(block), title, seed: seeds.get(place) }];
   });
   const slug = packageName(notebook.title);
-  const files = projectFiles({ slug, kind: "notebook", cells }, await librarySources(cells, doors));
+  const files = projectFiles({ slug, kind: "notebook", cells }, await librarySources(cells, modules));
   const hashes = cells.map(({ id, source }) => [
     id,
     [hashOfText(files[`cells/${id}.ts`]!), hashOfText(source)],
@@ -36,9 +36,12 @@ export async function writeProject(notebook: NotebookDocument, doors: Doors): Pr
   });
 }
 
-async function librarySources(cells: readonly ProjectCell[], doors: Doors): Promise<Sources> {
+async function librarySources(cells: readonly ProjectCell[], modules: ModuleSources): Promise<Sources> {
   try {
-    return Object.assign({}, ...(await Promise.all([doors.allSources(), doors.sourcesOf(cells)]))) as Sources;
+    return Object.assign(
+      {},
+      ...(await Promise.all([modules.allSources(), modules.sourcesOf(cells)])),
+    ) as Sources;
   } catch (cause) {
     throw new Error("The library for the project could not be loaded. Check your connection and try again.", {
       cause,

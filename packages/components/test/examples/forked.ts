@@ -1,6 +1,6 @@
 import type { Execution, ForkQuestion, SeedsQuestion } from "@lightcone/diagrams/executions";
-import type { Shown } from "../result.ts";
-import { greeting } from "./greeting.ts";
+import type { Shown } from "../../src/result.ts";
+import { greeting } from "@lightcone/notebook-files/test/greeting";
 
 const [toB, toC] = greeting.envelopes;
 const [a, b, c, , , patience, crash] = greeting.events;

@@ -1,4 +1,4 @@
-import { Cell, Notebook } from "../index.ts";
+import { Cell, Notebook } from "../../src/index.ts";
 import type { LessonCell } from "@lightcone/lessons";
 
 const cell: LessonCell = {

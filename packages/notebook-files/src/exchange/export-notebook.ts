@@ -1,6 +1,6 @@
 import { writeNotebook, type NotebookDocument } from "@lightcone/lessons/notebook";
-import type { Doors } from "../doors/doors.ts";
-import type { CellResult } from "../result.ts";
+import type { ModuleSources } from "../project/sources.ts";
+import type { CellResult } from "@lightcone/runtime";
 import { fileName } from "./file-name.ts";
 
 export type ExportFormat = "mdx" | "ipynb" | "project" | "markdown";
@@ -9,7 +9,7 @@ export type ExportSource = {
   readonly notebook: NotebookDocument;
   /** The results that belong to the current code, by the id of the cell. */
   readonly results?: Readonly<Record<string, CellResult>> | undefined;
-  readonly doors: Doors;
+  readonly modules: ModuleSources;
 };
 
 export type ExportedFile = {
@@ -24,7 +24,7 @@ type Format = {
   write(
     notebook: NotebookDocument,
     results: ReadonlyMap<string, CellResult>,
-    doors: Doors,
+    modules: ModuleSources,
   ): Promise<ExportedFile["data"]>;
 };
 
@@ -45,16 +45,17 @@ const formats: Readonly<Record<ExportFormat, Format>> = {
   project: {
     extension: "zip",
     type: "application/zip",
-    write: async (notebook, _, doors) => (await import("./write-project.ts")).writeProject(notebook, doors),
+    write: async (notebook, _, modules) =>
+      (await import("./write-project.ts")).writeProject(notebook, modules),
   },
 };
 
 /** A notebook as a file for download. Rejects if the writer or the library cannot be loaded. */
 export async function exportNotebook(
   format: ExportFormat,
-  { notebook, results = {}, doors }: ExportSource,
+  { notebook, results = {}, modules }: ExportSource,
 ): Promise<ExportedFile> {
   const { extension, type, write } = formats[format];
-  const data = await write(notebook, new Map(Object.entries(results)), doors);
+  const data = await write(notebook, new Map(Object.entries(results)), modules);
   return { name: `${fileName(notebook.title)}.${extension}`, type, data };
 }
