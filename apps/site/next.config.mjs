@@ -17,7 +17,7 @@ export default {
   reactMaxHeadersLength: 0, // no preloads in headers: exported files have none, so the page itself must have them
   transpilePackages: [
     "@lightcone/components",
-    "@lightcone/content",
+    "@lightcone/cell-library",
     "@lightcone/diagrams",
     "@lightcone/lessons",
     "@lightcone/notebook",

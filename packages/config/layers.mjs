@@ -46,24 +46,32 @@ export const layers = {
     // Tests compare a notebook's output with that of the runtime, without a browser.
     development: ["runtime"],
   },
-  // Learners can import only the modules that content/library.ts lists.
-  content: {
-    folder: "content",
+  "cell-library": {
+    folder: "packages/cell-library",
     platform: "pure",
     imports: ["matrix", "protocols", "checkers", "simulation"],
     // Its tests run cells in the same runtime as readers do.
     development: ["runtime"],
+  },
+  content: {
+    folder: "content",
+    platform: "pure",
+    imports: ["cell-library", "protocols", "checkers", "simulation"],
   },
   authoring: {
     folder: "packages/authoring",
     platform: "node",
     imports: ["lessons", "runtime", "notebook", "diagrams", "matrix", "protocols", "checkers", "simulation"],
   },
-  "site-builder": { folder: "packages/site-builder", platform: "node", imports: ["lessons", "sandbox"] },
+  "site-builder": {
+    folder: "packages/site-builder",
+    platform: "node",
+    imports: ["cell-library", "lessons", "sandbox"],
+  },
   site: {
     folder: "apps/site",
     platform: "browser",
-    imports: ["components", "lessons", "content", "sandbox", "site-builder"],
+    imports: ["components", "lessons", "cell-library", "sandbox", "site-builder"],
     // Its tests run the examples of the docs as cells.
     development: ["runtime", "notebook"],
   },
@@ -76,7 +84,7 @@ export const layers = {
   release: {
     folder: "packages/release",
     platform: "node",
-    imports: ["authoring", "content", "site", "site-builder"],
+    imports: ["authoring", "cell-library", "content", "site", "site-builder"],
   },
   "site-e2e": { folder: "apps/site-e2e", platform: "node", imports: ["site", "site-builder"] },
   config: { folder: "packages/config", platform: "node", imports: [] },

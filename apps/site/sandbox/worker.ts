@@ -1,8 +1,8 @@
 // The worker of the sandbox, which runs cells with the library of the course. It contains the kernel. The page sends the other
 // modules along with the first run that needs them.
-import { kernel } from "@lightcone/content/kernel";
-import { libraryOf } from "@lightcone/content/library";
-import { samples, samplesByWord } from "@lightcone/content/samples";
+import { kernel } from "@lightcone/cell-library/kernel";
+import { libraryOf } from "@lightcone/cell-library";
+import { samples, samplesByWord } from "@lightcone/cell-library/samples";
 import { courseScripts, openDoors, startWorker } from "@lightcone/sandbox/worker";
 
 startWorker({ ...libraryOf(openDoors(kernel)), scripts: courseScripts() }, samples, samplesByWord);

@@ -43,9 +43,9 @@ const server = spawn(process.execPath, [next, "dev", "--port", process.env.PORT 
 });
 
 /** Sources of the sandbox document. */
-const inSandbox = /^(sandbox|runtime|notebook|simulation)\/src\//;
+const inSandbox = /^(cell-library|sandbox|runtime|notebook|simulation)\/src\//;
 /** Sources of the modules that cells may import. */
-const inCells = /^(simulation|checkers|protocols|matrix)\/(src\/|evidence\/|package\.json$)/;
+const inCells = /^(cell-library|simulation|checkers|protocols|matrix)\/(src\/|evidence\/|package\.json$)/;
 const isLesson = (/** @type {string} */ path) => path.endsWith("/lesson.mdx");
 
 /** The last known cells of each lesson, by the lesson's file. */
@@ -61,7 +61,6 @@ const watchers = [
   }),
   onChange(course, () => void tellNext()),
   onChange(content, (path) => {
-    if (path === "library.ts") void Promise.all([sandbox(), doors()]);
     if (!isLesson(path) || !existsSync(join(content, path)) || cells.get(path) === cellsOf(path)) return;
     cells.set(path, cellsOf(path));
     pending.add(path);

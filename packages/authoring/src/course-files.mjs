@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 export const libraryFile = "library.ts";
 
 /** The library of a course that has none of its own. */
-export const standardLibrary = fileURLToPath(new URL("../../../content/library.ts", import.meta.url));
+export const standardLibrary = fileURLToPath(new URL("../../cell-library/src/library.ts", import.meta.url));
 
 const claims = "claims.ts";
 

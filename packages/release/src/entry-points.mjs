@@ -61,7 +61,7 @@ export const inside = {
   compute: "packages/authoring/src/reproduce/compute.ts",
   "compute-entry": "packages/authoring/src/matrix/compute-entry.ts",
   server: "packages/site-builder/src/render/server.mjs",
-  library: "content/library.ts",
+  library: "packages/cell-library/src/library.ts",
 };
 
 /** The path of a source or declaration in the package, from its path in the workspace. @param {string} path */

@@ -21,7 +21,7 @@ export type Script = (
 
 /**
  * The modules that cells can import ("doors"), and how to draw their values. The course's library is in
- * `content/library.ts`.
+ * `packages/cell-library/src/library.ts`.
  */
 export type Library = {
   /** The names of all modules, if `doors` returns only those that are loaded. */

@@ -1,4 +1,4 @@
-import { library, names } from "@lightcone/content/library";
+import { library, names } from "@lightcone/cell-library";
 import { notebook } from "@lightcone/notebook";
 import { executeChain } from "@lightcone/runtime";
 import { describe, expect, test } from "vitest";

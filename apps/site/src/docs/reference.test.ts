@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
-import { library, names } from "@lightcone/content/library";
+import { library, names } from "@lightcone/cell-library";
 import { notebook, parseCell } from "@lightcone/notebook";
 import { executeChain } from "@lightcone/runtime";
 import { beforeAll, describe, expect, test } from "vitest";

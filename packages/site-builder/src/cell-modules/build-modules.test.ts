@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { namesOf } from "./build-modules.ts";
 import { type ModuleSources, sourcesOf } from "./module-sources.ts";
 
-const names = await namesOf(createRequire(import.meta.url).resolve("@lightcone/content/library"));
+const names = await namesOf(createRequire(import.meta.url).resolve("@lightcone/cell-library"));
 
 /** The entry points that a cell imports. All protocols have entry points of one form; to read them all takes Monaco's TypeScript seconds. */
 const tried = deep(

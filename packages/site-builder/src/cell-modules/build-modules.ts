@@ -24,7 +24,7 @@ const core = ["@lightcone/simulation", "@lightcone/simulation/parts"];
  * @param options `dev`: readable code instead of minified code
  */
 export async function buildModules({ outDir, dev = false }: { outDir: string; dev?: boolean }) {
-  const names = await namesOf(locate("@lightcone/content/library"));
+  const names = await namesOf(locate("@lightcone/cell-library"));
   await mkdir(join(outDir, "doors"), { recursive: true });
 
   /** Writes a file and returns its address with a hash of its content. */
