@@ -105,6 +105,6 @@ test("sources keep their comments, no test is shipped, and no file twice in a pa
   expect(sources.get("@lightcone/checkers")!.needs).toContain("@lightcone/simulation/parts");
 });
 
-test("third-party code is an error with its name", async () => {
+test("an unknown package is an error that names it", async () => {
   await expect(sourcesOf(["@lightcone/nowhere"])).rejects.toThrow('There is no "@lightcone/nowhere"');
 });
