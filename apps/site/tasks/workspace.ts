@@ -21,14 +21,11 @@ export function chosenCourse(): string {
   process.exit(1);
 }
 
-/** Runs the command, and returns its exit status. */
-export const lightcone = (args: readonly string[], options: SpawnOptions): Promise<number> =>
-  statusOf(
-    spawn(process.execPath, [join(root, "packages/authoring/bin/lightcone.mjs"), ...args], {
-      stdio: "inherit",
-      ...options,
-    }),
-  );
+export const startLightcone = (args: readonly string[], options: SpawnOptions): ChildProcess =>
+  spawn(process.execPath, [join(root, "packages/authoring/bin/lightcone.mjs"), ...args], {
+    stdio: "inherit",
+    ...options,
+  });
 
 /** Runs a target of Nx, and returns whether it succeeded. Its output appears only if it fails. */
 export async function runQuietly(target: string): Promise<boolean> {

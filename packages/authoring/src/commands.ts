@@ -101,4 +101,6 @@ export type BuildCommand = {
   /** Such as `/course`; empty for the root of the host. */
   readonly basePath: string;
   readonly origin: string | null;
+  /** Whether texts get compressed copies; true by default. */
+  readonly compress?: boolean;
 };

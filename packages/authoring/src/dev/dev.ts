@@ -4,6 +4,7 @@ import { libraryFile } from "../course-files.mjs";
 import type { Surroundings as All } from "../lightcone/lightcone.ts";
 import { inWordsOf } from "../lightcone/words.mjs";
 import type { FromRecorder, RecorderData, ToRecorder, Unrecorded } from "./messages.ts";
+import { serverOfParent } from "./parent-server.ts";
 
 type Surroundings = All & {
   /** The folder of the course. */
@@ -18,13 +19,15 @@ export async function dev({ port }: { readonly port: number }, surroundings: Sur
   const { course, cwd, print, installation, locate, memory, stallSeconds, interrupted } = surroundings;
   const { serveCourse, onChanges } = await installation.loadSite();
   const shownAs = relative(cwd, course).replaceAll(sep, "/");
-  const served = await serveCourse({
-    folder: course,
-    port,
-    shownAs,
-    live: true,
-    reword: (text) => inWordsOf(text),
-  });
+  const served =
+    serverOfParent() ??
+    (await serveCourse({
+      folder: course,
+      port,
+      shownAs,
+      live: true,
+      reword: (text) => inWordsOf(text),
+    }));
   print(
     `\n  The course is at ${served.url}\n  Every file that you save appears in the page. Ctrl+C ends this.\n\n`,
   );

@@ -9,6 +9,7 @@
 import { parseArgs } from "node:util";
 import { readCommand } from "../arguments.mjs";
 import { help } from "../help.mjs";
+import { readBasePath } from "./base-path.mjs";
 import { inWordsOf, lightconeHelp } from "./words.mjs";
 
 const options = /** @type {const} */ ({
@@ -16,6 +17,7 @@ const options = /** @type {const} */ ({
   out: { type: "string" },
   base: { type: "string" },
   origin: { type: "string" },
+  "no-compress": { type: "boolean" },
   help: { type: "boolean", short: "h" },
 });
 
@@ -24,7 +26,7 @@ const optionsOf = /** @type {Readonly<Record<string, readonly string[]>>} */ ({
   "": ["port"],
   new: [],
   dev: ["port"],
-  build: ["out", "base", "origin"],
+  build: ["out", "base", "origin", "no-compress"],
   start: ["out", "port"],
 });
 
@@ -83,13 +85,16 @@ function readOwn(name, args) {
     if (name === "") return { name: "show", port };
     if (name === "dev") return { name, port };
     if (name === "start") return { name, out, port };
-    const basePath = base.replace(/\/+$/, "");
-    if (!/^(\/(?!\.\.?(\/|$))[^/\s?#"'<>&*\\`]+)*$/.test(basePath))
-      return `--base must be like /course, but it is "${base}".`;
+    const basePath = readBasePath(base, "--base");
     if (origin !== undefined && !/^https?:\/\/[^/\s?#"'<>&\\]+\/?$/.test(origin))
       return `--origin must be like https://example.org, but it is "${origin}".`;
-    const encoded = basePath && new URL(basePath, "http://host").pathname; // as browsers send it
-    return { name: "build", out, basePath: encoded, origin: origin?.replace(/\/$/, "") ?? null };
+    return {
+      name: "build",
+      out,
+      basePath,
+      origin: origin?.replace(/\/$/, "") ?? null,
+      ...(values["no-compress"] && { compress: false }),
+    };
   } catch (error) {
     return /** @type {Error} */ (error).message;
   }

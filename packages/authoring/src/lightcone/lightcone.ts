@@ -119,18 +119,7 @@ async function runOwn(command: OwnCommand, here: InCourse): Promise<number> {
   const { cwd, print, installation, interrupted: ended } = here;
   if (command.name === "new-course") return (await import("./new-course.ts")).newCourse(command, here);
   if (command.name === "add-course") return (await import("./add-course.ts")).addCourse(command, here);
-  if (command.name === "show") {
-    const { serveCourse } = await installation.loadSite();
-    const { url, close } = await serveCourse({
-      folder: installation.course,
-      port: command.port,
-      stays: true,
-    });
-    print(`\n  The course is at ${url}\n  Ctrl+C ends it.\n\n`);
-    await ended();
-    await close();
-    return 0;
-  }
+  if (command.name === "show") return (await import("./show.ts")).show(command, here);
   if (command.name === "new-lesson") return (await import("./new-lesson.ts")).newLesson(command, here);
   if (command.name === "new-exercise") return (await import("./new-exercise.ts")).newExercise(command, here);
   if (command.name === "build") return (await import("./build.ts")).build(command, here);

@@ -1,10 +1,11 @@
 /** The commands that show and publish a course. A stand-in replaces the compiled site; the browser tests use the real one. */
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, win32 } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { compiledFile, importCompiled } from "../fixtures/compiled.ts";
 import type { main as Main } from "./lightcone.ts";
+import { contains } from "./build.ts";
 import type { Site } from "./site.ts";
 
 const { main } = await importCompiled<{ readonly main: typeof Main }>("lightcone");
@@ -48,10 +49,15 @@ async function lightcone(args: readonly string[], site: Partial<Site>, interrupt
 }
 
 test("without a command, the course that comes with Lightcone is shown", async () => {
-  const serveCourse = vi.fn(async () => served);
-  const { status, printed } = await lightcone(["--port", "80"], { serveCourse });
+  const previewCourse = vi.fn(async () => served);
+  const { status, printed } = await lightcone(["--port", "80"], { previewCourse });
   expect([status, printed]).toEqual([0, expect.stringContaining("The course is at http://localhost/")]);
-  expect(serveCourse).toHaveBeenCalledWith({ folder: "the own course", port: 80, stays: true });
+  expect(previewCourse).toHaveBeenCalledWith({
+    folder: "the own course",
+    port: 80,
+    basePath: "",
+    modulesOf: expect.any(Function),
+  });
 });
 
 test("dev records new and changed cells, and shows their mistakes until they are corrected", async () => {
@@ -87,7 +93,13 @@ test("build writes the site for a host, and reports mistakes in the course", asy
   const exportCourse = vi.fn(async () => {});
   const args = ["build", "--base", "/course", "--origin", "https://example.org"];
   expect(await lightcone(args, { exportCourse })).toMatchObject({ status: 0 });
-  const options = { folder: course, out: join(course, "out"), basePath: "/course", shownAs: "" };
+  const options = {
+    folder: course,
+    out: join(course, "out"),
+    basePath: "/course",
+    shownAs: "",
+    compress: true,
+  };
   expect(exportCourse).toHaveBeenCalledWith({
     ...options,
     modulesOf: expect.any(Function),
@@ -119,5 +131,22 @@ test("start serves the built site under its base path", async () => {
   expect(await lightcone(["start"], { isExport: () => false })).toEqual({
     status: 2,
     printed: "✗ There is no site in out. To make it, write `lightcone build`.\n",
+  });
+});
+
+test.each([
+  ["D:/site", false],
+  ["C:/course/out", false],
+  ["c:/COURSE", true],
+  ["C:/", true],
+])("on Windows, %s contains the course C:/course: %s", (folder, expected) => {
+  expect(contains(folder, "C:/course", win32)).toBe(expected);
+  expect(contains(folder, `${folder}/..notes`, win32)).toBe(true);
+});
+
+test("build explains a base path that Git Bash has rewritten", async () => {
+  expect(await lightcone(["build", "--base", "C:/Program Files/Git/course"], {})).toEqual({
+    status: 2,
+    printed: expect.stringContaining("MSYS_NO_PATHCONV=1"),
   });
 });

@@ -19,6 +19,10 @@ export type Site = {
     /** Changes the wording of messages. */
     readonly reword?: (message: string) => string;
   }): Promise<ServedCourse>;
+  /** Serves the site that `exportCourse` would write. */
+  previewCourse(
+    options: Omit<Export, "out"> & { readonly port: number },
+  ): Promise<Pick<ServedCourse, "url" | "close">>;
   /** Writes the site of a course to a folder. Rejects with all mistakes of the course. */
   exportCourse(options: Export): Promise<void>;
   /** Does the same for several courses, and adds their front page. */
@@ -49,7 +53,8 @@ type Export = {
   readonly modulesOf?: (folder: string) => Promise<SiteModules | null>;
   readonly out: string;
   readonly basePath: string;
-  readonly origin?: string;
+  readonly origin?: string | undefined;
+  readonly compress?: boolean;
   readonly shownAs?: string;
 };
 

@@ -46,6 +46,7 @@ export const lightconeHelp = `Writes, checks and publishes courses whose code ru
   --out FOLDER      another folder than "out" (build and start), or the file for the table (grade)
   --base /PATH      the folder of the host under which the site will be served (build)
   --origin ADDRESS  the address of the host, such as https://example.org, for search engines and previews (build)
+  --no-compress     leaves out the Brotli and gzip copies, for hosts that compress by themselves (build)
   --course NAME     only this course of a site with several courses
   --lesson SLUG     only this lesson (check and record)
   --lessons         only the lessons (check and record)

@@ -1,0 +1,18 @@
+/**
+ * The server of the process that started this one, if it has one. `npm run dev` serves the pages with Next's development server, and
+ * lets `lightcone dev` watch and record the course. Next shows the mistakes of a page by itself.
+ */
+export function serverOfParent() {
+  const url = process.env["LIGHTCONE_PARENT_SERVER"];
+  if (url === undefined || process.send === undefined) return null;
+  return {
+    url,
+    async update() {
+      process.send?.({});
+      return null;
+    },
+    setModules: (modules: object | null) => void process.send?.({ modules }),
+    note() {},
+    async close() {},
+  };
+}
