@@ -22,7 +22,7 @@ jobs:
       fail-fast: false
       matrix:
         system: [ubuntu-latest]
-        node: ["20.19", "22.13", "24"]
+        node: ["20.19", "22.13", "24", "26"]
         include:
           - system: macos-latest
             node: "24"

@@ -21,7 +21,17 @@ jobs:
         with:
           node-version: "24"
           cache: npm
+      # A run that is started by hand must name the tag too.
+      - name: Compare the tag with the version
+        run: |
+          tag="v$(node -p 'require("./package.json").version')"
+          if [ "$GITHUB_REF" != "refs/tags/$tag" ]; then
+            echo "::error::This version must be released from the tag $tag, not from $GITHUB_REF."
+            exit 1
+          fi
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
       - run: npm ci
+      - run: npm test
       - run: npx nx run @lightcone/release:prove
       # The new commit continues the branch, so that installed versions stay available.
       - run: git fetch --depth=1 origin release:release || echo "This is the first release."
