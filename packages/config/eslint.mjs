@@ -100,6 +100,21 @@ export default defineConfig(
       "@typescript-eslint/no-unused-vars": ["error", { argsIgnorePattern: "^_", ignoreRestSiblings: true }],
     },
   },
+  // The compiler does not read tests, so an assertion about types would check nothing there.
+  {
+    files: ["**/*.test.{ts,tsx}"],
+    rules: {
+      "@typescript-eslint/ban-ts-comment": ["error", { "ts-expect-error": true }],
+      "no-restricted-imports": [
+        "error",
+        {
+          name: "vitest",
+          importNames: ["expectTypeOf", "assertType"],
+          message: "The compiler does not read tests. Move the assertion to a file NAME.test-d.ts.",
+        },
+      ],
+    },
+  },
   // The test of an exercise uses its definitions, but in another cell.
   { files: ["**/exercises/*/*.ts"], rules: { "@typescript-eslint/no-unused-vars": "off" } },
   // Templates become files of a course, which imports the published package.

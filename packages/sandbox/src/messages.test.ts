@@ -1,6 +1,5 @@
 import type { Output } from "@lightcone/runtime";
-import type * as z from "zod/mini";
-import { describe, expect, expectTypeOf, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { limits } from "./limits.ts";
 import {
   type FromFrame,
@@ -53,12 +52,7 @@ const run: Extract<ToFrame, { type: "run" }> = {
 };
 
 describe("MSG-1 messages", () => {
-  test("the schemas match the types", () => {
-    expectTypeOf<FromFrame>().toExtend<z.infer<typeof fromFrame>>();
-    expectTypeOf<z.infer<typeof fromFrame>>().toExtend<FromFrame>();
-    expectTypeOf<z.infer<typeof toFrame>>().toExtend<ToFrame>();
-    expectTypeOf<FromWorker>().toExtend<z.infer<typeof fromWorker>>();
-    expectTypeOf<z.infer<typeof fromWorker>>().toExtend<FromWorker>();
+  test("the message that ends a run passes unchanged", () => {
     expect(read(toFrame, { type: "end" })).toEqual({ type: "end" });
   });
 
