@@ -39,8 +39,8 @@ type Words = Pick<LessonProblem, "message" | "hint">;
 /** Programs write this character in place of one that they cannot read. */
 const replacement = "\uFFFD";
 
-/** Only UTF-16 has a zero byte beside each Latin letter. With a mark at the beginning, the first two bytes suffice. */
-function encodingOf([first, second]: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
+/** The encoding of a text file. UTF-16 shows in a byte order mark, or in the zero byte beside a Latin letter. */
+export function encodingOf([first, second]: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return "utf-16le";
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return "utf-16be";
   return "utf-8";

@@ -82,7 +82,7 @@ describe("inputs", () => {
   });
 });
 
-describe("an author is told", () => {
+describe("messages for authors", () => {
   test.each([
     [
       slider("colour='red'"),

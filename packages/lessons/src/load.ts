@@ -25,7 +25,7 @@ export type { Theme, ThemeFont } from "./theme/read-theme.ts";
 export { sitePages } from "./addresses.ts";
 export { loadCourseList, type CourseList } from "./course-list.ts";
 export { courseProblems, nameProblems } from "./course-problems.ts";
-export { decodeText } from "./decode-text.ts";
+export { decodeText, encodingOf } from "./decode-text.ts";
 export { gap, passagesOf, type Passage } from "./passages.ts";
 export type { Loaded } from "./problem.ts";
 export type { References } from "./references.ts";

@@ -57,7 +57,7 @@ it("an exploration finds the mistake of a changed handler: a server that votes f
   expect(counterexampleOf(explore(protocol, options))).toMatchObject({ property: electionSafety, steps: 6 });
 });
 
-it("what is not a handler of the protocol is refused", () => {
+it("a name that is not a handler of the protocol is refused", () => {
   const changed = (handlers: object) => () => withHandlers(wholeRaft(), handlers);
   expect(changed({ onMesage: {} })).toThrow(
     'Raft has no "onMesage" to change: choose one of onMessage, onTimer, init, onRequest, durable, onRestart.',

@@ -20,6 +20,7 @@ export { type AnyProtocol, type Tagged } from "./protocol/protocol.ts";
 export { signaturesIn } from "./protocol/signature.ts";
 export { canonicalText, Digest, seal } from "./values/canonical.ts";
 export { clockless } from "./engine/contexts.ts";
+export { isRecord } from "./values/is-record.ts";
 export { nearest, refuseUnknownKeys, requireNumber, truth } from "./values/mistake.ts";
 export {
   orInfinity,

@@ -1,6 +1,7 @@
 import type { PathLike } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { z } from "zod";
+import { encodingOf } from "@lightcone/lessons/load";
 import { receiptFormat, type Receipt, type Receipt1, type Receipt2 } from "@lightcone/notebook/exercises";
 
 /** A receipt contains one answer, so it normally has a few thousand bytes. */
@@ -46,13 +47,8 @@ export async function readReceipt(path: PathLike): Promise<Receipt | string> {
 
 /** Decodes UTF-8 and UTF-16, which some Windows programs write, with or without a byte order mark. Null if the bytes are not text. */
 function decoded(bytes: Uint8Array): string | null {
-  const [first, second] = bytes;
-  const isLittle = (first === 0xff && second === 0xfe) || second === 0;
-  const isBig = (first === 0xfe && second === 0xff) || first === 0;
   try {
-    return new TextDecoder(isLittle ? "utf-16le" : isBig ? "utf-16be" : "utf-8", { fatal: true }).decode(
-      bytes,
-    );
+    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
   } catch {
     return null;
   }

@@ -1,5 +1,6 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { encodingOf } from "@lightcone/lessons/load";
 import type { MergeCommand } from "../commands.ts";
 import { addPart, type Group, problemsOf } from "./collect-parts.ts";
 import { prepareSummary, summaryNameOf } from "./output.ts";
@@ -55,6 +56,5 @@ async function filesAt(path: string, cwd: string): Promise<Found[]> {
 
 /** PowerShell saves text as UTF-16. The decoder removes the byte order mark. */
 function decode(bytes: Buffer): string {
-  const mark = bytes.toString("hex", 0, 2);
-  return new TextDecoder(mark === "fffe" ? "utf-16le" : mark === "feff" ? "utf-16be" : "utf-8").decode(bytes);
+  return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }

@@ -1,4 +1,5 @@
 import type { HistoryEvent, Value } from "@lightcone/simulation";
+import { isRecord } from "@lightcone/simulation/parts";
 import { keyOf } from "../specifications/by-name.ts";
 import { callOf } from "../specifications/specification.ts";
 import type { ExamineOptions } from "./options.ts";
@@ -54,8 +55,7 @@ export const isReadStep = ([f]: readonly Value[]): boolean => f === "r" || f ===
 export const keyName = (key: Value | undefined): string =>
   typeof key === "string" ? key : JSON.stringify(key ?? null);
 
-export const isRecord = (value: Value | undefined): value is { readonly [key: string]: Value } =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
+export { isRecord };
 
 /** Whether every operation names an independent key. */
 export const isKeyed = (events: readonly HistoryEvent[]): boolean =>

@@ -1,4 +1,5 @@
 import type { Value } from "@lightcone/simulation";
+import { isRecord } from "@lightcone/simulation/parts";
 import type { ReadingNote } from "./reading.ts";
 
 /** One event of a recorded history, in any format. */
@@ -57,8 +58,7 @@ export type Convention = {
 export const types = ["invoke", "ok", "fail", "info"] as const;
 
 /** Whether a value is a map, not a list or an atom. */
-export const isFields = (value: Value | undefined): value is Fields =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
+export const isFields = isRecord;
 
 /** Whether a value is a list. */
 export const isList = (value: Value | undefined): value is readonly Value[] => Array.isArray(value);

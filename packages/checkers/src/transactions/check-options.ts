@@ -1,11 +1,8 @@
 import { Mistake } from "@lightcone/simulation";
-import { orInfinity, refuseUnknownKeys, requireRanges, whole } from "@lightcone/simulation/parts";
+import { isRecord, orInfinity, refuseUnknownKeys, requireRanges, whole } from "@lightcone/simulation/parts";
 import { transactionLimits, type TransactionOptions } from "./options.ts";
 import { shown } from "./phrases.ts";
 import { isTooDeep } from "./reading/steps.ts";
-
-const isRecord = (value: unknown): boolean =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** For each option: whether a value is allowed, and what to give instead. */
 const expected: Readonly<Record<keyof TransactionOptions, readonly [(value: unknown) => boolean, string]>> = {

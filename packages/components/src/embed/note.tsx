@@ -1,5 +1,5 @@
-import { useEffect, useId, useRef, type ReactNode } from "react";
-import { words } from "../words.ts";
+import { useEffect, useRef, type ReactNode } from "react";
+import { PanelFrame } from "../cell/panel-frame.tsx";
 
 export type NoteProps = {
   readonly title: string;
@@ -9,25 +9,12 @@ export type NoteProps = {
 
 /** A panel in a cell. It takes the focus, so that screen readers announce its title. Escape closes it. */
 export function Note({ title, onClose, children }: NoteProps) {
-  const id = useId();
   const box = useRef<HTMLElement>(null);
   useEffect(() => box.current!.focus(), [title]);
   return (
-    <section
-      className="lc-panel"
-      ref={box}
-      tabIndex={-1}
-      aria-labelledby={id}
-      onKeyDown={({ key }) => key === "Escape" && onClose()}
-    >
-      <div className="lc-panel-head">
-        <p id={id}>{title}</p>
-        <button type="button" className="lc-button" onClick={onClose}>
-          {words.close}
-        </button>
-      </div>
+    <PanelFrame ref={box} title={title} onClose={onClose}>
       {children}
-    </section>
+    </PanelFrame>
   );
 }
 

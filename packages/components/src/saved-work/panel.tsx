@@ -1,6 +1,6 @@
 import { hashOf } from "@lightcone/notebook/exercises";
-import { useEffect, useId, useRef, type ReactNode } from "react";
-import { words } from "../words.ts";
+import { useEffect, useRef, type ReactNode } from "react";
+import { PanelFrame } from "../cell/panel-frame.tsx";
 import { isOutdated, setAside, type CellWork } from "./cell-work.ts";
 import { DiffView, summary } from "./diff-view.tsx";
 import { diff } from "./merge.ts";
@@ -35,25 +35,12 @@ type BoxProps = { readonly title: string; readonly onClose: () => void; readonly
 
 /** The frame of a panel. It takes the focus when it opens, and Escape closes it. */
 function Box({ title, onClose, children }: BoxProps) {
-  const id = useId();
   const box = useRef<HTMLElement>(null);
   useEffect(() => box.current?.focus({ preventScroll: true }), []);
   return (
-    <section
-      className="lc-panel"
-      ref={box}
-      tabIndex={-1}
-      aria-labelledby={id}
-      onKeyDown={({ key }) => key === "Escape" && onClose()}
-    >
-      <div className="lc-panel-head">
-        <p id={id}>{title}</p>
-        <button type="button" className="lc-button" onClick={onClose}>
-          {words.close}
-        </button>
-      </div>
+    <PanelFrame ref={box} title={title} onClose={onClose}>
       {children}
-    </section>
+    </PanelFrame>
   );
 }
 

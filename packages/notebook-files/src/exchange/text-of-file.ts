@@ -1,4 +1,4 @@
-import { decodeText } from "@lightcone/lessons/notebook";
+import { decodeText, encodingOf } from "@lightcone/lessons/notebook";
 import { Refusal } from "./refusal.ts";
 
 /**
@@ -19,12 +19,6 @@ export function textOfFile(bytes: Uint8Array, report: (sentence: string) => void
     );
   }
   return text.replace(/\r\n?/g, "\n");
-}
-
-/** Only UTF-16 has a zero byte beside each Latin letter. */
-function encodingOf([first, second]: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return "utf-16le";
-  return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0) ? "utf-16be" : "utf-8";
 }
 
 function isUtf8(bytes: Uint8Array): boolean {

@@ -52,7 +52,7 @@ describe("a coordinator crashes between votes and decision (§3)", () => {
   });
 });
 
-describe("what it costs (§4.2, §4.3)", () => {
+describe("costs (§4.2, §4.3)", () => {
   it.each(claims.map((claim) => [claim.id, claim] as const))("%s", (_, claim) => {
     expect(judge(claim).filter(({ holds }) => !holds)).toEqual([]);
   });

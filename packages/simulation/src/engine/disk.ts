@@ -1,6 +1,7 @@
 import { draw, type Stream, stream } from "../chance/random.ts";
 import { sampleDelay } from "../protocol/delay.ts";
 import type { Storage } from "../model/storage.ts";
+import { isRecord } from "../values/is-record.ts";
 
 /**
  * A node's disk. It holds the snapshots of the durable state from the last synced one to the latest. Syncs complete in
@@ -90,6 +91,3 @@ function mixed(older: unknown, newer: unknown, u: number): unknown {
   });
   return Object.fromEntries(fields);
 }
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);

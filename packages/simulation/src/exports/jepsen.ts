@@ -1,3 +1,4 @@
+import { isRecord } from "../values/is-record.ts";
 import { Mistake } from "../values/mistake.ts";
 import type { Value } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
@@ -143,9 +144,6 @@ function steps(list: readonly Value[], checker: JepsenOptions["checker"]): strin
   });
   return `[${written.join(" ")}]`;
 }
-
-const isRecord = (value: Value): value is { readonly [key: string]: Value } =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** A word as a keyword, or as a string if EDN does not allow the keyword. */
 const keyword = (word: string): string =>

@@ -1,3 +1,4 @@
+import { isRecord } from "./is-record.ts";
 import { Mistake, nearest } from "./mistake.ts";
 
 /**
@@ -73,9 +74,6 @@ export const listOf =
     Array.isArray(value)
       ? value.map((part, i) => shape(part, `${where}[${i}]`))
       : refuse(value, where, "a list");
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** An object with these keys and no others. */
 export const record =

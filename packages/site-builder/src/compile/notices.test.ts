@@ -26,7 +26,7 @@ test("fonts, editor and what runs in the page are named, each once and in order,
   expect(named("react")?.text).toContain("Permission is hereby granted");
 });
 
-test("what a shipped package is made of is named too", () => {
+test("the notices include the dependencies of a shipped package", () => {
   expect(named("dompurify")).toBeDefined(); // monaco-editor shows Markdown with it
   expect(named("monaco-editor")?.text).toContain("THIRD-PARTY"); // and lists what it was bundled from
 });

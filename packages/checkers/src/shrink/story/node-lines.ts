@@ -1,7 +1,8 @@
 import { type Execution, type ExecutionEvent, linksOf, type Value } from "@lightcone/simulation";
+import { isRecord } from "@lightcone/simulation/parts";
 import { operationWords } from "../operation-words.ts";
 import type { Line } from "./line.ts";
-import { changedFields, fields, isRecord, messageWords, ms } from "./words.ts";
+import { changedFields, fields, messageWords, ms } from "./words.ts";
 
 /** The events of nodes that may have led to the failure, and the state changes that they caused. */
 export function nodeLines(execution: Execution, past: ReadonlySet<number>): Line[] {

@@ -1,4 +1,5 @@
 import type { Value } from "@lightcone/simulation";
+import { isRecord } from "@lightcone/simulation/parts";
 
 /** A count with its noun: `1 node`, `2 nodes`. */
 export const counted = (count: number, name: string): string => `${count} ${name}${count === 1 ? "" : "s"}`;
@@ -30,9 +31,6 @@ export function changedFields(before: Value, after: Value): string {
   );
   return fields(Object.fromEntries(changed));
 }
-
-export const isRecord = (value: Value): value is { readonly [key: string]: Value } =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** A message as its type followed by its fields: `Ping {"round":1}`. */
 export function messageWords(message: Value): string {

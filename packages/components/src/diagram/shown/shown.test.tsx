@@ -106,7 +106,7 @@ test.each<[ViewKind, unknown]>([
   ["exploration", { distinct: "many" }],
   ["history", { history: 7 }],
   ["sweep", { summary: "{}" }],
-])("what is no %s is said to be none", (kind, data) => {
+])("malformed %s data is reported", (kind, data) => {
   expect(served(kind, data)).toContain("cannot draw");
 });
 

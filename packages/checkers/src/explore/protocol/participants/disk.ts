@@ -1,4 +1,4 @@
-import { canonicalText } from "@lightcone/simulation/parts";
+import { canonicalText, isRecord } from "@lightcone/simulation/parts";
 import type { Local } from "./local.ts";
 
 /**
@@ -86,6 +86,3 @@ function mixturesOf(older: unknown, newer: unknown): unknown[] {
     [{}],
   );
 }
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);

@@ -1,0 +1,31 @@
+import { useId, type ReactNode, type Ref } from "react";
+import { words } from "../words.ts";
+
+type PanelFrameProps = {
+  readonly ref: Ref<HTMLElement>;
+  readonly title: string;
+  readonly onClose: () => void;
+  readonly children?: ReactNode;
+};
+
+/** The frame of a panel in a cell. It can take the focus, and Escape closes it. */
+export function PanelFrame({ ref, title, onClose, children }: PanelFrameProps) {
+  const id = useId();
+  return (
+    <section
+      className="lc-panel"
+      ref={ref}
+      tabIndex={-1}
+      aria-labelledby={id}
+      onKeyDown={({ key }) => key === "Escape" && onClose()}
+    >
+      <div className="lc-panel-head">
+        <p id={id}>{title}</p>
+        <button type="button" className="lc-button" onClick={onClose}>
+          {words.close}
+        </button>
+      </div>
+      {children}
+    </section>
+  );
+}
