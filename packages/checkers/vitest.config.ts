@@ -1,1 +1,1 @@
-export { default } from "@lightcone/config/vitest";
+export { computing as default } from "@lightcone/config/vitest";

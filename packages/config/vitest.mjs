@@ -1,20 +1,39 @@
 import { fileURLToPath } from "node:url";
-import { defineConfig } from "vitest/config";
+import { defineConfig, mergeConfig } from "vitest/config";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
+const isDeep = Boolean(process.env["LIGHTCONE_DEEP"]);
 
 /** The test configuration of every project. */
-export default defineConfig({
+const shared = defineConfig({
   test: {
     // Any folder, because a test file that the pattern missed would never run.
     include: ["**/*.test.{ts,tsx}"],
     exclude: ["**/{node_modules,fixtures,out,dist,.next}/**"],
     // Only stops a test that hangs. It is long because the machine may be busy, and a deep run tries more.
-    testTimeout: process.env["LIGHTCONE_DEEP"] ? 3_600_000 : 120_000,
+    testTimeout: isDeep ? 3_600_000 : 120_000,
     isolate: false, // test files share loaded modules, which saves half of the time; no test may change global state
     expect: { poll: { timeout: 60_000 } }, // also only for hangs: a browser is slow on a busy machine
     hookTimeout: 120_000,
+    maxWorkers: "100%", // the default leaves one of two cores idle while the last project runs
+    // Tests run much code briefly, so V8 should optimize only the hottest functions. Later versions have dropped the flag.
+    execArgv: process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : [],
+    reporters: ["default", here("./src/covered-reporter.ts")],
     allowOnly: false,
     setupFiles: [here("./src/properties.setup.ts")],
   },
 });
+export default shared;
+
+/**
+ * For projects whose deep tests compute for minutes. Vite reads each imported name through a getter, which V8 cannot inline,
+ * so Node loads the sources itself there. That saves 30% of the CPU time, but watch mode no longer sees these files.
+ */
+export const computing = isDeep
+  ? mergeConfig(shared, {
+      test: {
+        execArgv: ["--import", "@oxc-node/core/register"],
+        server: { deps: { external: [/(?<!\.test|\.setup|-reporter)\.ts$/] } },
+      },
+    })
+  : shared;

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Runs before `npm test`. The three steps share a process, because a test after a small edit takes only seconds.
+// Runs before `npm test`.
 await import("./install.mjs");
 await import("./browser.mjs");
 await import("./engines.mjs");

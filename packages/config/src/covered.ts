@@ -1,6 +1,6 @@
 /**
- * Counts what a test covers: the seeds that it simulates and the states that it explores. `npm test` ends with the totals of
- * the workspace, which reveal a suite that silently tests nothing.
+ * Counts what a test covers: the seeds that it simulates and the states that it explores. Each run ends with the totals,
+ * which reveal a suite that silently tests nothing.
  */
 import { TestRunner } from "vitest";
 
@@ -21,7 +21,7 @@ export function covered({ seeds = 0, states = 0 }: Partial<Covered>): void {
   const test = TestRunner.getCurrentTest();
   if (!test)
     throw new Error("covered() was called outside a test: call it inside test(...), after the assertion");
-  // Vitest passes `meta` from its workers to the reporter in bin/passed-tests.mjs, which stores the sum.
+  // Vitest passes `meta` from its workers to covered-reporter.ts.
   const before = test.meta.covered ?? { seeds: 0, states: 0 };
   test.meta.covered = { seeds: before.seeds + seeds, states: before.states + states };
 }

@@ -57,7 +57,7 @@ describe("three nodes, one of them faulty", () => {
     `);
   });
 
-  it("nor are signatures that B can forge", () => {
+  it("signatures that B can forge are not enough", () => {
     expect(tried({ f: 1, value: 1 }, "B", byzantine({ f: 1 })).verdict.kind).toBe("illegal");
   });
 });

@@ -43,7 +43,7 @@ describe("transfers whose nodes crash", () => {
     covered({ states: distinct });
   });
 
-  it("so is a transfer over hops, whose router forgets everything", () => {
+  it("a transfer over hops is correct although its router forgets everything", () => {
     const { verdict, unreached, distinct } = explore(hops({ packets: 1, loss: 0, durable: true }), {
       nodes: 3,
       model: systemModel({ timing: asynchronous(), failures }),
@@ -53,14 +53,14 @@ describe("transfers whose nodes crash", () => {
     covered({ states: distinct });
   });
 
-  it("so is the careful file transfer with numbered attempts", () => {
+  it("the careful file transfer is correct with numbered attempts", () => {
     const protocol = fileTransfer({ faults: { memory: 0.1 }, againMs: 100 });
     const { verdict, unreached, distinct } = explore(protocol, everyCrash);
     expect({ verdict, unreached }).toEqual({ verdict: { kind: "ok" }, unreached: [] });
     covered({ states: distinct });
   });
 
-  it("so is a work queue that keeps its place on disk", () => {
+  it("a work queue is correct if it keeps its position on disk", () => {
     const { verdict, unreached, distinct } = explore(workQueue(remember, { durable: true }), everyCrash);
     expect({ verdict, unreached }).toEqual({ verdict: { kind: "ok" }, unreached: [] });
     covered({ states: distinct });

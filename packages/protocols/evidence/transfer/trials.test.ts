@@ -11,7 +11,7 @@ describe("in random trials", () => {
     covered({ seeds: count });
   });
 
-  it("so does the alternating bit on links that keep the order", () => {
+  it("the alternating bit delivers everything in order on links that keep the order", () => {
     expect(firstFailure(alternatingBitTrials, { count })).toBeNull();
     covered({ seeds: count });
   });

@@ -1,0 +1,45 @@
+// The gate against dead code: files, exports and dependencies that nothing uses. Exports of entry points count as used.
+import { layers } from "./layers.mjs";
+
+/**
+ * What imports do not show, by layer. `entry` has the files that are started or bundled by their path, and
+ * `ignoreDependencies` the packages that are found by their name at run time.
+ *
+ * @type {Record<string, { entry?: string[], ignoreDependencies?: string[] }>}
+ */
+const notImported = {
+  authoring: {
+    entry: ["batch/*.ts", "bench/run-exploration.ts", "src/contained/{answer-process.mjs,web-globals.ts}"],
+  },
+  components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
+  config: { entry: ["knip.mjs"], ignoreDependencies: ["@nx/js", "typescript-native"] },
+  content: { entry: ["claims.ts"] },
+  release: { entry: ["src/build.mjs", "src/installed/*", "test/prove.mjs"] },
+  sandbox: { entry: ["test/*-worker.ts"] },
+  site: {
+    entry: ["bench/*-page.{ts,tsx}", "sandbox/worker.ts", "scripts/*.mjs"],
+    ignoreDependencies: ["@fontsource/.+"],
+  },
+  "site-builder": { entry: ["src/render/server.mjs", "src/service-worker/main.ts"] },
+};
+
+const everywhere = ["**/*.{test,test-d,bench}.{ts,tsx,mjs}", "{eslint,vitest}.config.*"];
+
+/** @type {import("knip").KnipConfig} */
+export default {
+  // Such an export is not dead code. Most are the types of a function's options and results.
+  ignoreExportsUsedInFile: true,
+  // Released names stay as aliases.
+  exclude: ["duplicates"],
+  // Tests and commands read these files as data.
+  ignoreFiles: ["**/{fixtures,template}/**", "{content,apps/site-e2e/course}/**/exercises/**"],
+  // All projects get their tools through this package.
+  ignoreDependencies: ["fast-check", "nx", "tsx", "vitest"],
+  ignoreBinaries: ["knip", "lint", "nx", "oxfmt", "tsx", "typecheck", "vitest"],
+  workspaces: Object.fromEntries(
+    Object.entries(layers).map(([name, { folder }]) => [
+      folder,
+      { ...notImported[name], entry: [...everywhere, ...(notImported[name]?.entry ?? [])] },
+    ]),
+  ),
+};
