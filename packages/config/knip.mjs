@@ -9,18 +9,34 @@ import { layers } from "./layers.mjs";
  */
 const notImported = {
   authoring: {
-    entry: ["batch/*.ts", "bench/run-exploration.ts", "src/contained/{answer-process.mjs,web-globals.ts}"],
+    entry: [
+      "batch/*.ts",
+      "bench/run-exploration.ts",
+      "src/fixtures/divided/*",
+      "src/contained/{answer-*.mjs,web-globals.ts}",
+    ],
   },
+  checkers: { entry: ["bench/long-explorations.ts"] },
   components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
-  config: { entry: ["knip.mjs"], ignoreDependencies: ["@nx/js", "typescript-native"] },
-  content: { entry: ["claims.ts"] },
-  release: { entry: ["src/build.mjs", "src/installed/*", "test/prove.mjs"] },
-  sandbox: { entry: ["test/*-worker.ts"] },
+  config: { ignoreDependencies: ["@nx/js", "@oxc-node/core", "typescript-native"] },
+  content: { entry: ["**/claims.ts"] },
+  lessons: { ignoreDependencies: ["react", "react-dom"] },
+  protocols: { entry: ["bench/five-servers.ts"] },
+  release: {
+    entry: ["src/build.mjs", "src/installed/*", "test/prove.mjs"],
+    ignoreDependencies: ["@lightcone/.+"],
+  },
+  sandbox: { entry: ["src/frame.ts", "test/*-worker.ts"] },
+  simulation: { ignoreDependencies: ["simjs"] },
   site: {
     entry: ["bench/*-page.{ts,tsx}", "sandbox/worker.ts", "scripts/*.mjs"],
     ignoreDependencies: ["@fontsource/.+"],
   },
-  "site-builder": { entry: ["src/render/server.mjs", "src/service-worker/main.ts"] },
+  "site-builder": {
+    entry: ["src/render/server.mjs", "src/service-worker/main.ts"],
+    ignoreDependencies: ["@lightcone/cell-library", "monaco-editor", "next"],
+  },
+  "site-e2e": { ignoreDependencies: ["@lightcone/site"] },
 };
 
 const everywhere = ["**/*.{test,test-d,bench}.{ts,tsx,mjs}", "{eslint,vitest}.config.*"];
@@ -35,11 +51,14 @@ export default {
   ignoreFiles: ["**/{fixtures,template}/**", "{content,apps/site-e2e/course}/**/exercises/**"],
   // All projects get their tools through this package.
   ignoreDependencies: ["fast-check", "nx", "tsx", "vitest"],
-  ignoreBinaries: ["knip", "lint", "nx", "oxfmt", "tsx", "typecheck", "vitest"],
-  workspaces: Object.fromEntries(
-    Object.entries(layers).map(([name, { folder }]) => [
-      folder,
-      { ...notImported[name], entry: [...everywhere, ...(notImported[name]?.entry ?? [])] },
-    ]),
-  ),
+  ignoreBinaries: ["knip", "lint", "nx", "oxfmt", "typecheck", "vitest"],
+  workspaces: {
+    ".": { entry: ["vitest.config.ts"] },
+    ...Object.fromEntries(
+      Object.entries(layers).map(([name, { folder }]) => [
+        folder,
+        { ...notImported[name], entry: [...everywhere, ...(notImported[name]?.entry ?? [])] },
+      ]),
+    ),
+  },
 };

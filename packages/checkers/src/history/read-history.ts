@@ -16,7 +16,7 @@ import { JsonScanner } from "./syntax/json.ts";
 import { layoutOf, tableRows } from "./syntax/table.ts";
 import { Unreadable } from "./unreadable.ts";
 
-export type { HistoryFormat, Reading, ReadOptions };
+export type { Reading, ReadOptions };
 
 /** The share of the time that goes into the syntax of a file. */
 const SYNTAX = 0.8;

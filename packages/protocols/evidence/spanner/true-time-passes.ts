@@ -15,7 +15,7 @@ import { type Logged, valuesAt } from "../../src/spanner/store.ts";
 import { type Asked, commitOf, type Envelope, heardBy, nodes, readsOf } from "./transaction-messages.ts";
 import { justBefore } from "../../src/spanner/true-time.ts";
 
-export const increasingTimestamps = "a leader assigns timestamps in increasing order";
+const increasingTimestamps = "a leader assigns timestamps in increasing order";
 
 export type Scene = {
   /** The keys that each transaction reads and then writes. The first transaction is the oldest. */

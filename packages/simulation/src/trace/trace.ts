@@ -2,7 +2,7 @@ import type { CutRecord } from "../engine/cuts.ts";
 import type { CutShort, WorldFault } from "../faults/fault.ts";
 import { EnvelopeRows, EventRows, type Happening, happenings, none, TimerRows } from "./rows.ts";
 
-export { type FateName, fates, type Happening, happeningNumbers, happenings, none } from "./rows.ts";
+export { fates, type Happening, happeningNumbers, happenings, none } from "./rows.ts";
 
 /** The number of events between two checkpoints of `latestAt`. A checkpoint takes four bytes per node. */
 const stride = 256;
