@@ -68,6 +68,11 @@ export const layers = {
     platform: "node",
     imports: ["cell-library", "lessons", "sandbox"],
   },
+  cli: {
+    folder: "packages/cli",
+    platform: "node",
+    imports: ["authoring", "site-builder", "lessons", "diagrams", "checkers", "simulation"],
+  },
   site: {
     folder: "apps/site",
     platform: "browser",

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // Help and error messages are printed before anything else is loaded.
-import { readCommand } from "../src/arguments.mjs";
-import { ignoreClosedPipes } from "../src/closed-pipes.mjs";
+import { readCommand } from "../../cli/src/arguments.mjs";
+import { ignoreClosedPipes } from "../../cli/src/closed-pipes.mjs";
 
 ignoreClosedPipes();
 const args = process.argv.slice(2);

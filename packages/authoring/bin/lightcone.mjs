@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 // Help and error messages are printed before anything else is loaded.
-import { installation } from "../src/installation.mjs";
-import { readLightcone } from "../src/lightcone/lightcone-arguments.mjs";
-import { ignoreClosedPipes } from "../src/closed-pipes.mjs";
+import { installation } from "../../cli/src/installation.mjs";
+import { readLightcone } from "../../cli/src/lightcone-arguments.mjs";
+import { ignoreClosedPipes } from "../../cli/src/closed-pipes.mjs";
 
 ignoreClosedPipes();
 const args = process.argv.slice(2);

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { loadWhole, openCourse, readRecording } from "@lightcone/lessons/load";
 import { expect, onTestFinished, test } from "vitest";
-import { courseIn } from "./fixtures/course-in.ts";
+import { courseIn } from "../test/course-in.ts";
 import { formatProblem } from "./problem.ts";
 
 type Files = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 import { type CourseLesson, textsOf } from "@lightcone/lessons";
-import { refusal } from "./arguments.mjs";
+import { refusal } from "../../cli/src/arguments.mjs";
 import type { LessonCommand } from "./commands.ts";
 import { hasClaims } from "./course-files.mjs";
 import type { OpenBench } from "./examine.ts";

@@ -3,13 +3,13 @@ import { join } from "node:path";
 import { dataTypes, levelNames } from "@lightcone/checkers/examine";
 import { deep } from "@lightcone/config/covered";
 import { describe, expect, test } from "vitest";
-import { dataTypes as namedModels, help, levelNames as namedLevels } from "./help.mjs";
-import { courseIn } from "./fixtures/course-in.ts";
+import { dataTypes as namedModels, help, levelNames as namedLevels } from "../../cli/src/help.mjs";
+import { courseIn } from "../test/course-in.ts";
 import { checkLesson } from "./lesson.ts";
 import { formatProblem } from "./problem.ts";
 import { createTypeCheck } from "./type-check.ts";
 
-const fixtures = join(import.meta.dirname, "fixtures");
+const fixtures = join(import.meta.dirname, "../test/fixtures");
 
 describe("the command", () => {
   const sound = join(fixtures, "broken-lessons");

@@ -1,5 +1,5 @@
 import type { ExamineOptions } from "@lightcone/checkers/examine";
-import type { Part } from "./sweep/seeds.ts";
+import type { Part } from "../../cli/src/sweep/seeds.ts";
 
 /** A command with its arguments. */
 export type Command =

@@ -1,12 +1,1 @@
-export { main } from "./cli.ts";
-export { main as lightcone } from "./lightcone/lightcone.ts";
-export type { Installation } from "./lightcone/installation.ts";
-export type { Bench } from "./examine.ts";
-export { checkLesson, recordLesson, type Outcome } from "./lesson.ts";
-export { findCourse, findRoot } from "./course-files.mjs";
-export { loadCourse, loadLesson, type Loaded } from "./load.ts";
-export { formatProblem, type Problem } from "./problem.ts";
-export { createTypeCheck, type TypeCheck } from "./type-check.ts";
-export { exploreOverCores, type ExploreOverCores } from "./execute/explore-over-cores.ts";
-export type { ExplorationExport } from "./execute/load-exploration.ts";
-export { sweepOverCores, type OverCores, type SweepExport } from "./execute/sweep-over-cores.ts";
+export * from "../../cli/src/authoring.ts";

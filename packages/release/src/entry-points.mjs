@@ -51,10 +51,10 @@ export const entryPoints = () =>
  */
 export const inside = {
   lightcone: "packages/authoring/bin/lightcone.mjs",
-  recorder: "packages/authoring/src/dev/recorder.ts",
+  recorder: "packages/cli/src/dev/recorder.ts",
   thread: "packages/authoring/src/execute/thread.ts",
-  "history-thread": "packages/authoring/src/histories/history-thread.ts",
-  "explorer-thread": "packages/authoring/src/execute/explorer-thread.ts",
+  "history-thread": "packages/cli/src/histories/history-thread.ts",
+  "explorer-thread": "packages/cli/src/node/explorer-thread.ts",
   parts: "packages/authoring/src/execute/parts.ts",
   "answer-process": "packages/authoring/src/contained/answer-process.mjs",
   "answer-realm": "packages/authoring/src/contained/answer-realm.mjs",

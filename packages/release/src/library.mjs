@@ -62,7 +62,7 @@ export async function buildLibrary() {
 const replaced = new Map(
   [
     ["packages/site-builder/src/folders.ts", "folders.mjs"],
-    ["packages/authoring/src/installation.mjs", "installation.mjs"],
+    ["packages/cli/src/installation.mjs", "installation.mjs"],
     ["packages/authoring/src/compiled/load-command.mjs", "load-command.mjs"],
   ].map(([path = "", name = ""]) => [join(root, path), join(root, "packages/release/src/installed", name)]),
 );

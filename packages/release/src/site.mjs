@@ -57,7 +57,7 @@ export async function copyCourse() {
 
 /** Copies the files of new courses, lessons and exercises. */
 export const copyTemplate = () =>
-  cp(join(root, "packages/authoring/template"), made.template, { recursive: true });
+  cp(join(root, "packages/cli/template"), made.template, { recursive: true });
 
 /** Tests of lessons stay in the repository. @param {string} path */
 const isContent = (path) => !path.split(sep).at(-1)?.includes(".test.");

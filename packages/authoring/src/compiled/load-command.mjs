@@ -16,16 +16,16 @@ const answers = join(cache, "../answers");
  * some seconds longer.
  *
  * @param {"cli" | "lightcone"} name The module with the command `course` or `lightcone`.
- * @returns {Promise<typeof import("../lightcone/lightcone.ts").main>} Runs the command and returns its exit status.
+ * @returns {Promise<typeof import("../../../cli/src/main.ts").main>} Runs the command and returns its exit status.
  */
 export async function loadCommand(name = "cli") {
   const copy = await findCopy(process.cwd());
   if (copy === null) {
     const { register } = await import("tsx/esm/api");
     register();
-    return (await (name === "cli" ? import("../cli.ts") : import("../lightcone/lightcone.ts"))).main;
+    return (await (name === "cli" ? import("../../../cli/src/cli.ts") : import("../../../cli/src/main.ts"))).main;
   }
-  /** @type {typeof import("../lightcone/lightcone.ts")} */
+  /** @type {typeof import("../../../cli/src/main.ts")} */
   const { main } = await import(pathToFileURL(join(copy.folder, `${name}.mjs`)).href);
   const { openMemory } = await import(pathToFileURL(join(copy.folder, "memory.mjs")).href);
   const codes = JSON.parse(readFileSync(join(copy.folder, "codes.json"), "utf8"));

@@ -26,12 +26,12 @@ const installed = join(authoring, "../../node_modules/.package-lock.json");
 
 /** The command, the first modules of its threads, and the modules that a memory needs to know. */
 const command = {
-  cli: "src/cli.ts",
-  lightcone: "src/lightcone/lightcone.ts",
-  recorder: "src/dev/recorder.ts",
+  cli: "../cli/src/cli.ts",
+  lightcone: "../cli/src/main.ts",
+  recorder: "../cli/src/dev/recorder.ts",
   thread: "src/execute/thread.ts",
-  "history-thread": "src/histories/history-thread.ts",
-  "explorer-thread": "src/execute/explorer-thread.ts",
+  "history-thread": "../cli/src/histories/history-thread.ts",
+  "explorer-thread": "../cli/src/node/explorer-thread.ts",
   parts: "src/execute/parts.ts",
   "answer-process": "src/contained/answer-process.mjs",
   "answer-realm": "src/contained/answer-realm.mjs",

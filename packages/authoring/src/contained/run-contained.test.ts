@@ -3,12 +3,12 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { compiledFile } from "../fixtures/compiled.ts";
+import { compiledFile } from "../../test/compiled.ts";
 import { startJudgingProcess } from "./judging-process.ts";
 import { runContained } from "./run-contained.ts";
 
 const library = compiledFile(
-  join(import.meta.dirname, "../exercises/fixtures/arithmetic/content/library.ts"),
+  join(import.meta.dirname, "../../test/fixtures/arithmetic/content/library.ts"),
 );
 const folder = mkdtempSync(join(tmpdir(), "contained-"));
 const file = join(folder, "written");

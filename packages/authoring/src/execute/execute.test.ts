@@ -2,8 +2,8 @@ import { covered, deep } from "@lightcone/config/covered";
 import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { compiledFile, importCompiled } from "../fixtures/compiled.ts";
-import { passTimeWhenHanging } from "../fixtures/pass-time.ts";
+import { compiledFile, importCompiled } from "../../test/compiled.ts";
+import { passTimeWhenHanging } from "../../test/pass-time.ts";
 import type { Division, execute as Execute, ExecuteOptions } from "./execute.ts";
 
 const { execute } = await importCompiled<{ readonly execute: typeof Execute }>("execute");
@@ -12,7 +12,7 @@ const libraryAt = (path: string): ExecuteOptions => ({
   library: compiledFile(join(import.meta.dirname, path)),
   stallSeconds: 60,
 });
-const toy = libraryAt("../fixtures/divided/library.ts");
+const toy = libraryAt("../../test/fixtures/divided/library.ts");
 const course = libraryAt("../../../../content/library.ts");
 const alone: Partial<Division> = { handOver: Infinity, sideBySide: 1 };
 

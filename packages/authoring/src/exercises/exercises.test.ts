@@ -3,11 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Receipt2 } from "@lightcone/notebook/exercises";
-import { courseIn } from "../fixtures/course-in.ts";
-import { receiptFor } from "../fixtures/receipt-for.ts";
-import recorded from "./fixtures/arithmetic/content/lessons/sound/recorded/exercises/double.json" with { type: "json" };
+import { courseIn } from "../../test/course-in.ts";
+import { receiptFor } from "../../test/receipt-for.ts";
+import recorded from "../../test/fixtures/arithmetic/content/lessons/sound/recorded/exercises/double.json" with { type: "json" };
 
-const root = join(import.meta.dirname, "fixtures/arithmetic");
+const root = join(import.meta.dirname, "../../test/fixtures/arithmetic");
 
 /** Runs the command in the fixture. Returns its exit status and output. */
 async function course(...args: readonly string[]) {

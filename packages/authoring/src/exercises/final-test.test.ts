@@ -3,11 +3,11 @@ import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { courseIn } from "../fixtures/course-in.ts";
-import { receiptFor } from "../fixtures/receipt-for.ts";
-import recorded from "./fixtures/arithmetic/content/lessons/sound/recorded/exercises/double.json" with { type: "json" };
+import { courseIn } from "../../test/course-in.ts";
+import { receiptFor } from "../../test/receipt-for.ts";
+import recorded from "../../test/fixtures/arithmetic/content/lessons/sound/recorded/exercises/double.json" with { type: "json" };
 
-const original = join(import.meta.dirname, "fixtures/arithmetic");
+const original = join(import.meta.dirname, "../../test/fixtures/arithmetic");
 const root = await mkdtemp(join(tmpdir(), "graded-"));
 afterAll(() => rm(root, { recursive: true }));
 

@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { courseIn } from "../fixtures/course-in.ts";
+import { courseIn } from "../../test/course-in.ts";
 
-const released = join(import.meta.dirname, "fixtures/released");
+const released = join(import.meta.dirname, "../../test/fixtures/released");
 const receiptOf = (exercise: string) => join(released, `receipts/receipt-${exercise}.json`);
 
 let folder: string;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { compiledFile, importCompiled } from "../fixtures/compiled.ts";
+import { compiledFile, importCompiled } from "../../test/compiled.ts";
 import { loadLesson } from "../load.ts";
 import { openMemory } from "../memory/memory.ts";
 import type { judgeExercises as Judge } from "./examine-exercises.ts";
@@ -11,7 +11,7 @@ import type { judgeExercises as Judge } from "./examine-exercises.ts";
 const { judgeExercises } = await importCompiled<{ readonly judgeExercises: typeof Judge }>(
   "examine-exercises",
 );
-const root = join(import.meta.dirname, "fixtures/arithmetic");
+const root = join(import.meta.dirname, "../../test/fixtures/arithmetic");
 const folder = mkdtempSync(join(tmpdir(), "seals "));
 afterAll(() => rmSync(folder, { recursive: true }));
 

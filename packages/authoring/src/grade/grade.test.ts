@@ -4,11 +4,11 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { Receipt2 } from "@lightcone/notebook/exercises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import recorded from "../exercises/fixtures/arithmetic/content/lessons/sound/recorded/exercises/double.json" with { type: "json" };
-import { courseIn } from "../fixtures/course-in.ts";
-import { receiptFor } from "../fixtures/receipt-for.ts";
+import recorded from "../../test/fixtures/arithmetic/content/lessons/sound/recorded/exercises/double.json" with { type: "json" };
+import { courseIn } from "../../test/course-in.ts";
+import { receiptFor } from "../../test/receipt-for.ts";
 
-const root = join(import.meta.dirname, "../exercises/fixtures/arithmetic");
+const root = join(import.meta.dirname, "../../test/fixtures/arithmetic");
 const answer = "const double = (n: number): number => n + n;\n";
 const header = "student,exercise,result,reason,lesson,date,file";
 

@@ -4,7 +4,7 @@ import { notebook } from "@lightcone/notebook";
 import type { RunRequest } from "@lightcone/runtime";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { execute as Execute } from "../execute/execute.ts";
-import { compiledFile, importCompiled } from "../fixtures/compiled.ts";
+import { compiledFile, importCompiled } from "../../test/compiled.ts";
 import { createTypeCheck } from "../type-check.ts";
 import { openMemory, type Memory } from "./memory.ts";
 
@@ -14,7 +14,7 @@ const { execute } = await importCompiled<{ readonly execute: typeof Execute }>("
 let folder: string;
 let memory: Memory;
 beforeEach(async () => {
-  folder = await mkdtemp(join(import.meta.dirname, "../fixtures/remembered-"));
+  folder = await mkdtemp(join(import.meta.dirname, "../../test/fixtures/remembered-"));
   memory = openMemory(join(folder, "remembered"));
 });
 afterEach(() => rm(folder, { recursive: true }));
@@ -44,7 +44,7 @@ test("cells that were checked earlier need no compiler", () => {
 });
 
 const request = (source: string): RunRequest => ({ chain: [{ id: "cell", source }], seed: 1, budget: 100 });
-const library = compiledFile(join(import.meta.dirname, "../fixtures/divided/library.ts"));
+const library = compiledFile(join(import.meta.dirname, "../../test/fixtures/divided/library.ts"));
 
 test("a cell that ran earlier does not run again, even if it failed", async () => {
   const requests = [request("1 + 1"), request('throw new Error("on purpose")')];

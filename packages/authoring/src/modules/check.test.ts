@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import type { main as Main } from "../cli.ts";
+import type { main as Main } from "../../../cli/src/cli.ts";
 import { standardLibrary } from "../course-files.mjs";
-import { compiledFile, importCompiled } from "../fixtures/compiled.ts";
+import { compiledFile, importCompiled } from "../../test/compiled.ts";
 import { installedMemory } from "../memory/installed-memory.ts";
-import { courseWith, installed } from "./fixtures/course-with.ts";
+import { courseWith, installed } from "../../test/course-with.ts";
 
 const { main } = await importCompiled<{ readonly main: typeof Main }>("cli");
 

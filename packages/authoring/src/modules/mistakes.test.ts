@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { formatProblem } from "../problem.ts";
 import { adviceOnImport } from "./advice.ts";
 import { loadModules } from "./course-modules.ts";
-import { courseWith, installed } from "./fixtures/course-with.ts";
+import { courseWith, installed } from "../../test/course-with.ts";
 import { moduleFilesOf } from "./module-files.ts";
 import { typesOfModules } from "./module-types.ts";
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { loadDoors } from "../execute/load-doors.ts";
 import { codeBehindCells } from "../memory/code-behind.ts";
 import { modulesOf } from "./course-modules.ts";
-import { courseWith, installed, type Files } from "./fixtures/course-with.ts";
+import { courseWith, installed, type Files } from "../../test/course-with.ts";
 import { withModules } from "./with-modules.ts";
 
 const standard: Library = {

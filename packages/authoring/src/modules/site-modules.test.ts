@@ -2,7 +2,7 @@ import { notebook } from "@lightcone/notebook";
 import { expect, test } from "vitest";
 import { createTypeCheck } from "../type-check.ts";
 import { modulesOf } from "./course-modules.ts";
-import { courseWith, installed } from "./fixtures/course-with.ts";
+import { courseWith, installed } from "../../test/course-with.ts";
 import { moduleFilesOf } from "./module-files.ts";
 import { typesOfModules } from "./module-types.ts";
 import { siteModules } from "./site-modules.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { claims } from "../fixtures/claimed/content/claims.ts";
+import { claims } from "../../test/fixtures/claimed/content/claims.ts";
 import { chosen, isOnlyEffort, publishedAt, withParameters } from "./choose.ts";
 
 const ids = (found: ReturnType<typeof chosen>) =>

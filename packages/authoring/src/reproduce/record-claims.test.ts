@@ -10,7 +10,7 @@ import { checkClaims, recordClaims } from "./record-claims.ts";
 let root: string;
 
 beforeEach(async () => {
-  const fixtures = join(import.meta.dirname, "../fixtures");
+  const fixtures = join(import.meta.dirname, "../../test/fixtures");
   root = await mkdtemp(join(fixtures, "copy-of-claimed-"));
   await cp(join(fixtures, "claimed"), root, { recursive: true });
 });

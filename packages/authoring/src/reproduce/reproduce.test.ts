@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { courseIn } from "../fixtures/course-in.ts";
+import { courseIn } from "../../test/course-in.ts";
 
-const cwd = join(import.meta.dirname, "../fixtures/claimed");
+const cwd = join(import.meta.dirname, "../../test/fixtures/claimed");
 
 async function reproduce(...args: readonly string[]) {
   const { status, printed } = await courseIn(cwd, ["reproduce", ...args]);

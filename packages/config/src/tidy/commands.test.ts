@@ -14,7 +14,7 @@ const workspace = (text: string, path = "docs/a.md") => [
   },
   { path: "packages/x/bin/run.mjs", text: "" },
   {
-    path: "packages/authoring/src/help.mjs",
+    path: "packages/cli/src/help.mjs",
     text: "npm run course -- check [--lesson SLUG]\nnpm run -s course -- check-history FILE",
   },
 ];

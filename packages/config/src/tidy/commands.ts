@@ -19,7 +19,7 @@ export function commandProblems(files: readonly File[]): string[] {
   const workspace: Workspace = {
     paths: new Set(files.map(({ path }) => path)),
     projects: manifests(files),
-    courseHelp: files.find(({ path }) => path === "packages/authoring/src/help.mjs")?.text ?? "",
+    courseHelp: files.find(({ path }) => path === "packages/cli/src/help.mjs")?.text ?? "",
   };
   return pagesOf(files).flatMap(({ path, text }) =>
     codeOf(text).flatMap((line) => {

@@ -1,0 +1,29 @@
+import { hashOf, type Receipt2 } from "@lightcone/notebook/exercises";
+import { judgeRequest } from "../src/exercises/judge-request.ts";
+import { packageVersions } from "../src/exercises/package-versions.ts";
+import { loadLesson } from "../src/load.ts";
+
+/** The receipt that the page gives for an answer to the first exercise of a lesson, if the answer has this verdict. */
+export async function receiptFor(
+  root: string,
+  slug: string,
+  answer: string,
+  verdict: string,
+): Promise<Receipt2> {
+  const loaded = await loadLesson(root, slug);
+  if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+  const [exercise] = loaded.value.exercises;
+  const { chain, seed, budget } = judgeRequest(loaded.value, exercise!, answer);
+  return {
+    format: "lightcone-receipt",
+    version: 2,
+    lesson: slug,
+    exercise: exercise!.id,
+    answer,
+    cells: chain.map(({ id, source }) => ({ id, hash: hashOf(source) })),
+    seed,
+    budget,
+    packages: packageVersions,
+    verdict,
+  };
+}

@@ -1,0 +1,14 @@
+/** Runs one exploration in a process of its own, for `takeTurns`. */
+import { once } from "node:events";
+import { exploreOverCores } from "../src/node/explore-over-cores.ts";
+
+const [module, name, workers] = process.argv.slice(2);
+process.send!("ready");
+await once(process, "message");
+const { distinct, generated, depth } = await exploreOverCores(
+  { module: module!, name: name! },
+  { workers: Number(workers) },
+);
+process.send!(
+  `${distinct.toLocaleString("en")} states, ${generated.toLocaleString("en")} generated, depth ${depth}`,
+);

@@ -1,0 +1,12 @@
+export { main } from "./cli.ts";
+export { main as lightcone } from "./main.ts";
+export type { Installation } from "./installation.ts";
+export type { Bench } from "../../authoring/src/examine.ts";
+export { checkLesson, recordLesson, type Outcome } from "../../authoring/src/lesson.ts";
+export { findCourse, findRoot } from "../../authoring/src/course-files.mjs";
+export { loadCourse, loadLesson, type Loaded } from "../../authoring/src/load.ts";
+export { formatProblem, type Problem } from "../../authoring/src/problem.ts";
+export { createTypeCheck, type TypeCheck } from "../../authoring/src/type-check.ts";
+export { exploreOverCores, type ExploreOverCores } from "./node/explore-over-cores.ts";
+export type { ExplorationExport } from "./node/load-exploration.ts";
+export { sweepOverCores, type OverCores, type SweepExport } from "./node/sweep-over-cores.ts";

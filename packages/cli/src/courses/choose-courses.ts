@@ -1,0 +1,46 @@
+import { resolve } from "node:path";
+import { findLesson } from "@lightcone/lessons";
+import type { CourseList } from "@lightcone/lessons/load";
+import type { Command, OwnCommand } from "../../../authoring/src/commands.ts";
+import { readReceipt } from "../../../authoring/src/exercises/read-receipt.ts";
+import { readHandedIn } from "../../../authoring/src/grade/handed-in.ts";
+
+type Courses = CourseList["courses"];
+
+/** The courses of a site on which a command works, or an error message. `chosen` is the value of `--course`. */
+export async function chooseCourses(
+  command: Command | OwnCommand,
+  courses: Courses,
+  { chosen, cwd }: { readonly chosen: string | null; readonly cwd: string },
+): Promise<Courses | string> {
+  if (chosen !== null) {
+    const named = courses.filter(({ name }) => name === chosen);
+    return named.length > 0
+      ? named
+      : `The site has no course "${chosen}". Its courses are ${namesOf(courses)}.`;
+  }
+  const slug = "slug" in command ? command.slug : "lesson" in command ? command.lesson : null;
+  const possible = courses.filter(({ course }) => slug === null || findLesson(course, slug) !== null);
+  if (possible.length === 0) return `No course of this site has a lesson "${slug}".`;
+  if (command.name === "check" || command.name === "record" || possible.length === 1) return possible;
+  const choose = `Add --course NAME, with one of ${namesOf(possible)}.`;
+  if (command.name !== "receipt" && command.name !== "grade")
+    return `This command works on one course. ${choose}`;
+
+  const titles = await titlesIn(command.name, resolve(cwd, command.path));
+  if (titles.length === 0) return courses.slice(0, 1); // the command itself says why there is no receipt
+  const named = courses.filter(({ course }) => titles.includes(course.title));
+  if (named.length === 1) return named;
+  return named.length === 0
+    ? `${command.path} names no course of this site. ${choose}`
+    : `${command.path} has receipts of several courses: ${namesOf(named)}. Use one folder for each course, or add --course NAME.`;
+}
+
+const namesOf = (courses: Courses) => courses.map(({ name }) => name).join(", ");
+
+/** The title of the course in each readable receipt of a file or folder. */
+async function titlesIn(command: "receipt" | "grade", path: string): Promise<(string | undefined)[]> {
+  const files =
+    command === "receipt" ? [{ receipt: await readReceipt(path) }] : await readHandedIn(path).catch(() => []);
+  return files.flatMap(({ receipt }) => (typeof receipt === "string" ? [] : [receipt.course]));
+}

@@ -1,0 +1,55 @@
+import { join } from "node:path";
+import type { CourseList } from "@lightcone/lessons/load";
+import { dev } from "./dev.ts";
+import { readList } from "../courses/course-list.ts";
+import type { InCourse } from "../main.ts";
+import type { Site } from "../site/site.ts";
+
+/** Serves the front page of a site, and each course as `dev` does, on the next free port. Returns the exit status when it is interrupted. */
+export async function devCourses(
+  { port }: { readonly port: number },
+  { top, list }: { readonly top: string; readonly list: CourseList },
+  surroundingsOf: (course: string) => InCourse,
+): Promise<number> {
+  const { cwd, print, installation, interrupted } = surroundingsOf(top);
+  const site = await installation.loadSite();
+  const addresses = new Map<string, Promise<string>>();
+  const running: Promise<unknown>[] = [];
+  let end = () => {};
+  const ended = new Promise<void>((resolve) => (end = resolve));
+
+  const start = (name: string) =>
+    new Promise<string>((started, failed) => {
+      const serveCourse: Site["serveCourse"] = async (options) => {
+        const served = await site.serveCourse({ ...options, allCourses: front.url });
+        started(served.url);
+        return served;
+      };
+      const surroundings = {
+        ...surroundingsOf(join(top, name)),
+        installation: { ...installation, loadSite: async () => ({ ...site, serveCourse }) },
+        print: (text: string) => print(text.replace(/^[\s✓✗]*/, (mark) => `${mark}${name}: `)),
+        interrupted: () => ended,
+      };
+      running.push(dev({ port }, surroundings).catch(failed));
+    });
+  /** A course that is added to the list later starts when its author opens it. */
+  const open = (name: string) => addresses.get(name) ?? addresses.set(name, start(name)).get(name)!;
+  const read = async () => {
+    const current = await readList(top, cwd);
+    if (typeof current === "string") throw new Error(current);
+    return current;
+  };
+
+  const front = await site.serveFront({ port, read, open });
+  try {
+    print(`\n  The list of all courses is at ${front.url}\n`);
+    // They start in order, so that each course gets the same port every time, and the browser finds its saved work.
+    for (const { name } of list.courses) await open(name);
+    await interrupted();
+    return 0;
+  } finally {
+    end();
+    await Promise.all([front.close(), ...running]);
+  }
+}

@@ -1,0 +1,80 @@
+import { join, relative, sep } from "node:path";
+import { Worker } from "node:worker_threads";
+import { libraryFile } from "../../../authoring/src/course-files.mjs";
+import type { Surroundings as All } from "../main.ts";
+import { inWordsOf } from "../words.mjs";
+import type { FromRecorder, RecorderData, ToRecorder, Unrecorded } from "./messages.ts";
+import { serverOfParent } from "./parent-server.ts";
+
+type Surroundings = All & {
+  /** The folder of the course. */
+  readonly course: string;
+};
+
+/**
+ * Serves the course while its author writes it. After a change, open pages show the new text at once, and the new outputs as soon as the
+ * cells have run. Mistakes appear in the page and in the terminal. Returns the exit status when it is interrupted.
+ */
+export async function dev({ port }: { readonly port: number }, surroundings: Surroundings): Promise<number> {
+  const { course, cwd, print, installation, locate, memory, stallSeconds, interrupted } = surroundings;
+  const { serveCourse, onChanges } = await installation.loadSite();
+  const shownAs = relative(cwd, course).replaceAll(sep, "/");
+  const served =
+    serverOfParent() ??
+    (await serveCourse({
+      folder: course,
+      port,
+      shownAs,
+      live: true,
+      reword: (text) => inWordsOf(text),
+    }));
+  print(
+    `\n  The course is at ${served.url}\n  Every file that you save appears in the page. Ctrl+C ends this.\n\n`,
+  );
+
+  const data: RecorderData = {
+    ...{ course, cwd, stallSeconds },
+    library: locate(join(course, libraryFile)),
+    memory: memory?.source ?? null,
+  };
+  const recorder = new Worker(new URL("./recorder.mjs", import.meta.url), { workerData: data });
+  const record = (asked: ToRecorder) => recorder.postMessage(asked);
+
+  let problems: Unrecorded = [];
+  recorder.on("message", (message: FromRecorder) => {
+    if ("modules" in message) {
+      served.setModules?.(message.modules);
+      return void update();
+    }
+    const found = message.problems;
+    const before = new Map(problems);
+    const now = new Map(found);
+    for (const [slug, text] of now) if (before.get(slug) !== text) print(`✗ ${slug}\n\n${text}\n\n`);
+    for (const slug of before.keys()) if (!now.has(slug)) print(`✓ ${slug}\n`);
+    problems = found;
+    served.note(found.length === 0 ? null : inWordsOf([...now.values()].join("\n\n")));
+  });
+  recorder.on("error", ({ message }) => print(`✗ The outputs of cells are no longer recorded: ${message}\n`));
+
+  /** The mistake that prevents pages from being rendered. */
+  let mistake: string | null = null;
+  let updated = Promise.resolve();
+  const update = () =>
+    (updated = updated.then(async () => {
+      const found = await served.update();
+      if (found !== mistake) print(found === null ? "✓ The pages are shown again.\n" : `✗ ${found}\n\n`);
+      mistake = found;
+    }));
+  const stop = onChanges(course, (changed) => {
+    void update();
+    const written = changed.filter((path) => !path.includes("/recorded/"));
+    if (written.length > 0) record(written);
+  });
+  await update();
+  record(null);
+
+  await interrupted();
+  stop();
+  await Promise.all([recorder.terminate(), served.close()]);
+  return 0;
+}

@@ -1,0 +1,23 @@
+import type { Memory } from "../../../authoring/src/memory/memory.ts";
+import type { SiteModules } from "../../../authoring/src/modules/site-modules.ts";
+
+/** The data of the thread that records lessons. */
+export type RecorderData = {
+  /** The folder of the course. */
+  readonly course: string;
+  /** The folder from which messages name files. */
+  readonly cwd: string;
+  /** The module that exports the library of the cells. */
+  readonly library: string;
+  readonly stallSeconds: number;
+  readonly memory: Memory["source"] | null;
+};
+
+/** The changed files, from the folder of the course; null for all lessons with unrecorded cells. */
+export type ToRecorder = readonly string[] | null;
+
+/** The slug and the problems of each lesson that could not be recorded. */
+export type Unrecorded = readonly (readonly [slug: string, problems: string])[];
+
+/** The current problems, or a new version of the course's own modules. */
+export type FromRecorder = { readonly problems: Unrecorded } | { readonly modules: SiteModules | null };

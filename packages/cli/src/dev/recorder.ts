@@ -1,0 +1,117 @@
+/**
+ * A thread that records lessons while their author writes. It keeps the compiler, so that later checks take a fraction of the time, and
+ * the pages are served in the meantime.
+ */
+import { dirname } from "node:path";
+import { parentPort, workerData } from "node:worker_threads";
+import { textsOf, type CourseLesson } from "@lightcone/lessons";
+import type { CourseReader } from "@lightcone/lessons/load";
+import { notebook } from "@lightcone/notebook";
+import { coursePrefix, mayImport } from "@lightcone/notebook/module-names";
+import { asidesOf } from "../../../authoring/src/exercises/examine-exercises.ts";
+import { piecesOf } from "../../../authoring/src/exercises/judge-request.ts";
+import { recordLesson } from "../../../authoring/src/lesson.ts";
+import { openCourseAt } from "../../../authoring/src/load.ts";
+import { openMemory } from "../../../authoring/src/memory/memory.ts";
+import { examineModules } from "../../../authoring/src/modules/examine-modules.ts";
+import { concernsModules } from "../../../authoring/src/modules/module-files.ts";
+import { formatProblem } from "../../../authoring/src/problem.ts";
+import { createTypeCheck } from "../../../authoring/src/type-check.ts";
+import type { FromRecorder, RecorderData, ToRecorder } from "./messages.ts";
+
+const { course: root, cwd, library, stallSeconds, memory: source } = workerData as RecorderData;
+const memory = source === null ? undefined : openMemory(source.folder, source.codes);
+let typeCheck = createTypeCheck(memory);
+
+/** The folder of a lesson, from that of the course, with a slash at its end. */
+const folderOf = ({ path }: CourseLesson) => path.replace(/[^/]+$/, "");
+
+async function isRecorded(reader: CourseReader, entry: CourseLesson): Promise<boolean> {
+  const lesson = await reader.lesson(entry);
+  if (!lesson.ok) return true; // the page reports its problems
+  const texts = lesson.value.cells.map(({ id }) => reader.text(`${folderOf(entry)}recorded/${id}.json`));
+  return (await Promise.all(texts)).every((text) => text !== null);
+}
+
+/** The problems of the lessons that could not be recorded, by their slugs. */
+const problems = new Map<string, string>();
+const post = (message: FromRecorder) => parentPort!.postMessage(message);
+const tell = () => post({ problems: [...problems] });
+
+/** The changes that wait until the modules are correct again; null while they are. */
+let postponed: readonly ToRecorder[] | null = null;
+let hasModules = false;
+
+/** Renews the modules if they may have changed, and then records the lessons. */
+async function follow(changed: ToRecorder): Promise<void> {
+  const reader = openCourseAt(root, { memory, cwd });
+  if (changed?.some(concernsModules) === false && postponed === null) return record(reader, changed);
+  const changes = [...(postponed ?? []), changed];
+  const modules = await examineModules(reader, { locate: () => library, stallSeconds, memory });
+  if (!modules.ok) {
+    postponed = changes;
+    return post({ problems: [...problems, ["modules/", modules.problems.map(formatProblem).join("\n\n")]] });
+  }
+  if (hasModules || modules.value !== null) post({ modules: modules.value });
+  if (postponed !== null) tell();
+  [hasModules, postponed] = [modules.value !== null, null];
+  typeCheck = createTypeCheck(memory); // it reads each file only once
+  if (changed !== null)
+    await record(
+      reader,
+      changes.flatMap((paths) => paths ?? []),
+      true,
+    );
+  if (changes.includes(null)) await record(reader, null);
+}
+
+async function usesModules(reader: CourseReader, entry: CourseLesson): Promise<boolean> {
+  const lesson = await reader.lesson(entry);
+  const code = lesson.ok ? [...piecesOf(lesson.value), ...asidesOf(lesson.value)] : [];
+  return code.some(({ source }) => mayImport(source, coursePrefix));
+}
+
+async function record(reader: CourseReader, changed: ToRecorder, hasNewModules = false): Promise<void> {
+  const course = await reader.course();
+  if (!course.ok) return;
+  const slugs = textsOf(course.value).map(({ slug }) => slug);
+  const removed = [...problems.keys()].filter((slug) => !slugs.includes(slug));
+  for (const slug of removed) problems.delete(slug);
+  if (removed.length > 0) tell();
+  for (const entry of textsOf(course.value)) {
+    const isChanged =
+      (hasNewModules && (await usesModules(reader, entry))) ||
+      changed?.some((path) => path.startsWith(folderOf(entry)));
+    if (isChanged === false || (isChanged === undefined && (await isRecorded(reader, entry)))) continue;
+    if (!(await reader.lesson(entry)).ok) continue; // the page reports its problems
+    const bench = { root, typeCheck, stallSeconds, locate: () => library, memory, course: reader };
+    const outcome = await recordLesson(bench, entry);
+    if (outcome.ok) problems.delete(entry.slug);
+    else problems.set(entry.slug, outcome.problems.map(formatProblem).join("\n\n"));
+    tell();
+  }
+  if (changed === null) await prepare(reader, textsOf(course.value));
+}
+
+/** Checks the types of a lesson only in order to parse the declarations that its cells import. The next check needs them, too. */
+async function prepare(reader: CourseReader, entries: readonly CourseLesson[]): Promise<void> {
+  for (const entry of entries) {
+    const lesson = await reader.lesson(entry);
+    if (!lesson.ok || lesson.value.cells.length === 0) continue;
+    const cells = notebook(piecesOf(lesson.value));
+    createTypeCheck()(cells, dirname(reader.pathOf(lesson.value.file)), asidesOf(lesson.value));
+    return;
+  }
+}
+
+/** The files that have changed since the last recording began. */
+const waiting: string[] = [];
+let last = Promise.resolve();
+parentPort!.on("message", (changed: ToRecorder) => {
+  waiting.push(...(changed ?? []));
+  last = last.then(async () => {
+    if (changed === null) return follow(null);
+    const all = waiting.splice(0);
+    if (all.length > 0) await follow(all);
+  });
+});

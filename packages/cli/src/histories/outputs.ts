@@ -1,0 +1,38 @@
+import { type BigIntStats, constants, fstatSync } from "node:fs";
+import { access, stat } from "node:fs/promises";
+import { dirname, resolve } from "node:path";
+import type { HistoryCommand } from "../../../authoring/src/commands.ts";
+import { explain } from "./input.ts";
+
+/**
+ * Why the files of `--svg` and `--html` cannot be written; null if nothing is known against it. `inputs` are paths,
+ * and null stands for the standard input.
+ */
+export async function outputProblem(
+  { svg, html }: HistoryCommand,
+  cwd: string,
+  inputs: readonly (string | null)[],
+): Promise<string | null> {
+  if (svg !== null && html !== null && resolve(cwd, svg) === resolve(cwd, html))
+    return `--svg and --html both name ${svg}: give each of them a file of its own.`;
+  for (const [option, name] of Object.entries({ svg, html })) {
+    const why = name === null ? null : await whyNot(resolve(cwd, name), inputs);
+    if (why !== null) return `--${option} cannot write ${name}: ${why}. Choose another file.`;
+  }
+  return null;
+}
+
+async function whyNot(path: string, inputs: readonly (string | null)[]): Promise<string | null> {
+  const [existing, folder] = [await statsOf(path), await statsOf(dirname(path))];
+  if (existing?.isDirectory()) return "it is a folder";
+  if (!folder?.isDirectory()) return "its folder does not exist";
+  if (existing !== null)
+    for (const input of inputs) {
+      const other = input === null ? fstatSync(0, { bigint: true }) : await statsOf(input);
+      // The identity of the file also reveals links and other spellings of its name.
+      if (other?.dev === existing.dev && other.ino === existing.ino) return "it is a history to check";
+    }
+  return access(existing === null ? dirname(path) : path, constants.W_OK).then(() => null, explain);
+}
+
+const statsOf = (path: string): Promise<BigIntStats | null> => stat(path, { bigint: true }).catch(() => null);

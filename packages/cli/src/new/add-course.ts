@@ -1,0 +1,51 @@
+import { existsSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { basename, dirname, join, relative, resolve } from "node:path";
+import { findCourse } from "../../../authoring/src/course-files.mjs";
+import { findList, listFile, readList } from "../courses/course-list.ts";
+import { nameFrom, needsLetters } from "./names.ts";
+import { courseFiles, projectFiles, titleOf, writeAllNew, type Surroundings } from "./new-course.ts";
+
+/**
+ * Adds a course to a site with several courses. Outside of such a site, the current folder becomes one. The exit status is 1 if the
+ * list cannot be read, and 2 if the name is taken.
+ */
+export async function addCourse(
+  command: { readonly title: string },
+  { cwd, print, installation }: Surroundings,
+): Promise<number> {
+  const refuse = (reason: string) => (print(`✗ ${reason}\n`), 2);
+  const around = findCourse(cwd);
+  const found = findList(cwd) ?? (around === null ? null : findList(dirname(around)));
+  if (found === null && around !== null)
+    return refuse(
+      "This folder holds a single course. Move course.json, the lessons and its other content into a folder such as basics. " +
+        `Then write { "title": "My courses", "courses": ["basics"] } into ${listFile} beside that folder, and try again.`,
+    );
+  const top = found ?? resolve(cwd);
+  const list = found === null ? { title: titleOf(basename(top)), courses: [] } : await readList(top, cwd);
+  if (typeof list === "string") return (print(list), 1);
+
+  const [name, title] = [nameFrom(command.title), titleOf(command.title)];
+  const shown = (file: string) => relative(cwd, join(top, file)) || file;
+  if (name === "") return refuse(needsLetters(command.title));
+  if (name === "out") return refuse("The folder out is for the built site. Choose another name.");
+  if (
+    list.courses.some((each) => each.name === name || each.course.id === name || each.course.title === title)
+  )
+    return refuse(`The site already has a course "${name}". Choose another name.`);
+  if (existsSync(join(top, name)))
+    return refuse(
+      `${shown(name)} exists already. If it is a course, add it to ${shown(listFile)}; otherwise choose another name.`,
+    );
+
+  await writeAllNew(join(top, name), await courseFiles(title, installation));
+  const courses = [...list.courses.map((each) => each.name), name];
+  await writeFile(join(top, listFile), `${JSON.stringify({ ...list, courses }, null, 2)}\n`);
+  print(`Created the course "${title}" in ${shown(name)}, and added it to ${shown(listFile)}.\n`);
+  if (found === null) {
+    const kept = await writeAllNew(top, await projectFiles(list.title, installation));
+    print(`${kept}\nTo see it:\n\n  npm install\n  npx lightcone dev\n`);
+  }
+  return 0;
+}

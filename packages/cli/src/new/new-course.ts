@@ -1,0 +1,123 @@
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { formatJson } from "../../../authoring/src/format-json.ts";
+import { listFile } from "../courses/course-list.ts";
+import type { Installation } from "../installation.ts";
+import { nameFrom } from "./names.ts";
+
+export type Surroundings = {
+  readonly cwd: string;
+  readonly print: (text: string) => void;
+  readonly installation: Installation;
+};
+
+const firstLesson = "first-lesson";
+
+/** Creates a course in a folder. Files that exist there stay as they are. The exit status is 2 if there is a course already. */
+export async function newCourse(
+  { folder }: { readonly folder: string },
+  { cwd, print, installation }: Surroundings,
+): Promise<number> {
+  const path = resolve(cwd, folder);
+  const refuse = (reason: string) => (print(`✗ ${reason}\n`), 2);
+  if (existsSync(path) && !(await stat(path)).isDirectory())
+    return refuse(`${folder} is a file. Name a folder.`);
+  if (existsSync(join(path, "course.json"))) return refuse(`The folder ${folder} already contains a course.`);
+  if ([path, dirname(path)].some((each) => existsSync(join(each, listFile))))
+    return refuse(
+      "This is a site with several courses. To add one, write `npx lightcone new course NAME` in its folder.",
+    );
+  const title = titleOf(basename(path));
+  const files = [...(await projectFiles(title, installation)), ...(await courseFiles(title, installation))];
+  const existing = await writeAllNew(path, files);
+  const steps = [
+    ...(path === resolve(cwd) ? [] : [`cd ${quoted(folder)}`]),
+    "npm install",
+    "npx lightcone dev",
+  ];
+  print(
+    `Created the course "${title}".\n${existing}\nTo see it:\n\n${steps.map((step) => `  ${step}\n`).join("")}`,
+  );
+  return 0;
+}
+
+type Files = readonly (readonly [path: string, content: string | Uint8Array])[];
+
+/** The content of a new course. */
+export const courseFiles = async (title: string, { template }: Installation): Promise<Files> => [
+  ...(await filesOf(join(template, "course"))).filter(([name]) => !name.startsWith(".git")),
+  ["course.json", `${formatJson(courseNamed(title), 4)}\n`],
+];
+
+/** The files for npm and git, which all courses of a site share. */
+export const projectFiles = async (
+  title: string,
+  { template, version, source }: Installation,
+): Promise<Files> => [
+  ...(await filesOf(join(template, "course"))).filter(([name]) => name.startsWith(".git")),
+  ["package.json", `${JSON.stringify(manifestOf(title, source ?? version), null, 2)}\n`],
+];
+
+/** Writes the files that do not exist yet. Returns a line about the others, or an empty text. */
+export async function writeAllNew(folder: string, files: Files): Promise<string> {
+  const kept: string[] = [];
+  for (const [name, content] of files) {
+    await mkdir(dirname(join(folder, name)), { recursive: true });
+    if (!(await writeNew(join(folder, name), content))) kept.push(name);
+  }
+  return kept.length === 0 ? "" : `These files existed already, and stay as they are: ${kept.join(", ")}.\n`;
+}
+
+/** Writes a file, unless there is one. */
+export async function writeNew(path: string, content: string | Uint8Array): Promise<boolean> {
+  try {
+    await writeFile(path, content, { flag: "wx" });
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "EEXIST") return false;
+    throw error;
+  }
+}
+
+/** The files of a template, by their paths with slashes. Packages cannot contain all names that begin with a dot. */
+async function filesOf(folder: string): Promise<Files> {
+  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
+  const paths = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
+  const named = paths.sort().map(async (path) => {
+    const name = relative(folder, path).split(sep).join("/");
+    return [name.replace(/^(?=git(?:ignore|hub)\b)/, "."), await readFile(path)] as const;
+  });
+  return Promise.all(named);
+}
+
+/** `distributed-systems` becomes "Distributed systems". Other names stay as they are. */
+export const titleOf = (name: string) =>
+  /^[a-z0-9]+(?:[-_][a-z0-9]+)*$/.test(name)
+    ? name.charAt(0).toUpperCase() + name.slice(1).replaceAll(/[-_]/g, " ")
+    : name;
+
+const courseNamed = (title: string) => ({
+  id: nameFrom(title) || `course-${createHash("sha256").update(title).digest("hex").slice(0, 8)}`,
+  title,
+  description: "A course whose code runs in the page.",
+  parts: [
+    {
+      title: "Beginning",
+      summary: "The first steps.",
+      lessons: [{ slug: firstLesson, path: `lessons/${firstLesson}/lesson.mdx` }],
+    },
+  ],
+});
+
+const manifestOf = (title: string, version: string) => ({
+  name: nameFrom(title) || "course",
+  private: true,
+  type: "module",
+  scripts: { dev: "lightcone dev", check: "lightcone check", build: "lightcone build" },
+  dependencies: { lightcone: version },
+});
+
+/** A name as a shell reads it. */
+export const quoted = (name: string) => (/^[\w./\\:-]+$/.test(name) ? name : `"${name}"`);

@@ -1,0 +1,80 @@
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { textsOf } from "@lightcone/lessons";
+import { isDeepStrictEqual } from "node:util";
+import { formatJson } from "../../../authoring/src/format-json.ts";
+import { openCourseAt } from "../../../authoring/src/load.ts";
+import { formatProblem } from "../../../authoring/src/problem.ts";
+import type { Installation } from "../installation.ts";
+import { nameFrom, needsLetters } from "./names.ts";
+import { writeNew } from "./new-course.ts";
+
+export type Surroundings = {
+  /** The folder of the course. */
+  readonly course: string;
+  readonly cwd: string;
+  readonly print: (text: string) => void;
+  readonly installation: Installation;
+};
+
+type Entry = { readonly slug: string; readonly path: string };
+
+/** Adds a lesson to the end of the course. The exit status is 1 if the course cannot be read, and 2 if the name is taken. */
+export async function newLesson(
+  { title }: { readonly title: string },
+  { course: folder, cwd, print, installation }: Surroundings,
+): Promise<number> {
+  const refuse = (reason: string) => (print(`✗ ${reason}\n`), 2);
+  const reader = openCourseAt(folder, { cwd });
+  const course = await reader.course();
+  if (!course.ok) {
+    print(`${course.problems.map(formatProblem).join("\n\n")}\n`);
+    return 1;
+  }
+  const slug = nameFrom(title);
+  if (slug === "") return refuse(needsLetters(title));
+  if (textsOf(course.value).some((text) => text.slug === slug || text.formerSlugs?.includes(slug)))
+    return refuse(`The course already has a lesson "${slug}". Choose another name.`);
+  const path = `lessons/${slug}/lesson.mdx`;
+  const table = reader.nameOf("course.json");
+  const template = await readFile(join(installation.template, "lesson/lesson.mdx"), "utf8");
+  await mkdir(dirname(join(folder, path)), { recursive: true });
+  if (
+    !(await writeNew(
+      join(folder, path),
+      template.replace("TITLE", () => JSON.stringify(title)),
+    ))
+  )
+    return refuse(`${reader.nameOf(path)} exists already. Add it to ${table}, or choose another name.`);
+  const contents = await readFile(join(folder, "course.json"), "utf8");
+  await writeFile(join(folder, "course.json"), withLesson(contents, { slug, path }));
+  print(`Created ${reader.nameOf(path)}, and added it to ${table}.\n`);
+  return 0;
+}
+
+type Table = { readonly parts: readonly { readonly lessons: readonly Entry[] }[] };
+
+/** Adds a lesson to the last part in the text of `course.json`. The author's layout stays. */
+export function withLesson(text: string, lesson: Entry): string {
+  const table = JSON.parse(text) as Table;
+  const last = table.parts.at(-1)!;
+  const parts = [...table.parts.slice(0, -1), { ...last, lessons: [...last.lessons, lesson] }];
+  const expected = { ...table, parts };
+
+  // The new entry comes after the bracket that closes the last one, with the same space before it.
+  const inside = text.lastIndexOf(JSON.stringify(last.lessons.at(-1)!.path));
+  const begin = text.lastIndexOf("{", inside);
+  const [space = ""] = /\s*$/.exec(text.slice(0, begin)) ?? [];
+  const close = [...text.slice(inside).matchAll(/"(?:[^"\\]|\\.)*"|\}/g)].find(([token]) => token === "}");
+  const end = inside + (close?.index ?? 0) + 1;
+  const changed = `${text.slice(0, end)},${space}${formatJson(lesson, 0)}${text.slice(end)}`;
+  return isSame(changed, expected) ? changed : `${formatJson(expected, 4)}\n`;
+}
+
+function isSame(text: string, expected: unknown): boolean {
+  try {
+    return isDeepStrictEqual(JSON.parse(text), expected);
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,64 @@
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { explore } from "@lightcone/checkers";
+import { deep } from "@lightcone/config/covered";
+import { expect, test } from "vitest";
+import { compiledFile, importCompiled } from "../../../authoring/test/compiled.ts";
+import { broken, correct } from "../../test/fixtures/explorations.ts";
+import { exploreOverCores as fromSources } from "./explore-over-cores.ts";
+
+const { exploreOverCores } = await importCompiled<{ readonly exploreOverCores: typeof fromSources }>(
+  "explore-over-cores",
+);
+
+const source = join(import.meta.dirname, "../../test/fixtures/explorations.ts");
+const module = pathToFileURL(compiledFile(source)).href;
+
+test.each([1, 3])(
+  "%i threads count the same states as explore, and report their progress",
+  async (workers) => {
+    const heard: number[] = [];
+    const onProgress = (generated) => void heard.push(generated);
+    const result = await exploreOverCores({ module, name: "correct" }, { workers, onProgress });
+    expect(result).toEqual({ ...explore(correct.system), bytes: result.bytes });
+    expect(result.distinct).toBe(12 ** 4);
+    expect(heard).toEqual(heard.toSorted((a, b) => a - b));
+    expect(heard.at(-1)).toBe(result.generated);
+  },
+);
+
+test("threads that fill one table at the same time, and make it grow, count each state once", async () => {
+  const { distinct, generated, depth } = await exploreOverCores({ module, name: "large" }, { workers: 3 });
+  expect([distinct, generated, depth]).toEqual([25 ** 4, 1 + 4 * 24 * 25 ** 3, 1 + 4 * 24]);
+});
+
+const ways = [
+  { language: "JavaScript", run: exploreOverCores, module },
+  { language: "TypeScript", run: fromSources, module: pathToFileURL(source).href }, // its threads take seconds to start
+];
+
+test.each(deep(ways.slice(0, 1), ways))(
+  "the counterexample is that of explore, for a module in $language",
+  async ({ run, module }) => {
+    const result = await run({ module, name: "broken" }, { workers: 2 });
+    expect(result.verdict.kind).toBe("illegal");
+    expect(result).toEqual(explore(broken.system));
+  },
+);
+
+test.each([
+  ["missing", 2, 'must export "missing" as { protocol, options } or { system, options }.'],
+  ["depthFirst", 2, "Only a breadth-first search can use several cores"],
+  ["throwsInThreads", 2, "The property cannot be computed."],
+  ["endsThreads", 2, "ended with the status 3."],
+  ["correct", 0.5, "give a whole number from 1 to 256."],
+])("%s with %d threads fails with a reason", async (name, workers, reason) => {
+  await expect(exploreOverCores({ module, name }, { workers })).rejects.toThrow(reason);
+});
+
+test("a module that explores itself while it loads is refused, because its threads would multiply", async () => {
+  const itself = pathToFileURL(compiledFile(join(source, "../explores-itself.ts"))).href;
+  await expect(exploreOverCores({ module: itself, name: "still" }, { workers: 2 })).rejects.toThrow(
+    "Move the call to another module.",
+  );
+});

@@ -1,0 +1,51 @@
+import { availableParallelism } from "node:os";
+import { emptySummary, merge, summaryFromJson, type Summary } from "@lightcone/simulation";
+import { startPool } from "../../../authoring/src/execute/pool.ts";
+
+/** A sweep that a module exports as a function from a range of seeds to a summary. */
+export type SweepExport = {
+  /** The address of the module, from `import.meta.resolve` or `new URL(..., import.meta.url).href`. */
+  readonly module: string;
+  readonly name: string;
+};
+
+export type OverCores = {
+  /** The number of threads; by default, the number of cores. */
+  readonly workers?: number;
+  /** The number of seeds in each task of a thread; by default, each thread gets about eight tasks. */
+  readonly seedsAtATime?: number;
+  /** Called with the number of finished seeds and their summary. */
+  readonly onProgress?: (done: number, summary: Summary) => void;
+};
+
+const setsForEach = 8;
+
+/**
+ * Sweeps a range of seeds on all cores. A protocol consists of functions, which cannot be sent to another thread, so each thread
+ * imports the module itself. The summary does not depend on the number of threads.
+ * @throws the errors of the module, or a `TypeError` if it has no such function.
+ */
+export async function sweepOverCores(
+  { module, name }: SweepExport,
+  { from, count }: { readonly from: number; readonly count: number },
+  options: OverCores = {},
+): Promise<Summary> {
+  const { workers = availableParallelism(), onProgress } = options;
+  const { seedsAtATime = Math.max(1, Math.ceil(count / (setsForEach * workers))) } = options;
+  const pool = startPool(workers);
+  let summary = emptySummary;
+  try {
+    const sets = Array.from({ length: Math.ceil(count / seedsAtATime) }, (_, i) => i * seedsAtATime);
+    await Promise.all(
+      sets.map(async (first) => {
+        const seeds = { from: from + first, count: Math.min(seedsAtATime, count - first) };
+        const part = summaryFromJson(await pool.sweep({ module, name, ...seeds }));
+        summary = merge(summary, part);
+        onProgress?.(summary.runs, summary);
+      }),
+    );
+    return summary;
+  } finally {
+    await pool.end();
+  }
+}

@@ -1,0 +1,63 @@
+import { existsSync } from "node:fs";
+import { readdir } from "node:fs/promises";
+import path, { relative, resolve, sep } from "node:path";
+import type { CourseList } from "@lightcone/lessons/load";
+import type { BuildCommand } from "../../../authoring/src/commands.ts";
+import { modulesForSite } from "../../../authoring/src/modules/examine-modules.ts";
+import type { InCourse } from "../main.ts";
+import { quoted } from "../new/new-course.ts";
+
+/**
+ * Writes the site of the course to a folder, which may contain an earlier one. The exit status is 1 if the course has mistakes, and
+ * 2 if the folder contains other files. With a list, `course` is the folder of several courses.
+ */
+export async function build(
+  { out, basePath, origin: given, compress = true }: BuildCommand,
+  surroundings: InCourse,
+  list?: CourseList,
+): Promise<number> {
+  const { course, cwd, print, installation } = surroundings;
+  const origin = given ?? originInEnvironment();
+  const folder = resolve(cwd, out);
+  const { exportCourse, exportCourses, isExport } = await installation.loadSite();
+  const isFree =
+    !existsSync(folder) || isExport(folder) || (await readdir(folder).catch(() => null))?.length === 0;
+  if (!isFree || contains(folder, course)) {
+    print(`✗ ${out} contains other files, which the site would replace. Choose another folder with --out.\n`);
+    return 2;
+  }
+  const begun = performance.now();
+  const shownAs = relative(cwd, course).replaceAll(sep, "/");
+  try {
+    const options = {
+      folder: course,
+      out: folder,
+      basePath,
+      shownAs,
+      modulesOf: modulesForSite(surroundings),
+      origin,
+      compress,
+    };
+    await (list === undefined ? exportCourse(options) : exportCourses(options, list));
+  } catch (error) {
+    print(`✗ The site was not built.\n${(error as Error).message}\n`);
+    return 1;
+  }
+  const seconds = ((performance.now() - begun) / 1000).toFixed(1);
+  const place = basePath === "" ? "the root of a host" : `${basePath}/ on a host`;
+  const start = `npx lightcone start${out === "out" ? "" : ` --out ${quoted(out)}`}`;
+  print(`✓ The site is in ${out}, for ${place} (${seconds} s). To see it, write \`${start}\`.\n`);
+  if (origin === undefined)
+    print(
+      "  It has no sitemap, no oEmbed files and no pictures in link previews. To get them, add your host's address: --origin https://example.org\n",
+    );
+  return 0;
+}
+
+export const originInEnvironment = () => process.env["LIGHTCONE_ORIGIN"]?.replace(/\/$/, "") || undefined;
+
+/** Whether `inner` is `folder` or below it. On Windows, the way to another drive is an absolute path. */
+export function contains(folder: string, inner: string, paths = path): boolean {
+  const way = paths.relative(folder, inner);
+  return way.split(paths.sep)[0] !== ".." && !paths.isAbsolute(way);
+}

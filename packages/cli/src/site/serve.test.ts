@@ -1,0 +1,152 @@
+/** The commands that show and publish a course. A stand-in replaces the compiled site; the browser tests use the real one. */
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join, win32 } from "node:path";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { compiledFile, importCompiled } from "../../../authoring/test/compiled.ts";
+import type { main as Main } from "../main.ts";
+import { contains } from "./build.ts";
+import type { Site } from "./site.ts";
+
+const { main } = await importCompiled<{ readonly main: typeof Main }>("lightcone");
+
+let course: string;
+beforeEach(async () => {
+  course = await mkdtemp(join(tmpdir(), "courses "));
+  const lessons = [{ slug: "a", path: "a/lesson.mdx" }];
+  const parts = [{ title: "P", summary: "S", lessons }];
+  await writeFile(join(course, "course.json"), JSON.stringify({ title: "T", description: "D", parts }));
+  await mkdir(join(course, "a"));
+  await write("1 + 1;");
+});
+afterEach(() => rm(course, { recursive: true }));
+
+const write = (code: string) =>
+  writeFile(
+    join(course, "a/lesson.mdx"),
+    `---\ntitle: A\nsummary: S\nobjectives: [one]\n---\n\n\`\`\`ts cell id=sum\n${code}\n\`\`\`\n`,
+  );
+
+const served = { url: "http://localhost/", update: async () => null, note: () => {}, close: async () => {} };
+
+/** Runs the command with a site that does only what the test needs. */
+async function lightcone(args: readonly string[], site: Partial<Site>, interrupted = async () => {}) {
+  let printed = "";
+  const status = await main(args, {
+    installation: {
+      version: "1.2.3",
+      template: "",
+      library: compiledFile(join(import.meta.dirname, "../../../../content/library.ts")),
+      course: "the own course",
+      loadSite: async () => site as Site,
+    },
+    cwd: course,
+    print: (text) => void (printed += text),
+    stallSeconds: 60,
+    interrupted,
+  });
+  return { status, printed };
+}
+
+test("without a command, the course that comes with Lightcone is shown", async () => {
+  const previewCourse = vi.fn(async () => served);
+  const { status, printed } = await lightcone(["--port", "80"], { previewCourse });
+  expect([status, printed]).toEqual([0, expect.stringContaining("The course is at http://localhost/")]);
+  expect(previewCourse).toHaveBeenCalledWith({
+    folder: "the own course",
+    port: 80,
+    basePath: "",
+    modulesOf: expect.any(Function),
+  });
+});
+
+test("dev records new and changed cells, and shows their mistakes until they are corrected", async () => {
+  const notes: (string | null)[] = [];
+  let change: (paths: readonly string[]) => void = () => {};
+  const update = vi.fn(async () => null);
+  const site: Partial<Site> = {
+    serveCourse: async () => ({ ...served, update, note: (problem) => void notes.push(problem) }),
+    onChanges: (_, listen) => ((change = listen), () => {}),
+  };
+  const noted = (count: number) =>
+    vi.waitFor(() => expect(notes).toHaveLength(count), { timeout: 300_000, interval: 20 });
+  const output = async () => JSON.parse(await readFile(join(course, "a/recorded/sum.json"), "utf8")).outputs;
+  const { status, printed } = await lightcone(["dev"], site, async () => {
+    await noted(1);
+    expect(await output()).toEqual([{ kind: "value", text: "2" }]);
+    await write("const sum: string = 3;");
+    change(["a/lesson.mdx"]);
+    await noted(2);
+    await write("1 + 2;");
+    change(["a/lesson.mdx"]);
+    await noted(3);
+    expect(await output()).toEqual([{ kind: "value", text: "3" }]);
+    change(["a/recorded/sum.json"]); // only the pages need it
+  });
+  expect(notes).toEqual([null, expect.stringMatching(/^a\/lesson\.mdx:8:7 {2}TS2322/), null]);
+  expect(update).toHaveBeenCalledTimes(4);
+  expect(status).toBe(0);
+  expect(printed).toContain("✗ a\n\na/lesson.mdx:8:7  TS2322");
+});
+
+test("build writes the site for a host, and reports mistakes in the course", async () => {
+  const exportCourse = vi.fn(async () => {});
+  const args = ["build", "--base", "/course", "--origin", "https://example.org"];
+  expect(await lightcone(args, { exportCourse })).toMatchObject({ status: 0 });
+  const options = {
+    folder: course,
+    out: join(course, "out"),
+    basePath: "/course",
+    shownAs: "",
+    compress: true,
+  };
+  expect(exportCourse).toHaveBeenCalledWith({
+    ...options,
+    modulesOf: expect.any(Function),
+    origin: "https://example.org",
+  });
+
+  exportCourse.mockRejectedValue(new Error("Record it again: `npm run course -- record --lesson a`."));
+  expect(await lightcone(["build"], { exportCourse })).toEqual({
+    status: 1,
+    printed: "✗ The site was not built.\nRecord it again: `npx lightcone record --lesson a`.\n",
+  });
+});
+
+test.each([".", "..", "a"])(
+  "build does not replace the folder %s, which contains other files",
+  async (out) => {
+    const exportCourse = vi.fn(async () => {});
+    const site = { exportCourse, isExport: () => false };
+    expect(await lightcone(["build", "--out", out], site)).toMatchObject({ status: 2 });
+    expect(exportCourse).not.toHaveBeenCalled();
+  },
+);
+
+test("start serves the built site under its base path", async () => {
+  const serve = vi.fn(async () => served);
+  const site = { serve, basePathOf: () => "/course", isExport: () => true };
+  expect(await lightcone(["start", "--port", "80"], site)).toMatchObject({ status: 0 });
+  expect(serve).toHaveBeenCalledWith({ dir: join(course, "out"), port: 80, basePath: "/course" });
+  expect(await lightcone(["start"], { isExport: () => false })).toEqual({
+    status: 2,
+    printed: "✗ There is no site in out. To make it, write `lightcone build`.\n",
+  });
+});
+
+test.each([
+  ["D:/site", false],
+  ["C:/course/out", false],
+  ["c:/COURSE", true],
+  ["C:/", true],
+])("on Windows, %s contains the course C:/course: %s", (folder, expected) => {
+  expect(contains(folder, "C:/course", win32)).toBe(expected);
+  expect(contains(folder, `${folder}/..notes`, win32)).toBe(true);
+});
+
+test("build explains a base path that Git Bash has rewritten", async () => {
+  expect(await lightcone(["build", "--base", "C:/Program Files/Git/course"], {})).toEqual({
+    status: 2,
+    printed: expect.stringContaining("MSYS_NO_PATHCONV=1"),
+  });
+});

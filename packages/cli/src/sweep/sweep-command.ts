@@ -1,0 +1,63 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { availableParallelism, tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import type { Summary } from "@lightcone/simulation";
+import type { SweepCommand } from "../../../authoring/src/commands.ts";
+import { type LoadedSweep, loadSweep } from "./load-sweep.ts";
+import { prepareOutput, prepareSummary, stemOf, summaryNameOf, writeAtomically } from "./output.ts";
+import { partToJson } from "./part-file.ts";
+import { report } from "./report.ts";
+import { runSeeds } from "./run-seeds.ts";
+import { describeSeeds, type Seeds, seedsOfPart } from "./seeds.ts";
+import { messageOf, SweepError } from "./sweep-error.ts";
+
+type Print = (text: string) => void;
+
+/** Runs a sweep or one of its parts, and returns the exit status. Throws a `SweepError` if there is no result. */
+export async function runSweep(command: SweepCommand, cwd: string, print: Print): Promise<number> {
+  const folder = await mkdtemp(join(tmpdir(), "lightcone-sweep-")).catch((error: unknown) => {
+    throw new SweepError(`The sweep needs a temporary folder (${messageOf(error)}). Set TMPDIR to one.`);
+  });
+  try {
+    return await runLoaded(await loadSweep(command, cwd, folder), command, cwd, print);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+async function runLoaded(
+  loaded: LoadedSweep,
+  command: SweepCommand,
+  cwd: string,
+  print: Print,
+): Promise<number> {
+  const { identity: sweep } = loaded;
+  const { part, out } = command;
+  const workers = command.workers ?? availableParallelism();
+  if (part === null) {
+    const name = out ?? summaryNameOf(sweep);
+    const path = resolve(cwd, name);
+    await prepareSummary(path);
+    return report({ sweep, summary: await withProgress(loaded, sweep, workers) }, { path, name, print });
+  }
+  const stem = stemOf(sweep);
+  const name = join(out ?? `${stem}.parts`, `${stem}-${part.number}-of-${part.total}.json`);
+  const path = resolve(cwd, name);
+  await prepareOutput(path);
+  const seeds = seedsOfPart(sweep, part);
+  const summary = await withProgress(loaded, seeds, workers);
+  await writeAtomically(path, partToJson({ sweep, part, summary }));
+  print(`Part ${part.number}/${part.total} (${describeSeeds(seeds)}) is in ${name}.\n`);
+  // A violated property is a result. With another status, a batch system would repeat the part.
+  return 0;
+}
+
+/** Shows the number of finished seeds in a terminal, but not in the log of a batch job. */
+async function withProgress(loaded: LoadedSweep, seeds: Seeds, workers: number): Promise<Summary> {
+  const show = (text: string) => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));
+  try {
+    return await runSeeds(loaded, seeds, workers, (done) => show(`${done} of ${seeds.count} seeds`));
+  } finally {
+    show("");
+  }
+}
