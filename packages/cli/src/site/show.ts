@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { modulesForSite } from "../modules/examine-modules.ts";
+import { modulesForSite } from "../../../authoring/src/modules/examine-modules.ts";
 import type { InCourse } from "../main.ts";
 import { readBasePath } from "./base-path.mjs";
 import { originInEnvironment } from "./build.ts";
