@@ -4,12 +4,11 @@ import type { LessonCommand } from "./commands.ts";
 import { hasClaims } from "./course-files.mjs";
 import type { OpenBench } from "./examine.ts";
 import type { Lane } from "./execute/execute.ts";
-import { recordLesson } from "./lesson.ts";
+import { checkLesson, recordLesson, type Outcome } from "./lesson.ts";
 import { openCourseAt } from "./load.ts";
 import type { Locate } from "./locate.ts";
-import type { Memory } from "./memory/memory.ts";
+import { writeOnly, type ResultCache } from "./cache/result-cache.ts";
 import { examineModules } from "./modules/examine-modules.ts";
-import { openLessonCheck, type Summary } from "./passed-lessons.ts";
 import { formatProblem, type Problem } from "./problem.ts";
 import { problemsBetween } from "./references/problems-between.ts";
 import { createTypeCheck } from "./type-check.ts";
@@ -21,16 +20,17 @@ type Surroundings = {
   readonly print: (text: string) => void;
   readonly stallSeconds: number;
   readonly locate: Locate;
-  readonly memory: Memory | undefined;
+  readonly cache: ResultCache | undefined;
 };
 
 /** Checks or records lessons and claims. The exit status is 0, or 1 if there are problems, or 2 if there is no such lesson. */
 export async function checkOrRecord(
   { name, slug, only, claim, again, quick }: LessonCommand,
-  { course: folder, cwd, print, stallSeconds, locate, memory }: Surroundings,
+  { course: folder, cwd, print, stallSeconds, locate, cache: stored }: Surroundings,
 ): Promise<number> {
   const isCheck = name === "check";
-  const reader = openCourseAt(folder, { memory, cwd });
+  const cache = stored && again ? writeOnly(stored) : stored;
+  const reader = openCourseAt(folder, { cache, cwd });
   const course = await reader.course();
   const references = isCheck && only !== "claims" ? await reader.references() : null;
   if (!course.ok || references?.ok === false) {
@@ -48,14 +48,14 @@ export async function checkOrRecord(
     return status;
   }
 
-  const modules = only === "claims" ? null : await examineModules(reader, { locate, stallSeconds, memory });
+  const modules = only === "claims" ? null : await examineModules(reader, { locate, stallSeconds, cache });
   if (modules?.ok === false) {
     print(verdict("modules", modules.problems));
     return 1;
   }
 
-  const typeCheck = createTypeCheck(memory);
-  const bench = { root: folder, typeCheck, stallSeconds, locate, memory, again, quick, course: reader };
+  const typeCheck = createTypeCheck(cache);
+  const bench = { root: folder, typeCheck, stallSeconds, locate, cache, again, quick, course: reader };
   let isSound = lessons.length === 0 || (await examineAll(lessons, bench, isCheck, print));
   if (slug === null) {
     const between = isCheck && only !== "claims" ? await problemsBetween(reader) : [];
@@ -68,10 +68,7 @@ export async function checkOrRecord(
 
   async function claimProblems() {
     const { checkClaims, recordClaims } = await import("./reproduce/record-claims.ts");
-    return (isCheck ? checkClaims : recordClaims)(
-      { root: folder, course: reader, locate, memory, again },
-      claim,
-    );
+    return (isCheck ? checkClaims : recordClaims)({ root: folder, course: reader, locate, cache }, claim);
   }
 }
 
@@ -84,13 +81,11 @@ async function examineAll(
 ): Promise<boolean> {
   const lanes: Lane[] = [];
   const bench = { ...given, lanes };
-  const examine = isCheck
-    ? await openLessonCheck(bench)
-    : (lesson: CourseLesson) => recordLesson(bench, lesson);
+  const examine = isCheck ? checkLesson : recordLesson;
   let isSound = true;
   try {
     for (const lesson of lessons) {
-      const outcome = await examine(lesson);
+      const outcome = await examine(bench, lesson);
       print(progress(lesson, outcome));
       isSound &&= outcome.ok;
     }
@@ -105,7 +100,7 @@ const verdict = (name: string, problems: readonly Problem[]): string =>
     ? `✓ ${name}\n`
     : `✗ ${name}  ${counted(problems.length, "problem")}\n${report(problems)}`;
 
-function progress({ slug }: CourseLesson, outcome: Summary): string {
+function progress({ slug }: CourseLesson, outcome: Outcome): string {
   if (!outcome.ok) return verdict(slug, outcome.problems);
   const events = outcome.results.reduce((sum, result) => sum + result.events, 0);
   return `✓ ${slug}  ${counted(outcome.results.length, "cell")}, ${counted(events, "event")}\n`;

@@ -16,7 +16,7 @@ import { piecesOf } from "./exercises/judge-request.ts";
 import { LibraryError } from "./execute/run-in-thread.ts";
 import { inCell, judgeInputs, judgeResults, judgeTypes } from "./judge.ts";
 import { inPlace, type Locate } from "./locate.ts";
-import type { Memory } from "./memory/memory.ts";
+import type { ResultCache } from "./cache/result-cache.ts";
 import { modulesOf } from "./modules/course-modules.ts";
 import type { Problem } from "./problem.ts";
 import type { TypeCheck } from "./type-check.ts";
@@ -30,13 +30,13 @@ export type Bench = {
   readonly stallSeconds: number;
   /** The file to run for each module of the course; by default the module itself. */
   readonly locate?: Locate;
-  /** The results of earlier calls. Without a memory, every cell runs. */
-  readonly memory?: Memory | undefined;
+  /** The results of earlier calls. Without a cache, every cell runs. */
+  readonly cache?: ResultCache | undefined;
   /** The threads that all lessons share; by default, each run starts its own. */
   readonly lanes?: Lane[];
-  /** Judges every exercise, even if nothing that it depends on has changed since it was recorded. */
+  /** Judges all answers, even with `quick`. */
   readonly again?: boolean;
-  /** Judges only some answers to the exercises that have changed. */
+  /** Judges only the solution and one wrong answer of each recorded exercise. */
   readonly quick?: boolean;
   /** Reads the files of the course; by default, each lesson reads them again. */
   readonly course?: CourseReader;
@@ -81,19 +81,20 @@ export async function examine(bench: OpenBench, lesson: LessonIR): Promise<Exami
     return { chain, seed, budget };
   });
   try {
-    const { locate = inPlace, stallSeconds, memory, lanes } = bench;
+    const { locate = inPlace, stallSeconds, cache, lanes } = bench;
     const options = {
       library: locate(join(course.folder, libraryFile)),
       stallSeconds,
-      memory,
+      cache,
       lanes,
       modules: await modulesOf(course),
     };
     const results = await execute(requests, options);
     const inCells = judgeResults(lesson, results);
     if (inCells.length > 0) return { ok: false, problems: inCells };
-    const recorded = (id: string) => (bench.again ? Promise.resolve(null) : readJudged(course, lesson, id));
-    const { judged, problems } = await judgeExercises(lesson, options, recorded, bench.quick);
+    const recorded = (id: string) =>
+      bench.quick && !bench.again ? readJudged(course, lesson, id) : Promise.resolve(null);
+    const { judged, problems } = await judgeExercises(lesson, options, recorded);
     return problems.length > 0 ? { ok: false, problems } : { ok: true, lesson, results, judged };
   } catch (error) {
     if (error instanceof LibraryError)

@@ -2,29 +2,28 @@ import { relative, sep } from "node:path";
 import { findLesson, textsOf, type Course, type LessonIR, type LessonReading } from "@lightcone/lessons";
 import { openCourse, type CourseReader, type Loaded, type ParseMemory } from "@lightcone/lessons/load";
 import { courseFolder } from "./course-files.mjs";
-import type { Memory } from "./memory/memory.ts";
+import type { ResultCache } from "./cache/result-cache.ts";
 
 export type { Loaded } from "@lightcone/lessons/load";
 
 type Options = {
-  /** With a memory, only lessons that have changed since an earlier call are parsed. */
-  readonly memory?: Memory | undefined;
+  /** With a cache, only lessons that have changed since an earlier call are parsed. */
+  readonly cache?: ResultCache | undefined;
   /** The folder from which messages name files, so that a terminal there can open them. */
   readonly cwd?: string;
 };
 
 /** Opens the course in a folder, or in the folder `content` in it. */
-export function openCourseAt(path: string, { memory, cwd }: Options = {}): CourseReader {
-  const known = memory?.about(["load"]); // not all code of the command, which includes the protocols
+export function openCourseAt(path: string, { cache, cwd }: Options = {}): CourseReader {
   const folder = courseFolder(path);
   const shownAs = cwd === undefined ? undefined : relative(cwd, folder).replaceAll(sep, "/");
   const parseOnce: ParseMemory = (texts, parse) => {
-    const remembered = known?.recall(texts) as LessonReading | undefined;
-    if (remembered !== undefined) return remembered;
+    const cached = cache?.get(texts) as LessonReading | undefined;
+    if (cached !== undefined) return cached;
     const parsed = parse();
     // Only pages need the tree, which is larger than the rest of the lesson.
     const reading = parsed.ok ? { ...parsed, lesson: { ...parsed.lesson, tree: null } } : parsed;
-    known?.remember(texts, reading);
+    cache?.set(texts, reading);
     return reading;
   };
   return openCourse(folder, parseOnce, shownAs);

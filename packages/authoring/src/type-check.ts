@@ -4,8 +4,8 @@ import { declareGlobals, moduleText, type Notebook } from "@lightcone/notebook";
 import { findCourse } from "./course-files.mjs";
 import { adviceFor } from "./judge.ts";
 import { loadCompiler } from "./load-compiler.ts";
-import type { Memory } from "./memory/memory.ts";
-import { callWitness, type Testimony } from "./memory/witness.ts";
+import type { ResultCache } from "./cache/result-cache.ts";
+import { cachedTypes } from "./cache/cached-types.ts";
 import { entriesOf } from "./modules/module-files.ts";
 import { openProgram } from "./type-program.ts";
 
@@ -43,17 +43,9 @@ declare function show(value: unknown, caption?: string): void;
 declare const console: Readonly<Record<"log" | "info" | "warn" | "error" | "table", (...values: readonly unknown[]) => void>>;
 `;
 
-/** The errors that were found, and the files that they depend on. */
-type Remembered = { readonly found: readonly TypeProblem[]; readonly testimony: Testimony };
-
-/**
- * A compiler that reads each file once, even if it checks many lessons. With a memory, it does not start at all for cells that it
- * has checked before, as long as the files that they import are the same. `onTestimony` learns these files for each notebook.
- */
-export function createTypeCheck(answers?: Memory, onTestimony?: (testimony: Testimony) => void): TypeCheck {
-  const memory = answers?.about(["type-check"]);
-  const disk = callWitness();
-  let previous: ts.Program | undefined;
+/** A compiler that parses each file once, even if it checks many lessons. With a cache, it starts only if cells or their imports have changed. */
+export function createTypeCheck(cache?: ResultCache): TypeCheck {
+  const cached = cachedTypes<readonly TypeProblem[]>(cache);
 
   return (notebook, relative, asides = []) => {
     if (notebook.cells.length + asides.length === 0) return [];
@@ -66,22 +58,14 @@ export function createTypeCheck(answers?: Memory, onTestimony?: (testimony: Test
       ...modules.map(({ path, source }) => [path, moduleText(source)] as const),
     ]);
     const own = entriesOf(findCourse(folder) ?? folder);
-    const question = { types: [...files], own: [...own] };
-    const known = memory?.recall(question) as Remembered | undefined;
-    if (known !== undefined && disk.confirms(known.testimony)) {
-      onTestimony?.(known.testimony);
-      return known.found;
-    }
+    const key = { types: [...files], own: [...own] };
+    const known = cached.get(key);
+    if (known !== undefined) return known;
 
-    if (previous?.getSourceFile(globalsPath(folder)) === undefined) {
-      // Otherwise the record of each lesson would name the folders of all lessons before it.
-      disk.beginAgain();
-      previous = undefined;
-    }
-    previous = openProgram({ roots: [...files.keys()], files, modules: own, disk, previous }).program;
-    const found = [...problemsOf(loadCompiler(), previous, modules), ...clashes(previous, notebook, folder)];
-    memory?.remember(question, { found, testimony: disk.testimony() } satisfies Remembered);
-    onTestimony?.(disk.testimony());
+    const compiled = openProgram({ roots: [...files.keys()], files, modules: own });
+    const { program } = compiled;
+    const found = [...problemsOf(loadCompiler(), program, modules), ...clashes(program, notebook, folder)];
+    cached.set(key, found, compiled);
     return found;
   };
 }

@@ -1,11 +1,12 @@
 /** Starts the compiler with the options of cells, and finds the modules that they import. */
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type ts from "typescript";
+import { decodeText } from "@lightcone/lessons/load";
 import { moduleName } from "@lightcone/notebook/module-names";
 import { loadCompiler } from "./load-compiler.ts";
-import type { Disk } from "./memory/witness.ts";
 
 type Project = {
   readonly roots: readonly string[];
@@ -13,8 +14,6 @@ type Project = {
   readonly files?: ReadonlyMap<string, string>;
   /** The paths of the course's own modules, by their names. */
   readonly modules: ReadonlyMap<string, string>;
-  readonly disk: Disk;
-  readonly previous?: ts.Program | undefined;
 };
 
 /** `start` and `end` include the quotes. There is no target if the module has no types. */
@@ -25,7 +24,12 @@ type Imported = {
   readonly target: ts.SourceFile | undefined;
 };
 
-export type Compiled = { readonly program: ts.Program; importsOf(file: ts.SourceFile): readonly Imported[] };
+export type Compiled = {
+  readonly program: ts.Program;
+  /** The texts of the files that were read, by path. Null if an import has no types, because a new file could then change the result. */
+  readonly inputs: ReadonlyMap<string, string> | null;
+  importsOf(file: ts.SourceFile): readonly Imported[];
+};
 
 const require = createRequire(import.meta.url);
 
@@ -50,20 +54,36 @@ const optionsOf = ({
 /** The parsed files of earlier compilers. Parsing the declarations of the language takes half a second. */
 const parsed = new Map<string, ts.SourceFile>();
 
-export function openProgram({ roots, files = new Map(), modules, disk, previous }: Project): Compiled {
-  disk.readFile(require.resolve("typescript/package.json")); // the errors depend on the version too
+/** The text of a file; undefined if it cannot be read. A course's own module may be in UTF-16, which has zero bytes. */
+export function readSource(path: string): string | undefined {
+  try {
+    const bytes = readFileSync(path);
+    const decoded = bytes.includes(0) ? decodeText(bytes, "") : null;
+    return decoded?.ok ? decoded.value : bytes.toString().replace(/^\uFEFF/, "");
+  } catch {
+    return undefined;
+  }
+}
+
+export function openProgram({ roots, files = new Map(), modules }: Project): Compiled {
+  const inputs = new Map<string, string>();
+  const read = (path: string) => {
+    const text = readSource(path);
+    if (text !== undefined) inputs.set(path, text);
+    return text;
+  };
+  read(require.resolve("typescript/package.json")); // the errors depend on the version too
   const ts = loadCompiler();
   const options = optionsOf(ts);
   const host: ts.CompilerHost = {
     ...ts.createCompilerHost(options),
-    ...disk,
-    fileExists: (path) => files.has(path) || disk.fileExists(path),
-    readFile: (path) => files.get(path) ?? disk.readFile(path),
+    fileExists: (path) => files.has(path) || ts.sys.fileExists(path),
+    readFile: (path) => files.get(path) ?? read(path),
     getSourceFile(path, languageVersion) {
       const parse = (text: string) => ts.createSourceFile(path, text, languageVersion);
       const text = files.get(path);
       if (text !== undefined) return parse(text);
-      const onDisk = disk.readFile(path);
+      const onDisk = read(path);
       if (onDisk === undefined) return undefined;
       const known = parsed.get(path);
       const file = known?.text === onDisk ? known : parse(onDisk);
@@ -81,7 +101,7 @@ export function openProgram({ roots, files = new Map(), modules, disk, previous 
     literalsIn.set(from, literals);
     return literals.map(({ text }) => resolved(text, from));
   };
-  const program = ts.createProgram(roots, options, host, previous);
+  const program = ts.createProgram(roots, options, host);
   const importsOf = (file: ts.SourceFile) =>
     (literalsIn.get(file.fileName) ?? [])
       .filter(({ pos }) => pos >= 0)
@@ -90,7 +110,11 @@ export function openProgram({ roots, files = new Map(), modules, disk, previous 
         const target = path === undefined ? undefined : program.getSourceFile(path);
         return { specifier: literal.text, start: literal.getStart(file), end: literal.end, target };
       });
-  return { program, importsOf };
+  const isComplete = program
+    .getSourceFiles()
+    .flatMap(importsOf)
+    .every(({ target }) => target !== undefined);
+  return { program, inputs: isComplete ? inputs : null, importsOf };
 }
 
 /** Whether a module was found with its types. */

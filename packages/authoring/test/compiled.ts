@@ -77,6 +77,6 @@ export function compiledFile(module: string): string {
 
 /** Imports a module of the copy. */
 export const importCompiled = <Module>(
-  name: "cli" | "lightcone" | "memory" | keyof typeof tested,
+  name: "cli" | "lightcone" | "cache" | keyof typeof tested,
 ): Promise<Module> =>
   import(/* @vite-ignore */ pathToFileURL(join(copy, `${name}.mjs`)).href) as Promise<Module>;

@@ -1,6 +1,6 @@
 import { readCommand, refusal } from "./arguments.mjs";
 import { findCourse } from "../../authoring/src/course-files.mjs";
-import type { Memory } from "../../authoring/src/memory/memory.ts";
+import type { ResultCache } from "../../authoring/src/cache/result-cache.ts";
 import { inPlace, type Locate } from "../../authoring/src/locate.ts";
 
 export type Surroundings = {
@@ -13,7 +13,9 @@ export type Surroundings = {
   readonly stallSeconds: number;
   readonly locate: Locate;
   /** The results of earlier calls; null to compute everything. */
-  readonly memory: Memory | null;
+  readonly cache: ResultCache | null;
+  /** @deprecated Write `cache: null`. */
+  readonly memory?: null;
 };
 
 const terminal: Surroundings = {
@@ -21,7 +23,7 @@ const terminal: Surroundings = {
   print: (text) => void process.stdout.write(text),
   stallSeconds: 30,
   locate: inPlace,
-  memory: null,
+  cache: null,
 };
 
 /**
@@ -32,7 +34,7 @@ export async function main(
   args: readonly string[],
   surroundings: Partial<Surroundings> = {},
 ): Promise<number> {
-  const { cwd, print, stallSeconds, locate, memory } = { ...terminal, ...surroundings };
+  const { cwd, print, stallSeconds, locate, cache } = { ...terminal, ...surroundings };
   const command = readCommand(args);
   if ("text" in command) {
     print(command.text);
@@ -65,8 +67,8 @@ export async function main(
   }
   if (command.name === "grade") {
     const { grade } = await import("../../authoring/src/grade/grade.ts");
-    return grade(command, { course, cwd, print, stallSeconds, locate, memory: memory ?? undefined });
+    return grade(command, { course, cwd, print, stallSeconds, locate, cache: cache ?? undefined });
   }
   const { checkOrRecord } = await import("../../authoring/src/check-or-record.ts");
-  return checkOrRecord(command, { course, cwd, print, stallSeconds, locate, memory: memory ?? undefined });
+  return checkOrRecord(command, { course, cwd, print, stallSeconds, locate, cache: cache ?? undefined });
 }

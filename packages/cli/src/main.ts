@@ -4,7 +4,7 @@ import { main as runCourse, type Surroundings as CourseSurroundings } from "./cl
 import type { Command, OwnCommand } from "../../authoring/src/commands.ts";
 import { findCourse } from "../../authoring/src/course-files.mjs";
 import { inPlace } from "../../authoring/src/locate.ts";
-import { installedMemory } from "../../authoring/src/memory/installed-memory.ts";
+import { courseCache } from "../../authoring/src/cache/course-cache.ts";
 import { findList, readList } from "./courses/course-list.ts";
 import type { Installation } from "./installation.ts";
 import { readLightcone, takeCourse } from "./lightcone-arguments.mjs";
@@ -48,8 +48,8 @@ export async function main(
   const locate = (module: string) =>
     existsSync(compiled(module)) ? compiled(module) : compiled(installation.library);
   const surroundingsOf = (course: string): InCourse => {
-    const { memory = installedMemory(course, installation.version) } = given;
-    return { stallSeconds: 30, interrupted, ...given, locate, course, cwd, memory, print };
+    const { cache = given.memory === null ? null : courseCache(course, installation.build) } = given;
+    return { stallSeconds: 30, interrupted, ...given, locate, course, cwd, cache, print };
   };
   const { args, chosen } = takeCourse(all);
   const run = (course: string) =>

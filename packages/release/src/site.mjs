@@ -50,7 +50,7 @@ async function forgetBuilder(file) {
 export async function copyCourse() {
   const content = join(root, "content");
   const files = readdirSync(content).filter((name) => name === "lessons" || name.endsWith(".json"));
-  const skipped = ["package.json", "tsconfig.json", "claims.lock.json"];
+  const skipped = ["package.json", "tsconfig.json"];
   for (const name of files.filter((file) => !skipped.includes(file)))
     await cp(join(content, name), join(made.course, name), { recursive: true, filter: isContent });
 }

@@ -1,5 +1,5 @@
 // @ts-check
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { findCourse } from "../course-files.mjs";
@@ -9,7 +9,7 @@ import { placeOf, planCopy } from "./plan.mjs";
 const here = fileURLToPath(new URL(".", import.meta.url));
 /** The cache is inside `node_modules`, so that the copy finds its third-party packages. */
 const cache = fileURLToPath(new URL("../../../../node_modules/.cache/lightcone/course", import.meta.url));
-const answers = join(cache, "../answers");
+const answers = join(cache, "../results");
 
 /**
  * Loads the command from a compiled copy, because Node 20 cannot run TypeScript. If no copy can be made, the sources run, which takes
@@ -27,10 +27,9 @@ export async function loadCommand(name = "cli") {
   }
   /** @type {typeof import("../../../cli/src/main.ts")} */
   const { main } = await import(pathToFileURL(join(copy.folder, `${name}.mjs`)).href);
-  const { openMemory } = await import(pathToFileURL(join(copy.folder, "memory.mjs")).href);
-  const codes = JSON.parse(readFileSync(join(copy.folder, "codes.json"), "utf8"));
+  const { openCache } = await import(pathToFileURL(join(copy.folder, "cache.mjs")).href);
   return (args, surroundings) =>
-    main(args, { locate: copy.locate, memory: openMemory(answers, codes), ...surroundings });
+    main(args, { locate: copy.locate, cache: openCache(answers, copy.folder), ...surroundings });
 }
 
 /**

@@ -37,7 +37,7 @@ const command = {
   "answer-realm": "src/contained/answer-realm.mjs",
   load: "src/load.ts",
   "type-check": "src/type-check.ts",
-  memory: "src/memory/memory.ts",
+  cache: "src/cache/result-cache.ts",
   compute: "src/reproduce/compute.ts",
   "compute-entry": "src/matrix/compute-entry.ts",
 };

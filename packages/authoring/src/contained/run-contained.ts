@@ -4,7 +4,6 @@ import type { RunRequest } from "@lightcone/runtime";
 import { z } from "zod";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { Stall } from "../execute/patience.ts";
-import { codeBehindCells } from "../memory/code-behind.ts";
 import { withModules } from "../modules/with-modules.ts";
 import { openBundles, type Bundle } from "./bundle.ts";
 import { startJudgingProcess, type JudgingProcess } from "./judging-process.ts";
@@ -26,16 +25,15 @@ export type TestResult = z.infer<typeof schema>;
  */
 export async function runContained(
   requests: readonly RunRequest[],
-  { library, modules, stallSeconds, memory, division }: ExecuteOptions,
+  { library, modules, stallSeconds, cache, division }: ExecuteOptions,
 ): Promise<TestResult[]> {
   const bundleFor = openBundles(library);
   const run = async (asked: RunRequest, lane: Lane): Promise<TestResult> => {
     const request = withModules(asked, modules);
-    const known = memory?.about(["cli", ...codeBehindCells(request, memory.modules)]);
-    const remembered = known?.recall({ contained: request }) as TestResult | undefined;
-    if (remembered !== undefined) return remembered;
+    const cached = cache?.get({ contained: request }) as TestResult | undefined;
+    if (cached !== undefined) return cached;
     const result = await lane.run(await bundleFor(request), JSON.stringify(request));
-    if (!("error" in result)) known?.remember({ contained: request }, result); // an error may depend on the machine
+    if (!("error" in result)) cache?.set({ contained: request }, result); // an error may depend on the machine
     return result;
   };
 

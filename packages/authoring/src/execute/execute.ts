@@ -7,8 +7,7 @@ import {
   type DividedOptions,
   type RunRequest,
 } from "@lightcone/runtime";
-import { codeBehindCells } from "../memory/code-behind.ts";
-import type { Memory } from "../memory/memory.ts";
+import type { ResultCache } from "../cache/result-cache.ts";
 import type { CourseModules } from "../modules/course-modules.ts";
 import { withModules } from "../modules/with-modules.ts";
 import { openPatience, Stall } from "./patience.ts";
@@ -22,8 +21,8 @@ export type ExecuteOptions = {
   readonly modules?: CourseModules;
   /** The seconds without a simulated event after which a run is stopped. This ends loops that use no budget. */
   readonly stallSeconds: number;
-  /** The results of earlier calls. Without a memory, every chain runs. */
-  readonly memory?: Memory | undefined;
+  /** The results of earlier calls. Without a cache, every chain runs. */
+  readonly cache?: ResultCache | undefined;
   /** How to divide long work of a cell, such as a sweep. The results do not depend on it. */
   readonly division?: Partial<Division>;
   /** Keeps the threads for later calls with the same options. The caller ends them. */
@@ -57,8 +56,6 @@ export async function execute(asked: readonly RunRequest[], options: ExecuteOpti
     results.set(request, result);
     errors.set(result.cell, result.error);
   };
-  const memoryOf = ({ memory }: ExecuteOptions, request: RunRequest) =>
-    memory?.about(codeBehindCells(request, memory.modules));
   const { sideBySide = availableParallelism() } = options.division ?? {};
   const { lanes = [] } = options;
   while (lanes.length < sideBySide) lanes.push(new Lane(options));
@@ -68,13 +65,13 @@ export async function execute(asked: readonly RunRequest[], options: ExecuteOpti
     for (const length of new Set(requests.map(({ chain }) => chain.length).sort((a, b) => a - b))) {
       const waiting: RunRequest[] = [];
       for (const request of requests.filter(({ chain }) => chain.length === length)) {
-        const remembered = memoryOf(options, request)?.recall(request) as CellResult | undefined;
+        const cached = options.cache?.get(request) as CellResult | undefined;
         const cell = request.chain.at(-1)!.id;
         const stalled = request.chain
           .slice(0, -1)
           .map(({ id }) => errors.get(id))
           .find(isStall);
-        if (remembered !== undefined) keep(request, remembered);
+        if (cached !== undefined) keep(request, cached);
         else if (stalled) keep(request, { cell, outputs: [], error: stalled, events: 0 });
         else waiting.push(request);
       }
@@ -83,8 +80,8 @@ export async function execute(asked: readonly RunRequest[], options: ExecuteOpti
         for (let request = waiting.shift(); request; request = waiting.shift()) {
           const result = await lane.run(request, helpers.length === 0);
           keep(request, result);
-          // Whether a chain stalls or crashes depends on the machine, so that is not remembered.
-          if (!hasBroken(result)) memoryOf(options, request)?.remember(request, result);
+          // Whether a chain stalls or crashes depends on the machine, so that is not cached.
+          if (!hasBroken(result)) options.cache?.set(request, result);
           if (helpers.length > 0 || waiting.length === 0 || performance.now() - begunAt < headStartMs)
             continue;
           helpers.push(...lanes.slice(1).map(work));

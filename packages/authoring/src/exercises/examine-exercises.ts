@@ -1,11 +1,8 @@
-import { createHash } from "node:crypto";
 import type { LessonExercise, LessonIR } from "@lightcone/lessons";
 import { reasonsIn, testId } from "@lightcone/notebook/exercises";
 import type { CellResult } from "@lightcone/runtime";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { execute } from "../execute/execute.ts";
-import { codeBehindCells } from "../memory/code-behind.ts";
-import { withModules } from "../modules/with-modules.ts";
 import type { Problem } from "../problem.ts";
 import type { Aside, TypeProblem } from "../type-check.ts";
 import { problemOf, variantsOf, type Variant } from "./answer-problem.ts";
@@ -20,8 +17,6 @@ export type JudgedExercise = {
   readonly solution: string;
   /** The reason for failing that the feedback of each wrong answer explains, by the answer's name. */
   readonly wrong: Readonly<Record<string, string>>;
-  /** A hash of these verdicts and of all code that they depend on; null if that code is unknown. */
-  readonly seal: string | null;
 };
 
 const variantId = (exercise: LessonExercise, { role, name }: Variant): string =>
@@ -71,31 +66,19 @@ export function judgeExerciseTypes(lesson: LessonIR, found: readonly TypeProblem
   );
 }
 
-type Verdicts = Omit<JudgedExercise, "seal">;
-
 /**
  * Judges all answers to the exercises of a lesson. Right answers must pass, and the others must fail. Each wrong answer must fail for
  * the reason that its own feedback explains.
  *
- * An exercise is not judged again if `recorded` has verdicts for it with a valid seal. With `isQuick`, only the solution and the first
- * wrong answer of the other exercises are judged, and the recorded verdicts are used for the rest.
+ * If `recorded` has verdicts on an exercise, only its solution and its first wrong answer are judged, and the other verdicts are kept.
  */
 export async function judgeExercises(
   lesson: LessonIR,
   options: ExecuteOptions,
   recorded: (id: string) => Promise<JudgedExercise | null> = () => Promise.resolve(null),
-  isQuick = false,
 ): Promise<{ readonly judged: readonly JudgedExercise[]; readonly problems: readonly Problem[] }> {
-  const known: JudgedExercise[] = [];
-  const open: Open[] = [];
-  for (const exercise of lesson.exercises) {
-    const one = await recorded(exercise.id);
-    if (one?.seal && one.seal === sealOf(lesson, exercise, one, options)) known.push(one);
-    else open.push({ exercise, before: isQuick ? one : null });
-  }
-  const fresh = await judgeAnew(lesson, open, options);
-  const judged = lesson.exercises.map(({ id }) => [...known, ...fresh.judged].find((one) => one.id === id)!);
-  return { judged, problems: fresh.problems };
+  const open = lesson.exercises.map(async (exercise) => ({ exercise, before: await recorded(exercise.id) }));
+  return judgeAnew(lesson, await Promise.all(open), options);
 }
 
 /** An exercise to judge. If `before` has its recorded verdicts, only some of its answers are judged. */
@@ -110,24 +93,6 @@ function toJudge({ exercise, before }: Open): readonly Variant[] {
     !(name in before.wrong);
   const chosen = (["solution", "wrong"] as const).map((role) => all.find((variant) => variant.role === role));
   return all.filter((variant) => isNew(variant) || chosen.includes(variant));
-}
-
-function sealOf(
-  lesson: LessonIR,
-  exercise: LessonExercise,
-  { id, solution, wrong }: Verdicts,
-  { memory, modules: own }: ExecuteOptions,
-): string | null {
-  const requests = [exercise, withFinalTest(exercise)].flatMap((tested) =>
-    tested === null
-      ? []
-      : variantsOf(exercise).map(({ text }) => withModules(judgeRequest(lesson, tested, text), own)),
-  );
-  const modules = memory && requests.flatMap((request) => codeBehindCells(request, memory.modules));
-  const code = memory?.about([...new Set(modules)]).code ?? null;
-  if (code === null) return null;
-  const all = JSON.stringify([code, requests, id, solution, wrong]);
-  return createHash("sha256").update(all).digest("base64url").slice(0, 22);
 }
 
 async function judgeAnew(lesson: LessonIR, exercises: readonly Open[], options: ExecuteOptions) {
@@ -148,9 +113,7 @@ async function judgeAnew(lesson: LessonIR, exercises: readonly Open[], options: 
     problems.push(...found.filter((problem) => problem !== null));
     const solved = own.find(({ variant }) => variant.role === "solution")!;
     const solution = judgmentIn(solved.result)?.verdict ?? "";
-    const verdicts = { id: exercise.id, solution, wrong };
-    const seal = before === null ? sealOf(lesson, exercise, verdicts, options) : null;
-    judged.push({ ...verdicts, seal });
+    judged.push({ id: exercise.id, solution, wrong });
   }
   return { judged, problems };
 }

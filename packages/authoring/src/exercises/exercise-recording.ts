@@ -20,12 +20,7 @@ async function recordingOf(course: CourseReader, lesson: LessonIR, judged: Judge
   const recorded = await readIfPresent(course.pathOf(fileOf(lesson, judged.id)));
   const before = parsed(recorded);
   const wordings = wordingsOf(test.text, before?.test);
-  const format = (seal: string | null | undefined) => {
-    const { id, solution, wrong } = judged;
-    const kept = { id, solution, wrong, test: wordings, ...(seal && { seal }) };
-    return `${formatJson(kept, 2)}\n`;
-  };
-  return { recorded, produced: format(judged.seal), withOldSeal: format(before?.seal) };
+  return { recorded, produced: `${formatJson({ ...judged, test: wordings }, 2)}\n` };
 }
 
 /** Null if there is no file, or if a merge has broken it. */
@@ -43,12 +38,8 @@ export async function readJudged(
   lesson: LessonIR,
   id: string,
 ): Promise<JudgedExercise | null> {
-  const {
-    solution,
-    wrong,
-    seal = null,
-  } = parsed(await readIfPresent(course.pathOf(fileOf(lesson, id)))) ?? {};
-  return solution === undefined || wrong === undefined ? null : { id, solution, wrong, seal };
+  const { solution, wrong } = parsed(await readIfPresent(course.pathOf(fileOf(lesson, id)))) ?? {};
+  return solution === undefined || wrong === undefined ? null : { id, solution, wrong };
 }
 
 /** Records the verdicts on the answers to a lesson's exercises, and removes those of exercises that no longer exist. */
@@ -71,7 +62,7 @@ export async function judgedDrift(
   const record = `\`npm run course -- record --lesson ${lesson.slug}\``;
   for (const one of judged) {
     const { position } = lesson.exercises.find(({ id }) => id === one.id)!;
-    const { recorded, withOldSeal: produced } = await recordingOf(course, lesson, one);
+    const { recorded, produced } = await recordingOf(course, lesson, one);
     if (recorded === produced) continue; // new code with the same verdicts is not a difference
     const reading =
       recorded === null ? null : readRecording(recorded, { file: fileOf(lesson, one.id), slug: lesson.slug });

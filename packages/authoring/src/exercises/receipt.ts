@@ -24,7 +24,7 @@ export async function checkReceipt(file: string, surroundings: Surroundings): Pr
   const receipt = await readReceipt(resolve(cwd, file));
   if (typeof receipt === "string") return refuse(receipt);
   try {
-    const bench = { course: openCourseAt(course, { cwd }), stallSeconds, locate, memory: undefined };
+    const bench = { course: openCourseAt(course, { cwd }), stallSeconds, locate, cache: undefined };
     const judged = (await judgeReceipts([receipt], bench))[0]!;
     if (typeof judged === "string") return refuse(judged);
     const { lesson, exercise, changes } = judged;

@@ -21,14 +21,14 @@ type Surroundings = Omit<Bench, "course"> & {
  * could not be judged or the table could not be made.
  */
 export async function grade({ path, out }: GradeCommand, surroundings: Surroundings): Promise<number> {
-  const { course: place, cwd, print, memory } = surroundings;
+  const { course: place, cwd, print, cache } = surroundings;
   const refuse = (reason: string) => (print(`✗ ${reason}\n`), 2);
   const folder = resolve(cwd, path);
   const found = await stat(folder).catch(() => null);
   if (found === null) return refuse(`There is no folder ${path}.`);
   if (!found.isDirectory())
     return refuse(`${path} is not a folder. To judge one receipt, write receipt FILE.`);
-  const reader = openCourseAt(place, { memory, cwd });
+  const reader = openCourseAt(place, { cache, cwd });
   const course = await reader.course();
   if (!course.ok)
     return refuse(`The course cannot be read.\n${course.problems.map(formatProblem).join("\n")}`);

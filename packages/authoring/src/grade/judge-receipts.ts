@@ -11,14 +11,14 @@ import { packageVersions } from "../exercises/package-versions.ts";
 import { changesSince, type Changes } from "../exercises/receipt-changes.ts";
 import { finalVerdict, verdictOn, type ReceiptVerdict } from "../exercises/receipt-verdict.ts";
 import type { Locate } from "../locate.ts";
-import type { Memory } from "../memory/memory.ts";
+import type { ResultCache } from "../cache/result-cache.ts";
 import { modulesOf } from "../modules/course-modules.ts";
 
 export type Bench = {
   readonly course: CourseReader;
   readonly stallSeconds: number;
   readonly locate: Locate;
-  readonly memory: Memory | undefined;
+  readonly cache: ResultCache | undefined;
 };
 
 export type JudgedReceipt = FoundExercise & { readonly verdict: ReceiptVerdict; readonly changes: Changes };
@@ -30,7 +30,7 @@ export type JudgedReceipt = FoundExercise & { readonly verdict: ReceiptVerdict; 
  */
 export async function judgeReceipts(
   receipts: readonly Receipt[],
-  { course, stallSeconds, locate, memory }: Bench,
+  { course, stallSeconds, locate, cache }: Bench,
 ): Promise<(JudgedReceipt | string)[]> {
   const exercises = new Map<string, Promise<FoundExercise | string>>();
   const asked: (string | Asked)[] = [];
@@ -45,7 +45,7 @@ export async function judgeReceipts(
   const options = {
     library: locate(join(course.folder, libraryFile)),
     stallSeconds,
-    memory,
+    cache,
     modules: await modulesOf(course),
   };
   const known = asked.filter((each) => typeof each !== "string");

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { main as Main } from "../../../cli/src/cli.ts";
 import { standardLibrary } from "../course-files.mjs";
 import { compiledFile, importCompiled } from "../../test/compiled.ts";
-import { installedMemory } from "../memory/installed-memory.ts";
+import { courseCache } from "../cache/course-cache.ts";
 import { courseWith, installed } from "../../test/course-with.ts";
 
 const { main } = await importCompiled<{ readonly main: typeof Main }>("cli");
@@ -19,11 +19,11 @@ test("check notices a changed package or module, although it remembers results",
   const run = async (command: string) => {
     let printed = "";
     const print = (text: string) => void (printed += text);
-    const memory = installedMemory(folder, "1.2.3");
+    const cache = courseCache(folder, "1.2.3");
     await main([command], {
       cwd: folder,
       print,
-      memory,
+      cache,
       stallSeconds: 60,
       locate: () => compiledFile(standardLibrary),
     });

@@ -5,7 +5,7 @@ import { execute, type ExecuteOptions } from "../execute/execute.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
 import { openCourseAt } from "../load.ts";
 import type { Locate } from "../locate.ts";
-import type { Memory } from "../memory/memory.ts";
+import type { ResultCache } from "../cache/result-cache.ts";
 import { formatProblem, type Problem } from "../problem.ts";
 import { loadModules } from "./course-modules.ts";
 import { moduleFilesOf, type ModuleFiles } from "./module-files.ts";
@@ -15,7 +15,7 @@ import { siteModules, type SiteModules } from "./site-modules.ts";
 type Surroundings = {
   readonly locate: Locate;
   readonly stallSeconds: number;
-  readonly memory?: Memory | null | undefined;
+  readonly cache?: ResultCache | null | undefined;
 };
 
 /**
@@ -27,12 +27,12 @@ export async function examineModules(
   surroundings: Surroundings,
 ): Promise<Loaded<SiteModules | null>> {
   const { locate, stallSeconds } = surroundings;
-  const memory = surroundings.memory ?? undefined;
+  const cache = surroundings.cache ?? undefined;
   const files = moduleFilesOf(course);
   if (files === null) return { ok: true, value: null };
   const bundled = await loadModules(course);
   if (!bundled.ok) return bundled;
-  const typed = typesOfModules(files, memory);
+  const typed = typesOfModules(files, cache);
   if (!typed.ok) return typed;
   const library = locate(join(course.folder, libraryFile));
   // A module fails together with those that it imports. These have fewer files, so the cause comes first.
@@ -41,7 +41,7 @@ export async function examineModules(
   const problems = await loadingProblems(names, files, {
     library,
     stallSeconds,
-    memory,
+    cache,
     modules: bundled.value,
   });
   return problems.length > 0

@@ -4,8 +4,8 @@ import type ts from "typescript";
 import type { Loaded } from "@lightcone/lessons/load";
 import { adviceFor, causeOf } from "../judge.ts";
 import { loadCompiler } from "../load-compiler.ts";
-import type { Memory } from "../memory/memory.ts";
-import { callWitness, type Testimony } from "../memory/witness.ts";
+import type { ResultCache } from "../cache/result-cache.ts";
+import { cachedTypes } from "../cache/cached-types.ts";
 import type { Problem } from "../problem.ts";
 import { openProgram } from "../type-program.ts";
 import { isPath, notImportable, packageOf, type Words } from "./advice.ts";
@@ -15,18 +15,16 @@ import { outside } from "./own-files.ts";
 import { findPackage } from "./packages.ts";
 
 type Typed = Loaded<ReadonlyMap<string, ModuleSources>>;
-type Remembered = { readonly typed: Typed; readonly testimony: Testimony };
 
-/** The sources of each module by its name, or the type errors. With a memory, the compiler starts only if a file has changed. */
-export function typesOfModules(files: ModuleFiles, answers: Memory | undefined): Typed {
-  const memory = answers?.about(["cli"]);
-  const disk = callWitness();
+/** The sources of each module by its name, or the type errors. With a cache, the compiler starts only if a file has changed. */
+export function typesOfModules(files: ModuleFiles, cache: ResultCache | undefined): Typed {
+  const cached = cachedTypes<Typed>(cache);
   const roots = [...files.entries.values()];
-  const question = { modules: roots, shownAs: roots.map(files.nameOf) };
-  const known = memory?.recall(question) as Remembered | undefined;
-  if (known !== undefined && disk.confirms(known.testimony)) return known.typed;
+  const key = { modules: roots, shownAs: roots.map(files.nameOf) };
+  const known = cached.get(key);
+  if (known !== undefined) return known;
 
-  const compiled = openProgram({ roots, modules: files.entries, disk });
+  const compiled = openProgram({ roots, modules: files.entries });
   const { program, importsOf } = compiled;
   const own = program.getSourceFiles().filter(({ fileName }) => files.inside(fileName) !== null);
   const problems = own.flatMap((file): Problem[] => {
@@ -56,7 +54,7 @@ export function typesOfModules(files: ModuleFiles, answers: Memory | undefined):
           ok: true,
           value: new Map([...files.entries.keys()].map((name) => [name, sourcesOf(name, files, compiled)])),
         };
-  memory?.remember(question, { typed, testimony: disk.testimony() } satisfies Remembered);
+  cached.set(key, typed, compiled);
   return typed;
 }
 

@@ -1,7 +1,6 @@
 import { executeChain, openStanding, type Library } from "@lightcone/runtime";
 import { expect, test } from "vitest";
 import { loadDoors } from "../execute/load-doors.ts";
-import { codeBehindCells } from "../memory/code-behind.ts";
 import { modulesOf } from "./course-modules.ts";
 import { courseWith, installed, type Files } from "../../test/course-with.ts";
 import { withModules } from "./with-modules.ts";
@@ -89,18 +88,12 @@ test("files work as people save them", async () => {
   expect(await run(files, 'import { text } from "course/a"; text === "é\\n"')).toBe("true");
 });
 
-test("a result depends on the modules of Lightcone that cells and own modules import, by either name", async () => {
-  const doors = ["checkers/index", "matrix/index", "protocols/raft"].map(
-    (name) => `node_modules/@lightcone/${name}`,
-  );
+test("a request contains only the own modules that its cells import", async () => {
   const files = {
     "modules/a.ts": 'export * from "lightcone/protocols/raft";',
     "modules/b.ts": 'export * from "lightcone/matrix";',
   };
   const request = await requestOf(files, 'import "course/a"; import "lightcone/checkers";');
-  expect(codeBehindCells(request, doors).filter((name) => doors.includes(name))).toEqual([
-    doors[0],
-    doors[2],
-  ]);
+  expect(Object.keys(request.scripts!)).toEqual(["course/a"]);
   expect(await requestOf(files, "1")).not.toHaveProperty("scripts");
 });

@@ -1,7 +1,7 @@
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { Memory } from "../memory/memory.ts";
+import { openCache } from "../cache/result-cache.ts";
 import { figures, row } from "./compute.ts";
 import { resultOf, type Computers } from "./over-cores.ts";
 import { checkClaims, recordClaims } from "./record-claims.ts";
@@ -74,28 +74,22 @@ test("recording the claims of one model leaves the others unchanged", async () =
   );
 });
 
-test("a claim is computed again only if its code or its record has changed, or if that is requested", async () => {
+test("a claim is computed once for each build, and a cached result still reveals an edited record", async () => {
   await edit("lessons/dice/claims.ts", "spots: 22", "spots: 21");
-  const modules = ["content/claims.ts", "content/lessons/dice/claims.ts"].map((path) => join(root, path));
-  const asked: unknown[] = [];
-  /** A memory that knows the code, notes all questions and has no answers. */
-  const memoryOf = (code: string): Memory => ({
-    modules,
-    code,
-    about: () => memoryOf(code),
-    recall: (question) => void asked.push(question),
-    remember: () => {},
-  });
-  const check = async (code: string, again = false) => {
-    asked.length = 0;
-    const problems = await checkClaims({ root, start, memory: memoryOf(code), again });
-    return [problems.length, asked.length];
+  await recordClaims({ root, start });
+  const check = async (build: string) => {
+    let rows = 0;
+    const counting = (): Computers => ({ ...start(), row: (task) => (rows++, start().row(task)) });
+    const problems = await checkClaims({
+      root,
+      start: counting,
+      cache: openCache(join(root, "cache"), build),
+    });
+    return { problems: problems.length, rows };
   };
-  expect(await recordClaims({ root, start, memory: memoryOf("1") })).toEqual([]);
-  expect(await check("1")).toEqual([0, 0]);
-  expect(await check("2")).toEqual([0, 4]);
-  expect(await check("1", true)).toEqual([0, 0]);
+  expect(await check("1")).toEqual({ problems: 0, rows: 4 });
+  expect(await check("1")).toEqual({ problems: 0, rows: 0 });
+  expect(await check("2")).toEqual({ problems: 0, rows: 4 });
   await edit("claims.json", '"ours": 21', '"ours": 20');
-  expect(await check("1")).toEqual([1, 1]);
-  expect((await check("1", true))[0]).toBe(1);
+  expect(await check("1")).toEqual({ problems: 1, rows: 0 });
 });

@@ -1,5 +1,4 @@
-import { createHash } from "node:crypto";
-import { writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isAsClaimed, type Claim, type Judgement } from "@lightcone/protocols/claims";
 import type { RecordedClaim } from "@lightcone/lessons";
@@ -9,8 +8,7 @@ import { readIfPresent } from "../files.ts";
 import { openCourseAt } from "../load.ts";
 import { inPlace, type Locate } from "../locate.ts";
 import { diffLines, showDiff } from "../line-diff.ts";
-import { codeBehindClaim } from "../memory/code-behind.ts";
-import type { Memory } from "../memory/memory.ts";
+import type { ResultCache } from "../cache/result-cache.ts";
 import type { Problem } from "../problem.ts";
 import { chosen } from "./choose.ts";
 import { loadClaims } from "./load-claims.ts";
@@ -19,8 +17,8 @@ import { startComputers, type Computers } from "./over-cores.ts";
 const results = "claims.json";
 const record = "`npm run course -- record --claims`";
 
-/** A seal for each recorded claim: a hash of the record and of all code that it depends on. */
-const sealFile = "claims.lock.json";
+/** Earlier releases kept cache keys in this file. */
+const obsolete = "claims.lock.json";
 
 /** Everything that is needed to compute the claims of a course. */
 export type Workshop = {
@@ -29,9 +27,7 @@ export type Workshop = {
   /** The opened course, which names its files in messages. */
   readonly course?: CourseReader;
   readonly locate?: Locate;
-  readonly memory?: Memory | undefined;
-  /** Computes every claim, even if its seal is valid. */
-  readonly again?: boolean;
+  readonly cache?: ResultCache | undefined;
   /** Starts the threads that compute claims. Tests replace it. */
   readonly start?: () => Computers;
 };
@@ -43,11 +39,11 @@ const courseOf = ({ course, root }: Workshop) => course ?? openCourseAt(root);
  * claim does not hold, that is a problem, and nothing is written.
  */
 export async function recordClaims(workshop: Workshop, word: string | null = null): Promise<Problem[]> {
-  const { recorded, seals, problems } = await computeClaims(workshop, word);
+  const { recorded, problems } = await computeClaims(workshop, word);
   if (problems.length > 0) return problems;
   const { folder } = courseOf(workshop);
   await writeFile(join(folder, results), format(recorded));
-  if (seals !== null) await writeFile(join(folder, sealFile), `${JSON.stringify(seals, null, 2)}\n`);
+  await rm(join(folder, obsolete), { force: true });
   return [];
 }
 
@@ -67,70 +63,41 @@ export async function checkClaims(workshop: Workshop, word: string | null = null
 
 type Computed = {
   readonly recorded: readonly RecordedClaim[];
-  /** The seals by the ids of the claims; null if the code is unknown. */
-  readonly seals: Readonly<Record<string, string>> | null;
   readonly problems: Problem[];
 };
 
 async function computeClaims(workshop: Workshop, word: string | null): Promise<Computed> {
-  const { locate = inPlace, memory, again = false, start = startComputers } = workshop;
+  const { locate = inPlace, cache, start = startComputers } = workshop;
   const { folder, nameOf } = courseOf(workshop);
   const file = nameOf(results);
   const { modules, claims } = await loadClaims(folder, locate);
   const named = chosen(claims, word);
   if (typeof named === "string") {
     const problem = { file, line: 1, column: 1, message: named, hint: "Name one of these." };
-    return { recorded: [], seals: null, problems: [problem] };
+    return { recorded: [], problems: [problem] };
   }
   const before = await readJson<readonly RecordedClaim[]>(join(folder, results), []);
-  const seals = await readJson<Readonly<Record<string, string>>>(join(folder, sealFile), {});
-  const aboutOf = (id: string) => memory?.about(codeBehindClaim(id, memory.modules));
-  const sealOf = (record: RecordedClaim) => {
-    const code = aboutOf(record.id)?.code ?? null;
-    return (
-      code &&
-      createHash("sha256")
-        .update(`${code} ${JSON.stringify(record)}`)
-        .digest("base64url")
-        .slice(0, 22)
-    );
-  };
-  const isAsRecorded = ({ id }: Claim) => {
-    const record = before.find((each) => each.id === id);
-    return record !== undefined && seals[id] !== undefined && seals[id] === sealOf(record);
-  };
 
   const computers = start();
   try {
     const judged = await Promise.all(
-      named
-        .filter((claim) => again || !isAsRecorded(claim))
-        .map(async (claim) => {
-          const about = aboutOf(claim.id);
-          const known = about?.code === null ? undefined : about; // a change of unknown code would go unnoticed
-          const rows = claim.published.map(async (_, row) => {
-            const question = { claim: claim.id, row };
-            const remembered = again
-              ? undefined
-              : (known?.recall(question) as readonly Judgement[] | undefined);
-            if (remembered !== undefined) return remembered;
-            const judged = await computers.row({ modules, id: claim.id, row, changed: {} });
-            known?.remember(question, judged);
-            return judged;
-          });
-          return { claim, judgements: (await Promise.all(rows)).flat() };
-        }),
+      named.map(async (claim) => {
+        const rows = claim.published.map(async (_, row) => {
+          const key = { modules, claim: claim.id, row };
+          const cached = cache?.get(key) as readonly Judgement[] | undefined;
+          if (cached !== undefined) return cached;
+          const judged = await computers.row({ modules, id: claim.id, row, changed: {} });
+          cache?.set(key, judged);
+          return judged;
+        });
+        return { claim, judgements: (await Promise.all(rows)).flat() };
+      }),
     );
     const fresh = judged.map(({ claim, judgements }) => recordedOf(claim, judgements));
     const known = [...fresh, ...before.filter(({ id }) => !fresh.some((record) => record.id === id))];
     const recorded = claims.flatMap(({ id }) => known.find((record) => record.id === id) ?? []);
-    // A claim that was not computed keeps its seal, valid or not.
-    const sealed = recorded.map(
-      (record) => [record.id, fresh.includes(record) ? sealOf(record) : seals[record.id]] as const,
-    );
     return {
       recorded,
-      seals: memory ? Object.fromEntries(sealed.flatMap(([id, seal]) => (seal ? [[id, seal]] : []))) : null,
       problems: judged.flatMap(({ claim, judgements }) => problemsOf(claim, judgements, file)),
     };
   } finally {

@@ -16,7 +16,7 @@ type Surroundings = All & {
  * cells have run. Mistakes appear in the page and in the terminal. Returns the exit status when it is interrupted.
  */
 export async function dev({ port }: { readonly port: number }, surroundings: Surroundings): Promise<number> {
-  const { course, cwd, print, installation, locate, memory, stallSeconds, interrupted } = surroundings;
+  const { course, cwd, print, installation, locate, cache, stallSeconds, interrupted } = surroundings;
   const { serveCourse, onChanges } = await installation.loadSite();
   const shownAs = relative(cwd, course).replaceAll(sep, "/");
   const served =
@@ -35,7 +35,7 @@ export async function dev({ port }: { readonly port: number }, surroundings: Sur
   const data: RecorderData = {
     ...{ course, cwd, stallSeconds },
     library: locate(join(course, libraryFile)),
-    memory: memory?.source ?? null,
+    cache: cache?.source ?? null,
   };
   const recorder = new Worker(new URL("./recorder.mjs", import.meta.url), { workerData: data });
   const record = (asked: ToRecorder) => recorder.postMessage(asked);

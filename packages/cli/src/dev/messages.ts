@@ -1,4 +1,4 @@
-import type { Memory } from "../../../authoring/src/memory/memory.ts";
+import type { ResultCache } from "../../../authoring/src/cache/result-cache.ts";
 import type { SiteModules } from "../../../authoring/src/modules/site-modules.ts";
 
 /** The data of the thread that records lessons. */
@@ -10,7 +10,7 @@ export type RecorderData = {
   /** The module that exports the library of the cells. */
   readonly library: string;
   readonly stallSeconds: number;
-  readonly memory: Memory["source"] | null;
+  readonly cache: ResultCache["source"] | null;
 };
 
 /** The changed files, from the folder of the course; null for all lessons with unrecorded cells. */

@@ -12,16 +12,16 @@ import { asidesOf } from "../../../authoring/src/exercises/examine-exercises.ts"
 import { piecesOf } from "../../../authoring/src/exercises/judge-request.ts";
 import { recordLesson } from "../../../authoring/src/lesson.ts";
 import { openCourseAt } from "../../../authoring/src/load.ts";
-import { openMemory } from "../../../authoring/src/memory/memory.ts";
+import { openCache } from "../../../authoring/src/cache/result-cache.ts";
 import { examineModules } from "../../../authoring/src/modules/examine-modules.ts";
 import { concernsModules } from "../../../authoring/src/modules/module-files.ts";
 import { formatProblem } from "../../../authoring/src/problem.ts";
 import { createTypeCheck } from "../../../authoring/src/type-check.ts";
 import type { FromRecorder, RecorderData, ToRecorder } from "./messages.ts";
 
-const { course: root, cwd, library, stallSeconds, memory: source } = workerData as RecorderData;
-const memory = source === null ? undefined : openMemory(source.folder, source.codes);
-let typeCheck = createTypeCheck(memory);
+const { course: root, cwd, library, stallSeconds, cache: source } = workerData as RecorderData;
+const cache = source === null ? undefined : openCache(source.folder, source.build);
+let typeCheck = createTypeCheck(cache);
 
 /** The folder of a lesson, from that of the course, with a slash at its end. */
 const folderOf = ({ path }: CourseLesson) => path.replace(/[^/]+$/, "");
@@ -44,10 +44,10 @@ let hasModules = false;
 
 /** Renews the modules if they may have changed, and then records the lessons. */
 async function follow(changed: ToRecorder): Promise<void> {
-  const reader = openCourseAt(root, { memory, cwd });
+  const reader = openCourseAt(root, { cache, cwd });
   if (changed?.some(concernsModules) === false && postponed === null) return record(reader, changed);
   const changes = [...(postponed ?? []), changed];
-  const modules = await examineModules(reader, { locate: () => library, stallSeconds, memory });
+  const modules = await examineModules(reader, { locate: () => library, stallSeconds, cache });
   if (!modules.ok) {
     postponed = changes;
     return post({ problems: [...problems, ["modules/", modules.problems.map(formatProblem).join("\n\n")]] });
@@ -55,7 +55,7 @@ async function follow(changed: ToRecorder): Promise<void> {
   if (hasModules || modules.value !== null) post({ modules: modules.value });
   if (postponed !== null) tell();
   [hasModules, postponed] = [modules.value !== null, null];
-  typeCheck = createTypeCheck(memory); // it reads each file only once
+  typeCheck = createTypeCheck(cache); // it reads each file only once
   if (changed !== null)
     await record(
       reader,
@@ -84,7 +84,7 @@ async function record(reader: CourseReader, changed: ToRecorder, hasNewModules =
       changed?.some((path) => path.startsWith(folderOf(entry)));
     if (isChanged === false || (isChanged === undefined && (await isRecorded(reader, entry)))) continue;
     if (!(await reader.lesson(entry)).ok) continue; // the page reports its problems
-    const bench = { root, typeCheck, stallSeconds, locate: () => library, memory, course: reader };
+    const bench = { root, typeCheck, stallSeconds, locate: () => library, cache, course: reader };
     const outcome = await recordLesson(bench, entry);
     if (outcome.ok) problems.delete(entry.slug);
     else problems.set(entry.slug, outcome.problems.map(formatProblem).join("\n\n"));

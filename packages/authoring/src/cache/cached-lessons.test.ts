@@ -6,23 +6,23 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import type { execute as Execute } from "../execute/execute.ts";
 import { compiledFile, importCompiled } from "../../test/compiled.ts";
 import { createTypeCheck } from "../type-check.ts";
-import { openMemory, type Memory } from "./memory.ts";
+import { openCache, type ResultCache } from "./result-cache.ts";
 
 const { execute } = await importCompiled<{ readonly execute: typeof Execute }>("execute");
 
 /** It is inside this package, so that the compiler finds the other packages. */
 let folder: string;
-let memory: Memory;
+let cache: ResultCache;
 beforeEach(async () => {
   folder = await mkdtemp(join(import.meta.dirname, "../../test/fixtures/remembered-"));
-  memory = openMemory(join(folder, "remembered"));
+  cache = openCache(join(folder, "remembered"));
 });
 afterEach(() => rm(folder, { recursive: true }));
 
 test("types are checked again when a file that the compiler read changes, appears or disappears", async () => {
   const cells = notebook([{ id: "a", source: 'import { one } from "./one.ts";\nconst two: number = one;' }]);
   // Each call makes a new compiler, as another call of the command would.
-  const codes = () => createTypeCheck(memory)(cells, folder).map(({ code }) => code);
+  const codes = () => createTypeCheck(cache)(cells, folder).map(({ code }) => code);
   const one = join(folder, "one.ts");
   expect(codes()).toEqual(["TS2307"]);
   await writeFile(one, "export const one = 1;");
@@ -36,9 +36,9 @@ test("types are checked again when a file that the compiler read changes, appear
 
 test("cells that were checked earlier need no compiler", () => {
   const cells = notebook([{ id: "a", source: "const a: string = 1;" }]);
-  const found = createTypeCheck(memory)(cells, folder);
+  const found = createTypeCheck(cache)(cells, folder);
   const asked: unknown[] = [];
-  const knowing = { ...memory, remember: (question: unknown) => void asked.push(question) };
+  const knowing = { ...cache, remember: (key: unknown) => void asked.push(key) };
   expect(createTypeCheck(knowing)(cells, folder)).toEqual(found);
   expect(asked).toEqual([]);
 });
@@ -48,16 +48,16 @@ const library = compiledFile(join(import.meta.dirname, "../../test/fixtures/divi
 
 test("a cell that ran earlier does not run again, even if it failed", async () => {
   const requests = [request("1 + 1"), request('throw new Error("on purpose")')];
-  const results = await execute(requests, { library, stallSeconds: 60, memory });
+  const results = await execute(requests, { library, stallSeconds: 60, cache });
   // No thread could load this library.
-  const options = { library: join(folder, "missing.ts"), stallSeconds: 60, memory };
+  const options = { library: join(folder, "missing.ts"), stallSeconds: 60, cache };
   expect(await execute(requests, options)).toEqual(results);
   await expect(execute([request("1 + 2")], options)).rejects.toThrow("missing.ts");
 });
 
 test("a cell that was stopped runs again, because the machine may be faster then", async () => {
   const endless = request("while (true);");
-  const [result] = await execute([endless], { library, stallSeconds: 0.1, memory });
+  const [result] = await execute([endless], { library, stallSeconds: 0.1, cache });
   expect(result!.error).toMatchObject({ kind: "timeout" });
-  expect(memory.recall(endless)).toBeUndefined();
+  expect(cache.get(endless)).toBeUndefined();
 });

@@ -1,0 +1,44 @@
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { buildSync } from "esbuild";
+import { libraryFile } from "../course-files.mjs";
+import { openCache, sha256, type ResultCache } from "./result-cache.ts";
+
+/**
+ * The result cache of a course, in the nearest `node_modules`. `build` is the hash of Lightcone's build. Null if there is no such
+ * folder, or if some of the code is unknown.
+ */
+export function courseCache(course: string, build: string | undefined): ResultCache | null {
+  const packages = packagesAbove(course);
+  if (packages === null || build === undefined) return null;
+  const library = libraryHash(join(course, libraryFile));
+  return library === null
+    ? null
+    : openCache(join(packages, ".cache/lightcone/results"), `${build} ${library}`);
+}
+
+function packagesAbove(folder: string): string | null {
+  const packages = join(folder, "node_modules");
+  if (existsSync(packages)) return packages;
+  return dirname(folder) === folder ? null : packagesAbove(dirname(folder));
+}
+
+/** A hash of a course's own library and of its imports; empty if the course has none, and null if it does not compile. */
+function libraryHash(file: string): string | null {
+  if (!existsSync(file)) return "";
+  try {
+    const { outputFiles } = buildSync({
+      entryPoints: [file],
+      absWorkingDir: dirname(file),
+      external: ["@lightcone/*", "lightcone/*"],
+      bundle: true,
+      format: "esm",
+      platform: "node",
+      write: false,
+      logLevel: "silent",
+    });
+    return sha256(outputFiles[0]!.contents);
+  } catch {
+    return null; // loading the library reports the error
+  }
+}

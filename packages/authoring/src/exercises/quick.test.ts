@@ -1,0 +1,31 @@
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { compiledFile, importCompiled } from "../../test/compiled.ts";
+import { loadLesson } from "../load.ts";
+import type { judgeExercises as Judge } from "./examine-exercises.ts";
+
+const { judgeExercises } = await importCompiled<{ readonly judgeExercises: typeof Judge }>(
+  "examine-exercises",
+);
+const root = join(import.meta.dirname, "../../test/fixtures/arithmetic");
+
+const loaded = await loadLesson(root, "sound");
+if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+const lesson = loaded.value;
+
+const judge = (recorded?: Parameters<typeof Judge>[2]) =>
+  judgeExercises(
+    lesson,
+    { library: compiledFile(join(root, "content/library.ts")), stallSeconds: 60 },
+    recorded,
+  );
+
+test("a quick check judges the first wrong answer, and uses the recorded reasons of the others", async () => {
+  const { judged } = await judge();
+  const wrong = { ...judged[0]!.wrong, "adds-one": "of old", squares: "of old" };
+  const recorded = () => Promise.resolve({ ...judged[0]!, wrong });
+  const quick = await judge(recorded);
+  expect(quick.judged).toEqual([
+    { ...judged[0], wrong: { "adds-one": judged[0]!.wrong["adds-one"], squares: "of old" } },
+  ]);
+});
