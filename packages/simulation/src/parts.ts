@@ -15,6 +15,7 @@ export {
 export { type SoFar, simulateUntil } from "./engine/simulate.ts";
 export { knownMessages, readVersions, type Versions } from "./engine/versions.ts";
 export { neighborsUnder } from "./model/topology.ts";
+export { missingAssumptions } from "./protocol/assumptions.ts";
 export { checkProtocol } from "./protocol/define-protocol.ts";
 export { type AnyProtocol, type Tagged } from "./protocol/protocol.ts";
 export { signaturesIn } from "./protocol/signature.ts";

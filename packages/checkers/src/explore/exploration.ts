@@ -35,6 +35,13 @@ export type Exploration<State> = {
     | { readonly kind: "unknown"; readonly limit: string };
   /** One sentence that says exactly what was checked. */
   readonly checked: string;
+  /**
+   * The runs and properties that the verdict says nothing about, one phrase each. Unless a property is violated,
+   * `checked` lists them too.
+   */
+  readonly notCovered: readonly string[];
+  /** The assumptions of the protocol that the explored runs do not guarantee. They may explain a violation. */
+  readonly missingAssumptions: readonly string[];
   /** The `sometimes` properties that held in no state, so whatever they were meant to exercise was not tested. */
   readonly unreached: readonly string[];
   /**

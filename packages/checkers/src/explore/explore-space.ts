@@ -1,7 +1,7 @@
 import { Mistake } from "@lightcone/simulation";
 import type { Counterexample, Exploration } from "./exploration.ts";
 import type { Fairness } from "./liveness/graph.ts";
-import { findLivenessViolation, type LivenessProperty } from "./liveness/liveness.ts";
+import { checkLiveness, type Liveness, type LivenessProperty } from "./liveness/liveness.ts";
 import type { Violation } from "./search/found.ts";
 import { Guard, type Watch } from "./search/guard.ts";
 import { counted } from "./search/in-words.ts";
@@ -18,12 +18,28 @@ export type Subject<State, Seen> = {
   readonly fairnessOf: (action: number) => Fairness;
   readonly bounds: readonly string[];
   readonly notes: readonly string[];
+  /** Further gaps, beside the bounds and the limits. */
+  readonly notCovered?: readonly string[];
+  readonly missingAssumptions?: readonly string[];
   /** The run along a trail of steps. From step `loopsTo` on, it repeats. */
   tell(property: string, trail: readonly number[], loopsTo: number | null): Counterexample<Seen>;
   effort(): Exploration<Seen>["effort"];
   /** Whether the search that just ended relied on an assumption that failed, so that it must run again. */
   startsAgain?(ending: Ending): boolean;
+  /** Checks the simplifications of a search that was complete or found this run. */
+  audit?(run: FailingRun | null): Audit<Seen>;
+  /**
+   * The same for one worker's share of a complete search. Returns triples of words: an identity, and a hash on which all
+   * workers must agree. Null if one worker must repeat the search.
+   */
+  auditShare?(): Int32Array | null;
 };
+
+/** A run that violates a property. From step `loopsTo` on, it repeats. */
+export type FailingRun = Violation & { readonly loopsTo: number | null };
+
+/** Either the result of a more exact search, which replaces this one, or the gaps that remain. */
+export type Audit<Seen> = { readonly instead: Exploration<Seen> } | { readonly gaps: readonly string[] };
 
 /** An exploration whose options have been checked. */
 export type Task<State, Seen> = {
@@ -51,8 +67,9 @@ export function exploreSpace<State, Seen>(task: Task<State, Seen>): Exploration<
     searched = search(space, sometimes, task.method, task.watch);
   const { found, ending } = searched;
   const { visited, generated, unreached, violation } = found;
-  const totals = { ...ending, distinct: visited.size, generated, unreached: [...unreached], bytes: 0 };
-  return { ...conclude(task, totals, violation), bytes: new Guard(found, space, task.watch).bytes };
+  const { bytes } = new Guard(found, space, task.watch);
+  const totals = { ...ending, distinct: visited.size, generated, unreached: [...unreached], bytes };
+  return conclude(task, totals, violation);
 }
 
 /** Checks the liveness properties if the search was complete, and describes the result. */
@@ -67,20 +84,20 @@ export function conclude<State, Seen>(
     throw new Mistake("The bounds exclude every initial state, so there is nothing to explore: loosen them.");
   const isWhole = violation === null && totals.limit === null;
   const mostKept = Math.min(watch.limits.states, Math.floor(watch.limits.bytes / bytesPerState));
-  const liveness = isWhole
-    ? findLivenessViolation(space, subject.livenessProperties, subject.fairnessOf, mostKept)
-    : null;
-  const limit =
-    liveness === "limit" ? `${counted(mostKept, "state")} in the graph that liveness needs` : totals.limit;
-  const counterexample = violation
-    ? subject.tell(violation.property, violation.trail, null)
-    : liveness !== null && liveness !== "limit"
-      ? subject.tell(
-          liveness.name,
-          [...liveness.lasso.stem, ...liveness.lasso.cycle],
-          liveness.lasso.stem.length - 1,
-        )
-      : null;
+  const liveness = checkLiveness(
+    space,
+    isWhole ? subject.livenessProperties : [],
+    subject.fairnessOf,
+    mostKept,
+  );
+  const limit = liveness.isTooLarge
+    ? `${counted(mostKept, "state")} in the graph that liveness needs`
+    : totals.limit;
+  const run = violation ? { ...violation, loopsTo: null } : liveness.violation;
+  const counterexample = run && subject.tell(run.property, run.trail, run.loopsTo);
+  const effort = subject.effort();
+  const audit = run || limit === null ? subject.audit?.(run) : undefined;
+  if (audit && "instead" in audit) return audit.instead;
   const account = {
     distinct,
     generated,
@@ -88,14 +105,18 @@ export function conclude<State, Seen>(
     complete: isWhole && limit === null,
     unreached,
     falseMatchChance: distinct ** 2 / 2 ** 65,
+    notCovered: [
+      ...(limit === null ? [] : ["states beyond the limit"]),
+      ...liveness.unfinished.map(({ name }) => `runs that leave the bounds before "${name}" holds`),
+      ...(bounds.length > 0 ? ["any run that the bounds exclude"] : []),
+      ...(subject.notCovered ?? []),
+      ...(audit?.gaps ?? []),
+    ],
+    missingAssumptions: subject.missingAssumptions ?? [],
   };
   return {
     ...account,
-    verdict: counterexample
-      ? { kind: "illegal", counterexample }
-      : limit !== null
-        ? { kind: "unknown", limit }
-        : { kind: "ok" },
+    verdict: counterexample ? { kind: "illegal", counterexample } : verdictWithoutViolation(limit, liveness),
     checked: sentenceOf({
       ...account,
       bounds,
@@ -104,6 +125,17 @@ export function conclude<State, Seen>(
       broken: counterexample && { property: counterexample.property, steps: counterexample.steps.length - 1 },
     }),
     bytes,
-    effort: subject.effort(),
+    effort,
   };
+}
+
+function verdictWithoutViolation(
+  limit: string | null,
+  { unfinished }: Liveness,
+): Exploration<never>["verdict"] {
+  if (limit !== null) return { kind: "unknown", limit };
+  const vacuous = unfinished.find(({ isEverMet }) => !isEverMet);
+  return vacuous
+    ? { kind: "unknown", limit: `every fair run that waits for "${vacuous.name}" leaves the bounds` }
+    : { kind: "ok" };
 }

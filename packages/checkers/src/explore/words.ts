@@ -4,14 +4,21 @@ import { counted, inWords } from "./search/in-words.ts";
 /** The parts of the sentence that summarizes an exploration. */
 export type Account = Pick<
   Exploration<unknown>,
-  "distinct" | "generated" | "depth" | "complete" | "unreached" | "falseMatchChance"
+  | "distinct"
+  | "generated"
+  | "depth"
+  | "complete"
+  | "unreached"
+  | "falseMatchChance"
+  | "notCovered"
+  | "missingAssumptions"
 > & {
   /** What restricts the state space, one phrase each. */
   readonly bounds: readonly string[];
   /** The violated property, if any, and the limit that ended the search. */
   readonly broken: { readonly property: string; readonly steps: number } | null;
   readonly limit: string | null;
-  /** Further remarks: how time was modeled, and what was not checked. */
+  /** Further remarks, such as how time was modeled. */
   readonly notes: readonly string[];
 };
 
@@ -28,7 +35,9 @@ export function sentenceOf(account: Account): string {
       : `not exhausted${within}: limit ${limit}; ${counts}`;
   const missed = unreached.map((name) => `never reached: "${name}"`);
   const chance = `chance that two states were taken for one: ${inPowers(falseMatchChance)}`;
-  return [head, ...account.notes, ...(broken ? [] : missed), chance].join("; ");
+  const assumed = account.missingAssumptions.map((name) => `assumed but not guaranteed: "${name}"`);
+  const gaps = broken ? [] : account.notCovered.map((gap) => `not covered: ${gap}`);
+  return [head, ...account.notes, ...(broken ? [] : missed), chance, ...assumed, ...gaps].join("; ");
 }
 
 const inPowers = (chance: number): string => (chance === 0 ? "0" : chance.toExponential(0));

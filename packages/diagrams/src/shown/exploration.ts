@@ -3,10 +3,24 @@ import { readExecution, type Value } from "@lightcone/simulation";
 import { brief, visible } from "../words/visible.ts";
 import { type Field, fieldsBetween } from "../words/world.ts";
 import { grouped } from "./numbers.ts";
-import { isBoolean, isInteger, isNumber, isText, isValue, listOf, oneOf, orNull, record } from "./shape.ts";
+import {
+  isBoolean,
+  isInteger,
+  isNumber,
+  isText,
+  isValue,
+  listOf,
+  oneOf,
+  orAbsent,
+  orNull,
+  record,
+} from "./shape.ts";
+
+/** Older recordings lack these fields. */
+type Gaps = Pick<Exploration<Value>, "notCovered" | "missingAssumptions">;
 
 /** The result of an exploration as plain data. */
-export type ShownExploration = Exploration<Value>;
+export type ShownExploration = Omit<Exploration<Value>, keyof Gaps> & Partial<Gaps>;
 export type ShownCounterexample = Counterexample<Value>;
 
 const counterexample = record({
@@ -29,6 +43,8 @@ const exploration = record({
   }),
   checked: isText,
   unreached: listOf(isText),
+  notCovered: orAbsent(listOf(isText)),
+  missingAssumptions: orAbsent(listOf(isText)),
   falseMatchChance: isNumber,
   bytes: isNumber,
   effort: orNull(record({ handlerRuns: isInteger, localStates: isInteger, envelopes: isInteger })),
@@ -60,6 +76,7 @@ export type ExplorationTold = {
 /** Describes an exploration. */
 export function tellExploration(exploration: ShownExploration): ExplorationTold {
   const { distinct, generated, depth, complete, verdict, checked, unreached, effort } = exploration;
+  const { notCovered = [], missingAssumptions = [] } = exploration;
   const facts = [
     { name: "Distinct states", value: grouped(distinct), note: "different states that were found" },
     {
@@ -90,9 +107,15 @@ export function tellExploration(exploration: ShownExploration): ExplorationTold 
     kind: verdict.kind,
     mark: verdict.kind === "ok" && !complete ? "Nothing found." : marks[verdict.kind],
     headline: headline(verdict, complete),
-    checked: visible(checked),
+    checked: visible(checked.split(/; (?:assumed but not guaranteed|not covered): /, 1)[0]!), // the gaps follow as a list
     facts,
-    gaps: unreached.map((name) => `Never reached: “${brief(name, 120)}”. That case has not been tested.`),
+    gaps: [
+      ...unreached.map((name) => `Never reached: “${brief(name, 120)}”. That case has not been tested.`),
+      ...missingAssumptions.map(
+        (name) => `The protocol assumes “${brief(name, 120)}”, which the explored runs do not guarantee.`,
+      ),
+      ...(verdict.kind === "illegal" ? [] : notCovered).map((gap) => `Not covered: ${brief(gap, 240)}.`),
+    ],
   };
 }
 
@@ -105,6 +128,7 @@ function headline(verdict: ShownExploration["verdict"], complete: boolean): stri
         ? "Every state within the bounds was seen, and no property is broken."
         : "No property is broken in any state that was seen, but not all states were seen.";
     case "unknown":
+      if (complete) return `Every state within the bounds was seen, but ${brief(verdict.limit, 240)}.`;
       return `Not decided: the search ended at its limit (${brief(verdict.limit, 120)}).`;
     case "illegal": {
       const { property, steps } = verdict.counterexample;

@@ -30,6 +30,10 @@ export type Graph = {
   readonly possible: readonly ReadonlySet<number>[];
   /** The step by which each state was first reached; an initial state comes from -1. */
   readonly origins: readonly Edge[];
+  /** The states in which the bounds exclude a step. */
+  readonly atBounds: ReadonlySet<number>;
+  /** Whether a state was left out because `stops` holds in it. */
+  readonly hasStopped: boolean;
 };
 
 /**
@@ -37,7 +41,7 @@ export type Graph = {
  * left out. Null if there are more than `limit` states.
  */
 export function graphOf<State>(
-  space: Pick<Space<State>, "initial" | "steps">,
+  space: Pick<Space<State>, "initial" | "steps" | "withheld">,
   predicates: readonly ((state: State) => boolean)[],
   stops: ((state: State) => boolean) | null,
   limit: number,
@@ -48,6 +52,8 @@ export function graphOf<State>(
   const origins: Edge[] = [];
   const edges: Edge[][] = [];
   const possible: Set<number>[] = [];
+  const atBounds = new Set<number>();
+  let hasStopped = false;
 
   /** The number of the state that a step leads to; `absent` if that state is left out. */
   const enter = (
@@ -60,6 +66,7 @@ export function graphOf<State>(
     if (known !== absent) return known === 0 ? absent : known - 1;
     const isOut = stops?.(state) === true;
     numbers.set(low, high, isOut ? 0 : states.length + 1);
+    hasStopped ||= isOut;
     if (isOut) return absent;
     answers.push(predicates.map((holds) => holds(state)));
     origins.push({ from, to: states.length, action, step });
@@ -73,10 +80,15 @@ export function graphOf<State>(
     const leaving: Edge[] = [];
     space.steps(states[from] as State).forEach((next, step) => {
       const to = enter(next, from, step);
+      if (next.isBeyond) atBounds.add(from);
       if (to === from) return;
       actions.add(next.action);
       if (to !== absent) leaving.push({ from, to, action: next.action, step });
     });
+    for (const { action, isBeyond } of space.withheld?.(states[from] as State) ?? []) {
+      actions.add(action);
+      if (isBeyond) atBounds.add(from);
+    }
     states[from] = null;
     possible.push(actions);
     edges.push(leaving);
@@ -87,5 +99,7 @@ export function graphOf<State>(
     edges,
     possible,
     origins,
+    atBounds,
+    hasStopped,
   };
 }

@@ -31,7 +31,7 @@ export function lassoIn(
 }
 
 /** The step by which a breadth-first search first reaches each state of the region; null for the states in `from`. */
-function pathsFrom(
+export function pathsFrom(
   graph: Graph,
   from: readonly number[],
   isIn: (state: number) => boolean,

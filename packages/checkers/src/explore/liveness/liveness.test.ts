@@ -108,7 +108,10 @@ describe("E11 liveness on every fair run", () => {
       next: (n) => [{ label: "+1", state: n + 1 }],
       eventually: { "a million": (n) => n === 1_000_000 },
     };
-    expect(explore(counting, { bounds: { within: (n) => n < 10 } }).verdict).toEqual({ kind: "ok" });
+    expect(explore(counting, { bounds: { within: (n) => n < 10 } }).verdict).toEqual({
+      kind: "unknown",
+      limit: 'every fair run that waits for "a million" leaves the bounds',
+    });
   });
 
   it("agrees with a brute-force search for fair cycles on random graphs", () => {

@@ -1,8 +1,9 @@
 import type { Meter } from "@lightcone/simulation";
-import type { Task, Totals } from "../explore-space.ts";
+import type { Subject, Task, Totals } from "../explore-space.ts";
 import { exceeded } from "../search/limits.ts";
 import { Guard, progressInWords, type Watch } from "../search/guard.ts";
 import type { Space } from "../search/space.ts";
+import { passesAudit } from "./audit.ts";
 import { addAll, FoundWithNews } from "./news.ts";
 import { NextLevel } from "./next-level.ts";
 import { Queue } from "./queue.ts";
@@ -27,6 +28,7 @@ export const usualPace: Pace = { width: 256, round: 2 ** 18 };
  * memory, each has a copy, and after a round they exchange the identities that were new: 8 bytes for each state.
  */
 export class Share<State> {
+  private readonly subject: Subject<State, unknown>;
   private readonly space: Space<State>;
   private readonly sometimes: readonly string[];
   private readonly watch: Watch;
@@ -48,6 +50,7 @@ export class Share<State> {
   private own = 0;
 
   constructor({ subject, watch }: Task<State, unknown>, me: number, workers: number, pace: Pace) {
+    this.subject = subject;
     this.space = subject.space;
     this.sometimes = subject.sometimes;
     this.watch = watch;
@@ -79,7 +82,7 @@ export class Share<State> {
       const limit = exceeded(this.watch.limits, this.depth, found.visited.size, isCut ? Infinity : bytes);
       if (limit !== null) return this.totals(limit, bytes);
       if (reports.every(({ status }) => status === "at the end of a level")) {
-        if (!this.goesDeeper) return this.totals(null, bytes);
+        if (!this.goesDeeper) return (yield* passesAudit(this.subject)) ? this.totals(null, bytes) : null;
         this.descend();
       }
       if (table !== null) {

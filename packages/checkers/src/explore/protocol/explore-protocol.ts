@@ -1,8 +1,13 @@
 import type { Meter, NodeView } from "@lightcone/simulation";
 import { type AnyProtocol, truth } from "@lightcone/simulation/parts";
-import type { Task } from "../explore-space.ts";
+import { exploreSpace, type Task } from "../explore-space.ts";
 import type { LivenessProperty } from "../liveness/liveness.ts";
+import type { Watch } from "../search/guard.ts";
+import type { SearchMethod } from "../search/search.ts";
+import { audit, auditShare, type ExploreAgain } from "./audit/audit.ts";
 import { tell } from "./counterexample/counterexample.ts";
+import { assumptionsMissingIn } from "./plan/assumptions.ts";
+import { gapsOf } from "./plan/gaps.ts";
 import { boundsInWords, notesOf, reductionNotes } from "./plan/in-words.ts";
 import { type ExploreOptions } from "./plan/options.ts";
 import { type Plan } from "./plan/plan.ts";
@@ -17,18 +22,31 @@ export function protocolTask(
   meter: Meter | null,
 ): Task<World, readonly NodeView<never>[]> {
   const { plan, method, watch } = readPlan(protocol, options, meter);
+  return taskOf(plan, method, watch);
+}
+
+function taskOf(plan: Plan, method: SearchMethod, watch: Watch): Task<World, readonly NodeView<never>[]> {
+  const exploreAgain: ExploreAgain = (changes, states) => {
+    const own =
+      states === undefined ? watch : { limits: { ...watch.limits, states }, onProgress: null, meter: null };
+    return exploreSpace(taskOf({ ...plan, ...changes }, method, own));
+  };
   const reduced = plan.partialOrder && plan.time === "any order" ? new ReducedSpace(plan) : null;
   const space = reduced ?? new ProtocolSpace(plan);
   return {
     subject: {
       space,
-      sometimes: Object.keys(protocol.sometimes ?? {}),
+      sometimes: Object.keys(plan.protocol.sometimes ?? {}),
       livenessProperties: livenessPropertiesOf(plan, space),
       fairnessOf: space.fairnessOf,
       bounds: boundsInWords(plan),
       get notes() {
         return [...notesOf(plan), ...reductionNotes(plan, reduced?.reduction.observers.noticed ?? new Set())];
       },
+      notCovered: gapsOf(plan),
+      missingAssumptions: assumptionsMissingIn(plan),
+      audit: (run) => audit(space, run, exploreAgain),
+      auditShare: () => auditShare(space),
       tell: (property, trail, loopsTo) => tell(space, property, reduced?.fullTrail(trail) ?? trail, loopsTo),
       ...(reduced && { startsAgain: reduced.startsAgain.bind(reduced) }),
       effort: () => space.effort,

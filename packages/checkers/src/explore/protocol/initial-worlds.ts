@@ -1,7 +1,7 @@
-import type { EventView } from "@lightcone/simulation";
 import type { Scheduler } from "./time/scheduler.ts";
 import type { LocalTransition } from "./transitions/local-transitions.ts";
 import { extended, type History } from "./worlds/histories.ts";
+import { withNodes } from "./worlds/monitors.ts";
 import type { Universe } from "./worlds/universe.ts";
 import { World } from "./worlds/world.ts";
 
@@ -39,7 +39,7 @@ function begun(universe: Universe, scheduler: Scheduler, starts: readonly LocalT
     // Monitors see a world only when all of its nodes have started, so the first event they see is the last start.
     const nodes = universe.evaluations.nodesIn(world.slots);
     const last = starts.findLast(({ branch }) => (branch?.events.length ?? 0) > 0);
-    const events = last?.branch?.events.map((event): [EventView, typeof nodes] => [event, nodes]) ?? [];
+    const events = withNodes(last?.branch?.events ?? [], nodes);
     world.slots[universe.memorySlot] = monitors.afterEvents(monitors.initial, events);
   }
   if (universe.historySlot >= 0) world.slots[universe.historySlot] = historyAfter(universe, starts);

@@ -1,7 +1,6 @@
 import type { Fairness } from "../liveness/graph.ts";
 import type { Found } from "../search/found.ts";
-import type { Space, SpaceStep } from "../search/space.ts";
-import { isSpotChecked } from "../spot-checks.ts";
+import type { Space, SpaceStep, Withheld } from "../search/space.ts";
 import { Actions } from "./actions.ts";
 import { type InitialWorld, initialWorlds } from "./initial-worlds.ts";
 import { PlainWorlds } from "./plain-worlds.ts";
@@ -12,9 +11,6 @@ import type { Evaluation } from "./worlds/evaluations.ts";
 import { SuccessorWorlds } from "./worlds/successor-worlds.ts";
 import { Universe } from "./worlds/universe.ts";
 import { World } from "./worlds/world.ts";
-
-/** For this many worlds at first, the search checks that the declared symmetry is one. */
-const checkedWorlds = 30;
 
 /** The state space of a protocol. Worlds are rows of integers that refer to cached parts. */
 export class ProtocolSpace implements Space<World> {
@@ -28,7 +24,6 @@ export class ProtocolSpace implements Space<World> {
   private readonly successors: SuccessorWorlds;
   private sleeping: SleepSetSearch | null = null;
   private row = new Int32Array(64);
-  private expanded = 0;
 
   constructor(plan: Plan) {
     this.universe = new Universe(plan);
@@ -107,6 +102,11 @@ export class ProtocolSpace implements Space<World> {
     return steps;
   }
 
+  withheld(world: World): Withheld[] {
+    this.stepper.look(world);
+    return this.actions.withheld(world, this.stepper.enabled);
+  }
+
   reach(world: World, unreached: Set<string>): void {
     if (unreached.size === 0) return;
     this.universe.identify(world);
@@ -132,10 +132,8 @@ export class ProtocolSpace implements Space<World> {
 
   /** Reads the world at a place in order to expand it. */
   protected open(found: Found, place: number): World {
-    const { world, stepper } = this;
+    const { world } = this;
     world.readFrom(this.row, found.store.read(place, this.row));
-    if (stepper.orbits && isSpotChecked(this.expanded++, checkedWorlds))
-      stepper.orbits.checkSteps(stepper, world);
     return world;
   }
 

@@ -1,10 +1,10 @@
-import type { EventView, NodeView } from "@lightcone/simulation";
 import { AnyOrder } from "./time/any-order.ts";
 import { EnabledSteps } from "./time/enabled-steps.ts";
 import { Rounds } from "./time/rounds.ts";
 import type { Scheduler } from "./time/scheduler.ts";
 import { Ticks } from "./time/ticks.ts";
 import type { Evaluation } from "./worlds/evaluations.ts";
+import { withNodes } from "./worlds/monitors.ts";
 import { NodeOrbits } from "./worlds/node-orbits.ts";
 import type { Universe } from "./worlds/universe.ts";
 import { World } from "./worlds/world.ts";
@@ -20,9 +20,6 @@ export class Stepper {
   high = 0;
   evaluation: Evaluation | null = null;
   readonly orbits: NodeOrbits | null;
-
-  /** How many evaluations were checked for symmetry. */
-  private checkedEvaluations = 0;
 
   constructor(universe: Universe) {
     this.universe = universe;
@@ -60,11 +57,6 @@ export class Stepper {
     universe.identify(next);
     const number = universe.evaluation(next);
     this.evaluation = universe.evaluations.all[number]!;
-    if (this.orbits && number >= this.checkedEvaluations) {
-      this.orbits.checkProperties(next);
-      this.checkedEvaluations = universe.evaluations.all.length;
-      universe.identify(next);
-    }
     if (!this.evaluation.isWithin) return false;
     if (universe.memorySlot >= 0 && code >= 0) this.remember(code, number);
     if (this.orbits) this.orbits.identify(next);
@@ -92,15 +84,8 @@ export class Stepper {
     const events = transition.branch?.events ?? [];
     if (events.length === 0) return;
     const { slots } = next;
-    const seen = (): (readonly [EventView, readonly NodeView<never>[]])[] => {
-      const nodes = universe.evaluations.nodesIn(slots);
-      return events.map((event, i) => [event, i === events.length - 1 ? nodes : stillUp(nodes, event.node)]);
-    };
+    const seen = () => withNodes(events, universe.evaluations.nodesIn(slots));
     slots[universe.memorySlot] = universe.monitors.after(slots[universe.memorySlot]!, code, evaluation, seen);
     universe.identify(next);
   }
 }
-
-/** The nodes as they were between a step and the crash that cut it short. */
-const stillUp = (nodes: readonly NodeView<never>[], id: string): readonly NodeView<never>[] =>
-  nodes.map((node) => (node.id === id ? { ...node, up: true } : node));

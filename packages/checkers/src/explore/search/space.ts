@@ -13,6 +13,9 @@ export type SpaceStep<State> = {
   readonly action: number;
 };
 
+/** An action without a step. If `isBeyond`, a bound prevents it. */
+export type Withheld = Pick<SpaceStep<never>, "action" | "isBeyond">;
+
 /**
  * A state space that can be searched. A search passes `Found` to it and the space adds states in bulk, which is fast.
  * Random walks and liveness checks read states one at a time instead. Both ways list the steps of a state in the same
@@ -28,6 +31,8 @@ export interface Space<State> {
   /** The initial states, as steps without a source. */
   initial(): readonly SpaceStep<State>[];
   steps(state: State): readonly SpaceStep<State>[];
+  /** The actions that a fair run owes in this state, although `steps` does not list them. */
+  withheld?(state: State): readonly Withheld[];
   /** Removes the `sometimes` properties that hold in this state from `unreached`. */
   reach(state: State, unreached: Set<string>): void;
   /** The memory in use beside the tables of `Found`. */

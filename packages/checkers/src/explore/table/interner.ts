@@ -1,4 +1,5 @@
 import { canonicalText } from "@lightcone/simulation/parts";
+import { Forms, type TextOf } from "./forms.ts";
 import { hashOfText } from "./text-hash.ts";
 
 /**
@@ -42,6 +43,28 @@ export class Interner<Value> {
     }
     [this.low[number], this.high[number]] = hashOfText(`${this.kind} ${this.contentOf?.(value) ?? text}`);
     return number;
+  }
+}
+
+/** An interner for the data of a protocol, which also notes the forms in which each value occurs. */
+export class DataInterner<Value> extends Interner<Value> {
+  readonly forms = new Forms<Value>((number) => this.values[number]!);
+  private readonly textOf: TextOf;
+
+  constructor(kind: string, textOf: TextOf) {
+    super(kind);
+    this.textOf = textOf;
+  }
+
+  override number(value: Value): number {
+    const number = this.numberOfRenamed(value);
+    this.forms.add(number, value);
+    return number;
+  }
+
+  /** The number of a value that no handler has made, so that its form means nothing. */
+  numberOfRenamed(value: Value): number {
+    return super.number(value, this.textOf(value));
   }
 }
 

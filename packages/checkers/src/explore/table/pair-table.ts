@@ -31,6 +31,13 @@ export class PairTable {
     insert(this.table, a, b, value);
   }
 
+  /** The entries that the table has now, in no particular order. */
+  *entries(): Generator<[a: number, b: number, value: number]> {
+    const table = this.table.slice();
+    for (let i = 0; i < table.length; i += 4)
+      if (table[i + 2] !== absent) yield [table[i]!, table[i + 1]!, table[i + 2]!];
+  }
+
   private grow(): void {
     const old = this.table;
     this.table = new Int32Array(2 * old.length).fill(absent);

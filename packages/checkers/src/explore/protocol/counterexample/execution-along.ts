@@ -1,4 +1,5 @@
 import type { Execution } from "@lightcone/simulation";
+import { textUnder } from "../../table/forms.ts";
 import type { Special } from "../time/scheduler.ts";
 import { fate, type LocalTransition } from "../transitions/local-transitions.ts";
 import type { Universe } from "../worlds/universe.ts";
@@ -30,13 +31,14 @@ export function executionAlong(universe: Universe, path: Path, property: string)
 
 /** Records transitions as events of an execution. */
 class Recorder {
-  readonly writer = new ExecutionWriter();
+  readonly writer: ExecutionWriter;
   private readonly universe: Universe;
   /** For each participant, the events whose writes are pending, oldest first. */
   private readonly writing: number[][];
 
   constructor(universe: Universe) {
     this.universe = universe;
+    this.writer = new ExecutionWriter(textUnder(universe.plan));
     this.writing = universe.plan.membership.participants.map(() => []);
   }
 

@@ -9,6 +9,7 @@ import {
   type Value,
 } from "@lightcone/simulation";
 import { canonicalText, Digest } from "@lightcone/simulation/parts";
+import type { TextOf } from "../../table/forms.ts";
 import type { Plan } from "../plan/plan.ts";
 
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
@@ -23,10 +24,15 @@ export class ExecutionWriter {
   private readonly events: ExecutionEvent[] = [];
   private readonly envelopes: Mutable<ExecutionEnvelope>[] = [];
   private readonly timers: (Mutable<ExecutionTimer> & { key: string; isSet: boolean })[] = [];
-  private readonly states = new Values();
-  private readonly messages = new Values();
+  private readonly states: Values;
+  private readonly messages: Values;
   private readonly stateOf = new Map<number, number>();
   private readonly sent = new Map<string, number>();
+
+  constructor(textOf: TextOf) {
+    this.states = new Values(textOf);
+    this.messages = new Values(textOf);
+  }
 
   event(kind: EventKind, node: number, state: unknown, cause: Cause = {}): number {
     const before = this.stateOf.get(node) ?? null;
@@ -142,9 +148,14 @@ export class ExecutionWriter {
 class Values {
   readonly list: Value[] = [];
   private readonly places = new Map<string, number>();
+  private readonly textOf: TextOf;
+
+  constructor(textOf: TextOf) {
+    this.textOf = textOf;
+  }
 
   place(value: unknown): number {
-    const text = canonicalText(value);
+    const text = this.textOf(value);
     const place = this.places.get(text) ?? this.list.push(value as Value) - 1;
     this.places.set(text, place);
     return place;

@@ -1,5 +1,6 @@
 import type { Effect } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
+import type { TextOf } from "../../table/forms.ts";
 import { sortedDisk } from "./disk.ts";
 import type { Local } from "./local.ts";
 
@@ -9,14 +10,13 @@ import type { Local } from "./local.ts";
  * ignores the order of independent effects, because a handler that sends to all peers does so in the order of their
  * names.
  */
-export const situationText = (local: Local, areSymmetric: boolean): string =>
-  canonicalText({
+export const situationText = (local: Local, areSymmetric: boolean, textOf: TextOf): string =>
+  textOf({
     ...local,
-    disk: sortedDisk(local),
-    writes: local.writes.map(({ effects, covers, remaining }) => ({
+    disk: sortedDisk(local, textOf),
+    writes: local.writes.map(({ effects, handler: _, ...write }) => ({
       effects: areSymmetric ? inOneOrder(effects) : effects,
-      covers,
-      remaining,
+      ...write,
     })),
   });
 

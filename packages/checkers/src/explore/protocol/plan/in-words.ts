@@ -21,7 +21,7 @@ export const boundsInWords = ({ within, timers, budgets, readingsMs, mayCrash, m
 ];
 
 /** Further remarks on what was checked. */
-export function notesOf({ time, model, membership, liveness, protocol }: Plan): string[] {
+export function notesOf({ time, model, membership, liveness, protocol, keepsForms }: Plan): string[] {
   const byzantineNodes = membership.participants.filter(
     ({ role }) => role === "byzantine" || role === "free",
   );
@@ -40,6 +40,11 @@ export function notesOf({ time, model, membership, liveness, protocol }: Plan): 
     ...membership.participants
       .filter(({ role, record }) => role === "node" && record !== protocol)
       .map(({ name }) => `${name} runs another version`),
+    ...(keepsForms
+      ? [
+          "the protocol depends on the order of keys or the sign of zero, so both distinguish states, and no symmetry is used",
+        ]
+      : []),
     ...honestyNotes(model, byzantineNodes.length),
     ...livenessNotes(Object.keys(protocol.eventually ?? {}), liveness),
   ];
@@ -53,11 +58,7 @@ const honestyNotes = ({ failures }: SystemModel, byzantineNodes: number): string
 
 /** Which liveness properties were checked. */
 const livenessNotes = (names: readonly string[], isAsked: boolean): string[] =>
-  names.length === 0
-    ? []
-    : isAsked
-      ? [`on every fair run: ${names.map((name) => `"${name}"`).join(", ")}`]
-      : ["what must come about was not asked"];
+  isAsked && names.length > 0 ? [`on every fair run: ${names.map((name) => `"${name}"`).join(", ")}`] : [];
 
 const movedEvents = { message: "deliveries", request: "requests", sync: "writes" } as const;
 

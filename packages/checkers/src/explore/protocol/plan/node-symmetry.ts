@@ -1,6 +1,6 @@
 import { type Effect, Mistake, type NodeId } from "@lightcone/simulation";
 import { permutationsOf } from "../../permutations.ts";
-import type { Local } from "../participants/local.ts";
+import { byName, type Local, type SetTimer, type TimerName } from "../participants/local.ts";
 import type { Plan } from "./plan.ts";
 
 /** Maps each node to the node whose place it takes. */
@@ -84,12 +84,14 @@ export function renamed(local: Local, symmetry: NodeSymmetry<never>, rename: Ren
       : one.type === "setTimer" || one.type === "cancelTimer"
         ? { ...one, key: rename(one.key) }
         : one;
+  const timers = <Timer extends TimerName>(list: readonly Timer[]): Timer[] =>
+    list.map((timer) => ({ ...timer, key: rename(timer.key) })).sort(byName);
   return {
     ...local,
     state: symmetry.state(local.state as never, rename),
-    timers: local.timers
-      .map((timer) => ({ ...timer, key: rename(timer.key) }))
-      .sort((a, b) => (a.name === b.name ? (a.key < b.key ? -1 : 1) : a.name < b.name ? -1 : 1)),
+    timers: timers(local.timers).map((timer): SetTimer =>
+      timer.behind ? { ...timer, behind: timers(timer.behind) } : timer,
+    ),
     disk:
       local.disk && local.disk.map((snapshot) => symmetry.durable?.(snapshot as never, rename) ?? snapshot),
     writes: local.writes.map((write) => ({ ...write, effects: write.effects.map(effect) })),

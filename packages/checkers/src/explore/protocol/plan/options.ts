@@ -49,8 +49,8 @@ export type ExploreOptions<State> = SearchOptions & {
   readonly time?: Time;
   /**
    * Whether two equal messages in transit count as one ("set") or two ("multiset"). Default: a set if the links
-   * duplicate messages; each message can then be delivered any number of times. In a multiset, duplicating links
-   * deliver a message at most twice.
+   * duplicate messages; each message can then be delivered any number of times. With "multiset", duplicating links
+   * deliver a message at most twice. Equal messages never merge if `bounds.duplicates` limits the copies.
    */
   readonly network?: "set" | "multiset";
   readonly bounds?: Bounds<State>;

@@ -50,6 +50,10 @@ export type Plan = {
    * world's identity by a constant.
    */
   readonly isPlain: boolean;
+  /** Whether equal data in different forms counts as different. See `table/forms.ts`. */
+  readonly keepsForms: boolean;
+  /** Whether nodes in lock-step rounds can also receive and crash outside of their turns. */
+  readonly interleavesTurns: boolean;
 };
 
 export const budgetNames = ["timeouts", "crashes", "losses", "duplicates"] as const;

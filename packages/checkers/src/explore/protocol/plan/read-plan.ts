@@ -63,7 +63,7 @@ export function readPlan(protocol: AnyProtocol, options: ExploreOptions<never>, 
     );
   const { failures } = model;
   const time = readTime(options.time, model, workload);
-  const network = networkRules(model, options.network, time);
+  const network = networkRules(options, time);
   const read = readBounds(bounds);
   const isCounted = Object.values(read.budgets).some((budget) => budget < Infinity);
   const isPlain =
@@ -89,7 +89,7 @@ export function readPlan(protocol: AnyProtocol, options: ExploreOptions<never>, 
     cutsAnyPart: bounds.cuts === "any part",
     mayReturn: failures.kind === "crashRecovery",
     mayTear: model.storage.kind === "torn",
-    omits: failures.kind === "omission" ? failures.of : null,
+    omits: omissionsOf(model, Object.keys(byzantine).length),
     isAuthenticated: failures.kind === "authenticatedByzantine",
     ...read,
     symmetry,
@@ -97,9 +97,18 @@ export function readPlan(protocol: AnyProtocol, options: ExploreOptions<never>, 
     history,
     liveness,
     isPlain,
+    keepsForms: false,
+    interleavesTurns: false,
   };
   if (symmetry) checkSymmetryOptions(symmetry, plan);
   return { plan, ...search };
+}
+
+/** A node that may be Byzantine can omit messages, even if the options give it no lies to tell. */
+function omissionsOf({ failures }: SystemModel, liars: number): Plan["omits"] {
+  if (failures.kind === "omission") return failures.of;
+  const isByzantine = failures.kind === "byzantine" || failures.kind === "authenticatedByzantine";
+  return isByzantine && liars < failures.f ? "both" : null;
 }
 
 /**

@@ -43,12 +43,12 @@ export function timeRules(time: Time, model: SystemModel): TimeRules {
  * Lock-step rounds (Lynch, "Distributed Algorithms", 1996, ch. 2): all timers last equally long, and long enough for
  * every message to arrive.
  */
-function inRounds({ timing, clocks }: SystemModel): TimeRules {
+function inRounds({ timing, clocks, links }: SystemModel): TimeRules {
   const { deltaMs, phiMs } = timing as Extract<SystemModel["timing"], { kind: "synchronous" }>;
   const rho = "rho" in clocks ? clocks.rho : 0;
   const skewMs =
     clocks.kind === "drifting" ? 2 * clocks.offsetMs : clocks.kind === "stepping" ? 2 * clocks.errorMs : 0;
-  const safeMs = safeRoundMs({ deltaMs, phiMs, skewMs, rho });
+  const safeMs = safeRoundMs({ deltaMs: deltaMs + queueingMs(links), phiMs, skewMs, rho });
   let roundMs: number | null = null;
   return {
     remaining(delay) {
@@ -79,7 +79,7 @@ export const elsewhere = 'Explore it with time: "any order" or in ticks, time: {
  * An action that takes between a and b ms spans at least floor(a / tick) and at most ceil(b / tick) ticks, wherever
  * within a tick it begins. The bounds are rounded outward, so no behavior is lost.
  */
-function inTicks(tickMs: number, { timing, clocks, storage }: SystemModel): TimeRules {
+function inTicks(tickMs: number, { timing, clocks, storage, links }: SystemModel): TimeRules {
   if (timing.kind === "partiallySynchronous" && timing.of === "nodes")
     throw new Mistake('Exploration in ticks does not support slow nodes. Explore it with time: "any order".');
   const rho = "rho" in clocks ? clocks.rho : 0;
@@ -105,12 +105,27 @@ function inTicks(tickMs: number, { timing, clocks, storage }: SystemModel): Time
       const [first, ...rest] = local.writes;
       if (!first || first.remaining !== null) return local;
       const write = storage.kind === "amnesic" ? { afterMs: 0 } : storage.write;
-      return { ...local, writes: [{ ...first, remaining: remaining(write) }, ...rest] };
+      const { mayBeDone, ...pending } = first;
+      const { least, most } = remaining(write)!;
+      return {
+        ...local,
+        writes: [{ ...pending, remaining: { least: mayBeDone ? 0 : least, most } }, ...rest],
+      };
     },
-    longestDelivery: deltaMs === null ? null : Math.ceil(deltaMs / tickMs),
+    longestDelivery: deltaMs === null ? null : Math.ceil((deltaMs + queueingMs(links)) / tickMs),
     ticksBeforeStable: timing.kind === "partiallySynchronous" ? Math.ceil(timing.gstMs / tickMs) : 0,
   };
 }
+
+/** When the model lets a node pause for longer than a step: always, never, or only before GST. */
+export function pausesUnder({ timing }: SystemModel): "always" | "never" | "early" {
+  if (timing.kind === "asynchronous") return "always";
+  return timing.kind === "partiallySynchronous" && timing.of !== "messages" ? "early" : "never";
+}
+
+/** The longest time in the queue of a link. It comes on top of the delay that the timing bounds. */
+const queueingMs = ({ bandwidth }: SystemModel["links"]): number =>
+  bandwidth ? bandwidth.queueBytes / bandwidth.bytesPerMs + microsecond : 0;
 
 /** The smallest delay, which is also the most that rounding can add to a delay on a drifting clock; in milliseconds. */
 const microsecond = 0.001;

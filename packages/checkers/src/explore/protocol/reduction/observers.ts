@@ -1,5 +1,5 @@
 import type { EventView, Monitor, NodeView } from "@lightcone/simulation";
-import { canonicalText } from "@lightcone/simulation/parts";
+import { textUnder } from "../../table/forms.ts";
 import type { Universe } from "../worlds/universe.ts";
 import type { World } from "../worlds/world.ts";
 import { attempt } from "./attempt.ts";
@@ -67,11 +67,12 @@ export class Observers {
     event: EventView,
     nodes: readonly NodeView<never>[],
   ): boolean {
+    const textOf = textUnder(this.universe.plan);
     this.wasCauseRead = false;
     return this.monitors.every((monitor, i) => {
       const after = monitor.step(memories[i], event, nodes);
       if (this.wasCauseRead) return false;
-      return after === memories[i] || canonicalText(after) === canonicalText(memories[i]);
+      return after === memories[i] || textOf(after) === textOf(memories[i]);
     });
   }
 

@@ -13,9 +13,9 @@ export type ReductionRules = {
   readonly answersEarly: boolean;
 };
 
-export function reductionRules({ network, budgets, isAuthenticated }: Plan): ReductionRules {
+export function reductionRules({ network, isAuthenticated }: Plan): ReductionRules {
   // An early message can merge with an equal one that a set has yet to deliver, and then it arrives once, not twice.
-  const mayMerge = network.isSet && !(network.duplicates && budgets.duplicates === Infinity);
+  const mayMerge = network.isSet && !network.duplicates;
   // Signatures make the moment of sending matter: a Byzantine node can only repeat those that it has seen.
   const sendsEarly = !network.isFifo && !mayMerge && !isAuthenticated;
   return { skipsLosses: !network.isFifo, sendsEarly, answersEarly: sendsEarly && !network.duplicates };

@@ -20,8 +20,9 @@ const silence = -1;
  * Lock-step rounds (Lynch, "Distributed Algorithms", 1996, ch. 2), one turn after another. First the Byzantine nodes
  * send their messages for this round. Then each node receives all messages sent to it, in any order, and its timer ends
  * its round. The messages that it sends then belong to the next round. Nodes do not affect one another within a round,
- * so one order of turns covers all orders. The list of turns covers two rounds, an even and an odd one, and tags say to
- * which of them a message belongs.
+ * so one order of turns reaches every end of a round. Properties can also see the worlds in between, which
+ * `interleavesTurns` adds. The list of turns covers two rounds, an even and an odd one, and tags say to which of them a
+ * message belongs.
  */
 export class Rounds extends AnyOrder {
   private readonly turns: readonly Turn[];
@@ -52,22 +53,42 @@ export class Rounds extends AnyOrder {
 
   override list(world: World, enabled: EnabledSteps): void {
     const turn = this.turn(world);
+    this.look();
+    if (this.universe.plan.interleavesTurns) this.listOutOfTurn(world, turn, enabled);
     if (turn === this.over) return;
     const { participant, to } = this.at(turn);
     if (to) return this.listMessages(world, participant, to, enabled);
     const { cache } = this.universe;
-    const { transitions, situations, messages } = cache;
+    const { transitions, situations } = cache;
     const situation = world.slots[participant.place]!;
     const { timers } = situations.all[situation]!.local;
     if (timers.length > 1)
       throw new Mistake(
         `${participant.name} has set the timers ${timers.map(({ name }) => `"${name}"`).join(", ")}, but in lock-step rounds a node has only one, which ends its round. ${elsewhere}`,
       );
-    this.look();
     const isReceiving = this.hasMessages(world, participant, turn);
     const isWanted = (transition: number) =>
       !isReceiving || transitions.list[transition]!.cause.kind !== "timer";
     this.addGroup(world, cache.onOwnInitiative(situation), absent, enabled, isWanted);
+    this.listArrivals(world, participant, turn, enabled);
+  }
+
+  private listOutOfTurn(world: World, turn: number, enabled: EnabledSteps): void {
+    const { cache, plan } = this.universe;
+    const current = turn === this.over ? null : this.at(turn);
+    if (current?.to) return;
+    const isCrash = (transition: number) => cache.transitions.list[transition]!.cause.kind === "crash";
+    for (const participant of plan.membership.participants) {
+      if (participant === current?.participant) continue;
+      this.addGroup(world, cache.onOwnInitiative(world.slots[participant.place]!), absent, enabled, isCrash);
+      this.listArrivals(world, participant, turn, enabled);
+    }
+  }
+
+  private listArrivals(world: World, participant: Participant, turn: number, enabled: EnabledSteps): void {
+    const { cache } = this.universe;
+    const { messages } = cache;
+    const situation = world.slots[participant.place]!;
     let previous = absent;
     for (let i = 0; i < world.count; i++) {
       const item = world.items[i]!;

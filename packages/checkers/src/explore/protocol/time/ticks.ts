@@ -1,4 +1,6 @@
 import { absent } from "../../table/pair-table.ts";
+import { pausesUnder } from "../plan/time-rules.ts";
+import { marksEarly, sentEarly } from "../worlds/messages.ts";
 import type { Universe } from "../worlds/universe.ts";
 import { World } from "../worlds/world.ts";
 import { AnyOrder } from "./any-order.ts";
@@ -11,12 +13,12 @@ const tick = -1;
  * reserved for `isCopy`.
  */
 const tagFor = (ticksLeft: number): number => 2 * (ticksLeft + 1);
-const isDue = (tag: number): boolean => tag >> 1 === 1;
+const isDue = (tag: number): boolean => (tag & ~sentEarly) >> 1 === 1;
 const oneTickLess = (tag: number): number => (tag < 2 ? tag : tag - 2);
 
 /**
  * Time passes in ticks, but never while a message or a timer is due, so the bounds on delays hold. Events between two
- * ticks can happen in any order.
+ * ticks can happen in any order. While the model lets nodes pause, their timers and writes can be late.
  */
 export class Ticks extends AnyOrder {
   private readonly ticked = new Map<number, number>();
@@ -38,17 +40,25 @@ export class Ticks extends AnyOrder {
   }
 
   override tag(world: World): number {
-    const { environments, plan } = this.universe;
-    const { longestDelivery } = plan.rules;
-    return longestDelivery === null
-      ? 0
-      : tagFor(environments.at(this.universe.environmentOf(world)).unstable + longestDelivery);
+    const { rules, network } = this.universe.plan;
+    if (rules.longestDelivery === null) return 0;
+    const unstable = this.ticksUntilStable(world);
+    return tagFor(unstable + rules.longestDelivery) + (unstable > 0 && marksEarly(network) ? sentEarly : 0);
   }
 
-  private mayTick({ slots, items, count }: World): boolean {
+  private ticksUntilStable(world: World): number {
+    return this.universe.environments.at(this.universe.environmentOf(world)).unstable;
+  }
+
+  private mayTick(world: World): boolean {
+    const { slots, items, count } = world;
     const { situations, messages } = this.universe.cache;
-    for (let place = 0; place < this.universe.participantCount; place++)
-      if (situations.all[slots[place]!]!.isDue) return false;
+    const pauses = pausesUnder(this.universe.plan.model);
+    const mayPause = pauses === "always" || (pauses === "early" && this.ticksUntilStable(world) > 0);
+    for (let place = 0; place < this.universe.participantCount; place++) {
+      const situation = situations.all[slots[place]!]!;
+      if (situation.isDue && (!mayPause || situation.participant.role === "client")) return false;
+    }
     for (let i = 0; i < count; i++) if (messages.items.values[items[i]!]!.tags.some(isDue)) return false;
     return true;
   }

@@ -117,6 +117,11 @@ export class LocalTransitions {
     return this.starts.push(start) - 1;
   }
 
+  membersOf(group: number): LocalTransition[] {
+    const start = this.starts[group]!;
+    return this.list.slice(start, start + this.sizes[group]!);
+  }
+
   private grow(): void {
     for (const column of ["low", "high", "guarded", "groupSize"] as const) this[column] = grown(this[column]);
   }

@@ -2,7 +2,7 @@ import type { OnStep } from "@lightcone/simulation";
 import { truth } from "@lightcone/simulation/parts";
 import { absent } from "../../table/pair-table.ts";
 import type { Branch } from "../participants/behavior.ts";
-import type { Situations } from "../participants/situations.ts";
+import type { Situation, Situations } from "../participants/situations.ts";
 import type { Budget, Plan } from "../plan/plan.ts";
 import type { Messages } from "../worlds/messages.ts";
 import {
@@ -35,11 +35,12 @@ export class TransitionBuilder {
   entry(
     cause: Cause,
     situation: number,
+    form: Situation,
     branch: Branch | null,
     item: number,
     itemFate: Fate,
   ): TransitionEntry {
-    const transition = this.transition(cause, situation, branch, itemFate);
+    const transition = this.transition(cause, situation, form, branch, itemFate);
     const isGuarded =
       transition.isCrash ||
       transition.spends.length > 0 ||
@@ -52,8 +53,14 @@ export class TransitionBuilder {
     };
   }
 
-  transition(cause: Cause, situation: number, branch: Branch | null, itemFate: Fate): LocalTransition {
-    const { participant, local } = this.situations.all[situation]!;
+  transition(
+    cause: Cause,
+    situation: number,
+    form: Situation,
+    branch: Branch | null,
+    itemFate: Fate,
+  ): LocalTransition {
+    const { participant, local } = form;
     const isCrash = cause.kind === "crash" || branch?.cut != null;
     return {
       cause,

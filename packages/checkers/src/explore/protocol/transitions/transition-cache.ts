@@ -1,12 +1,13 @@
 import { Mistake } from "@lightcone/simulation";
+import { textUnder } from "../../table/forms.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
 import { Behavior, type Branch } from "../participants/behavior.ts";
-import type { Local } from "../participants/local.ts";
-import { Situations } from "../participants/situations.ts";
+import { type Local, timersThatMayFire } from "../participants/local.ts";
+import { type Situation, Situations } from "../participants/situations.ts";
 import type { Participant } from "../plan/membership.ts";
 import type { Plan } from "../plan/plan.ts";
 import { elsewhere } from "../plan/time-rules.ts";
-import { isCopy, Messages } from "../worlds/messages.ts";
+import { type Envelope, isCopy, marksEarly, Messages, sentEarly } from "../worlds/messages.ts";
 import { GroupTable } from "./group-table.ts";
 import {
   type Cause,
@@ -40,8 +41,8 @@ export class TransitionCache {
   constructor(plan: Plan) {
     this.plan = plan;
     this.behavior = new Behavior(plan);
-    this.situations = new Situations(plan.symmetry !== null);
-    this.messages = new Messages(plan.network);
+    this.situations = new Situations(plan);
+    this.messages = new Messages(plan.network, textUnder(plan));
     this.builder = new TransitionBuilder(plan, this.situations, this.messages);
   }
 
@@ -97,15 +98,34 @@ export class TransitionCache {
     const situation = this.situations.number(participant, nothing);
     const branches = participant.role === "free" ? [null] : this.behavior.start(participant);
     return branches.map((branch) =>
-      this.builder.transition({ kind: "start" }, situation, branch, fate.untouched),
+      this.builder.transition(
+        { kind: "start" },
+        situation,
+        this.situations.all[situation]!,
+        branch,
+        fate.untouched,
+      ),
     );
   }
 
-  private computeSpontaneous(situation: number): TransitionEntry[] {
+  /** The groups that were computed so far. The item is `absent` for the transitions that need no message. */
+  groups(): [situation: number, item: number, group: number][] {
+    const own = this.spontaneous.map((group, situation): [number, number, number] => [
+      situation,
+      absent,
+      group,
+    ]);
+    return [...own.filter(([, , group]) => group !== noGroup), ...this.reactions.entries()].sort(
+      (a, b) => a[2] - b[2],
+    );
+  }
+
+  /** Computes a group without the cache. `form` is the situation in any of its forms. */
+  computeSpontaneous(situation: number, form = this.situations.all[situation]!): TransitionEntry[] {
     const { plan, behavior } = this;
-    const { participant, local, view } = this.situations.all[situation]!;
+    const { participant, local, view } = form;
     const entries = (cause: Cause, branches: readonly Branch[]) =>
-      branches.map((branch) => this.builder.entry(cause, situation, branch, absent, fate.untouched));
+      branches.map((branch) => this.builder.entry(cause, situation, form, branch, absent, fate.untouched));
     if (participant.role === "free") return [];
     const damages = behavior
       .damage(local)
@@ -117,9 +137,8 @@ export class TransitionCache {
         ...damages.flat(),
       ];
     }
-    const timers = local.timers.filter(
-      (timer) =>
-        !timer.remaining?.least && (plan.timers?.holds(view, { name: timer.name, key: timer.key }) ?? true),
+    const timers = timersThatMayFire(local).filter(
+      ({ name, key }) => plan.timers?.holds(view, { name, key }) ?? true,
     );
     const isWritten = local.writes.length > 0 && !local.writes[0]!.remaining?.least;
     return [
@@ -134,32 +153,43 @@ export class TransitionCache {
         ? entries({ kind: "crash" }, [behavior.crash(participant, local)])
         : []),
       ...damages.flat(),
-      ...(plan.time === "rounds" || participant.role === "client"
+      ...(plan.time === "rounds"
         ? []
-        : plan.membership.participants.flatMap((from) => this.forgeriesOf(from, participant, situation))),
+        : plan.membership.participants.flatMap((from) => this.forgeriesOf(from, situation, form))),
     ];
   }
 
   /** The messages that a Byzantine node without handlers can send to this participant. */
-  private forgeriesOf(from: Participant, participant: Participant, situation: number): TransitionEntry[] {
-    const { local } = this.situations.all[situation]!;
-    return from.alphabet.flatMap((message) => {
+  private forgeriesOf(from: Participant, situation: number, form: Situation): TransitionEntry[] {
+    const { participant, local } = form;
+    const handles = ({ record }: Participant, type: string) => Object.hasOwn(record.onMessage, type);
+    const client = this.plan.membership.participants.find(({ role }) => role === "client");
+    // A message that nobody handles goes to the nodes, which report the mistake.
+    const isAddressed = ({ type }: { readonly type: string }) =>
+      handles(participant, type) || (participant.role !== "client" && !(client && handles(client, type)));
+    return from.alphabet.filter(isAddressed).flatMap((message) => {
       const envelope = this.messages.envelopes.number({ from: from.place, to: participant.place, message });
       return this.behavior
         .receive(participant, local, from, message)
         .map((branch) =>
-          this.builder.entry({ kind: "forged", envelope }, situation, branch, absent, fate.untouched),
+          this.builder.entry({ kind: "forged", envelope }, situation, form, branch, absent, fate.untouched),
         );
     });
   }
 
-  private computeArrivals(situation: number, item: number): TransitionEntry[] {
+  /** The same for an arrival. `arriving` is the first envelope of the item in any of its forms. */
+  computeArrivals(
+    situation: number,
+    item: number,
+    form = this.situations.all[situation]!,
+    arriving?: Envelope,
+  ): TransitionEntry[] {
     const { plan, messages } = this;
     const envelope = messages.first[item]!;
-    const { from, message } = messages.envelopes.values[envelope]!;
-    const { participant, local } = this.situations.all[situation]!;
+    const { from, message } = arriving ?? messages.envelopes.values[envelope]!;
+    const { participant, local } = form;
     const entry = (cause: Cause, branch: Branch | null, itemFate: Fate) =>
-      this.builder.entry(cause, situation, branch, item, itemFate);
+      this.builder.entry(cause, situation, form, branch, item, itemFate);
     if (!local.up) return plan.mayReturn ? [entry({ kind: "gone", envelope }, null, fate.taken)] : [];
     const branches = this.behavior.receive(participant, local, plan.membership.participants[from]!, message);
     if (plan.time === "rounds") this.requireStep(participant, local, branches);
@@ -167,7 +197,7 @@ export class TransitionCache {
       ...this.fatesOnDelivery(item).flatMap((itemFate) =>
         branches.map((branch) => entry({ kind: "message", envelope }, branch, itemFate)),
       ),
-      ...this.causesOfLoss(from, participant.place).map((omittedBy) =>
+      ...this.causesOfLoss(from, participant.place, messages.tag[item]!).map((omittedBy) =>
         entry({ kind: "loss", envelope, omittedBy }, null, fate.taken),
       ),
     ];
@@ -175,28 +205,26 @@ export class TransitionCache {
 
   /** The possible fates of an envelope on delivery. */
   private fatesOnDelivery(item: number): Fate[] {
-    const { network, budgets } = this.plan;
+    const { network } = this.plan;
     if (!network.duplicates) return [fate.taken];
-    if (network.isSet) return budgets.duplicates === Infinity ? [fate.kept] : [fate.taken, fate.kept];
+    if (network.repeats) return network.keepsDelivered ? [fate.kept] : [fate.taken, fate.kept];
     return isCopy(this.messages.tag[item]!) ? [fate.taken] : [fate.taken, fate.copied];
   }
 
   /** The nodes that may have omitted a lost message; null stands for the link. */
-  private causesOfLoss(from: number, to: number): (number | null)[] {
+  private causesOfLoss(from: number, to: number, tag: number): (number | null)[] {
     const { network, omits, membership } = this.plan;
     const mayOmit = (place: number, what: "sends" | "receives") =>
       membership.participants[place]!.role === "node" && (omits === "both" || omits === what) ? [place] : [];
-    return [
-      ...(network.loses === "never" ? [] : [null]),
-      ...new Set([...mayOmit(from, "sends"), ...mayOmit(to, "receives")]),
-    ];
+    const mayLose = marksEarly(network) ? tag >= sentEarly : network.loses !== "never";
+    return [...(mayLose ? [null] : []), ...new Set([...mayOmit(from, "sends"), ...mayOmit(to, "receives")])];
   }
 
   /** In lock-step rounds a node may only change its state when a message arrives. */
   private requireStep(participant: Participant, { timers }: Local, branches: readonly Branch[]): void {
     const isInStep = branches.every(
-      ({ sends, after, cut }) =>
-        cut !== null || (sends.length === 0 && after.timers.length === timers.length),
+      ({ sends, sets, after, cut }) =>
+        cut !== null || (sends.length === 0 && sets.length === 0 && after.timers.length === timers.length),
     );
     if (!isInStep)
       throw new Mistake(

@@ -4,6 +4,7 @@ import { absent, PairTable } from "../../table/pair-table.ts";
 import { type Budget, budgetNames, type Plan } from "../plan/plan.ts";
 import type { LocalTransition } from "../transitions/local-transitions.ts";
 import type { TransitionCache } from "../transitions/transition-cache.ts";
+import { marksEarly } from "./messages.ts";
 import type { World } from "./world.ts";
 
 /** What a world remembers beside its participants and messages, as far as the options need it. */
@@ -118,7 +119,7 @@ export class Environments {
   private judge({ spent, unstable, signatures }: Environment, { cause, spends }: LocalTransition): boolean {
     if (spends.some((budget) => (spent[budget] ?? 0) >= this.plan.budgets[budget])) return false;
     if (cause.kind === "loss" && cause.omittedBy === null && this.plan.network.loses === "early")
-      return unstable > 0;
+      return unstable > 0 || marksEarly(this.plan.network);
     if (cause.kind !== "forged" || !this.plan.isAuthenticated) return true;
     const { message } = this.cache.messages.envelopes.values[cause.envelope]!;
     return this.foreignIn(message).every((signature) => signatures.includes(signature));

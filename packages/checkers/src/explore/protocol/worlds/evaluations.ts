@@ -1,5 +1,6 @@
 import type { Always, NodeView } from "@lightcone/simulation";
 import { truth } from "@lightcone/simulation/parts";
+import { grown } from "../../table/interner.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
 import type { Situations } from "../participants/situations.ts";
 import type { Plan } from "../plan/plan.ts";
@@ -22,12 +23,15 @@ type Named = readonly (readonly [string, Always<never>])[];
 export class Evaluations {
   /** By combination. Equal evaluations are one object, because there are few of them. */
   readonly all: Evaluation[] = [];
+  /** The situations of each combination, one after the other. */
+  private combinations = new Int32Array(64);
   private readonly distinct = new Map<string, Evaluation>();
   private readonly numbers = new PairTable();
   private readonly plan: Plan;
   private readonly situations: Situations;
   private readonly participantCount: number;
-  private readonly watched: readonly number[];
+  /** The places of the correct nodes. */
+  readonly watched: readonly number[];
   private readonly always: Named;
   private readonly sometimes: Named;
 
@@ -43,14 +47,21 @@ export class Evaluations {
   }
 
   get bytes(): number {
-    return this.numbers.bytes + 12 * this.all.length + 200 * this.distinct.size;
+    return (
+      this.numbers.bytes + this.combinations.byteLength + 12 * this.all.length + 200 * this.distinct.size
+    );
   }
 
   /** The number of the evaluation for these situations. `low` and `high` are the sums of their words. */
   number(low: number, high: number, slots: Int32Array): number {
     const known = this.numbers.get(low, high);
     if (known !== absent) return known;
-    const number = this.all.push(this.look(slots)) - 1;
+    const number = this.all.push(this.look(this.nodesIn(slots))) - 1;
+    const { participantCount } = this;
+    while (this.combinations.length < (number + 1) * participantCount)
+      this.combinations = grown(this.combinations);
+    for (let place = 0; place < participantCount; place++)
+      this.combinations[number * participantCount + place] = slots[place]!;
     this.numbers.set(low, high, number);
     return number;
   }
@@ -73,8 +84,13 @@ export class Evaluations {
     return this.watched.map((place) => this.situations.all[slots[place]!]!.view);
   }
 
-  private look(slots: Int32Array): Evaluation {
-    const nodes = this.nodesIn(slots);
+  /** The situations that the evaluation with this number is about. */
+  situationsOf(number: number): Int32Array {
+    return this.combinations.subarray(number * this.participantCount, (number + 1) * this.participantCount);
+  }
+
+  /** Evaluates the properties without the cache. */
+  look(nodes: readonly NodeView<never>[]): Evaluation {
     const isWithin = this.plan.within?.holds(nodes) ?? true;
     const holds = ([name, property]: Named[number]) => truth("property", name, property(nodes));
     const broken = isWithin ? this.always.findIndex((entry) => !holds(entry)) : -1;

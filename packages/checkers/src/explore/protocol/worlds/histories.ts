@@ -1,6 +1,7 @@
 import type { HistoryEvent, Value } from "@lightcone/simulation";
 import { truth } from "@lightcone/simulation/parts";
-import { Interner } from "../../table/interner.ts";
+import type { TextOf } from "../../table/forms.ts";
+import { DataInterner } from "../../table/interner.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
 import type { ClientEvent } from "../participants/apply-effects.ts";
 
@@ -15,12 +16,14 @@ export type History = readonly ClientEvent[];
  * responses, can be swapped without changing what a history proves, so such histories count as one.
  */
 export class Histories {
-  readonly all = new Interner<History>("history");
+  readonly all: DataInterner<History>;
   private readonly properties: readonly (readonly [string, HistoryProperties[string]])[];
-  private readonly afterTransitions = new PairTable();
+  /** By history and transition: the next history. */
+  readonly afterTransitions = new PairTable();
   private readonly verdicts: (string | null)[] = [];
 
-  constructor(properties: HistoryProperties | null) {
+  constructor(properties: HistoryProperties | null, textOf: TextOf) {
+    this.all = new DataInterner("history", textOf);
     this.properties = Object.entries(properties ?? {});
   }
 
@@ -45,11 +48,14 @@ export class Histories {
   /** The first property that a history violates; null if there is none. */
   broken(history: number): string | null {
     const known = this.verdicts[history];
-    if (known !== undefined) return known;
-    const events = eventsOf(this.all.values[history]!);
+    return known === undefined ? (this.verdicts[history] = this.brokenIn(this.all.values[history]!)) : known;
+  }
+
+  brokenIn(history: History): string | null {
+    const events = eventsOf(history);
     const fails = ([name, holds]: (typeof this.properties)[number]) =>
       !truth("property", name, holds(events));
-    return (this.verdicts[history] = this.properties.find(fails)?.[0] ?? null);
+    return this.properties.find(fails)?.[0] ?? null;
   }
 }
 

@@ -1,5 +1,6 @@
 import { canonicalText } from "@lightcone/simulation/parts";
-import { grown, Interner } from "../../table/interner.ts";
+import type { TextOf } from "../../table/forms.ts";
+import { DataInterner, grown, Interner } from "../../table/interner.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
 import type { NetworkRules } from "../plan/network-rules.ts";
 
@@ -18,9 +19,16 @@ export type Item = { readonly envelopes: readonly number[]; readonly tags: reado
 
 export const isCopy = (tag: number): boolean => (tag & 1) === 1;
 
+/**
+ * This bit of a tag marks a message that was sent before GST. Only FIFO links need it: the loss of a message is decided
+ * at the head of its queue, which it may reach after GST.
+ */
+export const sentEarly = 2 ** 30;
+export const marksEarly = ({ isFifo, loses }: NetworkRules): boolean => isFifo && loses === "early";
+
 /** All envelopes and items by number, and the rules by which items change. */
 export class Messages {
-  readonly envelopes = new Interner<Envelope>("envelope");
+  readonly envelopes: DataInterner<Envelope>;
   readonly items = new Interner<Item>("item", (item) => this.contentOf(item));
   /** By item: the sender, the receiver, the first envelope, and the tag of that envelope. */
   private from = new Int32Array(64);
@@ -33,7 +41,8 @@ export class Messages {
   private readonly copies = new Map<number, number>();
   private readonly rest = new Map<number, number>();
 
-  constructor(rules: NetworkRules) {
+  constructor(rules: NetworkRules, textOf: TextOf) {
+    this.envelopes = new DataInterner("envelope", textOf);
     this.rules = rules;
   }
 
@@ -97,7 +106,9 @@ export class Messages {
   changed(item: number, change: (envelope: Envelope) => Envelope): number {
     const { envelopes, tags } = this.items.values[item]!;
     return this.number({
-      envelopes: envelopes.map((envelope) => this.envelopes.number(change(this.envelopes.values[envelope]!))),
+      envelopes: envelopes.map((envelope) =>
+        this.envelopes.numberOfRenamed(change(this.envelopes.values[envelope]!)),
+      ),
       tags,
     });
   }

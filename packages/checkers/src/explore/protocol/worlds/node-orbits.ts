@@ -1,6 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
 import { type NodeSymmetry, renamed, type Renaming, renamingsOf } from "../plan/node-symmetry.ts";
-import type { Stepper } from "../stepper.ts";
 import { Products, RenamedParts } from "./renamed-parts.ts";
 import type { Universe } from "./universe.ts";
 import { World } from "./world.ts";
@@ -17,13 +16,11 @@ export class NodeOrbits {
   high = 0;
   private readonly universe: Universe;
   private readonly symmetry: NodeSymmetry<never>;
-  private readonly renamings: readonly Renaming[];
-  /** The renamings that exchange two nodes. They generate all others. */
-  private readonly exchanges: readonly number[];
-  private readonly situations: RenamedParts;
-  private readonly items: RenamedParts;
+  readonly renamings: readonly Renaming[];
+  readonly situations: RenamedParts;
+  readonly items: RenamedParts;
   /** The parts in each slot. Symmetry excludes the options that need slots for turns and histories. */
-  private readonly slots: readonly RenamedParts[];
+  readonly slots: readonly RenamedParts[];
   /** By renaming: the rank of the renamed world. */
   private readonly ranks: Int32Array;
   private readonly scratch: World;
@@ -33,8 +30,6 @@ export class NodeOrbits {
     this.universe = universe;
     this.symmetry = symmetry;
     this.renamings = renamingsOf(symmetry, universe.plan);
-    const isExchange = ({ to }: Renaming) => to.filter((place, i) => place !== i).length === 2;
-    this.exchanges = [...this.renamings.keys()].filter((number) => isExchange(this.renamings[number]!));
     const shared = [this.renamings, new Products(this.renamings)] as const;
     this.situations = new RenamedParts(...shared, cache.situations, this.situation.bind(this));
     this.items = new RenamedParts(...shared, cache.messages.items, this.item.bind(this));
@@ -72,64 +67,6 @@ export class NodeOrbits {
     return this.renamings.map((_, number) => [situations.image(from, number), situations.image(to, number)]);
   }
 
-  /** Checks for one world that renaming commutes with taking a step. Throws a `Mistake` if it does not. */
-  checkSteps(stepper: Stepper, world: World): void {
-    const other = new World(this.universe.slots);
-    const renamers = `symmetry.state${this.universe.memorySlot < 0 ? "" : ", symmetry.memory"} or symmetry.message`;
-    const identityOf = (one: World): string => {
-      this.universe.identify(one);
-      return `${this.universe.low} ${this.universe.high}`;
-    };
-    const successors = this.successors(stepper, world);
-    for (const number of this.exchanges) {
-      this.rename(world, number, other);
-      const renamedAfter = successors.map((next) => {
-        this.rename(next, number, this.scratch);
-        return identityOf(this.scratch);
-      });
-      const renamedBefore = this.successors(stepper, other).map(identityOf);
-      if (renamedAfter.sort().join() !== renamedBefore.sort().join())
-        throw new Mistake(
-          `symmetry does not commute with steps: exchanging ${this.namesOf(number)} before a step does not lead to the same worlds as exchanging them after it. Does ${renamers} forget a name, or leave a list unsorted? The nodes are ${this.nodesIn(world)}.`,
-        );
-    }
-  }
-
-  /** Checks for one world that no property or bound distinguishes the nodes. Throws a `Mistake` if one does. */
-  checkProperties(world: World): void {
-    const { universe } = this;
-    const answers = (one: World): string => {
-      universe.identify(one);
-      const { isWithin, broken, reached } = universe.evaluations.all[universe.evaluation(one)]!;
-      return JSON.stringify([isWithin, broken, reached]);
-    };
-    for (const number of this.exchanges) {
-      this.rename(world, number, this.scratch);
-      if (answers(this.scratch) !== answers(world))
-        throw new Mistake(
-          `A property or a bound distinguishes ${this.namesOf(number)}, so it cannot be used with symmetry. The nodes are ${this.nodesIn(world)}.`,
-        );
-    }
-  }
-
-  private namesOf(number: number): string {
-    const { to } = this.renamings[number]!;
-    const moved = this.universe.plan.membership.participants.filter(({ place }) => to[place] !== place);
-    return moved.map(({ name }) => name).join(" and ");
-  }
-
-  private nodesIn({ slots }: World): string {
-    return JSON.stringify(this.universe.evaluations.nodesIn(slots));
-  }
-
-  private successors(stepper: Stepper, world: World): World[] {
-    stepper.look(world);
-    return Array.from({ length: stepper.enabled.count }, (_, step) => {
-      stepper.take(world, step);
-      return stepper.next.clone();
-    });
-  }
-
   private sumRanks({ slots, items, count }: World): boolean {
     const { ranks } = this;
     ranks.fill(0);
@@ -158,7 +95,7 @@ export class NodeOrbits {
     const { situations } = this.universe.cache;
     const { participant, local } = situations.all[situation]!;
     const other = this.universe.plan.membership.participants[to[participant.place]!]!;
-    return situations.number(other, renamed(local, this.symmetry, rename));
+    return situations.numberOfRenamed(other, renamed(local, this.symmetry, rename));
   }
 
   private item(item: number, { to, rename }: Renaming): number {
@@ -181,7 +118,7 @@ export class NodeOrbits {
     const memories = Object.keys(plan.protocol.monitors!).map((name, i) =>
       this.symmetry.memory!(monitors.memories.values[number]![i] as never, rename, name),
     );
-    const after = monitors.memories.number(memories);
+    const after = monitors.memories.numberOfRenamed(memories);
     const [broken, brokenAfter] = [monitors.broken(number), monitors.broken(after)];
     if (broken === brokenAfter) return after;
     throw new Mistake(

@@ -1,3 +1,4 @@
+import { textUnder } from "../../table/forms.ts";
 import { Interner } from "../../table/interner.ts";
 import type { Plan } from "../plan/plan.ts";
 import { fate, type LocalTransition } from "../transitions/local-transitions.ts";
@@ -37,7 +38,7 @@ export class Universe {
     this.cache = new TransitionCache(plan);
     this.environments = new Environments(plan, this.cache);
     this.monitors = new Monitors(plan);
-    this.histories = new Histories(plan.history);
+    this.histories = new Histories(plan.history, textUnder(plan));
     this.evaluations = new Evaluations(plan, this.cache.situations);
     this.participantCount = plan.membership.participants.length;
     let slots = this.participantCount;

@@ -1,0 +1,53 @@
+import type { NodeView } from "@lightcone/simulation";
+import type { Exploration } from "../../exploration.ts";
+import type { Audit, FailingRun } from "../../explore-space.ts";
+import type { Plan } from "../plan/plan.ts";
+import type { ProtocolSpace } from "../protocol-space.ts";
+import { FormsAudit, formsDigest, otherForms } from "./forms.ts";
+import { losesByMerging } from "./merges.ts";
+import { SymmetryAudit } from "./symmetry.ts";
+
+type Nodes = readonly NodeView<never>[];
+
+/** Explores with a changed plan. With `states`, the search is a side check that ends after this number of states. */
+export type ExploreAgain = (changes: Partial<Plan>, states?: number) => Exploration<Nodes>;
+
+/** Interleaving the turns multiplies the states of a round, so that search has a limit of its own. */
+const mostInterleavedStates = 20_000;
+
+/**
+ * A search saves states in four ways that can change its verdict: it merges renamed worlds, forms of equal data and equal
+ * messages, and it fixes the order of turns. This function checks each of them afterward.
+ */
+export function audit(
+  space: ProtocolSpace,
+  run: FailingRun | null,
+  exploreAgain: ExploreAgain,
+): Audit<Nodes> {
+  const { universe } = space;
+  const { plan } = universe;
+  const gaps: string[] = [];
+  checkSymmetry(space);
+  const forms = plan.keepsForms ? null : new FormsAudit(universe).check();
+  if (forms === "forms matter") return { instead: exploreAgain({ keepsForms: true, symmetry: null }) };
+  if (forms === "too many forms") gaps.push("some orders of the keys in records");
+  if (run && losesByMerging(space, run))
+    return { instead: exploreAgain({ network: { ...plan.network, isSet: false, keepsDelivered: false } }) };
+  if (!run && plan.time === "rounds" && !plan.interleavesTurns) {
+    const interleaved = exploreAgain({ interleavesTurns: true, liveness: false }, mostInterleavedStates);
+    if (interleaved.verdict.kind === "illegal") return { instead: interleaved };
+    if (!interleaved.complete)
+      gaps.push("some orders of deliveries and crashes at different nodes within a round");
+  }
+  return { gaps };
+}
+
+/** The part of the audit that one worker of a team can do. See `Subject.auditShare`. */
+export function auditShare(space: ProtocolSpace): Int32Array | null {
+  checkSymmetry(space);
+  return otherForms(space.universe) > 0 ? null : Int32Array.from(formsDigest(space.universe));
+}
+
+function checkSymmetry({ universe, stepper: { orbits } }: ProtocolSpace): void {
+  if (orbits) new SymmetryAudit(universe, orbits).check();
+}

@@ -1,0 +1,80 @@
+/**
+ * Equal plain data can have several forms: its records list their keys in different orders, or its zeros have different
+ * signs. `canonicalText` ignores the form, but a function can see it.
+ */
+import { canonicalText } from "@lightcone/simulation/parts";
+
+export type TextOf = (value: unknown) => string;
+
+/** The text by which a search recognizes a value. */
+export const textUnder = ({ keepsForms }: { readonly keepsForms: boolean }): TextOf =>
+  keepsForms ? exactText : canonicalText;
+
+/** The same text only for equal data in the same form. */
+export function exactText(value: unknown): string {
+  if (typeof value !== "object" || value === null) return Object.is(value, -0) ? "-0" : canonicalText(value);
+  if (Array.isArray(value)) return `[${value.map(exactText).join()}]`;
+  return `{${Object.entries(value)
+    .map(([key, part]) => `${canonicalText(key)}:${exactText(part)}`)
+    .join()}}`;
+}
+
+/** Whether two values have the same `exactText`. Shared parts cost nothing. */
+export function haveSameForm(a: unknown, b: unknown): boolean {
+  if (Object.is(a, b)) return true;
+  if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
+  if (Array.isArray(a) || Array.isArray(b))
+    return (
+      Array.isArray(a) &&
+      Array.isArray(b) &&
+      a.length === b.length &&
+      a.every((part, i) => haveSameForm(part, b[i]))
+    );
+  const keys = Object.keys(a);
+  const others = Object.keys(b);
+  return (
+    keys.length === others.length &&
+    keys.every((key, i) => key === others[i] && haveSameForm(a[key as never], b[key as never]))
+  );
+}
+
+/** The forms in which numbered values have occurred, beside the one that the search uses. */
+export class Forms<Value> {
+  /** The number of other forms of all values. */
+  size = 0;
+  private readonly usual: (number: number) => Value;
+  private readonly dataOf: (value: Value) => unknown;
+  private readonly others = new Map<number, { readonly all: Value[]; readonly texts: Set<string> }>();
+
+  /** `dataOf` returns the parts of a value whose form matters. */
+  constructor(usual: (number: number) => Value, dataOf: (value: Value) => unknown = (value) => value) {
+    this.usual = usual;
+    this.dataOf = dataOf;
+  }
+
+  /** All forms of a value, the usual one first. */
+  of(number: number): readonly Value[] {
+    return this.others.get(number)?.all ?? [this.usual(number)];
+  }
+
+  /** The text of the usual form. */
+  textOf(number: number): string {
+    return exactText(this.dataOf(this.usual(number)));
+  }
+
+  /** Returns true if the form is new. */
+  add(number: number, value: Value): boolean {
+    const usual = this.usual(number);
+    if (value === usual) return false;
+    const data = this.dataOf(value);
+    if (haveSameForm(data, this.dataOf(usual))) return false;
+    const forms = this.others.get(number) ?? { all: [usual], texts: new Set() };
+    const text = exactText(data);
+    if (forms.texts.has(text)) return false;
+    forms.texts.add(text);
+    forms.all.push(value);
+    this.others.set(number, forms);
+    this.size++;
+    return true;
+  }
+}
