@@ -1,0 +1,91 @@
+import * as sim from "@lightcone/simulation";
+import { describe, expect, it } from "vitest";
+import { explore } from "../../explore.ts";
+
+const { send, setTimer } = sim.effects();
+const modelWith = (parts = {}) => sim.systemModel({ timing: sim.asynchronous(), ...parts });
+const synchronous = sim.synchronous({ deltaMs: 10 });
+const wake = setTimer("wake", { afterMs: 30 });
+const note = send("A", { type: "Note" });
+const explored = (parts, options = {}) =>
+  explore({ name: "test", onMessage: {}, onTimer: {}, ...parts }, { nodes: 2, model: modelWith(), ...options });
+const kindOf = (parts, options = {}) => explored(parts, options).verdict.kind;
+
+describe.each(["BCD", "CBD", "DBC", "DCB"])("E41 the order of keys %s is found", (order) => {
+  const isBad = ({ heard }) => Object.keys(heard).join("") === order;
+  const collecting = {
+    init: ({ self }) => [{ heard: {}, isBad: false }, self === "A" ? wake : note],
+    onMessage: { Note: (state, _, { from }) => [{ ...state, heard: { ...state.heard, [from]: 1 } }] },
+    onTimer: { wake: (state) => [state] },
+    always: { good: (nodes) => nodes.every(({ state }) => !state.isBad) },
+  };
+  const judge = (state, data = state) => [{ ...state, isBad: isBad(data) }];
+
+  it.each(Object.entries({
+    "a handler": { onTimer: { wake: (state) => judge(state) } },
+    "an invariant": { always: { good: ([a]) => !isBad(a.state) } },
+    "a monitor": { monitors: { good: { init: { heard: {} }, step: (_, __, [a]) => a.state, holds: (memory) => !isBad(memory) } } },
+    "a message": {
+      onTimer: { wake: (state) => [state, send("B", { type: "Report", heard: state.heard })] },
+      onMessage: { ...collecting.onMessage, Report: judge },
+    },
+  }))("in %s", (_, parts) => expect(kindOf({ ...collecting, ...parts }, { nodes: 4 })).toBe("illegal"));
+
+  it("on a disk", () => {
+    const stored = { ...collecting, durable: (state) => state, onRestart: (state) => judge(state) };
+    const model = modelWith({ failures: sim.crashRecovery({ f: 1 }) });
+    expect(kindOf(stored, { nodes: 4, model, bounds: { crashes: 1 } })).toBe("illegal");
+  });
+});
+
+it("E41 a property can see the sign of zero", () => {
+  const always = { positive: ([a]) => 1 / a.state > 0 };
+  expect(kindOf({ init: () => [0, wake], onTimer: { wake: () => [-0] }, always })).toBe("illegal");
+});
+
+it.each([[[0, 1, 2]], [[1, 2, 0]], [[2, 0, 1]], [[2, 1, 0]]])("E17 a property that names nodes only in the state %j is refused", (bad) => {
+  const counting = {
+    init: () => [0, wake],
+    onTimer: { wake: (n) => (n < 9 ? [n + 1, wake] : [n]) },
+    always: { good: (nodes) => nodes.some(({ state }, i) => state !== 7 + bad[i]) },
+  };
+  const symmetry = { state: (state) => state, message: (message) => message };
+  expect(() => explored(counting, { nodes: 3, symmetry })).toThrowError("distinguishes");
+});
+
+describe.each([{}, { network: "set" }, { network: "multiset" }, { bounds: { duplicates: 1 } }])("E42 duplicating links with %j", (more) => {
+  const model = modelWith({ timing: synchronous, links: sim.links({ duplication: 0 }) });
+  const counting = {
+    init: ({ self }) => (self === "A" ? [0, wake] : [0, note, note, note]),
+    onMessage: { Note: (n) => [Math.min(4, n + 1)] },
+    onTimer: { wake: (n) => [`got ${n}`] },
+  };
+
+  it.each(["rounds", { tickMs: 10 }])("deliver every equal message, and time passes: %j", (time) => {
+    const never = (n) => kindOf({ ...counting, always: { never: ([a]) => a.state !== `got ${n}` } }, { model, time, ...more });
+    expect([2, 3, 4].map(never)).toEqual(["ok", "illegal", "illegal"]);
+  });
+});
+
+describe("E43 a result names its gaps", () => {
+  const retrying = {
+    init: ({ self }) => (self === "B" ? [0, wake] : [0]),
+    onMessage: { Note: () => [1] },
+    onTimer: { wake: (tries) => [tries + 1, note, wake] },
+    eventually: { heard: { withinMs: 100, holds: ([a]) => a.state === 1 } },
+    assumes: { "no loss": ({ faults }) => faults.every(({ kind }) => kind !== "drop") },
+  };
+  const model = modelWith({ links: sim.links({ loss: 0 }) });
+
+  it.each([{ timeouts: 2 }, { timers: ({ state }) => state < 2 }, { within: ([, b]) => b.state < 3 }])("a bound does not end a run: %o", (bounds) => {
+    const options = { model, bounds, liveness: true };
+    const result = explored(retrying, options);
+    expect(result).toMatchObject({ verdict: { kind: "ok" }, missingAssumptions: ["no loss"] });
+    expect(result.checked).toContain('not covered: runs that leave the bounds before "heard" holds');
+    expect(kindOf({ ...retrying, onMessage: { Note: () => [0] } }, options)).toBe("unknown");
+  });
+
+  it("a budget can guarantee an assumption", () => {
+    expect(explored(retrying, { model, bounds: { timeouts: 1, losses: 0 } }).missingAssumptions).toEqual([]);
+  });
+});
