@@ -27,7 +27,7 @@ describe("the guides", () => {
   test("link to each other in the site, and to other files in the repository", () => {
     const { blocks } = guides.find(({ slug }) => slug === "simulation-model")!;
     const html = blocks.map((block) => (block.kind === "element" ? block.html : "")).join();
-    expect(html).toContain('href="/docs/checking/#histories"');
+    expect(html).toContain('href="/docs/histories/"');
     expect(html).toMatch(/href="https:[^"]+\/blob\/HEAD\/packages\/simulation\/SPEC\.md"/);
   });
 

@@ -59,6 +59,17 @@ describe("an exploration in words", () => {
     );
   });
 
+  it("lists each gap once", () => {
+    const more = { unreached: [], notCovered: ["lies"], missingAssumptions: ["no loss"] };
+    expect(tellExploration({ ...ok, ...more, checked: "exhaustive; not covered: lies" })).toMatchObject({
+      checked: "exhaustive",
+      gaps: [
+        "The protocol assumes “no loss”, which the explored runs do not guarantee.",
+        "Not covered: lies.",
+      ],
+    });
+  });
+
   it("explains each count", () => {
     const { facts, gaps } = tellExploration(ok);
     expect(facts.map(({ name, value }) => [name, value])).toEqual([

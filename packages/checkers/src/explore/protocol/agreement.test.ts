@@ -14,11 +14,13 @@ function simulated({ protocol, options }, seed: number): string[] {
   const run = simulate(protocol, { ...shared, seed, faults: faultsOf(options, seed) });
   const { events, envelopes, nodes: names } = executionOf(run);
   const lost = envelopes.filter(({ fate }) => fate === "lost" || fate === "corrupted");
-  if (lost.length > bounds.losses || envelopes.filter(({ isCopy }) => isCopy).length > bounds.duplicates) return [];
+  if (lost.length > bounds.losses || envelopes.filter(({ isCopy }) => isCopy).length > bounds.duplicates)
+    return [];
   const reached: string[] = [];
   let timeouts = 0;
   for (const [event, { kind, node }] of events.entries()) {
-    if (kind === "timer" && (++timeouts > bounds.timeouts || bounds.timers?.({ id: names[node] }) === false)) break;
+    if (kind === "timer" && (++timeouts > bounds.timeouts || bounds.timers?.({ id: names[node] }) === false))
+      break;
     const nodes = run.worldAt(event).nodes.slice(0, options.byzantine ? 1 : 2);
     if (nodes.some(({ state }) => state === null)) continue;
     if (bounds.within?.(nodes) === false) break;
@@ -33,7 +35,9 @@ function weaker(options) {
   const failures = { none: crashStop, crashStop: omission, omission: byzantine }[model.failures.kind];
   const changed = (parts) => ({ ...options, model: { ...model, ...parts } });
   return [
-    ...[{ loss: 0 }, { duplication: 0 }, { fifo: false }].map((rule) => changed({ links: { ...model.links, ...rule } })),
+    ...[{ loss: 0 }, { duplication: 0 }, { fifo: false }].map((rule) =>
+      changed({ links: { ...model.links, ...rule } }),
+    ),
     ...(failures ? [changed({ failures: failures({ f: 1 }) })] : []),
     { ...changed({ timing: asynchronous() }), time: "any order" },
   ];
@@ -48,7 +52,10 @@ function compare(scenario): number {
   const whole = explore({ ...protocol, always: { see } }, { ...options, limits });
   if (!whole.complete) return 0;
   const reached = Array.from({ length: 12 }, (_, i) => simulated(scenario, 100 * seed + i)).flat();
-  expect(reached.filter((nodes) => !seen.has(nodes)), about).toEqual([]);
+  expect(
+    reached.filter((nodes) => !seen.has(nodes)),
+    about,
+  ).toEqual([]);
   if (reached.length === 0) return 0;
 
   const target = [...new Set(reached)].at(-1);

@@ -8,7 +8,10 @@ const synchronous = sim.synchronous({ deltaMs: 10 });
 const wake = setTimer("wake", { afterMs: 30 });
 const note = send("A", { type: "Note" });
 const explored = (parts, options = {}) =>
-  explore({ name: "test", onMessage: {}, onTimer: {}, ...parts }, { nodes: 2, model: modelWith(), ...options });
+  explore(
+    { name: "test", onMessage: {}, onTimer: {}, ...parts },
+    { nodes: 2, model: modelWith(), ...options },
+  );
 const kindOf = (parts, options = {}) => explored(parts, options).verdict.kind;
 
 describe.each(["BCD", "CBD", "DBC", "DCB"])("E41 the order of keys %s is found", (order) => {
@@ -21,15 +24,21 @@ describe.each(["BCD", "CBD", "DBC", "DCB"])("E41 the order of keys %s is found",
   };
   const judge = (state, data = state) => [{ ...state, isBad: isBad(data) }];
 
-  it.each(Object.entries({
-    "a handler": { onTimer: { wake: (state) => judge(state) } },
-    "an invariant": { always: { good: ([a]) => !isBad(a.state) } },
-    "a monitor": { monitors: { good: { init: { heard: {} }, step: (_, __, [a]) => a.state, holds: (memory) => !isBad(memory) } } },
-    "a message": {
-      onTimer: { wake: (state) => [state, send("B", { type: "Report", heard: state.heard })] },
-      onMessage: { ...collecting.onMessage, Report: judge },
-    },
-  }))("in %s", (_, parts) => expect(kindOf({ ...collecting, ...parts }, { nodes: 4 })).toBe("illegal"));
+  it.each(
+    Object.entries({
+      "a handler": { onTimer: { wake: (state) => judge(state) } },
+      "an invariant": { always: { good: ([a]) => !isBad(a.state) } },
+      "a monitor": {
+        monitors: {
+          good: { init: { heard: {} }, step: (_, __, [a]) => a.state, holds: (memory) => !isBad(memory) },
+        },
+      },
+      "a message": {
+        onTimer: { wake: (state) => [state, send("B", { type: "Report", heard: state.heard })] },
+        onMessage: { ...collecting.onMessage, Report: judge },
+      },
+    }),
+  )("in %s", (_, parts) => expect(kindOf({ ...collecting, ...parts }, { nodes: 4 })).toBe("illegal"));
 
   it("on a disk", () => {
     const stored = { ...collecting, durable: (state) => state, onRestart: (state) => judge(state) };
@@ -43,29 +52,36 @@ it("E41 a property can see the sign of zero", () => {
   expect(kindOf({ init: () => [0, wake], onTimer: { wake: () => [-0] }, always })).toBe("illegal");
 });
 
-it.each([[[0, 1, 2]], [[1, 2, 0]], [[2, 0, 1]], [[2, 1, 0]]])("E17 a property that names nodes only in the state %j is refused", (bad) => {
-  const counting = {
-    init: () => [0, wake],
-    onTimer: { wake: (n) => (n < 9 ? [n + 1, wake] : [n]) },
-    always: { good: (nodes) => nodes.some(({ state }, i) => state !== 7 + bad[i]) },
-  };
-  const symmetry = { state: (state) => state, message: (message) => message };
-  expect(() => explored(counting, { nodes: 3, symmetry })).toThrowError("distinguishes");
-});
+it.each([[[0, 1, 2]], [[1, 2, 0]], [[2, 0, 1]], [[2, 1, 0]]])(
+  "E17 a property that names nodes only in the state %j is refused",
+  (bad) => {
+    const counting = {
+      init: () => [0, wake],
+      onTimer: { wake: (n) => (n < 9 ? [n + 1, wake] : [n]) },
+      always: { good: (nodes) => nodes.some(({ state }, i) => state !== 7 + bad[i]) },
+    };
+    const symmetry = { state: (state) => state, message: (message) => message };
+    expect(() => explored(counting, { nodes: 3, symmetry })).toThrowError("distinguishes");
+  },
+);
 
-describe.each([{}, { network: "set" }, { network: "multiset" }, { bounds: { duplicates: 1 } }])("E42 duplicating links with %j", (more) => {
-  const model = modelWith({ timing: synchronous, links: sim.links({ duplication: 0 }) });
-  const counting = {
-    init: ({ self }) => (self === "A" ? [0, wake] : [0, note, note, note]),
-    onMessage: { Note: (n) => [Math.min(4, n + 1)] },
-    onTimer: { wake: (n) => [`got ${n}`] },
-  };
+describe.each([{}, { network: "set" }, { network: "multiset" }, { bounds: { duplicates: 1 } }])(
+  "E42 duplicating links with %j",
+  (more) => {
+    const model = modelWith({ timing: synchronous, links: sim.links({ duplication: 0 }) });
+    const counting = {
+      init: ({ self }) => (self === "A" ? [0, wake] : [0, note, note, note]),
+      onMessage: { Note: (n) => [Math.min(4, n + 1)] },
+      onTimer: { wake: (n) => [`got ${n}`] },
+    };
 
-  it.each(["rounds", { tickMs: 10 }])("deliver every equal message, and time passes: %j", (time) => {
-    const never = (n) => kindOf({ ...counting, always: { never: ([a]) => a.state !== `got ${n}` } }, { model, time, ...more });
-    expect([2, 3, 4].map(never)).toEqual(["ok", "illegal", "illegal"]);
-  });
-});
+    it.each(["rounds", { tickMs: 10 }])("deliver every equal message, and time passes: %j", (time) => {
+      const never = (n) =>
+        kindOf({ ...counting, always: { never: ([a]) => a.state !== `got ${n}` } }, { model, time, ...more });
+      expect([2, 3, 4].map(never)).toEqual(["ok", "illegal", "illegal"]);
+    });
+  },
+);
 
 describe("E43 a result names its gaps", () => {
   const retrying = {
@@ -77,13 +93,16 @@ describe("E43 a result names its gaps", () => {
   };
   const model = modelWith({ links: sim.links({ loss: 0 }) });
 
-  it.each([{ timeouts: 2 }, { timers: ({ state }) => state < 2 }, { within: ([, b]) => b.state < 3 }])("a bound does not end a run: %o", (bounds) => {
-    const options = { model, bounds, liveness: true };
-    const result = explored(retrying, options);
-    expect(result).toMatchObject({ verdict: { kind: "ok" }, missingAssumptions: ["no loss"] });
-    expect(result.checked).toContain('not covered: runs that leave the bounds before "heard" holds');
-    expect(kindOf({ ...retrying, onMessage: { Note: () => [0] } }, options)).toBe("unknown");
-  });
+  it.each([{ timeouts: 2 }, { timers: ({ state }) => state < 2 }, { within: ([, b]) => b.state < 3 }])(
+    "a bound does not end a run: %o",
+    (bounds) => {
+      const options = { model, bounds, liveness: true };
+      const result = explored(retrying, options);
+      expect(result).toMatchObject({ verdict: { kind: "ok" }, missingAssumptions: ["no loss"] });
+      expect(result.checked).toContain('not covered: runs that leave the bounds before "heard" holds');
+      expect(kindOf({ ...retrying, onMessage: { Note: () => [0] } }, options)).toBe("unknown");
+    },
+  );
 
   it("a budget can guarantee an assumption", () => {
     expect(explored(retrying, { model, bounds: { timeouts: 1, losses: 0 } }).missingAssumptions).toEqual([]);
