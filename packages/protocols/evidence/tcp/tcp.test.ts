@@ -169,12 +169,12 @@ describe("in every order of events", () => {
     [
       "two bytes, timeouts, a loss",
       { users: { A: { bytes: 2 } }, timeouts, losses: 1 },
-      deep(10_594, 97_466),
+      deep(14_642, 188_176),
     ],
     [
       "both open and close at once",
       { users: { A: { bytes: 0 }, B: simultaneous }, timeouts },
-      deep(5_810, 46_565),
+      deep(6_442, 61_742),
     ],
   ])("keeps its properties: %s", (_, scene, states) => {
     const { protocol, options } = stage(scene);
@@ -188,7 +188,7 @@ describe("in every order of events", () => {
     const users: Scene["users"] = { A: { bytes: 1, closes: "never" }, B: { connections: 2 } };
     const { protocol, options } = stage({ users, timeouts: 3, crashes: 1 });
     const { verdict, distinct } = explore(protocol, options);
-    expect({ verdict, distinct }).toEqual({ verdict: { kind: "ok" }, distinct: 25_237 });
+    expect({ verdict, distinct }).toEqual({ verdict: { kind: "ok" }, distinct: 37_263 });
     covered({ states: distinct });
   });
 
