@@ -27,7 +27,6 @@ const notImported = {
     ignoreDependencies: ["@lightcone/.+"],
   },
   sandbox: { entry: ["src/frame.ts", "test/*-worker.ts"] },
-  simulation: { ignoreDependencies: ["simjs"] },
   site: {
     entry: ["bench/*-page.{ts,tsx}", "sandbox/worker.ts", "scripts/*.mjs"],
     ignoreDependencies: ["@fontsource/.+"],

@@ -1,4 +1,4 @@
-import { defineProtocol, effects, type Meter, simulate, synchronous, systemModel } from "../src/index.ts";
+import { defineProtocol, effects, simulate, synchronous, systemModel } from "../src/index.ts";
 
 type Ball = { readonly type: "Ball"; readonly hops: number };
 type State = { readonly received: number };
@@ -22,11 +22,7 @@ const floodOf = (balls: number) =>
   });
 
 /** Runs `events` events on five nodes, with `20 * balls` messages in flight. */
-export function flood(
-  events: number,
-  { trace, balls = 1 }: { trace: boolean; balls?: number },
-  meter?: Meter,
-) {
+export function flood(events: number, { trace, balls = 1 }: { trace: boolean; balls?: number }) {
   const model = systemModel({ timing: synchronous({ deltaMs: 10 }) });
-  return simulate(floodOf(balls), { nodes: 5, model, until: { timeMs: 1e9, events }, trace }, meter);
+  return simulate(floodOf(balls), { nodes: 5, model, until: { timeMs: 1e9, events }, trace });
 }

@@ -63,7 +63,7 @@ export function keepUndecided(
     nodes,
     seed,
     phases = 1_000,
-  }: { readonly nodes: readonly NodeId[]; readonly seed: number; readonly phases?: number },
+  }: { readonly nodes: number | readonly NodeId[]; readonly seed: number; readonly phases?: number },
 ): Run<State> {
   const protocol = benOr(options);
   let faults: readonly Fault[] = [];

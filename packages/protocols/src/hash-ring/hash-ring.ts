@@ -5,6 +5,7 @@
  * Departures: tokens have 32 bits, not 128 as in Dynamo or 64 as in Cassandra.
  */
 import { draw, type NodeId, stream } from "@lightcone/simulation";
+import { nameNodes } from "@lightcone/simulation/parts";
 
 /** A position on the ring, from 0 to 2^32 - 1. After the last one comes the first. */
 export type Token = number;
@@ -31,8 +32,8 @@ export const tokenOf = (key: string): Token => size * draw(stream(0, "key", key)
  * @example
  * ringOf(["A", "B", "C"], 2);
  */
-export const ringOf = (nodes: readonly NodeId[], tokensPerNode = 8): Ring =>
-  nodes
+export const ringOf = (nodes: number | readonly NodeId[], tokensPerNode = 8): Ring =>
+  nameNodes(nodes, "ringOf")
     .flatMap((node) => {
       const places = stream(0, "node", node);
       return Array.from({ length: tokensPerNode }, (_, i) => ({ token: size * draw(places, i), node }));

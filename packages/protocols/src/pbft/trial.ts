@@ -8,6 +8,7 @@ import {
   type SimulateOptions,
   systemModel,
 } from "@lightcone/simulation";
+import { nameNodes } from "@lightcone/simulation/parts";
 import { pbftClients } from "./client.ts";
 import type { Options } from "./state.ts";
 import { strategies, traitor } from "./traitors.ts";
@@ -20,7 +21,7 @@ export const attacks = [...Object.keys(strategies), "has two faces"] as readonly
 export type Trial = {
   readonly attack: Attack;
   readonly seed: number;
-  readonly nodes?: readonly NodeId[];
+  readonly nodes?: number | readonly NodeId[];
   /** The faulty replicas. By default, the seed picks one. */
   readonly faulty?: readonly NodeId[];
   readonly deltaMs?: number;
@@ -49,12 +50,14 @@ const workload = (f: number) =>
 export function trial({
   attack,
   seed,
-  nodes = ["A", "B", "C", "D"],
-  faulty = [nodes[seed % nodes.length]!],
+  nodes: cluster = 4,
+  faulty: chosen,
   deltaMs = 20,
   gstMs = 1_000,
   options = {},
 }: Trial): SimulateOptions {
+  const nodes = nameNodes(cluster, "trial");
+  const faulty = chosen ?? [nodes[seed % nodes.length]!];
   const correct = nodes.filter((node) => !faulty.includes(node));
   const second = [...correct.slice(Math.ceil(correct.length / 2)), "c2"];
   const record =

@@ -6,6 +6,7 @@
  * failures.
  */
 import { Mistake, type NodeId } from "@lightcone/simulation";
+import { nameNodes } from "@lightcone/simulation/parts";
 import { choices } from "./availability.ts";
 
 /** The maximum number of quorums. Each one is a list, and more would not fit into memory. */
@@ -26,7 +27,8 @@ export type QuorumSystem = {
  * @example
  * intersects(threshold(["A", "B", "C"], 1), threshold(["A", "B", "C"], 3)); // read from one, write to all
  */
-export function threshold(nodes: readonly NodeId[], size: number): QuorumSystem {
+export function threshold(cluster: number | readonly NodeId[], size: number): QuorumSystem {
+  const nodes = nameNodes(cluster, "threshold");
   const choose = (from: number, left: number): NodeId[][] =>
     left === 0
       ? [[]]
@@ -41,8 +43,8 @@ export function threshold(nodes: readonly NodeId[], size: number): QuorumSystem 
   return { nodes, quorums: choose(0, size) };
 }
 
-export const majorities = (nodes: readonly NodeId[]): QuorumSystem =>
-  threshold(nodes, Math.floor(nodes.length / 2) + 1);
+export const majorities = (nodes: number | readonly NodeId[]): QuorumSystem =>
+  threshold(nodes, Math.floor(nameNodes(nodes, "majorities").length / 2) + 1);
 
 /** One node decides alone. Nothing works when it is down, and it carries the whole load. */
 export const singleton = (node: NodeId): QuorumSystem => ({ nodes: [node], quorums: [[node]] });

@@ -27,7 +27,7 @@ export type Term = readonly [candidates: string, followers: string, voters?: str
 export type Scene = {
   readonly terms: readonly Term[];
   /** Default: A, B and C. */
-  readonly nodes?: readonly NodeId[];
+  readonly nodes?: number | readonly NodeId[];
   readonly options?: Partial<Options>;
   readonly workload?: Workload;
   readonly crashes?: number;

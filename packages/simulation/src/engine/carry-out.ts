@@ -40,7 +40,7 @@ export function carryOut(
   for (let i = next; i < end; i++) {
     const effect = effects[i] as Effect;
     if (effect?.type === "send") {
-      const to = world.receiver(entity, effect.to) ?? unknownNode(effect.to, handler, world.options.nodes);
+      const to = world.places.get(effect.to) ?? unknownNode(effect.to, handler, world.options.nodes);
       send(world, entity, to, effect.message, event, at);
     } else if (effect?.type === "sync") {
       return sync(world, entity, effects.slice(0, end), i + 1, event, at, handler);

@@ -22,20 +22,6 @@ export function commit(
   if (needsCheck(world, result)) check(world, entity, handler, result);
   entity.steps++;
   entity.state = result[0];
-  if (entity.hasComplexSteps) return commitComplex(world, entity, happening, record, cause, handler, result);
-  carryOut(world, entity, result, 1, result.length, world.record(entity, happening, record, cause), handler);
-}
-
-/** The rest of a step that may ask for choices, write to a disk, take time or be cut short. */
-function commitComplex(
-  world: World,
-  entity: Entity,
-  happening: number,
-  record: number,
-  cause: unknown,
-  handler: string,
-  result: readonly unknown[],
-): void {
   const effects =
     entity.record.onChoice && hasChoice(result) ? choose(world, entity, handler, result) : result;
   const event = world.record(entity, happening, record, cause);
@@ -45,18 +31,14 @@ function commitComplex(
   const short = entity.cutShort?.get(entity.steps);
   if (!short) return carryOut(world, entity, effects, 1, effects.length, event, handler);
   carryOut(world, entity, effects, 1, Math.min(effects.length, 1 + short.keeping), event, handler);
-  world.adversary.admit(short, entity.name, []);
+  world.adversary.admit(short, entity.name, world.down);
   world.recordFault(short, entity.place);
   halt(world, entity, "any");
 }
 
 /** Whether the next step is one of those whose results are checked and frozen. */
-export const isChecked = ({ metrics: { events }, checkedSteps }: World): boolean =>
+const isChecked = ({ metrics: { events }, checkedSteps }: World): boolean =>
   events < checkedSteps || (events & 255) === 0;
-
-/** The number of the first checked step from now on. */
-export const nextCheckedStep = ({ metrics: { events }, checkedSteps }: World): number =>
-  events < checkedSteps ? events : events + (-events & 255);
 
 /** Whether this is one of the checked steps, or its result is not a step at all. */
 const needsCheck = (world: World, result: readonly unknown[]): boolean =>

@@ -25,7 +25,7 @@ export class Disk {
 
   /** Adds a snapshot, unless it is the same as the latest one. Returns its number. */
   write(snapshot: unknown): number {
-    if (this.snapshots.length === 0 || this.snapshots.at(-1) !== snapshot) this.snapshots.push(snapshot);
+    if (this.snapshots.length === 0 || !Object.is(this.latest, snapshot)) this.snapshots.push(snapshot);
     return this.forgotten + this.snapshots.length - 1;
   }
 

@@ -9,7 +9,7 @@ import type {
 } from "../protocol/protocol.ts";
 import type { NodeClock, Surroundings } from "./contexts.ts";
 import type { Disk } from "./disk.ts";
-import type { Kind } from "./event-queue.ts";
+import type { PendingEvent } from "./event-queue.ts";
 
 /** A timer of an entity: how often it was set, the current setting (-1 if none), and its number among the event sources. */
 export type TimerSlot = {
@@ -22,15 +22,6 @@ export type TimerSlot = {
   readonly context: TimerContext;
 };
 
-/** An event that reached a node while it was busy or paused. */
-export type Waiting = {
-  readonly kind: Kind;
-  readonly source: number;
-  readonly index: number;
-  readonly record: number;
-  readonly payload: unknown;
-};
-
 /** One node or client in the middle of a run. */
 export type Entity = {
   readonly place: number;
@@ -41,8 +32,6 @@ export type Entity = {
   readonly versions: readonly AnyProtocol[] | null;
   readonly isClient: boolean;
   readonly isByzantine: boolean;
-  /** Whether its steps may ask for choices, write to a disk, take time or be cut short. */
-  readonly hasComplexSteps: boolean;
   readonly surroundings: Surroundings;
   readonly context: Context;
   /** The contexts of messages and requests, by sender. Created for the first one from each. */
@@ -57,14 +46,13 @@ export type Entity = {
   /** The number of crashes so far. Events that began in an earlier life no longer take effect. */
   life: number;
   steps: number;
-  /** The place of the entity whose message it received last; at first its own. */
-  lastSender: number;
   /** The random draws for the duration of its steps. Created when the first step takes time. */
   speed: Stream | null;
   choices: number;
   /** It takes no steps before this time. */
   busyUntil: number;
-  waiting: Waiting[];
+  /** The events that reached it while it was busy or paused. */
+  waiting: PendingEvent[];
   /** Its omission faults, and when they end; null if it has none. */
   omissions:
     | readonly {

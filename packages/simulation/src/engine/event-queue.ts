@@ -1,7 +1,3 @@
-import { Backlog } from "./backlog.ts";
-import { EventTree } from "./event-tree.ts";
-import type { Slots } from "./slots.ts";
-
 /**
  * The kinds of pending events: a fault strikes, a node starts, a message arrives, a timer fires, a write is on disk, a
  * busy node is free again.
@@ -9,30 +5,31 @@ import type { Slots } from "./slots.ts";
 export const kinds = { fault: 0, start: 1, message: 2, timer: 3, synced: 4, wake: 5 } as const;
 export type Kind = (typeof kinds)[keyof typeof kinds];
 
-/** A tree with this many events still fits into the processor's cache. */
-const mostInTree = 2_048;
+/** An event that has not happened yet. */
+export type PendingEvent = {
+  /** Integer microseconds. */
+  readonly time: number;
+  readonly target: number;
+  readonly source: number;
+  /** Distinguishes the events of one source. */
+  readonly index: number;
+  readonly kind: Kind;
+  /** The number of the envelope or timer in the trace. */
+  readonly record: number;
+  /** The message, timer or fault itself. */
+  readonly payload: unknown;
+};
 
-/**
- * The pending events, earliest first. Events at the same time are ordered by (target, source, index), so the order
- * depends only on the events themselves.
- *
- * A tournament tree orders the events, and most runs need nothing else. While the queue is large, new events go to a
- * backlog, which sorts them in batches. The next event is the earlier one of the tree's first and the backlog's first.
- */
-export class EventQueue extends EventTree {
-  /** The slots that contain the event that was popped last: those of the tree or of the backlog. */
-  popped: Slots = this.slots;
-  /** Null until the queue is large for the first time. */
-  private backlog: Backlog | null = null;
+/** The order depends only on the events themselves, never on when they were pushed. */
+const isBefore = (a: PendingEvent, b: PendingEvent): boolean =>
+  a.time === b.time ? (a.target - b.target || a.source - b.source || a.index - b.index) < 0 : a.time < b.time;
 
-  /** The number of pending events. */
+/** The pending events in a binary heap, earliest first. */
+export class EventQueue {
+  private readonly heap: PendingEvent[] = [];
+
   get size(): number {
-    return this.count + (this.backlog?.size ?? 0);
-  }
-
-  /** Whether there are events, and the queue has never needed a backlog. */
-  get isOneTree(): boolean {
-    return this.backlog === null && this.count > 0;
+    return this.heap.length;
   }
 
   push(
@@ -44,38 +41,33 @@ export class EventQueue extends EventTree {
     record: number,
     payload: unknown,
   ): void {
-    const backlog = this.size < mostInTree ? null : (this.backlog ??= new Backlog());
-    const isLate = backlog !== null && backlog.accepts(time);
-    const slot = isLate ? backlog.add(time) : this.freeSlot();
-    (isLate ? backlog.slots : this.slots).fill(slot, time, target, source, index, kind, record, payload);
-    if (!isLate) this.insert(slot, time);
-  }
-
-  /**
-   * Removes the earliest event and returns its slot in `popped`, which stays readable until the next `push` or `pop`.
-   * Returns -1 if there is no event up to the time `end`.
-   */
-  pop(end: number): number {
-    const { backlog } = this;
-    if (backlog !== null && this.isNext(backlog)) {
-      this.popped = backlog.slots;
-      return backlog.earliest > end ? -1 : backlog.removeFirst();
+    const { heap } = this;
+    const event = { time, target, source, index, kind, record, payload };
+    let hole = heap.length;
+    while (hole > 0) {
+      const parent = (hole - 1) >> 1;
+      if (!isBefore(event, heap[parent]!)) break;
+      heap[hole] = heap[parent]!;
+      hole = parent;
     }
-    if (this.count === 0) return -1;
-    const slot = this.first();
-    if (this.slots.time(slot) > end) return -1;
-    if (backlog !== null) this.popped = this.slots;
-    this.remove(slot);
-    return slot;
+    heap[hole] = event;
   }
 
-  /** Whether the backlog has the earliest event. */
-  private isNext(backlog: Backlog): boolean {
-    if (backlog.size === 0) return false;
-    if (this.count === 0) return true;
-    const slot = this.first();
-    const time = this.slots.time(slot);
-    if (time !== backlog.earliest) return time > backlog.earliest;
-    return backlog.slots.compare(backlog.first(), this.slots, slot) < 0;
+  /** Removes and returns the earliest event; null if there is none up to the time `end`. */
+  pop(end: number): PendingEvent | null {
+    const { heap } = this;
+    const first = heap[0];
+    if (first === undefined || first.time > end) return null;
+    const last = heap.pop()!;
+    if (last === first) return first;
+    let hole = 0;
+    for (let child = 1; child < heap.length; child = 2 * hole + 1) {
+      if (child + 1 < heap.length && isBefore(heap[child + 1]!, heap[child]!)) child++;
+      if (!isBefore(heap[child]!, last)) break;
+      heap[hole] = heap[child]!;
+      hole = child;
+    }
+    heap[hole] = last;
+    return first;
   }
 }

@@ -47,11 +47,11 @@ export class Network {
   private readonly names: readonly NodeId[];
   private readonly seed: number;
   /** By sender and receiver. Created for the first message. */
-  readonly links: (Link | undefined)[];
+  private readonly links: (Link | undefined)[];
   /** Faults on single messages, by link and then by the message's number, from 1. */
   private readonly faults = new Map<string, Map<number, MessageFault>>();
   /** False if links only delay messages. */
-  readonly hasLinkRules: boolean;
+  private readonly hasLinkRules: boolean;
 
   constructor(model: SystemModel, names: readonly NodeId[], seed: number, faults: readonly Fault[]) {
     this.model = model;
@@ -69,11 +69,6 @@ export class Network {
     this.hasLinkRules = Boolean(
       loss || duplication || corruption || fifo || bandwidth || losesBeforeGst || this.faults.size > 0,
     );
-  }
-
-  /** Whether a message that is sent now may not simply arrive after its random delay. */
-  get canDisturb(): boolean {
-    return this.hasLinkRules || this.cuts.areOpen;
   }
 
   link(from: number, to: number): Link {

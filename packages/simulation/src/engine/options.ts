@@ -7,6 +7,7 @@ import { checkProtocol } from "../protocol/define-protocol.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
 import { readVersions, type Versions } from "./versions.ts";
+import { nameNodes } from "../protocol/node-names.ts";
 
 /** The options of a run. */
 export type SimulateOptions = {
@@ -67,7 +68,7 @@ export function readOptions(options: SimulateOptions): ReadOptions {
     throw new Mistake(
       "simulate needs a model: give model: systemModel({ timing: synchronous({ deltaMs: 50 }) }), for example.",
     );
-  const nodes = nameNodes(options.nodes);
+  const nodes = readNodes(options.nodes);
   const byzantine = (options.byzantine ?? {}) as Readonly<Record<NodeId, AnyProtocol>>;
   checkByzantine(byzantine, model, nodes);
   const versions = readVersions(options.versions ?? {}, nodes, byzantine);
@@ -109,23 +110,11 @@ function checkByzantine(
   for (const record of Object.values(byzantine)) checkProtocol(record);
 }
 
-function nameNodes(nodes: number | readonly NodeId[]): readonly NodeId[] {
-  if (typeof nodes === "number") {
-    if (!Number.isInteger(nodes) || nodes < 1) {
-      throw new Mistake(
-        `simulate({ nodes }) is ${nodes}: give a whole number of nodes, at least 1, or a list of names.`,
-      );
-    }
-    return Object.freeze(Array.from({ length: nodes }, (_, i) => letters(i)));
-  }
-  if (!Array.isArray(nodes) || nodes.length === 0)
-    throw new Mistake("simulate needs nodes: give their number, or a list of names.");
+function readNodes(given: SimulateOptions["nodes"]): readonly NodeId[] {
+  const nodes = nameNodes(given, "simulate");
+  if (nodes.length === 0) throw new Mistake("simulate needs nodes: give their number, or a list of names.");
   const twice = nodes.find((node, i) => nodes.indexOf(node) !== i);
   if (twice !== undefined)
     throw new Mistake(`simulate({ nodes }) names "${twice}" twice: give every node a different name.`);
   return Object.freeze([...nodes]);
 }
-
-/** A to Z, then AA, AB, ... */
-const letters = (i: number): string =>
-  (i < 26 ? "" : letters(Math.floor(i / 26) - 1)) + String.fromCharCode(65 + (i % 26));

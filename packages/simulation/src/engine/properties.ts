@@ -39,13 +39,13 @@ export class Properties {
   nodes: readonly NodeView<never>[];
   private readonly places: readonly (number | null)[];
   private readonly waitingFor: Set<number>;
+  /** The nodes that have a state. A fault can strike a node before its start, and null is a state like any other. */
+  private readonly hasState: boolean[] = [];
   private always: Named<Always<never>>[];
   private sometimes: Named<Always<never>>[];
   private eventually: Goal[];
   private onStep: Named<OnStep<never>>[];
   private monitors: { readonly name: string; readonly monitor: Monitor<never>; memory: never }[];
-  /** Whether some property needs events that change no state. */
-  private readonly seesEvents: boolean;
 
   constructor(properties: PropertiesOf<never>, nodes: readonly NodeId[], watched: readonly boolean[]) {
     const ids = nodes.filter((_, place) => watched[place]);
@@ -69,9 +69,9 @@ export class Properties {
       monitor,
       memory: monitor.init,
     }));
-    this.seesEvents = this.onStep.length > 0 || this.monitors.length > 0;
-    this.isWatching =
-      this.seesEvents || [this.always, this.sometimes, this.eventually].some((list) => list.length > 0);
+    this.isWatching = [this.onStep, this.monitors, this.always, this.sometimes, this.eventually].some(
+      (list) => list.length > 0,
+    );
   }
 
   /** Whether the protocol has any properties. */
@@ -83,15 +83,18 @@ export class Properties {
     if (index === null) return;
     const before = this.nodes[index]!;
     const isFirst = this.waitingFor.size > 0 && this.waitingFor.delete(index);
+    const hadState = this.hasState[index];
+    if (view.kind === "start" || view.kind === "restart") this.hasState[index] = true;
     const previous = this.nodes;
-    const hasChanged = before.state !== state || before.up !== up || isFirst;
+    const hasChanged = !Object.is(before.state, state) || before.up !== up || isFirst;
     if (hasChanged) {
       const nodes = previous.slice(); // much faster than `with`
       nodes[index] = { id: before.id, up, state: state as never };
       this.nodes = nodes;
     }
     if (this.waitingFor.size > 0) return;
-    if (this.seesEvents) this.checkStep(event, view, isFirst ? null : before.state, state as never);
+    if (hadState) this.checkStep(event, view, before.state, state as never);
+    this.checkMonitors(event, view);
     if (this.eventually.length > 0) this.checkDeadlines(event, now, isFirst ? this.nodes : previous);
     if (hasChanged) this.checkStates(event, now);
   }
@@ -124,13 +127,14 @@ export class Properties {
       if (now >= goal.from && isReached(goal, nodes)) this.eventually = without(this.eventually, goal);
   }
 
-  private checkStep(event: number, view: EventView, before: never | null, after: never): void {
-    if (before !== null)
-      for (const property of this.onStep) {
-        const { name, holds } = property;
-        if (!this.check(name, holds(before, view, after), event))
-          this.onStep = without(this.onStep, property);
-      }
+  private checkStep(event: number, view: EventView, before: never, after: never): void {
+    for (const property of this.onStep) {
+      const { name, holds } = property;
+      if (!this.check(name, holds(before, view, after), event)) this.onStep = without(this.onStep, property);
+    }
+  }
+
+  private checkMonitors(event: number, view: EventView): void {
     for (const entry of this.monitors) {
       const { name, monitor } = entry;
       entry.memory = monitor.step(entry.memory, view, this.nodes);

@@ -9,10 +9,7 @@ import type { World } from "./world.ts";
 /** Replaces a corrupted message whose checksum does not match. */
 export const refusedByChecksum = Symbol("refused by checksum");
 
-/**
- * Sends a message at the time `at`, on behalf of the event with the number `event`. The rare cases stay in this function,
- * because V8 would otherwise inline it into `deliver` and have no budget left for the handler.
- */
+/** Sends a message at the time `at`, on behalf of the event with the number `event`. */
 export function send(
   world: World,
   entity: Entity,
@@ -28,11 +25,6 @@ export function send(
   const index = link.sent++;
   const drawn = network.arrival.drawn(at, link.delay, index);
   world.metrics.sent++;
-  if (!network.canDisturb && entity.omissions === null && drawn !== lost) {
-    const record = trace === null ? none : trace.envelopes.add(to, 0, event, drawn, message);
-    return queue.push(drawn, to, place, 2 * index, kinds.message, record, message);
-  }
-  // The message may be lost, held back, corrupted or duplicated.
   const route: Route = { index, arrivesAt: drawn, copyArrivesAt: lost, message, isCorrupted: false };
   network.disturb(route, link, at);
   if (omits(world, entity, "sends", to, index)) route.arrivesAt = route.copyArrivesAt = lost;

@@ -7,33 +7,27 @@ import { type AfterSync, carryOut } from "./carry-out.ts";
 import { commit } from "./commit.ts";
 import { deliver } from "./deliver.ts";
 import type { Entity, TimerSlot } from "./entity.ts";
-import { type Kind, kinds } from "./event-queue.ts";
+import { kinds, type PendingEvent } from "./event-queue.ts";
 import { changesItsInput, handlerMissing, impure, placeOf } from "./handler-mistakes.ts";
 import { microseconds } from "../protocol/delay.ts";
 import type { ReadOptions } from "./options.ts";
 import { omits, refusedByChecksum } from "./send.ts";
-import { relay, suitsRelay } from "./relay.ts";
 import type { SoFar } from "./simulate.ts";
-import type { Slots } from "./slots.ts";
 import { strike } from "./strike.ts";
 import { World } from "./world.ts";
-
-// An engine compiles a module's own constants into the code, but it looks up an imported one every time.
-const { fault: faultKind, message: messageKind } = kinds;
 
 /** One run, event by event. */
 export class Simulation {
   private readonly protocol: AnyProtocol;
   private readonly world: World;
   private readonly end: number;
-  /** The number of the event from which the run tries to relay messages. */
-  private relaysAt: number;
+  /** The event that is being processed, for error messages. */
+  private current: PendingEvent | null = null;
 
   constructor(protocol: AnyProtocol, options: ReadOptions) {
     this.protocol = protocol;
     this.world = new World(protocol, options);
     this.end = microseconds(options.untilMs);
-    this.relaysAt = suitsRelay(this.world) ? this.world.checkedSteps : Infinity;
   }
 
   get events(): number {
@@ -47,44 +41,27 @@ export class Simulation {
     const limit = Math.min(events, world.options.maxEvents);
     try {
       while (metrics.events < limit) {
-        const slot = queue.pop(end);
-        if (slot < 0) return false;
-        this.step(queue.popped, (world.slot = slot));
+        const event = queue.pop(end);
+        if (event === null) return false;
+        world.now = event.time;
+        this.process(event);
         if (adversary.isWatching) this.strikeDueFaults();
-        else if (metrics.events >= this.relaysAt) this.relaysAt = relay(world, limit, end);
       }
       return metrics.events >= events;
     } catch (error) {
-      if (changesItsInput(error)) throw impure(error, this.handlerOf(world.slot));
+      if (changesItsInput(error)) throw impure(error, this.handlerOf(this.current!));
       throw withMissingAssumptions(error, this.protocol, this.world.options);
     }
   }
 
-  /** Names the handler that was called for the event in this slot, for error messages. */
-  private handlerOf(slot: number): string {
-    const { queue, entities } = this.world;
-    const { record, name } = entities[queue.popped.target(slot)] ?? entities[0]!;
-    const payload = queue.popped.payload(slot);
-    const kind = queue.popped.kind(slot);
+  /** Names the handler that was called for an event. */
+  private handlerOf({ target, kind, payload }: PendingEvent): string {
+    const { entities } = this.world;
+    const { record, name } = entities[target] ?? entities[0]!;
     if (kind === kinds.message)
       return placeOf(record, `onMessage.${(payload as { type: string }).type}`, name);
     if (kind === kinds.timer) return placeOf(record, `onTimer.${(payload as TimerSlot).name}`, name);
     return `A handler of "${record.name}"`;
-  }
-
-  /** Processes the event in this slot. Most events are messages for an entity that can take them at once. */
-  private step(slots: Slots, slot: number): void {
-    const { world } = this;
-    const now = (world.now = slots.time(slot));
-    const kind = slots.kind(slot) as Kind;
-    const payload = slots.payload(slot);
-    if (kind === faultKind) return strike(world, payload as WorldFault, this.restart);
-    const entity = world.entities[slots.target(slot)]!;
-    const source = slots.source(slot);
-    const record = slots.record(slot);
-    if (kind === messageKind && entity.busyUntil <= now && !entity.isDown && entity.omissions === null)
-      deliver(world, entity, source, record, payload);
-    else this.process(entity, kind, source, slots.index(slot), record, payload);
   }
 
   private strikeDueFaults(): void {
@@ -116,18 +93,13 @@ export class Simulation {
     };
   }
 
-  private process(
-    entity: Entity,
-    kind: Kind,
-    source: number,
-    index: number,
-    record: number,
-    payload: unknown,
-  ): void {
+  private process(event: PendingEvent): void {
+    this.current = event;
+    const { target, kind, source, index, record, payload } = event;
+    if (kind === kinds.fault) return strike(this.world, payload as WorldFault, this.restart);
+    const entity = this.world.entities[target]!;
     if (kind === kinds.wake) return this.wake(entity, index);
-    if (entity.isDown || entity.busyUntil > this.world.now) {
-      if (this.postpone(entity, kind, source, index, record, payload)) return;
-    }
+    if (entity.isDown || entity.busyUntil > this.world.now) return this.postpone(entity, event);
     if (kind === kinds.message) this.receive(entity, source, index, record, payload);
     else if (kind === kinds.timer) this.fire(entity, payload as TimerSlot, index, record);
     else if (kind === kinds.synced) this.synced(entity, payload as AfterSync);
@@ -143,23 +115,16 @@ export class Simulation {
       );
   }
 
-  /** Returns true if the entity cannot process the event now. A crashed entity never will; a busy one does so later. */
-  private postpone(
-    entity: Entity,
-    kind: Kind,
-    source: number,
-    index: number,
-    record: number,
-    payload: unknown,
-  ): boolean {
+  /** A busy entity processes the event later, and a crashed one never does. */
+  private postpone(entity: Entity, event: PendingEvent): void {
+    const { kind, record, payload } = event;
     if (entity.isDown) {
       if (kind === kinds.message) this.world.trace?.envelopes.settle(record, "to-crashed");
-      return true;
+      return;
     }
     if (kind === kinds.synced) this.markSynced(entity, payload as AfterSync);
     if (entity.waiting.length === 0) this.scheduleWake(entity);
-    entity.waiting.push({ kind, source, index, record, payload });
-    return true;
+    entity.waiting.push(event);
   }
 
   private scheduleWake(entity: Entity): void {
@@ -169,10 +134,8 @@ export class Simulation {
   /** The node is free again and processes the waiting events in order, until one of them keeps it busy again. */
   private wake(entity: Entity, life: number): void {
     if (life !== entity.life) return;
-    while (entity.busyUntil <= this.world.now && entity.waiting.length > 0) {
-      const { kind, source, index, record, payload } = entity.waiting.shift()!;
-      this.process(entity, kind, source, index, record, payload);
-    }
+    while (entity.busyUntil <= this.world.now && entity.waiting.length > 0)
+      this.process(entity.waiting.shift()!);
     if (entity.waiting.length > 0) this.scheduleWake(entity);
   }
 

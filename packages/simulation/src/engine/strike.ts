@@ -22,11 +22,10 @@ export function strike(world: World, fault: WorldFault, restart: (entity: Entity
   const name = adversary.pick(fault.node, world.views());
   const entity = name === null ? undefined : world.entities[world.places.get(name) ?? none];
   if (!entity) return;
-  const down = world.entities.filter(({ isDown }) => isDown).map((other) => other.name);
   switch (fault.kind) {
     case "crash":
       if (entity.isDown) return;
-      adversary.admit(fault, entity.name, down);
+      adversary.admit(fault, entity.name, world.down);
       world.recordFault(fault, entity.place);
       return halt(world, entity, fault.disk);
     case "restart":
@@ -39,7 +38,7 @@ export function strike(world: World, fault: WorldFault, restart: (entity: Entity
       entity.busyUntil = Math.max(entity.busyUntil, now + microseconds(fault.forMs));
       return void world.record(entity, happeningNumbers.pause, none, null);
     case "omit":
-      adversary.admit(fault, entity.name, down);
+      adversary.admit(fault, entity.name, world.down);
       world.recordFault(fault, entity.place);
       entity.omissions = [
         ...(entity.omissions ?? []),

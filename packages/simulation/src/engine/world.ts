@@ -53,8 +53,6 @@ export class World {
   readonly checkedSteps: number;
   /** Integer microseconds. */
   now = 0;
-  /** The slot of the current event in the queue. */
-  slot = 0;
 
   constructor(protocol: AnyProtocol, options: ReadOptions) {
     this.options = options;
@@ -106,10 +104,6 @@ export class World {
       versions,
       isClient: place >= options.nodes.length,
       isByzantine: Object.hasOwn(options.byzantine, name),
-      hasComplexSteps:
-        this.phi !== 0 ||
-        cutShort.length > 0 ||
-        (versions ?? [record]).some(({ onChoice, durable }) => onChoice ?? durable),
       surroundings,
       context: new NodeContext(surroundings),
       messageContexts: names.map(() => undefined),
@@ -121,7 +115,6 @@ export class World {
       isDown: false,
       life: 0,
       steps: 0,
-      lastSender: place,
       speed: null,
       choices: 0,
       busyUntil: 0,
@@ -143,9 +136,9 @@ export class World {
     return event;
   }
 
-  /** The place of the node that an entity sends a message to. Many messages are answers, which need no search. */
-  receiver({ lastSender }: Entity, name: NodeId): number | undefined {
-    return this.entities[lastSender]!.name === name ? lastSender : this.places.get(name);
+  /** The names of the nodes that are down. */
+  get down(): NodeId[] {
+    return this.entities.filter(({ isDown }) => isDown).map(({ name }) => name);
   }
 
   /** Adds a fault that strikes now to the trace. `node` is `none` if the fault affects no single node. */
@@ -154,7 +147,7 @@ export class World {
   }
 
   /** Checks the properties after an event. */
-  observe(entity: Entity, number: number, event: number, cause: unknown): void {
+  private observe(entity: Entity, number: number, event: number, cause: unknown): void {
     const happening = happenings[number]!;
     const isRequest = happening === "message" && isClientRequest(entity.record, cause as Tagged);
     const view: EventView = { kind: isRequest ? "request" : happening, node: entity.name, cause };

@@ -17,11 +17,13 @@ import {
   restart,
   skew,
 } from "./fault.ts";
+import { nameNodes } from "../protocol/node-names.ts";
 
 /** The nodes and the model for which faults are drawn. The faults strike within the first `withinMs`. */
 export type PlanOptions = {
   readonly seed: number;
-  readonly nodes: readonly NodeId[];
+  /** The number of nodes ("A", "B", "C", ...), or their names. */
+  readonly nodes: number | readonly NodeId[];
   readonly model: SystemModel;
   /** The largest number of faults. Those that the model forbids are left out. */
   readonly count: number;
@@ -44,7 +46,8 @@ type Draws = { share(): number; below(count: number): number; time(): number };
  * simulate(ping(), { ...risky, faults: plan, until: { timeMs: 600 } });
  */
 export function randomFaults(options: PlanOptions): Fault[] {
-  const { model, nodes, seed, count, withinMs } = options;
+  const { model, seed, count, withinMs } = options;
+  const nodes = nameNodes(options.nodes, "randomFaults");
   const chance = stream(seed, "faults");
   let index = 0;
   const share = () => draw(chance, index++);
@@ -61,12 +64,13 @@ export function randomFaults(options: PlanOptions): Fault[] {
   const isFirst = (what: string) => seen.size < seen.add(what).size;
   return Array.from({ length: count }, () => makers[draws.below(makers.length)]!).flatMap((maker) => {
     const node = faulty[draws.below(Math.max(1, faulty.length))]!;
-    return maker({ ...options, draws, node, isFirst });
+    return maker({ ...options, nodes, draws, node, isFirst });
   });
 }
 
 /** `node` is one of the at most f nodes that may fail. `isFirst` returns true the first time it is called with a text. */
-type Scene = PlanOptions & {
+type Scene = Omit<PlanOptions, "nodes"> & {
+  readonly nodes: readonly NodeId[];
   readonly draws: Draws;
   readonly node: NodeId;
   isFirst(what: string): boolean;
@@ -159,7 +163,8 @@ function shuffled<Item>(items: readonly Item[], draws: Draws): Item[] {
 export function chaosThenCalm(
   options: Omit<PlanOptions, "withinMs"> & { readonly calmAtMs: number },
 ): Fault[] {
-  const { calmAtMs, model, nodes } = options;
+  const { calmAtMs, model } = options;
+  const nodes = nameNodes(options.nodes, "chaosThenCalm");
   const chaos = randomFaults({ ...options, withinMs: calmAtMs });
   const revived =
     model.failures.kind === "crashRecovery" ? nodes.map((node) => restart(node, { atMs: calmAtMs })) : [];

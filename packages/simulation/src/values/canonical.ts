@@ -36,6 +36,7 @@ function freezePlain(value: unknown, earlier: unknown = null, depth = 0): number
   if (depth > deepest) return 0;
   let parts = 1;
   if (Array.isArray(value)) {
+    if (Object.values(value).length !== value.length) return 0;
     for (let i = 0; i < value.length; i++) {
       const inner = freezePart(value[i], earlier, i, depth);
       if (inner === 0) return 0;
@@ -78,11 +79,21 @@ function explain(value: unknown, path: string, depth = 0): string {
       value === undefined || typeof value === "number" ? String(value) : `a ${typeof value}`,
     );
   }
+  const flaw = Array.isArray(value) && flawOfArray(value);
+  if (flaw) return notPlain(path, flaw);
   for (const [key, part] of Object.entries(value)) {
     if (!freezePlain(part))
       return explain(part, Array.isArray(value) ? `${path}[${key}]` : `${path}.${key}`, depth + 1);
   }
   return notPlain(path, nameOf(value));
+}
+
+/** Describes an array that has a hole or a named property, neither of which JSON keeps. Null for other arrays. */
+export function flawOfArray(array: readonly unknown[]): string | null {
+  const hole = array.findIndex((_, index) => !(index in array));
+  if (hole >= 0) return `a sparse array, with a hole at index ${hole}`;
+  const name = Object.keys(array)[array.length];
+  return name === undefined ? null : `an array with the named property "${name}"`;
 }
 
 const notPlain = (path: string, what: string): string =>
