@@ -1,6 +1,7 @@
 import { address } from "../../src/address.ts";
 import { summaryOf, titleOf } from "../../src/docs/entry-point.ts";
 import type { EntryPoint } from "@lightcone/site-builder/reference";
+import { guideGroups } from "../../src/docs/groups.ts";
 import { docs, docsPath, firstGuide } from "../../src/docs/sources.ts";
 import { Frame } from "../../src/frame.tsx";
 import "../../styles/docs.css";
@@ -11,12 +12,16 @@ export const metadata = {
     "Guides, and a reference of everything that cells can import, with examples that run in the page.",
 };
 
-/** The first guide, the entry points, and the other guides. */
+/** The first guide, all guides by audience, and the entry points. */
 export default async function Docs() {
   const { guides, entryPoints } = await docs();
   const first = guides.find(({ slug }) => slug === firstGuide);
   const isProtocol = ({ slug }: EntryPoint) => slug.startsWith("protocols/");
   const rowOf = (own: EntryPoint) => ({ slug: own.slug, title: titleOf(own), summary: own.comment });
+  const named = (slug: string) => guides.filter((guide) => guide.slug === slug && guide !== first);
+  const groups = guideGroups
+    .map((group) => ({ ...group, rows: group.slugs.flatMap(named) }))
+    .filter(({ rows }) => rows.length > 0);
   return (
     <Frame path="/docs/" title="Docs">
       <div className="plain wide docs">
@@ -34,10 +39,16 @@ export default async function Docs() {
           <a href="#protocols">the protocols</a>. The <a href="#guides">guides</a> explain how the parts work
           together. To find a name, use the search.
         </p>
+        <div id="guides">
+          {groups.map(({ id, title, rows }) => (
+            <section key={id}>
+              <h2 id={id}>{title}</h2>
+              <Pages rows={rows} />
+            </section>
+          ))}
+        </div>
         <h2 id="api">API reference</h2>
         <Pages rows={entryPoints.filter((own) => !isProtocol(own)).map(rowOf)} />
-        <h2 id="guides">Guides</h2>
-        <Pages rows={guides.filter((guide) => guide !== first)} />
         <h2 id="protocols">API reference of the protocols</h2>
         <Pages rows={entryPoints.filter(isProtocol).map(rowOf)} />
       </div>
