@@ -103,7 +103,16 @@ describe("work that is carried to the course", () => {
 test("a title stays text in the snippet", () => {
   const snippet = embedSnippet("https://example.org/embed/a/b/", '"><img src=x> & more');
   expect(snippet).toContain('title="&#34;&#62;&#60;img src=x&#62; &#38; more"');
-  expect(snippet.match(/<\/?\w+/g)).toEqual(["<iframe", "</iframe", "<script", "</script"]);
+  expect(snippet.match(/<\/?\w+/g)).toEqual([
+    "<iframe",
+    "</iframe",
+    "<p",
+    "<a",
+    "</a",
+    "</p",
+    "<script",
+    "</script",
+  ]);
 });
 
 test.each([

@@ -13,11 +13,12 @@ const listener =
   `for(const f of document.querySelectorAll("iframe[data-lightcone]"))` +
   `if(f.contentWindow===e.source)f.style.height=Number(e.data.height)+"px"})`;
 
-/** The HTML that shows an embed page in another site. `address` is complete, with its origin. */
+/** The HTML that shows an embed page in another site. `address` is complete, with its origin. The link remains if a site removes frames. */
 export function embedSnippet(address: string, title: string, height: number = defaultSize.height): string {
   return (
     `<iframe src="${escaped(address)}" title="${escaped(title)}" width="${defaultSize.width}" height="${height}" ` +
-    `style="width:100%;border:0" loading="lazy" data-lightcone></iframe>\n<script>${listener}</script>`
+    `style="width:100%;border:0" loading="lazy" data-lightcone></iframe>\n` +
+    `<p><a href="${escaped(address)}">Open “${escaped(title)}”</a></p>\n<script>${listener}</script>`
   );
 }
 
