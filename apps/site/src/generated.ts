@@ -6,7 +6,7 @@ import { address } from "./address.ts";
 /**
  * The address of a generated file that a page loads on demand. It contains a hash of the file, so that browsers never use an old
  * version from their cache, and an open page notices a new version in development. In an export, the hash is part of the file's name
- * (`scripts/offline/versioned-files.mjs`), because a host ignores the query and would give a new file to an old page.
+ * (the builder's `versioned-files.ts`), because a host ignores the query and would give a new file to an old page.
  */
 export async function generated(path: Generated): Promise<string> {
   const mark = await markOf(path);

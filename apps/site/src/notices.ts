@@ -9,7 +9,7 @@ export type Notices = {
   readonly packages: readonly Notice[];
 };
 
-/** The licenses of everything in the site: those that `scripts/notices.mjs` has collected, and those of the course's own packages. */
+/** The licenses of everything in the site: those that the site builder has collected, and those of the course's own packages. */
 export async function readNotices(): Promise<Notices> {
   const { ours, packages } = JSON.parse(
     readFileSync(join(process.cwd(), ".next/notices.json"), "utf8"),
