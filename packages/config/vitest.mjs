@@ -15,7 +15,8 @@ const shared = defineConfig({
     isolate: false, // test files share loaded modules, which saves half of the time; no test may change global state
     expect: { poll: { timeout: 60_000 } }, // also only for hangs: a browser is slow on a busy machine
     hookTimeout: 120_000,
-    maxWorkers: "100%", // the default leaves one of two cores idle while the last project runs
+    // Under Nx, the default would leave one of two cores idle while the last project runs.
+    ...(process.env["NX_TASK_TARGET_PROJECT"] && { maxWorkers: "100%" }),
     // Tests run much code briefly, so V8 should optimize only the hottest functions. Later versions have dropped the flag.
     execArgv: process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : [],
     reporters: ["default", here("./src/covered-reporter.ts")],

@@ -17,7 +17,7 @@ describe("claims are chosen", () => {
     expect(ids(chosen(claims, "coin.h"))).toEqual(["coin.heads"]);
   });
 
-  test("and an unknown name gives the most similar one", () => {
+  test("an unknown name gives the most similar one", () => {
     expect(chosen(claims, "cion")).toBe(
       'There is no claim or model "cion". Did you mean `coin`? The models are coin.',
     );

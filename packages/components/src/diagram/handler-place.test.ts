@@ -23,7 +23,7 @@ test.each<[readonly string[], number, number]>([
   [["onTimer", "late-retry"], 6, 42],
   [["onMessage", "Ping"], 8, 5],
   [["onMessage", "Ack"], 12, 5],
-])("%j stands in line %i", (handler, line, column) => {
+])("%j is on line %i", (handler, line, column) => {
   expect(placeOfHandler(source, handler)).toEqual({ line, column });
 });
 

@@ -47,7 +47,7 @@ describe("an imported name", () => {
       "const x = (",
       `import { ping } from "${ping.module}";\nconst x = (`,
     ],
-  ])("stands %s", (_, before, after) => expect(added(before)).toBe(after));
+  ])("is inserted %s", (_, before, after) => expect(added(before)).toBe(after));
 
   test('has the word "type" if it is a type', () => {
     expect(added("x", state)).toBe(`import type { State } from "${ping.module}";\nx`);

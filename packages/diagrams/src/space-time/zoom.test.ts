@@ -35,7 +35,7 @@ describe("zooming", () => {
     );
   });
 
-  it("and zooming back returns to the same place", () => {
+  it("zooming back returns to the same place", () => {
     fc.assert(
       fc.property(executions(), zooms, share, (execution, zoom, where) => {
         const layouts = [1, zoom].map((each) =>

@@ -21,7 +21,7 @@ describe("durations", () => {
     [9_999_900, "9999.9 ms"],
     [12_500_000, "12.5 s"],
     [60_000_000, "60 s"],
-  ])("%d µs are told as %s", (micros, told) => expect(duration(micros)).toBe(told));
+  ])("%d µs are written as %s", (micros, told) => expect(duration(micros)).toBe(told));
 });
 
 describe("text from a learner's code", () => {

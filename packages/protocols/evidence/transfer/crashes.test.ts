@@ -105,7 +105,7 @@ describe("a transfer names the assumption that does not hold", () => {
     `);
   });
 
-  it("and a router that has forgotten the file does not send it again", () => {
+  it("a router that has forgotten the file does not send it again", () => {
     const { violations } = simulate(fileTransfer({ checks: ["ends", "link"], faults: { link: 0.5 } }), {
       nodes: ["A", "router", "B"],
       model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures }),

@@ -141,7 +141,7 @@ describe("a realm is restored", () => {
     );
   });
 
-  test("and a cell that makes an iterator unchangeable does not break the next one", () => {
+  test("a cell that makes an iterator unchangeable does not break the next one", () => {
     const realm = freshRealm();
     const ruin =
       "Object.defineProperty(Array.prototype, Symbol.iterator, { value: 1, configurable: false, writable: false });";

@@ -31,7 +31,7 @@ describe("the policy of a page", () => {
     expect(policy).not.toContain("unsafe-eval");
   });
 
-  test("stands before everything that it binds", () => {
+  test("comes before everything that it restricts", () => {
     const html = withPolicy(page('<link rel="stylesheet" href="/a.css"/>'), "default-src 'self'");
     expect(html).toBe(
       page(

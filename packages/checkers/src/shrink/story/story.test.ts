@@ -243,7 +243,7 @@ describe("Z15 a story ends with the violation and the nodes whose states cause i
     `);
   });
 
-  it("and leaves out events that cannot have led to it", () => {
+  it("leaves out events that cannot have led to it", () => {
     const run = runWith([delay("A", "B", { nth: 1, forMs: 15 })]);
     const violated = run.violations.find(({ property }) => property === "numbers come in order")!.event;
     const lines = storyLines(run, "numbers come in order");
