@@ -8,17 +8,14 @@ import { layers } from "./layers.mjs";
  * @type {Record<string, { entry?: string[], ignoreDependencies?: string[] }>}
  */
 const notImported = {
-  authoring: {
-    entry: [
-      "batch/*.ts",
-      "bench/run-exploration.ts",
-      "src/fixtures/divided/*",
-      "src/contained/{answer-*.mjs,web-globals.ts}",
-    ],
-  },
+  authoring: { entry: ["src/contained/{answer-*.mjs,web-globals.ts}"] },
   checkers: { entry: ["bench/long-explorations.ts"] },
+  cli: { entry: ["batch/*.ts", "bench/run-exploration.ts", "test/fixtures/{experiments,explorations}.ts"] },
   components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
-  config: { ignoreDependencies: ["@nx/js", "@oxc-node/core", "typescript-native"] },
+  config: {
+    entry: ["src/covered-reporter.ts"],
+    ignoreDependencies: ["@nx/js", "@oxc-node/core", "typescript-native"],
+  },
   content: { entry: ["**/claims.ts"] },
   lessons: { ignoreDependencies: ["react", "react-dom"] },
   protocols: { entry: ["bench/five-servers.ts"] },
@@ -50,7 +47,7 @@ export default {
   ignoreFiles: ["**/{fixtures,template}/**", "{content,apps/site-e2e/course}/**/exercises/**"],
   // All projects get their tools through this package.
   ignoreDependencies: ["fast-check", "nx", "tsx", "vitest"],
-  ignoreBinaries: ["knip", "lint", "nx", "oxfmt", "typecheck", "vitest"],
+  ignoreBinaries: ["lint", "nx", "oxfmt", "tsx", "typecheck", "vitest"],
   workspaces: {
     ".": { entry: ["vitest.config.ts"] },
     ...Object.fromEntries(
