@@ -101,8 +101,9 @@ Recorded histories. The command checks objects for linearizability, and transact
   --total NUMBER        for a bank, the sum of all balances
   --accounts A,B,C      for a bank, the accounts that every read must list
   --overdrafts yes|no   for a bank, whether a balance may be below zero. By default, it is only reported
+  --consistency MODEL   for sets, counters and queues: linearizable (default), or eventual to judge only the end
   --limit COUNT         the number of configurations that the search may keep (default 5000000). If it needs
-                        more, the verdict is unknown
+                        more, the verdict is unknown. For transactions, the steps of each search for an order
   --map MAPPING         the fields of any JSON or CSV file: --map client=id,f=op,value=arg,result=out,start=t0,end=t1
   --fail-means MEANING  the meaning of :fail. With "not", the operation did not happen (default). With "happened",
                         a failed cas returned false, and other operations may have taken effect (default for log lines)

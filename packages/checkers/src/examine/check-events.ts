@@ -1,5 +1,6 @@
 import type { HistoryEvent } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
+import { checkEventual } from "./check-eventual.ts";
 import { checkObject } from "./check-object.ts";
 import { checkWorkload } from "./check-workload.ts";
 import { type DataType, defaultLevel, isTransactional } from "./options.ts";
@@ -22,7 +23,8 @@ const withoutReads =
 
 /** Checks the events as a data type. A pass that proves nothing gets a warning. */
 export function checkEvents(recognized: DataType, task: Task): Findings | Question {
-  const found = decide(recognized, task);
+  const found =
+    task.options.consistency === "eventual" ? checkEventual(recognized, task) : decide(recognized, task);
   if (!("outcome" in found) || found.outcome !== "valid" || task.events.some(isObservation)) return found;
   return { ...found, notes: [whyEmpty(task.events) ?? withoutReads, ...found.notes] };
 }
@@ -83,7 +85,7 @@ function elementsOfWholeSet({ events, options }: Task): number | null {
 const blind = ["write", "put", "enqueue", "push", "transfer"];
 
 /** Operations that show something about the state only if they return a number or a boolean. */
-const updates = ["add", "increment", "remove", "append"];
+const updates = ["add", "increment", "remove", "append", "delete"];
 
 function isObservation(event: HistoryEvent): boolean {
   if (event.kind !== "ok") return false;

@@ -9,6 +9,7 @@ import { judgeKey, type Judgment, type Key } from "./judge-key.ts";
 import { counted, some } from "./phrases.ts";
 import type { KeyResults } from "./report.ts";
 import { byKey, type Findings, isKeyed, isRecord, noFindings, type Question, type Task } from "./task.ts";
+import { unwrittenRead } from "./unwritten-reads.ts";
 import { leftInQueue, weakerResult, weakerTestOf } from "./weaker-checks.ts";
 
 const defaultLimit = 5_000_000;
@@ -16,7 +17,7 @@ const defaultLimit = 5_000_000;
 /** The limit of each key in the first round, and its growth from round to round. */
 const [firstLimit, growth] = [20_000, 16];
 
-/** The judgment of a key. `breach` is a violation of the weaker test, which decides if the search cannot. */
+/** The judgment of a key. `breach` is a violation that needs no search. It decides if the search cannot. */
 type Result = Judgment & { readonly own: Key; readonly breach: string | null };
 
 type Standing = "valid" | "invalid" | "unknown" | "unclear";
@@ -74,11 +75,17 @@ export function checkObject(model: ModelName, task: Task): Findings | Question {
 }
 
 function resultOf(model: ModelName, own: Key, judgment: Judgment): Result {
-  const test = judgment.verdict.kind === "ok" ? null : weakerTestOf(model, own.operations);
-  return { ...judgment, own, breach: test?.breach(own.operations, judgment.state) ?? null };
+  if (judgment.verdict.kind === "ok") return { ...judgment, own, breach: null };
+  const test = weakerTestOf(model, own.operations);
+  return {
+    ...judgment,
+    own,
+    breach: test?.breach(own.operations, judgment.state) ?? unwrittenRead(model, own.operations, own.initial),
+  };
 }
 
-function keysOf(model: ModelName, { events, options: { initial } }: Task): readonly Key[] {
+/** The independent keys of a history, each with its initial state from the options. */
+export function keysOf(model: ModelName, { events, options: { initial } }: Task): readonly Key[] {
   const hasKeys = models[model].partition !== undefined || isKeyed(events);
   const [groups, operations] = [byKey(events, hasKeys), byKey(operationsOf(events), hasKeys)];
   // A record gives each key its own state, unless its fields are not keys of the history.
@@ -120,7 +127,8 @@ function findingsOf(model: ModelName, { events, options }: Task, results: readon
   const test = weakerTestOf(model, worst.own.operations);
   const firstBreach = breach ?? results.find((result) => result.breach !== null)?.breach ?? null;
   const found = test === null ? known : { ...known, weaker: weakerResult(test, firstBreach) };
-  if (verdict.kind !== "unknown") return { ...found, outcome: "invalid", linearizability: verdict };
+  const notes = test === null && breach !== null ? [breach] : found.notes;
+  if (verdict.kind !== "unknown") return { ...found, notes, outcome: "invalid", linearizability: verdict };
   if (breach !== null) return { ...found, outcome: "invalid", why: breach };
   const why =
     verdict.limit.name === "configurations"

@@ -16,14 +16,15 @@ const outcomes = { holds: "valid", violated: "invalid", unknown: "unknown" } as 
 
 /** Checks a history for isolation levels. Of independent keys, the findings show the one with the worst verdict. */
 export function checkWorkload(model: TransactionType, task: Task): Findings {
-  const { level = defaultLevel } = task.options;
+  const { level = defaultLevel, limit: steps } = task.options;
+  const limit = steps === undefined ? {} : { steps };
   const groups = byKey(task.events, isKeyed(task.events));
   const tally = { count: groups.size, valid: 0, invalid: [] as string[], unknown: [] as string[] };
   let worst: { readonly key: string; readonly verdict: TransactionVerdict } | null = null;
   const starts: Start[] = [];
   const keys = (shown: string | null): KeyResults | null => (groups.size > 1 ? { ...tally, shown } : null);
   const findings = ({ key, verdict: plain }: NonNullable<typeof worst>): Findings => {
-    const verdict = model === "bank" ? withFlags(plain) : plain;
+    const verdict = withFlags(plain);
     const { kind, why } = verdict.levels[level];
     return {
       ...noFindings(model, level),
@@ -47,7 +48,7 @@ export function checkWorkload(model: TransactionType, task: Task): Findings {
     const onPartial = (verdict: TransactionVerdict) => {
       if (worst === null || rankOf(verdict) > rankOf(worst.verdict)) task.partial(findings({ key, verdict }));
     };
-    const verdict = checkTransactions(start.events, { ...start.options, onPartial }, meter);
+    const verdict = checkTransactions(start.events, { ...start.options, limit, onPartial }, meter);
     const outcome = outcomes[verdict.levels[level].kind];
     if (outcome === "valid") tally.valid++;
     else tally[outcome].push(key);
@@ -61,12 +62,13 @@ export function checkWorkload(model: TransactionType, task: Task): Findings {
     : found;
 }
 
-/** The sentences about a bank name options of `checkTransactions`. A report names those of the command. */
+/** The sentences of a verdict name options of `checkTransactions`. A report names those of the command. */
 function withFlags(verdict: TransactionVerdict): TransactionVerdict {
   const reworded = <Part extends { readonly why: string }>(part: Part): Part => ({
     ...part,
     why: part.why
       .replace(/the option (total|accounts)\b/, "the option --$1")
+      .replace("raise limit.steps", "raise --limit")
       .replace("set allowsNegativeBalances to false", "add --overdrafts no"),
   });
   const levels = Object.fromEntries(levelNames.map((level) => [level, reworded(verdict.levels[level])]));

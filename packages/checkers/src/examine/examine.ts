@@ -4,6 +4,7 @@ import type { Reading } from "../history/reading.ts";
 import { grouped } from "../transactions/phrases.ts";
 import { assumptionsOf, failureNotes } from "./assumptions.ts";
 import { checkEvents } from "./check-events.ts";
+import { initialQuestion, nilQuestion } from "./doubtful-guesses.ts";
 import { lineOfName } from "./line-of-name.ts";
 import { dataTypes, type ExamineOptions, levelNames } from "./options.ts";
 import { counted, flags } from "./phrases.ts";
@@ -28,11 +29,16 @@ export function examine(text: string, options: ExamineOptions, hooks: ExamineHoo
   try {
     requireKnown("model", options.model, dataTypes);
     requireKnown("level", options.level, levelNames);
+    requireKnown("consistency model", options.consistency, ["linearizable", "eventual"]);
     const onProgress = (fraction: number) =>
       hooks.onProgress?.({ stage: "reading", status: `Reading: ${Math.floor(100 * fraction)}%`, keys: null });
     onProgress(0);
     const reading = readHistory(text, { ...options, onProgress });
-    return reading.kind === "history" ? examineReading(text, reading, options, hooks) : unreadable(reading);
+    if (reading.kind !== "history") return unreadable(reading);
+    const report = examineReading(text, reading, options, hooks);
+    const isNilGuessed =
+      options.nilMeans === undefined && reading.notes?.some(({ option }) => option === "nilMeans");
+    return isNilGuessed && report.kind === "checked" ? withStrictNil(report, text, options, hooks) : report;
   } catch (error) {
     if (error instanceof Mistake) return { kind: "unreadable", file, line: null, reason: error.message };
     if (!(error instanceof RangeError)) throw error;
@@ -40,6 +46,28 @@ export function examine(text: string, options: ExamineOptions, hooks: ExamineHoo
     return { kind: "unreadable", file, line: null, reason };
   }
 }
+
+const collections: readonly string[] = ["set", "whole-set", "log"];
+
+/** In a collection, nil is the empty one. Any other history passes only if it does with both meanings of nil. */
+function withStrictNil(
+  report: CheckedReport,
+  text: string,
+  options: ExamineOptions,
+  hooks: ExamineHooks,
+): Report {
+  const strictOptions = { ...options, nilMeans: "nothing" } as const;
+  if (collections.includes(report.model)) return examine(text, strictOptions, hooks);
+  if (report.outcome !== "valid") return report;
+  const strict = examine(text, strictOptions, { ...hooks, onPartial: () => {} });
+  if (strict.kind === "checked" && strict.outcome === "valid") return report;
+  if (strict.kind === "checked" && strict.outcome === "unknown")
+    return { ...strict, notes: ["The history passes with --nil-means unknown.", ...strict.notes] };
+  return { kind: "unclear", file: report.file, source: report.source, line: null, ...nilQuestion };
+}
+
+const nilAsEmpty = (event: HistoryEvent): HistoryEvent =>
+  event.kind === "ok" && event.result === null && nameOf(event) === "read" ? { ...event, result: [] } : event;
 
 function requireKnown(option: string, given: string | undefined, names: readonly string[]): void {
   if (given !== undefined && !names.includes(given))
@@ -70,7 +98,7 @@ function examineReading(
     const line = name === undefined ? null : lineOfName(name, reading, text);
     return { kind: "unclear", file, source, line, reason, choices };
   };
-  const recognized = recognize(events, options);
+  const recognized = recognize(events, options, isBroadcast);
   if (!("model" in recognized)) return unclear(recognized);
 
   const readerNotes = (reading.notes ?? []).map(({ text, option }) =>
@@ -84,7 +112,7 @@ function examineReading(
   };
   const checking = `Checking ${counted(source.operations, "operation")}`;
   const task: Task = {
-    events,
+    events: collections.includes(recognized.model) ? events.map(nilAsEmpty) : events,
     options,
     progress(keys, phase) {
       if (onProgress === undefined) return;
@@ -97,6 +125,8 @@ function examineReading(
   task.progress(null);
   const findings = checkEvents(recognized.model, task);
   if (!("outcome" in findings)) return unclear(findings);
+  const question = findings.outcome === "valid" ? initialQuestion(findings, events) : null;
+  if (question !== null) return unclear(question);
   const isCut = readerNotes.some((note) => note.includes("the end of the run may be missing"));
   return report(
     isCut && ["valid", "empty"].includes(findings.outcome) ? { ...findings, ...cutOff } : findings,

@@ -6,22 +6,29 @@ import { reportText } from "./text.ts";
 describe("EXAMINE-3: the initial value", () => {
   test.each<[string, Step[], unknown[]]>([
     ["a register", [read(0), put("write", 9), read(9)], [0]],
-    ["each key", [read(0, "a"), read(7, "b"), read(null, "c")], [0, 7]],
+    ["each key", [read(0, "a"), read(0, "b"), read(null, "c")], [0, 0]],
     ["a compare-and-set", [[{ f: "cas", from: 4, to: 5 }, true], read(5)], [4]],
     ["a text that grows", [put("append", "b", "k"), [{ f: "get", key: "k" }, "ab"]], ["a"]],
     ["a counter", [read(100), put("add", 1), read(101)], [100]],
     ["a set", [read([2, 1]), put("add", 3), read([1, 2, 3])], [[1, 2]]],
     ["registers with one value", [txn(["r", "x", 0], ["w", "x", 1]), txn(["r", "y", 0])], [0, 0]],
-    [
-      "registers with different values",
-      [txn(["r", "x", 5], ["w", "x", 1]), txn(["r", "y", 6], ["r", "z", null])],
-      [5, 6],
-    ],
     ["a multi-register", [txn(["read", "x", 5], ["write", "x", 1])], [5]],
   ])("is inferred for %s, and the verdict says so", (_, steps, values) => {
     const report = checked(oneByOne(...steps));
     expect([report.outcome, report.initial.map(({ value }) => value)]).toEqual(["valid", values]);
     expect(reportText(report)).toMatch(/✓ .*, with the initial value/);
+  });
+
+  test.each<[string, Step[]]>([
+    ["keys", [read(5, "x"), read(6, "y"), read(null, "z")]],
+    ["registers", [txn(["r", "x", 5], ["w", "x", 1]), txn(["r", "y", 6], ["r", "z", null])]],
+  ])("must be given for %s that begin with different values", (_, steps) => {
+    const [text, initial] = [oneByOne(...steps), { x: 5, y: 6 }];
+    expect(examine(text, { file: "h" })).toMatchObject({
+      kind: "unclear",
+      choices: [{ value: null }, { value: initial }],
+    });
+    expect(checked(text, { initial }).outcome).toBe("valid");
   });
 
   test.each<[string, Step[]]>([

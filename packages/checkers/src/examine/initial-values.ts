@@ -58,7 +58,7 @@ function earlyValues(events: readonly HistoryEvent[]): Value[] {
     const isEarly = early.delete(id);
     if (event.kind !== "ok") continue;
     if (isEarly && (name === "read" || name === "get")) read.push(event.result);
-    isOverwritten ||= name === "write" || name === "put" || (name === "cas" && event.result !== false);
+    isOverwritten ||= ["write", "put", "delete"].includes(name) || (name === "cas" && event.result !== false);
     if (isOverwritten && early.size === 0) break;
   }
   return [...read, ...expected];

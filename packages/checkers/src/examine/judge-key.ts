@@ -58,7 +58,7 @@ export function judgeKey(model: ModelName, own: Key, limit: number, meter: Meter
 }
 
 /** Refuses an initial state of the wrong type, with which a specification would compute nonsense. */
-function stateOf(model: ModelName, initial: Value): Value {
+export function stateOf(model: ModelName, initial: Value): Value {
   const usual = models[model].initial as Value;
   const typeOf = (value: Value) =>
     Array.isArray(value)

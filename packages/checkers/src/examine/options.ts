@@ -37,6 +37,8 @@ export type ExamineOptions = Omit<ReadOptions, "onProgress"> & {
   readonly model?: DataType;
   /** For transactions: the level that decides the outcome. Default: "strict-serializable". */
   readonly level?: Level;
+  /** For sets, counters and queues: "eventual" judges only what they hold at the end. Default: "linearizable". */
+  readonly consistency?: "linearizable" | "eventual";
   /** The initial state of the object or of each key, or a record with a state for each key. */
   readonly initial?: Value;
   /** For a bank: the sum of all balances. */
@@ -45,7 +47,7 @@ export type ExamineOptions = Omit<ReadOptions, "onProgress"> & {
   readonly accounts?: readonly (string | number)[];
   /** For a bank: whether a balance may be below zero. By default, such a balance is reported but rules out no level. */
   readonly allowsNegativeBalances?: boolean;
-  /** The number of configurations that a search for a linearization may keep. Default: 5,000,000. */
+  /** The configurations that a search for a linearization may keep (5,000,000), or `limit.steps` for transactions. */
   readonly limit?: number;
 };
 

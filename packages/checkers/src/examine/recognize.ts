@@ -21,7 +21,11 @@ function namesOf(model: DataType): readonly string[] {
 const candidates: readonly DataType[] = [...modelNames, "bank"];
 
 /** Finds the data type of a history, or checks that the one in the options fits it. */
-export function recognize(events: readonly HistoryEvent[], options: ExamineOptions): Recognized | Question {
+export function recognize(
+  events: readonly HistoryEvent[],
+  options: ExamineOptions,
+  isBroadcast = false,
+): Recognized | Question {
   const names = [...new Set(events.map(nameOf))];
   const fitting = candidates.filter((model) => fits(model, names));
   const { model: given } = options;
@@ -33,6 +37,7 @@ export function recognize(events: readonly HistoryEvent[], options: ExamineOptio
   if (given !== undefined) return { model: given, because: null };
   if (fitting.length === 0) return unknownOperations(names, events);
   const because = `the operations (${names.join(", ")})`;
+  if (isBroadcast && fitting.includes("set")) return { model: "set", because };
   if (fitting.length === 1) return { model: fitting[0]!, because };
   const model = byValues(events, names, options);
   return typeof model === "string" ? { model, because: `${because} and their values` } : model;

@@ -14,7 +14,7 @@ export type CheckedReport = {
   readonly source: Source;
   readonly model: DataType;
   /** The property that decides `outcome`. */
-  readonly property: "linearizable" | Level;
+  readonly property: "linearizable" | "eventual" | Level;
   readonly outcome: ReportOutcome;
   /** Why the outcome is "unknown" or "empty", or "invalid" without a verdict that shows it; otherwise null. */
   readonly why: string | null;

@@ -11,23 +11,50 @@ import { counted, some } from "./phrases.ts";
 import type { CheckedReport } from "./report.ts";
 import { fieldOf, nameOf } from "./task.ts";
 
+type Ending = Pick<CheckedReport, "outcome" | "why">;
+
+const ending = (breach: string | null, doubt: string | null = null): Ending => ({
+  outcome: breach !== null ? "invalid" : doubt !== null ? "unknown" : "valid",
+  why: breach ?? doubt,
+});
+
+const noFinalRead = "No read began after the last update. End the test with a read by each client.";
+
 type WeakerTest = {
   /** What Jepsen's checker asks for, as the end of a sentence. */
   readonly asks: string;
   /** The first violation in a sentence; null if there is none. */
   readonly breach: (operations: readonly Operation[], initial: Value) => string | null;
+  /** Whether the object holds the right value at the end. */
+  readonly atEnd: (operations: readonly Operation[], initial: Value) => Ending;
 };
 
 const ofSets: WeakerTest = {
-  asks: "the last read contains every acknowledged element, and none that was never added",
+  asks: "the last read contains every element that was acknowledged or read before, and none that was never added",
   breach: setBreach,
+  atEnd: (operations, initial) =>
+    ending(setBreach(operations, initial), finalReads(operations).length === 0 ? noFinalRead : null),
 };
 
 const tests: Partial<Record<DataType, WeakerTest>> = {
   set: ofSets,
   "whole-set": ofSets,
-  counter: { asks: "each read lies between the acknowledged and the attempted sum", breach: counterBreach },
-  queue: { asks: "items come out in any order, but only if they were enqueued", breach: queueBreach },
+  counter: {
+    asks: "each read lies between the acknowledged and the attempted sum",
+    breach: counterBreach,
+    atEnd: counterAtEnd,
+  },
+  queue: {
+    asks: "items come out in any order, but only as often as they were enqueued (queue), and none is missing after a drain (total-queue)",
+    breach: queueBreach,
+    atEnd: (operations, initial) =>
+      ending(
+        queueBreach(operations, initial),
+        leftInQueue(operations).length > 0
+          ? "Some acknowledged items never came out. End the test with a drain."
+          : null,
+      ),
+  },
 };
 
 /** The weaker test of a data type; null if it has none. A set has one only if elements are never removed. */
@@ -40,7 +67,7 @@ export const weakerTestOf = (model: DataType, operations: readonly Operation[]):
 export function weakerResult(test: WeakerTest, breach: string | null): NonNullable<CheckedReport["weaker"]> {
   const result =
     breach === null
-      ? "This history passes that test, so it shows a bug only if the system promises more."
+      ? "This history passes that test, so it shows a bug only if the system promises more. To judge only the end, add --consistency eventual."
       : `This history fails that test too. ${breach}`;
   return { isPassed: breach === null, text: `Jepsen's usual checker asks for less: ${test.asks}. ${result}` };
 }
@@ -61,6 +88,14 @@ function setBreach(operations: readonly Operation[], initial: Value): string | n
   const [lost, unexpected] = [without(acknowledged.map(valueOf), found), without(found, known)];
   if (lost.length > 0)
     return `The last read lacks ${counted(lost.length, "acknowledged element")}: ${some(lost)}.`;
+  const earlier = named(operations, "read").filter(
+    ({ returned }) => returned !== null && returned < last.invoked,
+  );
+  const vanished = without(
+    [...new Set([initial, ...earlier.map(({ result }) => result)].flatMap(itemsIn))],
+    found,
+  );
+  if (vanished.length > 0) return `The last read lacks ${some(vanished)}, which the set held before.`;
   return unexpected.length > 0 ? `The last read contains ${some(unexpected)}, which no client added.` : null;
 }
 
@@ -98,22 +133,83 @@ function boundsBreach(operations: readonly Operation[], initial: Value): string 
 
 function counterBreach(operations: readonly Operation[], initial: Value): string | null {
   const breach = boundsBreach(operations, initial);
-  if (breach === null) return null;
+  return breach !== null && counterAtEnd(operations, initial).outcome === "valid"
+    ? `${breach} The final reads are right, which is all that an eventually consistent counter promises, as in Maelstrom. To judge only those, add --consistency eventual.`
+    : breach;
+}
+
+/** The last read of each client, if it began after all updates. */
+function finalReads(operations: readonly Operation[]): Operation[] {
   const updates = operations.filter((operation) => nameOf(operation) !== "read");
   const quiet = updates.reduce((last, { invoked, returned }) => Math.max(last, returned ?? invoked), -1);
   const late = named(operations, "read").filter(
     ({ invoked, returned }) => invoked > quiet && returned !== null,
   );
-  const finals = [...new Map(late.map((read) => [read.client, read])).values()];
-  return finals.length > 0 && boundsBreach([...updates, ...finals], initial) === null
-    ? `${breach} The final reads are right, which is all that an eventually consistent counter promises, as in Maelstrom.`
-    : breach;
+  return [...new Map(late.map((read) => [read.client, read])).values()];
+}
+
+/** The widest range of possible sums that is computed. */
+const mostSums = 10_000_000;
+
+/** A final read is the sum of all acknowledged additions and of any that have an unknown outcome. */
+function counterAtEnd(operations: readonly Operation[], initial: Value): Ending {
+  const finals = finalReads(operations);
+  if (finals.length === 0) return ending(null, noFinalRead);
+  let [lowest, range] = [Number(initial), 0];
+  let possible = 1n; // bit i says whether lowest + i is a possible sum
+  for (const update of operations.filter((operation) => nameOf(operation) !== "read")) {
+    const amount = Number(fieldOf(update, "value") ?? 1);
+    const isOpen = update.returned === null;
+    if (isOpen) range += Math.abs(amount);
+    if (!Number.isSafeInteger(amount) || range > mostSums)
+      return ending(null, "The possible sums cannot be listed. Add small whole numbers in the test.");
+    if (!isOpen || amount < 0) lowest += amount;
+    if (isOpen) possible |= possible << BigInt(Math.abs(amount));
+  }
+  const isPossible = (sum: Value) =>
+    typeof sum === "number" &&
+    Number.isSafeInteger(sum - lowest) &&
+    sum >= lowest &&
+    ((possible >> BigInt(sum - lowest)) & 1n) === 1n;
+  const wrong = finals.find(({ result }) => !isPossible(result));
+  return ending(
+    wrong === undefined
+      ? null
+      : `Client ${wrong.client} read ${brief(wrong.result)} at the end, which is no possible sum.`,
+  );
 }
 
 function queueBreach(operations: readonly Operation[], initial: Value): string | null {
-  const known = [...itemsIn(initial), ...named(operations, "enqueue").map(valueOf)];
-  const unexpected = without(dequeued(operations), known);
-  return unexpected.length > 0 ? `The queue returned ${some(unexpected)}, which no client enqueued.` : null;
+  const [enqueues, dequeues, items] = [
+    named(operations, "enqueue"),
+    named(operations, "dequeue"),
+    dequeued(operations),
+  ];
+  const known = [...itemsIn(initial), ...enqueues.map(valueOf)];
+  const [unexpected, repeated] = [without(items, known), surplus(items, known)];
+  if (unexpected.length > 0) return `The queue returned ${some(unexpected)}, which no client enqueued.`;
+  if (repeated.length > 0) return `The queue returned ${some(repeated)} too often.`;
+  const last = dequeues.findLast(({ returned }) => returned !== null);
+  if (last?.result !== null || known.includes(null)) return null;
+  const lost = surplus(
+    enqueues.filter(({ returned }) => returned !== null && returned < last.invoked).map(valueOf),
+    items,
+  );
+  // Each dequeue with an unknown outcome may have taken one item.
+  return lost.length > dequeues.filter(({ returned }) => returned === null).length
+    ? `The queue was empty at the end, but never returned ${some(lost)}.`
+    : null;
+}
+
+/** The difference of two multisets. */
+function surplus(values: readonly Value[], others: readonly Value[]): Value[] {
+  const counts = new Map<string, number>();
+  const change = (value: Value, by: number) => {
+    const text = canonicalText(value);
+    return counts.set(text, (counts.get(text) ?? 0) + by).get(text)!;
+  };
+  for (const other of others) change(other, 1);
+  return values.filter((value) => change(value, -1) < 0);
 }
 
 const dequeued = (operations: readonly Operation[]): Value[] =>
@@ -122,5 +218,5 @@ const dequeued = (operations: readonly Operation[]): Value[] =>
 /** The acknowledged items that never left a queue. They are lost only if the test drained the queue at its end. */
 export function leftInQueue(operations: readonly Operation[]): readonly Value[] {
   const acknowledged = named(operations, "enqueue").filter(({ returned }) => returned !== null);
-  return without(acknowledged.map(valueOf), dequeued(operations));
+  return surplus(acknowledged.map(valueOf), dequeued(operations));
 }

@@ -120,9 +120,14 @@ function howRead({ format, failMeans, skipped, operations, indeterminate, failed
 function verdictOf({ outcome, property, why, initial, keys, linearizability }: CheckedReport): string {
   if (outcome === "empty") return `nothing to check. ${why}`;
   if (outcome === "unknown")
-    return `unknown${property === "linearizable" ? "" : ` at the level ${levelName(property)}`}. ${why}`;
+    return `unknown${property === "linearizable" || property === "eventual" ? "" : ` at the level ${levelName(property)}`}. ${why}`;
   const isAdjective = property.endsWith("izable");
-  const name = property === "linearizable" ? property : levelName(property);
+  const name =
+    property === "eventual"
+      ? "eventual consistency"
+      : property === "linearizable"
+        ? property
+        : levelName(property);
   if (outcome === "valid") {
     const claim = isAdjective ? name : `satisfies ${name}`;
     const same = property === "strict-serializable" ? " (linearizable as a whole)" : "";

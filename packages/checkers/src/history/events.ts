@@ -5,13 +5,14 @@ import { type Meaning, meaningOf } from "./meaning.ts";
 import { type Pair, pairsOf } from "./pairing.ts";
 import type { Convention, Listener, Recorded } from "./record.ts";
 import { withInvocations } from "./sparse-histories.ts";
+import { withoutColons } from "./steps.ts";
 
 /**
  * Turns records into a history. The order of the records is the order of events, unless they have instants. A time that
  * runs backward is replaced by the time before it. Without times, events are one microsecond apart.
  */
 export function eventsOf(recorded: readonly Recorded[], convention: Convention, listener: Listener): Located {
-  const records = withInvocations(recorded, listener);
+  const records = withInvocations(recorded.map(withPlainSteps), listener);
   const pairs = pairsOf(records, convention.survivesInfo);
   const operations = pairs.filter((pair, place): pair is Pair => pair?.invoke === records[place]);
   const hasKeys = convention.independent ?? areIndependent(operations, listener);
@@ -56,6 +57,11 @@ export function eventsOf(recorded: readonly Recorded[], convention: Convention, 
       option: "mapping",
     });
   return withoutDrains({ events, lines });
+}
+
+function withPlainSteps(record: Recorded): Recorded {
+  const [value, result] = [withoutColons(record.value), record.result && withoutColons(record.result)];
+  return value === record.value && result === record.result ? record : { ...record, value, result };
 }
 
 /** The places of the records in the order of events. In a tie, invocations come first, so the operations overlap. */

@@ -1,9 +1,10 @@
 import type { HistoryEvent, Value } from "@lightcone/simulation";
+import { brief } from "../specifications/specification.ts";
 import { areEqual } from "./equality.ts";
 import { isQuestion } from "./independent.ts";
 import type { Pair } from "./pairing.ts";
 import { type Convention, isFields, isList, isPair, type Recorded } from "./record.ts";
-import { areSteps, asked, known, within, withoutReads } from "./steps.ts";
+import { areSteps, asked, known, missingStep, within, withoutReads } from "./steps.ts";
 import { Unreadable } from "./unreadable.ts";
 
 /** An operation and its outcome. `hasUnknownNil` says that a read of nil was taken as unknown. */
@@ -37,9 +38,14 @@ export const failMeansInLog = (records: readonly Recorded[]): Convention["failMe
 const COMPARED =
   /^[[\s:"]*(?:(?:key-)?not[- ]found|key-does-not-exist|precondition-failed|(?:cas|compare)-failed|(?:cas-|value-)?mismatch)(?![\w-])/i;
 
+/** Errors that report a key without a value. */
+const MISSING = /^[[\s:"]*(?:(?:key-)?not[- ]found|key-does-not-exist)(?![\w-])/i;
+
 function failure({ f }: Recorded, { error }: Recorded, { failMeans }: Convention) {
   if (failMeans === "not") return { kind: "fail", result: null } as const;
   const reason = typeof error === "string" || error === undefined ? error : JSON.stringify(error);
+  if ((f === "read" || f === "get") && MISSING.test(reason ?? ""))
+    return { kind: "ok", result: null } as const;
   if (f === "cas" && (reason === undefined || COMPARED.test(reason)))
     return { kind: "ok", result: false } as const;
   return {
@@ -86,6 +92,12 @@ function transaction({ invoke, end }: Pair, convention: Convention): Meaning {
   // If the file has the outcome in a field of its own, the value only repeats the request.
   const answer = end.result === undefined ? end.value : end.result;
   const done = isList(answer) ? answer : withoutReads(planned);
+  const missing = isList(answer) ? missingStep(planned, answer) : undefined;
+  if (missing !== undefined)
+    throw new Unreadable(
+      end.line,
+      `the completion does not answer the step ${brief(missing)} of its invocation in line ${line}: record the same steps in both`,
+    );
   const result = within(key, known(done, convention));
   return { kind: "ok", operation: operationWith(result), result, hasUnknownNil: result.length < done.length };
 }

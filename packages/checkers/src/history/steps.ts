@@ -1,4 +1,5 @@
 import type { Value } from "@lightcone/simulation";
+import { areEqual } from "./equality.ts";
 import { type Convention, isList, isPair } from "./record.ts";
 
 /** The steps of a transaction, such as `[["r", "x", null], ["append", "y", 2]]`. */
@@ -23,6 +24,33 @@ export const areKeyedSteps = (value: Value | undefined): value is readonly [Valu
 /** The steps as a client asks for them: without the values that were read. */
 export const asked = (steps: Steps): Steps =>
   steps.map((step) => (isRead(step) && step[2] !== null ? [step[0]!, step[1] ?? null, null] : step));
+
+/** The first planned step that a completion drops, moves or changes. A client may add steps and fill in null. */
+export function missingStep(planned: Steps, done: Steps): Value | undefined {
+  let next = 0;
+  return planned.filter(isStep).find((step) => {
+    while (next < done.length) if (answers(done[next++]!, step)) return false;
+    return true;
+  });
+}
+
+const answers = (done: Value, planned: readonly Value[]): boolean =>
+  isList(done) &&
+  planned.every(
+    (part, i) => part === null || (i === 2 && isRead(planned)) || areEqual(part, done[i] ?? null),
+  );
+
+/** Steps, also those of an independent key, without the colons that some converters keep. Other values stay. */
+export function withoutColons(value: Value): Value {
+  if (!isList(value)) return value;
+  const hasColon = (step: Value): step is readonly [string, ...Value[]] =>
+    isList(step) &&
+    typeof step[0] === "string" &&
+    step[0].startsWith(":") &&
+    names.includes(step[0].slice(1));
+  if (value.every(hasColon)) return value.map(([name, ...rest]) => [name.slice(1), ...rest]);
+  return isPair(value) && isList(value[1]) ? [value[0], withoutColons(value[1])] : value;
+}
 
 /** The steps without reads. */
 export const withoutReads = (steps: Steps): Steps => steps.filter((step) => !isRead(step));

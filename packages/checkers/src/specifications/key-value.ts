@@ -4,7 +4,7 @@ import { revealedByStrings } from "./revealed-by-strings.ts";
 import { callOf } from "./specification.ts";
 
 /**
- * One value for each `key`: `get` it, `put` a `value`, or `append` one to it as text. A key without a value holds the
+ * One value for each `key`: `get` or `delete` it, `put` a `value`, or `append` one to it as text. A key without a value holds the
  * empty string, which some systems return as null.
  */
 export const keyValue = byName<Value>("A key-value store", {
@@ -13,6 +13,8 @@ export const keyValue = byName<Value>("A key-value store", {
     get: (value, _, result) => ({ state: value, result: value === "" && result === null ? null : value }),
     put: (_, call) => ({ state: argument(call, "value") }),
     append: (value, call) => ({ state: `${text(value)}${text(argument(call, "value"))}` }),
+    delete: (value, _, result) =>
+      typeof result === "boolean" ? { state: "", result: value !== "" } : { state: "" },
   },
   reads: ["get"],
   partition: keyOf,

@@ -39,7 +39,7 @@ function piecesOf(operations: readonly Operation[]): ReadonlyMap<string, Operati
     const call = callOf(operation.operation);
     if (call === null || call.f === "get") continue;
     const piece = call["value"];
-    if (typeof piece !== "string" || piece === "" || pieces.has(piece)) return null;
+    if (call.f === "delete" || typeof piece !== "string" || piece === "" || pieces.has(piece)) return null;
     pieces.set(piece, operation);
   }
   const sorted = [...pieces.keys()].sort();

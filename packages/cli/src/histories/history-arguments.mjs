@@ -10,6 +10,7 @@ import { dataTypes, levelNames } from "../help.mjs";
 export const historyOptions = /** @type {const} */ ({
   model: { type: "string" },
   level: { type: "string" },
+  consistency: { type: "string" },
   initial: { type: "string" },
   total: { type: "string" },
   accounts: { type: "string" },
@@ -53,6 +54,7 @@ export function historyCommand([path, ...more], values) {
   const given = {
     model: named(values.model, "model", dataTypes),
     level: named(values.level, "level", levelNames),
+    consistency: oneOf(values, "consistency", ["linearizable", "eventual"]),
     initial: values.initial === undefined ? undefined : initialState(String(values.initial)),
     total: numberOf(values, "total", /^-?\d{1,15}(\.\d+)?$/, "a number with at most 15 digits"),
     accounts: values.accounts === undefined ? undefined : accountsIn(String(values.accounts)),

@@ -52,6 +52,12 @@ export const fields: Readonly<Record<FieldName, Field>> = {
     read: asIs,
     choices: { "": defaultLevel, ...named(levelNames.filter((level) => level !== defaultLevel)) },
   },
+  consistency: {
+    label: "Sets, counters and queues",
+    flag: "--consistency",
+    read: asIs,
+    choices: { "": "linearizable", eventual: "eventual: right at the end" },
+  },
   initial: {
     label: "Initial value",
     flag: "--initial",

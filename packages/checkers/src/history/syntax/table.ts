@@ -104,7 +104,8 @@ function closingQuote(text: string, open: number, line: number): number {
 function valueOfCell(cell: string): Value {
   if (/^(?:|null|nil)$/i.test(cell)) return null;
   if (/^(?:true|false)$/i.test(cell)) return cell.length === 4;
-  if (/^-?(?:0|[1-9]\d*)(?:\.\d+)?$/.test(cell)) return cell.length <= 15 ? Number(cell) + 0 : cell;
+  if (/^-?(?:0|[1-9]\d*)(?:\.\d+)?$/.test(cell))
+    return cell.length <= 15 && String(Number(cell)) === cell ? Number(cell) : cell;
   if (!/^[[{]|^#\{/.test(cell)) return cell;
   for (const scanner of [new JsonScanner(cell), new EdnScanner(cell)])
     try {
