@@ -39,6 +39,14 @@ export const levelNames = [
   "strict-serializable",
 ];
 
+export const strongLevels = [
+  "strong-session-read-uncommitted",
+  "strong-session-read-committed",
+  "strong-session-snapshot-isolation",
+  "strong-session-serializable",
+  "strong-snapshot-isolation",
+];
+
 export const help = `Checks and records the lessons of the course, and judges receipts and recorded histories.
 
   npm run course -- check                    checks all lessons and claims
@@ -96,7 +104,8 @@ Recorded histories. The command checks objects for linearizability, and transact
                         ${dataTypes.slice(8).join(", ")}
   --level LEVEL         for transactions, the level that decides the exit status (default strict-serializable):
                         ${levelNames.slice(0, 4).join(", ")},
-                        ${levelNames.slice(4).join(", ")}
+                        ${levelNames.slice(4).join(", ")},
+                        ${strongLevels.join(`,\n${" ".repeat(24)}`)}
   --initial JSON        the initial state, if it is not the usual one: --initial '{"x":0,"y":0}'
   --total NUMBER        for a bank, the sum of all balances
   --accounts A,B,C      for a bank, the accounts that every read must list

@@ -11,6 +11,7 @@ export {
   type ExamineProgress,
   jsonOf,
   levelNames,
+  strongLevels,
   type Report,
   stoppedReport,
   wordsOf,

@@ -3,8 +3,10 @@ import { canonicalText } from "@lightcone/simulation/parts";
 import { operationsOf } from "../history/operation.ts";
 import { brief } from "../specifications/specification.ts";
 import { checkTransactions } from "../transactions/check-transactions.ts";
+import { baseLevels, isStrong } from "../transactions/levels.ts";
 import type { TransactionOptions } from "../transactions/options.ts";
-import type { TransactionVerdict } from "../transactions/verdict.ts";
+import { checkStrongLevel } from "../transactions/strong-levels.ts";
+import type { LevelFinding, TransactionVerdict } from "../transactions/verdict.ts";
 import { levelsThat } from "../transactions/words.ts";
 import { beginningAsNull, unwrittenValues, usesOf } from "./initial-registers.ts";
 import { defaultLevel, type ExamineOptions, levelNames, type TransactionType } from "./options.ts";
@@ -21,15 +23,19 @@ export function checkWorkload(model: TransactionType, task: Task): Findings {
   const groups = byKey(task.events, isKeyed(task.events));
   const tally = { count: groups.size, valid: 0, invalid: [] as string[], unknown: [] as string[] };
   let worst: { readonly key: string; readonly verdict: TransactionVerdict } | null = null;
+  const strong = new WeakMap<TransactionVerdict, LevelFinding>();
+  // Until a strong level is decided, only a violation of its base level counts.
+  const findingOf = (verdict: TransactionVerdict) =>
+    strong.get(verdict) ?? verdict.levels[isStrong(level) ? baseLevels[level] : level];
   const starts: Start[] = [];
   const keys = (shown: string | null): KeyResults | null => (groups.size > 1 ? { ...tally, shown } : null);
   const findings = ({ key, verdict: plain }: NonNullable<typeof worst>): Findings => {
     const verdict = withFlags(plain);
-    const { kind, why } = verdict.levels[level];
+    const { kind, why } = reworded(findingOf(plain));
     return {
       ...noFindings(model, level),
       outcome: outcomes[kind],
-      why: kind === "unknown" ? why : null,
+      why: kind === "unknown" || (kind === "violated" && isStrong(level)) ? why : null,
       notes: [...new Set(starts.flatMap(({ notes }) => notes))],
       initial: starts.flatMap(({ inferred }) => inferred),
       keys: keys(key),
@@ -37,7 +43,7 @@ export function checkWorkload(model: TransactionType, task: Task): Findings {
     };
   };
   const rankOf = (verdict: TransactionVerdict) =>
-    ["holds", "unknown", "violated"].indexOf(verdict.levels[level].kind) * 100 +
+    ["holds", "unknown", "violated"].indexOf(findingOf(verdict).kind) * 100 +
     levelsThat("violated", verdict).length * 10 +
     levelsThat("unknown", verdict).length;
   const meter = { spend: (_: number, phase?: string) => task.progress(keys(worst?.key ?? null), phase) };
@@ -49,7 +55,9 @@ export function checkWorkload(model: TransactionType, task: Task): Findings {
       if (worst === null || rankOf(verdict) > rankOf(worst.verdict)) task.partial(findings({ key, verdict }));
     };
     const verdict = checkTransactions(start.events, { ...start.options, limit, onPartial }, meter);
-    const outcome = outcomes[verdict.levels[level].kind];
+    if (isStrong(level))
+      strong.set(verdict, checkStrongLevel(level, start.events, verdict, { ...start.options, limit }, meter));
+    const outcome = outcomes[findingOf(verdict).kind];
     if (outcome === "valid") tally.valid++;
     else tally[outcome].push(key);
     if (worst !== null && rankOf(verdict) <= rankOf(worst.verdict)) continue;
@@ -63,14 +71,15 @@ export function checkWorkload(model: TransactionType, task: Task): Findings {
 }
 
 /** The sentences of a verdict name options of `checkTransactions`. A report names those of the command. */
+const reworded = <Part extends { readonly why: string }>(part: Part): Part => ({
+  ...part,
+  why: part.why
+    .replace(/the option (total|accounts)\b/, "the option --$1")
+    .replace("raise limit.steps", "raise --limit")
+    .replace("set allowsNegativeBalances to false", "add --overdrafts no"),
+});
+
 function withFlags(verdict: TransactionVerdict): TransactionVerdict {
-  const reworded = <Part extends { readonly why: string }>(part: Part): Part => ({
-    ...part,
-    why: part.why
-      .replace(/the option (total|accounts)\b/, "the option --$1")
-      .replace("raise limit.steps", "raise --limit")
-      .replace("set allowsNegativeBalances to false", "add --overdrafts no"),
-  });
   const levels = Object.fromEntries(levelNames.map((level) => [level, reworded(verdict.levels[level])]));
   return {
     ...verdict,

@@ -1,6 +1,7 @@
 import { type HistoryEvent, Mistake } from "@lightcone/simulation";
 import { readHistory } from "../history/read-history.ts";
 import type { Reading } from "../history/reading.ts";
+import { strongLevels } from "../transactions/levels.ts";
 import { grouped } from "../transactions/phrases.ts";
 import { assumptionsOf, failureNotes } from "./assumptions.ts";
 import { checkEvents } from "./check-events.ts";
@@ -28,7 +29,7 @@ export function examine(text: string, options: ExamineOptions, hooks: ExamineHoo
   const { file } = options;
   try {
     requireKnown("model", options.model, dataTypes);
-    requireKnown("level", options.level, levelNames);
+    requireKnown("level", options.level, [...levelNames, ...strongLevels]);
     requireKnown("consistency model", options.consistency, ["linearizable", "eventual"]);
     const onProgress = (fraction: number) =>
       hooks.onProgress?.({ stage: "reading", status: `Reading: ${Math.floor(100 * fraction)}%`, keys: null });

@@ -25,3 +25,4 @@ export { printable } from "./phrases.ts";
 export type * from "./report.ts";
 export { reportLine, reportText, totalsOf } from "./text.ts";
 export { type Mark, type OrderWords, partOfReport, type ReportWords, wordsOf } from "./words.ts";
+export { type StrongLevel, strongLevels } from "../transactions/levels.ts";

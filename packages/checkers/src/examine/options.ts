@@ -1,7 +1,7 @@
 import type { Value } from "@lightcone/simulation";
 import type { ReadOptions } from "../history/read-history.ts";
 import { type ModelName, modelNames } from "../specifications/models.ts";
-import { type IsolationLevel, isolationLevels } from "../transactions/levels.ts";
+import { type IsolationLevel, isolationLevels, type StrongLevel } from "../transactions/levels.ts";
 
 /** The data types whose histories are checked for isolation levels. */
 export const transactionTypes = [
@@ -22,7 +22,7 @@ export type DataType = ModelName | TransactionType;
 /** All values of the option `model`. */
 export const dataTypes: readonly DataType[] = [...modelNames, ...transactionTypes];
 
-/** All values of the option `level`. */
+/** The levels that every report lists. The option `level` also takes `strongLevels`. */
 export const levelNames = isolationLevels;
 
 /** An isolation level. */
@@ -36,7 +36,7 @@ export type ExamineOptions = Omit<ReadOptions, "onProgress"> & {
   /** The data type. By default, `examine` recognizes it from the operations. */
   readonly model?: DataType;
   /** For transactions: the level that decides the outcome. Default: "strict-serializable". */
-  readonly level?: Level;
+  readonly level?: Level | StrongLevel;
   /** For sets, counters and queues: "eventual" judges only what they hold at the end. Default: "linearizable". */
   readonly consistency?: "linearizable" | "eventual";
   /** The initial state of the object or of each key, or a record with a state for each key. */

@@ -1,6 +1,7 @@
 import type { HistoryEvent, Value } from "@lightcone/simulation";
 import type { HistoryFormat, ReadOption } from "../history/reading.ts";
 import type { Verdict } from "../linearizability/verdict.ts";
+import type { StrongLevel } from "../transactions/levels.ts";
 import type { TransactionVerdict } from "../transactions/verdict.ts";
 import type { DataType, Level } from "./options.ts";
 
@@ -14,7 +15,7 @@ export type CheckedReport = {
   readonly source: Source;
   readonly model: DataType;
   /** The property that decides `outcome`. */
-  readonly property: "linearizable" | "eventual" | Level;
+  readonly property: "linearizable" | "eventual" | Level | StrongLevel;
   readonly outcome: ReportOutcome;
   /** Why the outcome is "unknown" or "empty", or "invalid" without a verdict that shows it; otherwise null. */
   readonly why: string | null;

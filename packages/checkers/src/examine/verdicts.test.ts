@@ -19,6 +19,7 @@ const lost = (f: string, value: number): Step => [{ f, value }, "lost"];
 const dequeue = (item: number | null): Step => [{ f: "dequeue" }, item];
 const eventual = { consistency: "eventual" } as const;
 const nilAfterWrite = edn(["write", "3"], ["read", "nil"]);
+const missedOwn = edn(["txn", "[[:append 0 1]]"], ["txn", "[[:r 0 nil]]"]);
 const leak = oneByOne(put("write", 3, "a"), read(3, "b"));
 const missingKey = `${edn(["write", "1"])}{:process 0 :type :invoke :f :read}\n{:process 0 :type :fail :f :read :error [:key-does-not-exist]}\n`;
 
@@ -33,6 +34,8 @@ test.each<[string, string, string, Options?]>([
   ["a value of another key", "unclear", leak],
   ["a value of another key, from null", "invalid", leak, { initial: null }],
   ["a leak in transactions", "unclear", oneByOne(txn(["w", "a", 3]), txn(["r", "b", 3]))],
+  ["a missed own write", "valid", missedOwn, { level: "serializable" }],
+  ["a missed own write in a session", "invalid", missedOwn, { level: "strong-session-snapshot-isolation" }],
   ["a dropped step", "unreadable", edn(["txn", "[[:w 1 2] [:w 2 3]]", "[[:w 1 2]]"])],
   ["an answer for another key", "unreadable", edn(["txn", "[[:r 1 nil]]", "[[:r 2 nil]]"])],
   ["steps with colons", "valid", edn(["txn", '[[":w" 1 2]]'], ["txn", '[[":r" 1 nil]]', '[[":r" 1 2]]'])],

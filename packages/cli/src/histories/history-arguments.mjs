@@ -5,7 +5,7 @@
  * @typedef {import("../../../authoring/src/commands.ts").HistoryCommand} HistoryCommand
  * @typedef {{ readonly [Option in keyof typeof historyOptions]?: string | boolean }} Values
  */
-import { dataTypes, levelNames } from "../help.mjs";
+import { dataTypes, levelNames, strongLevels } from "../help.mjs";
 
 export const historyOptions = /** @type {const} */ ({
   model: { type: "string" },
@@ -53,7 +53,7 @@ export function historyCommand([path, ...more], values) {
     throw new Error("--svg draws a single history: remove --summary.");
   const given = {
     model: named(values.model, "model", dataTypes),
-    level: named(values.level, "level", levelNames),
+    level: named(values.level, "level", [...levelNames, ...strongLevels]),
     consistency: oneOf(values, "consistency", ["linearizable", "eventual"]),
     initial: values.initial === undefined ? undefined : initialState(String(values.initial)),
     total: numberOf(values, "total", /^-?\d{1,15}(\.\d+)?$/, "a number with at most 15 digits"),

@@ -1,5 +1,5 @@
 /** The fields of the form of options. They have the names of the options of `examine`, and are empty by default. */
-import { dataTypes, defaultLevel, levelNames } from "@lightcone/diagrams/reports";
+import { dataTypes, defaultLevel, levelNames, strongLevels } from "@lightcone/diagrams/reports";
 import type { Options } from "./use-checks.ts";
 
 export type FieldName = keyof Options;
@@ -50,7 +50,11 @@ export const fields: Readonly<Record<FieldName, Field>> = {
     label: "Level of transactions",
     flag: "--level",
     read: asIs,
-    choices: { "": defaultLevel, ...named(levelNames.filter((level) => level !== defaultLevel)) },
+    choices: {
+      "": defaultLevel,
+      ...named(levelNames.filter((level) => level !== defaultLevel)),
+      ...named(strongLevels),
+    },
   },
   consistency: {
     label: "Sets, counters and queues",
