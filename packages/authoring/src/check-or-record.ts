@@ -60,7 +60,8 @@ export async function checkOrRecord(
   if (slug === null) {
     const between = isCheck && only !== "claims" ? await problemsBetween(reader) : [];
     if (between.length > 0) print(verdict("the course as a whole", between));
-    const inClaims = only !== "lessons" && hasClaims(folder) ? await claimProblems() : null;
+    const inClaims =
+      only !== "lessons" && (claim !== null || hasClaims(folder)) ? await claimProblems() : null;
     if (inClaims) print(verdict("claims", inClaims));
     isSound &&= between.length === 0 && (inClaims ?? []).length === 0;
   }
@@ -103,7 +104,8 @@ const verdict = (name: string, problems: readonly Problem[]): string =>
 function progress({ slug }: CourseLesson, outcome: Outcome): string {
   if (!outcome.ok) return verdict(slug, outcome.problems);
   const events = outcome.results.reduce((sum, result) => sum + result.events, 0);
-  return `✓ ${slug}  ${counted(outcome.results.length, "cell")}, ${counted(events, "event")}\n`;
+  const notes = (outcome.notes ?? []).map((note) => `  note: ${note}\n`).join("");
+  return `✓ ${slug}  ${counted(outcome.results.length, "cell")}, ${counted(events, "event")}\n${notes}`;
 }
 
 const report = (problems: readonly Problem[]) =>

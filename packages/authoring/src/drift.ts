@@ -4,7 +4,13 @@ import type { CellResult } from "@lightcone/runtime";
 import { inCell } from "./judge.ts";
 import { diffLines, showDiff } from "./line-diff.ts";
 import type { Problem } from "./problem.ts";
-import { formatRecording, leftOverRecordings, readOutput, recordingFile } from "./recording.ts";
+import {
+  differenceFrom,
+  formatRecording,
+  leftOverRecordings,
+  readOutput,
+  recordingFile,
+} from "./recording.ts";
 
 const mostLines = 20;
 
@@ -13,21 +19,28 @@ export async function driftOf(
   course: CourseReader,
   lesson: LessonIR,
   results: readonly CellResult[],
-): Promise<Problem[]> {
+): Promise<{ readonly problems: readonly Problem[]; readonly notes: readonly string[] }> {
   const record = `\`npm run course -- record --lesson ${lesson.slug}\``;
   const problems: Problem[] = [];
+  const notes: string[] = [];
   for (const result of results) {
     const cell = lesson.cells.find(({ id }) => id === result.cell)!;
     const at = { line: 1, column: 1 };
     const recorded = await readOutput(course, lesson, cell.id);
-    const now = formatRecording(result);
     if (!recorded.ok) problems.push(...recorded.problems);
     else if (recorded.value === null) {
       const message = `the output of cell \`${cell.id}\` is not recorded`;
       problems.push(inCell(lesson, cell, at, { message, hint: `Record it: ${record}.` }));
-    } else if (recorded.value !== now) {
+    } else {
+      const difference = await differenceFrom(course, lesson, recorded.value, result);
+      if (difference === "presentation")
+        notes.push(
+          `cell \`${cell.id}\` has the same result, with other wording, fields or layout. To update its page: ${record}.`,
+        );
+      if (difference !== "result") continue;
+      const [before, now] = [formatRecording(recorded.value as object), formatRecording(result)];
       const message = `the output of cell \`${cell.id}\` has changed (- recorded, + now)`;
-      const details = showDiff(diffLines(recorded.value.split("\n"), now.split("\n")), mostLines);
+      const details = showDiff(diffLines(before.split("\n"), now.split("\n")), mostLines);
       const hint = `Find out why. If the new output is right, record it: ${record}.`;
       problems.push(inCell(lesson, cell, at, { message, details, hint }));
     }
@@ -37,5 +50,5 @@ export async function driftOf(
     const hint = `If the cell was renamed, restore its id. If it was removed, remove this file: ${record}.`;
     problems.push({ file: recordingFile(lesson, id), line: 1, column: 1, message, hint });
   }
-  return problems;
+  return { problems, notes };
 }

@@ -59,7 +59,11 @@ export type Examined =
  * Finds out how the cells of a lesson depend on each other, checks their types, and runs each of them once. Each step needs the
  * one before it, so the first step that finds problems reports all of them and is the last.
  */
-export async function examine(bench: OpenBench, lesson: LessonIR): Promise<Examined> {
+export async function examine(
+  bench: OpenBench,
+  lesson: LessonIR,
+  inFirstFormat: readonly string[] = [],
+): Promise<Examined> {
   const { course } = bench;
   const sources = piecesOf(lesson);
   const cells = notebook(sources);
@@ -94,7 +98,7 @@ export async function examine(bench: OpenBench, lesson: LessonIR): Promise<Exami
     if (inCells.length > 0) return { ok: false, problems: inCells };
     const recorded = (id: string) =>
       bench.quick && !bench.again ? readJudged(course, lesson, id) : Promise.resolve(null);
-    const { judged, problems } = await judgeExercises(lesson, options, recorded);
+    const { judged, problems } = await judgeExercises(lesson, options, recorded, inFirstFormat);
     return problems.length > 0 ? { ok: false, problems } : { ok: true, lesson, results, judged };
   } catch (error) {
     if (error instanceof LibraryError)

@@ -1,9 +1,11 @@
 import { readFile, writeFile } from "node:fs/promises";
+import { encodingOf } from "@lightcone/lessons/load";
 
 /** The text of a file; null if there is no such file. */
 export async function readIfPresent(path: string): Promise<string | null> {
   try {
-    return await readFile(path, "utf8");
+    const bytes = await readFile(path);
+    return new TextDecoder(encodingOf(bytes)).decode(bytes).replaceAll("\r\n", "\n");
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
     throw error;

@@ -3,7 +3,7 @@ import { nameProblems } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
 import { driftOf } from "./drift.ts";
 import { examine, type Bench } from "./examine.ts";
-import { judgedDrift, writeJudged } from "./exercises/exercise-recording.ts";
+import { inFirstFormat, judgedDrift, writeJudged } from "./exercises/exercise-recording.ts";
 import { openCourseAt } from "./load.ts";
 import type { Problem } from "./problem.ts";
 import { brokenRecordings, writeRecordings } from "./recording.ts";
@@ -11,7 +11,7 @@ import { lessonProblems } from "./references/lesson-problems.ts";
 
 /** The outputs of a lesson's cells, or the problems that were found. */
 export type Outcome =
-  | { readonly ok: true; readonly results: readonly CellResult[] }
+  | { readonly ok: true; readonly results: readonly CellResult[]; readonly notes?: readonly string[] }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
 const courseOf = ({ course, root }: Bench) => course ?? openCourseAt(root);
@@ -28,19 +28,24 @@ export async function checkLesson(bench: Bench, entry: CourseLesson): Promise<Ou
   if (!references.ok) return references;
   if (!loaded.ok) return loaded;
   const named = nameProblems(loaded.value, course.value, references.value);
-  const examined = await examine({ ...bench, course: reader }, loaded.value);
+  const examined = await examine(
+    { ...bench, course: reader },
+    loaded.value,
+    await inFirstFormat(reader, loaded.value),
+  );
   if (!examined.ok) {
     const broken = await brokenRecordings(reader, loaded.value);
     return { ok: false, problems: [...named, ...broken, ...examined.problems] };
   }
   const { lesson, results, judged } = examined;
   const inText = [...named, ...lessonProblems(lesson, results, references.value)];
+  const drift = await driftOf(reader, lesson, results);
   const problems = [
     ...inText.sort((a, b) => a.line - b.line || a.column - b.column),
-    ...(await driftOf(reader, lesson, results)),
+    ...drift.problems,
     ...(await judgedDrift(reader, lesson, judged)),
   ];
-  return problems.length > 0 ? { ok: false, problems } : examined;
+  return problems.length > 0 ? { ok: false, problems } : { ...examined, notes: drift.notes };
 }
 
 /** Runs a lesson and, if nothing is wrong, records the outputs of its cells and the verdicts on its exercises. */
@@ -48,6 +53,8 @@ export async function recordLesson(bench: Bench, entry: CourseLesson): Promise<O
   const course = courseOf(bench);
   const loaded = await course.lesson(entry);
   if (!loaded.ok) return loaded;
+  const newer = await brokenRecordings(course, loaded.value, { onlyNewer: true });
+  if (newer.length > 0) return { ok: false, problems: newer };
   const examined = await examine({ ...bench, course }, loaded.value);
   if (!examined.ok) return examined;
   await writeRecordings(course, examined.lesson, examined.results);

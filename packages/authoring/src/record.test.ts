@@ -32,6 +32,7 @@ describe("record", () => {
     ]);
     expect(await readFile(join(folder("broken-recordings"), "drifted.json"), "utf8")).toBe(
       `{
+  "version": 1,
   "cell": "drifted",
   "outputs": [
     { "kind": "console", "level": "log", "text": "one" },

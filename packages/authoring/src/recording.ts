@@ -1,8 +1,14 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, posix } from "node:path";
 import type { LessonIR, LessonProblem } from "@lightcone/lessons";
-import { readRecording, type CourseReader, type Loaded } from "@lightcone/lessons/load";
+import { readRecording, recordingVersion, type CourseReader } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
+import { notebook } from "@lightcone/notebook";
+import { compareResults, type Difference } from "./compare/compare-results.ts";
+import { vocabularyOf } from "./compare/wording.ts";
+import { piecesOf } from "./exercises/judge-request.ts";
+import { modulesOf } from "./modules/course-modules.ts";
+import { withModules } from "./modules/with-modules.ts";
 import { formatJson } from "./format-json.ts";
 import { readIfPresent, writeIfChanged } from "./files.ts";
 
@@ -16,29 +22,48 @@ export const recordingFile = (lesson: LessonIR, id: string): string =>
   posix.join(folderOf(lesson), id + extension);
 
 /** A result as it is recorded: JSON with one output or event on each line, so that a difference shows what has changed. */
-export const formatRecording = (result: CellResult): string => `${formatJson(result, 2)}\n`;
+export const formatRecording = (result: object): string =>
+  `${formatJson({ version: recordingVersion, ...result }, 2)}\n`;
 
-/** The recorded output of a cell in the layout of `formatRecording`; null if there is none. */
+/** The recording of a cell, or that of an exercise for the id `exercises/ID`; null if there is none. */
 export async function readOutput(
   course: CourseReader,
   lesson: LessonIR,
   id: string,
-): Promise<Loaded<string | null>> {
+): Promise<ReturnType<typeof readRecording>> {
   const file = recordingFile(lesson, id);
   const text = await readIfPresent(course.pathOf(file));
   if (text === null) return { ok: true, value: null };
-  const reading = readRecording(text, { file, slug: lesson.slug });
-  return reading.ok ? { ok: true, value: formatRecording(reading.value as CellResult) } : reading;
+  return readRecording(text, { file, slug: lesson.slug });
 }
 
-/** The problems of recorded outputs and verdicts that are not JSON. The site cannot show a lesson with such a file. */
+/** How the result of a cell differs from its recording. */
+export async function differenceFrom(
+  course: CourseReader,
+  lesson: LessonIR,
+  recorded: unknown,
+  result: CellResult,
+): Promise<Difference> {
+  if (JSON.stringify(recorded) === JSON.stringify(result)) return "none";
+  const pieces = piecesOf(lesson);
+  const ids = notebook(pieces).chainOf(result.cell);
+  const chain = pieces.filter(({ id }) => ids.includes(id));
+  const { scripts = {} } = withModules({ chain, seed: 0, budget: 0 }, await modulesOf(course));
+  const code = [...chain.map(({ source }) => source), JSON.stringify(scripts)].join("\n");
+  return compareResults(recorded, result, vocabularyOf(code));
+}
+
+/** The problems of recorded outputs and verdicts that cannot be read. The site cannot show a lesson with such a file. */
 export async function brokenRecordings(
   course: CourseReader,
   lesson: LessonIR,
+  { onlyNewer = false } = {},
 ): Promise<readonly LessonProblem[]> {
   const ids = [...lesson.cells.map(({ id }) => id), ...lesson.exercises.map(({ id }) => `exercises/${id}`)];
   const readings = await Promise.all(ids.map((id) => readOutput(course, lesson, id)));
-  return readings.flatMap((reading) => (reading.ok ? [] : reading.problems));
+  return readings.flatMap((reading) =>
+    reading.ok || (onlyNewer && !reading.isNewer) ? [] : reading.problems,
+  );
 }
 
 /** The ids of recorded outputs whose cells no longer exist. */
@@ -62,8 +87,15 @@ export async function writeRecordings(
   results: readonly CellResult[],
 ): Promise<void> {
   await mkdir(course.pathOf(folderOf(lesson)), { recursive: true });
-  for (const result of results)
-    await writeIfChanged(course.pathOf(recordingFile(lesson, result.cell)), formatRecording(result));
+  for (const result of results) {
+    const before = await readOutput(course, lesson, result.cell);
+    // Other memory figures are no reason to change a file.
+    const isSame = before.ok && (await differenceFrom(course, lesson, before.value, result)) === "none";
+    await writeIfChanged(
+      course.pathOf(recordingFile(lesson, result.cell)),
+      formatRecording(isSame ? (before.value as object) : result),
+    );
+  }
   for (const id of await leftOverRecordings(course, lesson))
     await rm(course.pathOf(recordingFile(lesson, id)));
 }

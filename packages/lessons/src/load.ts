@@ -29,7 +29,7 @@ export { decodeText, encodingOf } from "./decode-text.ts";
 export { gap, passagesOf, type Passage } from "./passages.ts";
 export type { Loaded } from "./problem.ts";
 export type { References } from "./references.ts";
-export { readRecording } from "./recordings.ts";
+export { readRecording, recordingVersion } from "./recordings.ts";
 export type { TextElement } from "./element-names.ts";
 
 /** Everything that a lesson is parsed from. */

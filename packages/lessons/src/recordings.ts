@@ -1,13 +1,50 @@
+import { z } from "zod";
 import { syntaxProblem } from "./json.ts";
 import type { Loaded } from "./problem.ts";
 
-/** The value in a file that `course record` wrote for the lesson `slug`. After a merge, such a file may be broken. */
+/** The format of the files in `recorded/`. Files of the first two releases have no version. */
+export const recordingVersion = 1;
+
+const versioned = z.looseObject({ version: z.int().positive().optional() });
+const content = z.union([
+  z.object({
+    cell: z.string(),
+    outputs: z.array(z.object({ kind: z.string() })),
+    error: z.object({}).nullable(),
+    events: z.number(),
+  }),
+  z.object({
+    solution: z.string(),
+    wrong: z.record(z.string(), z.string()),
+    test: z.object({ code: z.string(), wordings: z.array(z.string()) }).optional(),
+  }),
+]);
+
+/** The value in a file that `record` wrote for the lesson `slug`, without its version. After a merge, such a file may be broken. */
 export function readRecording(
   text: string,
   { file, slug }: { readonly file: string; readonly slug: string },
-): Loaded<unknown> {
-  const problem = syntaxProblem(text, file);
-  if (problem === null) return { ok: true, value: JSON.parse(text) };
+): Loaded<unknown> & { readonly isNewer?: true } {
   const hint = `Record it again: \`npm run course -- record --lesson ${slug}\`.`;
-  return { ok: false, problems: [{ ...problem, hint }] };
+  const json = text.replace(/^\uFEFF/, "");
+  const problem = syntaxProblem(json, file);
+  if (problem !== null) return { ok: false, problems: [{ ...problem, hint }] };
+  const { version = recordingVersion, ...value } = versioned.safeParse(JSON.parse(json)).data ?? {};
+  const place = { file, line: 1, column: 1 };
+  if (version > recordingVersion) {
+    const message = `this recording has version ${version}, but this release of Lightcone reads only versions up to ${recordingVersion}`;
+    return {
+      ok: false,
+      isNewer: true,
+      problems: [
+        { ...place, message, hint: "Upgrade Lightcone, or delete the file and record the lesson again." },
+      ],
+    };
+  }
+  return content.safeParse(value).success
+    ? { ok: true, value }
+    : {
+        ok: false,
+        problems: [{ ...place, message: "this is not the recording of a cell or an exercise", hint }],
+      };
 }

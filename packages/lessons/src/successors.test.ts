@@ -82,3 +82,13 @@ describe("the former lessons of a lesson", () => {
     expect(formerLessonsOf(models, successors)).toEqual([]);
   });
 });
+
+test("the anchor of a cited work follows the citation", () => {
+  const citing = (slug: string, ...ids: string[]) => ({
+    ...lessonOf(slug, {}),
+    mentions: ids.map((id) => ({ element: "Cite" as const, id, position: { line: 1, column: 1 } })),
+  });
+  expect(movedAnchors([citing("a", "flp85"), citing("b", "flp85", "dls88", "dls88")])).toEqual({
+    b: ["reference-dls88"],
+  });
+});

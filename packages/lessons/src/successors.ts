@@ -7,7 +7,8 @@ import type { Course, LessonIR } from "./ir.ts";
 type Parts = Pick<
   LessonIR,
   "slug" | "headings" | "formerAnchors" | "cells" | "exercises" | "questions" | "inputs"
->;
+> &
+  Partial<Pick<LessonIR, "mentions">>;
 
 /**
  * For each slug that a lesson had earlier, the slugs of the lessons that may have its parts today, in the order of the
@@ -18,19 +19,21 @@ export function successorsIn(course: Course): ReadonlyMap<string, readonly strin
   return new Map([...former].map((slug) => [slug, findSuccessors(course, slug).map((text) => text.slug)]));
 }
 
-/** The anchors of all parts in a lesson's page: those of the headings, also earlier ones, and of what readers can use. */
+/** The anchors of all parts in a lesson's page: those of the headings, also earlier ones, of cited works, and of what readers can use. */
 export const anchorsOf = ({
   headings,
   formerAnchors,
   cells,
   exercises,
   questions,
+  mentions = [],
 }: Omit<Parts, "slug" | "inputs">): readonly string[] => [
   ...headings.map(({ id }) => id),
   ...Object.keys(formerAnchors),
   ...[...cells, ...exercises].map(({ id }) => `cell-${id}`),
   ...exercises.map(({ id }) => `exercise-${id}`),
   ...questions.map(({ id }) => `question-${id}`),
+  ...new Set(mentions.filter(({ element }) => element === "Cite").map(({ id }) => `reference-${id}`)),
 ];
 
 /** The anchors of a former lesson that are not in its first successor, by the slug of the lesson that has them. */

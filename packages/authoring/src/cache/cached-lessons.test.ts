@@ -15,7 +15,7 @@ let folder: string;
 let cache: ResultCache;
 beforeEach(async () => {
   folder = await mkdtemp(join(import.meta.dirname, "../../test/fixtures/remembered-"));
-  cache = openCache(join(folder, "remembered"));
+  cache = openCache(join(folder, "cache"), "build");
 });
 afterEach(() => rm(folder, { recursive: true }));
 

@@ -22,7 +22,7 @@ export function problemOf(
   { id, test, finalTest, wrong: answers }: LessonExercise,
   { role, name, file }: Variant,
   result: CellResult,
-  wrong: Readonly<Record<string, string>>,
+  wrong: Readonly<Record<string, string>> | null,
 ): Problem | null {
   const judgment = judgmentIn(result);
   const isFinal = test === finalTest;
@@ -63,6 +63,7 @@ export function problemOf(
     return at(file, `${nouns[role]} of \`${id}\` passes`, hint);
   }
   if (role === "start" || isFinal) return null; // the page has no feedback on these
+  if (wrong === null) return null; // in the first format, answers may share their first reason
   const { feedback, like } = answers.find((answer) => answer.name === name)!;
   const known = Object.entries(wrong).map(([of, reason]) => ({ of, reason }));
   const shown = feedbackOn(judgment.signature, known)?.of ?? null;

@@ -17,6 +17,8 @@ export type JudgedExercise = {
   readonly solution: string;
   /** The reason for failing that the feedback of each wrong answer explains, by the answer's name. */
   readonly wrong: Readonly<Record<string, string>>;
+  /** The sentences of the checks that each wrong answer fails. Only for an exercise that is recorded in the first format. */
+  readonly failing?: Readonly<Record<string, readonly string[]>>;
 };
 
 const variantId = (exercise: LessonExercise, { role, name }: Variant): string =>
@@ -76,9 +78,10 @@ export async function judgeExercises(
   lesson: LessonIR,
   options: ExecuteOptions,
   recorded: (id: string) => Promise<JudgedExercise | null> = () => Promise.resolve(null),
+  inFirstFormat: readonly string[] = [],
 ): Promise<{ readonly judged: readonly JudgedExercise[]; readonly problems: readonly Problem[] }> {
   const open = lesson.exercises.map(async (exercise) => ({ exercise, before: await recorded(exercise.id) }));
-  return judgeAnew(lesson, await Promise.all(open), options);
+  return judgeAnew(lesson, await Promise.all(open), options, inFirstFormat);
 }
 
 /** An exercise to judge. If `before` has its recorded verdicts, only some of its answers are judged. */
@@ -95,7 +98,12 @@ function toJudge({ exercise, before }: Open): readonly Variant[] {
   return all.filter((variant) => isNew(variant) || chosen.includes(variant));
 }
 
-async function judgeAnew(lesson: LessonIR, exercises: readonly Open[], options: ExecuteOptions) {
+async function judgeAnew(
+  lesson: LessonIR,
+  exercises: readonly Open[],
+  options: ExecuteOptions,
+  inFirstFormat: readonly string[],
+) {
   const tried = exercises.flatMap((open) =>
     toJudge(open).map((variant) => ({ exercise: open.exercise, variant })),
   );
@@ -109,11 +117,14 @@ async function judgeAnew(lesson: LessonIR, exercises: readonly Open[], options: 
     );
     const wrong = reasonsOf(exercise, own, before?.wrong);
     const decided = await afterFinalTest(lesson, exercise, own, options);
-    const found = decided.map((one) => problemOf(one.exercise, one.variant, one.result, wrong));
+    const isFirstFormat = inFirstFormat.includes(exercise.id);
+    const found = decided.map((one) =>
+      problemOf(one.exercise, one.variant, one.result, isFirstFormat ? null : wrong),
+    );
     problems.push(...found.filter((problem) => problem !== null));
     const solved = own.find(({ variant }) => variant.role === "solution")!;
     const solution = judgmentIn(solved.result)?.verdict ?? "";
-    judged.push({ id: exercise.id, solution, wrong });
+    judged.push({ id: exercise.id, solution, wrong, ...(isFirstFormat && { failing: failingChecks(own) }) });
   }
   return { judged, problems };
 }
@@ -154,3 +165,13 @@ function reasonsOf(
     });
   return Object.fromEntries(reasons);
 }
+
+const failingChecks = (tried: readonly Tried[]) =>
+  Object.fromEntries(
+    tried
+      .filter(({ variant }) => variant.role === "wrong")
+      .map(({ variant, result }) => [
+        variant.name,
+        (judgmentIn(result)?.findings ?? []).filter(({ passes }) => !passes).map(({ check }) => check),
+      ]),
+  );

@@ -1,9 +1,11 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, posix } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import type { LessonIR } from "@lightcone/lessons";
-import { readRecording, type CourseReader } from "@lightcone/lessons/load";
-import { readIfPresent, writeIfChanged } from "../files.ts";
-import { formatJson } from "../format-json.ts";
+import { type CourseReader } from "@lightcone/lessons/load";
+import { reasonsIn } from "@lightcone/notebook/exercises";
+import { writeIfChanged } from "../files.ts";
+import { formatRecording, readOutput } from "../recording.ts";
 import { diffLines, showDiff } from "../line-diff.ts";
 import type { Problem } from "../problem.ts";
 import type { JudgedExercise } from "./examine-exercises.ts";
@@ -12,41 +14,58 @@ import { type TestWordings, wordingsOf } from "./test-wordings.ts";
 const folderOf = (lesson: LessonIR) => posix.join(dirname(lesson.file), "recorded/exercises");
 const fileOf = (lesson: LessonIR, id: string) => posix.join(folderOf(lesson), `${id}.json`);
 
-type Recorded = JudgedExercise & { readonly test: TestWordings };
+/** The first format has no `test`. Its `wrong` lists all failing checks by their sentences, and its `solution` is a hash of sentences. */
+type Recorded = JudgedExercise & { readonly test?: TestWordings | undefined };
 
-/** The recorded verdicts on an exercise, and the current ones in the same layout. */
-async function recordingOf(course: CourseReader, lesson: LessonIR, judged: JudgedExercise) {
-  const { test } = lesson.exercises.find(({ id }) => id === judged.id)!;
-  const recorded = await readIfPresent(course.pathOf(fileOf(lesson, judged.id)));
-  const before = parsed(recorded);
-  const wordings = wordingsOf(test.text, before?.test);
-  return { recorded, produced: `${formatJson({ ...judged, test: wordings }, 2)}\n` };
+/** The recording is null if there is no file, or if it has problems. */
+async function read(course: CourseReader, lesson: LessonIR, id: string) {
+  const reading = await readOutput(course, lesson, `exercises/${id}`);
+  const value = reading.ok ? (reading.value as Recorded | null) : null;
+  const recorded: Recorded | null = value?.wrong
+    ? { id, solution: value.solution, wrong: value.wrong, test: value.test }
+    : null;
+  return { recorded, problems: reading.ok ? [] : reading.problems };
 }
 
-/** Null if there is no file, or if a merge has broken it. */
-function parsed(recorded: string | null): Partial<Recorded> | null {
-  try {
-    return JSON.parse(recorded ?? "null") as Partial<Recorded> | null;
-  } catch {
-    return null;
-  }
+function recordingOf(
+  lesson: LessonIR,
+  { id, solution, wrong }: JudgedExercise,
+  before: Recorded | null,
+): Recorded {
+  const { test } = lesson.exercises.find((exercise) => exercise.id === id)!;
+  return { id, solution, wrong, test: wordingsOf(test.text, before?.test) };
 }
 
-/** The recorded verdicts on an exercise. */
+/** The recorded verdicts on an exercise, unless they are in the first format. */
 export async function readJudged(
   course: CourseReader,
   lesson: LessonIR,
   id: string,
 ): Promise<JudgedExercise | null> {
-  const { solution, wrong } = parsed(await readIfPresent(course.pathOf(fileOf(lesson, id)))) ?? {};
-  return solution === undefined || wrong === undefined ? null : { id, solution, wrong };
+  const { recorded } = await read(course, lesson, id);
+  return recorded?.test ? recorded : null;
 }
+
+/** The ids of the exercises that are recorded in the first format. */
+export async function inFirstFormat(course: CourseReader, lesson: LessonIR): Promise<string[]> {
+  const all = await Promise.all(lesson.exercises.map(({ id }) => read(course, lesson, id)));
+  return all.flatMap(({ recorded }) => (recorded && !recorded.test ? [recorded.id] : []));
+}
+
+const failingIn = ({ wrong }: Recorded) =>
+  Object.fromEntries(
+    Object.entries(wrong).map(([name, signature]) => [
+      name,
+      reasonsIn(signature).map((reason) => (JSON.parse(reason) as unknown[] | null)?.[0]),
+    ]),
+  );
 
 /** Records the verdicts on the answers to a lesson's exercises, and removes those of exercises that no longer exist. */
 export async function writeJudged(course: CourseReader, lesson: LessonIR, judged: readonly JudgedExercise[]) {
   if (judged.length > 0) await mkdir(course.pathOf(folderOf(lesson)), { recursive: true });
   for (const one of judged) {
-    const { produced } = await recordingOf(course, lesson, one);
+    const { recorded } = await read(course, lesson, one.id);
+    const produced = formatRecording(recordingOf(lesson, one, recorded));
     await writeIfChanged(course.pathOf(fileOf(lesson, one.id)), produced);
   }
   for (const id of await leftOver(course, lesson)) await rm(course.pathOf(fileOf(lesson, id)));
@@ -62,20 +81,21 @@ export async function judgedDrift(
   const record = `\`npm run course -- record --lesson ${lesson.slug}\``;
   for (const one of judged) {
     const { position } = lesson.exercises.find(({ id }) => id === one.id)!;
-    const { recorded, produced } = await recordingOf(course, lesson, one);
-    if (recorded === produced) continue; // new code with the same verdicts is not a difference
-    const reading =
-      recorded === null ? null : readRecording(recorded, { file: fileOf(lesson, one.id), slug: lesson.slug });
-    if (reading?.ok === false) {
-      problems.push(...reading.problems);
-      continue;
-    }
+    const { recorded, problems: unread } = await read(course, lesson, one.id);
+    problems.push(...unread);
+    const [before, now] =
+      recorded && one.failing
+        ? [failingIn(recorded), one.failing]
+        : [recorded, recordingOf(lesson, one, recorded)];
+    if (unread.length > 0 || isDeepStrictEqual(before, now)) continue;
     const message =
       recorded === null
         ? `the verdicts on the answers to \`${one.id}\` are not recorded`
         : `the verdicts on the answers to \`${one.id}\` have changed (- recorded, + now)`;
     const details =
-      recorded === null ? [] : showDiff(diffLines(recorded.split("\n"), produced.split("\n")), 20);
+      before === null
+        ? []
+        : showDiff(diffLines(formatRecording(before).split("\n"), formatRecording(now).split("\n")), 20);
     problems.push({ file: lesson.file, ...position, message, details, hint: `Record them: ${record}.` });
   }
   for (const id of await leftOver(course, lesson)) {

@@ -1,9 +1,12 @@
 import { effortOf, type Claim, type Parameters } from "@lightcone/protocols/claims";
 import { didYouMean } from "@lightcone/lessons";
 
+export const noClaims = "This course has no claims. Export them from `claims.ts`, beside course.json.";
+
 /** The claims with this id or, if there are none, those of this model, or those whose ids begin with the text. An error message if nothing matches. */
 export function chosen(claims: readonly Claim[], prefix: string | null): readonly Claim[] | string {
   if (prefix === null) return claims;
+  if (claims.length === 0) return noClaims;
   const ways: readonly ((id: string) => boolean)[] = [
     (id) => id === prefix,
     (id) => id.startsWith(`${prefix}.`),

@@ -1,6 +1,7 @@
 import { pathToFileURL } from "node:url";
 import type { Claim } from "@lightcone/protocols/claims";
 import { claimModules } from "../course-files.mjs";
+import { compileClaims } from "./compile-claims.ts";
 import type { Locate } from "../locate.ts";
 
 /** The claims of a course, and the addresses of the modules that export them. */
@@ -8,14 +9,24 @@ export type Claims = { readonly modules: readonly string[]; readonly claims: rea
 
 /**
  * Loads the claims of the course in a folder: first those in its `claims.ts`, then those in the folders of lessons.
- * @throws {Error} if two claims have the same id.
+ * Returns an error message if a module does not load, or if two claims have the same id.
  */
-export async function loadClaims(course: string, locate: Locate): Promise<Claims> {
-  const modules = claimModules(course).map((path) => pathToFileURL(locate(path)).href);
+export async function loadClaims(course: string, locate: Locate): Promise<Claims | string> {
+  const modules: string[] = [];
+  for (const path of claimModules(course)) {
+    try {
+      const located = locate(path);
+      const module = located.endsWith(".ts") ? await compileClaims(located) : pathToFileURL(located).href;
+      if ((await claimsOf([module])).some((claim) => typeof claim?.id !== "string"))
+        return `${path} must export \`claims\`, a list of claims.`;
+      modules.push(module);
+    } catch (error) {
+      return `${path} cannot be loaded. Correct this error: ${String(error)}`;
+    }
+  }
   const claims = await claimsOf(modules);
   const twice = claims.find(({ id }, place) => claims.findIndex((other) => other.id === id) < place);
-  if (twice) throw new Error(`Two claims have the id "${twice.id}": rename one of them.`);
-  return { modules, claims };
+  return twice ? `Two claims have the id "${twice.id}": rename one of them.` : { modules, claims };
 }
 
 /** The claims that these modules export, in the order of the modules. */

@@ -1,7 +1,8 @@
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isAsClaimed, type Claim, type Judgement } from "@lightcone/protocols/claims";
-import type { RecordedClaim } from "@lightcone/lessons";
+import { isDeepStrictEqual } from "node:util";
+import { readClaims, type RecordedClaim } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { formatJson } from "../format-json.ts";
 import { readIfPresent } from "../files.ts";
@@ -52,14 +53,29 @@ export async function checkClaims(workshop: Workshop, word: string | null = null
   const { recorded, problems } = await computeClaims(workshop, word);
   if (problems.length > 0) return problems;
   const { folder, nameOf } = courseOf(workshop);
-  const before = (await readIfPresent(join(folder, results))) ?? format([]);
-  const now = format(recorded);
-  if (before === now) return [];
+  const reading = readClaims((await readIfPresent(join(folder, results))) ?? "[]", nameOf(results));
+  if (!reading.ok) return [...reading.problems];
+  // A new release may add claims to those that a course re-exports. A lesson that cites an unrecorded claim fails its own check.
+  const known = recorded.filter(
+    ({ id }) => reading.claims.length === 0 || reading.claims.some((claim) => claim.id === id),
+  );
+  if (isDeepStrictEqual(figuresOf(reading.claims), figuresOf(JSON.parse(format(known)) as RecordedClaim[])))
+    return [];
+  const [before, now] = [format(reading.claims), format(known)];
   const message = "the results of the claims have changed (- recorded, + now)";
   const details = showDiff(diffLines(before.split("\n"), now.split("\n")), 20);
   const hint = `Find out why. If the new results are right, record them: ${record}.`;
   return [{ file: nameOf(results), line: 1, column: 1, message, details, hint }];
 }
+
+/** The results of claims without their sentences. */
+const figuresOf = (claims: readonly RecordedClaim[]) =>
+  new Map(
+    claims.map(({ id, grade, checks }) => [
+      id,
+      [grade, checks.map(({ figure: _, checked: __, ...figures }) => figures)],
+    ]),
+  );
 
 type Computed = {
   readonly recorded: readonly RecordedClaim[];
@@ -70,12 +86,15 @@ async function computeClaims(workshop: Workshop, word: string | null): Promise<C
   const { locate = inPlace, cache, start = startComputers } = workshop;
   const { folder, nameOf } = courseOf(workshop);
   const file = nameOf(results);
-  const { modules, claims } = await loadClaims(folder, locate);
+  const refuse = (message: string, hint: string) => ({
+    recorded: [],
+    problems: [{ file, line: 1, column: 1, message, hint }],
+  });
+  const loaded = await loadClaims(folder, locate);
+  if (typeof loaded === "string") return refuse("the claims cannot be computed", loaded);
+  const { modules, claims } = loaded;
   const named = chosen(claims, word);
-  if (typeof named === "string") {
-    const problem = { file, line: 1, column: 1, message: named, hint: "Name one of these." };
-    return { recorded: [], problems: [problem] };
-  }
+  if (typeof named === "string") return refuse(named, "Name an existing claim or model.");
   const before = await readJson<readonly RecordedClaim[]>(join(folder, results), []);
 
   const computers = start();

@@ -95,6 +95,9 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
           </button>
         )}
       </div>
+      {done !== undefined && done.receipt !== null && own === null && (
+        <p className="lc-remark">{words.testChanged}</p>
+      )}
       {isChangedSince && (
         <p className="lc-remark">
           {words.changedSince}{" "}

@@ -63,9 +63,18 @@ function errorLine({ kind, cell, line, message }: CellError, id: string): string
   return `${exerciseOfTest(cell) === null ? `Cell “${cell}”` : "The test"}${where}: ${message}`;
 }
 
+/** Recordings of the first release identify a wrong answer by the sentences of all failing checks. */
+const firstSignature = (findings: readonly Finding[]) =>
+  JSON.stringify(
+    findings.filter(({ passes }) => !passes).map(({ check, reason }) => (reason ? [check, reason] : [check])),
+  );
+
 function Findings({ judgment, exercise }: { readonly judgment: Judgment; readonly exercise: ExerciseData }) {
   const { findings, passes, signature } = judgment;
-  const known = passes ? undefined : feedbackOn(signature, exercise.wrong);
+  const known = passes
+    ? undefined
+    : (feedbackOn(signature, exercise.wrong) ??
+      exercise.wrong.find(({ reason }) => reason === firstSignature(findings)));
   const shown = findings.find((one) => !one.passes && one.shows !== null);
   return (
     <>

@@ -4,6 +4,7 @@ export const words = {
   solved: "Solved",
   solvedEarlier: "Solved earlier",
   changedSince: "You have changed your code since it passed.",
+  testChanged: "The test has changed since you solved this exercise. Check your answer again.",
   restore: "Restore the code that passed",
   check: "Check",
   stop: "Stop",

@@ -9,6 +9,7 @@ export type Finding = {
   readonly check: string;
   readonly passes: boolean;
   readonly says: string | null;
+  readonly reason?: string;
   readonly shows: (Shown & { readonly story: string | null }) | null;
 };
 
@@ -44,12 +45,13 @@ const isRecord = (value: unknown): value is Fields => typeof value === "object" 
 const textOr = <T>(value: unknown, fallback: T) => (typeof value === "string" ? value : fallback);
 
 function findingOf(value: unknown): Finding {
-  const { check, passes, says, shows }: Fields = isRecord(value) ? value : {};
+  const { check, passes, says, reason, shows }: Fields = isRecord(value) ? value : {};
   const { type, data, story }: Fields = isRecord(shows) ? shows : {};
   return {
     check: textOr(check, "?"),
     passes: passes === true,
     says: textOr(says, null),
+    ...(typeof reason === "string" && { reason }),
     shows: typeof type === "string" ? { type, data, story: textOr(story, null) } : null,
   };
 }

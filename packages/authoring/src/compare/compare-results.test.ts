@@ -1,0 +1,54 @@
+import type { CellResult } from "@lightcone/runtime";
+import { expect, test } from "vitest";
+import { compareResults } from "./compare-results.ts";
+import { vocabularyOf } from "./wording.ts";
+
+const own = vocabularyOf(
+  'console.log(`the leader of this term is ${role}`, "all nodes are alive", verdict.why);',
+);
+const resultOf = (data: unknown): CellResult => ({
+  cell: "a",
+  error: null,
+  events: 0,
+  outputs: [
+    typeof data === "string"
+      ? { kind: "value", text: data }
+      : { kind: "shown", caption: null, shown: { type: "exploration", data } },
+  ],
+});
+const why =
+  "read() → 1 by client c2 cannot be placed: every order that explains the earlier responses leaves the state 2";
+const explored = (more: string) => `{ distinct: 3, generated: 4, verdict: { kind: "ok" }${more} }`;
+
+test.each([
+  ["none", { bytes: 1 }, { bytes: 2 }],
+  ["none", explored(", bytes: 1"), explored(", bytes: 2")],
+  ["presentation", { depth: 1 }, { depth: 1, width: 2 }],
+  ["presentation", { why: "Quite different." }, { why }],
+  ["presentation", explored(""), explored(",\n notCovered: []")],
+  ["presentation", "exhaustive: 3 states", "exhaustive: 3 states; not covered: more than 1 crash"],
+  [
+    "presentation",
+    "read() → 1 of c2 cannot be placed: every order that explains what returned before it leaves 2",
+    why,
+  ],
+])("the difference is %s between %j and %j", (difference, before, now) => {
+  expect(compareResults(resultOf(before), resultOf(now), own)).toBe(difference);
+});
+
+test.each([
+  [{ verdict: { kind: "ok" } }, { verdict: { kind: "illegal" } }],
+  [{ fingerprint: "ab" }, { fingerprint: "ac" }],
+  [{ states: [{ bytes: 1 }] }, { states: [{ bytes: 2 }] }],
+  ["{ A: 1 }", "{ A: 1, B: 1 }"],
+  ["[1]", '["1"]'],
+  ["all nodes are dead", "all nodes are alive"],
+  ["the leader of this term is follower", "the leader of this term is candidate"],
+  [why, why.replace("cannot", "can")],
+  [why, why.replace("c2", "c1")],
+  [why, `${why} or 3`],
+  [{ why }, { why: `${why}0` }],
+])("%j and %j are different results, in both directions", (one, other) => {
+  expect(compareResults(resultOf(one), resultOf(other), own)).toBe("result");
+  expect(compareResults(resultOf(other), resultOf(one), own)).toBe("result");
+});

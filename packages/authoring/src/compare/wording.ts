@@ -1,0 +1,88 @@
+/** Distinguishes a reworded sentence of the library from a changed result. In doubt, a text has changed. */
+import { diffComm } from "node-diff3";
+
+/** The words and the pairs of adjacent words in the author's code. */
+export type Vocabulary = ReadonlySet<string>;
+
+const tokensOf = (text: string): string[] =>
+  text.match(/-?\d+(?:[.,]\d+)*|[\p{L}\d_]+(?:-[\p{L}\d]+)*|[^\s.,;:'"`“”’()]/gu) ?? [];
+const pairAt = (tokens: readonly string[], at: number) => `${tokens[at]} ${tokens[at + 1]}`.toLowerCase();
+
+export function vocabularyOf(code: string): Vocabulary {
+  const tokens = tokensOf(code.replace(/\\[nt]/g, " ").toLowerCase());
+  return new Set(tokens.flatMap((token, at) => [token, pairAt(tokens, at)]));
+}
+
+/** Whether a text has several words that the author's code does not have. */
+export const isFromLibrary = (text: string, own: Vocabulary): boolean =>
+  tokensOf(text).filter((token) => /^\p{Ll}{2,}$/u.test(token) && !own.has(token)).length >= 2;
+
+const negation = /^(?:no|not|none|never|nothing|nobody|cannot)$/i;
+const outcome =
+  /^(?:ok|(?:il)?legal|(?:in)?valid|unknown|holds?|violate[sd]|broken|fail(?:s|ed)|pass(?:es|ed)|exhaustive|(?:in)?complete|linearizable|serializable|true|false|null|undefined|lost|delivered|committed|aborted|ms)$/i;
+
+/** The parts of a sentence that state its result: numbers, names, quotations, symbols, negations and verdicts. */
+function factsOf(text: string): string[] {
+  const plain = text.replace(/(?:^|[.:] )(?:The|This|That|An|It|Its|Every|Each|There)\b/g, (start) =>
+    start.toLowerCase(),
+  );
+  const facts = tokensOf(plain).flatMap((token) => {
+    if (negation.test(token)) return ["not"];
+    return outcome.test(token) || !/^\p{Ll}+$/u.test(token) ? [token] : [];
+  });
+  return [...facts, ...(text.match(/["“][^"“”]*["”]/g) ?? []).map((quoted) => quoted.slice(1, -1))];
+}
+
+/** A new wording may repeat a number or a name, but it neither adds nor drops one. */
+function hasSameFacts(before: string, now: string): boolean {
+  const facts = factsOf(before);
+  const repeatable = new Set(facts.filter((fact) => fact !== "not"));
+  let next = 0;
+  for (const fact of factsOf(now)) {
+    if (fact === facts[next]) next += 1;
+    else if (!repeatable.has(fact)) return false;
+  }
+  return next === facts.length;
+}
+
+/** Remarks that the library adds to a result, and the lines of isolation levels that earlier releases did not check. */
+const additions = [
+  /(?:; |\n\s*)(?:not covered|missing assumptions?):.*/gi,
+  /\n\W*strong[- ](?:session|snapshot).*/gi,
+];
+
+/** The number of tokens on each side of a difference that must come from the library too. */
+const context = 3;
+
+/** Whether two texts differ only in the library's words. */
+export function isReworded(before: string, now: string, own: Vocabulary): boolean {
+  const shortened = additions.reduce(
+    (text, added) =>
+      before.search(added) < 0 ? text.replace(added, (part) => (isFromLibrary(part, own) ? "" : part)) : text,
+    now,
+  );
+  const [old, lines] = [before.split("\n"), shortened.split("\n")];
+  return (
+    old.length === lines.length &&
+    lines.every((line, at) => line === old[at] || isLineReworded(old[at]!, line, own))
+  );
+}
+
+function isLineReworded(before: string, now: string, own: Vocabulary): boolean {
+  if (!isFromLibrary(now, own) || !hasSameFacts(before, now)) return false;
+  const [old, tokens] = [tokensOf(before), tokensOf(now)];
+  let end = 0;
+  let kept = 0;
+  for (const { common, buffer2: added = [] } of diffComm(old, tokens)) {
+    const start = end;
+    end += (common ?? added).length;
+    kept += common?.length ?? 0;
+    if (common) continue;
+    const isOwn =
+      added.every((token) => own.has(token.toLowerCase())) &&
+      [start - 1, end - 1].some((at) => own.has(pairAt(tokens, at)));
+    if (isOwn || !isFromLibrary(tokens.slice(Math.max(0, start - context), end + context).join(" "), own))
+      return false;
+  }
+  return kept >= context && kept * 2 >= Math.min(old.length, tokens.length); // otherwise it is another sentence
+}
