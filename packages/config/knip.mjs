@@ -8,9 +8,23 @@ import { layers } from "./layers.mjs";
  * @type {Record<string, { entry?: string[], ignoreDependencies?: string[] }>}
  */
 const notImported = {
-  authoring: { entry: ["src/contained/{answer-*.mjs,web-globals.ts}"] },
+  authoring: {
+    entry: [
+      "src/contained/answer-*.ts",
+      "src/execute/{thread,parts}.ts",
+      "src/**/compute{,-entry}.ts",
+      "test/fixtures/divided/*",
+    ],
+  },
+  cli: {
+    entry: [
+      "batch/*.ts",
+      "bench/run-exploration.ts",
+      "src/{lightcone,authoring,dev/recorder,*/*-thread}.ts",
+      "test/fixtures/*.ts",
+    ],
+  },
   checkers: { entry: ["bench/long-explorations.ts"] },
-  cli: { entry: ["batch/*.ts", "bench/run-exploration.ts", "test/fixtures/{experiments,explorations}.ts"] },
   components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
   config: {
     entry: ["src/covered-reporter.ts"],

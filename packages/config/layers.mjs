@@ -89,7 +89,7 @@ export const layers = {
   release: {
     folder: "packages/release",
     platform: "node",
-    imports: ["authoring", "cell-library", "content", "site", "site-builder"],
+    imports: ["cli", "cell-library", "content", "site", "site-builder"],
   },
   "site-e2e": { folder: "apps/site-e2e", platform: "node", imports: ["site", "site-builder"] },
   config: { folder: "packages/config", platform: "node", imports: [] },

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 
 const project = join(import.meta.dirname, "..");
-const lightcone = join(project, "../../packages/authoring/bin/lightcone.mjs");
+const lightcone = join(project, "../../packages/cli/bin/lightcone.mjs");
 
 for (const [folder, base] of Object.entries({ root: "", course: "/course" })) {
   const args = ["build", `--out=../out/${folder}`, `--base=${base}`, "--origin=https://example.org"];

@@ -9,7 +9,7 @@ import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { serve } from "@lightcone/site-builder";
 import { Course, expect, saveData, test } from "./course.ts";
 
-const command = fileURLToPath(new URL("../../../packages/authoring/bin/lightcone.mjs", import.meta.url));
+const command = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
 const judging = (check: string) =>
   `import { judge } from "lightcone/checkers/judge";\njudge({ ${check} });\n`;
 

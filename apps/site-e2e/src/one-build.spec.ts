@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 import { Course, expect, test as base } from "./course.ts";
 
 const root = join(import.meta.dirname, "../../..");
-const command = join(root, "packages/authoring/bin/lightcone.mjs");
+const command = join(root, "packages/cli/bin/lightcone.mjs");
 
 const files = {
   "course.json": JSON.stringify({

@@ -73,7 +73,7 @@ test("a recording that a merge has broken is reported with its file and advice",
   });
   const [read] = (await course()).parts[0]!.lessons;
   await expect(recorded(read!)).rejects.toThrow(
-    /^my-course\/lessons\/a\/recorded\/sum\.json:2:1 this is not JSON: .* — Record it again: `npm run course -- record --lesson a`\.$/m,
+    /^my-course\/lessons\/a\/recorded\/sum\.json:2:1 this is not JSON: .* — Record it again: `npx --no lightcone record --lesson a`\.$/m,
   );
 });
 

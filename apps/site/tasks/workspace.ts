@@ -22,7 +22,7 @@ export function chosenCourse(): string {
 }
 
 export const startLightcone = (args: readonly string[], options: SpawnOptions): ChildProcess =>
-  spawn(process.execPath, [join(root, "packages/authoring/bin/lightcone.mjs"), ...args], {
+  spawn(process.execPath, [join(root, "packages/cli/bin/lightcone.mjs"), ...args], {
     stdio: "inherit",
     ...options,
   });

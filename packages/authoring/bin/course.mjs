@@ -1,18 +1,4 @@
 #!/usr/bin/env node
-// Help and error messages are printed before anything else is loaded.
-import { readCommand } from "../../cli/src/arguments.mjs";
-import { ignoreClosedPipes } from "../../cli/src/closed-pipes.mjs";
-
-ignoreClosedPipes();
-const args = process.argv.slice(2);
-const command = readCommand(args);
-if ("text" in command) {
-  process.stdout.write(command.text);
-  process.exitCode = command.status;
-} else {
-  const { loadCommand } = await import("../src/compiled/load-command.mjs");
-  const main = await loadCommand();
-  const { tuneEngineFor } = await import("../src/optimize-later.mjs");
-  tuneEngineFor(command);
-  process.exitCode = await main(args);
-}
+// The earlier name of `lightcone`. Without arguments, it prints the help.
+if (process.argv.length === 2) process.argv.push("help");
+await import("./lightcone.mjs");

@@ -1,7 +1,6 @@
 import { type CourseLesson, textsOf } from "@lightcone/lessons";
-import { refusal } from "../../cli/src/arguments.mjs";
 import type { LessonCommand } from "./commands.ts";
-import { hasClaims } from "./course-files.mjs";
+import { hasClaims } from "./course-files.ts";
 import type { OpenBench } from "./examine.ts";
 import type { Lane } from "./execute/execute.ts";
 import { checkLesson, recordLesson, type Outcome } from "./lesson.ts";
@@ -43,9 +42,9 @@ export async function checkOrRecord(
   const lessons =
     only === "claims" ? [] : textsOf(course.value).filter((each) => slug === null || each.slug === slug);
   if (lessons.length === 0 && only !== "claims") {
-    const { status, text } = refusal(`The course has no lesson "${slug}".`);
-    print(text);
-    return status;
+    const slugs = textsOf(course.value).map((lesson) => lesson.slug);
+    print(`The course has no lesson "${slug}". Its lessons are ${slugs.join(", ")}.\n`);
+    return 2;
   }
 
   const modules = only === "claims" ? null : await examineModules(reader, { locate, stallSeconds, cache });

@@ -196,16 +196,16 @@ describe("check", () => {
       '        { "kind": "console", "level": "log", "text": "one" },',
       '  -     { "kind": "console", "level": "log", "text": "two" }',
       '  +     { "kind": "console", "level": "log", "text": "now two" }',
-      "  Find out why. If the new output is right, record it: `npm run course -- record --lesson broken-recordings`.",
+      "  Find out why. If the new output is right, record it: `npx --no lightcone record --lesson broken-recordings`.",
       "",
       "content/lessons/broken-recordings/lesson.mdx:18:1  the output of cell `unrecorded` is not recorded",
-      "  Record it: `npm run course -- record --lesson broken-recordings`.",
+      "  Record it: `npx --no lightcone record --lesson broken-recordings`.",
       "",
       "content/lessons/broken-recordings/recorded/merged.json:3:1  this is not JSON: Git could not merge two versions of these lines",
-      "  Record it again: `npm run course -- record --lesson broken-recordings`.",
+      "  Record it again: `npx --no lightcone record --lesson broken-recordings`.",
       "",
       "content/lessons/broken-recordings/recorded/removed.json:1:1  this is the output of a cell `removed`, which the lesson does not have",
-      "  If the cell was renamed, restore its id. If it was removed, remove this file: `npm run course -- record --lesson broken-recordings`.",
+      "  If the cell was renamed, restore its id. If it was removed, remove this file: `npx --no lightcone record --lesson broken-recordings`.",
     ]);
   });
 

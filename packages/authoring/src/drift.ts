@@ -20,7 +20,7 @@ export async function driftOf(
   lesson: LessonIR,
   results: readonly CellResult[],
 ): Promise<{ readonly problems: readonly Problem[]; readonly notes: readonly string[] }> {
-  const record = `\`npm run course -- record --lesson ${lesson.slug}\``;
+  const record = `\`npx --no lightcone record --lesson ${lesson.slug}\``;
   const problems: Problem[] = [];
   const notes: string[] = [];
   for (const result of results) {

@@ -3,7 +3,7 @@ import type { LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { notebook, type Notebook } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
-import { libraryFile } from "./course-files.mjs";
+import { libraryFile } from "./course-files.ts";
 import { execute, type Lane } from "./execute/execute.ts";
 import {
   asidesOf,
@@ -15,7 +15,7 @@ import { readJudged } from "./exercises/exercise-recording.ts";
 import { piecesOf } from "./exercises/judge-request.ts";
 import { LibraryError } from "./execute/run-in-thread.ts";
 import { inCell, judgeInputs, judgeResults, judgeTypes } from "./judge.ts";
-import { inPlace, type Locate } from "./locate.ts";
+import { locateCompiled, type Locate } from "./locate.ts";
 import type { ResultCache } from "./cache/result-cache.ts";
 import { modulesOf } from "./modules/course-modules.ts";
 import type { Problem } from "./problem.ts";
@@ -85,7 +85,7 @@ export async function examine(
     return { chain, seed, budget };
   });
   try {
-    const { locate = inPlace, stallSeconds, cache, lanes } = bench;
+    const { locate = locateCompiled, stallSeconds, cache, lanes } = bench;
     const options = {
       library: locate(join(course.folder, libraryFile)),
       stallSeconds,

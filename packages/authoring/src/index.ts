@@ -1,1 +1,4 @@
+// The released entry point, `lightcone/authoring`. It includes the command, which is a later layer, so no package may import it.
+/* eslint-disable @nx/enforce-module-boundaries */
+// nx-ignore-next-line
 export * from "../../cli/src/authoring.ts";

@@ -1,7 +1,7 @@
 import { relative, sep } from "node:path";
 import { findLesson, textsOf, type Course, type LessonIR, type LessonReading } from "@lightcone/lessons";
 import { openCourse, type CourseReader, type Loaded, type ParseMemory } from "@lightcone/lessons/load";
-import { courseFolder } from "./course-files.mjs";
+import { courseFolder } from "./course-files.ts";
 import type { ResultCache } from "./cache/result-cache.ts";
 
 export type { Loaded } from "@lightcone/lessons/load";

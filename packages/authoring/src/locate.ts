@@ -1,10 +1,14 @@
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
-import { libraryFile, standardLibrary } from "./course-files.mjs";
+import { builtFile } from "./built.ts";
+import { compileModule } from "./compile-module.ts";
+import { libraryFile } from "./course-files.ts";
 
 /** Gives the file to run for a module of the course, such as its compiled copy. */
 export type Locate = (module: string) => string;
 
-/** Runs each module itself. A course without a library uses the standard one. */
-export const inPlace: Locate = (module) =>
-  basename(module) === libraryFile && !existsSync(module) ? standardLibrary : module;
+/** Compiles the library of a course, or gives the standard one if it has none. Claims are compiled when they are loaded. */
+export function locateCompiled(module: string, standardLibrary?: string): string {
+  if (basename(module) !== libraryFile) return module;
+  return existsSync(module) ? compileModule(module) : (standardLibrary ?? builtFile("library"));
+}

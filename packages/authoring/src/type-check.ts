@@ -1,7 +1,7 @@
 import { posix, resolve, sep } from "node:path";
 import type ts from "typescript";
 import { declareGlobals, moduleText, type Notebook } from "@lightcone/notebook";
-import { findCourse } from "./course-files.mjs";
+import { findCourse } from "./course-files.ts";
 import { adviceFor } from "./judge.ts";
 import { loadCompiler } from "./load-compiler.ts";
 import type { ResultCache } from "./cache/result-cache.ts";

@@ -8,13 +8,12 @@
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { currentCopy } from "../../authoring/src/compiled/copy.mjs";
+import { compileModule } from "@lightcone/authoring/compile-module";
 import { takeTurns } from "./take-turns.ts";
 
 const packages = join(import.meta.dirname, "../..");
 const modules = {
-  "run-exploration": join(packages, "authoring/bench/run-exploration.ts"),
-  "explorer-thread": join(packages, "authoring/src/execute/explorer-thread.ts"),
+  "run-exploration": join(packages, "cli/bench/run-exploration.ts"),
   "five-servers": join(packages, "protocols/bench/five-servers.ts"),
   "long-explorations": join(packages, "checkers/bench/long-explorations.ts"),
 };
@@ -36,10 +35,7 @@ if (unknown !== undefined) {
   process.exit(2);
 }
 
-const cache = join(packages, "../node_modules/.cache/lightcone/course");
-const copy = await currentCopy({ modules, doors: {}, external: [], rules: [] }, cache);
-if (copy === null) throw new Error("The explorations cannot be compiled.");
-const compiled = (module: keyof typeof modules): string => join(copy, `${module}.mjs`);
+const compiled = (module: keyof typeof modules): string => compileModule(modules[module]);
 
 for (const name of names) {
   const module = pathToFileURL(compiled(explorations[name]!)).href;

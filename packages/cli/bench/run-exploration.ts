@@ -1,6 +1,9 @@
 /** Runs one exploration in a process of its own, for `takeTurns`. */
 import { once } from "node:events";
-import { exploreOverCores } from "../src/node/explore-over-cores.ts";
+import type * as Node from "../src/node/index.ts";
+
+const entryPoint = "@lightcone/node"; // only the build has it
+const { exploreOverCores } = (await import(entryPoint)) as typeof Node;
 
 const [module, name, workers] = process.argv.slice(2);
 process.send!("ready");

@@ -1,12 +1,16 @@
-export { main } from "./cli.ts";
-export { main as lightcone } from "./main.ts";
+/** The entry point `lightcone/authoring`. */
+import { main as lightcone } from "./main.ts";
+
 export type { Installation } from "./installation.ts";
-export type { Bench } from "../../authoring/src/examine.ts";
-export { checkLesson, recordLesson, type Outcome } from "../../authoring/src/lesson.ts";
-export { findCourse, findRoot } from "../../authoring/src/course-files.mjs";
-export { loadCourse, loadLesson, type Loaded } from "../../authoring/src/load.ts";
-export { formatProblem, type Problem } from "../../authoring/src/problem.ts";
-export { createTypeCheck, type TypeCheck } from "../../authoring/src/type-check.ts";
-export { exploreOverCores, type ExploreOverCores } from "./node/explore-over-cores.ts";
-export type { ExplorationExport } from "./node/load-exploration.ts";
-export { sweepOverCores, type OverCores, type SweepExport } from "./node/sweep-over-cores.ts";
+export type { Bench } from "@lightcone/authoring/examine";
+export { checkLesson, recordLesson, type Outcome } from "@lightcone/authoring/lesson";
+export { findCourse, findRoot } from "@lightcone/authoring/course-files";
+export { loadCourse, loadLesson, type Loaded } from "@lightcone/authoring/load";
+export { formatProblem, type Problem } from "@lightcone/authoring/problem";
+export { createTypeCheck, type TypeCheck } from "@lightcone/authoring/type-check";
+export * from "./node/index.ts";
+export { lightcone };
+
+/** The command under its earlier name, `course`. Without arguments it prints the help, and by default it caches nothing. */
+export const main: typeof lightcone = (args, surroundings) =>
+  lightcone(args.length === 0 ? ["help"] : args, { cache: null, ...surroundings });

@@ -1,72 +1,53 @@
-import { existsSync } from "node:fs";
-import { join, resolve } from "node:path";
-import { main as runCourse, type Surroundings as CourseSurroundings } from "./cli.ts";
-import type { Command, OwnCommand } from "../../authoring/src/commands.ts";
-import { findCourse } from "../../authoring/src/course-files.mjs";
-import { inPlace } from "../../authoring/src/locate.ts";
-import { courseCache } from "../../authoring/src/cache/course-cache.ts";
+import { join } from "node:path";
+import { findCourse } from "@lightcone/authoring/course-files";
+import { readCommand, takeCourse } from "./arguments.ts";
+import type { Command } from "./commands.ts";
 import { findList, readList } from "./courses/course-list.ts";
-import type { Installation } from "./installation.ts";
-import { readLightcone, takeCourse } from "./lightcone-arguments.mjs";
-import { inWordsOf } from "./words.mjs";
-
-export type { Installation } from "./installation.ts";
-
-export type Surroundings = CourseSurroundings & {
-  readonly installation: Installation;
-  /** Resolves when a command that serves pages should end. */
-  readonly interrupted: () => Promise<unknown>;
-};
-
-export type InCourse = Surroundings & { readonly course: string };
-
-const interrupted = () =>
-  new Promise((resolve) => {
-    for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, resolve);
-  });
+import { installation } from "./installation.ts";
+import { type CourseCommand, runInCourse } from "./run-in-course.ts";
+import type { InCourse, Surroundings } from "./surroundings.ts";
 
 /**
- * Runs the `lightcone` command, which has its own commands and those of `course`. Returns the exit status: 0, or 1 if the course has
- * problems, or 2 if the arguments are wrong.
+ * Runs the `lightcone` command. Returns the exit status: 0, or 1 if it finds problems, or 2 if the arguments are wrong.
+ * Each command imports only the modules that it needs.
  */
-export async function main(
-  all: readonly string[],
-  { print: write, ...given }: Partial<Surroundings> & Pick<Surroundings, "installation">,
-): Promise<number> {
-  const say = write ?? ((text: string) => void process.stdout.write(text));
-  const print = (text: string) => say(inWordsOf(text));
-  const command = readLightcone(all);
-  if ("text" in command) {
-    say(command.text);
-    return command.status;
-  }
-  const { cwd = process.cwd(), installation } = given;
-  // A report quotes the user's file, so its words must stay as they are.
-  if (["check-history", "sweep", "merge"].includes(command.name))
-    return runCourse(takeCourse(all).args, { cwd, print: say });
-  const { locate: compiled = inPlace } = given;
-  const locate = (module: string) =>
-    existsSync(compiled(module)) ? compiled(module) : compiled(installation.library);
-  const surroundingsOf = (course: string): InCourse => {
-    const { cache = given.memory === null ? null : courseCache(course, installation.build) } = given;
-    return { stallSeconds: 30, interrupted, ...given, locate, course, cwd, cache, print };
-  };
-  const { args, chosen } = takeCourse(all);
-  const run = (course: string) =>
-    isOwn(command) ? runOwn(command, surroundingsOf(course)) : runCourse(args, surroundingsOf(course));
-  if (withoutCourse.includes(command.name)) return run(cwd);
+export async function main(args: readonly string[], given: Partial<Surroundings> = {}): Promise<number> {
+  const { cwd = process.cwd(), print = (text: string) => void process.stdout.write(text) } = given;
+  const here = { installation, ...given, cwd, print };
+  const command = readCommand(args);
+  if ("text" in command) return (print(command.text), command.status);
+  if (command.name === "check-history")
+    return (await import("./histories/check-history.ts")).checkHistory(command, cwd, print);
+  if (command.name === "sweep" || command.name === "merge")
+    return (await import("./sweep/sweep-or-merge.ts")).sweepOrMerge(command, cwd, print);
+  if (command.name === "new-course") return (await import("./new/new-course.ts")).newCourse(command, here);
+  if (command.name === "add-course") return (await import("./new/add-course.ts")).addCourse(command, here);
 
+  const { inCourse } = await import("./surroundings.ts");
+  const surroundingsOf = (course: string) => inCourse(course, here);
+  const run = (course: string) => runInCourse(command, surroundingsOf(course));
+  if (given.course !== undefined) return run(given.course);
+  if (command.name === "show") return run(cwd);
+  if (command.name === "matrix") return run(here.installation.course);
+
+  const { chosen } = takeCourse(args);
   const top = findList(cwd);
   if (top !== null) return runOnSeveral(command, { top, chosen, run, surroundingsOf });
-  const course = findCourse(cwd);
+  const course =
+    findCourse(cwd) ?? (chosen === null && worksAnywhere(command) ? here.installation.course : null);
   if (course !== null && chosen === null) return run(course);
   print(
     course === null
-      ? "There is no course.json in this folder or in the folders above it. To create a course, write `lightcone new FOLDER`.\n"
+      ? "There is no course.json in this folder or in the folders above it.\nTo create a course, write `lightcone new FOLDER`.\n"
       : "✗ This folder belongs to a single course. Remove --course, or use it in the folder with courses.json.\n",
   );
   return 2;
 }
+
+/** Outside of a course, these commands use the one that comes with Lightcone. */
+const worksAnywhere = (command: Command) =>
+  ["reproduce", "receipt", "grade"].includes(command.name) ||
+  (command.name === "check" && command.only === "claims");
 
 type Several = {
   /** The folder with the list of courses. */
@@ -78,7 +59,7 @@ type Several = {
 };
 
 async function runOnSeveral(
-  command: Command | OwnCommand,
+  command: CourseCommand,
   { top, chosen, run, surroundingsOf }: Several,
 ): Promise<number> {
   if (command.name === "start") return run(top);
@@ -100,40 +81,4 @@ async function runOnSeveral(
     worst = Math.max(worst, await run(join(top, name)));
   }
   return worst;
-}
-
-const withoutCourse: readonly string[] = ["new-course", "add-course", "show"];
-const own: readonly string[] = [
-  "new-course",
-  "add-course",
-  "new-lesson",
-  "new-exercise",
-  "show",
-  "dev",
-  "build",
-  "start",
-];
-const isOwn = (command: { readonly name: string }): command is OwnCommand => own.includes(command.name);
-
-async function runOwn(command: OwnCommand, here: InCourse): Promise<number> {
-  const { cwd, print, installation, interrupted: ended } = here;
-  if (command.name === "new-course") return (await import("./new/new-course.ts")).newCourse(command, here);
-  if (command.name === "add-course") return (await import("./new/add-course.ts")).addCourse(command, here);
-  if (command.name === "show") return (await import("./site/show.ts")).show(command, here);
-  if (command.name === "new-lesson") return (await import("./new/new-lesson.ts")).newLesson(command, here);
-  if (command.name === "new-exercise") return (await import("./new/new-exercise.ts")).newExercise(command, here);
-  if (command.name === "build") return (await import("./site/build.ts")).build(command, here);
-  if (command.name === "dev") return (await import("./dev/dev.ts")).dev(command, here);
-
-  const { basePathOf, isExport, serve } = await installation.loadSite();
-  const dir = resolve(cwd, command.out);
-  if (!isExport(dir)) {
-    print(`✗ There is no site in ${command.out}. To make it, write \`lightcone build\`.\n`);
-    return 2;
-  }
-  const { url, close } = await serve({ dir, port: command.port, basePath: basePathOf(dir) });
-  print(`\n  The site is at ${url}\n  Ctrl+C ends it.\n\n`);
-  await ended();
-  await close();
-  return 0;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readReproduce } from "./reproduce-arguments.mjs";
+import { readReproduce } from "./reproduce-arguments.ts";
 
 const words = (text: string) => readReproduce(text.split(" ").filter((word) => word !== ""));
 

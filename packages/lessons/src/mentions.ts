@@ -35,7 +35,7 @@ export type Known = Readonly<Record<Element, readonly string[]>>;
 const places: Readonly<Record<Element, string>> = {
   Cite: "The works are in bibliography.json.",
   Term: "The terms are in glossary.json.",
-  Claim: "If the claim is new, record it: `npm run course -- record --claims`.",
+  Claim: "If the claim is new, record it: `npx --no lightcone record --claims`.",
 };
 
 /** The mentions of things that do not exist. */

@@ -62,7 +62,7 @@ export function readClaims(json: string, file: string): ClaimsReading {
     return { ok: true, claims: z.array(claim).parse(JSON.parse(json)) };
   } catch (error) {
     const reason = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message;
-    const hint = "Record it again: `npm run course -- record --claims`.";
+    const hint = "Record it again: `npx --no lightcone record --claims`.";
     return {
       ok: false,
       problems: [{ file, line: 1, column: 1, message: `this cannot be read: ${reason}`, hint }],

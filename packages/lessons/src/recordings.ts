@@ -25,7 +25,7 @@ export function readRecording(
   text: string,
   { file, slug }: { readonly file: string; readonly slug: string },
 ): Loaded<unknown> & { readonly isNewer?: true } {
-  const hint = `Record it again: \`npm run course -- record --lesson ${slug}\`.`;
+  const hint = `Record it again: \`npx --no lightcone record --lesson ${slug}\`.`;
   const json = text.replace(/^\uFEFF/, "");
   const problem = syntaxProblem(json, file);
   if (problem !== null) return { ok: false, problems: [{ ...problem, hint }] };

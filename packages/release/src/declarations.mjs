@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, posix, relative, sep } from "node:path";
-import { declarationsOf, entryPoints, inPackage } from "./entry-points.mjs";
+import { declarationsOf, entryPoints, entryPointsOf, inPackage } from "@lightcone/cli/entry-points";
 import { made, root } from "./places.mjs";
 
 const require = createRequire(import.meta.url);
@@ -29,9 +29,11 @@ export type Tree = { readonly type: "root"; readonly children: readonly { readon
 /** Writes the declarations of all entry points, and of the modules that they import. */
 export function buildDeclarations() {
   const points = entryPoints();
-  const modules = new Map(points.map(({ inner, source }) => [inner, source]));
+  const modules = new Map(
+    [...entryPointsOf("authoring"), ...points].map(({ inner, source }) => [inner, source]),
+  );
   compile(modules);
-  const waiting = new Set(modules.values());
+  const waiting = new Set(points.map(({ source }) => source));
   for (const source of waiting) {
     const file = declarationsOf(source);
     const declared = replaced[source] ?? readFileSync(join(draft, file), "utf8");

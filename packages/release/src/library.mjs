@@ -2,9 +2,10 @@
 /** Compiles the modules of the package. */
 import { cp, mkdir, readFile, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { dirname, join, posix, relative, resolve, sep } from "node:path";
-import { build } from "esbuild";
-import { declarationsOf, entryPoints, inPackage, inside } from "./entry-points.mjs";
+import { dirname, join, posix, resolve, sep } from "node:path";
+import { bundle, innerModule } from "@lightcone/cli/bundle";
+import { sourceHash } from "@lightcone/cli/sources";
+import { entryPoints, inPackage } from "@lightcone/cli/entry-points";
 import { made, root } from "./places.mjs";
 
 const require = createRequire(join(root, "packages/authoring/package.json"));
@@ -17,59 +18,32 @@ const whole = {
   "react-dom": ["cjs/react-dom.production.js", "cjs/react-dom-server-legacy.node.production.js", "LICENSE"],
 };
 
-/** The dependencies of the package, which npm installs beside it. */
-const installed = ["typescript"];
-
 /**
- * Compiles all modules together, so that each class exists once, whichever entry points a program imports.
+ * Builds the command and the entry points, with the folders of the package.
  * @returns {Promise<string[]>} The sources that the modules were made from, from the root of the workspace.
  */
 export async function buildLibrary() {
-  const points = entryPoints();
-  const entries = [
-    ...Object.entries(inside).map(([out, source]) => ({ out, in: join(root, source) })),
-    ...points.map(({ name, source }) => ({ out: name, in: join(root, source) })),
-  ];
-  const { metafile } = await build({
-    entryPoints: entries,
-    external: [...Object.keys(whole), ...installed],
-    // Of the two builds of this package, only the one for browsers consists of ES modules. Both do the same.
-    alias: { yaml: join(dirname(findManifest("yaml")), "browser/index.js") },
-    absWorkingDir: root,
-    outdir: made.lib,
-    outExtension: { ".js": ".mjs" },
-    chunkNames: "shared-[hash]",
-    bundle: true,
-    splitting: true,
-    format: "esm",
-    platform: "node",
-    mainFields: ["module", "main"], // ES modules, of which only the used parts are kept
-    target: "node20.19",
-    tsconfigRaw: {},
+  const metafile = await bundle(made.dist, sourceHash(), {
     sourcemap: true,
-    metafile: true,
-    legalComments: "none", // `notices.txt` has all licenses
-    logLevel: "warning",
     plugins: [{ name: "folders of the package", setup: replaceModules }],
   });
   await shortenMaps(Object.keys(metafile.outputs).map((path) => join(root, path)));
   for (const [name, files] of Object.entries(whole)) await copyPackage(name, files);
-  await addInnerNames(points);
+  await addInnerTypes();
   return Object.keys(metafile.inputs);
 }
 
 /** Modules that know the folders of this repository, and those that take their places in the package. */
 const replaced = new Map(
   [
-    ["packages/site-builder/src/folders.ts", "folders.mjs"],
-    ["packages/cli/src/installation.mjs", "installation.mjs"],
-    ["packages/authoring/src/compiled/load-command.mjs", "load-command.mjs"],
+    ["packages/site-builder/src/folders.ts", "site-folders.ts"],
+    ["packages/cli/src/folders.ts", "cli-folders.ts"],
   ].map(([path = "", name = ""]) => [join(root, path), join(root, "packages/release/src/installed", name)]),
 );
 
-/** @param {import("esbuild").PluginBuild} bundle */
-function replaceModules(bundle) {
-  bundle.onResolve({ filter: /^\.{1,2}\/.*\.(mjs|ts)$/ }, ({ path, resolveDir }) => {
+/** @param {import("esbuild").PluginBuild} build */
+function replaceModules(build) {
+  build.onResolve({ filter: /\/folders\.ts$/ }, ({ path, resolveDir }) => {
     const found = replaced.get(resolve(resolveDir, path));
     return found === undefined ? undefined : { path: found };
   });
@@ -110,30 +84,13 @@ function findManifest(name) {
   return join(entry.slice(0, entry.lastIndexOf(inName) + inName.length), "package.json");
 }
 
-/**
- * The library of the cells loads modules by their names in this repository. Each of these names leads to the compiled module.
- * @param {readonly import("./entry-points.mjs").EntryPoint[]} points
- */
-async function addInnerNames(points) {
-  /** @type {Map<string, Record<string, { types: string, default: string }>>} */
-  const packages = new Map();
-  for (const { name, inner, source } of points) {
-    const owner = inner.split("/").slice(0, 2).join("/");
-    const folder = join(made.packages, owner);
-    const door = posix.relative(owner, inner);
-    const file = door === "" ? "index" : door;
-    const place = join(folder, file);
-    /** @param {string} target */
-    const from = (target) => JSON.stringify(relative(dirname(place), target).split(sep).join("/"));
-    await mkdir(dirname(place), { recursive: true });
-    await writeFile(`${place}.mjs`, `export * from ${from(join(made.lib, `${name}.mjs`))};\n`);
-    const types = join(made.types, inPackage(declarationsOf(source))).replace(/\.d\.ts$/, ".js");
-    await writeFile(`${place}.d.mts`, `export * from ${from(types)};\n`);
-    const conditions = { types: `./${file}.d.mts`, default: `./${file}.mjs` };
-    packages.set(owner, { ...packages.get(owner), [door === "" ? "." : `./${door}`]: conditions });
+/** The type check of cells finds our declarations under the names of this repository. */
+async function addInnerTypes() {
+  for (const { name, source } of entryPoints()) {
+    const file = `${innerModule(name)}.d.mts`;
+    const types = posix.relative(posix.dirname(file), `types/${inPackage(source).replace(/\.ts$/, ".js")}`);
+    await writeFile(join(made.dist, file), `export * from "${types}";\n`);
   }
-  for (const [name, exports] of packages)
-    await writeJson(join(made.packages, name, "package.json"), { name, type: "module", exports });
 }
 
 /** @param {string} path @param {unknown} value */

@@ -8,7 +8,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { declarationsOf, entryPoints, inPackage } from "./entry-points.mjs";
+import { declarationsOf, entryPoints, inPackage } from "@lightcone/cli/entry-points";
 import { root } from "./places.mjs";
 
 const { resolve } = createRequire(import.meta.url);

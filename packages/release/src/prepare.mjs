@@ -5,9 +5,18 @@
  */
 import { spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
+import { resolve } from "node:path";
 import { root } from "./places.mjs";
 
-if (process.env["npm_package_resolved"] !== undefined) {
+const {
+  npm_package_resolved: packed,
+  npm_command: command,
+  npm_config_local_prefix: project = "",
+} = process.env;
+/** In a clone, `npx --no lightcone` links the clone as a package. The command builds itself then. */
+const isOwnCommand = command === "exec" && resolve(project) === resolve(root);
+
+if (packed !== undefined && !isOwnCommand) {
   const nx = createRequire(import.meta.url).resolve("nx/bin/nx.js");
   const { status } = spawnSync(process.execPath, [nx, "run", "@lightcone/release:package"], {
     cwd: root,

@@ -49,7 +49,7 @@ async function forgetBuilder(file) {
 /** Copies this course without its modules and tests, which are compiled or not needed. */
 export async function copyCourse() {
   const content = join(root, "content");
-  const files = readdirSync(content).filter((name) => name === "lessons" || name.endsWith(".json"));
+  const files = readdirSync(content).filter((name) => /^(lessons|claims\.ts|.*\.json)$/.test(name));
   const skipped = ["package.json", "tsconfig.json"];
   for (const name of files.filter((file) => !skipped.includes(file)))
     await cp(join(content, name), join(made.course, name), { recursive: true, filter: isContent });

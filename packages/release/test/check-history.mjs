@@ -10,7 +10,7 @@ const history = `{:process 0, :type :invoke, :f :txn, :value [[:append 1 5] [:r 
 /** @param {import("./terminal.mjs").Terminal} terminal */
 export async function proveCheckHistory({ path, run }) {
   writeFileSync(path("history.edn"), history);
-  const printed = await run("npx lightcone check-history - --json --html report.html < history.edn");
+  const printed = await run("npx --no lightcone check-history - --json --html report.html < history.edn");
   assert.match(printed, /"model": "list-append"/);
   assert.match(readFileSync(path("report.html"), "utf8"), /strict serializable/);
   for (const file of ["history.edn", "report.html"]) rmSync(path(file));

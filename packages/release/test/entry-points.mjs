@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { checkPackage, createPackageFromTarballData } from "@arethetypeswrong/core";
 import { publint } from "publint";
 import { formatMessage } from "publint/utils";
-import { entryPoints } from "../src/entry-points.mjs";
+import { entryPoints } from "@lightcone/cli/entry-points";
 
 /** @typedef {import("./terminal.mjs").Terminal} Terminal */
 

@@ -16,7 +16,7 @@ const secret = "Only the instructor reads this";
 export async function proveExtras(terminal) {
   addExtras(terminal);
   for (const command of ["record", "check", "build --base /course"])
-    await terminal.run(`npx lightcone ${command}`);
+    await terminal.run(`npx --no lightcone ${command}`);
   const folder = terminal.path("out");
   await withHost({ folder, under: "/course", missing: "/course/404.html" }, async (origin) => {
     const withComponent = `${origin}/course/lessons/own-components/`;
@@ -109,7 +109,7 @@ async function gradeReceipts({ path, run }) {
     };
     writeFileSync(path(`handed-in/receipt-${student}.json`), JSON.stringify(receipt));
   }
-  const table = await run("npx lightcone grade handed-in; test $? = 1");
+  const table = await run("npx --no lightcone grade handed-in; test $? = 1");
   assert.match(table, /^Ada,patient-enough,passes/m);
   assert.match(table, /^Ben,patient-enough,fails.*She is hasty/m);
 }

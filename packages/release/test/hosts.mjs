@@ -86,7 +86,10 @@ export const hosts = {
   async nginx(trial) {
     const { terminal, base, nginx } = trial;
     const { block, codeAfter } = section("nginx");
-    assert.match(await terminal.run(`npx lightcone build ${base && codeAfter("built with")}`), /rewritten/);
+    assert.match(
+      await terminal.run(`npx --no lightcone build ${base && codeAfter("built with")}`),
+      /rewritten/,
+    );
     const text = block(base ? 1 : 0);
     if (nginx !== undefined) return tryNginx(nginx, text, trial);
     const under = /location (\S+)\/ \{/.exec(text)?.[1] ?? "";

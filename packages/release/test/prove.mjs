@@ -101,13 +101,13 @@ const parts = {
     const terminal = terminalIn((await tutorial()).path());
     const read = (/** @type {string} */ url) =>
       visit(`${url}lessons/system-models/`, (page) => runCell(page, "timeouts"));
-    await step("`npx lightcone` shows this course", () => terminal.serve("npx lightcone", read));
-    await step("`npx lightcone check-history` checks a file", () => proveCheckHistory(terminal));
+    await step("`npx --no lightcone` shows this course", () => terminal.serve("npx --no lightcone", read));
+    await step("`npx --no lightcone check-history` checks a file", () => proveCheckHistory(terminal));
     await step("this course is built like any other", async () => {
       cpSync(made.course, terminal.path("own"), { recursive: true });
       await terminal.run("cd own");
-      await terminal.run("npx lightcone check --lesson system-models"); // `npm test` checks all lessons
-      await terminal.run("npx lightcone build");
+      await terminal.run("npx --no lightcone check --lesson system-models"); // `npm test` checks all lessons
+      await terminal.run("npx --no lightcone build");
       await withHost({ ...cloudflare, folder: terminal.path("out") }, (origin) => read(`${origin}/`));
       rmSync(terminal.path(), { recursive: true });
     });

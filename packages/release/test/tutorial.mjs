@@ -53,9 +53,9 @@ export async function proveTutorial(terminal, source) {
 /** @param {Terminal} terminal In a project that has the package. @param {string} install */
 export async function proveSeveral(terminal, install) {
   await follow(terminal, "Several courses in one site", { install, use: (url) => visit(url, workInBoth) });
-  assert.match(await terminal.run("npx lightcone build --base /school"), /rewritten/);
-  await terminal.serve("npx lightcone start", (url) => visit(url, workInBoth));
-  await terminal.serve("npx lightcone dev", (url) => visit(url, workInBoth));
+  assert.match(await terminal.run("npx --no lightcone build --base /school"), /rewritten/);
+  await terminal.serve("npx --no lightcone start", (url) => visit(url, workInBoth));
+  await terminal.serve("npx --no lightcone dev", (url) => visit(url, workInBoth));
 }
 
 /** Both courses have the same lesson. A slider that the reader moves in one stays there. @param {import("./browser.mjs").Page} page */

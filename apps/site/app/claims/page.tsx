@@ -27,7 +27,7 @@ export default async function Claims() {
             </>
           ) : (
             <>
-              <code>npx lightcone reproduce</code> in the folder of the course
+              <code>npx --no lightcone reproduce</code> in the folder of the course
             </>
           )}
           . The tests of the course fail if a claim no longer holds.{" "}

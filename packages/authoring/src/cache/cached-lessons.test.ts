@@ -3,12 +3,10 @@ import { join } from "node:path";
 import { notebook } from "@lightcone/notebook";
 import type { RunRequest } from "@lightcone/runtime";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { execute as Execute } from "../execute/execute.ts";
-import { compiledFile, importCompiled } from "../../test/compiled.ts";
+import { execute } from "../execute/execute.ts";
+import { compileModule } from "../compile-module.ts";
 import { createTypeCheck } from "../type-check.ts";
 import { openCache, type ResultCache } from "./result-cache.ts";
-
-const { execute } = await importCompiled<{ readonly execute: typeof Execute }>("execute");
 
 /** It is inside this package, so that the compiler finds the other packages. */
 let folder: string;
@@ -44,7 +42,7 @@ test("cells that were checked earlier need no compiler", () => {
 });
 
 const request = (source: string): RunRequest => ({ chain: [{ id: "cell", source }], seed: 1, budget: 100 });
-const library = compiledFile(join(import.meta.dirname, "../../test/fixtures/divided/library.ts"));
+const library = compileModule(join(import.meta.dirname, "../../test/fixtures/divided/library.ts"));
 
 test("a cell that ran earlier does not run again, even if it failed", async () => {
   const requests = [request("1 + 1"), request('throw new Error("on purpose")')];

@@ -1,8 +1,9 @@
 /** A contained process may read no file, so it gets all its code as text. */
 import { dirname } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import type { Library } from "@lightcone/runtime";
 import { build, type BuildOptions } from "esbuild";
+import { builtFile } from "../built.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
 import { mayUse, type FullRequest } from "../modules/with-modules.ts";
 
@@ -25,8 +26,6 @@ export function openBundles(library: string): (request: FullRequest) => Promise<
   };
 }
 
-const beside = (name: string) => fileURLToPath(new URL(name, import.meta.url));
-
 async function bundled(options: BuildOptions): Promise<string> {
   const { outputFiles } = await build({
     ...{ bundle: true, minifyWhitespace: true, tsconfigRaw: {}, logLevel: "silent" },
@@ -38,7 +37,7 @@ async function bundled(options: BuildOptions): Promise<string> {
 
 /** The program of the process. Only strict functions are hidden from the stack traces of an answer. */
 const processCode = async (): Promise<string> =>
-  `"use strict";${await bundled({ entryPoints: [beside("answer-process.mjs")], platform: "node", format: "iife" })}`;
+  `"use strict";${await bundled({ entryPoints: [builtFile("answer-process")], platform: "node", format: "iife" })}`;
 
 /** The modules of the library that a chain may import. No other name in an answer is ever looked up on the disk. */
 async function doorsFor(path: string, request: FullRequest): Promise<readonly string[]> {
@@ -52,7 +51,7 @@ async function doorsFor(path: string, request: FullRequest): Promise<readonly st
 async function realmCode(library: string, doors: readonly string[]): Promise<string> {
   const quoted = JSON.stringify;
   const contents = `
-    import { offerJudge } from ${quoted(beside("answer-realm.mjs"))};
+    import { offerJudge } from ${quoted(builtFile("answer-realm"))};
     offerJudge(async () => {
       ${doors.map((name) => `loadedDoors.set(${quoted(name)}, await import(${quoted(name)}));`).join("\n")}
       const { library } = await import(${quoted(library)});

@@ -3,7 +3,7 @@ import { createInterface } from "node:readline";
 import { mostMegabytes } from "../execute/limits.ts";
 import { openPatience } from "../execute/patience.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
-import { optimizeLater } from "../optimize-later.mjs";
+import { optimizeLater } from "../optimize-later.ts";
 
 export type Task = {
   /** The number of the script for the realm. Only the first task with this number has its `code`. */
@@ -39,7 +39,7 @@ export type JudgingProcess = {
   end(): void;
 };
 
-/** Starts `answer-process.mjs`, given as text, without permissions and with an empty environment. */
+/** Starts `answer-process.ts`, given as text, without permissions and with an empty environment. */
 export function startJudgingProcess(program: string, stallSeconds: number): JudgingProcess {
   const child = spawn(process.execPath, [...barrier, ...speed, "--eval", program], {
     env: {},

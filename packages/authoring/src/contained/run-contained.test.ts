@@ -3,13 +3,11 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { compiledFile } from "../../test/compiled.ts";
+import { compileModule } from "../compile-module.ts";
 import { startJudgingProcess } from "./judging-process.ts";
 import { runContained } from "./run-contained.ts";
 
-const library = compiledFile(
-  join(import.meta.dirname, "../../test/fixtures/arithmetic/content/library.ts"),
-);
+const library = compileModule(join(import.meta.dirname, "../../test/fixtures/arithmetic/content/library.ts"));
 const folder = mkdtempSync(join(tmpdir(), "contained-"));
 const file = join(folder, "written");
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -2,14 +2,12 @@ import { covered, deep } from "@lightcone/config/covered";
 import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { compiledFile, importCompiled } from "../../test/compiled.ts";
+import { compileModule } from "../compile-module.ts";
 import { passTimeWhenHanging } from "../../test/pass-time.ts";
-import type { Division, execute as Execute, ExecuteOptions } from "./execute.ts";
-
-const { execute } = await importCompiled<{ readonly execute: typeof Execute }>("execute");
+import { type Division, execute, type ExecuteOptions } from "./execute.ts";
 
 const libraryAt = (path: string): ExecuteOptions => ({
-  library: compiledFile(join(import.meta.dirname, path)),
+  library: compileModule(join(import.meta.dirname, path)),
   stallSeconds: 60,
 });
 const toy = libraryAt("../../test/fixtures/divided/library.ts");

@@ -1,6 +1,7 @@
 import { MessageChannel } from "node:worker_threads";
 import type { Answer, Helper, Part, RunRequest } from "@lightcone/runtime";
 import Tinypool from "tinypool";
+import { builtFile } from "../built.ts";
 import type { Help, SweepTask } from "./parts.ts";
 import { mostMegabytes } from "./limits.ts";
 import type { FromHelper, ToHelper } from "./messages.ts";
@@ -17,7 +18,7 @@ export type Pool = {
 /** Starts a pool with at most `size` threads. */
 export function startPool(size: number): Pool {
   const threads = new Tinypool({
-    filename: new URL("./parts.mjs", import.meta.url).href,
+    filename: builtFile("parts"),
     minThreads: 0,
     maxThreads: size,
     idleTimeout: 60_000,

@@ -1,5 +1,6 @@
 import { Worker } from "node:worker_threads";
 import type { Attempt } from "@lightcone/runtime";
+import { builtFile } from "../built.ts";
 import { mostMegabytes } from "./limits.ts";
 import type { FromThread, ToThread } from "./messages.ts";
 
@@ -20,7 +21,7 @@ export type Thread = {
 /** Starts a thread that loads the library at a path. The first run waits until it is loaded. */
 export function startThread(library: string): Thread {
   const resourceLimits = { maxOldGenerationSizeMb: mostMegabytes };
-  const worker = new Worker(new URL("./thread.mjs", import.meta.url), {
+  const worker = new Worker(builtFile("thread"), {
     workerData: library,
     resourceLimits,
   });

@@ -78,7 +78,7 @@ export async function judgedDrift(
   judged: readonly JudgedExercise[],
 ): Promise<Problem[]> {
   const problems: Problem[] = [];
-  const record = `\`npm run course -- record --lesson ${lesson.slug}\``;
+  const record = `\`npx --no lightcone record --lesson ${lesson.slug}\``;
   for (const one of judged) {
     const { position } = lesson.exercises.find(({ id }) => id === one.id)!;
     const { recorded, problems: unread } = await read(course, lesson, one.id);

@@ -1,12 +1,9 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { compiledFile, importCompiled } from "../../test/compiled.ts";
+import { compileModule } from "../compile-module.ts";
 import { loadLesson } from "../load.ts";
-import type { judgeExercises as Judge } from "./examine-exercises.ts";
+import { judgeExercises } from "./examine-exercises.ts";
 
-const { judgeExercises } = await importCompiled<{ readonly judgeExercises: typeof Judge }>(
-  "examine-exercises",
-);
 const root = join(import.meta.dirname, "../../test/fixtures/arithmetic");
 
 const loaded = await loadLesson(root, "sound");
@@ -16,7 +13,7 @@ const lesson = loaded.value;
 const judge = (recorded?: Parameters<typeof Judge>[2]) =>
   judgeExercises(
     lesson,
-    { library: compiledFile(join(root, "content/library.ts")), stallSeconds: 60 },
+    { library: compileModule(join(root, "content/library.ts")), stallSeconds: 60 },
     recorded,
   );
 

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import type { Receipt } from "@lightcone/notebook/exercises";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { runContained } from "../contained/run-contained.ts";
-import { libraryFile } from "../course-files.mjs";
+import { libraryFile } from "../course-files.ts";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { withFinalTest } from "../exercises/final-test.ts";
 import { findExercise, type FoundExercise } from "../exercises/find-exercise.ts";

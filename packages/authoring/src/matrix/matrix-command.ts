@@ -4,6 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
 import Tinypool from "tinypool";
+import { builtFile } from "../built.ts";
 import type { MatrixCommand } from "../commands.ts";
 
 const file = "packages/matrix/src/recorded/matrix.json";
@@ -46,7 +47,7 @@ export async function tellMatrix(
 
 async function computed(print: (text: string) => void): Promise<readonly Entry[]> {
   const threads = new Tinypool({
-    filename: new URL("./compute-entry.mjs", import.meta.url).href,
+    filename: builtFile("compute-entry"),
     maxThreads: availableParallelism(),
   });
   let done = 0;

@@ -1,11 +1,9 @@
 import { expect, test } from "vitest";
-import type { main as Main } from "../../../cli/src/cli.ts";
-import { standardLibrary } from "../course-files.mjs";
-import { compiledFile, importCompiled } from "../../test/compiled.ts";
+import { built } from "../../test/built.ts";
 import { courseCache } from "../cache/course-cache.ts";
 import { courseWith, installed } from "../../test/course-with.ts";
 
-const { main } = await importCompiled<{ readonly main: typeof Main }>("cli");
+const { main } = built;
 
 test("check notices a changed package or module, although it remembers results", async () => {
   const parts = [{ title: "P", summary: "S", lessons: [{ slug: "a", path: "a/lesson.mdx" }] }];
@@ -25,7 +23,6 @@ test("check notices a changed package or module, although it remembers results",
       print,
       cache,
       stallSeconds: 60,
-      locate: () => compiledFile(standardLibrary),
     });
     return printed;
   };

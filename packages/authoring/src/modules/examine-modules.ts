@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { CourseReader, Loaded } from "@lightcone/lessons/load";
-import { libraryFile } from "../course-files.mjs";
+import { libraryFile } from "../course-files.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
 import { openCourseAt } from "../load.ts";

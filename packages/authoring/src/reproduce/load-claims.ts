@@ -1,6 +1,6 @@
 import { pathToFileURL } from "node:url";
 import type { Claim } from "@lightcone/protocols/claims";
-import { claimModules } from "../course-files.mjs";
+import { claimModules } from "../course-files.ts";
 import { compileClaims } from "./compile-claims.ts";
 import type { Locate } from "../locate.ts";
 

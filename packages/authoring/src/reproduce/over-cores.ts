@@ -2,6 +2,7 @@ import { availableParallelism } from "node:os";
 import type { Computed, Judgement } from "@lightcone/protocols/claims";
 import Tinypool from "tinypool";
 import { Mistake } from "@lightcone/simulation";
+import { builtFile } from "../built.ts";
 import type { Answer, FiguresTask, RowTask } from "./compute.ts";
 
 /**
@@ -15,7 +16,7 @@ export type Computers = {
 
 export function startComputers(size = availableParallelism()): Computers {
   const threads = new Tinypool({
-    filename: new URL("./compute.mjs", import.meta.url).href,
+    filename: builtFile("compute"),
     minThreads: 0,
     maxThreads: size,
     idleTimeout: 60_000,

@@ -7,7 +7,7 @@ import type { CourseReader } from "@lightcone/lessons/load";
 import { formatJson } from "../format-json.ts";
 import { readIfPresent } from "../files.ts";
 import { openCourseAt } from "../load.ts";
-import { inPlace, type Locate } from "../locate.ts";
+import { locateCompiled, type Locate } from "../locate.ts";
 import { diffLines, showDiff } from "../line-diff.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 import type { Problem } from "../problem.ts";
@@ -16,7 +16,7 @@ import { loadClaims } from "./load-claims.ts";
 import { startComputers, type Computers } from "./over-cores.ts";
 
 const results = "claims.json";
-const record = "`npm run course -- record --claims`";
+const record = "`npx --no lightcone record --claims`";
 
 /** Earlier releases kept cache keys in this file. */
 const obsolete = "claims.lock.json";
@@ -83,7 +83,7 @@ type Computed = {
 };
 
 async function computeClaims(workshop: Workshop, word: string | null): Promise<Computed> {
-  const { locate = inPlace, cache, start = startComputers } = workshop;
+  const { locate = locateCompiled, cache, start = startComputers } = workshop;
   const { folder, nameOf } = courseOf(workshop);
   const file = nameOf(results);
   const refuse = (message: string, hint: string) => ({
@@ -153,7 +153,7 @@ function problemsOf(claim: Claim, judgements: readonly Judgement[], file: string
     .map(({ figure, at, published, ours }) => {
       const where = Object.entries(at).map(([name, value]) => `, ${name} ${value}`);
       const message = `the claim \`${claim.id}\` does not hold: ${figure}${where.join("")} was published as ${published}, but ours is ${ours}`;
-      const hint = `See \`npm run reproduce -- ${claim.id}\`.`;
+      const hint = `See \`npx --no lightcone reproduce ${claim.id}\`.`;
       return { file, line: 1, column: 1, message, hint };
     });
 }

@@ -1,15 +1,15 @@
 import { resolve } from "node:path";
 import { findLesson } from "@lightcone/lessons";
 import type { CourseList } from "@lightcone/lessons/load";
-import type { Command, OwnCommand } from "../../../authoring/src/commands.ts";
-import { readReceipt } from "../../../authoring/src/exercises/read-receipt.ts";
-import { readHandedIn } from "../../../authoring/src/grade/handed-in.ts";
+import type { Command } from "../commands.ts";
+import { readReceipt } from "@lightcone/authoring/exercises/read-receipt";
+import { readHandedIn } from "@lightcone/authoring/grade/handed-in";
 
 type Courses = CourseList["courses"];
 
 /** The courses of a site on which a command works, or an error message. `chosen` is the value of `--course`. */
 export async function chooseCourses(
-  command: Command | OwnCommand,
+  command: Command,
   courses: Courses,
   { chosen, cwd }: { readonly chosen: string | null; readonly cwd: string },
 ): Promise<Courses | string> {

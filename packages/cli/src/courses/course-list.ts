@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import type { CourseList } from "@lightcone/lessons/load";
-import { courseFolder } from "../../../authoring/src/course-files.mjs";
-import { formatProblem } from "../../../authoring/src/problem.ts";
+import { courseFolder } from "@lightcone/authoring/course-files";
+import { formatProblem } from "@lightcone/authoring/problem";
 
 export const listFile = "courses.json";
 

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { installation } from "../installation.mjs";
+import { installation } from "../installation.ts";
 import { main } from "../main.ts";
 
 let top: string;
@@ -55,7 +55,7 @@ test.each([
   ["check --course", "The name is missing"],
   ["check --lesson none", 'No course of this site has a lesson "none".'],
   ["new course Basics", 'The site already has a course "basics".'],
-  ["new third", "npx lightcone new course NAME"],
+  ["new third", "npx --no lightcone new course NAME"],
   ["receipt none.json", "there is no such file"],
   ["build --base /a/..", "--base must be like /course"],
 ])("%s is refused with the reason", async (command, reason) => {

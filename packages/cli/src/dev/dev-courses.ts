@@ -2,7 +2,7 @@ import { join } from "node:path";
 import type { CourseList } from "@lightcone/lessons/load";
 import { dev } from "./dev.ts";
 import { readList } from "../courses/course-list.ts";
-import type { InCourse } from "../main.ts";
+import type { InCourse } from "../surroundings.ts";
 import type { Site } from "../site/site.ts";
 
 /** Serves the front page of a site, and each course as `dev` does, on the next free port. Returns the exit status when it is interrupted. */

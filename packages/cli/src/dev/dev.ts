@@ -1,8 +1,8 @@
 import { join, relative, sep } from "node:path";
 import { Worker } from "node:worker_threads";
-import { libraryFile } from "../../../authoring/src/course-files.mjs";
-import type { Surroundings as All } from "../main.ts";
-import { inWordsOf } from "../words.mjs";
+import { builtFile } from "@lightcone/authoring/built";
+import { libraryFile } from "@lightcone/authoring/course-files";
+import type { Surroundings as All } from "../surroundings.ts";
 import type { FromRecorder, RecorderData, ToRecorder, Unrecorded } from "./messages.ts";
 import { serverOfParent } from "./parent-server.ts";
 
@@ -26,7 +26,6 @@ export async function dev({ port }: { readonly port: number }, surroundings: Sur
       port,
       shownAs,
       live: true,
-      reword: (text) => inWordsOf(text),
     }));
   print(
     `\n  The course is at ${served.url}\n  Every file that you save appears in the page. Ctrl+C ends this.\n\n`,
@@ -37,7 +36,7 @@ export async function dev({ port }: { readonly port: number }, surroundings: Sur
     library: locate(join(course, libraryFile)),
     cache: cache?.source ?? null,
   };
-  const recorder = new Worker(new URL("./recorder.mjs", import.meta.url), { workerData: data });
+  const recorder = new Worker(builtFile("recorder"), { workerData: data });
   const record = (asked: ToRecorder) => recorder.postMessage(asked);
 
   let problems: Unrecorded = [];
@@ -52,7 +51,7 @@ export async function dev({ port }: { readonly port: number }, surroundings: Sur
     for (const [slug, text] of now) if (before.get(slug) !== text) print(`✗ ${slug}\n\n${text}\n\n`);
     for (const slug of before.keys()) if (!now.has(slug)) print(`✓ ${slug}\n`);
     problems = found;
-    served.note(found.length === 0 ? null : inWordsOf([...now.values()].join("\n\n")));
+    served.note(found.length === 0 ? null : [...now.values()].join("\n\n"));
   });
   recorder.on("error", ({ message }) => print(`✗ The outputs of cells are no longer recorded: ${message}\n`));
 

@@ -1,5 +1,5 @@
-import type { ResultCache } from "../../../authoring/src/cache/result-cache.ts";
-import type { SiteModules } from "../../../authoring/src/modules/site-modules.ts";
+import type { ResultCache } from "@lightcone/authoring/cache/result-cache";
+import type { SiteModules } from "@lightcone/authoring/modules/site-modules";
 
 /** The data of the thread that records lessons. */
 export type RecorderData = {

@@ -3,8 +3,8 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { help } from "../help.mjs";
-import { courseIn } from "../../../authoring/test/course-in.ts";
+import { help } from "../help.ts";
+import { courseIn } from "../../test/built.ts";
 
 const histories = join(import.meta.dirname, "../../test/fixtures/histories");
 
@@ -173,7 +173,7 @@ describe("the command", () => {
   });
 
   test("works outside of a course, and returns its exit status", () => {
-    const bin = join(import.meta.dirname, "../../../authoring/bin/course.mjs");
+    const bin = join(import.meta.dirname, "../../../cli/bin/lightcone.mjs");
     const run = spawnSync(process.execPath, [bin, "check-history", join(histories, "stale-key.edn")], {
       cwd: tmpdir(),
       encoding: "utf8",

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { jsonOf } from "@lightcone/checkers/examine";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { courseIn } from "../../../authoring/test/course-in.ts";
+import { courseIn } from "../../test/built.ts";
 import { progressLine } from "./progress-line.ts";
 
 const line = (process: number, type: string, f: string, value: string) =>
@@ -114,7 +114,7 @@ test("a log gets few lines of progress, and a terminal one line that is erased",
 
 describe("as a process", () => {
   function start(cwd: string, ...args: string[]) {
-    const bin = join(import.meta.dirname, "../../../authoring/bin/course.mjs");
+    const bin = join(import.meta.dirname, "../../../cli/bin/lightcone.mjs");
     const child = spawn(process.execPath, [bin, "check-history", ...args], { cwd });
     onTestFinished(() => void child.kill());
     return { child, status: once(child, "close").then(([status]) => status as number) };

@@ -5,7 +5,8 @@ import {
   type Report,
   stoppedReport,
 } from "@lightcone/checkers/examine";
-import type { HistoryCommand } from "../../../authoring/src/commands.ts";
+import { builtFile } from "@lightcone/authoring/built";
+import type { HistoryCommand } from "../commands.ts";
 import { present, type Presented } from "./present.ts";
 
 /** One file to examine. */
@@ -83,7 +84,7 @@ type Thread = {
 };
 
 function startThread(): Thread {
-  const worker = new Worker(new URL("./history-thread.mjs", import.meta.url));
+  const worker = new Worker(builtFile("history-thread"));
   let reason: string | null = null;
   let tell: (reason: string) => void = () => {};
   worker.on("error", (error: NodeJS.ErrnoException) => {

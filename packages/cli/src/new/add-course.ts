@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { findCourse } from "../../../authoring/src/course-files.mjs";
+import { findCourse } from "@lightcone/authoring/course-files";
 import { findList, listFile, readList } from "../courses/course-list.ts";
 import { nameFrom, needsLetters } from "./names.ts";
 import { courseFiles, projectFiles, titleOf, writeAllNew, type Surroundings } from "./new-course.ts";
@@ -45,7 +45,7 @@ export async function addCourse(
   print(`Created the course "${title}" in ${shown(name)}, and added it to ${shown(listFile)}.\n`);
   if (found === null) {
     const kept = await writeAllNew(top, await projectFiles(list.title, installation));
-    print(`${kept}\nTo see it:\n\n  npm install\n  npx lightcone dev\n`);
+    print(`${kept}\nTo see it:\n\n  npm install\n  npx --no lightcone dev\n`);
   }
   return 0;
 }

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
-import { formatJson } from "../../../authoring/src/format-json.ts";
+import { formatJson } from "@lightcone/authoring/format-json";
 import { listFile } from "../courses/course-list.ts";
 import type { Installation } from "../installation.ts";
 import { nameFrom } from "./names.ts";
@@ -27,7 +27,7 @@ export async function newCourse(
   if (existsSync(join(path, "course.json"))) return refuse(`The folder ${folder} already contains a course.`);
   if ([path, dirname(path)].some((each) => existsSync(join(each, listFile))))
     return refuse(
-      "This is a site with several courses. To add one, write `npx lightcone new course NAME` in its folder.",
+      "This is a site with several courses. To add one, write `npx --no lightcone new course NAME` in its folder.",
     );
   const title = titleOf(basename(path));
   const files = [...(await projectFiles(title, installation)), ...(await courseFiles(title, installation))];
@@ -35,7 +35,7 @@ export async function newCourse(
   const steps = [
     ...(path === resolve(cwd) ? [] : [`cd ${quoted(folder)}`]),
     "npm install",
-    "npx lightcone dev",
+    "npx --no lightcone dev",
   ];
   print(
     `Created the course "${title}".\n${existing}\nTo see it:\n\n${steps.map((step) => `  ${step}\n`).join("")}`,

@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, afterEach, expect, test } from "vitest";
-import { installation } from "../installation.mjs";
+import { installation } from "../installation.ts";
 import { main } from "../main.ts";
 import { withLesson } from "./new-lesson.ts";
 
@@ -29,7 +29,7 @@ test("a new course with a new lesson and a new exercise runs, and its recorded o
   const named = ["new", "exercise", "time-clocks-order-b", 'Is "it" <right> & {good}?'];
   expect(await lightcone(course, ...named)).toMatchObject({ status: 0 });
 
-  const bin = join(import.meta.dirname, "../../../authoring/bin/lightcone.mjs");
+  const bin = join(import.meta.dirname, "../../bin/lightcone.mjs");
   const { stdout, stderr } = spawnSync(process.execPath, [bin, "record"], { cwd: course, encoding: "utf8" });
   expect({ stdout, stderr }).toEqual({
     stdout: expect.stringMatching(

@@ -3,16 +3,15 @@ import { pathToFileURL } from "node:url";
 import { explore } from "@lightcone/checkers";
 import { deep } from "@lightcone/config/covered";
 import { expect, test } from "vitest";
-import { compiledFile, importCompiled } from "../../../authoring/test/compiled.ts";
+import { compileModule } from "@lightcone/authoring/compile-module";
+import { built } from "../../test/built.ts";
 import { broken, correct } from "../../test/fixtures/explorations.ts";
 import { exploreOverCores as fromSources } from "./explore-over-cores.ts";
 
-const { exploreOverCores } = await importCompiled<{ readonly exploreOverCores: typeof fromSources }>(
-  "explore-over-cores",
-);
+const { exploreOverCores } = built;
 
 const source = join(import.meta.dirname, "../../test/fixtures/explorations.ts");
-const module = pathToFileURL(compiledFile(source)).href;
+const module = pathToFileURL(compileModule(source)).href;
 
 test.each([1, 3])(
   "%i threads count the same states as explore, and report their progress",
@@ -57,7 +56,7 @@ test.each([
 });
 
 test("a module that explores itself while it loads is refused, because its threads would multiply", async () => {
-  const itself = pathToFileURL(compiledFile(join(source, "../explores-itself.ts"))).href;
+  const itself = pathToFileURL(compileModule(join(source, "../explores-itself.ts"))).href;
   await expect(exploreOverCores({ module: itself, name: "still" }, { workers: 2 })).rejects.toThrow(
     "Move the call to another module.",
   );

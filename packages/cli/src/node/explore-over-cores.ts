@@ -3,6 +3,7 @@ import { isMainThread, workerData } from "node:worker_threads";
 import type { Exploration, Explorer, SharedExploration } from "@lightcone/checkers";
 import type { Meter } from "@lightcone/simulation";
 import { type ExplorationExport, loadExploration, type Reply, roleOfThread } from "./load-exploration.ts";
+import { moduleForThreads } from "./module-for-threads.ts";
 import { startExplorer } from "./start-explorer.ts";
 
 export type ExploreOverCores = {
@@ -33,7 +34,10 @@ export async function exploreOverCores(
     );
   let generated = 0;
   const meter: Meter = { spend: (more, status = "") => onProgress?.((generated += more), status) };
-  const threads = Array.from({ length: workers - 1 }, (_, i) => startExplorer(exported, i + 1, workers));
+  const module = await moduleForThreads(exported.module);
+  const threads = Array.from({ length: workers - 1 }, (_, i) =>
+    startExplorer({ ...exported, module }, i + 1, workers),
+  );
   let shared: SharedExploration;
   let text: string | null = null;
   try {

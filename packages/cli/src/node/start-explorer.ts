@@ -1,4 +1,5 @@
 import { Worker } from "node:worker_threads";
+import { builtFile } from "@lightcone/authoring/built";
 import { type ExplorationExport, type ExplorerTask, type Reply, roleOfThread } from "./load-exploration.ts";
 
 /** A thread that takes part in an exploration. */
@@ -15,7 +16,7 @@ export function startExplorer(
   workers: number,
 ): ExplorerThread {
   const workerData: ExplorerTask = { role: roleOfThread, module, name, me, workers };
-  const worker = new Worker(new URL("./explorer-thread.mjs", import.meta.url), { workerData });
+  const worker = new Worker(builtFile("explorer-thread"), { workerData });
   let answer = (_: Reply) => {};
   let fail = (_: Error) => {};
   let failure: Error | null = null;

@@ -3,16 +3,15 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { compiledFile, importCompiled } from "../../../authoring/test/compiled.ts";
+import { compileModule } from "@lightcone/authoring/compile-module";
+import { built } from "../../test/built.ts";
 import { rallies } from "../../test/fixtures/experiments.ts";
 import { sweepOverCores as fromSources } from "./sweep-over-cores.ts";
 
-const { sweepOverCores } = await importCompiled<{ readonly sweepOverCores: typeof fromSources }>(
-  "sweep-over-cores",
-);
+const { sweepOverCores } = built;
 
 const source = join(import.meta.dirname, "../../test/fixtures/experiments.ts");
-const module = pathToFileURL(compiledFile(source)).href;
+const module = pathToFileURL(compileModule(source)).href;
 const exported = { module, name: "rallies" };
 
 test("a sweep has the same summary on one core and on several, for any number of seeds at a time", async () => {

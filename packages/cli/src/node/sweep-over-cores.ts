@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { emptySummary, merge, summaryFromJson, type Summary } from "@lightcone/simulation";
-import { startPool } from "../../../authoring/src/execute/pool.ts";
+import { startPool } from "@lightcone/authoring/execute/pool";
+import { moduleForThreads } from "./module-for-threads.ts";
 
 /** A sweep that a module exports as a function from a range of seeds to a summary. */
 export type SweepExport = {
@@ -26,12 +27,13 @@ const setsForEach = 8;
  * @throws the errors of the module, or a `TypeError` if it has no such function.
  */
 export async function sweepOverCores(
-  { module, name }: SweepExport,
+  { module: url, name }: SweepExport,
   { from, count }: { readonly from: number; readonly count: number },
   options: OverCores = {},
 ): Promise<Summary> {
   const { workers = availableParallelism(), onProgress } = options;
   const { seedsAtATime = Math.max(1, Math.ceil(count / (setsForEach * workers))) } = options;
+  const module = await moduleForThreads(url);
   const pool = startPool(workers);
   let summary = emptySummary;
   try {

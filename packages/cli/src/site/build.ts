@@ -2,9 +2,9 @@ import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import path, { relative, resolve, sep } from "node:path";
 import type { CourseList } from "@lightcone/lessons/load";
-import type { BuildCommand } from "../../../authoring/src/commands.ts";
-import { modulesForSite } from "../../../authoring/src/modules/examine-modules.ts";
-import type { InCourse } from "../main.ts";
+import type { BuildCommand } from "../commands.ts";
+import { modulesForSite } from "@lightcone/authoring/modules/examine-modules";
+import type { InCourse } from "../surroundings.ts";
 import { quoted } from "../new/new-course.ts";
 
 /**
@@ -45,7 +45,7 @@ export async function build(
   }
   const seconds = ((performance.now() - begun) / 1000).toFixed(1);
   const place = basePath === "" ? "the root of a host" : `${basePath}/ on a host`;
-  const start = `npx lightcone start${out === "out" ? "" : ` --out ${quoted(out)}`}`;
+  const start = `npx --no lightcone start${out === "out" ? "" : ` --out ${quoted(out)}`}`;
   print(`✓ The site is in ${out}, for ${place} (${seconds} s). To see it, write \`${start}\`.\n`);
   if (origin === undefined)
     print(

@@ -3,12 +3,12 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, win32 } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { compiledFile, importCompiled } from "../../../authoring/test/compiled.ts";
-import type { main as Main } from "../main.ts";
+import { compileModule } from "@lightcone/authoring/compile-module";
+import { built } from "../../test/built.ts";
 import { contains } from "./build.ts";
 import type { Site } from "./site.ts";
 
-const { main } = await importCompiled<{ readonly main: typeof Main }>("lightcone");
+const { lightcone: main } = built;
 
 let course: string;
 beforeEach(async () => {
@@ -36,7 +36,7 @@ async function lightcone(args: readonly string[], site: Partial<Site>, interrupt
     installation: {
       version: "1.2.3",
       template: "",
-      library: compiledFile(join(import.meta.dirname, "../../../../content/library.ts")),
+      library: compileModule(join(import.meta.dirname, "../../../../content/library.ts")),
       course: "the own course",
       loadSite: async () => site as Site,
     },
@@ -106,10 +106,10 @@ test("build writes the site for a host, and reports mistakes in the course", asy
     origin: "https://example.org",
   });
 
-  exportCourse.mockRejectedValue(new Error("Record it again: `npm run course -- record --lesson a`."));
+  exportCourse.mockRejectedValue(new Error("Record it again: `npx --no lightcone record --lesson a`."));
   expect(await lightcone(["build"], { exportCourse })).toEqual({
     status: 1,
-    printed: "✗ The site was not built.\nRecord it again: `npx lightcone record --lesson a`.\n",
+    printed: "✗ The site was not built.\nRecord it again: `npx --no lightcone record --lesson a`.\n",
   });
 });
 
@@ -130,7 +130,7 @@ test("start serves the built site under its base path", async () => {
   expect(serve).toHaveBeenCalledWith({ dir: join(course, "out"), port: 80, basePath: "/course" });
   expect(await lightcone(["start"], { isExport: () => false })).toEqual({
     status: 2,
-    printed: "✗ There is no site in out. To make it, write `lightcone build`.\n",
+    printed: "✗ There is no site in out. To make it, write `npx --no lightcone build`.\n",
   });
 });
 

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
-import { modulesForSite } from "../../../authoring/src/modules/examine-modules.ts";
-import type { InCourse } from "../main.ts";
-import { readBasePath } from "./base-path.mjs";
+import { modulesForSite } from "@lightcone/authoring/modules/examine-modules";
+import type { InCourse } from "../surroundings.ts";
+import { readBasePath } from "./base-path.ts";
 import { originInEnvironment } from "./build.ts";
 
 /** Serves the site that `build` would write, for the course that comes with Lightcone or the one in LIGHTCONE_COURSE. */

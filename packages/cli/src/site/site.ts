@@ -1,5 +1,5 @@
 import type { CourseList } from "@lightcone/lessons/load";
-import type { SiteModules } from "../../../authoring/src/modules/site-modules.ts";
+import type { SiteModules } from "@lightcone/authoring/modules/site-modules";
 
 /** The functions of `@lightcone/site/course`. The site is a later layer, so this package gets them when it is called. */
 export type Site = {

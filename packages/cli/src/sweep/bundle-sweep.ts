@@ -1,8 +1,10 @@
 import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
 import { readFile, realpath, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { build, type BuildFailure, type Message } from "esbuild";
+import { build, type BuildFailure, type Message, type Plugin } from "esbuild";
+import { builtFile } from "@lightcone/authoring/built";
 import { messageOf, SweepError } from "./sweep-error.ts";
 
 export type Bundle = {
@@ -14,6 +16,16 @@ export type Bundle = {
 
 /** Packages in CommonJS need `require` for the modules of Node. */
 const banner = `import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);`;
+
+/** Imports of `lightcone/...` lead to the running build, so the module needs no project around it. */
+const ownModules: Plugin = {
+  name: "lightcone",
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^lightcone\// }, ({ path }) => {
+      const file = builtFile(path.slice("lightcone/".length));
+      return existsSync(file) ? { path: file } : undefined;
+    }),
+};
 
 /**
  * Compiles a module with its imports into one file in `folder`. The threads run this file, so the hash describes exactly
@@ -33,6 +45,7 @@ export async function bundleSweep(path: string, exported: string, folder: string
     platform: "node",
     target: "node20.19",
     tsconfigRaw: {},
+    plugins: [ownModules],
     banner: { js: banner },
     minifyWhitespace: true, // removes the comments with paths, which differ between machines
     legalComments: "none",

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { basename, resolve } from "node:path";
 import { emptySummary, merge, summaryFromJson, summaryToJson, type Summary } from "@lightcone/simulation";
-import type { SweepCommand } from "../../../authoring/src/commands.ts";
+import type { SweepCommand } from "../commands.ts";
 import { bundleSweep } from "./bundle-sweep.ts";
 import type { Identity } from "./part-file.ts";
 import { describeSeeds, type Seeds, seedsOfPart } from "./seeds.ts";

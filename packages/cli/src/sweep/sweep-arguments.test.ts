@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { readMerge, readSweep } from "./sweep-arguments.mjs";
+import { readMerge, readSweep } from "./sweep-arguments.ts";
 
 const auto = ["a.ts", "--part", "auto/100"];
 

@@ -3,14 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { summaryToJson } from "@lightcone/simulation";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import type { main as Course } from "../cli.ts";
-import { importCompiled } from "../../../authoring/test/compiled.ts";
+import { built } from "../../test/built.ts";
 import { rallies } from "../../test/fixtures/experiments.ts";
-import { installation } from "../installation.mjs";
-import type { main as Lightcone } from "../main.ts";
+import { installation } from "../installation.ts";
 
-const { main: course } = await importCompiled<{ main: typeof Course }>("cli");
-const { main: lightcone } = await importCompiled<{ main: typeof Lightcone }>("lightcone");
+const { main: course } = built;
+const { lightcone } = built;
 
 const top = mkdtempSync(join(tmpdir(), "sweep-"));
 afterAll(() => rmSync(top, { recursive: true }));
@@ -26,7 +24,7 @@ function project(source: string, below = ".") {
   const cwd = join(mkdtempSync(join(top, "case-")), below);
   mkdirSync(cwd, { recursive: true });
   writeFileSync(join(cwd, "rally.ts"), source);
-  const run = async (line: string, main: typeof Lightcone = course) => {
+  const run = async (line: string, main: typeof lightcone = course) => {
     let printed = "";
     const status = await main(line.split(" "), { cwd, installation, print: (text) => (printed += text) });
     return { status, printed };

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { availableParallelism, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Summary } from "@lightcone/simulation";
-import type { SweepCommand } from "../../../authoring/src/commands.ts";
+import type { SweepCommand } from "../commands.ts";
 import { type LoadedSweep, loadSweep } from "./load-sweep.ts";
 import { prepareOutput, prepareSummary, stemOf, summaryNameOf, writeAtomically } from "./output.ts";
 import { partToJson } from "./part-file.ts";

@@ -1,4 +1,4 @@
-import type { MergeCommand, SweepCommand } from "../../../authoring/src/commands.ts";
+import type { MergeCommand, SweepCommand } from "../commands.ts";
 import { SweepError } from "./sweep-error.ts";
 
 /** Runs `sweep` or `merge`. The exit status is 0, or 1 if a whole sweep has violations, or 2 if there is no result. */

@@ -14,8 +14,8 @@ const workspace = (text: string, path = "docs/a.md") => [
   },
   { path: "packages/x/bin/run.mjs", text: "" },
   {
-    path: "packages/cli/src/help.mjs",
-    text: "npm run course -- check [--lesson SLUG]\nnpm run -s course -- check-history FILE",
+    path: "packages/cli/src/help.ts",
+    text: "lightcone check [--lesson SLUG]\nlightcone check-history FILE",
   },
 ];
 

@@ -19,7 +19,7 @@ export function commandProblems(files: readonly File[]): string[] {
   const workspace: Workspace = {
     paths: new Set(files.map(({ path }) => path)),
     projects: manifests(files),
-    courseHelp: files.find(({ path }) => path === "packages/cli/src/help.mjs")?.text ?? "",
+    courseHelp: files.find(({ path }) => path === "packages/cli/src/help.ts")?.text ?? "",
   };
   return pagesOf(files).flatMap(({ path, text }) =>
     codeOf(text).flatMap((line) => {
@@ -74,7 +74,7 @@ function targetProblem(word: string, { projects }: Workspace): string | null {
 }
 
 function courseProblem([subcommand = "", ...rest]: readonly string[], { courseHelp }: Workspace) {
-  if (!new RegExp(`run (?:-s )?course -- ${subcommand}\\b`).test(courseHelp))
+  if (!new RegExp(`lightcone ${subcommand}\\b`).test(courseHelp))
     return `\`course help\` does not list "${subcommand}"`;
   const unknown = rest.find((word) => word.startsWith("--") && !courseHelp.includes(word));
   return unknown === undefined ? null : `\`course help\` does not list "${unknown}"`;

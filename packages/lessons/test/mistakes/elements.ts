@@ -126,7 +126,7 @@ export const elements: readonly Mistake[] = [
     broken: '<Claim id="wars.visible">After a while.</Claim>',
     fixed: "After a while.",
     message:
-      "7:1 there is no claim `wars.visible` — If the claim is new, record it: `npm run course -- record --claims`.",
+      "7:1 there is no claim `wars.visible` — If the claim is new, record it: `npx --no lightcone record --claims`.",
   },
   {
     name: "a citation without an id",

@@ -1,3 +1,4 @@
+/// <reference lib="dom" />
 /**
  * Keeps the open pages of a course current while its author writes. Each page listens for messages. After a change, the server first
  * renders the page itself: only if that succeeds does it ask the browser to render the page again, so a mistake never takes a page down.

@@ -20,7 +20,7 @@ jobs:
         with:
           node-version: 24
       - run: npm install
-      - run: npx lightcone check
+      - run: npx --no lightcone check
 
   publish:
     needs: check
@@ -42,7 +42,7 @@ jobs:
       - run: npm install
       - id: pages
         uses: actions/configure-pages@v5
-      - run: npx lightcone build --base "$BASE" --origin "$ORIGIN"
+      - run: npx --no lightcone build --base "$BASE" --origin "$ORIGIN"
         env:
           BASE: ${{ steps.pages.outputs.base_path }}
           ORIGIN: ${{ steps.pages.outputs.origin }}

@@ -1,0 +1,15 @@
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+
+/** False if a loader for TypeScript runs the sources, as in tests. Threads have no such loader. */
+export const isBuilt = !import.meta.filename.endsWith(".ts");
+
+let folder = isBuilt ? import.meta.dirname : undefined;
+
+/** The path of a built module, such as the first module of a thread. `packages/cli/build/entry-points.mjs` lists the names. */
+export function builtFile(name: string): string {
+  folder ??= execFileSync(process.execPath, [join(import.meta.dirname, "../../cli/build/build.mjs")], {
+    encoding: "utf8",
+  }).trim();
+  return join(folder, `${name}.mjs`);
+}

@@ -1,0 +1,48 @@
+import { createHash } from "node:crypto";
+import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { buildSync } from "esbuild";
+import { builtFile } from "./built.ts";
+
+let folder: string | undefined;
+
+/**
+ * Compiles a module with its imports into a temporary file, and returns its path. Imports of Lightcone lead to the running build.
+ * If the module does not compile, importing the file throws the reason.
+ */
+export function compileModule(path: string): string {
+  const code = codeOf(path);
+  const file = join(
+    (folder ??= temporaryFolder()),
+    `${createHash("sha256").update(code).digest("hex").slice(0, 20)}.mjs`,
+  );
+  if (!existsSync(file)) writeFileSync(file, code);
+  return file;
+}
+
+function codeOf(path: string): string {
+  try {
+    return buildSync({
+      entryPoints: [path],
+      alias: { lightcone: "@lightcone", "@lightcone/content/library": "@lightcone/cell-library" },
+      external: ["@lightcone/*"],
+      bundle: true,
+      format: "esm",
+      platform: "node",
+      target: "node20.19",
+      tsconfigRaw: {},
+      write: false,
+      logLevel: "silent",
+    }).outputFiles[0]!.text;
+  } catch (error) {
+    return `throw new Error(${JSON.stringify((error as Error).message)});`;
+  }
+}
+
+function temporaryFolder(): string {
+  const made = mkdtempSync(join(tmpdir(), "lightcone-"));
+  symlinkSync(join(builtFile("library"), "../../node_modules"), join(made, "node_modules"), "junction");
+  process.once("exit", () => rmSync(made, { recursive: true, force: true }));
+  return made;
+}

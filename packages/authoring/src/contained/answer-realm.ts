@@ -1,0 +1,45 @@
+/** The code that runs beside an answer, in a realm without Node. `bundle.ts` joins it with the library of the cells. */
+import { executeChain } from "@lightcone/runtime";
+import { judgmentIn } from "../exercises/judgment.ts";
+import { webGlobals } from "./web-globals.ts";
+import type { Library } from "@lightcone/runtime";
+import type { FullRequest } from "../modules/with-modules.ts";
+
+const { parse, stringify } = JSON;
+
+/** Loads the library, and defines the global `takeJudge`, which the process calls once before any code of the answer runs. */
+export async function offerJudge(load: () => Promise<Library>) {
+  Object.assign(globalThis, webGlobals);
+  const [loaded] = await Promise.allSettled([load()]);
+  const takeJudge = () => {
+    Reflect.deleteProperty(globalThis, "takeJudge");
+    if (loaded.status === "rejected") throw loaded.reason;
+    return judge.bind(null, loaded.value);
+  };
+  Object.assign(globalThis, { takeJudge });
+}
+
+/**
+ * @param json The request.
+ * @param report A function of the outer realm. The answer must reach neither it nor its errors.
+ */
+function judge(standard: Library, json: string, report: () => void) {
+  const onProgress = () => {
+    try {
+      report();
+    } catch {
+      // The answer has filled the stack.
+    }
+  };
+  const request: FullRequest = parse(json);
+  const scripts = Object.entries(request.scripts ?? {}).map(([name, { code }]) => [
+    name,
+    new Function(`return (${code})`)(),
+  ]);
+  const library = { ...standard, scripts: Object.fromEntries(scripts) };
+  const { outputs, error } = executeChain(request, { library, realm: globalThis, onProgress });
+  const judgment = judgmentIn({ outputs, error });
+  if (judgment === null) return stringify({ error: error?.message ?? "the test returns no judgment." });
+  const findings = judgment.findings.map(({ check, passes, says }) => ({ check, passes, says }));
+  return stringify({ passes: judgment.passes, verdict: judgment.verdict, findings });
+}

@@ -1,0 +1,78 @@
+// @ts-check
+import { mkdir, writeFile } from "node:fs/promises";
+import { createRequire } from "node:module";
+import { dirname, join, posix } from "node:path";
+import { build } from "esbuild";
+import { entryPoints, entryPointsOf, inside } from "./entry-points.mjs";
+import { manifestOf, root } from "./sources.mjs";
+
+const { resolve } = createRequire(join(root, "packages/lessons/package.json"));
+
+/**
+ * Compiles the command and all entry points into `dist/lib`, for a clone or for the package. They share their chunks, so each class
+ * exists once.
+ * @param {string} dist
+ * @param {string} hash The key under which this build caches results.
+ * @param {Pick<import("esbuild").BuildOptions, "plugins" | "sourcemap">} [options]
+ */
+export async function bundle(dist, hash, options) {
+  const points = [...entryPoints(), ...entryPointsOf("cell-library")];
+  const { metafile } = await build({
+    entryPoints: { ...inside, ...Object.fromEntries(points.map(({ name, source }) => [name, source])) },
+    external: ["esbuild", "tinypool", "react", "react-dom", "typescript"], // they look for their own files
+    // Of the two builds of this package, only the one for browsers consists of ES modules. Both do the same.
+    alias: { yaml: join(dirname(resolve("yaml/package.json")), "browser/index.js") },
+    define: { BUILD_HASH: JSON.stringify(hash) },
+    absWorkingDir: root,
+    outdir: join(dist, "lib"),
+    outExtension: { ".js": ".mjs" },
+    chunkNames: "shared-[hash]",
+    bundle: true,
+    splitting: true,
+    format: "esm",
+    platform: "node",
+    mainFields: ["module", "main"], // ES modules, of which only the used parts are kept
+    target: "node20.19",
+    tsconfigRaw: {},
+    metafile: true,
+    legalComments: "none", // `notices.txt` has all licenses
+    logLevel: "warning",
+    ...options,
+  });
+  await addInnerNames(dist, points);
+  return metafile;
+}
+
+/** The module to which an entry point's name in this repository leads, from `dist` and without an extension. @param {string} name */
+export const innerModule = (name) => `node_modules/@lightcone/${name.includes("/") ? name : `${name}/index`}`;
+
+/**
+ * The library of the cells imports modules by names such as `@lightcone/simulation`, and reads these names from our manifests.
+ * @param {string} dist
+ * @param {readonly import("./entry-points.mjs").EntryPoint[]} points
+ */
+async function addInnerNames(dist, points) {
+  /** @param {string} file @param {string} text */
+  async function write(file, text) {
+    await mkdir(dirname(join(dist, file)), { recursive: true });
+    await writeFile(join(dist, file), `${text}\n`);
+  }
+  for (const layer of new Set(points.map(({ name }) => name.replace(/\/.*/, "")))) {
+    const folder = `node_modules/@lightcone/${layer}`;
+    /** @type {Record<string, string>} */
+    const exports = {};
+    for (const { name } of points.filter((point) => point.name.split("/")[0] === layer)) {
+      const file = `${innerModule(name)}.mjs`;
+      await write(file, `export * from "${posix.relative(posix.dirname(file), `lib/${name}.mjs`)}";`);
+      exports[`.${name.slice(layer.length)}`] = `.${file.slice(folder.length)}`;
+    }
+    if (layer !== "node") {
+      await write(`${folder}/original.json`, JSON.stringify(manifestOf(layer)));
+      exports["./package.json"] = "./original.json";
+    }
+    await write(
+      `${folder}/package.json`,
+      JSON.stringify({ name: `@lightcone/${layer}`, type: "module", exports }),
+    );
+  }
+}

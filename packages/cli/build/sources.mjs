@@ -1,0 +1,43 @@
+// @ts-check
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+
+export const root = join(import.meta.dirname, "../../..");
+
+/**
+ * @param {string} layer
+ * @returns {{ name: string, version: string, exports: Record<string, string>, dependencies?: Record<string, string> }}
+ */
+export const manifestOf = (layer) =>
+  JSON.parse(readFileSync(join(root, "packages", layer, "package.json"), "utf8"));
+
+/** The files from which the command is built: those of its package and of all packages that it depends on. */
+export function sourceFiles() {
+  const layers = new Set(["cli"]);
+  for (const layer of layers)
+    for (const name of Object.keys(manifestOf(layer).dependencies ?? {}))
+      if (name.startsWith("@lightcone/")) layers.add(name.slice("@lightcone/".length));
+  const manifests = ["package.json", "package-lock.json", "node_modules/.package-lock.json"];
+  return [
+    ...manifests.filter((file) => existsSync(join(root, file))),
+    ...[...layers].flatMap((layer) => sourcesIn(`packages/${layer}`)),
+  ];
+}
+
+const ignored = /^packages\/[^/]+\/(node_modules|dist|test|bench|template)$|\/fixtures$|\/\.|\.test\.|\.md$/;
+
+/** @param {string} folder @returns {string[]} */
+const sourcesIn = (folder) =>
+  readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = `${folder}/${entry.name}`;
+    if (ignored.test(path)) return [];
+    return entry.isDirectory() ? sourcesIn(path) : [path];
+  });
+
+/** Identifies a build. It covers types too, because cached type errors depend on them. */
+export function sourceHash() {
+  const hash = createHash("sha256");
+  for (const file of sourceFiles()) hash.update(`\0${file}\0`).update(readFileSync(join(root, file)));
+  return hash.digest("hex").slice(0, 20);
+}

@@ -1,0 +1,134 @@
+import type { DataType, Level } from "@lightcone/checkers/examine";
+
+/** The data types of `@lightcone/checkers/examine`. They are repeated here so that the help need not load that package. */
+export const dataTypes: readonly DataType[] = [
+  "register",
+  "cas-register",
+  "key-value",
+  "multi-register",
+  "queue",
+  "stack",
+  "log",
+  "counter",
+  "set",
+  "fenced-lock",
+  "mutex",
+  "list-append",
+  "rw-register",
+  "set-add",
+  "mixed",
+  "whole-set",
+  "bank",
+];
+
+/** The isolation levels of the same package. */
+export const levelNames: readonly Level[] = [
+  "read-uncommitted",
+  "read-committed",
+  "repeatable-read",
+  "snapshot-isolation",
+  "serializable",
+  "strict-serializable",
+];
+
+export const strongLevels = [
+  "strong-session-read-uncommitted",
+  "strong-session-read-committed",
+  "strong-session-snapshot-isolation",
+  "strong-session-serializable",
+  "strong-snapshot-isolation",
+];
+
+export const help = `Writes, checks and publishes courses whose code runs in the page.
+
+  lightcone                              shows the course on distributed systems that comes with Lightcone
+  lightcone new FOLDER                   creates a course
+  lightcone new course NAME              adds a course to a site with several courses, or begins one here
+  lightcone new lesson NAME              adds a lesson to the course
+  lightcone new exercise LESSON NAME     adds an exercise to a lesson
+  lightcone dev                          shows the course while you write it
+  lightcone check                        checks all lessons
+  lightcone record                       runs all lessons, and records the outputs of their cells
+  lightcone build                        writes the site of the course to the folder "out"
+  lightcone start                        shows the site in that folder
+  lightcone receipt FILE                 judges the answer in the receipt of an exercise again
+  lightcone grade FOLDER                 judges all receipts in a folder, and prints a table (CSV)
+  lightcone help                         shows this text
+
+  --port NUMBER     the first port to try (lightcone, dev and start; default 4321)
+  --out FOLDER      another folder than "out" (build and start), or the file for the table (grade)
+  --base /PATH      the folder of the host under which the site will be served (build)
+  --origin ADDRESS  the address of the host, such as https://example.org, for search engines and previews (build)
+  --no-compress     leaves out the Brotli and gzip copies, for hosts that compress by themselves (build)
+  --course NAME     only this course of a site with several courses
+  --lesson SLUG     only this lesson (check and record)
+  --lessons         only the lessons (check and record)
+  --claims          only the claims (check and record)
+  --claim MODEL     only the claims of this model, or one claim by its id (check and record)
+  --again           computes everything, even if nothing has changed since it was recorded (check and record)
+  --quick           judges only some answers to exercises that have changed (check)
+
+The exit status is 0 if everything is right, 1 if there are problems, and 2 if the arguments are wrong or a file is
+unreadable.
+
+Published results. The command computes them again and prints both values.
+
+  lightcone reproduce                          all claims
+  lightcone reproduce wars                     the claims of one model, or one claim by its id
+  lightcone reproduce wars --n 5 --r 2 --w 1   a model with other parameters
+  lightcone reproduce --json                   the results as JSON
+
+Agreement protocols. The matrix shows which protocol works in which system model, at its bound and with one node fewer.
+
+  lightcone matrix                             prints the recorded matrix
+  lightcone matrix --record                    computes it again, which takes some minutes
+
+Large sweeps. MODULE exports a function from a range of seeds to their summary. Its parts can run on many machines.
+
+  lightcone sweep MODULE                       runs all seeds on all cores, and writes their summary
+  lightcone sweep MODULE --part 3/100          runs the third of 100 parts, and writes it into a folder
+  lightcone merge FOLDER                       combines the parts in folders or files into that same summary
+
+  --part auto/TOTAL     takes the number of the part from a Slurm job array or a Kubernetes indexed job
+  --from SEED           the first seed of the whole sweep. By default, the module's export "seeds" has it, or it is 1
+  --count NUMBER        the number of seeds of the whole sweep. By default, the same export has it
+  --export NAME         the module's function, if it is not the default export
+  --workers NUMBER      the number of threads (default SLURM_CPUS_PER_TASK, or the number of cores)
+  --out PATH            the file for the summary (default NAME.summary.json), or the folder for a part (NAME.parts)
+
+The exit status is 1 if a run violates a property, and 2 if there is no result. A finished part always has status 0.
+
+Recorded histories. The command checks objects for linearizability, and transactions for isolation levels.
+
+  lightcone check-history FILE                 prints the verdict with an explanation
+  lightcone check-history DIR --summary        prints one line for each file, and totals
+
+  --model MODEL         the data type. By default, the command recognizes it from the operations:
+                        ${dataTypes.slice(0, 8).join(", ")},
+                        ${dataTypes.slice(8).join(", ")}
+  --level LEVEL         for transactions, the level that decides the exit status (default strict-serializable):
+                        ${levelNames.slice(0, 4).join(", ")},
+                        ${levelNames.slice(4).join(", ")},
+                        ${strongLevels.join(`,\n${" ".repeat(24)}`)}
+  --initial JSON        the initial state, if it is not the usual one: --initial '{"x":0,"y":0}'
+  --total NUMBER        for a bank, the sum of all balances
+  --accounts A,B,C      for a bank, the accounts that every read must list
+  --overdrafts yes|no   for a bank, whether a balance may be below zero. By default, it is only reported
+  --consistency MODEL   for sets, counters and queues: linearizable (default), or eventual to judge only the end
+  --limit COUNT         the number of configurations that the search may keep (default 5000000). If it needs
+                        more, the verdict is unknown. For transactions, the steps of each search for an order
+  --map MAPPING         the fields of any JSON or CSV file: --map client=id,f=op,value=arg,result=out,start=t0,end=t1
+  --fail-means MEANING  the meaning of :fail. With "not", the operation did not happen (default). With "happened",
+                        a failed cas returned false, and other operations may have taken effect (default for log lines)
+  --nil-means MEANING   a read of nil found "nothing", or its value is "unknown" (default for files of Knossos)
+  --independent yes|no  whether each value is a pair of a key and a value. By default, the values decide
+  --run NUMBER          the run to check, if a log contains several
+  --json                prints only JSON
+  --html OUT            writes a self-contained page with the verdict and its picture
+  --svg OUT             writes a picture of the history or of the cycle
+
+FILE is a history from Jepsen, Knossos, Elle, Porcupine, Maelstrom or Lightcone, any JSON or CSV with --map, the folder
+of a Jepsen run, or - for the standard input. It may be compressed with gzip. The exit status is 0 if all histories are
+valid, 1 if one is not, 2 if one is unknown, unreadable or has nothing to check, and 130 after Ctrl+C, which prints the
+results so far.
+`;

@@ -1,0 +1,83 @@
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { dataTypes, levelNames } from "@lightcone/checkers/examine";
+import { describe, expect, test } from "vitest";
+import { dataTypes as namedModels, help, levelNames as namedLevels } from "./help.ts";
+import { courseIn } from "../test/built.ts";
+import { checkLesson } from "@lightcone/authoring/lesson";
+import { formatProblem } from "@lightcone/authoring/problem";
+import { createTypeCheck } from "@lightcone/authoring/type-check";
+
+const fixtures = join(import.meta.dirname, "../../authoring/test/fixtures");
+
+describe("the command", () => {
+  const sound = join(fixtures, "broken-lessons");
+  const lines = (text: string) => text.replace(/\n$/, "").split("\n");
+
+  test("prints its help", async () => {
+    expect(await courseIn(sound, ["help"])).toEqual({ status: 0, printed: lines(help) });
+    expect(await courseIn(sound, [])).toEqual({ status: 0, printed: lines(help) });
+    expect(await courseIn(sound, ["check", "--help"])).toEqual({ status: 0, printed: lines(help) });
+    expect(await courseIn(sound, ["reproduce", "--help"])).toEqual({ status: 0, printed: lines(help) });
+  });
+
+  test("lists all models and levels of histories in its help", () => {
+    expect([namedModels, namedLevels]).toEqual([dataTypes, levelNames]);
+  });
+
+  test.each([
+    [["chekc"], 'There is no command "chekc".'],
+    [["check", "sound"], 'Unexpected argument "sound". To choose a lesson, write --lesson SLUG.'],
+    [["check", "--all"], "Unknown option '--all'"],
+    [["check", "--lessons", "--claims"], "Use only one of --lesson, --lessons, --claims and --claim."],
+    [["check", "--lesson"], "Option '--lesson <value>' argument missing"],
+  ])("rejects %j", async (args, mistake) => {
+    const { status, printed } = await courseIn(sound, args);
+    expect(status).toBe(2);
+    expect(printed[0]).toContain(mistake);
+    expect(printed.slice(-lines(help).length)).toEqual(lines(help));
+  });
+
+  test("lists the lessons if the chosen one does not exist", async () => {
+    expect(await courseIn(sound, ["check", "--lesson", "sonud"])).toEqual({
+      status: 2,
+      printed: [expect.stringMatching(/^The course has no lesson "sonud"\. Its lessons are .*sound/)],
+    });
+  });
+
+  test("needs a course in this folder or above", async () => {
+    const { status, printed } = await courseIn(tmpdir(), ["check"]);
+    expect(status).toBe(2);
+    expect(printed[0]).toBe("There is no course.json in this folder or in the folders above it.");
+  });
+
+  test.each([
+    ["the folder of the course", "content", "lessons/broken-fence"],
+    ["a folder in it", "content/lessons/sound", "../../lessons/broken-fence"],
+  ])("called in %s, it names files so that a terminal there can open them", async (_, folder, named) => {
+    const { printed } = await courseIn(join(sound, folder), ["check", "--lesson", "broken-fence"]);
+    expect(printed[2]).toMatch(`${named}/lesson.mdx:8:15  the id`);
+  });
+
+  test("checks lessons and claims separately or together", async () => {
+    const checkedWith = async (...options: readonly string[]) => {
+      const { printed } = await courseIn(join(fixtures, "claimed"), ["check", ...options]);
+      return printed.flatMap((line) => /^[✓✗] (\S+)/.exec(line)?.[1] ?? []);
+    };
+    const [lessons, claims] = [await checkedWith("--lessons"), await checkedWith("--claims")];
+    expect(lessons).toContain("dice");
+    expect(claims).toEqual(["claims"]);
+    expect(await checkedWith()).toEqual([...lessons, ...claims]);
+  });
+
+  test("finds the same problems from its build as from the sources", async () => {
+    const bench = { root: sound, typeCheck: createTypeCheck(), stallSeconds: 60 };
+    const lesson = { slug: "broken-throws", path: "lessons/broken-throws/lesson.mdx", formerSlugs: [] };
+    const outcome = await checkLesson(bench, lesson);
+    const problems = outcome.ok
+      ? []
+      : outcome.problems.map((problem) => ["", ...lines(formatProblem(problem))]);
+    const { status, printed } = await courseIn(sound, ["check", "--lesson", lesson.slug]);
+    expect([status, printed.slice(1)]).toEqual([1, problems.flat()]);
+  });
+});

@@ -1,0 +1,41 @@
+import type { Command } from "./commands.ts";
+import type { InCourse } from "./surroundings.ts";
+
+export type CourseCommand = Exclude<
+  Command,
+  { name: "check-history" | "sweep" | "merge" | "new-course" | "add-course" }
+>;
+
+/** Runs a command on one course, and returns its exit status. */
+export async function runInCourse(command: CourseCommand, here: InCourse): Promise<number> {
+  const options = { ...here, cache: here.cache ?? undefined };
+  switch (command.name) {
+    case "show":
+      return (await import("./site/show.ts")).show(command, here);
+    case "build":
+      return (await import("./site/build.ts")).build(command, here);
+    case "start":
+      return (await import("./site/start.ts")).start(command, here);
+    case "dev":
+      return (await import("./dev/dev.ts")).dev(command, here);
+    case "new-lesson":
+      return (await import("./new/new-lesson.ts")).newLesson(command, here);
+    case "new-exercise":
+      return (await import("./new/new-exercise.ts")).newExercise(command, here);
+    case "matrix":
+      return (await import("@lightcone/authoring/matrix/matrix-command")).tellMatrix(
+        command,
+        here.course,
+        here.print,
+      );
+    case "reproduce":
+      return (await import("@lightcone/authoring/reproduce/reproduce")).reproduce(command, options);
+    case "receipt":
+      return (await import("@lightcone/authoring/exercises/receipt")).checkReceipt(command.path, options);
+    case "grade":
+      return (await import("@lightcone/authoring/grade/grade")).grade(command, options);
+    case "check":
+    case "record":
+      return (await import("@lightcone/authoring/check-or-record")).checkOrRecord(command, options);
+  }
+}

@@ -1,0 +1,40 @@
+import { courseCache } from "@lightcone/authoring/cache/course-cache";
+import type { ResultCache } from "@lightcone/authoring/cache/result-cache";
+import { type Locate, locateCompiled } from "@lightcone/authoring/locate";
+import type { Installation } from "./installation.ts";
+
+export type Surroundings = {
+  /** The current folder. The command looks for the course here and in the folders above. */
+  readonly cwd: string;
+  /** The folder of the course, if it is known already. */
+  readonly course?: string;
+  readonly print: (text: string) => void;
+  /** Seconds without a simulated event after which a cell is stopped. */
+  readonly stallSeconds: number;
+  readonly locate: Locate;
+  /** The results of earlier calls; null to compute everything. */
+  readonly cache: ResultCache | null;
+  /** @deprecated Write `cache: null`. */
+  readonly memory?: unknown;
+  readonly installation: Installation;
+  /** Resolves when a command that serves pages should end. */
+  readonly interrupted: () => Promise<unknown>;
+};
+
+export type InCourse = Surroundings & { readonly course: string };
+
+const interrupted = () =>
+  new Promise((resolve) => {
+    for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, resolve);
+  });
+
+/** Adds the defaults for the course in a folder. */
+export function inCourse(
+  course: string,
+  given: Partial<Surroundings> & Pick<Surroundings, "cwd" | "print" | "installation">,
+): InCourse {
+  const { installation } = given;
+  const { cache = given.memory === null ? null : courseCache(course, installation.build) } = given;
+  const locate: Locate = (module) => locateCompiled(given.locate?.(module) ?? module, installation.library);
+  return { stallSeconds: 30, interrupted, ...given, course, cache, locate };
+}
