@@ -72,6 +72,7 @@ export const layers = {
     folder: "packages/cli",
     platform: "node",
     imports: ["authoring", "site-builder", "lessons", "diagrams", "checkers", "simulation"],
+    development: ["protocols"],
   },
   site: {
     folder: "apps/site",

@@ -69,7 +69,8 @@ export const hosts = {
   async S3({ terminal, base, remote }) {
     const { commands, codeAfter } = section("S3");
     for (const command of commands(base ? 1 : 0)) {
-      const [, from, to = ""] = /^aws s3 sync (\S+) s3:\/\/BUCKET(\S*) --delete$/.exec(command) ?? [];
+      const [, from, to = ""] =
+        /^aws s3 sync (\S+) s3:\/\/BUCKET(\S*) --delete --cache-control no-cache$/.exec(command) ?? [];
       assert(
         from !== undefined || command.startsWith("npx "),
         `The stand-in for S3 does not know \`${command}\`.`,
@@ -86,10 +87,7 @@ export const hosts = {
   async nginx(trial) {
     const { terminal, base, nginx } = trial;
     const { block, codeAfter } = section("nginx");
-    assert.match(
-      await terminal.run(`npx --no lightcone build ${base && codeAfter("built with")}`),
-      /rewritten/,
-    );
+    await terminal.run(`${codeAfter("Build command:")} ${base && codeAfter("built with")}`);
     const text = block(base ? 1 : 0);
     if (nginx !== undefined) return tryNginx(nginx, text, trial);
     const under = /location (\S+)\/ \{/.exec(text)?.[1] ?? "";
@@ -113,6 +111,8 @@ async function trySite(origin, base, hasHeaders) {
   assert.deepEqual([lesson.status, missing.status], [200, 404]);
   const pages = [await lesson.text(), await missing.text()];
   assert.match(pages[1] ?? "", /Page not found/);
+  const robots = await (await fetch(`${origin}${base}/robots.txt`)).text();
+  assert.doesNotMatch([...pages, robots].join(), /http:\/\/localhost/);
   const search = await (await fetch(`${origin}${base}/search.json`)).text();
   for (const path of new Set(
     [...pages, search].join().match(/(?<=(?<!"preconnect") href="| src="|"url":")\/[^"#]*/g),
@@ -132,7 +132,8 @@ async function tryNginx(program, text, { terminal, base, remote }) {
   const { port } = /** @type {import("node:net").AddressInfo} */ (probe.address());
   await once(probe.close(), "close");
   const server = (base ? `server { listen 80; ${text} }` : text)
-    .replace(/listen \d+/, `listen 127.0.0.1:${port}`)
+    .replace(/ssl_certificate.*/g, "") // the proof has no certificate
+    .replace(/listen \d+( ssl)?/, `listen 127.0.0.1:${port}`)
     .replace(/\/var\/www\/my-course(\/?)/, `"${terminal.path("out")}$1"`);
   const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
     (name) => `${name}_temp_path ${name};`,

@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { made, root } from "../src/places.mjs";
@@ -14,11 +14,13 @@ import { writeBranch } from "../src/write-branch.mjs";
 import { closeBrowser, readCourse, runCell, visit } from "./browser.mjs";
 import { checkManifest, checkTypes, compileProgram, runProgram } from "./entry-points.mjs";
 import { proveCheckHistory } from "./check-history.mjs";
+import { proveCommands } from "./commands.mjs";
+import { untriedCommands } from "./help.mjs";
 import { proveExtras } from "./extras.mjs";
 import { cloudflare, hosts } from "./hosts.mjs";
 import { unusedBlocks } from "./manual.mjs";
 import { withHost } from "./static-host.mjs";
-import { quoted, terminalIn } from "./terminal.mjs";
+import { quoted, succeeded, terminalIn } from "./terminal.mjs";
 import { assertLocalSource, proveSeveral, proveTutorial } from "./tutorial.mjs";
 
 const pnpm = "pnpm@12.30.1";
@@ -87,6 +89,7 @@ const parts = {
       const registry = quoted((await tools.run("npm config get registry --loglevel=error")).trim());
       const options = `--registry ${registry} --store-dir ${quoted(tools.path("store"))}`;
       const terminal = await installed("pnpm", `${program} add ${options} ${quoted(source)}`);
+      cpSync(source, terminal.path(basename(source)));
       await proveSeveral(terminal, `${program} install ${options}`);
     });
   },
@@ -112,6 +115,12 @@ const parts = {
       rmSync(terminal.path(), { recursive: true });
     });
   },
+  async commands() {
+    const install = `npm install ${quoted(await tarball())}`;
+    await step("the other commands work outside of a course", async () =>
+      proveCommands(await installed("commands", install)),
+    );
+  },
   source: () =>
     step("a course works with the unbuilt sources", async () => {
       await terminalIn(place).run("git init --bare --initial-branch=source source.git");
@@ -126,8 +135,15 @@ try {
     assert(names.includes(name), `There is no part "${name}". The parts are ${names.join(", ")}.`);
   const isAll = positionals.length === 0;
   for (const name of names) if (isAll ? name !== "source" : positionals.includes(name)) await parts[name]?.();
-  if (isAll)
+  if (isAll) {
     assert.deepEqual([...unusedBlocks], [], "The tutorial has commands that the proof does not run.");
+    const help = await (await tutorial()).run("npx --no lightcone help");
+    assert.deepEqual(
+      untriedCommands(help, succeeded),
+      [],
+      "The help lists commands that the proof does not run.",
+    );
+  }
 } catch (error) {
   console.error(error);
   process.exitCode = 1;

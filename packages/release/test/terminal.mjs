@@ -31,6 +31,9 @@ export const quoted = (text) => `'${text.replaceAll("'", "'\\''")}'`;
 const running = new Set();
 process.once("exit", () => running.forEach((stop) => stop()));
 
+/** The commands that have succeeded. @type {string[]} */
+export const succeeded = [];
+
 /** @typedef {ReturnType<typeof terminalIn>} Terminal */
 
 /** @param {string} folder @param {Readonly<Record<string, string>>} [variables] */
@@ -63,6 +66,7 @@ export function terminalIn(folder, variables = {}) {
       if (/^cd \S+$/.test(command)) return ((folder = resolve(folder, command.slice(3))), "");
       const { closed, failure, output } = start(command);
       if ((await closed)[0] !== 0) throw failure();
+      succeeded.push(command);
       return output();
     },
     /**
@@ -78,6 +82,7 @@ export function terminalIn(folder, variables = {}) {
           closed.then(() => failed(failure()), failed);
         });
         await use(url);
+        succeeded.push(command);
       } finally {
         stop();
         await closed;

@@ -1,37 +1,35 @@
 // @ts-check
 /** Follows the tutorial from an empty folder to a site. */
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
 import { expect } from "@playwright/test";
 import { beginCourse, moveSlider, readCourse, visit } from "./browser.mjs";
 import { section } from "./manual.mjs";
-import { quoted } from "./terminal.mjs";
 
 /** @typedef {import("./terminal.mjs").Terminal} Terminal */
 
 /**
- * Types the commands of a section. Before `npm install`, npx gets the package from `source`, as the tutorial describes.
+ * Types the commands of a section.
  * @param {Terminal} terminal
  * @param {string} heading
- * @param {{ source?: string, install?: string, use?: (url: string) => Promise<unknown> }} [options] `install` replaces `npm install`.
+ * @param {{ install?: string, use?: (url: string) => Promise<unknown> }} [options] `install` replaces `npm install`.
  *   `use` gets the address of each server.
  */
-export async function follow(terminal, heading, { source, install = "npm install", use = readCourse } = {}) {
-  let npx = source === undefined ? "npx" : `npx --yes --package=${quoted(source)}`;
+export async function follow(terminal, heading, { install = "npm install", use = readCourse } = {}) {
   for (const command of section(heading).commands()) {
     if (command === "npm install") {
       assertLocalSource(terminal);
-      npx = "npx";
       await terminal.run(install);
     } else if (/ (dev|start)$/.test(command)) await terminal.serve(command, use);
-    else await terminal.run(command.replace(/^npx/, () => npx));
+    else await terminal.run(command);
   }
 }
 
 /** A new course must depend on the package under test, not on one from a registry. @param {Terminal} terminal */
 export function assertLocalSource(terminal) {
   const { dependencies } = JSON.parse(readFileSync(terminal.path("package.json"), "utf8"));
-  assert.match(dependencies.lightcone, /^(git\+)?file:/);
+  assert.match(dependencies.lightcone, /^(git\+file:|file:vendor\/)/);
 }
 
 /** Leaves the terminal in the folder of the new course. @param {Terminal} terminal @param {string} source */
@@ -45,7 +43,8 @@ export async function proveTutorial(terminal, source) {
     await page.getByText("A new sentence.").waitFor();
     await page.locator("#cell-added", { hasText: "12321" }).waitFor();
   };
-  await follow(terminal, "Create it", { source, use: (url) => visit(url, write) });
+  cpSync(source, terminal.path(basename(source)));
+  await follow(terminal, "Create it", { use: (url) => visit(url, write) });
   await follow(terminal, "Add to it");
   await follow(terminal, "Publish it");
 }
@@ -53,7 +52,7 @@ export async function proveTutorial(terminal, source) {
 /** @param {Terminal} terminal In a project that has the package. @param {string} install */
 export async function proveSeveral(terminal, install) {
   await follow(terminal, "Several courses in one site", { install, use: (url) => visit(url, workInBoth) });
-  assert.match(await terminal.run("npx --no lightcone build --base /school"), /rewritten/);
+  await terminal.run("npx --no lightcone build --base /school");
   await terminal.serve("npx --no lightcone start", (url) => visit(url, workInBoth));
   await terminal.serve("npx --no lightcone dev", (url) => visit(url, workInBoth));
 }

@@ -4,7 +4,7 @@ import { basename, dirname, join, relative, resolve } from "node:path";
 import { findCourse } from "@lightcone/authoring/course-files";
 import { findList, listFile, readList } from "../courses/course-list.ts";
 import { nameFrom, needsLetters } from "./names.ts";
-import { courseFiles, projectFiles, titleOf, writeAllNew, type Surroundings } from "./new-course.ts";
+import { courseFiles, planProject, titleOf, writeAllNew, type Surroundings } from "./new-course.ts";
 
 /**
  * Adds a course to a site with several courses. Outside of such a site, the current folder becomes one. The exit status is 1 if the
@@ -39,13 +39,15 @@ export async function addCourse(
       `${shown(name)} exists already. If it is a course, add it to ${shown(listFile)}; otherwise choose another name.`,
     );
 
+  const project = found === null ? await planProject(top, list.title, installation) : null;
+  if (typeof project === "string") return refuse(project);
   await writeAllNew(join(top, name), await courseFiles(title, installation));
   const courses = [...list.courses.map((each) => each.name), name];
   await writeFile(join(top, listFile), `${JSON.stringify({ ...list, courses }, null, 2)}\n`);
   print(`Created the course "${title}" in ${shown(name)}, and added it to ${shown(listFile)}.\n`);
-  if (found === null) {
-    const kept = await writeAllNew(top, await projectFiles(list.title, installation));
-    print(`${kept}\nTo see it:\n\n  npm install\n  npx --no lightcone dev\n`);
+  if (project !== null) {
+    const kept = await writeAllNew(top, project.files);
+    print(`${kept}${project.warning}\nTo see it:\n\n  ${project.steps.join("\n  ")}\n`);
   }
   return 0;
 }

@@ -5,6 +5,7 @@ import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { formatJson } from "@lightcone/authoring/format-json";
 import { listFile } from "../courses/course-list.ts";
 import type { Installation } from "../installation.ts";
+import { dependencyOn, type Files } from "./dependency.ts";
 import { nameFrom } from "./names.ts";
 
 export type Surroundings = {
@@ -30,20 +31,15 @@ export async function newCourse(
       "This is a site with several courses. To add one, write `npx --no lightcone new course NAME` in its folder.",
     );
   const title = titleOf(basename(path));
-  const files = [...(await projectFiles(title, installation)), ...(await courseFiles(title, installation))];
-  const existing = await writeAllNew(path, files);
-  const steps = [
-    ...(path === resolve(cwd) ? [] : [`cd ${quoted(folder)}`]),
-    "npm install",
-    "npx --no lightcone dev",
-  ];
+  const project = await planProject(path, title, installation);
+  if (typeof project === "string") return refuse(project);
+  const existing = await writeAllNew(path, [...project.files, ...(await courseFiles(title, installation))]);
+  const steps = [...(path === resolve(cwd) ? [] : [`cd ${quoted(folder)}`]), ...project.steps];
   print(
-    `Created the course "${title}".\n${existing}\nTo see it:\n\n${steps.map((step) => `  ${step}\n`).join("")}`,
+    `Created the course "${title}".\n${existing}${project.warning}\nTo see it:\n\n${steps.map((step) => `  ${step}\n`).join("")}`,
   );
   return 0;
 }
-
-type Files = readonly (readonly [path: string, content: string | Uint8Array])[];
 
 /** The content of a new course. */
 export const courseFiles = async (title: string, { template }: Installation): Promise<Files> => [
@@ -51,14 +47,30 @@ export const courseFiles = async (title: string, { template }: Installation): Pr
   ["course.json", `${formatJson(courseNamed(title), 4)}\n`],
 ];
 
-/** The files for npm and git, which all courses of a site share. */
-export const projectFiles = async (
+type Project = { readonly files: Files; readonly steps: readonly string[]; readonly warning: string };
+
+/** The files for npm and git, which all courses of a site share, and the commands that start it. A string is an error message. */
+export async function planProject(
+  folder: string,
   title: string,
-  { template, version, source }: Installation,
-): Promise<Files> => [
-  ...(await filesOf(join(template, "course"))).filter(([name]) => name.startsWith(".git")),
-  ["package.json", `${JSON.stringify(manifestOf(title, source ?? version), null, 2)}\n`],
-];
+  installation: Installation,
+): Promise<Project | string> {
+  const forGit = (await filesOf(join(installation.template, "course"))).filter(([name]) =>
+    name.startsWith(".git"),
+  );
+  const existing = await readFile(join(folder, "package.json"), "utf8").catch(() => null);
+  const dev = "npx --no lightcone dev";
+  if (/"lightcone"\s*:/.test(existing ?? ""))
+    return { files: forGit, steps: ["npm install", dev], warning: "" };
+  try {
+    const { specifier, files, warning = "" } = await dependencyOn(installation);
+    const manifest = `${JSON.stringify(manifestOf(title, specifier), null, 2)}\n`;
+    const install = existing === null ? "npm install" : `npm install ${quoted(specifier)}`;
+    return { files: [...forGit, ...files, ["package.json", manifest]], steps: [install, dev], warning };
+  } catch (error) {
+    return `Lightcone cannot be copied into the course. Check that npm works and that the disk has space.\n${(error as Error).message}`;
+  }
+}
 
 /** Writes the files that do not exist yet. Returns a line about the others, or an empty text. */
 export async function writeAllNew(folder: string, files: Files): Promise<string> {
@@ -111,12 +123,12 @@ const courseNamed = (title: string) => ({
   ],
 });
 
-const manifestOf = (title: string, version: string) => ({
+const manifestOf = (title: string, specifier: string) => ({
   name: nameFrom(title) || "course",
   private: true,
   type: "module",
   scripts: { dev: "lightcone dev", check: "lightcone check", build: "lightcone build" },
-  dependencies: { lightcone: version },
+  dependencies: { lightcone: specifier },
 });
 
 /** A name as a shell reads it. */

@@ -21,8 +21,8 @@ const banner = `import { createRequire as __createRequire } from "node:module"; 
 const ownModules: Plugin = {
   name: "lightcone",
   setup: (bundler) =>
-    bundler.onResolve({ filter: /^lightcone\// }, ({ path }) => {
-      const file = builtFile(path.slice("lightcone/".length));
+    bundler.onResolve({ filter: /^@?lightcone\// }, ({ path }) => {
+      const file = builtFile(path.slice(path.indexOf("/") + 1));
       return existsSync(file) ? { path: file } : undefined;
     }),
 };

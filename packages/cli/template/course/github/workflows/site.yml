@@ -41,13 +41,13 @@ jobs:
           node-version: 24
       - run: npm install
       - id: pages
-        uses: actions/configure-pages@v5
-      - run: npx --no lightcone build --base "$BASE" --origin "$ORIGIN"
+        uses: actions/configure-pages@v6
+      - run: npx --no lightcone build --base "$BASE" --origin "$ORIGIN" --no-compress
         env:
           BASE: ${{ steps.pages.outputs.base_path }}
           ORIGIN: ${{ steps.pages.outputs.origin }}
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: out
       - id: publish
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -1,0 +1,27 @@
+// @ts-check
+/** Runs the commands that the tutorial does not use. */
+import assert from "node:assert/strict";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../src/places.mjs";
+
+/** @param {import("./terminal.mjs").Terminal} terminal In a project with the package, but without a course. */
+export async function proveCommands({ path, run }) {
+  const lightcone = (/** @type {string} */ args) => run(`npx --no lightcone ${args}`);
+  assert.match(await lightcone("matrix"), /Table I of Dwork/);
+  assert.match(await lightcone("reproduce wars"), /all are as claimed/);
+  assert.match(await lightcone("reproduce double-spend --q 0.2 --z 6"), /double-spend/);
+  assert.match(await lightcone("check --claim wars"), /✓ claims/);
+
+  const receipts = join(root, "packages/authoring/test/fixtures/released/receipts");
+  cpSync(join(receipts, "receipt-system-models-vote-once.json"), path("class/receipt.json"));
+  assert.match(await lightcone("receipt class/receipt.json"), /passes, with the same verdict/);
+  assert.match(await lightcone("grade class"), /vote-once,passes/);
+
+  const guide = readFileSync(join(root, "docs/large-sweeps.md"), "utf8");
+  writeFileSync(path("pings.ts"), /```ts\n(.*?)```/s.exec(guide)?.[1] ?? "");
+  for (const options of ["--out whole.json", "--part 1/2", "--part 2/2"])
+    await lightcone(`sweep pings.ts --count 100 ${options}`);
+  await lightcone("merge pings.parts");
+  assert.deepEqual(readFileSync(path("pings.summary.json")), readFileSync(path("whole.json")));
+}
