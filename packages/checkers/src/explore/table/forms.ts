@@ -2,7 +2,7 @@
  * Equal plain data can have several forms: its records list their keys in different orders, or its zeros have different
  * signs. `canonicalText` ignores the form, but a function can see it.
  */
-import { canonicalText } from "@lightcone/simulation/parts";
+import { canonicalText, isRecord } from "@lightcone/simulation/parts";
 
 export type TextOf = (value: unknown) => string;
 
@@ -36,6 +36,41 @@ export function haveSameForm(a: unknown, b: unknown): boolean {
     keys.length === others.length &&
     keys.every((key, i) => key === others[i] && haveSameForm(a[key as never], b[key as never]))
   );
+}
+
+/**
+ * A renamed value in the form that a handler would probably give it: a record has its keys in the order of the original,
+ * or sorted if they differ. A wrong guess only leaves more forms to check.
+ */
+export function inFormOf<Value>(original: unknown, value: Value): Value {
+  if (value === original) return value;
+  if (Array.isArray(value) && Array.isArray(original))
+    return value.map((part, i) => inFormOf(original[i], part)) as Value;
+  if (!isRecord(value) || !isRecord(original)) return value;
+  const [keys, before] = [Object.keys(value), Object.keys(original)];
+  const areSame = keys.length === before.length && keys.every((key) => Object.hasOwn(original, key));
+  const order = areSame ? before : keys.sort();
+  return Object.fromEntries(order.map((key) => [key, inFormOf(original[key], value[key])])) as Value;
+}
+
+/** A stand-in for all these forms of a value. It calls `onSeen` when a function may have seen a difference between them. */
+export function standIn<Value>(forms: readonly Value[], onSeen: () => void): Value {
+  const usual = forms[0]!;
+  if (forms.every((form) => haveSameForm(form, usual))) return usual;
+  const partAt = (key: string | number): unknown => standIn(forms.map((form) => form[key as never]), onSeen);
+  if (Array.isArray(usual)) return usual.map((_, i) => partAt(i)) as Value;
+  if (!isRecord(usual)) {
+    onSeen(); // the sign of a zero cannot be watched
+    return usual;
+  }
+  const keys = Object.keys(usual);
+  const record = Object.fromEntries(keys.map((key) => [key, partAt(key)]));
+  if (forms.every((form) => haveSameForm(Object.keys(form as object), keys))) return record as Value;
+  const ownKeys = () => {
+    onSeen();
+    return keys;
+  };
+  return new Proxy(record, { ownKeys }) as Value;
 }
 
 /** The forms in which numbered values have occurred, beside the one that the search uses. */

@@ -3,6 +3,7 @@ import type { Exploration } from "../../exploration.ts";
 import type { Audit, FailingRun } from "../../explore-space.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { ProtocolSpace } from "../protocol-space.ts";
+import { CachedCalls } from "./calls.ts";
 import { FormsAudit, formsDigest, otherForms } from "./forms.ts";
 import { losesByMerging } from "./merges.ts";
 import { SymmetryAudit } from "./symmetry.ts";
@@ -24,13 +25,10 @@ export function audit(
   run: FailingRun | null,
   exploreAgain: ExploreAgain,
 ): Audit<Nodes> {
-  const { universe } = space;
-  const { plan } = universe;
+  const { plan } = space.universe;
   const gaps: string[] = [];
   checkSymmetry(space);
-  const forms = plan.keepsForms ? null : new FormsAudit(universe).check();
-  if (forms === "forms matter") return { instead: exploreAgain({ keepsForms: true, symmetry: null }) };
-  if (forms === "too many forms") gaps.push("some orders of the keys in records");
+  if (formsMayMatter(space)) return { instead: exploreAgain({ keepsForms: true, symmetry: null }) };
   if (run && losesByMerging(space, run))
     return { instead: exploreAgain({ network: { ...plan.network, isSet: false, keepsDelivered: false } }) };
   if (!run && plan.time === "rounds" && !plan.interleavesTurns) {
@@ -48,6 +46,11 @@ export function auditShare(space: ProtocolSpace): Int32Array | null {
   return otherForms(space.universe) > 0 ? null : Int32Array.from(formsDigest(space.universe));
 }
 
-function checkSymmetry({ universe, stepper: { orbits } }: ProtocolSpace): void {
-  if (orbits) new SymmetryAudit(universe, orbits).check();
+/** Whether the search of this space must be repeated with `keepsForms`. */
+export const formsMayMatter = (space: ProtocolSpace): boolean =>
+  !space.universe.plan.keepsForms && !new FormsAudit(space.universe, new CachedCalls(space)).passes();
+
+function checkSymmetry(space: ProtocolSpace): void {
+  const { orbits } = space.stepper;
+  if (orbits) new SymmetryAudit(space.universe, orbits).check(new CachedCalls(space));
 }

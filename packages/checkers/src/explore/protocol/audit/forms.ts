@@ -1,18 +1,20 @@
 import type { NodeView } from "@lightcone/simulation";
-import { Forms } from "../../table/forms.ts";
+import { Forms, standIn } from "../../table/forms.ts";
 import { absent } from "../../table/pair-table.ts";
 import { hashOfText } from "../../table/text-hash.ts";
 import type { ClientEvent } from "../participants/apply-effects.ts";
 import { attempt } from "../reduction/attempt.ts";
 import { extended } from "../worlds/histories.ts";
-import { withNodes } from "../worlds/monitors.ts";
 import type { Universe } from "../worlds/universe.ts";
+import type { CachedCalls } from "./calls.ts";
 import { haveSameMembers, outcomeOf } from "./outcomes.ts";
 
 /** A call that the search has cached: the forms of each argument, and whether these forms give the cached result. */
 type Call = {
   readonly forms: readonly (readonly unknown[])[];
   agrees(picked: never): boolean;
+  /** Whether the call with the first forms can be skipped, because it would show nothing new. */
+  readonly isKnown?: boolean;
 };
 
 const call = <Picked extends readonly unknown[]>(
@@ -20,8 +22,9 @@ const call = <Picked extends readonly unknown[]>(
   agrees: (picked: Picked) => boolean,
 ): Call => ({ forms, agrees });
 
-/** A record with n keys can have n! forms. The audit ends after this many calls, plus two for each one of the search. */
-const leastCalls = 50_000;
+/** A record with n keys can have n! forms. The audit gives up after this many calls, plus a few for each cached one. */
+const leastCalls = 200_000;
+const callsPerCachedCall = 16;
 
 const partsOf = ({ cache: { situations, messages }, monitors, histories }: Universe) =>
   [situations, messages.envelopes, monitors.memories, histories.all] as const;
@@ -48,56 +51,46 @@ export class FormsAudit {
   private readonly universe: Universe;
   /** By transition. */
   private readonly clientEvents: Forms<readonly ClientEvent[]>;
+  private readonly cached: CachedCalls;
+  /** By situation: a stand-in for its views, followed by the other views once a function could distinguish them. */
+  private readonly views = new Map<number, NodeView<never>[]>();
+  private viewsSeen = 0;
+  private callsLeft = leastCalls;
 
-  constructor(universe: Universe) {
+  constructor(universe: Universe, cached: CachedCalls) {
+    this.cached = cached;
     this.universe = universe;
     this.clientEvents = new Forms(
       (code) => universe.cache.transitions.list[code]!.branch?.clientEvents ?? [],
     );
   }
 
-  /** An error means that forms matter. If a run can cause it, the search that keeps them apart reports it. */
-  check(): "forms matter" | "forms do not matter" | "too many forms" {
-    return otherForms(this.universe) === 0
-      ? "forms do not matter"
-      : attempt(() => this.repeatCalls(), "forms matter");
+  /** Whether forms certainly do not matter. If a run can cause an error, the search that keeps them apart reports it. */
+  passes(): boolean {
+    if (otherForms(this.universe) === 0) return true;
+    // Handlers come first, because they make the forms that the others get.
+    const kinds = [this.handlerCalls, this.propertyCalls, this.monitorCalls, this.memoryCalls, this.historyCalls];
+    return attempt(() => kinds.every((calls) => this.allAgree(calls.bind(this))), false);
   }
 
-  /** Each pass tries twice as many combinations for every call, so that no call uses up the budget of the others. */
-  private repeatCalls(): ReturnType<FormsAudit["check"]> {
-    const size = () => otherForms(this.universe) + this.clientEvents.size;
-    const tried = new Map<number, Set<string>>();
-    for (let width = 4, repeated = 0; ; width *= 2) {
-      const before = size();
-      let calls = 0;
-      let isCut = false;
-      for (const { forms, agrees } of this.calls()) {
-        calls++;
-        if (forms.every(({ length }) => length === 1)) continue;
-        const done = tried.get(calls) ?? new Set();
-        tried.set(calls, done);
-        for (const indexes of combinations(forms.map(({ length }) => length))) {
-          if (done.has(indexes.join())) continue;
-          if (done.size >= width) {
-            isCut = true;
-            break;
-          }
-          done.add(indexes.join());
-          repeated++;
-          if (!agrees(indexes.map((index, i) => forms[i]![index]) as never)) return "forms matter";
-        }
+  /** Tries every combination of forms once, until no new form appears. `calls` must always keep its order. */
+  private allAgree(calls: () => Iterable<Call>): boolean {
+    const known = () => otherForms(this.universe) + this.clientEvents.size + this.viewsSeen;
+    /** By call: the numbers of forms that were tried. */
+    const tried: (readonly number[])[] = [];
+    for (let before = -1; before !== known(); ) {
+      before = known();
+      let number = 0;
+      for (const { forms, agrees, isKnown } of calls()) {
+        if (number === tried.length) this.callsLeft += callsPerCachedCall;
+        const done = tried[number] ?? forms.map(() => (isKnown ? 1 : 0));
+        const sizes = (tried[number++] = forms.map(({ length }) => length));
+        for (const indexes of combinations(sizes, done))
+          if (this.callsLeft-- === 0 || !agrees(indexes.map((index, i) => forms[i]![index]) as never))
+            return false;
       }
-      if (!isCut && size() === before) return "forms do not matter";
-      if (repeated > leastCalls + 2 * calls) return "too many forms";
     }
-  }
-
-  /** Always in the same order. */
-  private *calls(): Generator<Call> {
-    yield* this.handlerCalls();
-    yield* this.propertyCalls();
-    yield* this.monitorCalls();
-    yield* this.historyCalls();
+    return true;
   }
 
   private *handlerCalls(): Generator<Call> {
@@ -107,7 +100,7 @@ export class FormsAudit {
     for (const [situation, item, group] of cache.groups()) {
       const ticked = item === absent ? situations.ticked.get(situation) : undefined;
       const envelopes = item === absent ? [undefined] : messages.envelopes.forms.of(messages.first[item]!);
-      yield call([situations.forms.of(situation), envelopes], ([form, envelope]) => {
+      const repeated = call([situations.forms.of(situation), envelopes], ([form, envelope]) => {
         if (ticked !== undefined && situations.computeTick(form) !== ticked) return false;
         const entries = envelope
           ? cache.computeArrivals(situation, item, form, envelope)
@@ -123,36 +116,35 @@ export class FormsAudit {
         );
         return true;
       });
+      yield { ...repeated, isKnown: true };
     }
   }
 
   private *propertyCalls(): Generator<Call> {
-    const { evaluations, plan } = this.universe;
+    const { evaluations, plan, cache } = this.universe;
+    if (cache.situations.views.size === 0) return;
     const goals = Object.values(plan.liveness ? (plan.protocol.eventually ?? {}) : {});
-    for (const [number, evaluation] of evaluations.all.entries())
-      yield call(this.nodeForms(number), (nodes) => {
-        if (evaluations.look(nodes) !== evaluation) return false;
-        const usual = evaluations.nodesIn(evaluations.situationsOf(number));
-        return !evaluation.isWithin || goals.every(({ holds }) => holds(nodes) === holds(usual));
+    for (const { slots, result } of this.cached.ofProperties())
+      yield call(this.nodeForms(slots), (nodes) => {
+        if (evaluations.look(nodes) !== result) return false;
+        return !result.isWithin || goals.every(({ holds }) => holds(nodes) === holds(evaluations.nodesIn(slots)));
       });
   }
 
   private *monitorCalls(): Generator<Call> {
     const { monitors, cache } = this.universe;
-    const { forms, values } = monitors.memories;
-    for (const { memory, transition, evaluation, after } of monitors.taken()) {
-      const { cause, branch } = cache.transitions.list[transition]!;
-      const envelopes = "envelope" in cause ? cache.messages.envelopes.forms.of(cause.envelope) : [undefined];
+    for (const { memory, envelope, slots, agrees } of this.cached.ofMonitors()) {
+      const envelopes = envelope === null ? [undefined] : cache.messages.envelopes.forms.of(envelope);
       yield call(
-        [forms.of(memory), envelopes, ...this.nodeForms(evaluation)],
-        ([before, envelope, ...nodes]) => {
-          const events = branch!.events.map((event, i) =>
-            envelope && i === 0 ? { ...event, cause: envelope.message } : event,
-          );
-          return monitors.afterEvents(memory, withNodes(events, nodes), before) === after;
-        },
+        [monitors.memories.forms.of(memory), envelopes, ...this.nodeForms(slots)],
+        ([before, arriving, ...nodes]) => agrees(nodes, before, arriving),
       );
     }
+  }
+
+  private *memoryCalls(): Generator<Call> {
+    const { monitors } = this.universe;
+    const { forms, values } = monitors.memories;
     for (const memory of values.keys())
       yield call([forms.of(memory)], ([form]) => monitors.brokenIn(form) === monitors.broken(memory));
   }
@@ -160,6 +152,7 @@ export class FormsAudit {
   private *historyCalls(): Generator<Call> {
     const { histories } = this.universe;
     const { all } = histories;
+    if (all.forms.size + this.clientEvents.size === 0) return;
     for (const [history, transition, after] of [...histories.afterTransitions.entries()].sort(
       (a, b) => a[0] - b[0],
     ))
@@ -171,22 +164,32 @@ export class FormsAudit {
       yield call([all.forms.of(history)], ([form]) => histories.brokenIn(form) === histories.broken(history));
   }
 
-  /** For each correct node of an evaluation, the forms of its state. */
-  private nodeForms(evaluation: number): (readonly NodeView<never>[])[] {
-    const { evaluations, cache } = this.universe;
-    const slots = evaluations.situationsOf(evaluation);
-    return evaluations.watched.map((place) => cache.situations.views.of(slots[place]!));
+  /** For each correct node, the forms of its state that must be tried. */
+  private nodeForms(slots: Int32Array): (readonly NodeView<never>[])[] {
+    return this.universe.evaluations.watched.map((place) => this.viewsOf(slots[place]!));
+  }
+
+  private viewsOf(situation: number): readonly NodeView<never>[] {
+    const known = this.views.get(situation);
+    if (known) return known;
+    const all = this.universe.cache.situations.views.of(situation);
+    const views = [all[0]!];
+    views[0] = standIn(all, () => {
+      if (views.length > 1) return;
+      for (const view of all.slice(1)) views.push(view);
+      this.viewsSeen++;
+    });
+    this.views.set(situation, views);
+    return views;
   }
 }
 
-/** All lists of indexes below these sizes, except the one with only zeros. Lists with a smaller sum come first. */
-function* combinations(sizes: readonly number[]): Generator<readonly number[]> {
-  const queue = [{ indexes: sizes.map(() => 0), from: 0 }];
-  for (const { indexes, from } of queue)
-    for (let i = from; i < sizes.length; i++) {
-      if (indexes[i]! + 1 === sizes[i]) continue;
-      const next = indexes.with(i, indexes[i]! + 1);
-      queue.push({ indexes: next, from: i });
-      yield next;
-    }
+/** All lists of indexes below `sizes`, except those that are below `done` in every place. */
+function* combinations(sizes: readonly number[], done: readonly number[]): Generator<readonly number[]> {
+  if (sizes.every((size, i) => size === done[i])) return;
+  const indexes = sizes.map(() => 0);
+  for (let place = 0; place < sizes.length; ) {
+    if (indexes.some((index, i) => index >= done[i]!)) yield indexes;
+    for (place = 0; place < sizes.length && ++indexes[place]! === sizes[place]; place++) indexes[place] = 0;
+  }
 }

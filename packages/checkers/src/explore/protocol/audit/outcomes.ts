@@ -10,7 +10,8 @@ export function outcomeOf(
   const { values } = cache.messages.envelopes;
   const sorted = sends.toSorted((a, b) => (plan.network.isFifo ? values[a]!.to - values[b]!.to : a - b));
   const trigger = cause.kind === "timer" ? cause.name : cause.kind === "forged" ? cause.envelope : null;
-  return canonicalText([cause.kind, trigger, after, sorted, fate, broken, branch?.clientEvents ?? []]);
+  const forClients = branch?.clientEvents.length ? canonicalText(branch.clientEvents) : "";
+  return `${cause.kind} ${trigger} ${after} ${sorted.join()} ${fate} ${broken} ${forClients}`;
 }
 
 export const haveSameMembers = (some: readonly string[], others: readonly string[]): boolean =>

@@ -1,13 +1,13 @@
-import { type EventView, Mistake, type NodeView } from "@lightcone/simulation";
+import { Mistake, type NodeView } from "@lightcone/simulation";
 import { absent } from "../../table/pair-table.ts";
-import { withNodes } from "../worlds/monitors.ts";
 import type { NodeOrbits } from "../worlds/node-orbits.ts";
 import type { Universe } from "../worlds/universe.ts";
+import type { CachedCalls } from "./calls.ts";
 import { haveSameMembers, outcomeOf } from "./outcomes.ts";
 
 /**
  * Checks a declared symmetry after a search, without sampling. The search has cached every call of a handler, a property
- * or a monitor, and each one is repeated under every renaming. Exchanges of two nodes would not be enough, because the
+ * or a monitor, and each one is repeated under every renaming. Generators of the group would not be enough, because the
  * search has seen only one world of each orbit.
  */
 export class SymmetryAudit {
@@ -20,22 +20,21 @@ export class SymmetryAudit {
   }
 
   /** Throws a `Mistake` if something distinguishes the nodes. */
-  check(): void {
-    this.checkProperties();
+  check(calls: CachedCalls): void {
+    this.checkProperties(calls);
     this.checkHandlers();
-    this.checkMonitors();
+    this.checkMonitors(calls);
   }
 
-  private checkProperties(): void {
+  private checkProperties(calls: CachedCalls): void {
     const { evaluations } = this.universe;
-    evaluations.all.forEach((evaluation, number) => {
-      const slots = evaluations.situationsOf(number);
-      for (let renaming = 1; renaming < this.orbits.renamings.length; renaming++)
-        if (evaluations.look(this.nodesUnder(renaming, slots)) !== evaluation)
-          throw new Mistake(
-            `A property or a bound distinguishes ${this.namesOf(renaming)}, so it cannot be used with symmetry. The nodes are ${JSON.stringify(evaluations.nodesIn(slots))}.`,
-          );
-    });
+    for (const { renaming, slots, result } of calls.ofProperties()) {
+      const nodes = evaluations.nodesIn(slots);
+      if (renaming > 0 && evaluations.look(nodes) !== result)
+        throw new Mistake(
+          `A property or a bound distinguishes ${this.namesOf(renaming)}, so it cannot be used with symmetry. The nodes are ${JSON.stringify(nodes)}.`,
+        );
+    }
   }
 
   private checkHandlers(): void {
@@ -57,7 +56,7 @@ export class SymmetryAudit {
           outcomeOf(universe, {
             ...transition,
             after: situations.image(transition.after, renaming),
-            sends: transition.sends.map((envelope) => this.envelopeUnder(renaming, envelope)),
+            sends: transition.sends.map((envelope) => this.orbits.envelopeUnder(renaming, envelope)),
           }),
         );
         const actual = transitions.membersOf(other).map((transition) => outcomeOf(universe, transition));
@@ -68,41 +67,11 @@ export class SymmetryAudit {
     }
   }
 
-  private checkMonitors(): void {
-    const { monitors, evaluations, cache, memorySlot } = this.universe;
-    const { renamings, slots: parts } = this.orbits;
-    for (const { memory, transition, evaluation, after } of monitors.taken()) {
-      const memories = parts[memorySlot]!;
-      const slots = evaluations.situationsOf(evaluation);
-      const { branch, cause } = cache.transitions.list[transition]!;
-      for (const [renaming, { rename }] of renamings.entries()) {
-        const events = branch!.events.map((event): EventView => ({
-          kind: event.kind,
-          node: rename(event.node),
-          cause:
-            cause.kind === "message"
-              ? cache.messages.envelopes.values[this.envelopeUnder(renaming, cause.envelope)]!.message
-              : event.cause,
-        }));
-        const actual = monitors.afterEvents(
-          memories.image(memory, renaming),
-          withNodes(events, this.nodesUnder(renaming, slots)),
-        );
-        if (actual !== memories.image(after, renaming)) this.refuse(renaming, evaluations.nodesIn(slots));
-      }
+  private checkMonitors(calls: CachedCalls): void {
+    for (const { renaming, slots, agrees } of calls.ofMonitors()) {
+      const nodes = this.universe.evaluations.nodesIn(slots);
+      if (!agrees(nodes)) this.refuse(renaming, nodes);
     }
-  }
-
-  private nodesUnder(renaming: number, slots: Int32Array): NodeView<never>[] {
-    const { all } = this.universe.cache.situations;
-    const { to } = this.orbits.renamings[renaming]!;
-    return to.map((_, place) => all[this.orbits.situations.image(slots[to.indexOf(place)]!, renaming)]!.view);
-  }
-
-  private envelopeUnder(renaming: number, envelope: number): number {
-    const { messages } = this.universe.cache;
-    const image = this.orbits.items.image(messages.item(envelope, 0), renaming);
-    return messages.first[image]!;
   }
 
   private refuse(renaming: number, nodes: readonly NodeView<never>[]): never {

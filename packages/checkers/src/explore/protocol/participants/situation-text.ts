@@ -21,7 +21,7 @@ export const situationText = (local: Local, areSymmetric: boolean, textOf: TextO
   });
 
 /** Sorts the effects between two syncs. Messages on one link keep their order, and so do changes of one timer. */
-function inOneOrder(effects: readonly Effect[]): readonly Effect[] {
+export function inOneOrder(effects: readonly Effect[]): readonly Effect[] {
   const sync = effects.findIndex(({ type }) => type === "sync");
   const end = sync < 0 ? effects.length : sync;
   const atOnce = effects

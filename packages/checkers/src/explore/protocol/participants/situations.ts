@@ -7,7 +7,7 @@ import type { Plan } from "../plan/plan.ts";
 import { pausesUnder } from "../plan/time-rules.ts";
 import { sortedDisk, withoutRepeats } from "./disk.ts";
 import { afterTick, isDue, type Local } from "./local.ts";
-import { situationText } from "./situation-text.ts";
+import { inOneOrder, situationText } from "./situation-text.ts";
 
 export type Situation = {
   readonly participant: Participant;
@@ -26,7 +26,7 @@ export class Situations {
     ({ local }) => [
       local.state,
       sortedDisk(local, canonicalText),
-      local.writes.map(({ effects }) => effects),
+      local.writes.map(({ effects }) => (this.plan.symmetry ? inOneOrder(effects) : effects)),
     ],
   );
   /** The forms that properties can see. */

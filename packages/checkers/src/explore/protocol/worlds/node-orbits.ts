@@ -1,4 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
+import { inFormOf } from "../../table/forms.ts";
 import { type NodeSymmetry, renamed, type Renaming, renamingsOf } from "../plan/node-symmetry.ts";
 import { Products, RenamedParts } from "./renamed-parts.ts";
 import type { Universe } from "./universe.ts";
@@ -24,6 +25,8 @@ export class NodeOrbits {
   /** By renaming: the rank of the renamed world. */
   private readonly ranks: Int32Array;
   private readonly scratch: World;
+  /** By envelope: an item that holds only this envelope. */
+  private readonly envelopeItems: number[] = [];
 
   constructor(universe: Universe, symmetry: NodeSymmetry<never>) {
     const { cache, environments, monitors, environmentSlot, memorySlot } = universe;
@@ -67,6 +70,11 @@ export class NodeOrbits {
     return this.renamings.map((_, number) => [situations.image(from, number), situations.image(to, number)]);
   }
 
+  envelopeUnder(renaming: number, envelope: number): number {
+    const { messages } = this.universe.cache;
+    return messages.first[this.items.image((this.envelopeItems[envelope] ??= messages.item(envelope, 0)), renaming)]!;
+  }
+
   private sumRanks({ slots, items, count }: World): boolean {
     const { ranks } = this;
     ranks.fill(0);
@@ -95,14 +103,14 @@ export class NodeOrbits {
     const { situations } = this.universe.cache;
     const { participant, local } = situations.all[situation]!;
     const other = this.universe.plan.membership.participants[to[participant.place]!]!;
-    return situations.numberOfRenamed(other, renamed(local, this.symmetry, rename));
+    return situations.numberOfRenamed(other, inFormOf(local, renamed(local, this.symmetry, rename)));
   }
 
   private item(item: number, { to, rename }: Renaming): number {
     return this.universe.cache.messages.changed(item, ({ from, to: receiver, message }) => ({
       from: to[from]!,
       to: to[receiver]!,
-      message: this.symmetry.message(message as never, rename) as { type: string },
+      message: inFormOf(message, this.symmetry.message(message as never, rename) as { type: string }),
     }));
   }
 
@@ -118,7 +126,7 @@ export class NodeOrbits {
     const memories = Object.keys(plan.protocol.monitors!).map((name, i) =>
       this.symmetry.memory!(monitors.memories.values[number]![i] as never, rename, name),
     );
-    const after = monitors.memories.numberOfRenamed(memories);
+    const after = monitors.memories.numberOfRenamed(inFormOf(monitors.memories.values[number], memories));
     const [broken, brokenAfter] = [monitors.broken(number), monitors.broken(after)];
     if (broken === brokenAfter) return after;
     throw new Mistake(
