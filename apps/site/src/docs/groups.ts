@@ -11,7 +11,7 @@ export const guideGroups = [
       "writing-protocols",
       "protocols",
       "impossibility",
-      "matrix",
+      "agreement-matrix",
       "saved-work",
       "offline",
       "notebook-exports",
