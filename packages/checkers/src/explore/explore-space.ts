@@ -22,7 +22,7 @@ export type Subject<State, Seen> = {
   readonly notCovered?: readonly string[];
   readonly missingAssumptions?: readonly string[];
   /** The run along a trail of steps. From step `loopsTo` on, it repeats. */
-  tell(property: string, trail: readonly number[], loopsTo: number | null): Counterexample<Seen>;
+  counterexampleOf(property: string, trail: readonly number[], loopsTo: number | null): Counterexample<Seen>;
   effort(): Exploration<Seen>["effort"];
   /** Whether the search that just ended relied on an assumption that failed, so that it must run again. */
   startsAgain?(ending: Ending): boolean;
@@ -94,7 +94,7 @@ export function conclude<State, Seen>(
     ? `${counted(mostKept, "state")} in the graph that liveness needs`
     : totals.limit;
   const run = violation ? { ...violation, loopsTo: null } : liveness.violation;
-  const counterexample = run && subject.tell(run.property, run.trail, run.loopsTo);
+  const counterexample = run && subject.counterexampleOf(run.property, run.trail, run.loopsTo);
   const effort = subject.effort();
   const audit = run || limit === null ? subject.audit?.(run) : undefined;
   if (audit && "instead" in audit) return audit.instead;

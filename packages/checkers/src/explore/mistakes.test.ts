@@ -258,14 +258,14 @@ const mistakes: Record<string, [() => unknown, string]> = {
 
 describe("E18 each mistake is reported in one sentence", () => {
   it.each(Object.entries(mistakes))("%s", (_, [attempt, sentence]) => {
-    let told: unknown;
+    let thrown: unknown;
     try {
       attempt();
     } catch (problem) {
-      told = problem;
+      thrown = problem;
     }
-    expect(told).toBeInstanceOf(Mistake);
-    expect((told as Mistake).message.startsWith(sentence) ? sentence : (told as Mistake).message).toBe(
+    expect(thrown).toBeInstanceOf(Mistake);
+    expect((thrown as Mistake).message.startsWith(sentence) ? sentence : (thrown as Mistake).message).toBe(
       sentence,
     );
   });

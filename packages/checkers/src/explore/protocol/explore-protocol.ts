@@ -5,7 +5,7 @@ import type { LivenessProperty } from "../liveness/liveness.ts";
 import type { Watch } from "../search/guard.ts";
 import type { SearchMethod } from "../search/search.ts";
 import { audit, auditShare, type ExploreAgain } from "./audit/audit.ts";
-import { tell } from "./counterexample/counterexample.ts";
+import { counterexampleOf } from "./counterexample/counterexample.ts";
 import { assumptionsMissingIn } from "./plan/assumptions.ts";
 import { gapsOf } from "./plan/gaps.ts";
 import { boundsInWords, notesOf, reductionNotes } from "./plan/in-words.ts";
@@ -47,7 +47,8 @@ function taskOf(plan: Plan, method: SearchMethod, watch: Watch): Task<World, rea
       missingAssumptions: assumptionsMissingIn(plan),
       audit: (run) => audit(space, run, exploreAgain),
       auditShare: () => auditShare(space),
-      tell: (property, trail, loopsTo) => tell(space, property, reduced?.fullTrail(trail) ?? trail, loopsTo),
+      counterexampleOf: (property, trail, loopsTo) =>
+        counterexampleOf(space, property, reduced?.fullTrail(trail) ?? trail, loopsTo),
       ...(reduced && { startsAgain: reduced.startsAgain.bind(reduced) }),
       effort: () => space.effort,
     },

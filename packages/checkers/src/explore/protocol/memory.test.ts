@@ -38,12 +38,12 @@ const electionSafety = {
 
 describe("E14 monitors and onStep", () => {
   it("a monitor sees a request as a request, as in the simulator", () => {
-    const told = {
+    const monitor = {
       init: "",
       step: (_: string, { kind }: EventView) => kind,
       holds: (kind: string) => kind !== "request",
     };
-    const watched = { ...register(false), monitors: { "nobody asks": told as unknown as Monitor<never> } };
+    const watched = { ...register(false), monitors: { "nobody asks": monitor as unknown as Monitor<never> } };
     const exploration = explore(watched as never, { nodes: 1, model, workload: writeThenRead(1) });
     expect(storyOf(exploration)).toContain("nobody asks");
   });

@@ -57,7 +57,11 @@ export function inFormOf<Value>(original: unknown, value: Value): Value {
 export function standIn<Value>(forms: readonly Value[], onSeen: () => void): Value {
   const usual = forms[0]!;
   if (forms.every((form) => haveSameForm(form, usual))) return usual;
-  const partAt = (key: string | number): unknown => standIn(forms.map((form) => form[key as never]), onSeen);
+  const partAt = (key: string | number): unknown =>
+    standIn(
+      forms.map((form) => form[key as never]),
+      onSeen,
+    );
   if (Array.isArray(usual)) return usual.map((_, i) => partAt(i)) as Value;
   if (!isRecord(usual)) {
     onSeen(); // the sign of a zero cannot be watched
@@ -92,9 +96,11 @@ export class Forms<Value> {
     return this.others.get(number)?.all ?? [this.usual(number)];
   }
 
-  /** The text of the usual form. */
+  /** A text of all forms of a value, whichever is the usual one. */
   textOf(number: number): string {
-    return exactText(this.dataOf(this.usual(number)));
+    return [exactText(this.dataOf(this.usual(number))), ...(this.others.get(number)?.texts ?? [])]
+      .sort()
+      .join();
   }
 
   /** Returns true if the form is new. */

@@ -36,7 +36,7 @@ export function systemTask<State>(
       fairnessOf: space.fairnessOf,
       bounds: within?.words ?? [],
       notes: [],
-      tell: (property, trail, loopsTo) => tell(system, property, trail, loopsTo),
+      counterexampleOf: (property, trail, loopsTo) => counterexampleOf(system, property, trail, loopsTo),
       effort: () => null,
     },
     method,
@@ -52,7 +52,7 @@ const livenessPropertiesOf = <State>({
   ...Object.entries(leadsTo).map(([name, [after, comes]]) => ({ name, after, comes })),
 ];
 
-function tell<State>(
+function counterexampleOf<State>(
   system: TransitionSystem<State>,
   property: string,
   [first, ...rest]: readonly number[],

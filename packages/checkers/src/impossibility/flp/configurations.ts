@@ -10,6 +10,7 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { type Graph, graphOf } from "../../explore/liveness/graph.ts";
+import { formsMayMatter } from "../../explore/protocol/audit/audit.ts";
 import { readPlan } from "../../explore/protocol/plan/read-plan.ts";
 import { ProtocolSpace } from "../../explore/protocol/protocol-space.ts";
 import type { LocalTransition } from "../../explore/protocol/transitions/local-transitions.ts";
@@ -46,12 +47,21 @@ export class Configurations {
   readonly space: ProtocolSpace;
   private readonly setting: Setting;
 
-  constructor(setting: Setting) {
+  private constructor(setting: Setting, keepsForms: boolean) {
     this.setting = setting;
     const { attempt, inputs, adversary } = setting;
     const bounds = adversary.crashes === "never" ? {} : ({ crashes: 1, cuts: "any part" } as const);
     const options = { nodes: inputs.length, model: modelOf(adversary), bounds };
-    this.space = new ProtocolSpace(readPlan(asConsensus(attempt, inputs), options, null).plan);
+    const { plan } = readPlan(asConsensus(attempt, inputs), options, null);
+    this.space = new ProtocolSpace({ ...plan, keepsForms });
+  }
+
+  /** Runs a search. If the order of keys may have changed its result, it runs again and distinguishes the orders. */
+  static search<Result>(setting: Setting, find: (configurations: Configurations) => Result): Result {
+    const merged = new Configurations(setting, false);
+    const result = find(merged);
+    const isExact = !formsMayMatter(merged.space) && merged.decidesAlikeInAllForms();
+    return isExact ? result : find(new Configurations(setting, true));
   }
 
   /** The graph of all configurations; null if there are more than `limit`. */
@@ -99,6 +109,17 @@ export class Configurations {
     return this.nodes(world)
       .filter(({ up, state }) => up && decisionOf(this.setting.attempt, state) === null)
       .map(({ id }) => id);
+  }
+
+  private decidesAlikeInAllForms(): boolean {
+    const { all, views } = this.space.universe.cache.situations;
+    return all.every((_, situation) => {
+      const forms = views.of(situation);
+      return (
+        forms.length === 1 ||
+        new Set(forms.map(({ state }) => decisionOf(this.setting.attempt, state))).size === 1
+      );
+    });
   }
 
   private nodes({ slots }: World) {

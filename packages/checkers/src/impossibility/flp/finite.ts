@@ -99,8 +99,10 @@ class Search {
   }
 
   private look(inputs: readonly Bit[], adversary: Adversary) {
-    const configurations = new Configurations({ ...this.analysis, inputs, adversary });
-    const graph = configurations.graph(this.analysis.limit);
+    const [configurations, graph] = Configurations.search(
+      { ...this.analysis, inputs, adversary },
+      (all) => [all, all.graph(this.analysis.limit)] as const,
+    );
     this.hasTooMany ||= !graph;
     this.seen += graph?.size ?? 0;
     return graph && { graph, configurations };

@@ -19,12 +19,15 @@ export function infinite(analysis: Analysis): Answer<FlpEvidence> {
   const tossesCoins = hasCoins(attempt.protocol(inputsInOrder(nodes)[0]!));
   if (adversary.timing !== "asynchronous" || adversary.crashes !== "at any time")
     return { kind: "unknown", limit: `${inWords(limit)} configurations for each combination of inputs` };
-  const all = inputsInOrder(nodes);
-  const extension = firstOf(all, (inputs) => extended(analysis, inputs, tossesCoins));
+  const first = (find: typeof stuck, within = analysis) =>
+    firstOf(inputsInOrder(nodes), (inputs) =>
+      Configurations.search({ ...within, inputs }, (configurations) => find(within, inputs, configurations)),
+    );
+  const extension = first(extended, { ...analysis, adversary: { ...adversary, crashes: "never" } });
   if (extension && !tossesCoins) return extension;
-  const deadlock = firstOf(all, (inputs) => stuck(analysis, inputs));
+  const deadlock = first(stuck);
   if (deadlock) return deadlock;
-  const withDeadNode = firstOf(all, (inputs) => undecidedWithDeadNode(analysis, inputs));
+  const withDeadNode = first(undecidedWithDeadNode);
   if (!tossesCoins)
     return withDeadNode ?? { kind: "unknown", limit: `${inWords(steps)} steps without a decision` };
   const undecided = extension ?? withDeadNode;
@@ -40,13 +43,11 @@ export function infinite(analysis: Analysis): Answer<FlpEvidence> {
 function extended(
   analysis: Analysis,
   inputs: readonly Bit[],
-  tossesCoins: boolean,
+  configurations: Configurations,
 ): Refuted<FlpEvidence> | null {
-  const { attempt, nodes, steps, meter } = analysis;
-  const adversary = { ...analysis.adversary, crashes: "never" } as const;
-  const configurations = new Configurations({ attempt, inputs, adversary, meter });
+  const { attempt, nodes, steps, adversary } = analysis;
   const { space } = configurations;
-  const bivalence = new Bivalence(configurations, nodes, tossesCoins);
+  const bivalence = new Bivalence(configurations, nodes, hasCoins(attempt.protocol(inputs)));
   const start = space.first[0]!.world;
   if (!bivalence.waysFrom(start)) return null;
   const found = bivalentExtension(configurations, bivalence, start, steps);
@@ -71,9 +72,12 @@ const within = (way: readonly TakenStep[]): string => `within ${counted(way.leng
  * A run without a decision in which one node is dead from the start and the event that has waited longest always
  * happens next.
  */
-function undecidedWithDeadNode(analysis: Analysis, inputs: readonly Bit[]): Refuted<FlpEvidence> | null {
-  const { attempt, adversary, steps, meter } = analysis;
-  const configurations = new Configurations({ attempt, inputs, adversary, meter });
+function undecidedWithDeadNode(
+  analysis: Analysis,
+  inputs: readonly Bit[],
+  configurations: Configurations,
+): Refuted<FlpEvidence> | null {
+  const { attempt, adversary, steps } = analysis;
   const { space } = configurations;
   const steady = configurations.initial();
   return firstOf([...space.first.entries()], ([number, { world, starts }]) => {
@@ -104,8 +108,11 @@ function undecidedWithDeadNode(analysis: Analysis, inputs: readonly Bit[]): Refu
 const deadlockLimit = 1_000;
 
 /** A shortest run after which nothing more can happen although some node is undecided. */
-function stuck({ attempt, adversary, meter }: Analysis, inputs: readonly Bit[]): Refuted<FlpEvidence> | null {
-  const configurations = new Configurations({ attempt, inputs, adversary, meter });
+function stuck(
+  { attempt, adversary }: Analysis,
+  inputs: readonly Bit[],
+  configurations: Configurations,
+): Refuted<FlpEvidence> | null {
   const seen = new Set<string>();
   type Place = { readonly world: World; readonly parent: Place | null; readonly step: number };
   const queue: Place[] = [];

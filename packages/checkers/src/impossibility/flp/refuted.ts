@@ -1,6 +1,6 @@
 /** Reports what was found, as a story and as an execution. */
 import type { Counterexample } from "../../explore/exploration.ts";
-import { tell } from "../../explore/protocol/counterexample/counterexample.ts";
+import { counterexampleOf } from "../../explore/protocol/counterexample/counterexample.ts";
 import type { ProtocolSpace } from "../../explore/protocol/protocol-space.ts";
 import type { Refuted } from "../answer.ts";
 import type { AnyAttempt, Bit } from "../attempt.ts";
@@ -40,7 +40,7 @@ export const refutedByUndecidedRun = (
   trail: readonly number[],
   found: Found,
 ): Refuted<FlpEvidence> =>
-  refuted(attempt, inputs, adversary, tell(space, termination, trail, found.loopsTo), found);
+  refuted(attempt, inputs, adversary, counterexampleOf(space, termination, trail, found.loopsTo), found);
 
 function refuted(
   attempt: AnyAttempt,

@@ -40,8 +40,8 @@ export function valencyGraph<State, Message extends Tagged, Timer extends string
   meter?: Meter,
 ): readonly Configuration[] {
   const adversary = { crashes: "never", timing: "asynchronous" } as const;
-  const configurations = new Configurations({ attempt: anyAttempt(attempt), inputs, adversary, meter });
-  const graph = configurations.graph(most);
+  const setting = { attempt: anyAttempt(attempt), inputs, adversary, meter };
+  const [configurations, graph] = Configurations.search(setting, (all) => [all, all.graph(most)] as const);
   if (!graph)
     throw new Mistake(
       `valencyGraph: there are more than ${most} configurations. Use fewer nodes, a protocol that sends fewer messages, or a larger most.`,

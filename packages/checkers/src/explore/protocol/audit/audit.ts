@@ -4,7 +4,7 @@ import type { Audit, FailingRun } from "../../explore-space.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { ProtocolSpace } from "../protocol-space.ts";
 import { CachedCalls } from "./calls.ts";
-import { FormsAudit, formsDigest, otherForms } from "./forms.ts";
+import { FormsAudit, formsDigest } from "./forms.ts";
 import { losesByMerging } from "./merges.ts";
 import { SymmetryAudit } from "./symmetry.ts";
 
@@ -40,10 +40,10 @@ export function audit(
   return { gaps };
 }
 
-/** The part of the audit that one worker of a team can do. See `Subject.auditShare`. */
+/** The part of the audit that one worker of a team can do. It covers the whole if all have met the same forms. */
 export function auditShare(space: ProtocolSpace): Int32Array | null {
   checkSymmetry(space);
-  return otherForms(space.universe) > 0 ? null : Int32Array.from(formsDigest(space.universe));
+  return formsMayMatter(space) ? null : Int32Array.from(formsDigest(space.universe));
 }
 
 /** Whether the search of this space must be repeated with `keepsForms`. */

@@ -84,7 +84,9 @@ export class CachedCalls {
       if (listed.size > mostRemembered) listed.clear();
       const { branch, cause, place } = cache.transitions.list[step.transition]!;
       const arrived = "envelope" in cause ? cause.envelope : null;
-      const kinds = branch!.events.map((event) => (arrived === null ? [event.kind, event.cause] : event.kind));
+      const kinds = branch!.events.map((event) =>
+        arrived === null ? [event.kind, event.cause] : event.kind,
+      );
       const happened = JSON.stringify(kinds);
       const situations = evaluations.situationsOf(step.evaluation);
       for (let renaming = 0; renaming < this.renamings; renaming++) {

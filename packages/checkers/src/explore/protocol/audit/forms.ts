@@ -30,10 +30,10 @@ const partsOf = ({ cache: { situations, messages }, monitors, histories }: Unive
   [situations, messages.envelopes, monitors.memories, histories.all] as const;
 
 /** The number of forms that the search has met but not used. */
-export const otherForms = (universe: Universe): number =>
+const otherForms = (universe: Universe): number =>
   partsOf(universe).reduce((sum, { forms }) => sum + forms.size, 0);
 
-/** For each part, the two words of its identity and a hash of its form. */
+/** For each part, the two words of its identity and a hash of its forms. */
 export const formsDigest = (universe: Universe): number[] =>
   partsOf(universe).flatMap((part) =>
     ("all" in part ? part.all : part.values).flatMap((_, number) => [
@@ -69,7 +69,13 @@ export class FormsAudit {
   passes(): boolean {
     if (otherForms(this.universe) === 0) return true;
     // Handlers come first, because they make the forms that the others get.
-    const kinds = [this.handlerCalls, this.propertyCalls, this.monitorCalls, this.memoryCalls, this.historyCalls];
+    const kinds = [
+      this.handlerCalls,
+      this.propertyCalls,
+      this.monitorCalls,
+      this.memoryCalls,
+      this.historyCalls,
+    ];
     return attempt(() => kinds.every((calls) => this.allAgree(calls.bind(this))), false);
   }
 
@@ -78,7 +84,7 @@ export class FormsAudit {
     const known = () => otherForms(this.universe) + this.clientEvents.size + this.viewsSeen;
     /** By call: the numbers of forms that were tried. */
     const tried: (readonly number[])[] = [];
-    for (let before = -1; before !== known(); ) {
+    for (let before = -1; before !== known();) {
       before = known();
       let number = 0;
       for (const { forms, agrees, isKnown } of calls()) {
@@ -127,7 +133,9 @@ export class FormsAudit {
     for (const { slots, result } of this.cached.ofProperties())
       yield call(this.nodeForms(slots), (nodes) => {
         if (evaluations.look(nodes) !== result) return false;
-        return !result.isWithin || goals.every(({ holds }) => holds(nodes) === holds(evaluations.nodesIn(slots)));
+        return (
+          !result.isWithin || goals.every(({ holds }) => holds(nodes) === holds(evaluations.nodesIn(slots)))
+        );
       });
   }
 
@@ -188,7 +196,7 @@ export class FormsAudit {
 function* combinations(sizes: readonly number[], done: readonly number[]): Generator<readonly number[]> {
   if (sizes.every((size, i) => size === done[i])) return;
   const indexes = sizes.map(() => 0);
-  for (let place = 0; place < sizes.length; ) {
+  for (let place = 0; place < sizes.length;) {
     if (indexes.some((index, i) => index >= done[i]!)) yield indexes;
     for (place = 0; place < sizes.length && ++indexes[place]! === sizes[place]; place++) indexes[place] = 0;
   }

@@ -98,18 +98,18 @@ function requireOrder({ events, envelopes, timers, endedAt }: Execution): void {
 
 describe("E20 a counterexample is an execution, and a story", () => {
   it.each(Object.entries(cases))("%s", (_, [model, more = {}]) => {
-    let told = 0;
+    let violations = 0;
     fc.assert(
       fc.property(fc.nat(), (seed) => {
         const counterexample = somewhereFar(seed, model, more);
         if (!counterexample) return; // the space has no state that far away
-        told++;
+        violations++;
         check(counterexample);
       }),
       { numRuns: deep(40, 400) },
     );
-    expect(told).toBeGreaterThan(4);
-    covered({ seeds: told });
+    expect(violations).toBeGreaterThan(4);
+    covered({ seeds: violations });
   });
 });
 

@@ -6,7 +6,7 @@ import { labelOf, sendsOf } from "./labels.ts";
 import { pathAlong } from "./path.ts";
 
 /** The run along a trail as a counterexample: steps, story and execution. */
-export function tell(
+export function counterexampleOf(
   space: ProtocolSpace,
   property: string,
   trail: readonly number[],

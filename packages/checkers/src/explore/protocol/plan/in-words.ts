@@ -42,7 +42,7 @@ export function notesOf({ time, model, membership, liveness, protocol, keepsForm
       .map(({ name }) => `${name} runs another version`),
     ...(keepsForms
       ? [
-          "the protocol depends on the order of keys or the sign of zero, so both distinguish states, and no symmetry is used",
+          "the protocol may depend on the order of keys or the sign of zero, so both distinguish states, and no symmetry is used",
         ]
       : []),
     ...honestyNotes(model, byzantineNodes.length),

@@ -72,7 +72,9 @@ export class NodeOrbits {
 
   envelopeUnder(renaming: number, envelope: number): number {
     const { messages } = this.universe.cache;
-    return messages.first[this.items.image((this.envelopeItems[envelope] ??= messages.item(envelope, 0)), renaming)]!;
+    return messages.first[
+      this.items.image((this.envelopeItems[envelope] ??= messages.item(envelope, 0)), renaming)
+    ]!;
   }
 
   private sumRanks({ slots, items, count }: World): boolean {
