@@ -51,7 +51,16 @@ test("reports scripts, targets, projects, subcommands and options that do not ex
     'docs/a.md: `npm test`: no package.json has the script "test"',
     'docs/a.md: `npx nx run @lightcone/x:test`: @lightcone/x has no target "test"',
     "docs/a.md: `npx nx run @lightcone/y:test`: there is no project @lightcone/y",
-    'docs/a.md: `npm run course -- look`: `course help` does not list "look"',
-    'docs/a.md: `npm run course -- check --all`: `course help` does not list "--all"',
+    'docs/a.md: `npm run course -- look`: `lightcone help` does not list "look"',
+    'docs/a.md: `npm run course -- check --all`: `lightcone help` does not list "--all"',
   ]);
+});
+
+test.each([
+  ["lightcone look", 'does not list "look"'],
+  ["npx --no lightcone check --all", 'does not list "--all"'],
+  ["npx lightcone check", "could fetch another package"],
+  ["npx --no lightcone --port 80", "would take the option"],
+])("reports `%s`", (command, problem) => {
+  expect(commandProblems(workspace(`\`${command}\``))).toEqual([expect.stringContaining(problem)]);
 });

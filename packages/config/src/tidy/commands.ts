@@ -7,19 +7,19 @@ import { codeOf, pagesOf } from "./pages.ts";
 type Workspace = {
   readonly paths: ReadonlySet<string>;
   readonly projects: ReadonlyMap<string, Manifest>;
-  /** What `course help` prints. */
-  readonly courseHelp: string;
+  /** What `lightcone help` prints. */
+  readonly help: string;
 };
 
 /**
  * A script or target must be in the package.json of the root, of the project that the command names, or of the page's own
- * project. The subcommands and options of `course` must be in its help. A file that Node runs must exist.
+ * project. The subcommands and options of `lightcone` must be in its help. A file that Node runs must exist.
  */
 export function commandProblems(files: readonly File[]): string[] {
   const workspace: Workspace = {
     paths: new Set(files.map(({ path }) => path)),
     projects: manifests(files),
-    courseHelp: files.find(({ path }) => path === "packages/cli/src/help.ts")?.text ?? "",
+    help: files.find(({ path }) => path === "packages/cli/src/help.ts")?.text ?? "",
   };
   return pagesOf(files).flatMap(({ path, text }) =>
     codeOf(text).flatMap((line) => {
@@ -41,13 +41,22 @@ function problemOf(command: string, folder: string, workspace: Workspace): strin
   }
   if (program === "npx" && first === "nx" && rest[0] === "run")
     return targetProblem(rest[1] ?? "", workspace);
+  if (program === "lightcone") return lightconeProblem(words.slice(1), workspace);
+  if (program === "npx" && first === "lightcone" && rest.length > 0)
+    return "npx could fetch another package of this name: write `npx --no lightcone`";
+  if (program === "npx" && first === "--no" && rest[0] === "lightcone")
+    return rest[1]?.startsWith("-")
+      ? "npx would take the option for itself: write `npx --no -- lightcone`"
+      : lightconeProblem(rest.slice(1), workspace);
   if (program !== "npm") return null;
   if (first === "start" || first === "test") return scriptProblem(first, words, folder, workspace);
   if (first !== "run") return null;
   const script = rest.find((word) => !word.startsWith("-")) ?? "";
   return (
     scriptProblem(script, words, folder, workspace) ??
-    (script === "course" ? courseProblem(rest.slice(rest.indexOf("--") + 1), workspace) : null)
+    (script === "course" && rest.includes("--")
+      ? lightconeProblem(rest.slice(rest.indexOf("--") + 1), workspace)
+      : null)
   );
 }
 
@@ -73,9 +82,10 @@ function targetProblem(word: string, { projects }: Workspace): string | null {
   return exists ? null : `${name} has no target "${target}"`;
 }
 
-function courseProblem([subcommand = "", ...rest]: readonly string[], { courseHelp }: Workspace) {
-  if (!new RegExp(`lightcone ${subcommand}\\b`).test(courseHelp))
-    return `\`course help\` does not list "${subcommand}"`;
-  const unknown = rest.find((word) => word.startsWith("--") && !courseHelp.includes(word));
-  return unknown === undefined ? null : `\`course help\` does not list "${unknown}"`;
+function lightconeProblem([subcommand = "", ...rest]: readonly string[], { help }: Workspace) {
+  if (subcommand === "reproduce") return null; // its options are the parameters of a model
+  if (/^[a-z]/.test(subcommand) && !help.includes(`lightcone ${subcommand} `))
+    return `\`lightcone help\` does not list "${subcommand}"`;
+  const unknown = rest.find((word) => word.startsWith("--") && !help.includes(word));
+  return unknown === undefined ? null : `\`lightcone help\` does not list "${unknown}"`;
 }
