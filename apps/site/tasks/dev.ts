@@ -46,7 +46,7 @@ const modules = repeatable("modules for cells", async () => {
   updatePages();
 });
 const command = repeatable("lightcone", async () => {
-  if (!(await runQuietly("@lightcone/site:command"))) throw new Error("The command was not built.");
+  if (!(await runQuietly("@lightcone/cli:build"))) throw new Error("The command was not built.");
   recorder?.kill();
   recorder = startLightcone(["dev"], {
     cwd: course,
