@@ -1,5 +1,10 @@
 // @ts-check
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+
+const { repository = "" } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
+if (!/^(?:https:\/\/\S+)?$/.test(repository))
+  throw new Error('In package.json, "repository" must be empty or a web address that begins with https://.');
 
 /** @type {import("next").NextConfig} */
 export default {
@@ -10,6 +15,7 @@ export default {
     // The server does not use these: TypeScript and Monaco run in a browser, or while the site is compiled.
     "*": ["sharp", "@img/**", "typescript", "monaco-editor"].map((name) => `../../node_modules/${name}/**`),
   },
+  env: { LIGHTCONE_REPOSITORY: repository.replace(/(?:\.git|\/)$/, "") },
   trailingSlash: true,
   // Only `npm run dev` sets this variable. A compiled site gets its base path when its pages are rendered.
   basePath: process.env.LIGHTCONE_BASE_PATH ?? "",

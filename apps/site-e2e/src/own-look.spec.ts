@@ -97,7 +97,7 @@ test("no page of another course tells of this one", { tag: "@deep" }, async ({ o
     expect(response.status, path).toBe(200);
     if (path === "/licenses.txt") continue; // the license of the program names its authors
     expect(await response.text(), path).not.toMatch(
-      /Lightcone|lightcone-course|distributed|CC BY|code MIT|its cells and|npm run/,
+      /Lightcone|distributed|CC BY|code MIT|its cells and|npm run/,
     );
   }
 });

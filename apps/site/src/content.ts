@@ -6,6 +6,7 @@ import { loadWhole, openCourse, readRecording, type WholeCourse } from "@lightco
 import { cache } from "react";
 import { memory } from "./memory.ts";
 import { report } from "./report.ts";
+import { defaultLinks } from "./this-repository.ts";
 
 /**
  * `tasks/dev.ts` rewrites this file after each change of the course or of the code in the sandbox. Next then sees a changed
@@ -63,6 +64,7 @@ async function read(): Promise<ReadCourse> {
   const { course, texts, references, theme, bundles } = loaded.value;
   const textOf = ({ slug }: { readonly slug: string }) => texts.find((text) => text.slug === slug)!;
   return {
+    ...defaultLinks(course),
     ...course,
     theme,
     bundles,

@@ -5,7 +5,6 @@ import { Logo } from "./logo.tsx";
 import { otherPages, otherPagesOf } from "./pages.ts";
 import { Search } from "./search/search.tsx";
 import { ThemeChoice } from "./theme-choice.tsx";
-import { isInThisRepository } from "./this-repository.ts";
 
 /** The frame of every page: a link that skips the header, the header, and the footer. `path` is the address of the page. */
 export async function Frame({
@@ -22,7 +21,7 @@ export async function Frame({
   const pages = otherPagesOf(read);
   /** The address of the front page, if the site has several courses. */
   const allCourses = process.env["LIGHTCONE_ALL_COURSES"];
-  const code = isInThisRepository({ repository }) ? "code MIT, " : "";
+  const code = read.builtIn ? "code MIT, " : "";
   const report = reportUrl
     ?.replaceAll("{title}", encodeURIComponent(`Mistake in “${title}”`))
     .replaceAll("{path}", encodeURIComponent(path));

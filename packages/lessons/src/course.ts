@@ -107,6 +107,9 @@ const schema = z.strictObject(
     syllabus: syllabus.optional(),
     textbooks: list(textbook, 'Write `"textbooks"`, a list of at least one book or course.').optional(),
     id: text(id).refine(isKebabCase, { error: id }).optional(),
+    builtIn: z
+      .boolean({ error: 'Remove `"builtIn"`: it marks the course that comes with Lightcone.' })
+      .optional(),
   },
   { error: "Write one object with title, description and parts." },
 );

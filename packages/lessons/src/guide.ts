@@ -32,8 +32,8 @@ export type GuideBlock =
   | { readonly kind: "cell"; readonly id: string; readonly source: string };
 
 export type GuideSurroundings = {
-  /** The address in the site for a link of the page. */
-  addressOf(link: string): string;
+  /** The address in the site for a link of the page. With null, only the text of the link stays. */
+  addressOf(link: string): string | null;
   canImport(module: string): boolean;
 };
 
@@ -43,15 +43,9 @@ const markdown = unified().use(remarkParse).use(remarkGfm).use(quotes).use(remar
 export function readGuide(text: string, { addressOf, canImport }: GuideSurroundings): Guide {
   const tree = markdown.parse(text);
   const headings = readHeadings(tree);
-  visit(tree, (node, place, parent) => {
-    if (node.type === "link" || node.type === "definition") node.url = addressOf(node.url);
-    if (node.type !== "image" || parent === undefined || place === undefined) return;
-    const children = [{ type: "text", value: `Picture: ${node.alt ?? node.url}` } as const];
-    parent.children[place] = { type: "link", url: addressOf(node.url), children };
-  });
+  resolveLinks(tree, addressOf);
   const title = tree.children.find((node) => node.type === "heading" && node.depth === 1);
   const paragraph = tree.children.find((node) => node.type === "paragraph");
-  const definitions = tree.children.filter((node) => node.type === "definition");
 
   const asCell = cellReader(canImport);
   let section = "start";
@@ -62,17 +56,36 @@ export function readGuide(text: string, { addressOf, canImport }: GuideSurroundi
       const cell = node.lang === "ts" ? asCell(node.value, node.meta ?? "", section) : null;
       return [cell ?? { kind: "listing", language: node.lang ?? "text", source: node.value }];
     }
-    return markdown
-      .runSync({ type: "root", children: [node, ...definitions] })
-      .children.flatMap((element) => {
-        if (element.type !== "element") return [];
-        const { id, start } = element.properties;
-        const own = { ...(typeof id === "string" && { id }), ...(typeof start === "number" && { start }) };
-        return [{ kind: "element", tag: element.tagName, ...own, html: toHtml(element.children) }];
-      });
+    return markdown.runSync({ type: "root", children: [node] }).children.flatMap((element) => {
+      if (element.type !== "element") return [];
+      const { id, start } = element.properties;
+      const own = { ...(typeof id === "string" && { id }), ...(typeof start === "number" && { start }) };
+      return [{ kind: "element", tag: element.tagName, ...own, html: toHtml(element.children) }];
+    });
   });
   const plain = (node: typeof title) => (node ? textOf(node).replace(/\s+/g, " ") : "");
   return { title: plain(title), summary: plain(paragraph), headings, blocks };
+}
+
+function resolveLinks(tree: ReturnType<typeof markdown.parse>, addressOf: GuideSurroundings["addressOf"]) {
+  const defined = new Map<string, string>();
+  visit(tree, "definition", ({ identifier, url }) => void defined.set(identifier, url));
+  visit(tree, (node, index, parent) => {
+    if (parent === undefined || index === undefined) return undefined;
+    if (!("url" in node || "referenceType" in node) || node.type === "definition") return undefined;
+    const written = "url" in node ? node.url : defined.get(node.identifier)!;
+    const children =
+      "children" in node
+        ? node.children
+        : [{ type: "text", value: `Picture: ${node.alt ?? written}` } as const];
+    const url = addressOf(written);
+    parent.children.splice(
+      index,
+      1,
+      ...(url === null ? children : [{ type: "link", url, children } as const]),
+    );
+    return url === null ? index : undefined; // the former children are visited next
+  });
 }
 
 /**

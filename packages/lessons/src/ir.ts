@@ -160,6 +160,8 @@ export type Course = {
   readonly repository?: string | undefined;
   /** The address for reports of mistakes. `{title}` and `{path}` are replaced. */
   readonly reportUrl?: string | undefined;
+  /** Marks the course that comes with Lightcone. It shares the repository and the license of its code with the platform. */
+  readonly builtIn?: boolean | undefined;
   /** The license of the lessons' text and figures. */
   readonly textLicense?:
     | { readonly name: string; readonly url: string; readonly summary?: string | undefined }

@@ -4,7 +4,6 @@ import { ClaimList } from "../../src/claim-list.tsx";
 import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
 import { otherPages } from "../../src/pages.ts";
-import { isInThisRepository } from "../../src/this-repository.ts";
 
 export const metadata = otherPages["/claims/"];
 
@@ -20,7 +19,7 @@ export default async function Claims() {
         <p>
           The course does not just repeat published results but computes them again: {claims.length} claims
           with {figures} figures. To compute them on your machine, run{" "}
-          {isInThisRepository(read) ? (
+          {read.builtIn ? (
             <>
               <code>npm run reproduce</code>. With your own parameters, run{" "}
               <code>npm run reproduce -- wars --n 5</code>

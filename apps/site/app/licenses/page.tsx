@@ -3,19 +3,18 @@ import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
 import { readNotices } from "../../src/notices.ts";
 import { otherPages } from "../../src/pages.ts";
-import { isInThisRepository } from "../../src/this-repository.ts";
 
 export const metadata = otherPages["/licenses/"];
 
 export default async function Licenses() {
-  const { textLicense, repository } = await course();
+  const { textLicense, builtIn } = await course();
   const { packages } = await readNotices();
   return (
     <Frame path="/licenses/" title="Licenses">
       <div className="plain">
         <h1>Licenses</h1>
         <p>
-          {isInThisRepository({ repository }) ? (
+          {builtIn ? (
             <>
               The <strong>code</strong> of the course, in its cells and around them, is under the MIT license:
               use it for any purpose, and keep the notice.

@@ -3,7 +3,7 @@ import { type GuideBlock, highlight } from "@lightcone/lessons/compile";
 import { createElement, type ReactNode } from "react";
 import { generated } from "../generated.ts";
 import { exampleLimits } from "./examples.ts";
-import { inRepository } from "./sources.ts";
+import { inRepository } from "../this-repository.ts";
 
 type Props = { readonly slug: string; readonly blocks: readonly GuideBlock[] };
 
@@ -51,11 +51,12 @@ async function blockOf(block: GuideBlock, key: number, slug: string): Promise<Re
       <code>{block.source}</code>
     </pre>
   );
-  if (block.language !== "mermaid") return listing;
+  const drawn = inRepository(`docs/${slug}.md`);
+  if (block.language !== "mermaid" || drawn === null) return listing;
   return (
     <div key={key} className="docs-diagram">
       <p>
-        <a href={inRepository(`docs/${slug}.md`)}>See this diagram in the repository</a>, which draws it.
+        <a href={drawn}>See this diagram in the repository</a>, which draws it.
       </p>
       <details>
         <summary>The diagram as text</summary>

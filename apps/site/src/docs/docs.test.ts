@@ -24,11 +24,11 @@ describe("the guides", () => {
     );
   });
 
-  test("link to each other in the site, and to other files in the repository", () => {
+  test("link to each other in the site, and not to a repository without an address", () => {
     const { blocks } = guides.find(({ slug }) => slug === "simulation-model")!;
     const html = blocks.map((block) => (block.kind === "element" ? block.html : "")).join();
     expect(html).toContain('href="/docs/histories/"');
-    expect(html).toMatch(/href="https:[^"]+\/blob\/HEAD\/packages\/simulation\/SPEC\.md"/);
+    expect(html).not.toMatch(/href="(?:null|[^"]*SPEC\.md)/);
   });
 
   const pages = guides.map(({ slug, blocks }) => ({

@@ -4,7 +4,7 @@ import { type GuideBlock, markdownHtml } from "@lightcone/lessons/compile";
 import { address } from "../address.ts";
 import { cellsOf } from "./examples.ts";
 import type { EntryPoint, Item, Member } from "@lightcone/site-builder/reference";
-import { inRepository } from "./sources.ts";
+import { inRepository } from "../this-repository.ts";
 
 const sections = { function: "Functions", class: "Classes", constant: "Constants", type: "Types" } as const;
 
@@ -53,8 +53,8 @@ type Places = ReadonlyMap<string, string>;
 
 function itemHtml(item: Item, places: Places): string {
   const { name, aliasOf, file, line, members } = item;
-  const source =
-    file === "" ? "" : `<a href="${inRepository(file)}#L${line}" aria-label="Source of ${name}">Source</a>`;
+  const url = file === "" ? null : inRepository(file);
+  const source = url === null ? "" : `<a href="${url}#L${line}" aria-label="Source of ${name}">Source</a>`;
   const head = `<div class="api-head"><h3><a href="#${name}">${name}</a></h3>${source}</div>`;
   if (aliasOf !== null)
     return `${head}<p>Another name for <a href="#${aliasOf}"><code>${aliasOf}</code></a>.</p>`;

@@ -5,7 +5,7 @@ import { join, posix } from "node:path";
 import { cache } from "react";
 import { address } from "../address.ts";
 import { memory } from "../memory.ts";
-import { thisRepository } from "../this-repository.ts";
+import { inRepository } from "../this-repository.ts";
 import type { EntryPoint } from "@lightcone/site-builder/reference";
 
 export type Docs = {
@@ -17,9 +17,6 @@ export type Docs = {
 export const firstGuide = "write-a-protocol";
 
 export const docsPath = (slug: string) => `/docs/${slug}/` as const;
-
-/** The address of a file or folder of Lightcone's repository, also in the site of another course. */
-export const inRepository = (path: string) => `${thisRepository}/blob/HEAD/${path}`;
 
 /** Next loads this module once for pages and once for other routes, so they share the texts through a global. */
 const shared = globalThis as { lightconeDocs?: Promise<Docs> };
@@ -57,9 +54,8 @@ export async function readGuides(
     const [, path = "", anchor = ""] = /^([^#]*)(.*)$/.exec(link) ?? [];
     const file = posix.join("docs", path);
     const name = posix.relative("docs", file);
-    return (
-      (files.includes(name) ? address(docsPath(name.slice(0, -".md".length))) : inRepository(file)) + anchor
-    );
+    const page = files.includes(name) ? address(docsPath(name.slice(0, -".md".length))) : inRepository(file);
+    return page === null ? null : page + anchor;
   };
   const canImport = (name: string) => entryPoints.some(({ module }) => module === name.replace(/^@/, ""));
   const shown = files.filter((name) => isShown(name.slice(0, -".md".length)));
