@@ -1,5 +1,5 @@
 import { useId, useRef, useState, type FocusEvent, type KeyboardEvent, type ReactNode } from "react";
-import { useIsAlive } from "./notebook/context.ts";
+import { useIsHydrated } from "./hydration.ts";
 
 /** What the list of an open menu needs from its button. */
 export type OpenMenu = {
@@ -23,7 +23,7 @@ export type MenuButtonProps = {
 
 /** The button of a menu, without its list: a lesson loads the list only when the reader needs it. */
 export function MenuButton({ text, label, onNear, children }: MenuButtonProps) {
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
   const [start, setStart] = useState<number | null>(null);

@@ -2,7 +2,8 @@ import { useState, type ReactNode } from "react";
 import { lazily, useLive } from "../diagram/drawing-code.ts";
 import { prefetchEditor } from "../editor/prefetch-editor.ts";
 import { MenuButton } from "../menu-button.tsx";
-import { useIsAlive, useNotebook } from "../notebook/context.ts";
+import { useNotebook } from "../notebook/context.ts";
+import { useIsHydrated } from "../hydration.ts";
 import type { useDownloads } from "../notebook/use-downloads.ts";
 import type { CellResult } from "../result.ts";
 import { isEdited, setAside } from "../saved-work/cell-work.ts";
@@ -27,7 +28,7 @@ export function Bar(props: BarProps) {
   const { id, name, recorded, actions } = props;
   const { session, about, state } = useNotebook(id);
   const [note, setNote] = useState<ReactNode>(null);
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   const cell = state.cells[id]!;
   const edited = isEdited(cell);
   const aside = setAside(cell);

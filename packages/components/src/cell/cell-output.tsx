@@ -1,6 +1,7 @@
 import { memo, useCallback, useLayoutEffect, useMemo, useRef, type ReactNode } from "react";
 import { AskPictureContext, ShownByContext, type AskPicture } from "../diagram/context.ts";
 import { SweepUnderWay } from "../diagram/shown/shown-view.tsx";
+import { useIsHydrated } from "../hydration.ts";
 import { questionAnchor } from "../notebook/anchors.ts";
 import { givenIn } from "../notebook/answers.ts";
 import { useNotebook } from "../notebook/context.ts";
@@ -69,7 +70,8 @@ function useHeldHeight(isHeld: boolean) {
 
 /** Covers the output until the reader has predicted it, if the lesson asks for a prediction; never without scripts. */
 function PredictFirst({ id, children }: { readonly id: string; readonly children: ReactNode }) {
-  const { session, state, isAlive } = useNotebook(id);
+  const { session, state } = useNotebook(id);
+  const isAlive = useIsHydrated();
   const question = session.lesson.questions?.find(({ cell }) => cell === id);
   if (question === undefined) return children;
   const isCovered = givenIn(question, state.answers[question.id]) === null;

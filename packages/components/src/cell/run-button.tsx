@@ -1,4 +1,4 @@
-import { useIsAlive } from "../notebook/context.ts";
+import { useIsHydrated } from "../hydration.ts";
 import type { CellActions } from "./cell-keys.ts";
 
 /** One button for Run and Stop, so that it keeps the focus. */
@@ -7,7 +7,7 @@ export function RunButton({ actions: { run, stop } }: { readonly actions: CellAc
     <button
       type="button"
       className="lc-button lc-run"
-      disabled={!useIsAlive()}
+      disabled={!useIsHydrated()}
       aria-keyshortcuts={stop === null ? "Control+Enter Meta+Enter" : undefined}
       onClick={(event) => {
         if (stop === null) run();

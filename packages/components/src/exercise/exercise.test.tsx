@@ -5,15 +5,12 @@ import { beforeAll, expect, test, vi } from "vitest";
 import { openLesson } from "../../test/open-lesson.ts";
 import { Cell } from "../cell/cell.tsx";
 import { cellOf } from "../../test/examples/lesson.ts";
-import { atRest } from "../notebook/at-rest.ts";
 import { NotebookContext } from "../notebook/context.ts";
 import type { Lesson } from "../notebook/lesson.ts";
-import { shownOutput } from "../notebook/shown-output.ts";
-import * as words from "../notebook/words.ts";
+import { openNotebook } from "../notebook/open-notebook.ts";
 import { Exercise } from "./exercise.tsx";
 import { ReceiptForm } from "./receipt-form.tsx";
 
-const about = { ...words, shownOutput };
 const place = (line: number) => ({ position: { line, column: 1 } });
 const lesson: Lesson = {
   slug: "lesson",
@@ -35,6 +32,8 @@ const lesson: Lesson = {
   ],
 };
 
+const parts = openNotebook(lesson, { sandbox: "", doors: "" }, false);
+
 beforeAll(() => void vi.stubGlobal("requestAnimationFrame", setImmediate));
 
 /** The lesson's page after the reader has solved the exercise with this answer. */
@@ -48,7 +47,7 @@ async function solvedWith(answer: string) {
   await page.calm();
   const text = () =>
     renderToString(
-      <NotebookContext value={{ ...atRest(lesson), session: page.session, about, isAlive: true }}>
+      <NotebookContext value={{ ...parts, session: page.session }}>
         <Exercise id="double" highlighted="">
           Double a number.
         </Exercise>
@@ -83,7 +82,7 @@ test("a solved exercise says which code the cells below use, whatever the reader
 test("the form for a receipt asks for a name, which may be left out", async () => {
   const { session, close } = await solvedWith("const double = (n) => n + n;");
   const html = renderToString(
-    <NotebookContext value={{ ...atRest(lesson), session, about, isAlive: true }}>
+    <NotebookContext value={{ ...parts, session }}>
       <ReceiptForm exercise="double" receipt={session.store.get().done["double"]!.receipt} />
     </NotebookContext>,
   );

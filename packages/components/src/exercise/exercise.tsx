@@ -5,7 +5,8 @@ import { useId, useState, type ReactNode } from "react";
 import { Cell } from "../cell/cell.tsx";
 import { passedAnswer } from "../notebook/accepted.ts";
 import { exerciseAnchor } from "../notebook/anchors.ts";
-import { useIsAlive, useNotebook } from "../notebook/context.ts";
+import { useNotebook } from "../notebook/context.ts";
+import { useIsHydrated } from "../hydration.ts";
 import { useLoaded } from "../use-loaded.ts";
 import { words as loadingWords } from "../words.ts";
 import { Html } from "./html.tsx";
@@ -25,7 +26,7 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
   const exercise = session.lesson.exercises?.find((one) => one.id === id);
   if (exercise === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no exercise “${id}”.`);
   const titleId = useId();
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   const [hints, setHints] = useState(0);
   const [isSolutionOpen, setSolutionOpen] = useState(false);
   const [isReceiptOpen, setReceiptOpen] = useState(false);

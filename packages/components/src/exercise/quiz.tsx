@@ -2,7 +2,8 @@
 import { useId, useState } from "react";
 import { questionAnchor } from "../notebook/anchors.ts";
 import { givenIn, isRight, optionFor, shuffled, type Given } from "../notebook/answers.ts";
-import { useIsAlive, useNotebook } from "../notebook/context.ts";
+import { useNotebook } from "../notebook/context.ts";
+import { useIsHydrated } from "../hydration.ts";
 import type { QuestionData } from "../notebook/lesson.ts";
 import { Choices, NumberLine, Order } from "./answer-fields.tsx";
 import { Html } from "./html.tsx";
@@ -19,7 +20,7 @@ export function Quiz({ id }: { readonly id: string }) {
   const [isAgain, setAgain] = useState(false);
   const isOpen = answered === null || isAgain;
   const given = isOpen ? draft : answered;
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   const askId = useId();
   const isPrediction = question.cell !== null;
   const canAnswer = typeof given === "number" || given.length > 0;

@@ -1,7 +1,8 @@
 import type { LessonInput } from "@lightcone/lessons";
 import { type InputValue, inputId } from "@lightcone/notebook/inputs";
 import { type ReactNode, useId } from "react";
-import { useIsAlive, useNotebook } from "../notebook/context.ts";
+import { useNotebook } from "../notebook/context.ts";
+import { useIsHydrated } from "../hydration.ts";
 import { valueText, valueOf } from "../notebook/inputs.ts";
 
 export type InputLineProps = {
@@ -16,7 +17,7 @@ export type InputLineProps = {
 
 /** An input with its label, value and reset button. On paper and without scripts, the value replaces the control. */
 export function InputLine({ id, input, value, onReset, children }: InputLineProps) {
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   return (
     <div className={`lc-input lc-input-${input.kind}`}>
       <label htmlFor={id}>{input.label}</label>

@@ -1,6 +1,6 @@
 "use client";
 import { useState } from "react";
-import { useIsAlive } from "../notebook/context.ts";
+import { useIsHydrated } from "../hydration.ts";
 import { valueText, isSeed } from "../notebook/inputs.ts";
 import { InputLine, useInput } from "./input-line.tsx";
 
@@ -11,7 +11,7 @@ export type InputProps = {
 
 /** A number, set with a slider. */
 export function Slider({ name }: InputProps) {
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   const { id, input, value, setValue } = useInput(name, "slider");
   return (
     <InputLine id={id} input={input} value={value} onReset={() => setValue(input.value)}>
@@ -33,7 +33,7 @@ export function Slider({ name }: InputProps) {
 
 /** A switch. */
 export function Toggle({ name }: InputProps) {
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   const { id, input, value, setValue } = useInput(name, "toggle");
   return (
     <InputLine id={id} input={input} value={value} onReset={() => setValue(input.value)}>
@@ -52,7 +52,7 @@ export function Toggle({ name }: InputProps) {
 
 /** One of several texts, in a list that opens. */
 export function Choice({ name }: InputProps) {
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   const { id, input, value, setValue } = useInput(name, "choice");
   return (
     <InputLine id={id} input={input} value={value} onReset={() => setValue(input.value)}>
@@ -73,7 +73,7 @@ export function Choice({ name }: InputProps) {
 
 /** One of several texts, as visible buttons. */
 export function ChoiceButtons({ name }: InputProps) {
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   const { id, input, value, setValue, prepare } = useInput(name, "choice");
   return (
     <fieldset className="lc-choice-buttons" onPointerEnter={prepare} onFocus={prepare}>
@@ -98,7 +98,7 @@ export function ChoiceButtons({ name }: InputProps) {
 
 /** The seed of the random choices: any whole number, with buttons for the next and the previous one. */
 export function SeedStepper({ name }: InputProps) {
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   const { id, input, value, setValue } = useInput(name, "seed");
   // The typed text, which may not be a valid seed yet.
   const [typed, setTyped] = useState<string | null>(null);

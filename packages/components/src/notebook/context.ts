@@ -1,13 +1,12 @@
 import { createContext, useCallback, useContext, useSyncExternalStore } from "react";
 import type { Project } from "../editor/editor.ts";
-import { useIsHydrated } from "../hydration.ts";
 import type { SourceView } from "../sources/source-view.tsx";
 import type { LessonState } from "./lesson-state.ts";
 import type { Session } from "./session.ts";
 import type * as shown from "./shown-output.ts";
 import type * as words from "./words.ts";
 
-/** These functions load with the code that runs cells. Until then, every cell shows its recorded output. */
+/** Lessons and the reader's own notebooks describe their cells differently. */
 export type CellWords = Pick<typeof words, "statusOf" | "announcement" | "oldOutputText"> &
   Pick<typeof shown, "shownOutput">;
 
@@ -18,8 +17,6 @@ export type NotebookParts = {
   readonly sources: SourceView;
   /** What the page says about a cell and its output. */
   readonly about: CellWords;
-  /** False in the served page, and until the page knows whether it must load saved work first. */
-  readonly isAlive: boolean;
 };
 
 export const NotebookContext = createContext<NotebookParts | null>(null);
@@ -42,10 +39,4 @@ export function useNotebook(cell?: string | null): NotebookParts & { readonly st
   );
   const state = useSyncExternalStore(subscribe, store.get, store.get);
   return { ...context, state };
-}
-
-/** Whether controls work yet: React controls the page, and its notebook is alive. */
-export function useIsAlive(): boolean {
-  const notebook = useContext(NotebookContext);
-  return useIsHydrated() && notebook?.isAlive !== false;
 }

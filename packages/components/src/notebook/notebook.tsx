@@ -4,16 +4,11 @@
  * `notebook`, which imports `saved-work`; never the reverse.
  */
 import { hashOf } from "@lightcone/notebook/exercises";
-import { startTransition, useLayoutEffect, useRef, useState, type ReactNode } from "react";
-import { firstMove } from "../first-move.ts";
-import { inOwnTask } from "../hydration.ts";
-import { once } from "../once.ts";
-import { mayHaveWork } from "../saved-work/may-have-work.ts";
-import { broadcastTabs } from "../saved-work/tabs.ts";
+import { useLayoutEffect, useState, type ReactNode } from "react";
 import { SourceHost } from "../sources/source-view.tsx";
-import { atRest } from "./at-rest.ts";
-import { NotebookContext, type NotebookParts } from "./context.ts";
+import { NotebookContext } from "./context.ts";
 import type { Lesson, Urls } from "./lesson.ts";
+import { openNotebook } from "./open-notebook.ts";
 import { YourWork } from "./your-work.tsx";
 
 export type NotebookProps = {
@@ -37,45 +32,10 @@ export function Notebook(props: NotebookProps) {
 }
 
 function OpenNotebook({ lesson, urls, tellsOfWork = true, keepsWork = true, children }: NotebookProps) {
-  const open = useRef<() => Promise<NotebookParts>>(null);
-  const [context, setContext] = useState(() => atRest(lesson, () => open.current!()));
-  // All controls change with the notebook. As a transition, this leaves the page responsive.
-  const show = (next: Parameters<typeof setContext>[0]) => startTransition(() => setContext(next));
+  // Another lesson has another key, and so another notebook.
+  const [context] = useState(() => openNotebook(lesson, urls, keepsWork));
   // A layout effect, because a plain one may come after the reader's first event.
-  useLayoutEffect(() => {
-    let isGone = false;
-    let hasNews = false;
-    let leave = () => {};
-    const openOnce = once(async () => {
-      const { openNotebook } = await import("./open-notebook.ts");
-      if (isGone) return new Promise<never>(() => {});
-      const opened = openNotebook(lesson, urls, context.sources, hasNews, keepsWork);
-      leave = opened.session.attach();
-      show(opened);
-      return opened;
-    });
-    open.current = openOnce;
-    // If this fails, the reader's next action tries again and reports the problem.
-    const prepare = () => openOnce().then(ignore, ignore);
-    const begin = async () => {
-      await inOwnTask();
-      if (keepsWork && (location.hash.startsWith("#work=") || (await mayHaveWork()))) await prepare();
-      if (!isGone) show((now) => (now.isAlive ? now : { ...now, isAlive: true }));
-    };
-    void begin();
-    void firstMove().then(prepare);
-    const onNews = () => {
-      hasNews = true;
-      void prepare();
-    };
-    const endListening = keepsWork ? broadcastTabs().listen(onNews) : ignore;
-    return () => {
-      isGone = true;
-      endListening();
-      leave();
-    };
-    // No dependencies: another lesson has another key, and so another notebook.
-  }, []);
+  useLayoutEffect(() => context.session.attach(), [context]);
   return (
     <NotebookContext value={context}>
       {children}
@@ -84,5 +44,3 @@ function OpenNotebook({ lesson, urls, tellsOfWork = true, keepsWork = true, chil
     </NotebookContext>
   );
 }
-
-const ignore = () => {};

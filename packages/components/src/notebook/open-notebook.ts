@@ -4,7 +4,7 @@ import { once } from "../once.ts";
 import { deletesUnusedStorage } from "../saved-work/copies.ts";
 import { pageLife } from "../saved-work/page-life.ts";
 import { inBrowser, inMemory } from "../saved-work/places.ts";
-import type { SourceView } from "../sources/source-view.tsx";
+import { createSourceView, type SourceView } from "../sources/source-view.tsx";
 import { cellAnchor } from "./anchors.ts";
 import type { NotebookParts } from "./context.ts";
 import { sourcesSeenBy } from "./environment.ts";
@@ -14,23 +14,14 @@ import { createSession, type Session } from "./session.ts";
 import { shownOutput } from "./shown-output.ts";
 import { announcement, oldOutputText, statusOf } from "./words.ts";
 
-/**
- * Makes a lesson interactive: its cells run, and the reader's work is saved. `sources` shows source code, perhaps
- * already. `hasLoaded`: another tab has saved work since the page appeared. Without `keepsWork`, work stays in memory.
- */
-export function openNotebook(
-  lesson: Lesson,
-  urls: Urls,
-  sources: SourceView,
-  hasLoaded: boolean,
-  keepsWork = true,
-): NotebookParts {
+/** The parts of a lesson's notebook. They use no browser until the session is attached. Without `keepsWork`, work stays in memory. */
+export function openNotebook(lesson: Lesson, urls: Urls, keepsWork: boolean): NotebookParts {
+  const sources = createSourceView();
   const doors = openDoors(urls.doors);
   const session = createSession(lesson, {
     ...runnerParts(urls, doors),
     ...(keepsWork ? inBrowser() : inMemory()),
     page: pageLife,
-    hasLoaded,
   });
   const attach = () => {
     const ends = [session.attach(), ...(keepsWork ? [watchForLoss(session)] : [])];
@@ -40,7 +31,7 @@ export function openNotebook(
   };
   const about = { statusOf, announcement, oldOutputText, shownOutput };
   const project = projectOf(session, doors, sources);
-  return { session: { ...session, attach }, project, sources, about, isAlive: true };
+  return { session: { ...session, attach }, project, sources, about };
 }
 
 /** The code that runs cells. It is loaded at the first use. */

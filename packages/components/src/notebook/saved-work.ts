@@ -43,8 +43,6 @@ export type SavedWorkParts = Omit<KeeperParts, "onOutcome"> & {
   /** Called when reading or writing fails, and with null when writing works again. */
   readonly onTrouble: (trouble: Trouble) => void;
   readonly page: PageLife;
-  /** Whether the page showed the lesson's own code before there was any saved work. */
-  readonly hasLoaded?: boolean;
   readonly later?: Later;
   /** The lessons that had parts of this one under another slug. */
   readonly formerLessons?: readonly FormerLesson[] | undefined;
@@ -61,7 +59,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     onOutcome: (cause) => onTrouble(cause === null ? null : { failed: "write", cause }),
   });
   let cancel = () => {};
-  let { hasLoaded = false } = parts;
+  let hasLoaded = false;
   const changedInputs = new Set<string>();
 
   const workOf = (cell: string): CellWork => store.get().cells[cell]!;
@@ -137,6 +135,8 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     }
     hasLoaded = true;
     const mine = store.get().answers; // unsaved values stay
+    // Most visits find no answers, and need not render every cell again.
+    if ([answers, progress, mine, store.get().done].every((rows) => Object.keys(rows).length === 0)) return;
     const kept = Object.fromEntries(answers.map(({ id, answer }) => [id, answer]));
     store.dispatch({
       type: "recalled",

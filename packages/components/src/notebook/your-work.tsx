@@ -2,7 +2,8 @@
 import { useRef, useState } from "react";
 import { useLoaded } from "../use-loaded.ts";
 import { words } from "../words.ts";
-import { useIsAlive, useNotebook } from "./context.ts";
+import { useNotebook } from "./context.ts";
+import { useIsHydrated } from "../hydration.ts";
 import { useDownloads } from "./use-downloads.ts";
 
 /** The end of a lesson: how the reader's work is saved, with its export and import; and a warning if it is not saved. */
@@ -27,7 +28,7 @@ export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
 
 function SavedWork({ trouble, downloadLesson, exportWork }: ReturnType<typeof useDownloads>) {
   const { savedWork } = useNotebook(null).session;
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   const input = useRef<HTMLInputElement>(null);
   const [file, setFile] = useState<File | null>(null);
   const form = useLoaded(file !== null, () => import("../saved-work/import-form.tsx"));

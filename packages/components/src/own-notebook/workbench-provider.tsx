@@ -22,7 +22,7 @@ export function WorkbenchProvider(props: WorkbenchProviderProps) {
   const [parts] = useState((): NotebookParts => {
     const [doors, sources] = [openDoors(urls.doors), createSourceView()];
     const session = createOwnSession(draft, { ...runnerParts(urls, doors), save, everything });
-    return { session, sources, project: projectOf(session, doors, sources), about, isAlive: true };
+    return { session, sources, project: projectOf(session, doors, sources), about };
   });
   useEffect(() => parts.session.attach(), [parts]);
   useEffect(scrollToAnchors, []);

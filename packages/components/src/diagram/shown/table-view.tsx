@@ -1,7 +1,8 @@
 "use client";
 import { type InputValue, inputId } from "@lightcone/notebook/inputs";
 import { useContext } from "react";
-import { NotebookContext, useIsAlive, useNotebook } from "../../notebook/context.ts";
+import { NotebookContext, useNotebook } from "../../notebook/context.ts";
+import { useIsHydrated } from "../../hydration.ts";
 import { valueOf } from "../../notebook/inputs.ts";
 
 type Name = string | number;
@@ -74,7 +75,7 @@ export const PresetCell = (cell: Preset) =>
   useContext(NotebookContext) ? <PresetButton {...cell} /> : cell.text;
 
 function PresetButton({ text, turns }: Preset) {
-  const isAlive = useIsAlive();
+  const isAlive = useIsHydrated();
   const { session, state } = useNotebook();
   const places = Object.entries(turns).flatMap(([name, value]) => {
     const input = state.inputs[inputId(name)];
