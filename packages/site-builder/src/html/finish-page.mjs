@@ -1,5 +1,4 @@
 // @ts-check
-import { inAscii } from "./ascii-page.mjs";
 import { underBasePath } from "./base-path.ts";
 import { withControlsNotRestored } from "./disabled-controls.mjs";
 import { withLayoutInSteps } from "./layout-in-steps.mjs";
@@ -18,7 +17,6 @@ const speedUps = [
   withLayoutInSteps,
   withNextPagePrepared,
   withShortScripts,
-  inAscii,
 ];
 
 /**
