@@ -7,7 +7,6 @@ import { changePage, withDataInParts } from "./page-data.mjs";
 import { withScriptsAfterPaint } from "./paint-first.mjs";
 import { withParserPauses } from "./parser-pauses.mjs";
 import { pagePolicy, withPolicy } from "./policy.ts";
-import { withShortScripts } from "./short-scripts.mjs";
 
 /** The changes that make a page appear sooner and respond while it loads, in their order. */
 const speedUps = [
@@ -16,7 +15,6 @@ const speedUps = [
   withScriptsAfterPaint,
   withLayoutInSteps,
   withNextPagePrepared,
-  withShortScripts,
 ];
 
 /**
