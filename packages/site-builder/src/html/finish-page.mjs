@@ -2,20 +2,13 @@
 import { underBasePath } from "./base-path.ts";
 import { withControlsNotRestored } from "./disabled-controls.mjs";
 import { withLayoutInSteps } from "./layout-in-steps.mjs";
-import { withNextPagePrepared } from "./next-page.mjs";
 import { changePage, withDataInParts } from "./page-data.mjs";
 import { withScriptsAfterPaint } from "./paint-first.mjs";
 import { withParserPauses } from "./parser-pauses.mjs";
 import { pagePolicy, withPolicy } from "./policy.ts";
 
 /** The changes that make a page appear sooner and respond while it loads, in their order. */
-const speedUps = [
-  withParserPauses,
-  withDataInParts,
-  withScriptsAfterPaint,
-  withLayoutInSteps,
-  withNextPagePrepared,
-];
+const speedUps = [withParserPauses, withDataInParts, withScriptsAfterPaint, withLayoutInSteps];
 
 /**
  * Turns a page that the compiled site has rendered into the page that is served. Returns it with its policy.

@@ -117,9 +117,15 @@ function Neighbors({ course, slug }: { course: ReadCourse; slug: string }) {
           <strong>{next.title}</strong>
         </a>
       )}
+      {next && <script type="speculationrules" dangerouslySetInnerHTML={{ __html: prepareNext }} />}
     </nav>
   );
 }
+
+/** Lets the browser prepare the next lesson when the reader is about to follow its link. */
+const prepareNext = JSON.stringify({
+  prerender: [{ where: { selector_matches: "a[rel=next]" }, eagerness: "moderate" }],
+});
 
 function find({ parts }: ReadCourse, slug: string): { part: string; lesson: LessonIR } {
   for (const { title, lessons } of parts)
