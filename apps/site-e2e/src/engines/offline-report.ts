@@ -40,7 +40,6 @@ export async function describePage() {
       .map(({ src }) => src)
       .filter((src) => !requests.some(({ name }) => name === src)),
     hasRequestedScripts: document.querySelector("script[src][async]") !== null,
-    hasReadData: document.querySelector("script[data-part]") === null,
     isHydrated: Object.keys(button ?? {}).some((key) => key.startsWith("__react")),
     databases: await Promise.race([indexedDB.databases().catch(String), silence]),
   };

@@ -2,13 +2,12 @@
 import { underBasePath } from "./base-path.ts";
 import { withControlsNotRestored } from "./disabled-controls.mjs";
 import { withLayoutInSteps } from "./layout-in-steps.mjs";
-import { changePage, withDataInParts } from "./page-data.mjs";
+import { changePage } from "./page-data.ts";
 import { withScriptsAfterPaint } from "./paint-first.mjs";
 import { withParserPauses } from "./parser-pauses.mjs";
 import { pagePolicy, withPolicy } from "./policy.ts";
 
 /** The changes that make a page appear sooner and respond while it loads, in their order. */
-const speedUps = [withParserPauses, withDataInParts, withScriptsAfterPaint, withLayoutInSteps];
 
 /**
  * Turns a page that the compiled site has rendered into the page that is served. Returns it with its policy.
@@ -16,7 +15,7 @@ const speedUps = [withParserPauses, withDataInParts, withScriptsAfterPaint, with
  * @param {string} basePath
  */
 export function finishPage(rendered, basePath) {
-  const moved = basePath === "" ? rendered : changePage(rendered, (text) => underBasePath(text, basePath));
+  const moved = changePage(rendered, (text) => underBasePath(text, basePath));
   const page = speedUps.reduce((html, change) => change(html), withControlsNotRestored(moved));
   const policy = pagePolicy(page);
   return { html: withPolicy(page, policy), policy };

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { build } from "esbuild";
-import { workerFile } from "./visit-script.mjs";
+import { workerFile } from "./visit-script.ts";
 
 /**
  * Bundles the service worker into the folder of generated files. Only an export moves it to the top of the site, where it

@@ -6,7 +6,7 @@ import { readChunks } from "./chunks.mjs";
 import { offlinePage } from "./offline-page.ts";
 import { hashOf } from "../cell-modules/module-index.ts";
 import { versionFiles, type Generated } from "./versioned-files.ts";
-import { withVisitScript, workerFile } from "./visit-script.mjs";
+import { withVisitScript, workerFile } from "./visit-script.ts";
 import type { Manifest } from "../service-worker/manifest.ts";
 
 export type Page = {

@@ -1,12 +1,10 @@
-// @ts-check
-
 export const workerFile = "service-worker.js";
 
 /**
  * Tells the service worker about the visit when the page is loaded, shown and idle, and again when the connection returns.
  * Afterwards the script's `data-state` is "stored" or "failed". A browser without service workers gets "unsupported".
  * The thread is also idle while React's scripts load, and the worker would then take a core from React's start. So the script waits
- * until React has read the page's data (`page-data.mjs`), but at most 25 times. Safari has no `requestIdleCallback`.
+ * until React has enabled the header's buttons, but at most 25 times. Safari has no `requestIdleCallback`.
  */
 const script = `{let tries=25;const{dataset:d}=document.currentScript,tell=async()=>{try{const all=navigator.serviceWorker;
 if(!all)return d.state="unsupported";
@@ -16,17 +14,14 @@ if(worker.scriptURL!=new URL(d.worker,location).href)throw 0;
 while(worker.state!="activated"){if(worker.state=="redundant")throw 0;await new Promise(go=>worker.addEventListener("statechange",go,{once:true}))}
 port1.onmessage=({data})=>d.state=data?"stored":"failed";
 worker.postMessage({manifest:d.offline,loaded:performance.getEntriesByType("resource").map(each=>each.name),savesData:!!navigator.connection?.saveData,isControlled:all.controller==worker},[port2])}catch{d.state="failed"}},
-ready=()=>document.querySelector("[data-part]")&&tries-->0?setTimeout(whenIdle,200):tell(),
+ready=()=>document.querySelector(".site-header button:disabled")&&tries-->0?setTimeout(whenIdle,200):tell(),
 whenIdle=()=>document.prerendering?document.addEventListener("prerenderingchange",whenIdle,{once:true}):self.requestIdleCallback?requestIdleCallback(ready,{timeout:5e3}):setTimeout(ready,1e3);
 addEventListener("pageshow",()=>{whenIdle();addEventListener("online",whenIdle)})}`;
 
 /**
- * Adds the script to a page. React ignores it.
- * @param {string} html
- * @param {string} manifest The path of the page's manifest, from the home page.
- * @param {string} basePath
+ * Adds the script to a page. React ignores it. `manifest` is the path of the page's manifest, from the home page.
  */
-export const withVisitScript = (html, manifest, basePath) =>
+export const withVisitScript = (html: string, manifest: string, basePath: string) =>
   html.replace(
     "</head>",
     () =>
