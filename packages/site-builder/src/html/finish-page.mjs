@@ -4,7 +4,6 @@ import { withControlsNotRestored } from "./disabled-controls.mjs";
 import { withLayoutInSteps } from "./layout-in-steps.mjs";
 import { changePage } from "./page-data.ts";
 import { withScriptsAfterPaint } from "./paint-first.mjs";
-import { withParserPauses } from "./parser-pauses.mjs";
 import { pagePolicy, withPolicy } from "./policy.ts";
 
 /** The changes that make a page appear sooner and respond while it loads, in their order. */
