@@ -4,6 +4,7 @@ import { preload } from "react-dom";
 import { address } from "../src/address.ts";
 import { assetAddress } from "../src/assets.ts";
 import { course } from "../src/content.ts";
+import { layoutScript } from "../src/layout-in-steps.ts";
 import { mediaType } from "../src/media-type.ts";
 import { origin, previewImages } from "../src/origin.ts";
 import { themeScript } from "../src/theme-script.ts";
@@ -77,6 +78,10 @@ export default async function Layout({ children }: { children: ReactNode }) {
       <head>
         <script dangerouslySetInnerHTML={{ __html: themeScript }} />
         {style !== "" && <style dangerouslySetInnerHTML={{ __html: style }} />}
+        {/* In development, React would warn about the attributes that this script sets. */}
+        {process.env.NODE_ENV === "production" && (
+          <script dangerouslySetInnerHTML={{ __html: layoutScript }} />
+        )}
       </head>
       <body>{children}</body>
     </html>

@@ -1,7 +1,6 @@
 // @ts-check
 import { underBasePath } from "./base-path.ts";
 import { withControlsNotRestored } from "./disabled-controls.mjs";
-import { withLayoutInSteps } from "./layout-in-steps.mjs";
 import { changePage } from "./page-data.ts";
 import { withScriptsAfterPaint } from "./paint-first.mjs";
 import { pagePolicy, withPolicy } from "./policy.ts";
