@@ -1,10 +1,19 @@
 // @ts-check
+import { buildSync } from "esbuild";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 const { repository = "" } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
 if (!/^(?:https:\/\/\S+)?$/.test(repository))
   throw new Error('In package.json, "repository" must be empty or a web address that begins with https://.');
+
+// Next only copies and names these bundles; see `load-monaco.ts` in the components.
+const workers = {
+  "typescript-worker": "monaco-editor/language/typescript/ts.worker",
+  "editor-worker": "monaco-editor/editor/editor.worker",
+};
+const outdir = fileURLToPath(new URL(".workers", import.meta.url));
+buildSync({ entryPoints: workers, outdir, bundle: true, minify: true, target: "es2022", logLevel: "error" });
 
 /** @type {import("next").NextConfig} */
 export default {
@@ -35,8 +44,15 @@ export default {
   // They compile lessons on the server. If they are bundled, they cannot find their own files.
   serverExternalPackages: ["mdx-bundler", "esbuild", "shiki", "rehype-pretty-code"],
   turbopack: {
-    // Only a browser loads the editor. The server gets this module as text, so the bundler does not read all of Monaco again.
-    rules: { "monaco-editor.ts": { condition: { not: "browser" }, type: "text" } },
+    resolveAlias: Object.fromEntries(
+      Object.entries(workers).map(([name, module]) => [module, `./.workers/${name}.js`]),
+    ),
+    rules: {
+      // Only a browser loads the editor. The server gets this module as text, so the bundler does not read all of Monaco again.
+      "monaco-editor.ts": { condition: { not: "browser" }, type: "text" },
+      // Monaco names this file for a fallback that never runs here.
+      "ts.worker.js": { type: "text" },
+    },
   },
   typescript: { ignoreBuildErrors: true }, // the `typecheck` target checks them
   experimental: {

@@ -5,7 +5,6 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { compiled, site } from "../folders.ts";
 import { writeNotices } from "./notices.ts";
-import { separateWorkerAddresses } from "./worker-addresses.mjs";
 
 /** Compiles the site into a server that renders any course folder. It is in `.next/standalone`, with the pages' scripts and styles. */
 export async function compileSite(): Promise<void> {
@@ -13,7 +12,6 @@ export async function compileSite(): Promise<void> {
   if (status !== 0)
     throw new Error("The site was not compiled. Read the reason above, in the output of Next.");
   await cp(join(site, ".next/static"), compiled.scripts, { recursive: true });
-  await separateWorkerAddresses(join(compiled.scripts, "chunks"));
   await writeNotices(site, compiled.notices);
 }
 

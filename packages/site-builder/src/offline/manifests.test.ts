@@ -26,8 +26,8 @@ const compiled = {
     'load(["static/chunks/run.js"]); load(["static/chunks/monaco.js","static/chunks/shared.js"])',
   "_next/static/chunks/run.js": 'load(["static/chunks/shared.js"])',
   "_next/static/chunks/shared.js": "",
-  "_next/static/chunks/monaco.js": 'MonacoEnvironment = worker("static/chunks/typescript.js")',
-  "_next/static/chunks/typescript.js": "",
+  "_next/static/chunks/monaco.js": 'MonacoEnvironment = worker("static/media/typescript-worker.1.js")',
+  "_next/static/media/typescript-worker.1.js": "",
   "_next/static/chunks/old-browsers.js": "",
   "_next/static/chunks/style.css":
     "url(../media/text.woff2) url(../media/KaTeX_Main.woff2) url(../media/KaTeX_Main.ttf)",
@@ -92,7 +92,7 @@ test("a lesson needs its lazy scripts, its pictures, the sandbox and its modules
       ),
       `search.json?${hashOf("[]")}`,
     ],
-    editor: ["_next/static/chunks/monaco.js", "_next/static/chunks/typescript.js"],
+    editor: ["_next/static/chunks/monaco.js", "_next/static/media/typescript-worker.1.js"],
     onUse: ["generated/doors/paxos.5005.json", "_next/static/media/KaTeX_Main.woff2"],
   });
 });

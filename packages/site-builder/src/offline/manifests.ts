@@ -2,7 +2,7 @@
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { underBasePath } from "../html/base-path.ts";
-import { readChunks } from "./chunks.mjs";
+import { readChunks } from "./chunks.ts";
 import { offlinePage } from "./offline-page.ts";
 import { hashOf } from "../cell-modules/module-index.ts";
 import { versionFiles, type Generated } from "./versioned-files.ts";

@@ -10,15 +10,19 @@ import { compilerOptions } from "./virtual-files.ts";
 
 export { monaco, typescript };
 
-// Bundlers find workers by exactly this expression. Otherwise Monaco would create them from a blob, which the content
-// security policy forbids.
+// The site provides each worker as one finished file. Workers that Next bundles share an address, apart from its fragment, and
+// WebKit confuses them if a service worker answers.
+const workers = new Map([
+  ["typescript", new URL("monaco-editor/language/typescript/ts.worker", import.meta.url)],
+  ["editor", new URL("monaco-editor/editor/editor.worker", import.meta.url)],
+]);
+
+// By itself, Monaco would create workers from a blob, which the content security policy forbids.
 globalThis.MonacoEnvironment = {
   getWorker: (_id, label) =>
-    label === "typescript"
-      ? new Worker(new URL("monaco-editor/language/typescript/ts.worker", import.meta.url), {
-          type: "module",
-        })
-      : new Worker(new URL("monaco-editor/editor/editor.worker", import.meta.url), { type: "module" }),
+    new Worker(/* turbopackIgnore: true */ (workers.get(label) ?? workers.get("editor")!).href, {
+      type: "module",
+    }),
 };
 
 const { typescriptDefaults } = typescript;

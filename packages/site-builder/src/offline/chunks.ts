@@ -1,9 +1,11 @@
-// @ts-check
 /** Finds the scripts, styles and fonts that a page can load, by following the names in the compiled files. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { nextHasChanged } from "../next-has-changed.ts";
 
 const chunkName = /static\/chunks\/[\w.~-]+\.(?:js|css)/g;
+
+const workerName = /static\/media\/\w+-worker\.[\w.~-]+\.js/g;
 
 /** One `import()` loads the chunks of one such list. */
 const chunkList = /\[(?:"static\/chunks\/[^"]+",?)+\]/g;
@@ -14,37 +16,39 @@ const fontName = /(?<=url\(["']?\.\.\/)media\/(?:[^)"']+\.woff2|codicon[^)"']+)/
 /**
  * Reads the compiled chunks. The result gives the paths, from the home page, of the files that a page may load: `editor` for
  * those that only Monaco needs, and `others` for the rest.
- * @param {string} out the export's folder
  */
-export async function readChunks(out) {
+export async function readChunks(out: string) {
   const names = (await readdir(join(out, "_next/static/chunks"))).filter((name) => /\.(js|css)$/.test(name));
-  /** @type {Map<string, string>} */
-  const texts = new Map();
+  const texts = new Map<string, string>();
   for (const name of names.sort())
     texts.set(`static/chunks/${name}`, await readFile(join(out, "_next/static/chunks", name), "utf8"));
   const monaco = [...texts].flatMap(([name, text]) => (text.includes("MonacoEnvironment") ? [name] : []));
-  const withoutEditor = (/** @type {string} */ text) =>
+  const withoutEditor = (text: string) =>
     text.replace(chunkList, (list) => (monaco.some((name) => list.includes(name)) ? "" : list));
 
-  /** @param {string} text */
-  const namedIn = (text) => (text.match(chunkName) ?? []).filter((name) => texts.has(name));
-  /** @param {(text: string) => string} part */
-  const linksIn = (part) =>
+  const namedIn = (text: string) => (text.match(chunkName) ?? []).filter((name) => texts.has(name));
+  const linksIn = (part: (text: string) => string) =>
     new Map(
       [...texts].map(([name, text]) => [
         name,
         name.endsWith(".css")
           ? (text.match(fontName) ?? []).map((font) => `static/${font}`)
-          : namedIn(part(text)),
+          : [...namedIn(part(text)), ...(text.match(workerName) ?? [])],
       ]),
     );
   const [allLinks, otherLinks] = [linksIn((text) => text), linksIn(withoutEditor)];
 
+  // The editor is the sample: some chunk must load it through a list, and some chunk must name its workers.
+  if ([...texts.values()].every((text) => withoutEditor(text) === text))
+    throw nextHasChanged("No list of chunks loads Monaco", "chunks.ts");
+  if (![...allLinks.values()].flat().some((path) => path.match(workerName)))
+    throw nextHasChanged("No chunk names a worker of Monaco", "chunks.ts");
+
   return {
     names,
-    /** @param {string} html */
-    of(html) {
+    of(html: string) {
       const first = namedIn(html.replace(/<script\b[^>]*\snoModule[^>]*>/gi, ""));
+      if (first.length === 0) throw nextHasChanged("This page names no chunks", "chunks.ts");
       const others = reachable(first, otherLinks);
       const editor = reachable(first, allLinks).filter((path) => !others.includes(path));
       return { others, editor };
@@ -52,8 +56,7 @@ export async function readChunks(out) {
   };
 }
 
-/** @param {string[]} first @param {Map<string, string[]>} links */
-function reachable(first, links) {
+function reachable(first: string[], links: Map<string, string[]>) {
   const found = new Set(first);
   for (const name of found) links.get(name)?.forEach((next) => found.add(next));
   return [...found].map((name) => `_next/${name}`).sort();
