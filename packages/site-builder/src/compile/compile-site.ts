@@ -1,6 +1,7 @@
 import { spawn, type ChildProcess } from "node:child_process";
+import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { cp } from "node:fs/promises";
+import { cp, readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { compiled, site } from "../folders.ts";
@@ -8,7 +9,13 @@ import { writeNotices } from "./notices.ts";
 
 /** Compiles the site into a server that renders any course folder. It is in `.next/standalone`, with the pages' scripts and styles. */
 export async function compileSite(): Promise<void> {
-  const [status] = await once(startNext(["build"], { LIGHTCONE_BASE_PATH: "" }), "exit");
+  // Under a base path, an export changes scripts that browsers keep forever. So their names also depend on the code that changes them.
+  const patch = await readFile(new URL("../html/base-path.ts", import.meta.url));
+  const salt = createHash("sha256").update(patch).digest("hex");
+  const [status] = await once(
+    startNext(["build"], { LIGHTCONE_BASE_PATH: "", NEXT_HASH_SALT: salt }),
+    "exit",
+  );
   if (status !== 0)
     throw new Error("The site was not compiled. Read the reason above, in the output of Next.");
   await cp(join(site, ".next/static"), compiled.scripts, { recursive: true });

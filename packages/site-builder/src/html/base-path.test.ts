@@ -19,10 +19,12 @@ test("a script that loads others gets the base path", async () => {
   const folder = await mkdtemp(join(tmpdir(), "chunks-"));
   onTestFinished(() => rm(folder, { recursive: true }));
   for (const [name, text] of [
-    ["a.js", 'load("/_next/b.js")'],
+    ["a.js", 'load("/_next/"+"b.js")'],
     ["b.js", "b()"],
   ] as const)
     await writeFile(join(folder, name), text);
   await moveScripts(folder, "/course");
-  expect(await readFile(join(folder, "a.js"), "utf8")).toBe('load("/course/_next/b.js")');
+  expect(await readFile(join(folder, "a.js"), "utf8")).toBe('load("/course/_next/"+"b.js")');
+  await rm(join(folder, "a.js"));
+  await expect(moveScripts(folder, "/course")).rejects.toThrow("Adapt base-path.ts");
 });
