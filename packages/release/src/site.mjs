@@ -1,7 +1,7 @@
 // @ts-check
 /** Copies the compiled site, this course and the templates into the package. */
 import { existsSync, readdirSync } from "node:fs";
-import { cp, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, readFile, writeFile } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
 import { compiled } from "@lightcone/site-builder/folders";
 import { made, root } from "./places.mjs";
@@ -35,7 +35,7 @@ export async function copySite() {
     filter: (path) => path === compiled.guides || path.endsWith(".md"),
   });
   const server = join(made.site, relative(compiled.root, compiled.server));
-  await rm(join(server, "server.js")); // `server.mjs` starts the server instead
+  await forgetBuilder(join(server, "server.js"));
   await writeFile(join(server, "package.json"), '{ "type": "module" }\n'); // its exports name files of this repository
   await forgetBuilder(join(server, ".next/required-server-files.json"));
 }

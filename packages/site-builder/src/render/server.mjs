@@ -3,9 +3,10 @@
  * Runs the compiled site in its own process, on a free port that only this machine can reach. `renderer.ts` starts it, sets the
  * course in environment variables, and gets the port. The process ends with its parent, even if the parent crashes.
  */
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { join } from "node:path";
+import { subscribe } from "node:diagnostics_channel";
+import { once } from "node:events";
+import { createServer } from "node:net";
+import { pathToFileURL } from "node:url";
 
 process.on("disconnect", () => process.exit());
 // The parent asks for an answer to be sure that it has all earlier messages: the reasons of failed pages.
@@ -16,16 +17,17 @@ Object.assign(globalThis, {
     process.send?.({ path, reason }),
 });
 
-const require = createRequire(join(process.cwd(), "package.json"));
-const { config } = JSON.parse(readFileSync(".next/required-server-files.json", "utf8"));
-process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(config);
-require("next");
-const { startServer } = require("next/dist/server/lib/start-server");
-await startServer({
-  dir: process.cwd(),
-  isDev: false,
-  hostname: "127.0.0.1",
-  port: 0,
-  allowRetry: false,
+// Next takes port 0 for 3000. So a free port is reserved here, until the moment in which Next listens.
+const hostname = "127.0.0.1";
+const reservation = createServer().listen(0, hostname).unref();
+await once(reservation, "listening");
+const { port } = /** @type {import("node:net").AddressInfo} */ (reservation.address());
+subscribe("tracing:net.server.listen:asyncStart", (message) => {
+  if (!reservation.listening) return;
+  reservation.close();
+  const { server } = /** @type {{ server: import("node:net").Server }} */ (message);
+  server.once("listening", () => process.send?.({ port }));
 });
-process.send?.({ port: Number(process.env.PORT) });
+
+Object.assign(process.env, { HOSTNAME: hostname, PORT: String(port) });
+await import(pathToFileURL("server.js").href);
