@@ -1,6 +1,6 @@
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { dirname, join, sep } from "node:path";
-import { finishPage } from "../html/finish-page.mjs";
+import { finishPage } from "../html/finish-page.ts";
 import type { Page } from "../offline/manifests.ts";
 import { oncePerKey } from "../once.ts";
 import { partsOf, type Renderer } from "../render/renderer.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withControlsNotRestored } from "./disabled-controls.mjs";
+import { withControlsNotRestored } from "./disabled-controls.ts";
 
 test("disabled controls are not restored, and other elements stay as they are", () => {
   const others = '<button>A</button><input disabled="" autoComplete="name"/><p> disabled=""</p>';

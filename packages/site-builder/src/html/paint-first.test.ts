@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withScriptsAfterPaint } from "./paint-first.mjs";
+import { withScriptsAfterPaint } from "./paint-first.ts";
 
 const [a, b] = ["a", "b"].map((name) => `<script src="/c/${name}.js" async=""></script>`);
 const theme = "<script>theme()</script>";

@@ -5,7 +5,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import sirv from "sirv";
 import { openCourseModules, type Modules } from "../cell-modules/course-modules.ts";
-import { finishPage } from "../html/finish-page.mjs";
+import { finishPage } from "../html/finish-page.ts";
 import { compiled } from "../folders.ts";
 import { embedRules, headerRules, headersFor } from "../export/headers.ts";
 import { addresses, openLive, problemPage, reasonOf, script, withScript } from "./live.ts";

@@ -1,11 +1,8 @@
-// @ts-check
-
 /**
  * Keeps served controls disabled until React controls them. After a reload, Firefox would enable every control that was enabled
  * before, and the reader's click would be lost. It restores nothing for a control with `autocomplete="off"`.
- * @param {string} html
  */
-export const withControlsNotRestored = (html) =>
+export const withControlsNotRestored = (html: string) =>
   html.replace(/<(?:button|input|select|fieldset)\b[^>]*>/g, (tag) =>
     /\sautocomplete=/i.test(tag) ? tag : tag.replace(' disabled=""', '$& autocomplete="off"'),
   );

@@ -1,20 +1,15 @@
-// @ts-check
 import { underBasePath } from "./base-path.ts";
-import { withControlsNotRestored } from "./disabled-controls.mjs";
+import { withControlsNotRestored } from "./disabled-controls.ts";
 import { changePage } from "./page-data.ts";
-import { withScriptsAfterPaint } from "./paint-first.mjs";
+import { withScriptsAfterPaint } from "./paint-first.ts";
 import { pagePolicy, withPolicy } from "./policy.ts";
-
-/** The changes that make a page appear sooner and respond while it loads, in their order. */
 
 /**
  * Turns a page that the compiled site has rendered into the page that is served. Returns it with its policy.
- * @param {string} rendered
- * @param {string} basePath
  */
-export function finishPage(rendered, basePath) {
+export function finishPage(rendered: string, basePath: string) {
   const moved = changePage(rendered, (text) => underBasePath(text, basePath));
-  const page = speedUps.reduce((html, change) => change(html), withControlsNotRestored(moved));
+  const page = withScriptsAfterPaint(withControlsNotRestored(moved));
   const policy = pagePolicy(page);
   return { html: withPolicy(page, policy), policy };
 }
