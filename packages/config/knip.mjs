@@ -46,7 +46,7 @@ const notImported = {
     entry: ["src/render/server.mjs", "src/service-worker/main.ts"],
     ignoreDependencies: ["@lightcone/cell-library", "monaco-editor", "next"],
   },
-  "site-e2e": { ignoreDependencies: ["@lightcone/site"] },
+  "site-e2e": { entry: ["bench/lighthouse.ts"], ignoreDependencies: ["@lightcone/site"] },
 };
 
 const everywhere = ["**/*.{test,test-d,bench}.{ts,tsx,mjs}", "{eslint,vitest}.config.*"];
@@ -61,7 +61,7 @@ export default {
   ignoreFiles: ["**/{fixtures,template}/**", "{content,apps/site-e2e/course}/**/exercises/**"],
   // All projects get their tools through this package.
   ignoreDependencies: ["fast-check", "nx", "tsx", "vitest"],
-  ignoreBinaries: ["lint", "nx", "oxfmt", "tsx", "typecheck", "vitest"],
+  ignoreBinaries: ["lighthouse", "lint", "nx", "oxfmt", "tsx", "typecheck", "vitest"],
   workspaces: {
     ".": { entry: ["vitest.config.ts"] },
     ...Object.fromEntries(

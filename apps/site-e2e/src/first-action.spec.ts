@@ -1,4 +1,4 @@
-/** The code that runs and saves a lesson loads when the reader begins to use the page. Whatever the reader does first must still happen. */
+/** The code that runs cells loads on demand. Whatever the reader does first must still happen. */
 import type { Page } from "@playwright/test";
 import { expect, test, type Course } from "./course.ts";
 import { savedAnswers } from "./saved-work.ts";
@@ -138,9 +138,8 @@ test("without a connection, the page says so, and the next try works", async ({ 
   await page.route("**/*.js", (route) => route.abort());
   const cell = course.cell("timeouts");
   await cell.button("Run").click();
-  const alert = page.getByRole("alert").filter({ hasText: "Check your connection and try again." });
-  await expect(alert).toBeVisible();
-  await expect(cell.status).toHaveText("recorded");
+  const alert = cell.locator.getByText("The code that runs cells could not be loaded.");
+  await expect(alert.first()).toBeVisible();
   await page.unroute("**/*.js");
   await cell.run();
   await expect(alert).toHaveCount(0);

@@ -8,7 +8,7 @@ import { inlineScripts, scriptHash } from "../html/policy.ts";
 
 const html = (script: string) =>
   `<html><head><meta charSet="utf-8"/></head><body><script>${script}</script>` +
-  `<script src="/_next/static/chunks/a.js" async=""></script></body></html>`;
+  `<script src="/_next/static/chunks/a.js" async=""></script><script>self.__next_f.push([1,""])</script></body></html>`;
 
 /** A site that answers from a list, and with its 404 page for anything else. */
 function siteOf(answers: Record<string, string>) {
