@@ -29,5 +29,6 @@ subscribe("tracing:net.server.listen:asyncStart", (message) => {
   server.once("listening", () => process.send?.({ port }));
 });
 
-Object.assign(process.env, { HOSTNAME: hostname, PORT: String(port) });
+// On a busy machine, the default timeout closes a connection just as the next request uses it.
+Object.assign(process.env, { HOSTNAME: hostname, PORT: String(port), KEEP_ALIVE_TIMEOUT: "3600000" });
 await import(pathToFileURL("server.js").href);
