@@ -30,7 +30,7 @@ test("Run starts at once, and Stop or another Run replaces it", async ({ course 
   await other.button("Run").click();
   arrive();
   await expect(other.status).toHaveText("up to date");
-  await expect(cell.status).toHaveText("recorded"); // it never ran
+  await expect(cell.status).toHaveText("stopped");
 });
 
 test("a slider moves at once by every step, and its cell follows", async ({ course, page }) => {
