@@ -5,6 +5,7 @@ import { expect, it } from "vitest";
 import { explore } from "../explore.ts";
 import { below, combinations, faultsOf, scenarioOf, times } from "../fixtures/random-scenario.ts";
 import { replayProblems } from "../fixtures/replay-execution.ts";
+import { simulateExecution } from "../fixtures/simulate-execution.ts";
 
 const limits = { states: 2_000 };
 
@@ -21,7 +22,7 @@ function simulated({ protocol, options }, seed: number): string[] {
   for (const [event, { kind, node }] of events.entries()) {
     if (kind === "timer" && (++timeouts > bounds.timeouts || bounds.timers?.({ id: names[node] }) === false))
       break;
-    const nodes = run.worldAt(event).nodes.slice(0, options.byzantine ? 1 : 2);
+    const nodes = run.worldAt(event).nodes.filter(({ id }) => options.nodes.includes(id) && !options.byzantine?.[id]);
     if (nodes.some(({ state }) => state === null)) continue;
     if (bounds.within?.(nodes) === false) break;
     reached.push(canonicalText(nodes));
@@ -43,23 +44,24 @@ function weaker(options) {
   ];
 }
 
-/** Returns the number of explored states, or 0 if there are too many. */
-function compare(scenario): number {
+/** Returns the sizes of the comparison, or null if there are too many states or no run within the bounds. */
+function compare(scenario) {
   const { seed, protocol, options } = scenario;
   const about = JSON.stringify({ seed, options });
   const seen = new Set<string>();
   const see = (nodes) => Boolean(seen.add(canonicalText(nodes)));
   const whole = explore({ ...protocol, always: { see } }, { ...options, limits });
-  if (!whole.complete) return 0;
+  if (!whole.complete) return null;
   const reached = Array.from({ length: 12 }, (_, i) => simulated(scenario, 100 * seed + i)).flat();
   expect(
     reached.filter((nodes) => !seen.has(nodes)),
     about,
   ).toEqual([]);
-  if (reached.length === 0) return 0;
+  if (reached.length === 0) return null;
 
   const target = [...new Set(reached)].at(-1);
   const broken = { ...protocol, always: { avoided: (nodes) => canonicalText(nodes) !== target } };
+  let simulations = 0;
   for (const variant of [options, ...weaker(options)]) {
     const { verdict } = explore(broken, { ...variant, limits });
     const where = JSON.stringify({ seed, variant });
@@ -68,8 +70,12 @@ function compare(scenario): number {
     const { steps, execution } = verdict.counterexample;
     expect(canonicalText(steps.at(-1).state), where).toBe(target);
     expect(replayProblems({ ...scenario, options: variant }, execution), where).toEqual([]);
+    const run = simulateExecution({ seed, protocol: broken, options: variant }, execution);
+    if (!run) continue;
+    expect(run.violations, where).toMatchObject([{ property: "avoided" }]);
+    simulations++;
   }
-  return whole.distinct;
+  return { states: whole.distinct, nodes: options.nodes.length, simulations };
 }
 
 it.each(times.map((time, i) => [JSON.stringify(time), time, i] as const))(
@@ -79,8 +85,9 @@ it.each(times.map((time, i) => [JSON.stringify(time), time, i] as const))(
       .map((combination, k) => scenarioOf(1 + 1_000 * i + k, time, combination))
       .filter((scenario) => scenario !== null && below(deep(15, 1), scenario.seed, "sample") === 0)
       .map(compare);
-    const compared = counts.filter((states) => states > 0);
+    const compared = counts.filter((sizes) => sizes !== null);
     expect(compared.length).toBeGreaterThan(counts.length / 3);
-    covered({ seeds: compared.length, states: compared.reduce((sum, states) => sum + states) });
+    expect(compared.some(({ nodes, simulations }) => nodes === 3 && simulations > 0)).toBe(true);
+    covered({ seeds: compared.length, states: compared.reduce((sum, { states }) => sum + states, 0) });
   },
 );

@@ -1,5 +1,5 @@
 import { covered, deep } from "@lightcone/config/covered";
-import { executionOf, replay } from "@lightcone/simulation";
+import { effects, executionOf, replay } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
 import { anyAttempt } from "../attempt.ts";
 import { clever, dropping } from "../fixtures/asynchronous.ts";
@@ -29,6 +29,24 @@ const names = Object.keys(expected) as (keyof typeof expected)[];
 const slow = "phases of reports and proposals, else keep what you have";
 
 describe("I2 FLP", () => {
+  it.each(["the handler", "the decision"])("distinguishes orders of keys that %s reads", (reader) => {
+    const { send, setTimer } = effects();
+    const first = ({ heard }) => Object.values(heard)[0];
+    const protocol = (inputs) => ({
+      name: "the first key",
+      init: ({ self, cluster }) => [{ heard: {}, bit: null }, send("A", { type: "Vote", bit: inputs[cluster.indexOf(self)] })],
+      onMessage: {
+        Vote(state, { bit }, { from }) {
+          const heard = { ...state.heard, [from]: bit };
+          return [{ ...state, heard }, ...("A" in heard && "B" in heard ? [setTimer("end", { afterMs: 1 })] : [])];
+        },
+      },
+      onTimer: { end: (state) => [{ ...state, bit: reader === "the handler" ? first(state) : "later" }] },
+    });
+    const decision = (state) => (state.bit === "later" ? first(state) : state.bit);
+    expect(valencyGraph({ protocol, decision }, { inputs: [0, 1] })[0].valency).toBe("bivalent");
+  });
+
   it.each(
     deep(
       names.filter((name) => name !== slow),

@@ -33,6 +33,12 @@ describe.each(["BCD", "CBD", "DBC", "DCB"])("E41 the order of keys %s is found",
           good: { init: { heard: {} }, step: (_, __, [a]) => a.state, holds: (memory) => !isBad(memory) },
         },
       },
+      "a monitor that reads another node": {
+        init: ({ self }) => [{ heard: {} }, ...(self === "A" ? [] : [note, wake])],
+        monitors: {
+          good: { init: true, step: (_, { node }, [a]) => node === "A" || !isBad(a.state), holds: (ok) => ok },
+        },
+      },
       "a message": {
         onTimer: { wake: (state) => [state, send("B", { type: "Report", heard: state.heard })] },
         onMessage: { ...collecting.onMessage, Report: judge },
@@ -47,13 +53,28 @@ describe.each(["BCD", "CBD", "DBC", "DCB"])("E41 the order of keys %s is found",
   });
 });
 
+it("E41 the verdict is unknown if there are too many orders to try", () => {
+  const keys = [..."abcd"];
+  const parts = {
+    init: () => [{}, ...keys.map((key) => setTimer("wake", { afterMs: 1 }, key))],
+    onTimer: { wake: (state, { key }) => [{ ...state, [key]: 1 }] },
+  };
+  // One node after the other collects its keys: 76 states, which have more than 24⁵ forms.
+  const within = (nodes) =>
+    nodes.every(({ state }, i) => i === 0 || keys.every((key) => !state[key]) || keys.every((key) => nodes[i - 1].state[key]));
+  const options = { nodes: 5, bounds: { within }, limits: { states: 1_000 } };
+  expect(explored(parts, options)).toMatchObject({ verdict: { kind: "ok" }, distinct: 76 });
+  const always = { listed: (nodes) => nodes.every(({ state }) => Object.keys(state).length < 5) };
+  expect(explored({ ...parts, always }, options)).toMatchObject({ verdict: { kind: "unknown" }, complete: false });
+});
+
 it("E41 a property can see the sign of zero", () => {
   const always = { positive: ([a]) => 1 / a.state > 0 };
   expect(kindOf({ init: () => [0, wake], onTimer: { wake: () => [-0] }, always })).toBe("illegal");
 });
 
 it.each([[[0, 1, 2]], [[1, 2, 0]], [[2, 0, 1]], [[2, 1, 0]]])(
-  "E17 a property that names nodes only in the state %j is refused",
+  "E17 a property or monitor that names nodes only in the state %j is refused",
   (bad) => {
     const counting = {
       init: () => [0, wake],
@@ -62,6 +83,9 @@ it.each([[[0, 1, 2]], [[1, 2, 0]], [[2, 0, 1]], [[2, 1, 0]]])(
     };
     const symmetry = { state: (state) => state, message: (message) => message };
     expect(() => explored(counting, { nodes: 3, symmetry })).toThrowError("distinguishes");
+    const good = { init: true, step: (_, __, nodes) => counting.always.good(nodes), holds: (ok) => ok };
+    const options = { nodes: 3, symmetry: { ...symmetry, memory: (ok) => ok } };
+    expect(() => explored({ ...counting, always: {}, monitors: { good } }, options)).toThrowError("symmetry");
   },
 );
 
