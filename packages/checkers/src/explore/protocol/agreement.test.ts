@@ -1,7 +1,7 @@
 import { covered, deep } from "@lightcone/config/covered";
 import { asynchronous, byzantine, crashStop, executionOf, omission, simulate } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { explore } from "../explore.ts";
 import { below, combinations, faultsOf, scenarioOf, times } from "../fixtures/random-scenario.ts";
 import { replayProblems } from "../fixtures/replay-execution.ts";
@@ -22,7 +22,9 @@ function simulated({ protocol, options }, seed: number): string[] {
   for (const [event, { kind, node }] of events.entries()) {
     if (kind === "timer" && (++timeouts > bounds.timeouts || bounds.timers?.({ id: names[node] }) === false))
       break;
-    const nodes = run.worldAt(event).nodes.filter(({ id }) => options.nodes.includes(id) && !options.byzantine?.[id]);
+    const nodes = run
+      .worldAt(event)
+      .nodes.filter(({ id }) => options.nodes.includes(id) && !options.byzantine?.[id]);
     if (nodes.some(({ state }) => state === null)) continue;
     if (bounds.within?.(nodes) === false) break;
     reached.push(canonicalText(nodes));
@@ -75,19 +77,26 @@ function compare(scenario) {
     expect(run.violations, where).toMatchObject([{ property: "avoided" }]);
     simulations++;
   }
-  return { states: whole.distinct, nodes: options.nodes.length, simulations };
+  return { states: whole.distinct, simulations };
 }
 
-it.each(times.map((time, i) => [JSON.stringify(time), time, i] as const))(
-  "E40 simulated states are explored, weaker models keep violations, and counterexamples replay: %s",
-  (_, time, i) => {
-    const counts = combinations
-      .map((combination, k) => scenarioOf(1 + 1_000 * i + k, time, combination))
-      .filter((scenario) => scenario !== null && below(deep(15, 1), scenario.seed, "sample") === 0)
-      .map(compare);
-    const compared = counts.filter((sizes) => sizes !== null);
-    expect(compared.length).toBeGreaterThan(counts.length / 3);
-    expect(compared.some(({ nodes, simulations }) => nodes === 3 && simulations > 0)).toBe(true);
-    covered({ seeds: compared.length, states: compared.reduce((sum, { states }) => sum + states, 0) });
-  },
-);
+const clusters = [
+  { nodes: ["A", "B"], oneIn: deep(15, 1) },
+  { nodes: ["A", "B", "C"], oneIn: deep(15, 3) },
+];
+
+describe.each(clusters)("with the nodes $nodes", ({ nodes, oneIn }) => {
+  it.each(times.map((time, i) => [JSON.stringify(time), time, i] as const))(
+    "E40 simulated states are explored, weaker models keep violations, and counterexamples replay: %s",
+    (_, time, i) => {
+      const tried = combinations
+        .map((combination, k) => scenarioOf(1 + 1_000 * i + k, nodes, time, combination))
+        .filter((scenario) => scenario !== null && below(oneIn, scenario.seed, "sample") === 0)
+        .map(compare);
+      const compared = tried.filter((sizes) => sizes !== null);
+      expect(compared.length).toBeGreaterThan(tried.length / 3);
+      expect(compared.some(({ simulations }) => simulations > 0)).toBe(true);
+      covered({ seeds: compared.length, states: compared.reduce((sum, { states }) => sum + states, 0) });
+    },
+  );
+});

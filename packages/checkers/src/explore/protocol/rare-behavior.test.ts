@@ -26,9 +26,12 @@ function reaches(protocol, isReached, model, options = {}): boolean {
   return unreached.length === 0;
 }
 
-const logs = (...texts: string[]) => (nodes) => texts.every((text, i) => nodes[i].state.join() === text);
+const logs =
+  (...texts: string[]) =>
+  (nodes) =>
+    texts.every((text, i) => nodes[i].state.join() === text);
 
-describe("E40 the explorer tries rare behavior exactly if the model allows it", () => {
+describe("E44 the explorer tries rare behavior exactly if the model allows it", () => {
   it.each([
     [asynchronous, true],
     [sim.partiallySynchronous({ gstMs: 60, deltaMs: 10 }), true],
@@ -50,7 +53,10 @@ describe("E40 the explorer tries rare behavior exactly if the model allows it", 
     [{ gstMs: 10 }, false],
   ])("a FIFO link loses a message behind one that arrives after GST: %j", (early, isAllowed) => {
     const protocol = logging({ A: [wake(30)], B: ["1", "2", "3"].map((text) => note("A", text)) });
-    const model = { timing: sim.partiallySynchronous({ deltaMs: 30, ...early }), links: sim.links({ fifo: true }) };
+    const model = {
+      timing: sim.partiallySynchronous({ deltaMs: 30, ...early }),
+      links: sim.links({ fifo: true }),
+    };
     expect(reaches(protocol, logs("wake,1,3"), model, inTicks)).toBe(isAllowed);
   });
 
@@ -70,11 +76,15 @@ describe("E40 the explorer tries rare behavior exactly if the model allows it", 
     const protocol = {
       ...logging({}),
       init: () => [{ vote: "A" }, note("A")],
- onMessage: { Note: (state) => [state] },
+      onMessage: { Note: (state) => [state] },
       durable: (state) => state,
       onRestart: (state) => [{ ...state, isBack: true }],
     };
-    const model = { timing: asynchronous, failures: sim.crashRecovery({ f: 1 }), storage: sim.durable({ corruptible }) };
+    const model = {
+      timing: asynchronous,
+      failures: sim.crashRecovery({ f: 1 }),
+      storage: sim.durable({ corruptible }),
+    };
     // The bound leaves only runs in which A crashes during its first step.
     const bounds = { crashes: 1, within: ([a]) => !a.up || a.state.isBack === true };
     expect(reaches(protocol, ([a]) => a.state.vote === null, model, { nodes: 1, bounds })).toBe(isAllowed);

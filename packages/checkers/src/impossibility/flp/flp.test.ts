@@ -34,11 +34,17 @@ describe("I2 FLP", () => {
     const first = ({ heard }) => Object.values(heard)[0];
     const protocol = (inputs) => ({
       name: "the first key",
-      init: ({ self, cluster }) => [{ heard: {}, bit: null }, send("A", { type: "Vote", bit: inputs[cluster.indexOf(self)] })],
+      init: ({ self, cluster }) => [
+        { heard: {}, bit: null },
+        send("A", { type: "Vote", bit: inputs[cluster.indexOf(self)] }),
+      ],
       onMessage: {
         Vote(state, { bit }, { from }) {
           const heard = { ...state.heard, [from]: bit };
-          return [{ ...state, heard }, ...("A" in heard && "B" in heard ? [setTimer("end", { afterMs: 1 })] : [])];
+          return [
+            { ...state, heard },
+            ...("A" in heard && "B" in heard ? [setTimer("end", { afterMs: 1 })] : []),
+          ];
         },
       },
       onTimer: { end: (state) => [{ ...state, bit: reader === "the handler" ? first(state) : "later" }] },

@@ -36,7 +36,11 @@ describe.each(["BCD", "CBD", "DBC", "DCB"])("E41 the order of keys %s is found",
       "a monitor that reads another node": {
         init: ({ self }) => [{ heard: {} }, ...(self === "A" ? [] : [note, wake])],
         monitors: {
-          good: { init: true, step: (_, { node }, [a]) => node === "A" || !isBad(a.state), holds: (ok) => ok },
+          good: {
+            init: true,
+            step: (_, { node }, [a]) => node === "A" || !isBad(a.state),
+            holds: (ok) => ok,
+          },
         },
       },
       "a message": {
@@ -61,11 +65,17 @@ it("E41 the verdict is unknown if there are too many orders to try", () => {
   };
   // One node after the other collects its keys: 76 states, which have more than 24⁵ forms.
   const within = (nodes) =>
-    nodes.every(({ state }, i) => i === 0 || keys.every((key) => !state[key]) || keys.every((key) => nodes[i - 1].state[key]));
+    nodes.every(
+      ({ state }, i) =>
+        i === 0 || keys.every((key) => !state[key]) || keys.every((key) => nodes[i - 1].state[key]),
+    );
   const options = { nodes: 5, bounds: { within }, limits: { states: 1_000 } };
   expect(explored(parts, options)).toMatchObject({ verdict: { kind: "ok" }, distinct: 76 });
   const always = { listed: (nodes) => nodes.every(({ state }) => Object.keys(state).length < 5) };
-  expect(explored({ ...parts, always }, options)).toMatchObject({ verdict: { kind: "unknown" }, complete: false });
+  expect(explored({ ...parts, always }, options)).toMatchObject({
+    verdict: { kind: "unknown" },
+    complete: false,
+  });
 });
 
 it("E41 a property can see the sign of zero", () => {
