@@ -1,7 +1,7 @@
 import { type CourseLesson, textsOf } from "@lightcone/lessons";
 import type { LessonCommand } from "./commands.ts";
 import { hasClaims } from "./course-files.ts";
-import type { OpenBench } from "./examine.ts";
+import type { OpenContext } from "./examine.ts";
 import type { Lane } from "./execute/execute.ts";
 import { checkLesson, recordLesson, type Outcome } from "./lesson.ts";
 import { openCourseAt } from "./load.ts";
@@ -54,38 +54,44 @@ export async function checkOrRecord(
   }
 
   const typeCheck = createTypeCheck(cache);
-  const bench = { root: folder, typeCheck, stallSeconds, locate, cache, again, quick, course: reader };
-  let isSound = lessons.length === 0 || (await examineAll(lessons, bench, isCheck, print));
+  const context = { root: folder, typeCheck, stallSeconds, locate, cache, again, quick, course: reader };
+  let isSound = lessons.length === 0 || (await examineAll(lessons, context, isCheck, print));
   if (slug === null) {
     const between = isCheck && only !== "claims" ? await problemsBetween(reader) : [];
     if (between.length > 0) print(verdict("the course as a whole", between));
+    const notes: string[] = [];
     const inClaims =
-      only !== "lessons" && (claim !== null || hasClaims(folder)) ? await claimProblems() : null;
-    if (inClaims) print(verdict("claims", inClaims));
+      only !== "lessons" && (claim !== null || hasClaims(folder))
+        ? await claimProblems((text) => notes.push(text))
+        : null;
+    if (inClaims) print(verdict("claims", inClaims) + noted(notes));
     isSound &&= between.length === 0 && (inClaims ?? []).length === 0;
   }
   return isSound ? 0 : 1;
 
-  async function claimProblems() {
+  async function claimProblems(note: (text: string) => void) {
     const { checkClaims, recordClaims } = await import("./reproduce/record-claims.ts");
-    return (isCheck ? checkClaims : recordClaims)({ root: folder, course: reader, locate, cache }, claim);
+    return (isCheck ? checkClaims : recordClaims)(
+      { root: folder, course: reader, locate, cache, note },
+      claim,
+    );
   }
 }
 
 /** Checks or records the lessons, and prints each outcome. They share their threads, because starting one takes longer than most lessons. */
 async function examineAll(
   lessons: readonly CourseLesson[],
-  given: OpenBench,
+  given: OpenContext,
   isCheck: boolean,
   print: Surroundings["print"],
 ): Promise<boolean> {
   const lanes: Lane[] = [];
-  const bench = { ...given, lanes };
+  const context = { ...given, lanes };
   const examine = isCheck ? checkLesson : recordLesson;
   let isSound = true;
   try {
     for (const lesson of lessons) {
-      const outcome = await examine(bench, lesson);
+      const outcome = await examine(context, lesson);
       print(progress(lesson, outcome));
       isSound &&= outcome.ok;
     }
@@ -103,9 +109,10 @@ const verdict = (name: string, problems: readonly Problem[]): string =>
 function progress({ slug }: CourseLesson, outcome: Outcome): string {
   if (!outcome.ok) return verdict(slug, outcome.problems);
   const events = outcome.results.reduce((sum, result) => sum + result.events, 0);
-  const notes = (outcome.notes ?? []).map((note) => `  note: ${note}\n`).join("");
-  return `✓ ${slug}  ${counted(outcome.results.length, "cell")}, ${counted(events, "event")}\n${notes}`;
+  return `✓ ${slug}  ${counted(outcome.results.length, "cell")}, ${counted(events, "event")}\n${noted(outcome.notes)}`;
 }
+
+const noted = (notes: readonly string[] = []) => notes.map((note) => `  note: ${note}\n`).join("");
 
 const report = (problems: readonly Problem[]) =>
   problems.map((problem) => `\n${formatProblem(problem)}\n`).join("");

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { buildSync } from "esbuild";
 import { builtFile } from "./built.ts";
 
@@ -32,6 +33,7 @@ function codeOf(path: string): string {
       platform: "node",
       target: "node20.19",
       tsconfigRaw: {},
+      define: { "import.meta.url": JSON.stringify(pathToFileURL(path).href) },
       write: false,
       logLevel: "silent",
     }).outputFiles[0]!.text;

@@ -1,4 +1,4 @@
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
 import { inCell } from "./judge.ts";
@@ -13,6 +13,11 @@ import {
 } from "./recording.ts";
 
 const mostLines = 20;
+
+const noteOn = ({ id, expectThrows }: LessonCell, { error }: CellResult, record: string): string =>
+  error === null || error.message.includes(expectThrows ?? "")
+    ? `cell \`${id}\` has the same result, with other wording, fields or layout. To update its page: ${record}.`
+    : `the error of cell \`${id}\` now says "${error.message}" To update its page, correct \`expect-throws\` and run ${record}.`;
 
 /** The differences between the recorded outputs of a lesson and the current ones. */
 export async function driftOf(
@@ -33,10 +38,7 @@ export async function driftOf(
       problems.push(inCell(lesson, cell, at, { message, hint: `Record it: ${record}.` }));
     } else {
       const difference = await differenceFrom(course, lesson, recorded.value, result);
-      if (difference === "presentation")
-        notes.push(
-          `cell \`${cell.id}\` has the same result, with other wording, fields or layout. To update its page: ${record}.`,
-        );
+      if (difference === "presentation") notes.push(noteOn(cell, result, record));
       if (difference !== "result") continue;
       const [before, now] = [formatRecording(recorded.value as object), formatRecording(result)];
       const message = `the output of cell \`${cell.id}\` has changed (- recorded, + now)`;

@@ -11,7 +11,6 @@ import {
   judgeExerciseTypes,
   type JudgedExercise,
 } from "./exercises/examine-exercises.ts";
-import { readJudged } from "./exercises/exercise-recording.ts";
 import { piecesOf } from "./exercises/judge-request.ts";
 import { LibraryError } from "./execute/run-in-thread.ts";
 import { inCell, judgeInputs, judgeResults, judgeTypes } from "./judge.ts";
@@ -22,7 +21,7 @@ import type { Problem } from "./problem.ts";
 import type { TypeCheck } from "./type-check.ts";
 
 /** Everything that is needed to examine the lessons of a course. */
-export type Bench = {
+export type CheckContext = {
   /** The folder of the course, or the folder that has the course in its folder `content`. */
   readonly root: string;
   readonly typeCheck: TypeCheck;
@@ -42,8 +41,15 @@ export type Bench = {
   readonly course?: CourseReader;
 };
 
-/** A bench with an open course. */
-export type OpenBench = Bench & { readonly course: CourseReader };
+/** A context with an open course. */
+export type OpenContext = CheckContext & { readonly course: CourseReader };
+
+/** What `check` needs of the recordings before it compares them. */
+type Recorded = {
+  readonly judged: readonly JudgedExercise[];
+  /** The cells whose recorded error has the text of their `expect-throws`. */
+  readonly thrown: readonly string[];
+};
 
 /** The results of a lesson without problems, or its problems. */
 export type Examined =
@@ -60,18 +66,18 @@ export type Examined =
  * one before it, so the first step that finds problems reports all of them and is the last.
  */
 export async function examine(
-  bench: OpenBench,
+  context: OpenContext,
   lesson: LessonIR,
-  inFirstFormat: readonly string[] = [],
+  recorded?: Recorded,
 ): Promise<Examined> {
-  const { course } = bench;
+  const { course } = context;
   const sources = piecesOf(lesson);
   const cells = notebook(sources);
 
   const related = judgeNotebook(lesson, cells);
   if (related.length > 0) return { ok: false, problems: related };
 
-  const found = bench.typeCheck(cells, dirname(course.pathOf(lesson.file)), asidesOf(lesson));
+  const found = context.typeCheck(cells, dirname(course.pathOf(lesson.file)), asidesOf(lesson));
   const typed = [
     ...judgeInputs(lesson, found),
     ...judgeTypes(lesson, found),
@@ -85,7 +91,7 @@ export async function examine(
     return { chain, seed, budget };
   });
   try {
-    const { locate = locateCompiled, stallSeconds, cache, lanes } = bench;
+    const { locate = locateCompiled, stallSeconds, cache, lanes } = context;
     const options = {
       library: locate(join(course.folder, libraryFile)),
       stallSeconds,
@@ -94,11 +100,12 @@ export async function examine(
       modules: await modulesOf(course),
     };
     const results = await execute(requests, options);
-    const inCells = judgeResults(lesson, results);
+    const inCells = judgeResults(lesson, results, recorded?.thrown);
     if (inCells.length > 0) return { ok: false, problems: inCells };
-    const recorded = (id: string) =>
-      bench.quick && !bench.again ? readJudged(course, lesson, id) : Promise.resolve(null);
-    const { judged, problems } = await judgeExercises(lesson, options, recorded, inFirstFormat);
+    const { judged, problems } = await judgeExercises(lesson, options, {
+      recorded: recorded?.judged ?? [],
+      quick: context.quick && !context.again,
+    });
     return problems.length > 0 ? { ok: false, problems } : { ok: true, lesson, results, judged };
   } catch (error) {
     if (error instanceof LibraryError)

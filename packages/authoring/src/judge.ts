@@ -71,8 +71,15 @@ export function judgeInputs(lesson: LessonIR, found: readonly TypeProblem[]): Pr
   );
 }
 
-/** The failures that the fences do not declare, and the declared ones that do not occur. `results` has all cells. */
-export function judgeResults(lesson: LessonIR, results: readonly CellResult[]): Problem[] {
+/**
+ * The failures that the fences do not declare, and the declared ones that do not occur. `results` has all cells. The library may have
+ * reworded the errors of the cells in `recorded`, so the comparison with their recordings decides.
+ */
+export function judgeResults(
+  lesson: LessonIR,
+  results: readonly CellResult[],
+  recorded: readonly string[] = [],
+): Problem[] {
   const errors = new Map(results.map(({ cell, error }) => [cell, error]));
   const outputs = new Map(results.map((result) => [result.cell, result.outputs]));
   return lesson.cells.flatMap((cell) => {
@@ -85,7 +92,7 @@ export function judgeResults(lesson: LessonIR, results: readonly CellResult[]): 
         inCell(lesson, cell, start, { message, hint: "Remove `expect-throws`, or restore the failure." }),
       ];
     }
-    if (expected !== null && error.message.includes(expected)) return [];
+    if (expected !== null && (error.message.includes(expected) || recorded.includes(cell.id))) return [];
     if (error.cell === cell.id) return [ownFailure(lesson, cell, error)];
     const isReportedThere =
       errors.get(error.cell)?.message === error.message && isUndeclared(lesson, error.cell);

@@ -2,11 +2,11 @@ import type { CourseLesson } from "@lightcone/lessons";
 import { nameProblems } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
 import { driftOf } from "./drift.ts";
-import { examine, type Bench } from "./examine.ts";
-import { inFirstFormat, judgedDrift, writeJudged } from "./exercises/exercise-recording.ts";
+import { examine, type CheckContext } from "./examine.ts";
+import { judgedDrift, readJudged, writeJudged } from "./exercises/exercise-recording.ts";
 import { openCourseAt } from "./load.ts";
 import type { Problem } from "./problem.ts";
-import { brokenRecordings, writeRecordings } from "./recording.ts";
+import { brokenRecordings, thrownAsDeclared, writeRecordings } from "./recording.ts";
 import { lessonProblems } from "./references/lesson-problems.ts";
 
 /** The outputs of a lesson's cells, or the problems that were found. */
@@ -14,11 +14,11 @@ export type Outcome =
   | { readonly ok: true; readonly results: readonly CellResult[]; readonly notes?: readonly string[] }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
-const courseOf = ({ course, root }: Bench) => course ?? openCourseAt(root);
+const courseOf = ({ course, root }: CheckContext) => course ?? openCourseAt(root);
 
 /** Checks the text, the cells and the exercises of a lesson, and compares their results with the recorded ones. */
-export async function checkLesson(bench: Bench, entry: CourseLesson): Promise<Outcome> {
-  const reader = courseOf(bench);
+export async function checkLesson(context: CheckContext, entry: CourseLesson): Promise<Outcome> {
+  const reader = courseOf(context);
   const [course, references, loaded] = await Promise.all([
     reader.course(),
     reader.references(),
@@ -28,11 +28,10 @@ export async function checkLesson(bench: Bench, entry: CourseLesson): Promise<Ou
   if (!references.ok) return references;
   if (!loaded.ok) return loaded;
   const named = nameProblems(loaded.value, course.value, references.value);
-  const examined = await examine(
-    { ...bench, course: reader },
-    loaded.value,
-    await inFirstFormat(reader, loaded.value),
-  );
+  const examined = await examine({ ...context, course: reader }, loaded.value, {
+    judged: await readJudged(reader, loaded.value),
+    thrown: await thrownAsDeclared(reader, loaded.value),
+  });
   if (!examined.ok) {
     const broken = await brokenRecordings(reader, loaded.value);
     return { ok: false, problems: [...named, ...broken, ...examined.problems] };
@@ -49,13 +48,13 @@ export async function checkLesson(bench: Bench, entry: CourseLesson): Promise<Ou
 }
 
 /** Runs a lesson and, if nothing is wrong, records the outputs of its cells and the verdicts on its exercises. */
-export async function recordLesson(bench: Bench, entry: CourseLesson): Promise<Outcome> {
-  const course = courseOf(bench);
+export async function recordLesson(context: CheckContext, entry: CourseLesson): Promise<Outcome> {
+  const course = courseOf(context);
   const loaded = await course.lesson(entry);
   if (!loaded.ok) return loaded;
   const newer = await brokenRecordings(course, loaded.value, { onlyNewer: true });
   if (newer.length > 0) return { ok: false, problems: newer };
-  const examined = await examine({ ...bench, course }, loaded.value);
+  const examined = await examine({ ...context, course }, loaded.value);
   if (!examined.ok) return examined;
   await writeRecordings(course, examined.lesson, examined.results);
   await writeJudged(course, examined.lesson, examined.judged);

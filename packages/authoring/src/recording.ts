@@ -37,6 +37,18 @@ export async function readOutput(
   return readRecording(text, { file, slug: lesson.slug });
 }
 
+/** The ids of the cells whose recorded error has the text of their `expect-throws`. */
+export async function thrownAsDeclared(course: CourseReader, lesson: LessonIR): Promise<string[]> {
+  const ids: string[] = [];
+  for (const { id, expectThrows } of lesson.cells) {
+    if (expectThrows === null) continue;
+    const recorded = await readOutput(course, lesson, id);
+    if (recorded.ok && (recorded.value as CellResult | null)?.error?.message.includes(expectThrows))
+      ids.push(id);
+  }
+  return ids;
+}
+
 /** How the result of a cell differs from its recording. */
 export async function differenceFrom(
   course: CourseReader,
@@ -89,7 +101,7 @@ export async function writeRecordings(
   await mkdir(course.pathOf(folderOf(lesson)), { recursive: true });
   for (const result of results) {
     const before = await readOutput(course, lesson, result.cell);
-    // Other memory figures are no reason to change a file.
+    // Other costs are no reason to change a file.
     const isSame = before.ok && (await differenceFrom(course, lesson, before.value, result)) === "none";
     await writeIfChanged(
       course.pathOf(recordingFile(lesson, result.cell)),

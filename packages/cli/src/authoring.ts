@@ -2,7 +2,7 @@
 import { main as lightcone } from "./main.ts";
 
 export type { Installation } from "./installation.ts";
-export type { Bench } from "@lightcone/authoring/examine";
+export type { CheckContext, CheckContext as Bench } from "@lightcone/authoring/examine";
 export { checkLesson, recordLesson, type Outcome } from "@lightcone/authoring/lesson";
 export { findCourse, findRoot } from "@lightcone/authoring/course-files";
 export { loadCourse, loadLesson, type Loaded } from "@lightcone/authoring/load";

@@ -23,7 +23,7 @@ export async function runInCourse(command: CourseCommand, here: InCourse): Promi
     case "new-exercise":
       return (await import("./new/new-exercise.ts")).newExercise(command, here);
     case "matrix":
-      return (await import("@lightcone/authoring/matrix/matrix-command")).tellMatrix(
+      return (await import("@lightcone/authoring/matrix/matrix-command")).printMatrix(
         command,
         here.course,
         here.print,

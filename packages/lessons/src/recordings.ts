@@ -10,7 +10,7 @@ const content = z.union([
   z.object({
     cell: z.string(),
     outputs: z.array(z.object({ kind: z.string() })),
-    error: z.object({}).nullable(),
+    error: z.object({ message: z.string() }).nullable(),
     events: z.number(),
   }),
   z.object({

@@ -23,6 +23,8 @@ const explored = (more: string) => `{ distinct: 3, generated: 4, verdict: { kind
 test.each([
   ["none", { bytes: 1 }, { bytes: 2 }],
   ["none", explored(", bytes: 1"), explored(", bytes: 2")],
+  ["presentation", { notes: [] }, { notes: ["The history has no reads."] }],
+  ["presentation", "3 states; what must come about was not asked", "3 states; not covered: liveness"],
   ["presentation", { depth: 1 }, { depth: 1, width: 2 }],
   ["presentation", { why: "Quite different." }, { why }],
   ["presentation", explored(""), explored(",\n notCovered: []")],

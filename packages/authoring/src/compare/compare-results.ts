@@ -2,9 +2,9 @@
 import type { CellResult } from "@lightcone/runtime";
 import { isRecord } from "@lightcone/simulation/parts";
 import { readPrinted } from "./printed-value.ts";
-import { isFromLibrary, isReworded, type Vocabulary } from "./wording.ts";
+import { isReworded, isRewritten, type Vocabulary } from "./wording.ts";
 
-/** Memory figures and the layout of a file count as no difference. */
+/** Memory figures, the events that a cell spends and the layout of a file count as no difference. */
 export type Difference = "none" | "presentation" | "result";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -12,9 +12,9 @@ type Fields = Readonly<Record<string, unknown>>;
 /** The library's fields that describe the cost of a computation. */
 const costs = new Set(["bytes", "effort", "falseMatchChance"]);
 /** The library's fields that put other fields into words. */
-const explanations = new Set(["why", "checked", "story", "says", "words", "model", "hint"]);
-/** The library's lists that grow when it learns to say more. The verdict on each isolation level is in `levels`. */
-const remarks = new Set(["notCovered", "missingAssumptions", "rulesOut"]);
+const explanations = new Set(["why", "checked", "story", "says", "words", "model", "message"]);
+/** The library's remarks and advice, which grow with its releases. The verdict on each isolation level is in `levels`. */
+const remarks = new Set(["notCovered", "missingAssumptions", "rulesOut", "notes", "hint"]);
 /** The library's fields whose keys come from the author or from the run, so that a new key is a new result. */
 const data = new Set([
   "states",
@@ -67,7 +67,7 @@ export function compareResults(recorded: unknown, result: CellResult, own: Vocab
 
   function compareField(key: string, { [key]: before }: Fields, parent: Fields): Difference {
     const now = parent[key];
-    if (before === now || costs.has(key)) return "none";
+    if (before === now || costs.has(key) || (key === "events" && "outputs" in parent)) return "none";
     if (before === undefined) return "presentation";
     const isChart = key === "data" && parent["type"] === "chart";
     const difference = compare(before, now, !data.has(key) && !isChart);
@@ -76,9 +76,7 @@ export function compareResults(recorded: unknown, result: CellResult, own: Vocab
     if (remarks.has(key) || ("findings" in parent && ["fingerprint", "signature"].includes(key)))
       return "presentation";
     const isExplanation = explanations.has(key) && typeof before === "string" && typeof now === "string";
-    return isExplanation && isFromLibrary(now, own) && withoutNumbers(before) !== withoutNumbers(now)
-      ? "presentation"
-      : "result";
+    return isExplanation && isRewritten(before, now, own) ? "presentation" : "result";
   }
 
   function compareTexts(before: string, now: string): Difference {

@@ -15,10 +15,12 @@ export function readPrinted(text: string): readonly [caption: string, value: unk
     if (ts.isArrayLiteralExpression(node)) return node.elements.map(valueOf);
     if (ts.isObjectLiteralExpression(node) && node.properties.every(ts.isPropertyAssignment))
       return Object.fromEntries(
-        node.properties.map(({ name, initializer }) => [
-          ts.isStringLiteral(name) ? name.text : name.getText(file),
-          valueOf(initializer),
-        ]),
+        node.properties
+          .filter(ts.isPropertyAssignment)
+          .map(({ name, initializer }) => [
+            ts.isStringLiteral(name) ? name.text : name.getText(file),
+            valueOf(initializer),
+          ]),
       );
     return Symbol.for(node.getText(file)); // equal only to the same source text
   };

@@ -1,5 +1,6 @@
 /** Distinguishes a reworded sentence of the library from a changed result. In doubt, a text has changed. */
 import { diffComm } from "node-diff3";
+import { quotesLibrary } from "./library-text.ts";
 
 /** The words and the pairs of adjacent words in the author's code. */
 export type Vocabulary = ReadonlySet<string>;
@@ -14,12 +15,12 @@ export function vocabularyOf(code: string): Vocabulary {
 }
 
 /** Whether a text has several words that the author's code does not have. */
-export const isFromLibrary = (text: string, own: Vocabulary): boolean =>
+const hasOtherWords = (text: string, own: Vocabulary): boolean =>
   tokensOf(text).filter((token) => /^\p{Ll}{2,}$/u.test(token) && !own.has(token)).length >= 2;
 
 const negation = /^(?:no|not|none|never|nothing|nobody|cannot)$/i;
 const outcome =
-  /^(?:ok|(?:il)?legal|(?:in)?valid|unknown|holds?|violate[sd]|broken|fail(?:s|ed)|pass(?:es|ed)|exhaustive|(?:in)?complete|linearizable|serializable|true|false|null|undefined|lost|delivered|committed|aborted|ms)$/i;
+  /^(?:ok|(?:il)?legal|(?:in)?valid|unknown|holds?|violate[sd]|broken|fail(?:s|ed)|pass(?:es|ed)|exhaustive|(?:in)?complete|linearizable|serializable|true|false|null|undefined|lost|delivered|committed|aborted|a?synchronous|partially|ms)$/i;
 
 /** The parts of a sentence that state its result: numbers, names, quotations, symbols, negations and verdicts. */
 function factsOf(text: string): string[] {
@@ -45,31 +46,50 @@ function hasSameFacts(before: string, now: string): boolean {
   return next === facts.length;
 }
 
-/** Remarks that the library adds to a result, and the lines of isolation levels that earlier releases did not check. */
-const additions = [
-  /(?:; |\n\s*)(?:not covered|missing assumptions?):.*/gi,
-  /\n\W*strong[- ](?:session|snapshot).*/gi,
+/** Remarks that only some releases add to a result. */
+const remarks = [
+  /; (?:not covered|assumed but not guaranteed): .*/g,
+  /; what must come about was not asked/g,
 ];
+
+const withoutRemarks = (text: string, own: Vocabulary) =>
+  remarks.reduce(
+    (rest, remark) => rest.replace(remark, (part) => (hasOtherWords(part, own) ? "" : part)),
+    text,
+  );
 
 /** The number of tokens on each side of a difference that must come from the library too. */
 const context = 3;
 
 /** Whether two texts differ only in the library's words. */
 export function isReworded(before: string, now: string, own: Vocabulary): boolean {
-  const shortened = additions.reduce(
-    (text, added) =>
-      before.search(added) < 0 ? text.replace(added, (part) => (isFromLibrary(part, own) ? "" : part)) : text,
-    now,
-  );
-  const [old, lines] = [before.split("\n"), shortened.split("\n")];
+  const old = withoutRemarks(before, own).split("\n");
+  const lines = withoutRemarks(now, own).split("\n");
   return (
     old.length === lines.length &&
     lines.every((line, at) => line === old[at] || isLineReworded(old[at]!, line, own))
   );
 }
 
+/** The looser rule for a field that only explains other fields: the library may write it anew, if it keeps all numbers. */
+export function isRewritten(before: string, now: string, own: Vocabulary): boolean {
+  const [old, text] = [withoutRemarks(before, own), withoutRemarks(now, own)];
+  const numbers = new Set(text.match(/\d+/g));
+  const oldWords = new Set(tokensOf(old));
+  return (
+    (old.match(/\d+/g) ?? []).every((number) => numbers.has(number)) &&
+    hasOtherWords(
+      tokensOf(text)
+        .filter((token) => !oldWords.has(token))
+        .join(" "),
+      own,
+    ) &&
+    quotesLibrary(text)
+  );
+}
+
 function isLineReworded(before: string, now: string, own: Vocabulary): boolean {
-  if (!isFromLibrary(now, own) || !hasSameFacts(before, now)) return false;
+  if (!hasOtherWords(now, own) || !hasSameFacts(before, now) || !quotesLibrary(now)) return false;
   const [old, tokens] = [tokensOf(before), tokensOf(now)];
   let end = 0;
   let kept = 0;
@@ -81,7 +101,7 @@ function isLineReworded(before: string, now: string, own: Vocabulary): boolean {
     const isOwn =
       added.every((token) => own.has(token.toLowerCase())) &&
       [start - 1, end - 1].some((at) => own.has(pairAt(tokens, at)));
-    if (isOwn || !isFromLibrary(tokens.slice(Math.max(0, start - context), end + context).join(" "), own))
+    if (isOwn || !hasOtherWords(tokens.slice(Math.max(0, start - context), end + context).join(" "), own))
       return false;
   }
   return kept >= context && kept * 2 >= Math.min(old.length, tokens.length); // otherwise it is another sentence

@@ -68,44 +68,30 @@ export function judgeExerciseTypes(lesson: LessonIR, found: readonly TypeProblem
   );
 }
 
+type Earlier = {
+  readonly recorded?: readonly JudgedExercise[];
+  /** Judges only the solution, the first wrong answer and new wrong answers of a recorded exercise, and keeps the other verdicts. */
+  readonly quick?: boolean | undefined;
+};
+
 /**
  * Judges all answers to the exercises of a lesson. Right answers must pass, and the others must fail. Each wrong answer must fail for
  * the reason that its own feedback explains.
- *
- * If `recorded` has verdicts on an exercise, only its solution and its first wrong answer are judged, and the other verdicts are kept.
  */
 export async function judgeExercises(
   lesson: LessonIR,
   options: ExecuteOptions,
-  recorded: (id: string) => Promise<JudgedExercise | null> = () => Promise.resolve(null),
-  inFirstFormat: readonly string[] = [],
+  { recorded = [], quick = false }: Earlier = {},
 ): Promise<{ readonly judged: readonly JudgedExercise[]; readonly problems: readonly Problem[] }> {
-  const open = lesson.exercises.map(async (exercise) => ({ exercise, before: await recorded(exercise.id) }));
-  return judgeAnew(lesson, await Promise.all(open), options, inFirstFormat);
-}
-
-/** An exercise to judge. If `before` has its recorded verdicts, only some of its answers are judged. */
-type Open = { readonly exercise: LessonExercise; readonly before: JudgedExercise | null };
-
-function toJudge({ exercise, before }: Open): readonly Variant[] {
-  const all = variantsOf(exercise);
-  if (before === null) return all;
-  const isNew = ({ role, name }: Variant) =>
-    role === "wrong" &&
-    exercise.wrong.find((one) => one.name === name)!.feedback !== "" &&
-    !(name in before.wrong);
-  const chosen = (["solution", "wrong"] as const).map((role) => all.find((variant) => variant.role === role));
-  return all.filter((variant) => isNew(variant) || chosen.includes(variant));
-}
-
-async function judgeAnew(
-  lesson: LessonIR,
-  exercises: readonly Open[],
-  options: ExecuteOptions,
-  inFirstFormat: readonly string[],
-) {
-  const tried = exercises.flatMap((open) =>
-    toJudge(open).map((variant) => ({ exercise: open.exercise, variant })),
+  const exercises = lesson.exercises.map((exercise) => ({
+    exercise,
+    before: recorded.find(({ id }) => id === exercise.id),
+  }));
+  const tried = exercises.flatMap(({ exercise, before }) =>
+    (quick && before ? sampleOf(exercise, before) : variantsOf(exercise)).map((variant) => ({
+      exercise,
+      variant,
+    })),
   );
   const requests = tried.map(({ exercise, variant }) => judgeRequest(lesson, exercise, variant.text));
   const results = requests.length === 0 ? [] : await execute(requests, options);
@@ -117,16 +103,27 @@ async function judgeAnew(
     );
     const wrong = reasonsOf(exercise, own, before?.wrong);
     const decided = await afterFinalTest(lesson, exercise, own, options);
-    const isFirstFormat = inFirstFormat.includes(exercise.id);
+    const failing = before?.failing && { ...(quick && before.failing), ...failingChecks(own) };
     const found = decided.map((one) =>
-      problemOf(one.exercise, one.variant, one.result, isFirstFormat ? null : wrong),
+      problemOf(one.exercise, one.variant, one.result, failing ? null : wrong),
     );
     problems.push(...found.filter((problem) => problem !== null));
     const solved = own.find(({ variant }) => variant.role === "solution")!;
     const solution = judgmentIn(solved.result)?.verdict ?? "";
-    judged.push({ id: exercise.id, solution, wrong, ...(isFirstFormat && { failing: failingChecks(own) }) });
+    judged.push({ id: exercise.id, solution, wrong, ...(failing && { failing }) });
   }
   return { judged, problems };
+}
+
+/** The answers that a quick check judges. */
+function sampleOf(exercise: LessonExercise, before: JudgedExercise): readonly Variant[] {
+  const all = variantsOf(exercise);
+  const isNew = ({ role, name }: Variant) =>
+    role === "wrong" &&
+    exercise.wrong.find((one) => one.name === name)!.feedback !== "" &&
+    !(name in before.wrong);
+  const chosen = (["solution", "wrong"] as const).map((role) => all.find((variant) => variant.role === role));
+  return all.filter((variant) => isNew(variant) || chosen.includes(variant));
 }
 
 type Tried = { readonly exercise: LessonExercise; readonly variant: Variant; readonly result: CellResult };

@@ -36,27 +36,20 @@ function recordingOf(
   return { id, solution, wrong, test: wordingsOf(test.text, before?.test) };
 }
 
-/** The recorded verdicts on an exercise, unless they are in the first format. */
-export async function readJudged(
-  course: CourseReader,
-  lesson: LessonIR,
-  id: string,
-): Promise<JudgedExercise | null> {
-  const { recorded } = await read(course, lesson, id);
-  return recorded?.test ? recorded : null;
-}
-
-/** The ids of the exercises that are recorded in the first format. */
-export async function inFirstFormat(course: CourseReader, lesson: LessonIR): Promise<string[]> {
+/** The recorded verdicts on the exercises of a lesson. */
+export async function readJudged(course: CourseReader, lesson: LessonIR): Promise<JudgedExercise[]> {
   const all = await Promise.all(lesson.exercises.map(({ id }) => read(course, lesson, id)));
-  return all.flatMap(({ recorded }) => (recorded && !recorded.test ? [recorded.id] : []));
+  return all
+    .flatMap(({ recorded }) => recorded ?? [])
+    .map((recorded) => (recorded.test ? recorded : { ...recorded, failing: failingIn(recorded) }));
 }
 
+/** The first format's reasons are sentences of the library, so only the checks are compared. */
 const failingIn = ({ wrong }: Recorded) =>
   Object.fromEntries(
     Object.entries(wrong).map(([name, signature]) => [
       name,
-      reasonsIn(signature).map((reason) => (JSON.parse(reason) as unknown[] | null)?.[0]),
+      reasonsIn(signature).map((reason) => String((JSON.parse(reason) as unknown[] | null)?.[0])),
     ]),
   );
 

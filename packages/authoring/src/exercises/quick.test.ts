@@ -10,7 +10,7 @@ const loaded = await loadLesson(root, "sound");
 if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
 const lesson = loaded.value;
 
-const judge = (recorded?: Parameters<typeof Judge>[2]) =>
+const judge = (recorded?: Parameters<typeof judgeExercises>[2]) =>
   judgeExercises(
     lesson,
     { library: compileModule(join(root, "content/library.ts")), stallSeconds: 60 },
@@ -20,8 +20,8 @@ const judge = (recorded?: Parameters<typeof Judge>[2]) =>
 test("a quick check judges the first wrong answer, and uses the recorded reasons of the others", async () => {
   const { judged } = await judge();
   const wrong = { ...judged[0]!.wrong, "adds-one": "of old", squares: "of old" };
-  const recorded = () => Promise.resolve({ ...judged[0]!, wrong });
-  const quick = await judge(recorded);
+  const recorded = [{ ...judged[0]!, wrong }];
+  const quick = await judge({ recorded, quick: true });
   expect(quick.judged).toEqual([
     { ...judged[0], wrong: { "adds-one": judged[0]!.wrong["adds-one"], squares: "of old" } },
   ]);

@@ -24,8 +24,8 @@ export async function checkReceipt(file: string, surroundings: Surroundings): Pr
   const receipt = await readReceipt(resolve(cwd, file));
   if (typeof receipt === "string") return refuse(receipt);
   try {
-    const bench = { course: openCourseAt(course, { cwd }), stallSeconds, locate, cache: undefined };
-    const judged = (await judgeReceipts([receipt], bench))[0]!;
+    const context = { course: openCourseAt(course, { cwd }), stallSeconds, locate, cache: undefined };
+    const judged = (await judgeReceipts([receipt], context))[0]!;
     if (typeof judged === "string") return refuse(judged);
     const { lesson, exercise, changes } = judged;
     const { isSame, text, details } = judged.verdict;

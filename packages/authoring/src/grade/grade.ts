@@ -7,9 +7,9 @@ import { formatProblem } from "../problem.ts";
 import { csvOf } from "./csv.ts";
 import { columns, gradeRows, type Row } from "./grade-rows.ts";
 import { readHandedIn } from "./handed-in.ts";
-import { judgeReceipts, type Bench } from "./judge-receipts.ts";
+import { judgeReceipts, type GradingContext } from "./judge-receipts.ts";
 
-type Surroundings = Omit<Bench, "course"> & {
+type Surroundings = Omit<GradingContext, "course"> & {
   /** The folder of the course. */
   readonly course: string;
   readonly cwd: string;

@@ -14,7 +14,7 @@ import type { Locate } from "../locate.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 import { modulesOf } from "../modules/course-modules.ts";
 
-export type Bench = {
+export type GradingContext = {
   readonly course: CourseReader;
   readonly stallSeconds: number;
   readonly locate: Locate;
@@ -30,7 +30,7 @@ export type JudgedReceipt = FoundExercise & { readonly verdict: ReceiptVerdict; 
  */
 export async function judgeReceipts(
   receipts: readonly Receipt[],
-  { course, stallSeconds, locate, cache }: Bench,
+  { course, stallSeconds, locate, cache }: GradingContext,
 ): Promise<(JudgedReceipt | string)[]> {
   const exercises = new Map<string, Promise<FoundExercise | string>>();
   const asked: (string | Asked)[] = [];

@@ -13,7 +13,7 @@ const file = "packages/matrix/src/recorded/matrix.json";
  * Prints which agreement protocol works in which system model. With `isRecord`, computes the matrix again on all cores and records
  * it. The exit status is 0, or 2 if the matrix cannot be recorded here. `course` is the folder of the course.
  */
-export async function tellMatrix(
+export async function printMatrix(
   { isRecord }: MatrixCommand,
   course: string,
   print: (text: string) => void,

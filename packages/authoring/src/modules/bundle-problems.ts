@@ -43,12 +43,12 @@ const unresolved = ({ text }: Message) => /^Could not resolve "(.*)"$/.exec(text
 
 function ownProblem(error: Message, { files, seen }: Context): Problem | null {
   const { location } = error;
-  const told = (error.detail instanceof Error ? undefined : error.detail) as Words | Problem | undefined;
-  if (told !== undefined && "file" in told) return told;
+  const detail = (error.detail instanceof Error ? undefined : error.detail) as Words | Problem | undefined;
+  if (detail !== undefined && "file" in detail) return detail;
   const path = resolve(files.folder, location?.file ?? "");
   if (location === null || !seen.texts.has(path)) return null;
   const column = Buffer.from(location.lineText).subarray(0, location.column).toString().length + 1; // it counts bytes
-  return { file: files.nameOf(path), line: location.line, column, ...(told ?? wordsOf(error, files)) };
+  return { file: files.nameOf(path), line: location.line, column, ...(detail ?? wordsOf(error, files)) };
 }
 
 function wordsOf(error: Message, { folder }: ModuleFiles): Words {

@@ -87,8 +87,8 @@ function wordsOf(
     const hint = `List them: \`export { one, other } from "${specifier}";\`. Or install its types.`;
     return { message: `the package \`${specifier}\` has no types, so its names are unknown`, hint };
   }
-  const told = loadCompiler().flattenDiagnosticMessageText(messageText, "\n");
-  const [message = "", ...details] = told
+  const flattened = loadCompiler().flattenDiagnosticMessageText(messageText, "\n");
+  const [message = "", ...details] = flattened
     .replaceAll(`${posix.dirname(folder.replaceAll(sep, "/"))}/`, "")
     .split("\n");
   const advice = /^Cannot find name '(?:show|console)'/.test(message)

@@ -72,17 +72,17 @@ export function noticesOf(files: readonly string[]): Notice[] {
 
 function noticeOf({ folder, name, version }: Package): Notice {
   const { license, licenses, author } = manifestIn(folder);
-  const told = (named?: Named) => (typeof named === "string" ? named : (named?.type ?? named?.name));
+  const labelOf = (named?: Named) => (typeof named === "string" ? named : (named?.type ?? named?.name));
   const texts = readdirSync(folder, { withFileTypes: true })
     .filter(
       (file) => file.isFile() && /^(?:mit-|un)?(?:licen[cs]e|copying|notice|third-?party)/i.test(file.name),
     )
     .map((file) => readFileSync(join(folder, file.name), "utf8").trim());
-  const without = `The package contains no license file.${told(author) ? ` Its author is ${told(author)}.` : ""}`;
+  const without = `The package contains no license file.${labelOf(author) ? ` Its author is ${labelOf(author)}.` : ""}`;
   return {
     name,
     version,
-    license: told(license ?? licenses?.[0]) ?? "not stated",
+    license: labelOf(license ?? licenses?.[0]) ?? "not stated",
     text: texts.join("\n\n") || without,
   };
 }

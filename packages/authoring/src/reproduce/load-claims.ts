@@ -1,7 +1,7 @@
 import { pathToFileURL } from "node:url";
 import type { Claim } from "@lightcone/protocols/claims";
 import { claimModules } from "../course-files.ts";
-import { compileClaims } from "./compile-claims.ts";
+import { compileModule } from "../compile-module.ts";
 import type { Locate } from "../locate.ts";
 
 /** The claims of a course, and the addresses of the modules that export them. */
@@ -15,8 +15,7 @@ export async function loadClaims(course: string, locate: Locate): Promise<Claims
   const modules: string[] = [];
   for (const path of claimModules(course)) {
     try {
-      const located = locate(path);
-      const module = located.endsWith(".ts") ? await compileClaims(located) : pathToFileURL(located).href;
+      const module = pathToFileURL(compileModule(locate(path))).href;
       if ((await claimsOf([module])).some((claim) => typeof claim?.id !== "string"))
         return `${path} must export \`claims\`, a list of claims.`;
       modules.push(module);

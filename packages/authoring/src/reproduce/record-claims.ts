@@ -1,11 +1,16 @@
-import { rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
-import { isAsClaimed, type Claim, type Judgement } from "@lightcone/protocols/claims";
+import { rm } from "node:fs/promises";
+import { basename, join } from "node:path";
+import {
+  claims as libraryClaims,
+  isAsClaimed,
+  type Claim,
+  type Judgement,
+} from "@lightcone/protocols/claims";
 import { isDeepStrictEqual } from "node:util";
 import { readClaims, type RecordedClaim } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { formatJson } from "../format-json.ts";
-import { readIfPresent } from "../files.ts";
+import { readIfPresent, writeIfChanged } from "../files.ts";
 import { openCourseAt } from "../load.ts";
 import { locateCompiled, type Locate } from "../locate.ts";
 import { diffLines, showDiff } from "../line-diff.ts";
@@ -22,45 +27,53 @@ const record = "`npx --no lightcone record --claims`";
 const obsolete = "claims.lock.json";
 
 /** Everything that is needed to compute the claims of a course. */
-export type Workshop = {
+export type ClaimsContext = {
   /** The folder of the course, or the folder that has the course in its folder `content`. */
   readonly root: string;
   /** The opened course, which names its files in messages. */
   readonly course?: CourseReader;
   readonly locate?: Locate;
   readonly cache?: ResultCache | undefined;
+  /** Receives a difference from the recording that is not a problem. */
+  readonly note?: (text: string) => void;
   /** Starts the threads that compute claims. Tests replace it. */
   readonly start?: () => Computers;
 };
 
-const courseOf = ({ course, root }: Workshop) => course ?? openCourseAt(root);
+const courseOf = ({ course, root }: ClaimsContext) => course ?? openCourseAt(root);
 
 /**
  * Computes every claim, or those that `word` chooses, and records the results for the pages. The records of other claims stay. If a
  * claim does not hold, that is a problem, and nothing is written.
  */
-export async function recordClaims(workshop: Workshop, word: string | null = null): Promise<Problem[]> {
-  const { recorded, problems } = await computeClaims(workshop, word);
+export async function recordClaims(context: ClaimsContext, word: string | null = null): Promise<Problem[]> {
+  const { recorded, problems } = await computeClaims(context, word);
   if (problems.length > 0) return problems;
-  const { folder } = courseOf(workshop);
-  await writeFile(join(folder, results), format(recorded));
+  const { folder } = courseOf(context);
+  await writeIfChanged(join(folder, results), format(recorded));
   await rm(join(folder, obsolete), { force: true });
   return [];
 }
 
 /** Computes every claim, or those that `word` chooses, and compares the results with the recorded ones. */
-export async function checkClaims(workshop: Workshop, word: string | null = null): Promise<Problem[]> {
-  const { recorded, problems } = await computeClaims(workshop, word);
+export async function checkClaims(context: ClaimsContext, word: string | null = null): Promise<Problem[]> {
+  const { recorded, problems } = await computeClaims(context, word);
   if (problems.length > 0) return problems;
-  const { folder, nameOf } = courseOf(workshop);
+  const { folder, nameOf } = courseOf(context);
   const reading = readClaims((await readIfPresent(join(folder, results))) ?? "[]", nameOf(results));
   if (!reading.ok) return [...reading.problems];
-  // A new release may add claims to those that a course re-exports. A lesson that cites an unrecorded claim fails its own check.
-  const known = recorded.filter(
-    ({ id }) => reading.claims.length === 0 || reading.claims.some((claim) => claim.id === id),
-  );
-  if (isDeepStrictEqual(figuresOf(reading.claims), figuresOf(JSON.parse(format(known)) as RecordedClaim[])))
+  const current = JSON.parse(format(recorded)) as RecordedClaim[];
+  // A new release may add claims to those that a course re-exports.
+  const isAdded = ({ id }: RecordedClaim) =>
+    libraryClaims.some((claim) => claim.id === id) && !reading.claims.some((claim) => claim.id === id);
+  const known = reading.claims.length === 0 ? current : current.filter((claim) => !isAdded(claim));
+  if (isDeepStrictEqual(figuresOf(reading.claims), figuresOf(known))) {
+    if (!isDeepStrictEqual(reading.claims, current))
+      context.note?.(
+        `the results are the same, with other wording or new claims of the library. To update the pages: ${record}.`,
+      );
     return [];
+  }
   const [before, now] = [format(reading.claims), format(known)];
   const message = "the results of the claims have changed (- recorded, + now)";
   const details = showDiff(diffLines(before.split("\n"), now.split("\n")), 20);
@@ -82,9 +95,9 @@ type Computed = {
   readonly problems: Problem[];
 };
 
-async function computeClaims(workshop: Workshop, word: string | null): Promise<Computed> {
-  const { locate = locateCompiled, cache, start = startComputers } = workshop;
-  const { folder, nameOf } = courseOf(workshop);
+async function computeClaims(context: ClaimsContext, word: string | null): Promise<Computed> {
+  const { locate = locateCompiled, cache, start = startComputers } = context;
+  const { folder, nameOf } = courseOf(context);
   const file = nameOf(results);
   const refuse = (message: string, hint: string) => ({
     recorded: [],
@@ -102,7 +115,8 @@ async function computeClaims(workshop: Workshop, word: string | null): Promise<C
     const judged = await Promise.all(
       named.map(async (claim) => {
         const rows = claim.published.map(async (_, row) => {
-          const key = { modules, claim: claim.id, row };
+          // The name of a compiled module is the hash of its code.
+          const key = { code: modules.map((module) => basename(module)), claim: claim.id, row };
           const cached = cache?.get(key) as readonly Judgement[] | undefined;
           if (cached !== undefined) return cached;
           const judged = await computers.row({ modules, id: claim.id, row, changed: {} });

@@ -6,7 +6,7 @@ import { loadClaims } from "./load-claims.ts";
 import { isFailure, outcomesOf, withoutRepetition, type Outcome } from "./outcomes.ts";
 import { startComputers } from "./over-cores.ts";
 import type { ReproduceCommand } from "../commands.ts";
-import { tellClaim } from "./tell.ts";
+import { describeClaim } from "./describe-claim.ts";
 
 type Surroundings = {
   /** The folder of the course. */
@@ -37,7 +37,7 @@ export async function reproduce(
     const computing = asked.map((each) => outcomesOf(each, modules, computers));
     for (const one of computing) one.catch(() => {}); // the loop below reports errors, in order
     const isFree = Object.keys(parameters).length > 0;
-    const told = isFree
+    const merged = isFree
       ? byClaim(
           asked.map(({ claim }) => claim),
           await Promise.all(computing),
@@ -45,9 +45,9 @@ export async function reproduce(
       : null;
     const all: Outcome[] = [];
     for (const [place, { claim }] of asked.entries()) {
-      const outcomes = told ? told[place]! : await computing[place]!;
+      const outcomes = merged ? merged[place]! : await computing[place]!;
       all.push(...outcomes);
-      if (!isJson && outcomes.length > 0) print(tellClaim(claim, outcomes));
+      if (!isJson && outcomes.length > 0) print(describeClaim(claim, outcomes));
     }
     if (isJson) print(`${JSON.stringify(all, null, 2)}\n`);
     else print(`${summary(asked.length, all)}\n`);

@@ -10,6 +10,7 @@ import type { Lesson } from "../notebook/lesson.ts";
 import { openNotebook } from "../notebook/open-notebook.ts";
 import { Exercise } from "./exercise.tsx";
 import { ReceiptForm } from "./receipt-form.tsx";
+import { VerdictView } from "./verdict-view.tsx";
 
 const place = (line: number) => ({ position: { line, column: 1 } });
 const lesson: Lesson = {
@@ -37,12 +38,12 @@ const parts = openNotebook(lesson, { sandbox: "", doors: "" }, false);
 beforeAll(() => void vi.stubGlobal("requestAnimationFrame", setImmediate));
 
 /** The lesson's page after the reader has solved the exercise with this answer. */
-async function solvedWith(answer: string) {
+async function solvedWith(answer: string, passedTest = "double(2) === 4") {
   const page = openLesson(lesson);
   await page.calm();
   const { savedWork } = page.session;
   savedWork.type("double", answer);
-  const cells = [{ id: testId("double"), hash: hashOf("double(2) === 4") }];
+  const cells = [{ id: testId("double"), hash: hashOf(passedTest) }];
   savedWork.complete("double", { format: "lightcone-receipt", answer, cells });
   await page.calm();
   const text = () =>
@@ -90,4 +91,37 @@ test("the form for a receipt asks for a name, which may be left out", async () =
   expect(html).toMatch(new RegExp(`<input id="${id}" type="text"`));
   expect(html).not.toContain("required");
   close();
+});
+
+test("a solved exercise says so if its test has changed since", async () => {
+  const answer = "const double = (n) => n + n;";
+  const [current, earlier] = [await solvedWith(answer), await solvedWith(answer, "double(0) === 0")];
+  expect(current.text()).not.toContain("The test has changed");
+  expect(earlier.text()).toContain("The test has changed since you solved this exercise.");
+  expect(earlier.text()).not.toContain("Uses your own solution");
+  current.close();
+  earlier.close();
+});
+
+test("feedback is found by a recording of the first release", () => {
+  const findings = [
+    { check: "it is even", passes: false, reason: null },
+    { check: "it is a number", passes: true, reason: null },
+    { check: "it is four", passes: false, reason: "too small" },
+  ];
+  const shown = { type: "judgment", data: { findings, signature: '[["check 1"],["check 3","too small"]]' } };
+  const result = {
+    cell: testId("double"),
+    outputs: [{ kind: "shown", caption: null, shown }],
+    error: null,
+    events: 0,
+  };
+  const wrong = [
+    { reason: '[["it is even"]]', feedbackHtml: "Add less." },
+    { reason: '[["it is even"],["it is four","too small"]]', feedbackHtml: "Add more." },
+  ];
+  const run = { phase: "ended", result, chain: [] } as unknown as Parameters<typeof VerdictView>[0]["run"];
+  expect(
+    renderToString(<VerdictView exercise={{ ...lesson.exercises![0]!, wrong }} run={run} answer="" />),
+  ).toContain("Add more.");
 });

@@ -4,7 +4,10 @@ import type { Outcome } from "./outcomes.ts";
 const heads = ["at", "figure", "published", "ours", "tolerance", "verdict", "seeds"] as const;
 
 /** The outcomes of one claim: its sentence, its source and a table. */
-export function tellClaim({ id, sentence, source, tolerance }: Claim, outcomes: readonly Outcome[]): string {
+export function describeClaim(
+  { id, sentence, source, tolerance }: Claim,
+  outcomes: readonly Outcome[],
+): string {
   const lines = [heads, ...outcomes.map(cells)];
   const widths = heads.map((_, column) => Math.max(...lines.map((line) => line[column]!.length)));
   const table = lines.map(

@@ -1,0 +1,19 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { builtFile } from "../built.ts";
+
+let code: string | undefined;
+
+/** Whether Lightcone's code contains three consecutive words of a text. Otherwise the text is not one of its sentences. */
+export function quotesLibrary(text: string): boolean {
+  const library = (code ??= readBuild());
+  return [...text.matchAll(/\b(?=([a-z]+ [a-z]+ [a-z]+))/gi)].some(([, words]) => library.includes(words!));
+}
+
+function readBuild(): string {
+  const folder = dirname(builtFile("library"));
+  return readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".mjs"))
+    .map((name) => readFileSync(join(folder, name), "utf8"))
+    .join("\n");
+}
