@@ -1,10 +1,13 @@
-import { loadLesson } from "@lightcone/authoring/load";
+import { join } from "node:path";
 import { anchorsOf } from "@lightcone/lessons";
 import { expect, test } from "vitest";
+import { loadLesson } from "./load.ts";
+
+const content = join(import.meta.dirname, "../../../content");
 
 test("the works that the lesson on system models cited before its split still have their anchors", async () => {
   const successors = await Promise.all(
-    ["system-models", "safety-and-liveness"].map((slug) => loadLesson(import.meta.dirname, slug)),
+    ["system-models", "safety-and-liveness"].map((slug) => loadLesson(content, slug)),
   );
   const anchors = successors.flatMap((lesson) => (lesson.ok ? anchorsOf(lesson.value) : []));
   for (const id of [
