@@ -105,10 +105,10 @@ describe("after a new recording", () => {
 
   test("expect-throws may quote an earlier message of the library, but only the recorded one", async () => {
     edit(lesson, 'expect-throws="events"', 'expect-throws="are spent"');
-    expect(await run("check")).toEqual(ends(1, "the fence declares"));
+    expect(await run("check")).toEqual(ends(1, "is used up"));
     edit(recording("library-error"), /"message": ".*"/, '"message": "All 2 steps are spent."');
     expect(await run("check")).toEqual(ends(0, "correct `expect-throws`"));
-    expect(await run("record")).toEqual(ends(1, "the fence declares"));
+    expect(await run("record")).toEqual(ends(1, "is used up"));
   });
 
   test("a cell that throws another error of its own fails", async () => {

@@ -10,6 +10,18 @@ export function quotesLibrary(text: string): boolean {
   return [...text.matchAll(/\b(?=([a-z]+ [a-z]+ [a-z]+))/gi)].some(([, words]) => library.includes(words!));
 }
 
+const isWord = (token: string) => /^[a-z]+$/.test(token);
+
+/** Whether Lightcone's code may have written these tokens side by side. It can insert a number or a name anywhere. */
+export function isLibraryPair(first: string | undefined, second: string | undefined): boolean {
+  if (first === undefined || second === undefined) return false;
+  return (
+    !isWord(first) ||
+    !isWord(second) ||
+    new RegExp(`\\b${first}[ ,;:(]+${second}\\b`).test((code ??= readBuild()))
+  );
+}
+
 function readBuild(): string {
   const folder = dirname(builtFile("library"));
   return readdirSync(folder, { recursive: true, encoding: "utf8" })

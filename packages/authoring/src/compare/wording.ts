@@ -1,6 +1,6 @@
 /** Distinguishes a reworded sentence of the library from a changed result. In doubt, a text has changed. */
 import { diffComm } from "node-diff3";
-import { quotesLibrary } from "./library-text.ts";
+import { isLibraryPair, quotesLibrary } from "./library-text.ts";
 
 /** The words and the pairs of adjacent words in the author's code. */
 export type Vocabulary = ReadonlySet<string>;
@@ -101,7 +101,15 @@ function isLineReworded(before: string, now: string, own: Vocabulary): boolean {
     const isOwn =
       added.every((token) => own.has(token.toLowerCase())) &&
       [start - 1, end - 1].some((at) => own.has(pairAt(tokens, at)));
-    if (isOwn || !hasOtherWords(tokens.slice(Math.max(0, start - context), end + context).join(" "), own))
+    const isComputed = added.some(
+      (token, at) =>
+        !isLibraryPair(tokens[start + at - 1], token) && !isLibraryPair(token, tokens[start + at + 1]),
+    );
+    if (
+      isOwn ||
+      isComputed ||
+      !hasOtherWords(tokens.slice(Math.max(0, start - context), end + context).join(" "), own)
+    )
       return false;
   }
   return kept >= context && kept * 2 >= Math.min(old.length, tokens.length); // otherwise it is another sentence
