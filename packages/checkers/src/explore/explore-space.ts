@@ -27,7 +27,7 @@ export type Subject<State, Seen> = {
   /** Whether the search that just ended relied on an assumption that failed, so that it must run again. */
   startsAgain?(ending: Ending): boolean;
   /** Checks the simplifications of a search that was complete or found this run. */
-  audit?(run: FailingRun | null): Audit<Seen>;
+  audit?(run: FailingRun | null, distinct: number): Audit<Seen>;
   /**
    * The same for one worker's share of a complete search. Returns triples of words: an identity, and a hash on which all
    * workers must agree. Null if one worker must repeat the search.
@@ -96,7 +96,7 @@ export function conclude<State, Seen>(
   const run = violation ? { ...violation, loopsTo: null } : liveness.violation;
   const counterexample = run && subject.counterexampleOf(run.property, run.trail, run.loopsTo);
   const effort = subject.effort();
-  const audit = run || limit === null ? subject.audit?.(run) : undefined;
+  const audit = run || limit === null ? subject.audit?.(run, distinct) : undefined;
   if (audit && "instead" in audit) return audit.instead;
   const account = {
     distinct,

@@ -1,4 +1,4 @@
-import { type Found, wholeLevel } from "../search/found.ts";
+import type { Found } from "../search/found.ts";
 import type { Guard } from "../search/guard.ts";
 import type { Space } from "../search/space.ts";
 import type { Status } from "./report.ts";
@@ -15,8 +15,6 @@ export class Queue {
   /** For the first states of the level: 1 if another worker expands it. `index` belongs to the next state. */
   private lost: Uint8Array = new Uint8Array(0);
   private index = 0;
-  /** The index of the next state that another worker expands. */
-  private nextLost = 0;
   /** The depth of the level. */
   depth = 0;
 
@@ -37,7 +35,6 @@ export class Queue {
     this.end = this.found.store.end;
     this.lost = lost;
     this.index = 0;
-    this.nextLost = this.lostFrom(0);
     this.depth++;
   }
 
@@ -48,21 +45,11 @@ export class Queue {
     while (this.place < end) {
       if (mustPause()) return "within a level";
       if (guard.reached(depth) !== null) return "at a limit";
-      found.inARow = this.nextLost - this.index++;
-      if (found.inARow > 0) space.expand(found, this.place);
-      else {
-        space.skip(found, this.place);
-        this.nextLost = this.lostFrom(this.index);
-      }
+      if (this.lost[this.index++] === 1) space.skip(found, this.place);
+      else space.expand(found, this.place);
       if (found.violation !== null) return "gives up";
       this.place = found.store.after(this.place);
     }
     return "at the end of a level";
-  }
-
-  private lostFrom(first: number): number {
-    const { lost } = this;
-    for (let index = first; index < lost.length; index++) if (lost[index] === 1) return index;
-    return wholeLevel;
   }
 }

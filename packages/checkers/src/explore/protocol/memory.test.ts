@@ -7,7 +7,6 @@ import {
   effects,
   type EventView,
   type HistoryEvent,
-  type Monitor,
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
@@ -34,7 +33,7 @@ const electionSafety = {
       return role !== "leader" || before.includes(id) ? known : { ...known, [term]: [...before, id].sort() };
     }, leaders),
   holds: (leaders: Record<string, string[]>) => Object.values(leaders).every((ids) => ids.length === 1),
-} as unknown as Monitor<State>;
+};
 
 describe("E14 monitors and onStep", () => {
   it("a monitor sees a request as a request, as in the simulator", () => {
@@ -43,7 +42,7 @@ describe("E14 monitors and onStep", () => {
       step: (_: string, { kind }: EventView) => kind,
       holds: (kind: string) => kind !== "request",
     };
-    const watched = { ...register(false), monitors: { "nobody asks": monitor as unknown as Monitor<never> } };
+    const watched = { ...register(false), monitors: { "nobody asks": monitor } };
     const exploration = explore(watched as never, { nodes: 1, model, workload: writeThenRead(1) });
     expect(storyOf(exploration)).toContain("nobody asks");
   });
@@ -75,10 +74,7 @@ describe("E14 monitors and onStep", () => {
   it("a monitor's memory is part of a world's identity", () => {
     const last = { init: "", step: (_: string, { node }: EventView) => node, holds: () => true };
     const options = { nodes: 3, model, bounds: termsUpTo(1) };
-    const { distinct } = explore(
-      { ...raftElection, monitors: { "who moved last": last as unknown as Monitor<State> } },
-      options,
-    );
+    const { distinct } = explore({ ...raftElection, monitors: { "who moved last": last } }, options);
     expect(distinct).toBeGreaterThan(1_111);
     expect(distinct).toBeLessThanOrEqual(3 * 1_111);
   });

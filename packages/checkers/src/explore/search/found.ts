@@ -7,9 +7,6 @@ import { StateStore } from "../table/state-store.ts";
  */
 export type Violation = { readonly property: string; readonly trail: readonly number[] };
 
-/** More states than any level has: a store has fewer than 2^31 bytes, and a state takes at least three. */
-export const wholeLevel = (1 << 30) - 1;
-
 /** What a search has found so far. */
 export class Found {
   visited = new IdentitySet();
@@ -23,8 +20,6 @@ export class Found {
   fresh: number[] | null = null;
   /** Whether the search expands the stored states in the order of the store, and skips none. */
   isQueue = false;
-  /** The search will expand this many stored states in a row, beginning with the current one, unless its level ends. */
-  inARow = 1;
 
   constructor(sometimes: readonly string[]) {
     this.unreached = new Set(sometimes);

@@ -1,5 +1,5 @@
 import { RandomWords } from "../table/random-words.ts";
-import { type Found, wholeLevel } from "./found.ts";
+import type { Found } from "./found.ts";
 import { Guard, type Watch } from "./guard.ts";
 import { counted } from "./in-words.ts";
 import type { Space, SpaceStep } from "./space.ts";
@@ -16,7 +16,6 @@ export function breadthFirst<State>(space: Space<State>, found: Found, watch: Wa
   const guard = new Guard(found, space, watch);
   const { store } = found;
   found.isQueue = true;
-  found.inARow = wholeLevel;
   space.begin(found);
   let depth = 0;
   for (let place = 0, level = 0; place < store.end && found.violation === null; place = store.after(place)) {

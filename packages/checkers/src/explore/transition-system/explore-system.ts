@@ -1,12 +1,13 @@
 import { type Meter } from "@lightcone/simulation";
 import { refuseUnknownKeys } from "@lightcone/simulation/parts";
 import type { Counterexample } from "../exploration.ts";
-import type { Task } from "../explore-space.ts";
+import { type Audit, exploreSpace, type Subject, type Task } from "../explore-space.ts";
 import type { LivenessProperty } from "../liveness/liveness.ts";
 import { type Conditions, readConditions, readSearchOptions, type SearchOptions } from "../options.ts";
-import { LearningSpace } from "./learned/learning-space.ts";
-import { Payoff } from "./learned/payoff.ts";
-import { SystemSpace } from "./system-space.ts";
+import { counted } from "../search/in-words.ts";
+import { FormSpace } from "./forms/form-space.ts";
+import { stateText } from "./state-text.ts";
+import { sample, SystemSpace } from "./system-space.ts";
 import { checkSystem, type TransitionSystem } from "./transition-system.ts";
 import { transitionsFrom } from "./transitions-from.ts";
 
@@ -27,22 +28,67 @@ export function systemTask<State>(
   const within = readConditions(options.bounds?.within, "bounds.within");
   const isWithin = within?.holds ?? null;
   const space = new SystemSpace(system, isWithin, method.strategy);
-  const canLearn = !system.encode && !system.symmetry;
+  const subject: Subject<State, State> = {
+    space,
+    sometimes: Object.keys(system.sometimes ?? {}),
+    livenessProperties: livenessPropertiesOf(system),
+    fairnessOf: space.fairnessOf,
+    bounds: within?.words ?? [],
+    notes: system.symmetry
+      ? [`up to the symmetry of ${counted(system.symmetry.individuals, "individual")}`]
+      : [],
+    counterexampleOf: (property, trail, loopsTo) => counterexampleOf(system, property, trail, loopsTo),
+    effort: () => null,
+  };
   return {
     subject: {
-      space: canLearn ? new LearningSpace(space, new Payoff(watch.limits.bytes)) : space,
-      sometimes: Object.keys(system.sometimes ?? {}),
-      livenessProperties: livenessPropertiesOf(system),
-      fairnessOf: space.fairnessOf,
-      bounds: within?.words ?? [],
-      notes: [],
-      counterexampleOf: (property, trail, loopsTo) => counterexampleOf(system, property, trail, loopsTo),
-      effort: () => null,
+      ...subject,
+      audit: (run, distinct) =>
+        run ? { gaps: [] } : auditForms(space, { subject, method, watch }, distinct),
+      auditShare: () =>
+        space.forms.mayDiffer || doubtsReferences(space, space.expanded)
+          ? null
+          : Int32Array.from([...space.forms.keyOrders.entries()].flat()),
     },
     method,
     watch,
   };
 }
+
+/** The second search takes a few seconds for this many forms. */
+const mostForms = 200_000;
+
+const doubtsReferences = <State>({ references }: SystemSpace<State>, states: number): boolean =>
+  references !== null && (references.isSuspicious || (references.sawOtherSharing && states <= sample.first));
+
+/** If a complete search may have merged different forms of a state, a second one keeps them apart. */
+function auditForms<State>(
+  first: SystemSpace<State>,
+  { subject, method, watch }: Task<State, State>,
+  distinct: number,
+): Audit<State> {
+  const { system, isWithin, forms } = first;
+  const isSampled = distinct > sample.first && system.initial.some((state) => typeof state === "object");
+  const gaps = isSampled ? ["code that changes states or compares objects with ===, except in a sample"] : [];
+  const findsConstants = doubtsReferences(first, distinct);
+  if (!forms.mayDiffer && !findsConstants) return { gaps };
+  const space = new FormSpace(system, isWithin, findsConstants);
+  const notes = [`the result depends on ${details}`];
+  const second = exploreSpace({
+    subject: { ...subject, space, fairnessOf: space.fairnessOf, notes },
+    method: { ...method, strategy: "breadth-first" },
+    watch: {
+      limits: { ...watch.limits, states: mostForms, depth: Infinity },
+      onProgress: null,
+      meter: { spend: (_, status) => watch.meter?.spend(0, status) }, // a budget counts only the first search
+    },
+  });
+  if (second.verdict.kind === "illegal") return { instead: second };
+  const isWhole = second.complete && !space.identities.hasMerged;
+  return { gaps: isWhole ? gaps : [...gaps, `some states that differ only in ${details}`] };
+}
+
+const details = "the order of keys, the sign of zero or the identity of objects";
 
 const livenessPropertiesOf = <State>({
   eventually = {},
@@ -71,6 +117,6 @@ function counterexampleOf<State>(
       : loopsTo === steps.length - 1
         ? `and nothing more: NEVER ${property}`
         : `and so on from ${loopsTo}: NEVER ${property}`;
-  const lines = steps.map(({ label, state: at }, i) => `${i}  ${label}  ${JSON.stringify(at)}`);
+  const lines = steps.map(({ label, state: at }, i) => `${i}  ${label}  ${stateText(at)}`);
   return { property, steps, loopsTo, story: [...lines, ending].join("\n"), execution: null };
 }

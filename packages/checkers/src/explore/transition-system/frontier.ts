@@ -18,7 +18,7 @@ export const frontierFor = <State>(
   strategy: Strategy,
 ): Frontier<State> =>
   encode && decode
-    ? new EncodedFrontier(encode, decode, strategy === "breadth-first")
+    ? new EncodedFrontier(encode, decode)
     : strategy === "depth-first"
       ? new StackFrontier<State>()
       : new LevelFrontier<State>();

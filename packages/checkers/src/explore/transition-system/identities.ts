@@ -1,5 +1,6 @@
 import { Mistake } from "@lightcone/simulation";
 import { permutationsOf } from "../permutations.ts";
+import { SeenForms } from "./forms/seen-forms.ts";
 import { explainNotPlain } from "./not-plain.ts";
 import { CodeIdentities } from "./packed/code-identities.ts";
 import { StructuralHash } from "./structural-hash.ts";
@@ -14,21 +15,29 @@ export interface Identities<State> {
   compareWith(state: State): void;
 }
 
-/** Chooses how the states of a system are identified. */
-export function identitiesOf<State>({
-  encode,
-  decode,
-  symmetry,
-}: TransitionSystem<State>): Identities<State> {
-  const one = encode && decode ? new CodeIdentities(encode, decode) : new ObjectIdentities<State>();
-  return symmetry ? new OrbitIdentities(one, symmetry) : one;
+/** Identifies the states of a system by their data, without its symmetry. */
+export const identitiesOf = <State>(
+  { encode, decode }: TransitionSystem<State>,
+  forms = new SeenForms(),
+): Identities<State> =>
+  encode && decode ? new CodeIdentities(encode, decode, forms) : new ObjectIdentities(forms);
+
+/** The identity of a state as a short key for maps. */
+export function keyOf<State>(identities: Identities<State>, state: State): string {
+  identities.take(state);
+  const { low, high } = identities;
+  return String.fromCharCode(low, low >>> 16, high, high >>> 16);
 }
 
 /** Identifies states that are objects by a hash of their structure. */
 class ObjectIdentities<State> implements Identities<State> {
-  private readonly hash = new StructuralHash();
+  private readonly hash: StructuralHash;
   low = 0;
   high = 0;
+
+  constructor(forms: SeenForms) {
+    this.hash = new StructuralHash(forms);
+  }
 
   take(state: State): void {
     if (!this.isPlain(state)) throw new Mistake(explainNotPlain(state));
@@ -57,7 +66,7 @@ class ObjectIdentities<State> implements Identities<State> {
  * that. The least of many numbers is mostly small, so two orbits would match too often. Adding the sum of all spreads the
  * identities evenly again.
  */
-class OrbitIdentities<State> implements Identities<State> {
+export class OrbitIdentities<State> implements Identities<State> {
   private readonly one: Identities<State>;
   private readonly symmetry: Symmetry<State>;
   private readonly permutations: readonly (readonly number[])[];

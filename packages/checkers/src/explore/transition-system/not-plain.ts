@@ -1,3 +1,5 @@
+import { flawOfArray } from "@lightcone/simulation/parts";
+
 /** An error message about the first part of a state that is not plain data. */
 export function explainNotPlain(state: unknown): string {
   const [path, part] = firstNotPlain(state, "A state") ?? ["A state", state];
@@ -8,6 +10,7 @@ function firstNotPlain(value: unknown, path: string): [string, unknown] | null {
   if (typeof value === "object" && value !== null) {
     const prototype: unknown = Object.getPrototypeOf(value);
     if (!Array.isArray(value) && prototype !== Object.prototype && prototype !== null) return [path, value];
+    if (Array.isArray(value) && flawOfArray(value)) return [path, value];
     for (const [key, part] of Object.entries(value)) {
       const found = firstNotPlain(part, Array.isArray(value) ? `${path}[${key}]` : `${path}.${key}`);
       if (found) return found;
@@ -20,6 +23,7 @@ function firstNotPlain(value: unknown, path: string): [string, unknown] | null {
 }
 
 function nameOf(value: unknown): string {
+  if (Array.isArray(value)) return flawOfArray(value) ?? "an array";
   if (typeof value === "object" && value !== null)
     return `a ${value.constructor?.name || "thing with a prototype"}`;
   return value === undefined || typeof value === "number" ? String(value) : `a ${typeof value}`;

@@ -1,4 +1,5 @@
 import { grown } from "../table/interner.ts";
+import type { SeenForms } from "./forms/seen-forms.ts";
 
 /** The number of strings whose hash is remembered at a time: enough for the strings that states repeat. */
 const mostTexts = 2 ** 14;
@@ -18,6 +19,12 @@ export class StructuralHash {
   /** Two words for each element of the remembered lists. */
   private elementWords = new Int32Array(256);
   private elements = 0;
+  private readonly forms: SeenForms | null;
+
+  /** `forms` is told about the details that the hash ignores. */
+  constructor(forms: SeenForms | null = null) {
+    this.forms = forms;
+  }
 
   /** Leaves the hash of the value in `low` and `high`. Returns false if the value is not plain data. */
   take(value: unknown): boolean {
@@ -28,18 +35,6 @@ export class StructuralHash {
         : this.read(value);
     this.finish(this.low, this.high);
     return isPlain;
-  }
-
-  /** Leaves the two words that a field adds to the sums of its record. Returns false if the value is not plain data. */
-  takeField(key: string, value: unknown): boolean {
-    this.read(key);
-    return this.readField(this.low, this.high, value, null);
-  }
-
-  /** Leaves the same hash as `take` for a record whose fields add up to these sums. */
-  takeSums(lows: number, highs: number): void {
-    this.leaveRecord(lows, highs);
-    this.finish(this.low, this.high);
   }
 
   /**
@@ -88,16 +83,13 @@ export class StructuralHash {
     return true;
   }
 
-  private leaveRecord(lows: number, highs: number): true {
-    return this.leave(mixedLow(0x3070dd17, lows), mixedHigh(0x76f988da, highs));
-  }
-
   private finish(low: number, high: number): void {
     this.low = finished(low ^ (high >>> 7));
     this.high = finished(high ^ this.low);
   }
 
   private readNumber(value: number): boolean {
+    if (Object.is(value, -0) && this.forms) this.forms.mayDiffer = true;
     const integer = value | 0;
     if (integer === value) return this.leave(integer, integer ^ 0x59f111f1);
     if (!Number.isFinite(value)) return false;
@@ -143,6 +135,7 @@ export class StructuralHash {
   }
 
   private readList(list: readonly unknown[], known: KnownList | null): boolean {
+    if (Object.values(list).length !== list.length) return false; // it has holes or named properties
     if (known !== null) return this.readSimilar(list, known);
     let low = 0x2545f491 ^ list.length;
     let high = 0x6c078965;
@@ -169,7 +162,7 @@ export class StructuralHash {
     for (let i = 0; i < list.length; i++) {
       const element = list[i];
       if (place + 1 < before.length && element !== before[place] && element === before[place + 1]) place++;
-      if (place < before.length && element === before[place]) {
+      if (place < before.length && element === before[place] && element !== 0) {
         const words = 2 * (first + place++);
         low = mixedLow(low, this.elementWords[words]!);
         high = mixedHigh(high, this.elementWords[words + 1]!);
@@ -187,24 +180,26 @@ export class StructuralHash {
     let lows = 0;
     let highs = 0;
     let count = 0;
+    let keyLows = 0;
+    let keyHighs = 0;
+    let order = 0;
     for (const key in record) {
       const value = record[key];
-      const field = known[count++];
-      if (field !== undefined && field.key === key) {
-        if (field.value === value) {
-          lows = (lows + field.low) | 0;
-          highs = (highs + field.high) | 0;
-          continue;
-        }
-        if (!this.readField(field.keyLow, field.keyHigh, value, field.list)) return false;
-      } else {
-        this.read(key);
-        if (!this.readField(this.low, this.high, value, null)) return false;
-      }
+      const field = known[count]?.key === key ? known[count]! : null;
+      count++;
+      if (field === null) this.read(key);
+      const keyLow = field === null ? this.low : field.keyLow;
+      const keyHigh = field === null ? this.high : field.keyHigh;
+      if (field !== null && field.value === value && value !== 0) this.leave(field.low, field.high);
+      else if (!this.readField(keyLow, keyHigh, value, field?.list ?? null)) return false;
       lows = (lows + this.low) | 0;
       highs = (highs + this.high) | 0;
+      keyLows = (keyLows + finished(keyLow)) | 0;
+      keyHighs = (keyHighs + keyHigh) | 0;
+      order = mixedLow(order, keyLow);
     }
-    return this.leaveRecord(lows, highs);
+    if (count > 1) this.forms?.noteKeys(keyLows, keyHighs, order);
+    return this.leave(mixedLow(0x3070dd17, lows), mixedHigh(0x76f988da, highs));
   }
 
   /** Leaves what a field adds to the sums, given the words of its key. */

@@ -1,45 +1,48 @@
 import { Mistake } from "@lightcone/simulation";
-import type { Identities } from "./identities.ts";
-import type { Predicates, Symmetry, TransitionSystem } from "./transition-system.ts";
-import { transitionsFrom } from "./transitions-from.ts";
+import { permutationsOf } from "../permutations.ts";
+import { type Identities, keyOf } from "./identities.ts";
+import { stateText } from "./state-text.ts";
+import type { Symmetry } from "./transition-system.ts";
 
 /**
- * Checks for one state that exchanging individuals commutes with taking a step and that no property distinguishes them.
- * Symmetry reduction depends on both. Exchanging two neighbors is enough, because these exchanges generate all
- * permutations. Throws a `Mistake` that says what does not commute.
+ * Returns a check that every permutation of a state has the same properties and the permuted successors. It throws a
+ * `Mistake` otherwise. The search merges a state only with its permutations, so if every expanded state passes, the
+ * reduction has lost nothing. Exchanging only neighbors would not be enough, because their results are never expanded.
  */
-export function checkSymmetry<State>(
-  system: TransitionSystem<State>,
-  { individuals, permute }: Symmetry<State>,
-  isWithin: ((state: State) => boolean) | null,
+export function symmetryCheck<State>(
+  symmetry: Symmetry<State>,
+  conditions: readonly { readonly name: string; readonly holds: (state: State) => boolean }[],
+  successorsOf: (state: State) => readonly State[],
   identities: Identities<State>,
-  state: State,
-): void {
-  const { always = {}, sometimes = {} } = system;
-  const asked: Predicates<State> = {
-    ...always,
-    ...sometimes,
-    ...(isWithin ? { "bounds.within": isWithin } : {}),
+): (state: State) => void {
+  const permutations = permutationsOf(symmetry.individuals)
+    .slice(1)
+    .sort((a, b) => movedBy(a).length - movedBy(b).length || movedBy(a)[0]! - movedBy(b)[0]!);
+  const keysOf = (states: readonly State[]) => new Set(states.map((state) => keyOf(identities, state)));
+
+  return (state) => {
+    const successors = successorsOf(state);
+    const answers = conditions.map(({ holds }) => holds(state));
+    const checked = keysOf([state]);
+    for (const to of permutations) {
+      const permuted = symmetry.permute(state, to);
+      if (checked.size === checked.add(keyOf(identities, permuted)).size) continue;
+      const unequal = conditions.find(({ holds }, i) => holds(permuted) !== answers[i]);
+      if (unequal)
+        throw new Mistake(
+          `"${unequal.name}" distinguishes ${individualsOf(to)}: exchanging them in the state ${stateText(state)} changes its result, so it cannot be used with symmetry.`,
+        );
+      identities.compareWith(permuted);
+      const actual = keysOf(successorsOf(permuted));
+      const expected = keysOf(successors.map((after) => symmetry.permute(after, to)));
+      if (actual.size !== expected.size || [...actual].some((key) => !expected.has(key)))
+        throw new Mistake(
+          `symmetry.permute does not commute with next: from the state ${stateText(state)}, exchanging ${individualsOf(to)} before a step does not lead to the same states as after it. Let next and any bounds treat all individuals alike, or leave symmetry out.`,
+        );
+    }
   };
-  const identityOf = (one: State): string => {
-    identities.take(one);
-    return `${identities.low} ${identities.high}`;
-  };
-  const successorsOf = (one: State): State[] =>
-    transitionsFrom(system, one).map((transition) => transition.state);
-  for (let i = 0; i + 1 < individuals; i++) {
-    const to = Array.from({ length: individuals }, (_, k) => (k === i ? i + 1 : k === i + 1 ? i : k));
-    const exchanged = permute(state, to);
-    const left = successorsOf(state).map((after) => identityOf(permute(after, to)));
-    const right = successorsOf(exchanged).map(identityOf);
-    if (left.sort().join() !== right.sort().join())
-      throw new Mistake(
-        `symmetry.permute does not commute with next: from the state ${JSON.stringify(state)}, exchanging individuals ${i} and ${i + 1} before a step does not lead to the same states as after it.`,
-      );
-    const unequal = Object.keys(asked).find((name) => asked[name]!(state) !== asked[name]!(exchanged));
-    if (unequal !== undefined)
-      throw new Mistake(
-        `"${unequal}" distinguishes individuals ${i} and ${i + 1}: exchanging them in the state ${JSON.stringify(state)} changes its result, so it cannot be used with symmetry.`,
-      );
-  }
 }
+
+const movedBy = (to: readonly number[]): number[] => [...to.keys()].filter((i) => to[i] !== i);
+
+const individualsOf = (to: readonly number[]): string => `individuals ${movedBy(to).join(" and ")}`;

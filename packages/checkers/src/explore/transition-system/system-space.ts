@@ -3,23 +3,18 @@ import type { Strategy } from "../exploration.ts";
 import type { Fairness } from "../liveness/graph.ts";
 import type { Found } from "../search/found.ts";
 import type { Space, SpaceStep } from "../search/space.ts";
-import { isSpotChecked } from "../spot-checks.ts";
+import { ReferenceProbe } from "./forms/reference-probe.ts";
+import { SeenForms } from "./forms/seen-forms.ts";
 import { type Frontier, frontierFor } from "./frontier.ts";
-import { type Identities, identitiesOf } from "./identities.ts";
-import { CodeIdentities } from "./packed/code-identities.ts";
-import { EncodedFrontier } from "./packed/encoded-frontier.ts";
-import { PackedSearch } from "./packed/packed-search.ts";
+import { type Identities, identitiesOf, OrbitIdentities } from "./identities.ts";
 import { pureTransitions } from "./pure-transitions.ts";
 import { StructuralHash } from "./structural-hash.ts";
-import { checkSymmetry } from "./symmetry-check.ts";
+import { symmetryCheck } from "./symmetry-check.ts";
 import type { Predicates, Transition, TransitionSystem } from "./transition-system.ts";
 import { transitionsFrom } from "./transitions-from.ts";
 
-/**
- * For this many states at first, the search checks that `next` does not change them and that the declared symmetry is
- * one.
- */
-const checkedStates = 200;
+/** The sample in which the search checks that `next` neither changes states nor compares objects by reference. */
+export const sample = { first: 1_000, thenOneIn: 64 };
 
 const anyAction = -1;
 
@@ -28,20 +23,25 @@ type Named<State> = readonly { readonly name: string; readonly holds: (state: St
 const named = <State>(predicates: Predicates<State> | undefined): Named<State> =>
   Object.entries(predicates ?? {}).map(([name, holds]) => ({ name, holds }));
 
+const targetsOf = <State>(transitions: readonly Transition<State>[]): State[] =>
+  transitions.map(({ state }) => state);
+
 /** The state space of a transition system. */
 export class SystemSpace<State> implements Space<State> {
   readonly system: TransitionSystem<State>;
   readonly isWithin: ((state: State) => boolean) | null;
-  readonly frontier: Frontier<State>;
-  private readonly identities: Identities<State>;
-  /** For states with codes and without symmetry. */
-  private readonly packed: PackedSearch<State> | null;
-  readonly always: Named<State>;
-  readonly sometimes: Named<State>;
+  private readonly frontier: Frontier<State>;
+  readonly identities: Identities<State>;
+  readonly forms = new SeenForms();
+  /** Null until the initial states have turned out to be valid. */
+  references: ReferenceProbe<State> | null = null;
+  private readonly checkSymmetry: ((state: State) => void) | null;
+  private readonly always: Named<State>;
+  private readonly sometimes: Named<State>;
   private readonly actions = new Map<string, number>();
   private readonly fairness: Fairness[] = [];
   private readonly hash = new StructuralHash();
-  private expanded = 0;
+  expanded = 0;
 
   constructor(
     system: TransitionSystem<State>,
@@ -50,14 +50,20 @@ export class SystemSpace<State> implements Space<State> {
   ) {
     this.system = system;
     this.isWithin = isWithin;
-    const identities = (this.identities = identitiesOf(system));
-    const source = (this.frontier = frontierFor(system, strategy));
-    this.packed =
-      identities instanceof CodeIdentities && source instanceof EncodedFrontier
-        ? new PackedSearch(this, identities, source)
-        : null;
+    const { symmetry } = system;
+    const byData = identitiesOf(system, this.forms);
+    this.identities = symmetry ? new OrbitIdentities(byData, symmetry) : byData;
+    this.frontier = frontierFor(system, strategy);
     this.always = named(system.always);
     this.sometimes = named(system.sometimes);
+    const conditions = [
+      ...named(isWithin ? { "bounds.within": isWithin } : {}),
+      ...this.always,
+      ...this.sometimes,
+    ];
+    const successorsWithin = (state: State) =>
+      this.successorsOf(state).filter((after) => isWithin?.(after) ?? true);
+    this.checkSymmetry = symmetry ? symmetryCheck(symmetry, conditions, successorsWithin, byData) : null;
   }
 
   get bytes(): number {
@@ -66,23 +72,21 @@ export class SystemSpace<State> implements Space<State> {
 
   begin(found: Found): void {
     this.system.initial.forEach((state, i) => this.offer(found, state, -1, i));
+    if (found.violation !== null) return;
+    this.references = new ReferenceProbe(this.system, this.successorsOf);
+    this.references.sawOtherSharing =
+      found.visited.size < found.generated && typeof this.system.initial[0] === "object";
   }
 
   expand(found: Found, place: number): void {
-    if (this.packed !== null) return this.packed.expand(found, place);
     const state = this.frontier.take(found, place);
-    this.offerAll(found, place, state, this.transitions(state, this.isCheckDue()));
-  }
-
-  /** Adds the successors that `next` returned for the state at a place. */
-  offerAll(found: Found, place: number, state: State, transitions: readonly Transition<State>[]): void {
+    const transitions = this.transitions(state);
     this.identities.compareWith(state);
     for (let step = 0; step < transitions.length; step++)
       this.offer(found, transitions[step]!.state, place, step);
   }
 
   skip(found: Found, place: number): void {
-    if (this.packed !== null) return this.packed.skip(found, place);
     this.frontier.take(found, place);
   }
 
@@ -91,7 +95,7 @@ export class SystemSpace<State> implements Space<State> {
   }
 
   steps(state: State): SpaceStep<State>[] {
-    const transitions = this.transitions(state, this.isCheckDue());
+    const transitions = this.transitions(state);
     this.identities.compareWith(state);
     return transitions.map(({ label, state: after }) => this.stepTo(after, this.action(label)));
   }
@@ -105,25 +109,28 @@ export class SystemSpace<State> implements Space<State> {
   readonly fairnessOf = (action: number): Fairness =>
     action === anyAction ? "weak" : this.fairness[action]!;
 
-  /** Counts an expanded state. Returns true if it is due for a spot check. */
-  isCheckDue(): boolean {
-    return isSpotChecked(this.expanded++, checkedStates);
+  protected transitions(state: State): readonly Transition<State>[] {
+    const isChecked = ++this.expanded <= sample.first || this.expanded % sample.thenOneIn === 0;
+    const transitions = isChecked ? this.checkedTransitions(state) : transitionsFrom(this.system, state);
+    if (this.checkSymmetry === null) return transitions;
+    const kept = [...transitions]; // `next` may reuse its list
+    this.checkSymmetry(state);
+    return kept;
   }
 
-  transitions(state: State, isChecked: boolean): readonly Transition<State>[] {
-    return isChecked ? this.checkedTransitions(state) : transitionsFrom(this.system, state);
-  }
+  protected readonly successorsOf = (state: State): State[] => targetsOf(transitionsFrom(this.system, state));
 
   /** Checks the properties of a new state. */
-  judge(found: Found, state: State, place: number): void {
+  private judge(found: Found, state: State, place: number): void {
     const broken = this.broken(state);
     if (broken !== null) found.breaks(broken, place);
     this.reach(state, found.unreached);
   }
 
   private checkedTransitions(state: State): readonly Transition<State>[] {
-    this.checkSymmetry(state);
-    return pureTransitions(this.system, state, this.hash);
+    const transitions = [...pureTransitions(this.system, state, this.hash)];
+    this.references?.probe(state, targetsOf(transitions), this.expanded <= sample.first);
+    return transitions;
   }
 
   /** The number of a label's action. Without `fair`, all transitions are one action, which is weakly fair. */
@@ -146,24 +153,19 @@ export class SystemSpace<State> implements Space<State> {
   }
 
   private stepTo(state: State, action: number): SpaceStep<State> {
+    const isBeyond = this.isWithin !== null && !this.isWithin(state);
+    if (isBeyond) return { state, low: 0, high: 0, isBeyond, broken: null, action }; // it need not have a code
     this.identities.take(state);
     const { low, high } = this.identities;
-    const isBeyond = this.isWithin !== null && !this.isWithin(state);
-    return { state, low, high, isBeyond, broken: isBeyond ? null : this.broken(state), action };
+    return { state, low, high, isBeyond, broken: this.broken(state), action };
   }
 
-  private broken(state: State): string | null {
+  protected broken(state: State): string | null {
     const { always } = this;
     for (let i = 0; i < always.length; i++) {
       const { name, holds } = always[i]!;
       if (!truth("property", name, holds(state))) return name;
     }
     return null;
-  }
-
-  private checkSymmetry(state: State): void {
-    if (!this.system.symmetry) return;
-    const { symmetry: _, ...plain } = this.system;
-    checkSymmetry(plain, this.system.symmetry, this.isWithin, identitiesOf(plain), state);
   }
 }

@@ -13,12 +13,9 @@ export type Transition<State> = { readonly label: string; readonly state: State 
  */
 export type TransitionSystem<State> = {
   readonly initial: readonly State[];
-  /**
-   * Must be pure, and must treat equal data alike. A long search may reuse a result for states that differ only in fields
-   * that `next` does not look into. To find those, it calls `next` with stand-ins that throw when they are read.
-   */
+  /** Must be pure, and must treat equal data alike: it must not compare objects with `===`. */
   next(state: State): Iterable<Transition<State>>;
-  /** Must hold in every state. A long search may reuse an answer for states that agree in the one field that it reads. */
+  /** Must hold in every state. */
   readonly always?: Predicates<State>;
   /**
    * Should hold in some state. One that never does is reported, because whatever it was meant to exercise was not
@@ -44,7 +41,7 @@ export type TransitionSystem<State> = {
   decode?(code: readonly number[]): State;
 };
 
-/** How to exchange individuals. The search checks that this commutes with `next`. */
+/** How to exchange individuals. The search checks in every state that this commutes with `next`. */
 export type Symmetry<State> = {
   /** The number of individuals, at most six. */
   readonly individuals: number;

@@ -17,28 +17,15 @@ export function transitionsFrom<State>(
   look?: (state: unknown) => void,
 ): readonly Transition<State>[] {
   look?.(state);
-  const list = uncheckedTransitionsFrom(system, state, look);
-  for (let i = 0; i < list.length; i++) targetOf(list[i]);
-  return list;
-}
-
-/** Like `transitionsFrom`, for a caller that checks each element of the list with `targetOf`. */
-export function uncheckedTransitionsFrom<State>(
-  system: TransitionSystem<State>,
-  state: State,
-  look?: (state: unknown) => void,
-): readonly Transition<State>[] {
   try {
     const given: unknown = system.next(state);
-    return (Array.isArray(given) ? given : listOf(given, look)) as readonly Transition<State>[];
+    const list = (Array.isArray(given) ? given : listOf(given, look)) as readonly Transition<State>[];
+    for (const transition of list) if (transition?.label === undefined) refuse("a list with ", transition);
+    return list;
   } catch (error) {
     throw changesItsInput(error) ? impure(error, "next") : error;
   }
 }
-
-/** The state that a transition leads to. Throws a `Mistake` if the argument is not a transition. */
-export const targetOf = <State>(transition: Transition<State> | undefined): State =>
-  transition?.label === undefined ? refuse("a list with ", transition) : transition.state;
 
 function listOf(given: unknown, look?: (state: unknown) => void): unknown[] {
   if (typeof given !== "object" || given === null || !(Symbol.iterator in given)) refuse("", given);

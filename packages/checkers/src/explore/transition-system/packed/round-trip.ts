@@ -1,40 +1,86 @@
 import { Mistake } from "@lightcone/simulation";
-import { StructuralHash } from "../structural-hash.ts";
+import type { SeenForms } from "../forms/seen-forms.ts";
+import { stateText } from "../state-text.ts";
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Below this depth, a state probably contains itself. */
+const deepest = 200;
 
 /** Checks that decoding restores an encoded state. Otherwise the search would explore a different system. */
 export class RoundTrip<State> {
-  private readonly encode: (state: State) => ArrayLike<number>;
   private readonly decode: (code: readonly number[]) => State;
-  private readonly hash = new StructuralHash();
+  private readonly forms: SeenForms;
 
-  constructor(encode: (state: State) => ArrayLike<number>, decode: (code: readonly number[]) => State) {
-    this.encode = encode;
+  constructor(decode: (code: readonly number[]) => State, forms: SeenForms) {
     this.decode = decode;
+    this.forms = forms;
   }
 
-  /** Throws a `Mistake` if the state comes back changed. A state that is not plain data cannot be compared, and passes. */
-  check(state: State): void {
-    const { hash } = this;
-    const decoded = this.decode(Array.prototype.slice.call(this.encode(state)) as number[]);
-    if (hasSameFields(state, decoded) || !hash.take(state)) return;
-    const { low, high } = hash;
-    if (hash.take(decoded) && (hash.low !== low || hash.high !== high))
+  /** Throws a `Mistake` if the state comes back with other data. Notes if it may come back in another form. */
+  check(state: State, code: ArrayLike<number>): void {
+    const decoded = this.decode(Array.isArray(code) ? (code as number[]).slice() : Array.from(code));
+    if (!this.areEqual(state, decoded, 0))
       throw new Mistake(
-        `decode(encode(state)) is another state: ${JSON.stringify(state)} became ${JSON.stringify(decoded)}. Encode every part of the state.`,
+        `decode(encode(state)) is another state: ${stateText(state)} became ${stateText(decoded)}. Encode every part of the state.`,
       );
   }
-}
 
-/** Whether two records have identical values under the same keys. Most packed states pass this quick test. */
-function hasSameFields(one: unknown, other: unknown): boolean {
-  if (!isRecord(one) || !isRecord(other)) return false;
-  let count = 0;
-  for (const key in one) {
-    if (one[key] !== other[key]) return false;
-    count++;
+  private areEqual(one: unknown, other: unknown, depth: number): boolean {
+    if (one === other) {
+      if (Object.is(one, -0) || Object.is(other, -0)) this.forms.mayDiffer = true;
+      return true;
+    }
+    if (typeof one === "function" && typeof other === "function") return (this.forms.mayDiffer = true);
+    if (typeof one !== "object" || typeof other !== "object" || one === null || other === null)
+      return Object.is(one, other);
+    if (depth > deepest) throw new Mistake("A state contains itself: refer to its parts by index or name.");
+    if (one.constructor === Object && other.constructor === Object)
+      return this.haveEqualFields(one as Fields, other as Fields, depth + 1);
+    if (one.constructor !== other.constructor) this.forms.mayDiffer = true;
+    if (isList(one) || isList(other))
+      return isList(one) && isList(other) && this.areEqualLists(one, other, depth + 1);
+    if (isCollection(one) || isCollection(other))
+      return (
+        isCollection(one) && isCollection(other) && this.haveEqualMembers([...one], [...other], depth + 1)
+      );
+    if (Object.getPrototypeOf(one) !== null) this.forms.mayDiffer = true; // it may have private fields
+    return this.haveEqualFields(one as Fields, other as Fields, depth + 1);
   }
-  return count === Object.keys(other).length;
+
+  private areEqualLists(one: ArrayLike<unknown>, other: ArrayLike<unknown>, depth: number): boolean {
+    if (one.length !== other.length) return false;
+    for (let i = 0; i < one.length; i++) if (!this.areEqual(one[i], other[i], depth)) return false;
+    const hasOnlyElements = !Array.isArray(one) || Object.values(one).length === one.length;
+    return hasOnlyElements || this.haveEqualFields({ ...one }, { ...other }, depth);
+  }
+
+  private haveEqualFields(one: Fields, other: Fields, depth: number): boolean {
+    const keys = Object.keys(other);
+    let count = 0;
+    let isInOrder = true;
+    for (const key in one) {
+      if (!this.areEqual(one[key], other[key], depth)) return false;
+      if (key !== keys[count++]) isInOrder = false;
+    }
+    if (isInOrder && count === keys.length) return true;
+    this.forms.mayDiffer = true;
+    return keys.every((key) => key in one || other[key] === undefined);
+  }
+
+  private haveEqualMembers(members: readonly unknown[], others: unknown[], depth: number): boolean {
+    for (const member of members) {
+      const index = others.findIndex((other) => this.areEqual(member, other, depth));
+      if (index < 0) return false;
+      if (index > 0) this.forms.mayDiffer = true;
+      others.splice(index, 1);
+    }
+    return others.length === 0;
+  }
 }
 
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && value.constructor === Object;
+const isList = (value: object): value is ArrayLike<unknown> =>
+  Array.isArray(value) || (ArrayBuffer.isView(value) && "length" in value);
+
+const isCollection = (value: object): value is Iterable<unknown> =>
+  value instanceof Set || value instanceof Map;

@@ -1,0 +1,95 @@
+import type { SpaceStep } from "../../search/space.ts";
+import { type Identities, identitiesOf, keyOf } from "../identities.ts";
+import { StructuralHash } from "../structural-hash.ts";
+import { SystemSpace } from "../system-space.ts";
+import type { Transition, TransitionSystem } from "../transition-system.ts";
+import { transitionsFrom } from "../transitions-from.ts";
+import { containersIn, copyOf, FormWriter } from "./form-writer.ts";
+
+/** A record with n keys has n! forms. So each state keeps only a few, once the spare ones are used up. */
+const formsPerState = 4;
+const spareForms = 5_000;
+
+/** The states of a system without symmetry and codes, in which each form of equal data is a state of its own. */
+export class FormSpace<State> extends SystemSpace<State> {
+  override readonly identities: FormIdentities<State>;
+  private readonly findsConstants: boolean;
+
+  constructor(
+    system: TransitionSystem<State>,
+    isWithin: ((state: State) => boolean) | null,
+    findsConstants: boolean,
+  ) {
+    const { symmetry: _, encode: __, decode: ___, ...plain } = system;
+    super(plain, isWithin, "breadth-first");
+    this.identities = new FormIdentities(identitiesOf(system), (state) => this.broken(state) !== null);
+    this.findsConstants = findsConstants;
+    if (findsConstants)
+      for (const part of containersIn(system.initial)) this.identities.writer.distinguish(part);
+  }
+
+  protected override transitions(state: State): readonly Transition<State>[] {
+    const transitions = [...transitionsFrom(this.system, state)];
+    if (this.findsConstants) this.identities.writer.addConstants(transitions, this.successorsOfCopy(state));
+    return transitions;
+  }
+
+  /** For fairness, a step that changes only the form still changes nothing. */
+  override steps(state: State): SpaceStep<State>[] {
+    this.identities.take(state);
+    const { low, high, data } = this.identities;
+    const key = keyOf(data, state);
+    return super
+      .steps(state)
+      .map((step) => (!step.isBeyond && keyOf(data, step.state) === key ? { ...step, low, high } : step));
+  }
+
+  private successorsOfCopy(state: State): readonly State[] {
+    try {
+      return this.successorsOf(copyOf(state));
+    } catch {
+      return []; // the copy is not a state of the system
+    }
+  }
+}
+
+class FormIdentities<State> implements Identities<State> {
+  low = 0;
+  high = 0;
+  /** Whether a state had too many forms to keep them all. */
+  hasMerged = false;
+  readonly writer = new FormWriter();
+  readonly data: Identities<State>;
+  private readonly isBroken: (state: State) => boolean;
+  private readonly hash = new StructuralHash();
+  /** The hashes of the forms of each state. */
+  private readonly forms = new Map<string, number[]>();
+  private spare = spareForms;
+
+  constructor(data: Identities<State>, isBroken: (state: State) => boolean) {
+    this.data = data;
+    this.isBroken = isBroken;
+  }
+
+  take(state: State): void {
+    const { data, hash } = this;
+    const key = keyOf(data, state);
+    const forms = this.forms.get(key) ?? [];
+    if (forms.length === 0) this.forms.set(key, forms);
+    hash.take(this.writer.textOf(state));
+    const isKept = forms.includes(hash.low) || this.keep(forms, hash.low, state);
+    this.hasMerged ||= !isKept;
+    this.low = data.low ^ (isKept ? hash.low : forms[0]!);
+    this.high = data.high;
+  }
+
+  compareWith(state: State): void {
+    this.data.compareWith(state);
+  }
+
+  private keep(forms: number[], form: number, state: State): boolean {
+    const hasRoom = forms.length < formsPerState || this.spare-- > 0 || this.isBroken(state);
+    if (hasRoom) forms.push(form);
+    return hasRoom;
+  }
+}
