@@ -29,6 +29,23 @@ export const noRestarts: Assumptions = { "no crashed node comes back": (run) => 
 
 export const noCrashes: Assumptions = { "no node crashes": (run) => !plans(run, "crash", "cutShort") };
 
+/** Whether the plan restarts each node after its last crash. A crash without a time may come after any restart. */
+function restartsAll({ nodes, faults, untilMs }: Conditions): boolean {
+  const timeOf = (fault: Fault) => ("on" in fault && "atMs" in fault.on ? fault.on.atMs : untilMs);
+  const down = new Set<unknown>();
+  for (const fault of faults.toSorted((a, b) => timeOf(a) - timeOf(b))) {
+    if (timeOf(fault) > untilMs) break;
+    if (fault.kind === "restart" && "atMs" in fault.on) down.delete(fault.node);
+    if (fault.kind === "crash" || fault.kind === "cutShort")
+      for (const node of typeof fault.node === "string" ? [fault.node] : nodes) down.add(node);
+  }
+  return down.size === 0;
+}
+
+export const recovery: Assumptions = {
+  "crashed nodes come back": (run) => run.downAtEnd?.length === 0 || restartsAll(run),
+};
+
 /** For protocols whose nodes may crash and come back with their disks. */
 export const benignFaults: Assumptions = { ...noLiars, ...intactData, ...atomicWrites };
 

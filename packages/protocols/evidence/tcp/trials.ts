@@ -71,7 +71,7 @@ function observed(options: Options): Protocol<State, Segment, Timer> {
   const protocol = tcp(options);
   return {
     ...protocol,
-    monitors: { [delivered]: closedMeansDelivered(options) as unknown as Monitor<State> },
+    monitors: { [delivered]: closedMeansDelivered(options) },
     sometimes: {
       [rest](nodes) {
         const cluster = nodes.map(({ id }) => id);

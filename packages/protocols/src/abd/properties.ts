@@ -69,8 +69,8 @@ export const propertiesOf = ({ ignoresCopies }: Pick<Options, "ignoresCopies">):
   },
 
   monitors: {
-    [atomicity]: atomic as unknown as Monitor<State>,
-    ...(ignoresCopies ? {} : { [requestedOnce]: noCopies as unknown as Monitor<State> }),
+    [atomicity]: atomic,
+    ...(ignoresCopies ? {} : { [requestedOnce]: noCopies }),
   },
 
   sometimes: {

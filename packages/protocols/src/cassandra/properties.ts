@@ -76,7 +76,7 @@ export const properties: Properties = {
       Object.entries(before.acceptors).every(([key, own]) => keepsPromise(own, after.acceptors[key])),
   },
 
-  monitors: { [stillThere]: acknowledged as unknown as Monitor<State> },
+  monitors: { [stillThere]: acknowledged },
 
   sometimes: {
     "a client waits until a replica that was behind is repaired": isDoing("read repair"),

@@ -49,7 +49,7 @@ export const properties = {
       before.decision === null || after.decision === before.decision,
     "rounds only go forward": (before: State, _: unknown, after: State) => after.round >= before.round,
   },
-  monitors: { [locking]: locked as unknown as Monitor<State> },
+  monitors: { [locking]: locked },
   sometimes: {
     "a node decides": (nodes: Nodes) => decisions(nodes).length > 0,
     "a node goes on without the coordinator": (nodes: Nodes) =>

@@ -9,7 +9,7 @@
  * node that replaces another one also answers reads for it.
  */
 import { defineProtocol, type NodeId } from "@lightcone/simulation";
-import { benignFaults, noOmissions, plans } from "../assumptions.ts";
+import { benignFaults, noOmissions, recovery } from "../assumptions.ts";
 import { antiEntropy, antiEntropyTimer } from "./anti-entropy.ts";
 import { coordinator, serve } from "./coordinator.ts";
 import { change, firstMembers, gossipTimer, markReachable, membership } from "./membership.ts";
@@ -93,8 +93,8 @@ export function dynamo(given: Partial<Options> = {}, rules: Rules = standardRule
     assumes: {
       ...benignFaults,
       ...noOmissions,
-      // Otherwise its replicas stay behind, and others keep their hints for it.
-      "crashed nodes come back": (run) => !plans(run, "crash", "cutShort") || plans(run, "restart"),
+      // Otherwise the replicas of a crashed node stay behind, and others keep their hints for it.
+      ...recovery,
     },
 
     init: ({ cluster }) => [

@@ -74,7 +74,7 @@ export const properties: Properties = {
     ),
     [oneValue]: cachedByFields(["stored", "kept"], haveOneValue),
   },
-  monitors: { [nothingLost]: acknowledged as unknown as Monitor<State> },
+  monitors: { [nothingLost]: acknowledged },
   sometimes: {
     "a key has siblings": cachedByFields(["stored"], (nodes: NodesWith<Pick<State, "stored">>) =>
       nodes.some(({ state }) => Object.values(state.stored).some(({ length }) => length > 1)),

@@ -95,7 +95,7 @@ export const properties: Properties = {
       Object.entries(paxosProperties.always!).map(([name, holds]) => [name, ofEachLog(holds)]),
     ),
   },
-  monitors: { [oneLease]: served as unknown as Monitor<Server> },
+  monitors: { [oneLease]: served },
   sometimes: {
     "a leader holds a lease": some(isLeading),
     "a partition has a log replica": some((replica) => !tableOf(replica).items),

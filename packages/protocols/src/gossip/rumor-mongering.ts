@@ -162,7 +162,7 @@ export const rumorMongering = ({
         kind === "restart" || before.isHot || !after.isHot || before.learnedIn === before.cycle,
     },
 
-    monitors: { "a site that returns knows what was on its disk": database as unknown as Monitor<State> },
+    monitors: { "a site that returns knows what was on its disk": database },
 
     sometimes: {
       "all know the rumor": (nodes) => residue(nodes) === 0,

@@ -147,7 +147,7 @@ export const leasedLock = (given: Partial<Options> = {}) => {
         true,
     },
 
-    monitors: { [newTokens]: tokens as unknown as Monitor<State> },
+    monitors: { [newTokens]: tokens },
 
     sometimes: {
       "a client holds the lock": (nodes) =>

@@ -92,7 +92,7 @@ export const properties: Properties = {
       (after.promised >= before.promised &&
         acceptsNothingBelow(before.promised, before.accepted, after.accepted)),
   },
-  monitors: { [chosenStays]: chosen as unknown as Monitor<State> },
+  monitors: { [chosenStays]: chosen },
   sometimes: {
     "a command is chosen": (nodes) => nodes.some(({ state }) => state.replica.slot > 0),
   },

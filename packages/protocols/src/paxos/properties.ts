@@ -44,6 +44,6 @@ export const propertiesOf = (values: readonly Value[]) => ({
       (after.promised >= before.promised &&
         (after.accepted === before.accepted || after.accepted!.ballot >= before.promised)),
   },
-  monitors: { [p2b]: chosenStays as unknown as Monitor<State> },
+  monitors: { [p2b]: chosenStays },
   sometimes: { "a value is chosen": (nodes: Nodes) => learned(nodes).length > 0 },
 });

@@ -38,7 +38,7 @@ const neverChanges = (now: (state: State) => readonly Observed[]): Monitor<State
     },
     holds: (memory) => memory !== null,
   };
-  return monitor as unknown as Monitor<State>;
+  return monitor;
 };
 
 const committedIn = cached((log: State["log"]) =>
@@ -89,7 +89,7 @@ export const properties: Properties = {
   monitors: {
     [oneOrder]: neverChanges(({ log }) => committedIn(log)),
     [oneCertificate]: neverChanges(({ prepared }) => certificatesByView(prepared)),
-    [committedStays]: staysCommitted as unknown as Monitor<State>,
+    [committedStays]: staysCommitted,
   },
   sometimes: {
     "a request is executed": (nodes) => nodes.some(({ state }) => state.service.seq > 0),

@@ -47,7 +47,7 @@ export const propertiesOf = ({
   budget,
   capacity,
 }: Options): Pick<Protocol<State, Message, Timer>, "always" | "monitors" | "sometimes"> => ({
-  monitors: { [durability]: keeps(services) as unknown as Monitor<State> },
+  monitors: { [durability]: keeps(services) },
 
   always: {
     [exactlyOnce]: (nodes: Nodes) =>

@@ -164,10 +164,10 @@ export const properties: Properties = {
   },
 
   monitors: {
-    [electionSafety]: elected as unknown as Monitor<State>,
-    [oneVote]: votes as unknown as Monitor<State>,
-    [stateMachineSafety]: applied as unknown as Monitor<State>,
-    [leaderCompleteness]: complete as unknown as Monitor<State>,
+    [electionSafety]: elected,
+    [oneVote]: votes,
+    [stateMachineSafety]: applied,
+    [leaderCompleteness]: complete,
   },
 
   sometimes: {

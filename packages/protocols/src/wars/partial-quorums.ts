@@ -86,7 +86,7 @@ export const partialQuorums = ({ r, w, afterMs = 0, isFaultTolerant = false }: O
 
     ...(isFaultTolerant
       ? { durable: ({ version }: State) => version, onRestart: begin }
-      : { monitors: { [noFaults]: faults as unknown as Monitor<State> } }),
+      : { monitors: { [noFaults]: faults } }),
 
     onMessage: {
       Write: (state, { version }, { from }) => [

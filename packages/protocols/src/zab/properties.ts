@@ -26,7 +26,7 @@ function monitor<Memory>(
     const view = nodes.find(({ id }) => id === node)!;
     return memory === null || !view.up ? memory : observe(memory, view);
   };
-  return { init, step, holds: (memory: Memory | null) => memory !== null } as unknown as Monitor<State>;
+  return { init, step, holds: (memory: Memory | null) => memory !== null };
 }
 
 const isEqual = (a: Transaction, b: Transaction): boolean =>

@@ -45,7 +45,7 @@ export class Properties {
   private sometimes: Named<Always<never>>[];
   private eventually: Goal[];
   private onStep: Named<OnStep<never>>[];
-  private monitors: { readonly name: string; readonly monitor: Monitor<never>; memory: never }[];
+  private monitors: { readonly name: string; readonly monitor: Monitor<never>; memory: unknown }[];
 
   constructor(properties: PropertiesOf<never>, nodes: readonly NodeId[], watched: readonly boolean[]) {
     const ids = nodes.filter((_, place) => watched[place]);

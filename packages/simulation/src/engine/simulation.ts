@@ -88,6 +88,7 @@ export class Simulation {
       trace: world.trace,
       history: world.history,
       forgeries: world.forgeries,
+      downAtEnd: world.down,
       ...verdicts,
       metrics: { ...world.metrics, endedAt },
     };

@@ -2,7 +2,7 @@ import type { Fault } from "../faults/fault.ts";
 import type { SystemModel } from "../model/system-model.ts";
 import { truth } from "../values/mistake.ts";
 
-/** The conditions of a run, which are known before it starts. */
+/** The conditions of a run. */
 export type Conditions = {
   readonly nodes: readonly string[];
   readonly model: SystemModel;
@@ -11,6 +11,8 @@ export type Conditions = {
   readonly byzantine: readonly string[];
   /** The run ends by this time. */
   readonly untilMs: number;
+  /** The nodes that were down at the end. Only a finished run knows them. */
+  readonly downAtEnd?: readonly string[] | undefined;
 };
 
 /** The assumptions of a protocol. Each name is a sentence, and its function says whether the conditions guarantee it. */
@@ -22,9 +24,9 @@ type Options = Omit<Conditions, "byzantine"> & { readonly byzantine: object };
 /** The names of the assumptions that a run with these options does not guarantee. */
 export function missingAssumptions(
   { assumes = {} }: Assuming,
-  { nodes, model, faults, byzantine, untilMs }: Options,
+  { nodes, model, faults, byzantine, untilMs, downAtEnd }: Options,
 ): string[] {
-  const conditions = { nodes, model, faults, byzantine: Object.keys(byzantine), untilMs };
+  const conditions = { nodes, model, faults, byzantine: Object.keys(byzantine), untilMs, downAtEnd };
   return Object.entries(assumes)
     .filter(([name, holds]) => !truth("assumption", name, holds(conditions)))
     .map(([name]) => name);

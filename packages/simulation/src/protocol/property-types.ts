@@ -26,7 +26,7 @@ export type Eventually<State> = {
 export type OnStep<State> = (before: State, event: EventView, after: State) => boolean;
 
 /** A property with a memory: each event may update the plain data, which must always satisfy `holds`. */
-export type Monitor<State, Memory = never> = {
+export type Monitor<State, Memory = unknown> = {
   readonly init: Memory;
   step(memory: Memory, event: EventView, nodes: readonly NodeView<State>[]): Memory;
   holds(memory: Memory): boolean;

@@ -22,6 +22,7 @@ export type Metrics = {
 /** The engine's results at the end of a run. */
 export type Outcome = Verdicts & {
   readonly options: ReadOptions;
+  readonly downAtEnd?: readonly NodeId[];
   readonly trace: Trace | null;
   readonly history: readonly HistoryEvent[];
   readonly forgeries: readonly Forgery[];
@@ -43,12 +44,13 @@ export class Run<State = unknown> {
   /** Messages of Byzantine nodes that were refused because of a forged signature. */
   readonly forgeries: readonly Forgery[];
   readonly metrics: Metrics;
+  readonly #downAtEnd: Outcome["downAtEnd"];
   readonly #trace: Trace | null;
   #fingerprint: string | null = null;
 
   constructor(
     protocol: AnyProtocol,
-    { options, violations, unreached, history, forgeries, metrics, trace }: Outcome,
+    { options, violations, unreached, history, forgeries, metrics, trace, downAtEnd }: Outcome,
   ) {
     this.protocol = protocol;
     this.options = options;
@@ -57,6 +59,7 @@ export class Run<State = unknown> {
     this.history = history;
     this.forgeries = forgeries;
     this.metrics = metrics;
+    this.#downAtEnd = downAtEnd;
     this.#trace = trace;
   }
 
@@ -71,7 +74,7 @@ export class Run<State = unknown> {
 
   /** The protocol's assumptions that the model and the faults of this run do not guarantee. They can explain a violation. */
   get missingAssumptions(): readonly string[] {
-    return missingAssumptions(this.protocol, this.options);
+    return missingAssumptions(this.protocol, { ...this.options, downAtEnd: this.#downAtEnd });
   }
 
   /** The events, messages and timers of the run, in columns. Throws if the run kept no trace. */
