@@ -67,7 +67,7 @@ const next = startNext(["dev", "--port", port], {
 void command();
 
 const inSandbox = /^(cell-library|sandbox|runtime|notebook|simulation)\/src\//;
-const inCells = /^(cell-library|simulation|checkers|protocols|matrix)\/(src\/|evidence\/|package\.json$)/;
+const inCells = /^(cell-library|simulation|checkers|protocols|matrix)\/(src\/|package\.json$)/;
 onChange(join(root, "packages"), (path) => {
   if (path.includes(".test.")) return;
   if (inSandbox.test(path)) void sandbox();

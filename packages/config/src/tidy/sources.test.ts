@@ -65,9 +65,9 @@ test("reports paths of one machine, but not URLs or relative paths", () => {
   ]);
 });
 
-test("reports an import of evidence, except in an entry point", () => {
-  const text = 'import { mutants } from "../../evidence/raft/mutants.ts";';
-  expect(evidenceProblems(file("packages/protocols/src/raft/index.ts", text))).toEqual([]);
+test("reports an import of evidence, even in an entry point", () => {
+  const text = 'import { runs } from "../../evidence/raft/runs.ts";';
+  expect(evidenceProblems(file("packages/protocols/src/raft/index.ts", text))).toHaveLength(1);
   expect(evidenceProblems(file("packages/protocols/src/raft/log.ts", text))).toEqual([
     "packages/protocols/src/raft/log.ts: imports evidence; move the code that it needs to src",
   ]);

@@ -69,14 +69,9 @@ function lines(files: readonly File[], pattern: RegExp) {
     );
 }
 
-/**
- * The code that readers import does not depend on evidence: claims, mutants, recorded runs and random trials. Only entry
- * points may, because programs already import mutants from them.
- */
+/** The code that readers import does not depend on evidence: claims, recorded runs and random trials. */
 export function evidenceProblems(files: readonly File[]): string[] {
-  const shipped = files.filter(
-    ({ path }) => path.startsWith("packages/protocols/src/") && !path.endsWith("/index.ts"),
-  );
+  const shipped = files.filter(({ path }) => path.startsWith("packages/protocols/src/"));
   return shipped
     .filter(({ path, text }) => path.endsWith(".ts") && /\bfrom "[./]*\/evidence\//.test(text))
     .map(({ path }) => `${path}: imports evidence; move the code that it needs to src`);

@@ -13,7 +13,7 @@ import {
   skew,
   systemModel,
 } from "@lightcone/simulation";
-import { mutants } from "./mutants.ts";
+import { mutants } from "../../src/raft/mutants.ts";
 import { raft, standardRules } from "../../src/raft/raft.ts";
 
 const workload = closedLoop({

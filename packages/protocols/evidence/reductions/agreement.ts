@@ -20,12 +20,12 @@ import { oralMessages } from "../../src/oral-messages/index.ts";
 import * as paxos from "../../src/paxos/index.ts";
 import * as broadcast from "../../src/reliable-broadcast/index.ts";
 import * as slow from "../../src/slow-nodes/index.ts";
-import { paxosCommitMutants, twoPhaseMutants } from "../atomic-commit/mutants.ts";
-import { livenessMutants, safetyMutants } from "../chandra-toueg/mutants.ts";
-import { dolevStrongMutants } from "../dolev-strong/mutants.ts";
-import { earlyStoppingMutants, floodSetMutants, optFloodSetMutants } from "../flood-set/mutants.ts";
-import type { Mutant } from "../mutant.ts";
-import { oralMessagesMutants } from "../oral-messages/mutants.ts";
+import { paxosCommitMutants, twoPhaseMutants } from "../../src/atomic-commit/mutants.ts";
+import { livenessMutants, safetyMutants } from "../../src/chandra-toueg/mutants.ts";
+import { dolevStrongMutants } from "../../src/dolev-strong/mutants.ts";
+import { earlyStoppingMutants, floodSetMutants, optFloodSetMutants } from "../../src/flood-set/mutants.ts";
+import type { Mutant } from "../../src/mutant.ts";
+import { oralMessagesMutants } from "../../src/oral-messages/mutants.ts";
 import { anyOrder, built, byName, type Case, type Cases, type Options, restarts, stops } from "./case.ts";
 
 const lies = { failures: byzantine({ f: 1 }) };

@@ -19,14 +19,19 @@ import * as transfer from "../../src/transfer/index.ts";
 import { twoGenerals } from "../../src/two-generals/index.ts";
 import { payments } from "../../src/two-generals/payments.ts";
 import { partialQuorumMutants, partialQuorums } from "../../src/wars/index.ts";
-import { averagingMutants, cristianMutants, networkTimeMutants } from "../clock-sync/mutants.ts";
-import { heartbeatMutants, nfdSMutants, phiMutants, swimMutants } from "../failure-detectors/mutants.ts";
-import { hybridMutants } from "../logical-clocks/mutants.ts";
-import { pingMutants } from "../ping/mutants.ts";
-import { profileCallMutants } from "../profile-call/mutants.ts";
-import { bankMutants, electionMutants } from "../stable-storage/mutants.ts";
-import { crashMutants } from "../transfer/mutants.ts";
-import { mutants as generalMutants } from "../two-generals/mutants.ts";
+import { averagingMutants, cristianMutants, networkTimeMutants } from "../../src/clock-sync/mutants.ts";
+import {
+  heartbeatMutants,
+  nfdSMutants,
+  phiMutants,
+  swimMutants,
+} from "../../src/failure-detectors/mutants.ts";
+import { hybridMutants } from "../../src/logical-clocks/mutants.ts";
+import { pingMutants } from "../../src/ping/mutants.ts";
+import { profileCallMutants } from "../../src/profile-call/mutants.ts";
+import { bankMutants, electionMutants } from "../../src/stable-storage/mutants.ts";
+import { crashMutants } from "../../src/transfer/mutants.ts";
+import { mutants as generalMutants } from "../../src/two-generals/mutants.ts";
 import { anyOrder, asking, byName, type Cases, restarts, stops } from "./case.ts";
 
 const fifo = { links: links({ fifo: true }) };

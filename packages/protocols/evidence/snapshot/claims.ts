@@ -3,7 +3,7 @@ import { asynchronous, links, simulate, systemModel } from "@lightcone/simulatio
 import { claim, type Claim } from "../claim.ts";
 import { chandyLamport } from "../../src/snapshot/chandy-lamport.ts";
 import { objectionsToSnapshot } from "../../src/snapshot/cut.ts";
-import { conservation } from "./mutants.ts";
+import { conservation } from "../../src/snapshot/mutants.ts";
 
 const source = {
   author: "K. Mani Chandy and Leslie Lamport",

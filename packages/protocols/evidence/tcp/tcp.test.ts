@@ -25,7 +25,7 @@ import {
   halfOpen,
   oldSegment,
 } from "../../src/tcp/scenarios.ts";
-import { lostSyn, roughPath } from "./runs.ts";
+import { lostSyn, roughPath } from "../../src/tcp/timed-runs.ts";
 
 const last = (run: Run<State>) => run.worldAt(run.metrics.events - 1).nodes.map(({ state }) => state!);
 

@@ -16,7 +16,7 @@ import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { alternatingBit, fileTransfer, hops, remember, workQueue } from "../../src/transfer/index.ts";
 import { oneAtATime } from "../../src/transfer/file-transfer.ts";
 import { remembers } from "../../src/transfer/on-disk.ts";
-import { crashMutants } from "./mutants.ts";
+import { crashMutants } from "../../src/transfer/mutants.ts";
 
 const failures = crashRecovery({ f: 1 });
 

@@ -14,7 +14,7 @@ import {
   watchesCameFirst,
   watchesFirst,
 } from "../../src/zookeeper/index.ts";
-import { notBehind } from "./mutants.ts";
+import { notBehind } from "../../src/zookeeper/mutants.ts";
 import { type Scene, stage } from "./scene.ts";
 
 const znodes = { "/x": 0 };

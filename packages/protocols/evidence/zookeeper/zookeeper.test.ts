@@ -14,7 +14,7 @@ import {
   type Operation,
   specification,
 } from "../../src/zookeeper/index.ts";
-import { notBehind } from "./mutants.ts";
+import { notBehind } from "../../src/zookeeper/mutants.ts";
 import {
   behind,
   deposed,

@@ -12,7 +12,7 @@ export {
   type Value,
 } from "./abd.ts";
 export { isNewer, type Tag } from "./tag.ts";
-export { abdMutants } from "../../evidence/abd/mutants.ts";
+export { abdMutants } from "./mutants.ts";
 export { atomicity, monotony, oneValue, requestedOnce } from "./properties.ts";
 export { slowNews } from "./slow-news.ts";
 export { readersAndWriters } from "./workload.ts";

@@ -9,7 +9,7 @@ export {
   type State,
   type Vote,
 } from "./ben-or.ts";
-export { benOrMutants } from "../../evidence/ben-or/mutants.ts";
+export { benOrMutants } from "./mutants.ts";
 export {
   atRandom,
   firstDecision,

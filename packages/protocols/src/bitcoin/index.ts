@@ -8,7 +8,7 @@ export { mineSelfishly, selfishRevenue, selfishThreshold } from "./selfish-race.
 export { difficultyAfter } from "./difficulty.ts";
 export { doubleSpender } from "./double-spender.ts";
 export { commonPrefix, quality } from "./measures.ts";
-export { type BrokenBitcoin, mutants } from "../../evidence/bitcoin/mutants.ts";
+export { type BrokenBitcoin, mutants } from "./mutants.ts";
 export { type Scene, stage } from "./scene.ts";
 export type { Block, Message, Options, Placed, Rules, State, Transaction } from "./state.ts";
 export type { Pay } from "./wallet.ts";

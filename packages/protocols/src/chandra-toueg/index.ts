@@ -1,6 +1,6 @@
 export { anyDetector } from "./any-detector.ts";
 export { chandraToueg, type Message, type State } from "./chandra-toueg.ts";
-export { livenessMutants, safetyMutants, termination } from "../../evidence/chandra-toueg/mutants.ts";
+export { livenessMutants, safetyMutants, termination } from "./mutants.ts";
 export { agreement, integrity, locking, properties, validity } from "./properties.ts";
 export {
   advance,

@@ -1,7 +1,7 @@
 /** Algorithms that synchronize clocks although message delays are uncertain. */
 export { averaging, skewMs, type State } from "./averaging.ts";
 export { cristian, estimateOf } from "./cristian.ts";
-export { averagingMutants, cristianMutants, networkTimeMutants } from "../../evidence/clock-sync/mutants.ts";
+export { averagingMutants, cristianMutants, networkTimeMutants } from "./mutants.ts";
 export { networkTime, type Sample, sampleOf } from "./network-time.ts";
 export {
   type Algorithm,

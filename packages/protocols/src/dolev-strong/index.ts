@@ -11,4 +11,4 @@ export {
   type State,
   validity,
 } from "./dolev-strong.ts";
-export { dolevStrongMutants } from "../../evidence/dolev-strong/mutants.ts";
+export { dolevStrongMutants } from "./mutants.ts";

@@ -1,7 +1,7 @@
 /** `@lightcone/protocols/dynamo` */
 export * from "./aliases.ts";
 export { dynamo, standardRules, standard } from "./dynamo.ts";
-export { type BrokenDynamo, mutants } from "../../evidence/dynamo/mutants.ts";
+export { type BrokenDynamo, mutants } from "./mutants.ts";
 export * from "./properties.ts";
 export { type Scene, stage } from "./scene.ts";
 export { type Errand, merge, shoppers } from "./shoppers.ts";

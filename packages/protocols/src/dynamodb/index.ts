@@ -3,7 +3,7 @@ export * from "./aliases.ts";
 export { admitted, type Capacity, refilled, unitsOf } from "./admission.ts";
 export { dynamodb, standardRules, standard } from "./dynamodb.ts";
 export { isLeading } from "./lease.ts";
-export { type BrokenDynamoDB, mutants } from "../../evidence/dynamodb/mutants.ts";
+export { type BrokenDynamoDB, mutants } from "./mutants.ts";
 export { type Partition } from "./partitions.ts";
 export * from "./properties.ts";
 export { type Scene, stage } from "./scene.ts";

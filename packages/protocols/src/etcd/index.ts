@@ -4,7 +4,7 @@ export { etcd, type EtcdOptions, standardRules, standard } from "./etcd.ts";
 export { leaseLasted, missedNothing } from "./clients-saw.ts";
 export { type LeaseClock } from "./leases.ts";
 export { apply, machine } from "./machine.ts";
-export { mutants } from "../../evidence/etcd/mutants.ts";
+export { mutants } from "./mutants.ts";
 export type * from "./operations.ts";
 export * from "./properties.ts";
 export { type Rules, type Server } from "./server.ts";

@@ -10,12 +10,7 @@ export {
   properties,
 } from "./classes.ts";
 export { heartbeat, suspect, trust, trustAll } from "./heartbeat.ts";
-export {
-  heartbeatMutants,
-  nfdSMutants,
-  phiMutants,
-  swimMutants,
-} from "../../evidence/failure-detectors/mutants.ts";
+export { heartbeatMutants, nfdSMutants, phiMutants, swimMutants } from "./mutants.ts";
 export { nfdS } from "./nfd-s.ts";
 export { estimateQuality, mistakesOfNfdS, type Quality, qualityOf, type Setting } from "./nfd-s-quality.ts";
 export { describeGaps, type Gaps, phiAfter, silenceAt } from "./phi.ts";

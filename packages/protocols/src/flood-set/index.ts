@@ -24,10 +24,6 @@ export {
   type Options,
   type State,
 } from "./flood-set.ts";
-export {
-  earlyStoppingMutants,
-  floodSetMutants,
-  optFloodSetMutants,
-} from "../../evidence/flood-set/mutants.ts";
+export { earlyStoppingMutants, floodSetMutants, optFloodSetMutants } from "./mutants.ts";
 export { runPattern } from "./run-pattern.ts";
 export { optFloodSet, optFloodSetRounds, type OptState } from "./opt-flood-set.ts";

@@ -8,6 +8,6 @@ export {
   simpleEpidemic,
   type Variant,
 } from "./interest.ts";
-export { mutants } from "../../evidence/gossip/mutants.ts";
+export { mutants } from "./mutants.ts";
 export { pushCycles, residueByEquation } from "./residue-equation.ts";
 export { residue, rumorMongering, type State } from "./rumor-mongering.ts";

@@ -3,7 +3,7 @@ export * from "./aliases.ts";
 export { type Configuration, type Configure } from "./configuration.ts";
 export { isUnderWay, toFinish } from "./leader.ts";
 export { standardRules, multiPaxos, standard } from "./multi-paxos.ts";
-export { type BrokenMultiPaxos, mutants, mutantsOfLongRuns } from "../../evidence/multi-paxos/mutants.ts";
+export { type BrokenMultiPaxos, mutants, mutantsOfLongRuns } from "./mutants.ts";
 export * from "./properties.ts";
 export { type Scene, stage } from "./scene.ts";
 export type {

@@ -1,4 +1,4 @@
-export { oralMessagesMutants } from "../../evidence/oral-messages/mutants.ts";
+export { oralMessagesMutants } from "./mutants.ts";
 export {
   type Content,
   ic1,

@@ -2,7 +2,7 @@
 export * from "./aliases.ts";
 export { type Ballot, ballotAfter, proposerOf } from "./ballot.ts";
 export { explorable, flexible, type Sizes, symmetryOf } from "./flexible.ts";
-export { mutants } from "../../evidence/paxos/mutants.ts";
+export { mutants } from "./mutants.ts";
 export * from "./properties.ts";
 export {
   standardRules,

@@ -1,7 +1,7 @@
 /** `@lightcone/protocols/pbft` */
 export * from "./aliases.ts";
 export { type Clients, pbftClients } from "./client.ts";
-export { type BrokenPbft, mutants } from "../../evidence/pbft/mutants.ts";
+export { type BrokenPbft, mutants } from "./mutants.ts";
 export { lastStable, latest, toPropose, viewOf } from "./new-view.ts";
 export { standardRules, pbft, standard } from "./pbft.ts";
 export * from "./properties.ts";

@@ -1,2 +1,2 @@
-export { pingMutants } from "../../evidence/ping/mutants.ts";
+export { pingMutants } from "./mutants.ts";
 export { type Message, type Options, ping, type State, type Timer } from "./ping.ts";

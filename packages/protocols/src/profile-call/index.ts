@@ -24,7 +24,7 @@ export { playQueue, type Queueing, timeInSystem } from "./queue.ts";
 export { earn, type RetryBudget, spend } from "./retry-budget.ts";
 export { callsAtTheBottom } from "./retry-layers.ts";
 export { type Counted, refusalProbability, sentForEachAccepted } from "./throttling.ts";
-export { profileCallMutants } from "../../evidence/profile-call/mutants.ts";
+export { profileCallMutants } from "./mutants.ts";
 export { type Front, type Message, type Server, type State } from "./messages.ts";
 export { nodesOf, type Options, type Service, shop, type Work } from "./options.ts";
 export { type Load, play, underLoad } from "./play.ts";

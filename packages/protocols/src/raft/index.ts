@@ -5,7 +5,7 @@ export * from "./log.ts";
 export { type Administration, hasSettled } from "./membership.ts";
 export { type Message, type Timer } from "./messages.ts";
 export { type Graph, howardAndAbraham, leaderChanges } from "./missing-links.ts";
-export { type BrokenRaft, mutants } from "../../evidence/raft/mutants.ts";
+export { type BrokenRaft, mutants } from "./mutants.ts";
 export * from "./properties.ts";
 export { raft, standardRules, standard } from "./raft.ts";
 export { register, type RegisterOperation } from "./register.ts";

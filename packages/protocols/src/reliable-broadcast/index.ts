@@ -1,6 +1,6 @@
 export * as bracha from "./bracha.ts";
 export { brachaBroadcast } from "./bracha.ts";
-export { brachaMutants, reliableBroadcastMutants } from "../../evidence/reliable-broadcast/mutants.ts";
+export { brachaMutants, reliableBroadcastMutants } from "./mutants.ts";
 export {
   agreement,
   integrity,

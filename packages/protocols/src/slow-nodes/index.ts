@@ -1,5 +1,5 @@
 export { inBrief } from "./in-brief.ts";
-export { type Mutant, mutants } from "../../evidence/slow-nodes/mutants.ts";
+export { type Mutant, mutants } from "./mutants.ts";
 export { type Bit, type Lock } from "./proofs.ts";
 export { agreement, validity } from "./properties.ts";
 export {

@@ -5,6 +5,6 @@ export { type Clients, type Operation, type Result, transactions } from "./clien
 export { asSeen, database, exactReads, sawExactly, strictSerializability } from "./client-history.ts";
 export { isLeading } from "./group.ts";
 export { spanner } from "./spanner.ts";
-export { type BrokenSpanner, mutants } from "../../evidence/spanner/mutants.ts";
+export { type BrokenSpanner, mutants } from "./mutants.ts";
 export { type Rules, standardRules } from "./rules.ts";
 export type { Message, Options, State } from "./state.ts";

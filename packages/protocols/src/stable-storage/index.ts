@@ -15,4 +15,4 @@ export {
   writeAhead,
 } from "./bank.ts";
 export { election, type ElectionOptions, oneLeader, type Voter } from "./election.ts";
-export { bankMutants, electionMutants } from "../../evidence/stable-storage/mutants.ts";
+export { bankMutants, electionMutants } from "./mutants.ts";

@@ -1,6 +1,6 @@
 /** `@lightcone/protocols/tcp` */
 export { type Congestion, initialWindow } from "./congestion.ts";
-export { type BrokenInTime, type BrokenTcp, mutants, mutantsInTime } from "../../evidence/tcp/mutants.ts";
+export { type BrokenInTime, type BrokenTcp, mutants, mutantsInTime } from "./mutants.ts";
 export { deliveredAtMs, type Line, lineModel, megabitsOver, type Path } from "./line.ts";
 export * from "./properties.ts";
 export { type Estimate, type RoundTrips, withMinimumTimeout } from "./retransmission-timer.ts";

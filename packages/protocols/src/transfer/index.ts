@@ -8,7 +8,7 @@ export {
   hopMutants,
   stopAndWaitMutants,
   workQueueMutants,
-} from "../../evidence/transfer/mutants.ts";
+} from "./mutants.ts";
 export { alternatingBit, everything, inOrder, stopAndWait, transmissionsPerItem } from "./stop-and-wait.ts";
 export {
   allDone,

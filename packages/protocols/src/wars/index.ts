@@ -1,5 +1,5 @@
 export { countFreshWithin, freshWithin } from "./k-staleness.ts";
-export { partialQuorumMutants } from "../../evidence/wars/mutants.ts";
+export { partialQuorumMutants } from "./mutants.ts";
 export {
   consistency,
   type Message,

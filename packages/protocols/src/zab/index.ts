@@ -25,7 +25,7 @@ export type {
   Timer,
   Vote,
 } from "./state.ts";
-export { type BrokenZab, mutants } from "../../evidence/zab/mutants.ts";
+export { type BrokenZab, mutants } from "./mutants.ts";
 export { oneAfterTheOther, type Scene, stage, told } from "./scene.ts";
 export { sequence, standard, zab, standardRules } from "./zab.ts";
 export { first, isAfter, isSame, type Zxid } from "./zxid.ts";

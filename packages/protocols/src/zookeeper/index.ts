@@ -3,7 +3,7 @@ export * from "./aliases.ts";
 export { type Heard, type Program, sessions, type SessionOptions, type Wish } from "./client.ts";
 export * from "./client-history.ts";
 export { lockAndCounter, locking, theHolder, theOneBefore, type WaitFor } from "./lock.ts";
-export { mutants } from "../../evidence/zookeeper/mutants.ts";
+export { mutants } from "./mutants.ts";
 export type * from "./operations.ts";
 export { detailOf } from "./operations.ts";
 export * from "./properties.ts";

@@ -1,0 +1,43 @@
+/** DynamoDB with one rule broken, and the property that detects it under random faults. */
+import { standardRules } from "./dynamodb.ts";
+import { leases } from "./lease.ts";
+import { atomic, linearizable, oneLease } from "./properties.ts";
+import type { Rules } from "./state.ts";
+import { apply } from "./table.ts";
+
+export type BrokenDynamoDB = { readonly rules: Rules; readonly killedBy: string };
+
+const broken: Readonly<Record<string, readonly [killedBy: string, Partial<Rules>]>> = {
+  "a new leader does not wait for the lease of the one before": [
+    oneLease,
+    { leases: { ...leases, beat: (replica) => ({ ...leases.beat(replica), isOpen: true }) } },
+  ],
+  "a leader reads though its lease is over": [linearizable, { leases: { ...leases, isOver: () => false } }],
+  "a condition is looked at when the leader is asked, and not in the log's order": [
+    linearizable,
+    {
+      logged(item, request) {
+        if (request.f !== "put" || JSON.stringify(request.if) !== JSON.stringify(item.value)) return request;
+        const { if: _, ...put } = request;
+        return put;
+      },
+    },
+  ],
+  "a transaction reads only once": [atomic, { looksTwice: false }],
+  "a partition that has ended goes on writing": [
+    linearizable,
+    {
+      apply: (table, command) =>
+        table.successors && command.f !== "end"
+          ? [table, apply({ ...table, successors: null }, command)[1]]
+          : apply(table, command),
+    },
+  ],
+};
+
+export const mutants: Readonly<Record<string, BrokenDynamoDB>> = Object.fromEntries(
+  Object.entries(broken).map(([name, [killedBy, rules]]) => [
+    name,
+    { rules: { ...standardRules, ...rules }, killedBy },
+  ]),
+);
