@@ -34,8 +34,9 @@ function together(subject, options, workers, sharing = {}) {
         generated,
       };
     }
-    if (messages.length > 0 && !sharing.sharesMemory)
-      replies.forEach((reply, me) => (generated[me] += unpackReport(reply).generated));
+    // The last messages are audits and not reports, so each round counts those of the one before.
+    if (round > 1 && !sharing.sharesMemory)
+      messages.forEach((reply, me) => (generated[me] += unpackReport(reply).generated));
     messages = replies;
   }
 }
@@ -50,6 +51,23 @@ const paces = fc.record({
   sharesMemory: fc.boolean(),
 });
 const modelWith = (parts = {}) => systemModel({ timing: asynchronous(), ...parts });
+
+it.each([false, true])("EP1 workers miss no late flaw of a system; shared memory: %s", (sharesMemory) => {
+  const grid = (odd) => ({
+    initial: [{ a: 0, b: 0 }],
+    next: ({ a, b }) =>
+      [{ a: (a + 1) % 20, b }, { a, b: (b + 1) % 20 }, ...(a === 19 && b === 17 ? [odd] : [])].map(
+        (state) => ({ label: "on", state }),
+      ),
+  });
+  const search = (system) => together(system, {}, 2, { width: 2, sharesMemory }).result;
+  const code = { encode: ({ a, b }) => [a % 20, b], decode: ([a, b]) => ({ a, b }) };
+  expect(() => search({ ...grid({ a: 20, b: 0 }), ...code })).toThrow("is another state");
+  const symmetry = { individuals: 2, permute: ({ a, b }) => ({ a: b, b: a }) };
+  expect(() => search({ ...grid({ a: 1, b: 1 }), symmetry })).toThrow("does not commute");
+  const always = { "a comes first": (state) => Object.keys(state)[0] === "a" };
+  expect(search({ ...grid({ b: 0, a: 0 }), always }).verdict.kind).toBe("illegal");
+});
 
 describe("EP1 several workers have the result of one", () => {
   it("for random graphs with cycles, violations, liveness properties and limits", () => {
