@@ -68,8 +68,10 @@ export const isKnown = (state: State, id: string): boolean =>
 export const undone = (state: State): readonly string[] =>
   state.delivered.filter((id) => confirmationsOf(state, id) === 0);
 
+const emptyCoinCache = (_: Bitcoin) => new WeakMap<Placed, Coins>();
+
 /** The coins after each block, cached because competing chains share most of their blocks. */
-const cachedCoins = cached((_: Bitcoin) => new WeakMap<Placed, Coins>());
+const cachedCoins = cached(emptyCoinCache);
 
 export function coinsAfter(self: Bitcoin, blocks: Blocks, tip: Hash): Coins {
   const after = cachedCoins(self);

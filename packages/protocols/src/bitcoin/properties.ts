@@ -40,7 +40,7 @@ function transactionsOf(state: State): readonly InChain[] {
 }
 
 /** Each spent coin, with the transaction that created it if the chain has one. */
-const spendingsIn = cached((all: readonly InChain[]) => {
+function listSpendings(all: readonly InChain[]) {
   const payments = all.filter(({ spends }) => spends.length > 0);
   if (payments.length === 0) return [];
   const byId = new Map<string, InChain>();
@@ -52,15 +52,17 @@ const spendingsIn = cached((all: readonly InChain[]) => {
       return { name, by, height, source, owner: source?.pays[Number(name.slice(colon + 1))]?.to };
     }),
   );
-});
+}
+const spendingsIn = cached(listSpendings);
 
 const spendings = (state: State) => spendingsIn(transactionsOf(state));
 
-const hasMostWork = cached((blocks: Blocks, tip: Hash): boolean => {
+function checkMostWork(blocks: Blocks, tip: Hash): boolean {
   const { work } = blocks[tip]!;
   for (const hash in blocks) if (blocks[hash]!.work > work) return false;
   return true;
-});
+}
+const hasMostWork = cached(checkMostWork);
 
 export const properties = ({ options }: Bitcoin): Properties => ({
   always: {

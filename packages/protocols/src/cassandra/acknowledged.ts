@@ -40,7 +40,7 @@ function acknowledge(memory: Memory, id: string, { key, row, counted, enough }: 
 }
 
 /** Adds the tombstones that are in the node's table now. */
-const withTombstones = cached((table: Table, before: Memory["deleted"], node: NodeId): Memory["deleted"] => {
+function addTombstones(table: Table, before: Memory["deleted"], node: NodeId): Memory["deleted"] {
   let deleted = before;
   for (const [key, row] of Object.entries(table)) {
     const known = deleted[node] ?? {};
@@ -50,7 +50,8 @@ const withTombstones = cached((table: Table, before: Memory["deleted"], node: No
     if (newest !== known[key]) deleted = { ...deleted, [node]: { ...known, [key]: newest } };
   }
   return deleted;
-});
+}
+const withTombstones = cached(addTombstones);
 
 /** Updates the memory after a step of the node, given the requests that it now coordinates. */
 function after(before: Memory, node: NodeId, pending: State["pending"], storedFor: string | null): Memory {
@@ -105,11 +106,9 @@ function isThere(
   );
 }
 
-const areThere = cachedByFields(
-  ["table"],
-  (nodes: Tables, told: Memory["told"], deleted: Memory["deleted"]) =>
-    Object.values(told).every((write) => isThere(write, deleted, nodes)),
-);
+const checkAreThere = (nodes: Tables, told: Memory["told"], deleted: Memory["deleted"]) =>
+  Object.values(told).every((write) => isThere(write, deleted, nodes));
+const areThere = cachedByFields(["table"], checkAreThere);
 
 export const acknowledged: Monitor<State, Memory | null> = {
   init: { waiting: {}, told: {}, deleted: {} },

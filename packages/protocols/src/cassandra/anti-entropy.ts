@@ -18,7 +18,8 @@ const depth = 4;
 
 const emptyTree = merkleTree({}, depth); // two nodes often share no key at all
 
-const cachedTree = cached((table: Table) => merkleTree(table, depth));
+const buildTree = (table: Table) => merkleTree(table, depth);
+const cachedTree = cached(buildTree);
 
 const treeOf = (table: Table): MerkleTree =>
   Object.keys(table).length === 0 ? emptyTree : cachedTree(table);

@@ -16,11 +16,12 @@ export type Topology = {
 const centersOf = ({ dataCenters }: Topology, cluster: readonly NodeId[]) =>
   dataCenters === null ? [cluster] : Object.values(dataCenters);
 
-const ringAmong = cached((nodes: readonly NodeId[]) => ringOf(nodes));
+const buildRing = (nodes: readonly NodeId[]) => ringOf(nodes);
+const ringAmong = cached(buildRing);
 
-const replicasAmong = cached((nodes: readonly NodeId[], key: string, count: number) =>
-  preferenceList(ringAmong(nodes), key, count),
-);
+const findReplicas = (nodes: readonly NodeId[], key: string, count: number) =>
+  preferenceList(ringAmong(nodes), key, count);
+const replicasAmong = cached(findReplicas);
 
 /** The first nodes on the ring of each data center (NetworkTopologyStrategy). */
 export const replicasOf = (key: string, topology: Topology, cluster: readonly NodeId[]): readonly NodeId[] =>

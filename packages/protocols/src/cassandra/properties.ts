@@ -20,8 +20,8 @@ export const convergence = "the replicas of a key have the same row, with the la
 export const linearizable = "clients see one register";
 
 /** Holds after repair, when no request is in progress. A test decides when to check it. */
-export const replicasAgree = (topology: Topology): ((nodes: Nodes) => boolean) =>
-  cachedByFields(["table"], (nodes: NodesWith<Pick<State, "table">>) => {
+export const replicasAgree = (topology: Topology): ((nodes: Nodes) => boolean) => {
+  function haveNewestRows(nodes: NodesWith<Pick<State, "table">>) {
     const keys = new Set(nodes.flatMap(({ state }) => Object.keys(state.table)));
     const cluster = nodes.map(({ id }) => id);
     return [...keys].every((key) => {
@@ -31,12 +31,15 @@ export const replicasAgree = (topology: Topology): ((nodes: Nodes) => boolean) =
         return digestOf(state.table[key] ?? {}) === digestOf(newest);
       });
     });
-  });
+  }
+  return cachedByFields(["table"], haveNewestRows);
+};
 
-const isDoing = (what: Pending["doing"]) =>
-  cachedByFields(["pending"], (nodes: NodesWith<Pick<State, "pending">>) =>
-    nodes.some(({ state: { pending } }) => Object.keys(pending).some((id) => pending[id]!.doing === what)),
-  );
+const isDoing = (what: Pending["doing"]) => {
+  const hasPending = (nodes: NodesWith<Pick<State, "pending">>) =>
+    nodes.some(({ state: { pending } }) => Object.keys(pending).some((id) => pending[id]!.doing === what));
+  return cachedByFields(["pending"], hasPending);
+};
 
 const keepsPromise = (before: Acceptor, after: Acceptor | undefined): boolean =>
   after !== undefined &&
@@ -45,19 +48,20 @@ const keepsPromise = (before: Acceptor, after: Acceptor | undefined): boolean =>
     after.accepted.ballot === before.accepted?.ballot ||
     after.accepted.ballot >= before.promised);
 
+const haveOneUpdatePerBallot = (nodes: NodesWith<Pick<State, "acceptors">>) =>
+  nodes.every(({ state: { acceptors } }, i) =>
+    Object.entries(acceptors).every(([key, { accepted }]) =>
+      nodes.slice(i + 1).every(({ state }) => {
+        const other = state.acceptors[key]?.accepted;
+        if (!accepted || other?.ballot !== accepted.ballot) return true;
+        return accepted.row === other.row || digestOf(accepted.row) === digestOf(other.row);
+      }),
+    ),
+  );
+
 export const properties: Properties = {
   always: {
-    [oneUpdate]: cachedByFields(["acceptors"], (nodes: NodesWith<Pick<State, "acceptors">>) =>
-      nodes.every(({ state: { acceptors } }, i) =>
-        Object.entries(acceptors).every(([key, { accepted }]) =>
-          nodes.slice(i + 1).every(({ state }) => {
-            const other = state.acceptors[key]?.accepted;
-            if (!accepted || other?.ballot !== accepted.ballot) return true;
-            return accepted.row === other.row || digestOf(accepted.row) === digestOf(other.row);
-          }),
-        ),
-      ),
-    ),
+    [oneUpdate]: cachedByFields(["acceptors"], haveOneUpdatePerBallot),
   },
 
   onStep: {

@@ -44,7 +44,8 @@ export type Options = { readonly everyMs: number; readonly exchanges: number };
 
 type Nodes<Copy> = readonly NodeView<State<Copy>>[];
 
-const cachedText = cached((value: object) => JSON.stringify(value));
+const serialize = (value: object) => JSON.stringify(value);
+const cachedText = cached(serialize);
 const textOf = (value: unknown) =>
   typeof value === "object" && value !== null ? cachedText(value) : JSON.stringify(value);
 

@@ -42,9 +42,9 @@ type Echoing<Message> = { readonly echoes: Echoes<Message> };
 
 type Echo<Message> = { readonly by: NodeId; readonly statement: Statement<Message> };
 
-const textOf = cached(({ from, superround, message }: Statement<unknown>) =>
-  JSON.stringify([from, superround, message]),
-);
+const serialize = ({ from, superround, message }: Statement<unknown>) =>
+  JSON.stringify([from, superround, message]);
+const textOf = cached(serialize);
 
 const withEchoes = <Message>(
   before: Echoes<Message>,

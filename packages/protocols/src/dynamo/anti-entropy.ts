@@ -12,7 +12,8 @@ import { type Dynamo, type Objects, type Of, send, setTimer, type State, type St
 
 const depth = 4;
 
-const treeOf = cached((objects: Objects) => merkleTree(objects, depth));
+const buildTree = (objects: Objects) => merkleTree(objects, depth);
+const treeOf = cached(buildTree);
 
 export const antiEntropyTimer = ({ options }: Dynamo) =>
   setTimer("anti-entropy", { betweenMs: [options.antiEntropyMs / 2, (3 * options.antiEntropyMs) / 2] });

@@ -20,12 +20,13 @@ import {
   type Step,
 } from "./state.ts";
 
-/** All nodes begin with the same object, so they also share its ring. */
-export const firstMembers = cached((cluster: readonly NodeId[], spare: readonly NodeId[]): Members =>
+const listFirstMembers = (cluster: readonly NodeId[], spare: readonly NodeId[]): Members =>
   Object.fromEntries(
     [...cluster].sort().map((node) => [node, { changes: 0, isMember: !spare.includes(node) }]),
-  ),
-);
+  );
+
+/** All nodes begin with the same object, so they also share its ring. */
+export const firstMembers = cached(listFirstMembers);
 
 /** The later change wins. If two nodes received opposite changes at the same time, the removal wins everywhere. */
 const isNews = (one: Members[NodeId], other: Members[NodeId]): boolean =>

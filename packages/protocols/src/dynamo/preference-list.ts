@@ -15,10 +15,11 @@ export function nodesOf(members: Members): readonly NodeId[] {
 }
 
 /** The ring, and the order of its nodes after each key that was looked up. Nearly every message needs one. */
-const layoutOf = cached((members: Members, tokensPerNode: number) => ({
+const buildLayout = (members: Members, tokensPerNode: number) => ({
   ring: ringOf(nodesOf(members), tokensPerNode),
   walks: new Map<Key, readonly NodeId[]>(),
-}));
+});
+const layoutOf = cached(buildLayout);
 
 function nodesAfter({ options }: Dynamo, members: Members, key: Key): readonly NodeId[] {
   const { ring, walks } = layoutOf(members, options.tokensPerNode);

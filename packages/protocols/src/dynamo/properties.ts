@@ -21,11 +21,11 @@ export const convergence =
 const all = ({ stored, kept }: Holding): readonly Objects[] => [stored, ...Object.values(kept)];
 
 /** Each version as text, with a name that consists of its key and its clock. */
-const textsOf = cached((objects: Objects) =>
+const serializeVersions = (objects: Objects) =>
   Object.entries(objects).flatMap(([key, versions]) =>
     versions.map(({ clock, value }) => ({ name: JSON.stringify([key, clock]), text: JSON.stringify(value) })),
-  ),
-);
+  );
+const textsOf = cached(serializeVersions);
 
 function haveOneValue(nodes: Nodes): boolean {
   const values = new Map<string, string>();
@@ -39,13 +39,13 @@ function haveOneValue(nodes: Nodes): boolean {
 /** For each key, the acknowledged writes from which no other one descends. Null once one of them is lost. */
 type Acknowledged = Readonly<Record<Key, readonly Version[]>> | null;
 
-const areKept = cachedByFields(["stored", "kept"], (nodes: Nodes, known: NonNullable<Acknowledged>) =>
+const checkKept = (nodes: Nodes, known: NonNullable<Acknowledged>) =>
   Object.entries(known).every(([key, versions]) =>
     versions.every((one) =>
       nodes.some(({ state }) => all(state).some((objects) => covers(objects[key] ?? [], one))),
     ),
-  ),
-);
+  );
+const areKept = cachedByFields(["stored", "kept"], checkKept);
 
 const acknowledged: Monitor<State, Acknowledged> = {
   init: {},
@@ -61,24 +61,26 @@ const acknowledged: Monitor<State, Acknowledged> = {
   holds: (memory) => memory !== null,
 };
 
-const areSiblings = cached((objects: Objects) =>
+const checkSiblings = (objects: Objects) =>
   Object.values(objects).every((versions) =>
     versions.every((a, i) => versions.slice(i + 1).every((b) => areConcurrent(a.clock, b.clock))),
-  ),
-);
+  );
+const areSiblings = cached(checkSiblings);
+
+const keepOnlySiblings = (nodes: Nodes) =>
+  nodes.every(({ state }) => all(state).every((objects) => areSiblings(objects)));
+
+const haveSiblings = (nodes: NodesWith<Pick<State, "stored">>) =>
+  nodes.some(({ state }) => Object.values(state.stored).some(({ length }) => length > 1));
 
 export const properties: Properties = {
   always: {
-    [siblings]: cachedByFields(["stored", "kept"], (nodes: Nodes) =>
-      nodes.every(({ state }) => all(state).every((objects) => areSiblings(objects))),
-    ),
+    [siblings]: cachedByFields(["stored", "kept"], keepOnlySiblings),
     [oneValue]: cachedByFields(["stored", "kept"], haveOneValue),
   },
   monitors: { [nothingLost]: acknowledged },
   sometimes: {
-    "a key has siblings": cachedByFields(["stored"], (nodes: NodesWith<Pick<State, "stored">>) =>
-      nodes.some(({ state }) => Object.values(state.stored).some(({ length }) => length > 1)),
-    ),
+    "a key has siblings": cachedByFields(["stored"], haveSiblings),
     "a node keeps something for another one": (nodes) =>
       nodes.some(({ state }) => Object.keys(state.kept).length > 0),
   },

@@ -99,11 +99,12 @@ export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRu
     { machine: { ...machine, apply: rules.apply as typeof machine.apply }, patienceMs, heartbeatMs },
     { ...rules.paxos, isDone: (results, id) => rules.paxos.isDone(results, id) && isDone(results, id) },
   );
+  const partitionsOfCluster = (cluster: readonly NodeId[]) => firstPartitions(cluster, options.partitions);
   const self: DynamoDB = {
     options,
     rules,
     log,
-    firstPartitions: cached((cluster: readonly NodeId[]) => firstPartitions(cluster, options.partitions)),
+    firstPartitions: cached(partitionsOfCluster),
   };
   const ask = (server: Server, id: string, request: Request, context: Context) =>
     route(self, server, { id, request, hops }, context);
@@ -133,12 +134,13 @@ export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRu
     return now;
   };
 
-  const onDisk = cached((replicas: Server["replicas"]) => {
+  function durableParts(replicas: Server["replicas"]) {
     const kept: Record<string, Durable["replicas"][string]> = {};
     for (const { partition, beginning, paxos } of listOf(replicas))
       kept[partition.id] = { partition, beginning, paxos: rules.paxos.keeps(paxos) };
     return kept;
-  });
+  }
+  const onDisk = cached(durableParts);
 
   return defineProtocol<Server, Message, Timer>({
     name: "DynamoDB",

@@ -143,7 +143,9 @@ export type AnyEffect = Effect<Message, Timer>;
 export type Of<Type extends Message["type"]> = Extract<Message, { type: Type }>;
 export const { send, broadcast, setTimer, cancelTimer, choose, reply, refuse } = effects<Message, Timer>();
 
+const listReplicas = (replicas: Server["replicas"]): readonly Replica[] => Object.values(replicas);
+
 /** The replicas of a node as a list. Every event needs it several times, and most events change no replica. */
-export const listOf = cached((replicas: Server["replicas"]): readonly Replica[] => Object.values(replicas));
+export const listOf = cached(listReplicas);
 
 export const tableOf = ({ paxos }: Pick<Replica, "paxos">): Table => paxos.replica.machine as Table;

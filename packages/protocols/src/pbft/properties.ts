@@ -41,18 +41,18 @@ const neverChanges = (now: (state: State) => readonly Observed[]): Monitor<State
   return monitor;
 };
 
-const committedIn = cached((log: State["log"]) =>
+const listCommitted = (log: State["log"]) =>
   Object.keys(log)
     .map(Number)
     .filter((seq) => log[seq]!.stage === "committed")
-    .map((seq) => ({ key: seq, value: log[seq]!.proposal!.vote.value })),
-);
-const certificatesIn = cached((prepared: State["prepared"]) =>
-  Object.values(prepared).map(({ proposal }) => proposal.vote.value),
-);
-const certificatesByView = cached((prepared: State["prepared"]) =>
-  certificatesIn(prepared).map((value) => ({ key: `${value.view}/${value.seq}`, value })),
-);
+    .map((seq) => ({ key: seq, value: log[seq]!.proposal!.vote.value }));
+const committedIn = cached(listCommitted);
+const listCertificates = (prepared: State["prepared"]) =>
+  Object.values(prepared).map(({ proposal }) => proposal.vote.value);
+const certificatesIn = cached(listCertificates);
+const listCertificatesByView = (prepared: State["prepared"]) =>
+  certificatesIn(prepared).map((value) => ({ key: `${value.view}/${value.seq}`, value }));
+const certificatesByView = cached(listCertificatesByView);
 
 const staysCommitted: Monitor<State, Seen<Committed>> = {
   init: {},
@@ -72,7 +72,8 @@ const staysCommitted: Monitor<State, Seen<Committed>> = {
   holds: (memory) => memory !== null,
 };
 
-const textOf = cached((service: Service) => JSON.stringify(service));
+const serialize = (service: Service) => JSON.stringify(service);
+const textOf = cached(serialize);
 
 /**
  * Compares the text. This works because replicas that perform the same operations create all fields in the same order.

@@ -44,16 +44,13 @@ type Votes = Readonly<Record<string, NodeId>> | null;
 const hasOthersVotes = ({ role, votes }: State): boolean =>
   (role === "candidate" || role === "leader") && votes.length > 1;
 
-const count = cached(
-  (voters: readonly NodeId[], memory: NonNullable<Votes>, term: number, node: NodeId): Votes => {
-    const keys = voters.map((voter) => `${term} ${voter}`);
-    const fresh = keys.filter((key) => memory[key] !== node);
-    if (fresh.some((key) => memory[key] !== undefined)) return null;
-    return fresh.length === 0
-      ? memory
-      : { ...memory, ...Object.fromEntries(fresh.map((key) => [key, node])) };
-  },
-);
+function addVotes(voters: readonly NodeId[], memory: NonNullable<Votes>, term: number, node: NodeId): Votes {
+  const keys = voters.map((voter) => `${term} ${voter}`);
+  const fresh = keys.filter((key) => memory[key] !== node);
+  if (fresh.some((key) => memory[key] !== undefined)) return null;
+  return fresh.length === 0 ? memory : { ...memory, ...Object.fromEntries(fresh.map((key) => [key, node])) };
+}
+const count = cached(addVotes);
 
 const votes: Monitor<State, Votes> = {
   init: {},
@@ -100,13 +97,12 @@ const hasAll = ({ entries }: Applied, log: Log, now: number): boolean =>
     .map(Number)
     .every((index) => entries[index]!.since >= now || contains(log, { index, term: entries[index]!.term }));
 
-const withCompleteness = cached(
-  (log: Log, memory: Applied, lastApplied: number, term: number, leads: boolean) => {
-    const known = remember(log, memory, lastApplied, term);
-    const isBroken = memory.isBroken || (leads && !hasAll(known, log, term));
-    return isBroken === known.isBroken ? known : { ...known, isBroken };
-  },
-);
+function checkCompleteness(log: Log, memory: Applied, lastApplied: number, term: number, leads: boolean) {
+  const known = remember(log, memory, lastApplied, term);
+  const isBroken = memory.isBroken || (leads && !hasAll(known, log, term));
+  return isBroken === known.isBroken ? known : { ...known, isBroken };
+}
+const withCompleteness = cached(checkCompleteness);
 
 const complete: Monitor<State, Applied> = {
   init: nothingApplied,

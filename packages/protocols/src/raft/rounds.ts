@@ -59,9 +59,9 @@ export const answeredRound = (state: State, leading: Leading, { self }: Context)
     currentConfiguration(state),
   );
 
-const otherMembers = cached((configuration: Configuration, self: NodeId) =>
-  membersOf(configuration).filter((member) => member !== self),
-);
+const listOtherMembers = (configuration: Configuration, self: NodeId) =>
+  membersOf(configuration).filter((member) => member !== self);
+const otherMembers = cached(listOtherMembers);
 
 /** Sends a message to every other member. */
 export function sendRound(raft: Raft, state: State, context: Context): Step {

@@ -159,14 +159,15 @@ type ConfigurationEntry = { readonly index: number } & Omit<
   "type"
 >;
 
-const latestIn = cached(({ base, entries }: Log): ConfigurationEntry | null => {
+function findLatestConfiguration({ base, entries }: Log): ConfigurationEntry | null {
   let place = entries.length - 1; // a plain loop, because the log is long
   while (place >= 0 && entries[place]!.command.type !== "Configuration") place--;
   const command = entries[place]?.command;
   if (command?.type !== "Configuration") return null;
   const { type: _, ...change } = command;
   return { index: base.index + place + 1, ...change };
-});
+}
+const latestIn = cached(findLatestConfiguration);
 
 /** The last configuration in the log, if there is one. */
 export const latestConfigurationEntry = ({ log }: Pick<State, "log">): ConfigurationEntry | null =>

@@ -42,7 +42,8 @@ export function signers(signed: readonly Signature[], { cluster }: Cluster): num
   return nodes.size;
 }
 
-const textOf = cached((signed: Signature) => JSON.stringify(signed));
+const serialize = (signed: Signature) => JSON.stringify(signed);
+const textOf = cached(serialize);
 
 /** The union of two lists of signed statements, in an order that does not depend on their arrival. */
 export function together<Signed extends Signature>(

@@ -59,11 +59,12 @@ import { transactions } from "./transactions.ts";
 export function spanner(given: Partial<Options> = {}, rules: Rules = standardRules) {
   const options = { ...standard, ...given };
   const { patienceMs, heartbeatMs } = options;
+  const membersOfCluster = (cluster: readonly NodeId[]) => membersByNode(cluster, options.groups);
   const self: Spanner = {
     options,
     rules,
     paxos: multiPaxos({ patienceMs, heartbeatMs, machine: logMachine, window: 1_000_000 }),
-    membersIn: cached((cluster: readonly NodeId[]) => membersByNode(cluster, options.groups)),
+    membersIn: cached(membersOfCluster),
     answer,
     finish: (...step) => leading.finish(...step),
   };

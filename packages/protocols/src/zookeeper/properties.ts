@@ -22,10 +22,11 @@ const eachTree = (holds: (tree: Tree) => boolean) => (before: Server, _: unknown
 
 type Znodes = Tree["znodes"];
 
-const areSameZnodes = cached((a: Znodes, b: Znodes): boolean => {
+function compareZnodes(a: Znodes, b: Znodes): boolean {
   for (const path in a) if (!isEqual(a[path], b[path])) return false;
   return true;
-});
+}
+const areSameZnodes = cached(compareZnodes);
 
 const isSameTree = (a: Tree, b: Tree): boolean => areSameZnodes(a.znodes, b.znodes);
 
