@@ -56,5 +56,6 @@ export { transactionsSummary, transactionsView } from "./transactions/transactio
 export { type Chart, type ChartMistake, readChart } from "./chart/chart.ts";
 export { standaloneChartSvg } from "./chart/chart-file.ts";
 export { type ChartDrawing, drawChart } from "./chart/chart-svg.ts";
+export { drawHistogram, standaloneHistogramSvg } from "./chart/histogram.ts";
 export { chartStyleSheet } from "./chart/style-sheet.ts";
 export { axisTitle, chartRows, chartSentence, chartTable, type ChartTable } from "./chart/words.ts";

@@ -57,6 +57,18 @@ function numberAxis({ at, ticks }: Scale, band: number): XAxis {
   return { at: (x) => at(Number(x)), band, labels, isSlanted: false };
 }
 
+/** An axis for whole numbers. A linear one ends exactly at its extent, so half a bar below 0 adds no negative label. */
+export function rangeAxis(extent: Extent, isLogarithmic: boolean): XAxis {
+  if (isLogarithmic) return numberAxis(logarithmicScale(extent, 4), 0);
+  const scale = linearScale(extent, 6, true);
+  const [first, last] = [scale.at(extent[0]), scale.at(extent[1])];
+  const inside = (place: number) => (place - first) / (last - first);
+  const ticks = scale.ticks
+    .map(({ at, text }) => ({ at: inside(at), text }))
+    .filter(({ at }) => at >= 0 && at <= 1);
+  return numberAxis(ticks.length === 0 ? scale : { at: (value) => inside(scale.at(value)), ticks }, 0);
+}
+
 /** Bars are as wide as the smallest distance between two of them allows. If there is room, each has its label. */
 function barAxis(chart: Chart, all: readonly number[]): XAxis {
   const values = [...new Set(all)].sort((a, b) => a - b);

@@ -1,6 +1,6 @@
 /**
  * Draws a chart. Horizontal positions are percentages, so the served drawing fits every width while its text and
- * symbols keep their size. Observable Plot cannot do this: it needs a DOM and a known width.
+ * symbols keep their size. Chart libraries need a DOM and a known width.
  */
 import { element, type SvgElement } from "../svg/element.ts";
 import { nodeClass } from "../svg/style-sheet.ts";
@@ -54,28 +54,15 @@ export function drawChart(chart: Chart): ChartDrawing {
   const hasLegend = count > 1 || chart.series[0]!.name !== chart.y.label;
   const isThinned = symbols.some((each, place) => each.length < known[place]!.length);
   return {
-    svg: element(
-      "svg",
-      {
-        class: rootClass,
-        width: "100%",
-        height: plotHeight,
-        role: "img",
-        "aria-label": chartSentence(chart),
-      },
-      [
-        // Otherwise each inner `svg` would be a picture without a name.
-        element("g", { "aria-hidden": "true" }, [
-          ...yAxis(y, base),
-          ...xAxis(x),
-          ...chart.series.map((_, place) => element("g", { class: seriesClass(place) }, marksOf(place))),
-        ]),
-      ],
+    ...drawPlot(
+      { x, y },
+      base,
+      chartSentence(chart),
+      chart.series.map((_, place) => element("g", { class: seriesClass(place) }, marksOf(place))),
     ),
-    margins: marginsOf(x, y),
     legend: (hasLegend ? chart.series : []).map(({ name }, place) => ({
       name,
-      sample: sample(chart.kind, place, hasSymbols(place)),
+      sample: sampleOf(chart.kind, place, hasSymbols(place)),
     })),
     notes: [
       ...missingPoints(chart),
@@ -84,12 +71,30 @@ export function drawChart(chart: Chart): ChartDrawing {
   };
 }
 
+/** The axes with marks on them. The x axis crosses at the share `base` of the height. */
+export const drawPlot = (
+  { x, y }: { readonly x: XAxis; readonly y: Scale },
+  base: number,
+  sentence: string,
+  marks: readonly SvgElement[],
+): Pick<ChartDrawing, "svg" | "margins"> => ({
+  svg: element(
+    "svg",
+    { class: rootClass, width: "100%", height: plotHeight, role: "img", "aria-label": sentence },
+    [
+      // Otherwise each inner `svg` would be a picture without a name.
+      element("g", { "aria-hidden": "true" }, [...yAxis(y, base), ...xAxis(x), ...marks]),
+    ],
+  ),
+  margins: marginsOf(x, y),
+});
+
 export const rootClass = "lc-diagram lc-plot";
 
-const seriesClass = (place: number) => `${nodeClass(place)} lc-series-${place}`;
+export const seriesClass = (place: number) => `${nodeClass(place)} lc-series-${place}`;
 
 const rounded = (value: number) => Math.round(value * 100) / 100;
-const percent = (share: number) => `${rounded(share * 100)}%`;
+export const percent = (share: number) => `${rounded(share * 100)}%`;
 const pixels = (share: number) => rounded((1 - share) * plotHeight);
 
 /** A circle, a square, a triangle, a diamond, a triangle on its tip, and a cross. */
@@ -120,7 +125,7 @@ function line(spots: readonly Spot[]): SvgElement {
 }
 
 /** A bar with the value 0 keeps a little height, because a missing bar means something else. */
-const bar = ({ x, y }: Spot, width: number, base: number): SvgElement =>
+export const bar = ({ x, y }: Spot, width: number, base: number): SvgElement =>
   element("rect", {
     class: "lc-plot-bar",
     x: percent(x - width / 2),
@@ -129,7 +134,7 @@ const bar = ({ x, y }: Spot, width: number, base: number): SvgElement =>
     height: Math.max(0.5, rounded(Math.abs(y! - base) * plotHeight)),
   });
 
-function sample(kind: Chart["kind"], place: number, hasSymbol: boolean): SvgElement {
+export function sampleOf(kind: Chart["kind"], place: number, hasSymbol: boolean): SvgElement {
   const marks = {
     line: [element("path", { class: "lc-plot-line", d: "M1 8H35" })],
     bars: [element("rect", { class: "lc-plot-bar", x: 8, y: 6, width: 20, height: 9 })],

@@ -49,7 +49,8 @@ function chartOf(value: unknown): Chart {
   if (isRecord(value) && value["isTooLarge"] === true) refuseSize();
   const given = fieldsOf(value, "The chart", ["chart", "x", "y", "points", "series"]);
   const kind = kinds.find((each) => each === given["chart"]);
-  if (kind === undefined) refuse(`Its kind is ${told(given["chart"])}: write "line", "points" or "bars".`);
+  if (kind === undefined)
+    refuse(`Its kind is ${described(given["chart"])}: write "line", "points" or "bars".`);
   const [x, y] = [axisOf(given["x"], "x"), axisOf(given["y"], "y")];
   const series = seriesOf(given, y);
   const categories = categoriesOf(series);
@@ -76,7 +77,7 @@ function axisOf(value: unknown, name: "x" | "y"): ChartAxis {
   const fields = typeof value === "string" ? { label: value } : value;
   const { label, unit, scale } = fieldsOf(fields, `The ${name} axis`, ["label", "unit", "scale"]);
   if (scale != null && scale !== "linear" && scale !== "log")
-    refuse(`The scale of ${name} is ${told(scale)}: write "linear" or "log".`);
+    refuse(`The scale of ${name} is ${described(scale)}: write "linear" or "log".`);
   return {
     label: textOf(label, `${name}.label`),
     unit: unit == null || unit === "" ? null : textOf(unit, `${name}.unit`),
@@ -89,7 +90,7 @@ function seriesOf({ points, series }: Fields, y: ChartAxis): ChartSeries[] {
     refuse("It has both points and series: use points for one series, and series for several.");
   if (series == null) return [{ name: y.label, points: pointsOf(points, "points", most.points) }];
   if (!Array.isArray(series))
-    refuse(`The field series is ${told(series)}: write series: [{ name: "A", points: [[0, 1]] }].`);
+    refuse(`The field series is ${described(series)}: write series: [{ name: "A", points: [[0, 1]] }].`);
   if (series.length > most.series)
     refuse(`It has ${grouped(series.length)} series: show at most ${most.series} in one chart.`);
   const names = new Set<string>();
@@ -99,7 +100,7 @@ function seriesOf({ points, series }: Fields, y: ChartAxis): ChartSeries[] {
     const given = fieldsOf(each, `The entry ${where}`, ["name", "points"]);
     const name =
       given["name"] == null && series.length === 1 ? y.label : textOf(given["name"], `${where}.name`);
-    if (names.has(name)) refuse(`Two series have the name ${told(name)}: rename one of them.`);
+    if (names.has(name)) refuse(`Two series have the name ${described(name)}: rename one of them.`);
     names.add(name);
     const read = pointsOf(given["points"], `${where}.points`, room);
     room -= read.length;
@@ -109,16 +110,20 @@ function seriesOf({ points, series }: Fields, y: ChartAxis): ChartSeries[] {
 
 function pointsOf(value: unknown, where: string, room: number): ChartPoint[] {
   if (!Array.isArray(value))
-    refuse(`The field ${where} is ${told(value)}: write a list of pairs, such as points: [[0, 1], [1, 4]].`);
+    refuse(
+      `The field ${where} is ${described(value)}: write a list of pairs, such as points: [[0, 1], [1, 4]].`,
+    );
   if (value.length > room) refuseSize();
   return Array.from(value, (point: unknown, place): ChartPoint => {
     if (!Array.isArray(point) || point.length !== 2)
-      refuse(`The entry ${where}[${place}] is ${told(point)}: write a pair [x, y].`);
+      refuse(`The entry ${where}[${place}] is ${described(point)}: write a pair [x, y].`);
     const [x, y] = point as unknown[];
     if (typeof x !== "string" && !isNumber(x))
-      refuse(`The x of ${where}[${place}] is ${told(x)}: give a finite number, or the name of a category.`);
+      refuse(
+        `The x of ${where}[${place}] is ${described(x)}: give a finite number, or the name of a category.`,
+      );
     if (y != null && typeof y !== "number")
-      refuse(`The y of ${where}[${place}] is ${told(y)}: give a number, or null for a gap.`);
+      refuse(`The y of ${where}[${place}] is ${described(y)}: give a number, or null for a gap.`);
     if (isHuge(x) || isHuge(y))
       refuse(`The entry ${where}[${place}] has a number beyond ${most.size}: use a larger unit.`);
     return [typeof x === "string" ? shortened(x, most.characters) : x, isNumber(y) ? y : null];
@@ -136,7 +141,9 @@ function categoriesOf(series: readonly ChartSeries[]): string[] | null {
   const names = all.filter((x) => typeof x === "string");
   if (names.length === 0) return null;
   if (names.length < all.length)
-    refuse(`Some x values are numbers, and others are names, such as ${told(names[0])}: use only one kind.`);
+    refuse(
+      `Some x values are numbers, and others are names, such as ${described(names[0])}: use only one kind.`,
+    );
   const categories = [...new Set(names)];
   if (categories.length > most.categories)
     refuse(
@@ -153,7 +160,7 @@ function checkBars(series: readonly ChartSeries[]): void {
     const seen = new Set<ChartPoint[0]>();
     for (const [x] of points) {
       if (seen.has(x))
-        refuse(`${told(name)} has two bars at ${told(x)}: combine them, or write chart: "points".`);
+        refuse(`${described(name)} has two bars at ${described(x)}: combine them, or write chart: "points".`);
       seen.add(x);
     }
   }
@@ -168,16 +175,16 @@ const isHuge = (value: unknown): boolean => isNumber(value) && Math.abs(value) >
 
 function fieldsOf(value: unknown, subject: string, known: readonly string[]): Fields {
   const list = `${known.slice(0, -1).join(", ")} and ${known.at(-1)}`;
-  if (!isRecord(value)) refuse(`${subject} is ${told(value)}: write an object with the fields ${list}.`);
+  if (!isRecord(value)) refuse(`${subject} is ${described(value)}: write an object with the fields ${list}.`);
   const unknown = Object.keys(value).find((key) => !known.includes(key));
-  if (unknown !== undefined) refuse(`${subject} has an unknown field ${told(unknown)}: use ${list}.`);
+  if (unknown !== undefined) refuse(`${subject} has an unknown field ${described(unknown)}: use ${list}.`);
   return value;
 }
 
 function textOf(value: unknown, where: string): string {
   const text = isNumber(value) ? String(value) : value;
   if (typeof text !== "string" || text.trim() === "")
-    refuse(`The field ${where} is ${told(value)}: give it a short text.`);
+    refuse(`The field ${where} is ${described(value)}: give it a short text.`);
   return shortened(text, most.characters);
 }
 
@@ -186,7 +193,7 @@ export const shortened = (text: string, length: number): string =>
   text.length <= length ? text : `${text.slice(0, length - 1).replace(/[\ud800-\udbff]$/, "")}…`;
 
 /** A wrong value, in a few words. On its way from a cell, NaN becomes null. */
-function told(value: unknown): string {
+function described(value: unknown): string {
   if (value === undefined) return "missing";
   if (value === null) return "null, NaN or infinite";
   if (typeof value === "string") return `"${shortened(value, 40)}"`;

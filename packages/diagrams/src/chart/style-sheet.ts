@@ -11,6 +11,8 @@ export const chartStyleSheet = `
 .lc-plot-axis { stroke: var(--lc-quiet); stroke-width: 1; }
 .lc-plot-line { stroke: var(--lc-node); stroke-width: 2; vector-effect: non-scaling-stroke; }
 .lc-plot-bar { fill: var(--lc-node); fill-opacity: 0.55; stroke: var(--lc-node); stroke-width: 1; }
+.lc-plot-histogram .lc-plot-bar { --lc-node: var(--lc-quiet); fill-opacity: 0.25; stroke-width: 0.5; }
+.lc-plot-interval { fill: var(--lc-node); fill-opacity: 0.14; }
 .lc-diagram .lc-plot-symbol { fill: var(--lc-node); stroke: var(--lc-paper); stroke-width: 0.75; }
 ${dashes.map((dash, place) => `.lc-series-${place + 1} .lc-plot-line { stroke-dasharray: ${dash}; }`).join("\n")}
 `;

@@ -1,7 +1,7 @@
 import { axisTitle, type Chart, chartRows, drawChart, standaloneChartSvg } from "@lightcone/diagrams";
 import { useMemo } from "react";
-import { nodeOf } from "../nodes.tsx";
 import { PagedTable } from "../paged-table.tsx";
+import { Plot } from "./plot.tsx";
 import { SaveData } from "./save-data.tsx";
 
 export type ChartViewProps = {
@@ -13,25 +13,13 @@ export type ChartViewProps = {
 
 /** Lines, points or bars from a cell's own data. The titles and the legend are text, so they wrap on a phone. */
 export function ChartView({ chart, data, isLive }: ChartViewProps) {
-  const { svg, margins, legend, notes } = useMemo(() => drawChart(chart), [chart]);
+  const drawing = useMemo(() => drawChart(chart), [chart]);
   const { columns, count, rowAt } = useMemo(() => chartRows(chart), [chart]);
-  const { top, right, bottom, left } = margins;
   return (
     <div className="lc-chart-view">
-      {legend.length > 0 && (
-        <ul className="lc-chart-legend" aria-label="Legend">
-          {legend.map(({ name, sample }) => (
-            <li key={name}>
-              {nodeOf(sample)}
-              {name}
-            </li>
-          ))}
-        </ul>
-      )}
-      <p className="lc-chart-title">{axisTitle(chart.y)}</p>
-      <div style={{ padding: `${top}px ${right}px ${bottom}px ${left}px` }}>{nodeOf(svg)}</div>
+      <Plot drawing={drawing} title={axisTitle(chart.y)} />
       <p className="lc-chart-title lc-chart-title-x">{axisTitle(chart.x)}</p>
-      {notes.map((note) => (
+      {drawing.notes.map((note) => (
         <p key={note} className="lc-checked">
           {note}
         </p>

@@ -6,7 +6,7 @@ export type SaveDataProps = {
   readonly name: string;
   readonly data: unknown;
   /** Pictures that can be saved too. `svg` is called when the reader chooses one. */
-  readonly pictures?: readonly { readonly label: string; readonly svg: () => string | null }[];
+  readonly pictures?: readonly { readonly label: string; readonly svg: () => string }[];
 };
 
 /** A menu that saves the shown data and its pictures as files. */
@@ -19,10 +19,7 @@ export function SaveData({ name, data, pictures = [] }: SaveDataProps) {
         items={[
           ...pictures.map(({ label, svg }) => ({
             label,
-            onChoose: () => {
-              const picture = svg();
-              if (picture !== null) offerFile(`${name}.svg`, picture, "image/svg+xml");
-            },
+            onChoose: () => offerFile(`${name}.svg`, svg(), "image/svg+xml"),
           })),
           {
             label: "Data (JSON)",

@@ -81,8 +81,11 @@ describe("a sweep", () => {
     expect(textOf(html)).toMatch(/Published .* median 3 .* 4 A paper \(1999\), Table 2/);
   });
 
-  test("reserves the space of its charts", () => {
-    expect(html.match(/class="lc-chart"/g)).toHaveLength(1);
+  test("draws its histogram without scripts, with a legend and a sentence", () => {
+    expect(html).toContain('class="lc-plot-bar"');
+    expect(html).toMatch(/role="img" aria-label="[^"]* samples from /);
+    expect(textOf(html)).toContain("published median 4");
+    expect(html).not.toMatch(/NaN|width="-/);
   });
 });
 

@@ -1,6 +1,8 @@
 import {
+  drawHistogram,
   grouped,
   percent,
+  standaloneHistogramSvg,
   statisticName,
   summaryToJson,
   sweepReport,
@@ -10,8 +12,7 @@ import {
   type SweepMeasure,
   type SweepShare,
 } from "@lightcone/diagrams";
-import { useRef } from "react";
-import { Chart, chartFile } from "./chart.tsx";
+import { Plot } from "./plot.tsx";
 import { SaveData } from "./save-data.tsx";
 
 export type SweepViewProps = { readonly sweep: Sweep; readonly isLive: boolean };
@@ -19,22 +20,20 @@ export type SweepViewProps = { readonly sweep: Sweep; readonly isLive: boolean }
 /** The results of many runs: how often they violated properties, and the distributions of measures. */
 export function SweepView({ sweep, isLive }: SweepViewProps) {
   const { headline, shares, measures } = sweepReport(sweep);
-  const view = useRef<HTMLDivElement>(null);
-  const chartOf = (place: number) => view.current?.querySelectorAll(".lc-chart")[place] ?? null;
   return (
-    <div className="lc-sweep" ref={view}>
+    <div className="lc-sweep">
       <p className="lc-headline">{headline}</p>
       {shares.length > 0 && <Shares shares={shares} />}
       {measures.map((measure) => (
-        <Measure key={measure.name} measure={measure} isLive={isLive} />
+        <Measure key={measure.name} measure={measure} />
       ))}
       {isLive && (
         <SaveData
           name="sweep"
           data={{ ...sweep, summary: JSON.parse(summaryToJson(sweep.summary)) as unknown }}
-          pictures={measures.map(({ name }, place) => ({
-            label: `Chart of ${name} (SVG)`,
-            svg: () => chartFile(chartOf(place)),
+          pictures={measures.map((measure) => ({
+            label: `Chart of ${measure.name} (SVG)`,
+            svg: () => standaloneHistogramSvg(measure),
           }))}
         />
       )}
@@ -81,14 +80,15 @@ function Shares({ shares }: { readonly shares: readonly SweepShare[] }) {
   );
 }
 
-function Measure({ measure, isLive }: { readonly measure: SweepMeasure; readonly isLive: boolean }) {
-  const { name, figures, sentence } = measure;
+function Measure({ measure }: { readonly measure: SweepMeasure }) {
+  const { name, figures } = measure;
   const hasPublished = figures.some(({ published }) => published.length > 0);
   return (
     <section className="lc-measure" aria-label={name}>
       <p className="lc-measure-name">{name}</p>
-      <Chart measure={measure} isLive={isLive} />
-      <p className="lc-unseen">{sentence}</p>
+      <div className="lc-chart-view lc-chart">
+        <Plot drawing={drawHistogram(measure)} />
+      </div>
       <div className="lc-table" role="group" aria-label={`Figures of ${name}`} tabIndex={0}>
         <table className="lc-figures">
           <thead>

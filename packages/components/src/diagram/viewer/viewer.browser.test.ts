@@ -209,13 +209,13 @@ test("an execution is saved as a picture, as data, and as a log for ShiViz", asy
   expect([logName, log.split("\n")[1]]).toEqual(["greeting-1.shiviz.log", 'A {"A":1}']);
 });
 
-test("the chart of a sweep loads when it is visible, and is saved with its current colors", async () => {
+test("the chart of a sweep is saved with its legend and its styles", async () => {
   await open("sweep");
   await page.locator(".lc-chart svg").first().waitFor();
   await expect.poll(() => page.locator(".lc-chart").first().textContent()).toContain("published median 4");
   const [, svg] = await save("sweep", /^Chart of .* \(SVG\)$/);
   expect(svg).toMatch(/^<svg [^>]*xmlns=/);
-  expect(svg).not.toContain("var(--");
+  expect(svg).toMatch(/<style>.*published median 4/s);
 });
 
 test("a sweep, an exploration and a history are saved as data", async () => {
