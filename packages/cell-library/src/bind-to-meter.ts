@@ -23,12 +23,12 @@ export type Divide = <Result>(work: {
 }) => Result;
 
 /** The exports of a module that replace its own, because they use the meter. */
-export function bindToMeter(door: string, module: Module, meter: Meter, divide: Divide): Module {
-  if (door === "@lightcone/simulation") return meteredSimulation(module as Simulation, meter, divide);
-  if (door === "@lightcone/checkers") return meteredCheckers(module as Checkers, meter, divide);
-  if (door === "@lightcone/checkers/impossibility") return meteredMachines(module as Machines, meter);
-  if (door === "@lightcone/checkers/judge") return meteredJudge(module as Judge, meter, divide);
-  if (door === "@lightcone/checkers/transactions") return meteredTransactions(module as Transactions, meter);
+export function bindToMeter(name: string, module: Module, meter: Meter, divide: Divide): Module {
+  if (name === "@lightcone/simulation") return meteredSimulation(module as Simulation, meter, divide);
+  if (name === "@lightcone/checkers") return meteredCheckers(module as Checkers, meter, divide);
+  if (name === "@lightcone/checkers/impossibility") return meteredMachines(module as Machines, meter);
+  if (name === "@lightcone/checkers/judge") return meteredJudge(module as Judge, meter, divide);
+  if (name === "@lightcone/checkers/transactions") return meteredTransactions(module as Transactions, meter);
   return {};
 }
 

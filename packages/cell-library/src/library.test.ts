@@ -28,10 +28,10 @@ describe("the modules for cells", () => {
     expect(names.slice(0, 2)).toEqual(["@lightcone/simulation", "@lightcone/checkers"]);
     for (const name of ["@lightcone/checkers/impossibility", "@lightcone/protocols/ping"])
       expect(names).toContain(name);
-    const imports = names.map((name, place) => `import * as door${place} from "${name}";`).join("\n");
-    const doors = names.map((_, place) => `door${place}`).join();
+    const imports = names.map((name, place) => `import * as module${place} from "${name}";`).join("\n");
+    const modules = names.map((_, place) => `module${place}`).join();
     const { error, outputs } = run(
-      `${imports}\n[${doors}].filter((door) => Object.keys(door).length === 0)`,
+      `${imports}\n[${modules}].filter((module) => Object.keys(module).length === 0)`,
       1,
     );
     expect(error).toBeNull();

@@ -8,7 +8,13 @@ import { bindToMeter, type Divide, type Module } from "./bind-to-meter.ts";
 import { present } from "./present.ts";
 
 /** The entry points of a package that cells may import. Its claims and its package.json are not among them. */
-const doorsOf = ({ name, exports }: { readonly name: string; readonly exports: object }): readonly string[] =>
+const entryPointsOf = ({
+  name,
+  exports,
+}: {
+  readonly name: string;
+  readonly exports: object;
+}): readonly string[] =>
   Object.entries(exports)
     .filter(([, file]) => String(file).endsWith("/index.ts"))
     .map(([path]) => name + path.slice(1));
@@ -16,9 +22,9 @@ const doorsOf = ({ name, exports }: { readonly name: string; readonly exports: o
 /** The names that cells may write in an import: the kernel, and the entry points of the checkers, the protocols and the matrix. */
 export const names: readonly string[] = [
   "@lightcone/simulation",
-  ...doorsOf(checkers),
-  ...doorsOf(protocols),
-  ...doorsOf(matrix),
+  ...entryPointsOf(checkers),
+  ...entryPointsOf(protocols),
+  ...entryPointsOf(matrix),
 ];
 
 /** The loaded modules, by name. */
