@@ -1,5 +1,5 @@
 /** The invariants of the nodes; and, once the system is calm and repaired, of the replicas of every key. */
-import type { Monitor, NodeView, Protocol } from "@lightcone/simulation";
+import type { NodeView, Protocol } from "@lightcone/simulation";
 import { cachedByFields, type NodesWith } from "../cached.ts";
 import { digestOf } from "../digest.ts";
 import { acknowledged } from "./acknowledged.ts";
