@@ -2,7 +2,7 @@ import { type CourseLesson, textsOf } from "@lightcone/lessons";
 import type { LessonCommand } from "./commands.ts";
 import { hasClaims } from "./course-files.ts";
 import type { OpenContext } from "./examine.ts";
-import type { Lane } from "./execute/execute.ts";
+import type { Runner } from "./execute/execute.ts";
 import { checkLesson, recordLesson, type Outcome } from "./lesson.ts";
 import { openCourseAt } from "./load.ts";
 import type { Locate } from "./locate.ts";
@@ -85,8 +85,8 @@ async function examineAll(
   isCheck: boolean,
   print: Surroundings["print"],
 ): Promise<boolean> {
-  const lanes: Lane[] = [];
-  const context = { ...given, lanes };
+  const runners: Runner[] = [];
+  const context = { ...given, runners };
   const examine = isCheck ? checkLesson : recordLesson;
   let isSound = true;
   try {
@@ -96,7 +96,7 @@ async function examineAll(
       isSound &&= outcome.ok;
     }
   } finally {
-    await Promise.all(lanes.map((lane) => lane.end()));
+    await Promise.all(runners.map((runner) => runner.end()));
   }
   return isSound;
 }

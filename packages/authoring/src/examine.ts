@@ -4,7 +4,7 @@ import type { CourseReader } from "@lightcone/lessons/load";
 import { notebook, type Notebook } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
 import { libraryFile } from "./course-files.ts";
-import { execute, type Lane } from "./execute/execute.ts";
+import { execute, type Runner } from "./execute/execute.ts";
 import {
   asidesOf,
   judgeExercises,
@@ -32,7 +32,7 @@ export type CheckContext = {
   /** The results of earlier calls. Without a cache, every cell runs. */
   readonly cache?: ResultCache | undefined;
   /** The threads that all lessons share; by default, each run starts its own. */
-  readonly lanes?: Lane[];
+  readonly runners?: Runner[];
   /** Judges all answers, even with `quick`. */
   readonly again?: boolean;
   /** Judges only the solution and one wrong answer of each recorded exercise. */
@@ -91,12 +91,12 @@ export async function examine(
     return { chain, seed, budget };
   });
   try {
-    const { locate = locateCompiled, stallSeconds, cache, lanes } = context;
+    const { locate = locateCompiled, stallSeconds, cache, runners } = context;
     const options = {
       library: locate(join(course.folder, libraryFile)),
       stallSeconds,
       cache,
-      lanes,
+      runners,
       modules: await modulesOf(course),
     };
     const results = await execute(requests, options);

@@ -137,6 +137,7 @@ describe("a parallel exploration has the same outputs and events with a team as 
       return { play, compute: () => Promise.reject(new Error("It has no parts.")), dismiss() {} };
     };
     const attempt = async (answers) => attemptChain(request, host, answers, 500);
+    // `hire` and `dismiss` are the released names of `acquire` and `release`.
     const result = await executeDivided({ size: 2, attempt, hire }, request);
     for (const member of members) member.leave();
     expect([...endings]).toEqual([ending]);

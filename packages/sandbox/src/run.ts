@@ -1,5 +1,5 @@
 import type { Answer, Attempt, Part, RunRequest } from "@lightcone/runtime";
-import { executeDivided, type Helper, type WorkProgress } from "@lightcone/runtime/division";
+import { executeDivided, type PoolWorker, type WorkProgress } from "@lightcone/runtime/division";
 import { afterMessages } from "./after-messages.ts";
 import {
   type FromFrame,
@@ -114,7 +114,7 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
       });
     });
 
-  const hire = (answers: readonly Answer[]): Helper => {
+  const acquire = (answers: readonly Answer[]): PoolWorker => {
     let answer = (_: Part) => {};
     let play: ((reply: Int32Array | Part) => void) | null = null;
     const hear = (message: FromWorker) => {
@@ -136,7 +136,7 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
           play = resolve;
           worker.post(round);
         }),
-      dismiss: () => worker.leave(),
+      release: () => worker.leave(),
     };
   };
 
@@ -145,7 +145,7 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
     send({ type: "work", progress: work });
   };
 
-  executeDivided({ size: helpers, attempt, hire }, { budget: request.budget, onWork }).then(
+  executeDivided({ size: helpers, attempt, acquire }, { budget: request.budget, onWork }).then(
     ({ error, events }) => isOver || send({ type: "done", error, events }),
     (reason: unknown) => fail(String(reason)),
   );

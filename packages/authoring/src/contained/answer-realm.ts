@@ -1,8 +1,7 @@
 /** The code that runs beside an answer, in a realm without Node. `bundle.ts` joins it with the library of the cells. */
-import { executeChain } from "@lightcone/runtime";
+import { executeChain, type Library } from "@lightcone/runtime";
 import { judgmentIn } from "../exercises/judgment.ts";
 import { webGlobals } from "./web-globals.ts";
-import type { Library } from "@lightcone/runtime";
 import type { FullRequest } from "../modules/with-modules.ts";
 
 const { parse, stringify } = JSON;

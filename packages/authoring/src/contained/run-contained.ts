@@ -28,11 +28,11 @@ export async function runContained(
   { library, modules, stallSeconds, cache, division }: ExecuteOptions,
 ): Promise<TestResult[]> {
   const bundleFor = openBundles(library);
-  const run = async (asked: RunRequest, lane: Lane): Promise<TestResult> => {
+  const run = async (asked: RunRequest, runner: Runner): Promise<TestResult> => {
     const request = withModules(asked, modules);
     const cached = cache?.get({ contained: request }) as TestResult | undefined;
     if (cached !== undefined) return cached;
-    const result = await lane.run(await bundleFor(request), JSON.stringify(request));
+    const result = await runner.run(await bundleFor(request), JSON.stringify(request));
     if (!("error" in result)) cache?.set({ contained: request }, result); // an error may depend on the machine
     return result;
   };
@@ -40,20 +40,20 @@ export async function runContained(
   const results = new Map<string, TestResult>();
   const waiting = [...new Map(requests.map((request) => [JSON.stringify(request), request]))];
   const work = async () => {
-    const lane = openLane(stallSeconds);
+    const runner = openLane(stallSeconds);
     try {
       for (let next = waiting.shift(); next; next = waiting.shift())
-        results.set(next[0], await run(next[1], lane));
+        results.set(next[0], await run(next[1], runner));
     } finally {
-      waiting.length = 0; // after an error, the other lanes end too
-      lane.end();
+      waiting.length = 0; // after an error, the other runners end too
+      runner.end();
     }
   };
   await Promise.all(Array.from({ length: division?.sideBySide ?? availableParallelism() }, work));
   return requests.map((request) => results.get(JSON.stringify(request))!);
 }
 
-type Lane = ReturnType<typeof openLane>;
+type Runner = ReturnType<typeof openLane>;
 
 /** Runs answers one after another, and replaces its process when an answer has broken it. */
 function openLane(stallSeconds: number) {

@@ -3,7 +3,7 @@ import {
   executeDivided,
   type CellError,
   type CellResult,
-  type Crew,
+  type WorkerPool,
   type DividedOptions,
   type RunRequest,
 } from "@lightcone/runtime";
@@ -26,7 +26,7 @@ export type ExecuteOptions = {
   /** How to divide long work of a cell, such as a sweep. The results do not depend on it. */
   readonly division?: Partial<Division>;
   /** Keeps the threads for later calls with the same options. The caller ends them. */
-  readonly lanes?: Lane[] | undefined;
+  readonly runners?: Runner[] | undefined;
 };
 
 export type Division = Pick<DividedOptions, "eventsPerPart"> & {
@@ -57,8 +57,8 @@ export async function execute(asked: readonly RunRequest[], options: ExecuteOpti
     errors.set(result.cell, result.error);
   };
   const { sideBySide = availableParallelism() } = options.division ?? {};
-  const { lanes = [] } = options;
-  while (lanes.length < sideBySide) lanes.push(new Lane(options));
+  const { runners = [] } = options;
+  while (runners.length < sideBySide) runners.push(new Runner(options));
   const begunAt = performance.now();
   try {
     // A chain needs only shorter ones, so chains of equal length can run at the same time.
@@ -76,23 +76,23 @@ export async function execute(asked: readonly RunRequest[], options: ExecuteOpti
         else waiting.push(request);
       }
       const helpers: Promise<void>[] = [];
-      const work = async (lane: Lane): Promise<void> => {
+      const work = async (runner: Runner): Promise<void> => {
         for (let request = waiting.shift(); request; request = waiting.shift()) {
-          const result = await lane.run(request, helpers.length === 0);
+          const result = await runner.run(request, helpers.length === 0);
           keep(request, result);
           // Whether a chain stalls or crashes depends on the machine, so that is not cached.
           if (!hasBroken(result)) options.cache?.set(request, result);
           if (helpers.length > 0 || waiting.length === 0 || performance.now() - begunAt < headStartMs)
             continue;
-          helpers.push(...lanes.slice(1).map(work));
+          helpers.push(...runners.slice(1).map(work));
           for (const helper of helpers) helper.catch(() => {}); // `Promise.all` below reports a failure
         }
       };
-      await work(lanes[0]!);
+      await work(runners[0]!);
       await Promise.all(helpers);
     }
   } finally {
-    if (options.lanes === undefined) await Promise.all(lanes.map((lane) => lane.end()));
+    if (options.runners === undefined) await Promise.all(runners.map((runner) => runner.end()));
   }
   return requests.map((request) => results.get(request)!);
 }
@@ -101,7 +101,7 @@ export async function execute(asked: readonly RunRequest[], options: ExecuteOpti
 const hasBroken = ({ error }: CellResult): boolean => isStall(error) || error?.kind === "crashed";
 
 /** Runs chains one after another. It starts its threads when it needs them, and replaces them if a chain has broken them. */
-export class Lane {
+export class Runner {
   private readonly options: ExecuteOptions;
   private threads: Threads | null = null;
 
@@ -147,14 +147,14 @@ async function run(
   { library, stallSeconds, division = {} }: ExecuteOptions,
 ): Promise<CellResult> {
   const patience = openPatience(stallSeconds);
-  const crew: Crew = {
+  const workerPool: WorkerPool = {
     size,
     attempt: (answers) => thread.attempt({ request, answers, handOver: division.handOver }, patience.renew),
-    hire: (answers) => pool.hire(library, request, answers, patience.renew),
+    acquire: (answers) => pool.acquire(library, request, answers, patience.renew),
   };
   const options = { budget: request.budget, eventsPerPart: division.eventsPerPart };
   try {
-    return await Promise.race([executeDivided(crew, options), patience.lost]);
+    return await Promise.race([executeDivided(workerPool, options), patience.lost]);
   } catch (error) {
     if (error instanceof LibraryError) throw error;
     if (error instanceof Stall) return failed(request, "timeout", stalled(stallSeconds));

@@ -1,5 +1,5 @@
 import { MessageChannel } from "node:worker_threads";
-import type { Answer, Helper, Part, RunRequest } from "@lightcone/runtime";
+import type { Answer, PoolWorker, Part, RunRequest } from "@lightcone/runtime";
 import Tinypool from "tinypool";
 import { builtFile } from "../built.ts";
 import type { Help, SweepTask } from "./parts.ts";
@@ -9,7 +9,12 @@ import type { FromHelper, ToHelper } from "./messages.ts";
 /** Threads that compute parts of long work. They start when they are first needed, and later tasks use them again. */
 export type Pool = {
   /** Starts a helper for the first work of a chain without an answer. If its thread ends, its parts fail. */
-  hire(library: string, request: RunRequest, answers: readonly Answer[], onProgress: () => void): Helper;
+  acquire(
+    library: string,
+    request: RunRequest,
+    answers: readonly Answer[],
+    onProgress: () => void,
+  ): PoolWorker;
   /** The summary for a range of seeds, as JSON, from a function that a module exports. */
   sweep(task: SweepTask): Promise<string>;
   end(): Promise<void>;
@@ -25,13 +30,14 @@ export function startPool(size: number): Pool {
     resourceLimits: { maxOldGenerationSizeMb: mostMegabytes },
   });
   return {
-    hire: (library, request, answers, onProgress) => hire(threads, { library, request, answers }, onProgress),
+    acquire: (library, request, answers, onProgress) =>
+      acquire(threads, { library, request, answers }, onProgress),
     sweep: (task) => threads.run(task, { name: "sweep" }),
     end: () => threads.destroy(),
   };
 }
 
-function hire(threads: Tinypool, chain: Omit<Help, "port">, onProgress: () => void): Helper {
+function acquire(threads: Tinypool, chain: Omit<Help, "port">, onProgress: () => void): PoolWorker {
   const { port1: here, port2: port } = new MessageChannel();
   const leave = new AbortController();
   const ended = threads.run({ ...chain, port }, { name: "help", transferList: [port], signal: leave.signal });
@@ -63,7 +69,7 @@ function hire(threads: Tinypool, chain: Omit<Help, "port">, onProgress: () => vo
   return {
     compute: (from, count) => ask({ from, count }) as Promise<Part>,
     play: ask,
-    dismiss() {
+    release() {
       if (answer === null) post(null);
       else leave.abort(); // it cannot read messages while it computes
       void gone.catch(() => here.close());

@@ -1,20 +1,22 @@
-import type { Attempt } from "./attempt-chain.ts";
-import type { Answer, Part, Round } from "./work.ts";
+/** The earlier names of a pool and its methods. */
+import type { PoolWorker, WorkerPool } from "./worker-pool.ts";
+import type { Answer } from "./work.ts";
 
-/** The workers of a host. Each of them has the chain to run. */
-export type Crew = {
-  /** The largest number of helpers at a time. */
-  readonly size: number;
-  /** Runs the chain with the given answers (`attemptChain`). */
-  attempt(answers: readonly Answer[]): Promise<Attempt>;
-  /** Starts a helper: a worker that runs the chain up to the first work without an answer (`reachWork`). */
-  hire(answers: readonly Answer[]): Helper;
-};
+/** @deprecated Use `WorkerPool`. */
+export type Crew = Omit<WorkerPool, "acquire"> & { hire(answers: readonly Answer[]): Helper };
 
-export type Helper = {
-  compute(from: number, count: number): Promise<Part>;
-  /** Plays one round as a member of a team. The result is its message, or the outcome of the whole work. */
-  play?(round: Round): Promise<Int32Array | Part>;
-  /** Stops the helper, even while it computes. The promise of its current part need not settle then. */
-  dismiss(): void;
-};
+/** @deprecated Use `PoolWorker`. */
+export type Helper = Omit<PoolWorker, "release"> & { dismiss(): void };
+
+export const poolOf = (crew: Crew): WorkerPool => ({
+  size: crew.size,
+  attempt: (answers) => crew.attempt(answers),
+  acquire(answers) {
+    const helper = crew.hire(answers);
+    return {
+      compute: (from, count) => helper.compute(from, count),
+      ...(helper.play && { play: helper.play.bind(helper) }),
+      release: () => helper.dismiss(),
+    };
+  },
+});

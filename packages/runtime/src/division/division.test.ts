@@ -5,7 +5,7 @@ import { toyLibrary } from "../../test/toy-library.ts";
 import { executeChain, type Host } from "../execute-chain.ts";
 import type { CellResult, RunRequest } from "../result.ts";
 import { attemptChain } from "./attempt-chain.ts";
-import type { Crew } from "./crew.ts";
+import type { WorkerPool } from "./worker-pool.ts";
 import { executeDivided, type WorkProgress } from "./execute-divided.ts";
 import { reachWork, type Reached } from "./reach-work.ts";
 
@@ -20,7 +20,7 @@ const requestOf = (sources: readonly string[], budget = 10_000): RunRequest => (
   budget,
 });
 
-/** Runs a chain with a crew whose helpers all work in this thread, in turn. `log` records what they did. */
+/** Runs a chain with a pool whose helpers all work in this thread, in turn. `log` records what they did. */
 async function byCrew(
   request: RunRequest,
   { size, handOver, eventsPerPart }: Division = plain,
@@ -28,12 +28,12 @@ async function byCrew(
 ): Promise<{ result: CellResult; progress: WorkProgress[] }> {
   const progress: WorkProgress[] = [];
   const helpers: Reached[] = [];
-  const crew: Crew = {
+  const pool: WorkerPool = {
     size,
     attempt: async (answers) => attemptChain(request, host, structuredClone(answers), handOver),
-    hire(answers) {
-      const name = `helper ${log.filter((line) => line.startsWith("hire")).length}`;
-      log.push(`hire ${name}`);
+    acquire(answers) {
+      const name = `helper ${log.filter((line) => line.startsWith("acquire")).length}`;
+      log.push(`acquire ${name}`);
       const reached = reachWork(request, host, structuredClone(answers));
       helpers.unshift(reached!);
       return {
@@ -43,11 +43,11 @@ async function byCrew(
           return reached!.compute(from, count);
         },
         play: async (round) => structuredClone(reached!.play(structuredClone(round))),
-        dismiss: () => void log.push(`dismiss ${name}`),
+        release: () => void log.push(`release ${name}`),
       };
     },
   };
-  const result = await executeDivided(crew, {
+  const result = await executeDivided(pool, {
     budget: request.budget,
     eventsPerPart,
     onWork: (step) => progress.push(step),
@@ -99,8 +99,8 @@ describe("a chain with divided work", () => {
     const { result, progress } = await byCrew(requestOf([`${total} total(20)`]), plain, log);
     expect(result).toMatchObject({ outputs: [{ kind: "value", text: "190" }], error: null, events: 39 });
     expect(log).toEqual([
-      ...["hire helper 0", "hire helper 1", "helper 0: 6 from 4", "helper 1: 6 from 10"],
-      ...["helper 0: 4 from 16", "dismiss helper 0", "dismiss helper 1"],
+      ...["acquire helper 0", "acquire helper 1", "helper 0: 6 from 4", "helper 1: 6 from 10"],
+      ...["helper 0: 4 from 16", "release helper 0", "release helper 1"],
     ]);
     expect(progress).toEqual([
       { work: 0, count: 20, done: 4, text: "6", events: 7 },
@@ -115,7 +115,9 @@ describe("a chain with divided work", () => {
     const expected = { outputs: [{ kind: "value", text: "190" }], error: null, events: 40 };
     const [many, one]: string[][] = [[], []];
     expect((await byCrew(request, { ...plain, size: 3 }, many)).result).toMatchObject(expected);
-    expect(many).toEqual(["hire", "dismiss"].flatMap((verb) => [0, 1, 2].map((i) => `${verb} helper ${i}`)));
+    expect(many).toEqual(
+      ["acquire", "release"].flatMap((verb) => [0, 1, 2].map((i) => `${verb} helper ${i}`)),
+    );
     expect((await byCrew(request, { ...plain, size: 1 }, one)).result).toMatchObject(expected);
     expect(one).toEqual([]);
   });
@@ -148,20 +150,20 @@ describe("a chain with divided work", () => {
 
   test("fails if a helper fails", async () => {
     const request = requestOf([`${total} total(100)`]);
-    const dismissed: number[] = [];
-    const crew: Crew = {
+    const released: number[] = [];
+    const pool: WorkerPool = {
       size: 3,
       attempt: async (answers) => attemptChain(request, host, answers, 5),
-      hire: () => ({
+      acquire: () => ({
         compute: async (from) => {
           if (from > 30) throw new Error("the worker is gone");
           return new Promise(() => {});
         },
-        dismiss: () => void dismissed.push(1),
+        release: () => void released.push(1),
       }),
     };
-    await expect(executeDivided(crew, { budget: 1_000 })).rejects.toThrow("the worker is gone");
-    expect(dismissed).toHaveLength(3);
+    await expect(executeDivided(pool, { budget: 1_000 })).rejects.toThrow("the worker is gone");
+    expect(released).toHaveLength(3);
   });
 
   test("outputs and events after the interruption of a work do not count", () => {

@@ -1,5 +1,6 @@
 import type { CellResult } from "../result.ts";
-import type { Crew, Helper } from "./crew.ts";
+import { type Crew, poolOf } from "./crew.ts";
+import type { WorkerPool, PoolWorker } from "./worker-pool.ts";
 import { byTeam } from "./team.ts";
 import type { Answer, Pending } from "./work.ts";
 
@@ -26,31 +27,32 @@ export type DividedOptions = {
 const mostSets = 256;
 
 /**
- * Runs a chain and divides its long works among a crew. All workers run the same chain. The first attempt ends when a
+ * Runs a chain and divides its long works among a pool. All workers run the same chain. The first attempt ends when a
  * work takes long. Helpers run the chain to the same point and compute parts of the work. Then the chain runs again,
- * and the work has an answer. The result equals that of `executeChain`, whatever the size of the crew.
+ * and the work has an answer. The result equals that of `executeChain`, whatever the size of the pool.
  */
-export async function executeDivided(crew: Crew, options: DividedOptions): Promise<CellResult> {
+export async function executeDivided(given: WorkerPool | Crew, options: DividedOptions): Promise<CellResult> {
+  const pool = "hire" in given ? poolOf(given) : given;
   const answers: Answer[] = [];
   for (;;) {
-    const { result, pending } = await crew.attempt(answers);
+    const { result, pending } = await pool.attempt(answers);
     if (pending === null) return result;
     while (answers.length < pending.work) answers.push("here"); // short works, which each attempt does itself
     const earlier = answers.slice();
     answers.push(
-      await (pending.isForTeam ? byTeam(crew, earlier) : divided(pending, crew, earlier, options)),
+      await (pending.isForTeam ? byTeam(pool, earlier) : divided(pending, pool, earlier, options)),
     );
   }
 }
 
 function divided(
   pending: Pending,
-  crew: Crew,
+  pool: WorkerPool,
   answers: readonly Answer[],
   { budget, onWork, eventsPerPart = 100_000 }: DividedOptions,
 ): Promise<Answer> {
   const { work, count } = pending;
-  const size = sizeOf(pending, eventsPerPart, crew.size);
+  const size = sizeOf(pending, eventsPerPart, pool.size);
   const texts = [pending.text];
   let { done, events } = pending;
   let next = done;
@@ -58,23 +60,23 @@ function divided(
   report(pending.text);
 
   return new Promise((resolve, reject) => {
-    const helpers = Array.from({ length: Math.min(crew.size, Math.ceil((count - done) / size)) }, () =>
-      crew.hire(answers),
+    const helpers = Array.from({ length: Math.min(pool.size, Math.ceil((count - done) / size)) }, () =>
+      pool.acquire(answers),
     );
     let isOver = false;
-    const dismissAll = () => {
-      if (!isOver) for (const helper of helpers) helper.dismiss();
+    const releaseAll = () => {
+      if (!isOver) for (const helper of helpers) helper.release();
       isOver = true;
     };
     const end = (answer: Answer) => {
-      dismissAll();
+      releaseAll();
       resolve(answer);
     };
     const fail = (reason: unknown) => {
-      dismissAll();
+      releaseAll();
       reject(reason as Error);
     };
-    const goOn = async (helper: Helper): Promise<void> => {
+    const goOn = async (helper: PoolWorker): Promise<void> => {
       while (next < count && !isOver) {
         const from = next;
         const parts = Math.min(size, count - from);

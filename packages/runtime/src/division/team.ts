@@ -1,14 +1,14 @@
-import type { Crew } from "./crew.ts";
+import type { WorkerPool } from "./worker-pool.ts";
 import type { Answer, Part } from "./work.ts";
 
 /**
- * Lets all helpers of a crew do the first work without an answer together. After each round, every member gets the
+ * Lets all helpers of a pool do the first work without an answer together. After each round, every member gets the
  * messages of all. If there is only one helper, or the team gives up, the cell's worker must do the work.
  */
-export async function byTeam(crew: Crew, answers: readonly Answer[]): Promise<Answer> {
-  const { size } = crew;
+export async function byTeam(pool: WorkerPool, answers: readonly Answer[]): Promise<Answer> {
+  const { size } = pool;
   if (size < 2) return "here";
-  const team = Array.from({ length: size }, () => crew.hire(answers));
+  const team = Array.from({ length: size }, () => pool.acquire(answers));
   try {
     for (let messages: readonly Int32Array[] = []; ;) {
       const replies = await Promise.all(
@@ -20,7 +20,7 @@ export async function byTeam(crew: Crew, answers: readonly Answer[]): Promise<An
       messages = replies as Int32Array[];
     }
   } finally {
-    for (const helper of team) helper.dismiss();
+    for (const helper of team) helper.release();
   }
 }
 
