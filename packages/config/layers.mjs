@@ -71,7 +71,7 @@ export const layers = {
   cli: {
     folder: "packages/cli",
     platform: "node",
-    imports: ["authoring", "site-builder", "lessons", "diagrams", "checkers", "simulation"],
+    imports: ["authoring", "site-builder", "lessons", "notebook", "diagrams", "checkers", "simulation"],
     development: ["protocols"],
   },
   site: {

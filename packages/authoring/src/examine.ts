@@ -33,6 +33,8 @@ export type CheckContext = {
   readonly cache?: ResultCache | undefined;
   /** The threads that all lessons share; by default, each run starts its own. */
   readonly runners?: Runner[];
+  /** @deprecated Write `runners`. */
+  readonly lanes?: Runner[];
   /** Judges all answers, even with `quick`. */
   readonly again?: boolean;
   /** Judges only the solution and one wrong answer of each recorded exercise. */
@@ -91,7 +93,7 @@ export async function examine(
     return { chain, seed, budget };
   });
   try {
-    const { locate = locateCompiled, stallSeconds, cache, runners } = context;
+    const { locate = locateCompiled, stallSeconds, cache, runners = context.lanes } = context;
     const options = {
       library: locate(join(course.folder, libraryFile)),
       stallSeconds,

@@ -25,7 +25,7 @@ export type InCourse = Surroundings & { readonly course: string };
 
 const interrupted = () =>
   new Promise((resolve) => {
-    for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, resolve);
+    for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(signal, resolve);
   });
 
 /** Adds the defaults for the course in a folder. */

@@ -46,18 +46,16 @@ async function forgetBuilder(file) {
   await writeFile(file, (await readFile(file, "utf8")).replaceAll(folder, "/lightcone"));
 }
 
-/** Copies this course without its modules and tests, which are compiled or not needed. */
+/** Copies this course without its tests and tools. Its library is the standard one. */
 export async function copyCourse() {
   const content = join(root, "content");
-  const files = readdirSync(content).filter((name) => /^(lessons|claims\.ts|.*\.json)$/.test(name));
-  const skipped = ["package.json", "tsconfig.json"];
-  for (const name of files.filter((file) => !skipped.includes(file)))
+  const skipped = /^(\..*|node_modules|out|README\.md|library\.ts|(package|tsconfig)\..*|.*\.config\..*)$/;
+  for (const name of readdirSync(content).filter((file) => !skipped.test(file)))
     await cp(join(content, name), join(made.course, name), { recursive: true, filter: isContent });
 }
 
 /** Copies the files of new courses, lessons and exercises. */
-export const copyTemplate = () =>
-  cp(join(root, "packages/cli/template"), made.template, { recursive: true });
+export const copyTemplate = () => cp(join(root, "packages/cli/template"), made.template, { recursive: true });
 
 /** Tests of lessons stay in the repository. @param {string} path */
 const isContent = (path) => !path.split(sep).at(-1)?.includes(".test.");

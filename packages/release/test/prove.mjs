@@ -168,6 +168,7 @@ async function installFromGit(branch) {
   await terminal.run(`${lightcone} new my-course`);
   await terminal.run("cd my-course");
   assertLocalSource(terminal);
+  assert.match(await terminal.run("cat .npmrc"), /allow-git=root/);
   await terminal.run(`${lightcone} check`);
   await terminal.run(`${lightcone} build`);
   await terminal.serve(`${lightcone} start`, readCourse);

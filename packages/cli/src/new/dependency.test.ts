@@ -7,6 +7,7 @@ import { root } from "../folders.ts";
 import { installation } from "../installation.ts";
 import { dependencyOn } from "./dependency.ts";
 import { newCourse } from "./new-course.ts";
+import { sourceOf } from "./source.ts";
 
 let cwd: string;
 beforeEach(async () => void (cwd = await mkdtemp(join(tmpdir(), "authors "))));
@@ -53,3 +54,11 @@ test.each([undefined, "file:/deleted.tgz"])("an installation from %s packs itsel
   expect(specifier).toBe("file:vendor/lightcone-1.2.3.tgz");
   expect(String(gunzipSync(files[0]![1]))).toContain("package/dist/node_modules/a.mjs");
 });
+
+test.each(["node_modules", "node_modules/.pnpm/x/node_modules"])(
+  "the project names the source of a package in %s",
+  async (folder) => {
+    await writeFile(join(cwd, "package.json"), '{ "dependencies": { "lightcone": "file:a.tgz" } }');
+    expect(sourceOf(join(cwd, folder, "lightcone"))).toBe(`file:${join(cwd, "a.tgz")}`);
+  },
+);

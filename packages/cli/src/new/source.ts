@@ -6,7 +6,7 @@ import { join, resolve } from "node:path";
  * package names it, and npx writes such a project, too.
  */
 export function sourceOf(installed: string): string | undefined {
-  const project = resolve(installed, "../../../release").replace(/[\\/]node_modules[\\/]\.pnpm[\\/].*/, "");
+  const project = resolve(installed, "../..").replace(/[\\/]node_modules[\\/]\.pnpm[\\/].*/, "");
   try {
     const { dependencies, devDependencies } = JSON.parse(readFileSync(join(project, "package.json"), "utf8"));
     const { lightcone = "" } = { ...devDependencies, ...dependencies };

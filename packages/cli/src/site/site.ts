@@ -16,8 +16,6 @@ export type Site = {
     readonly live?: boolean;
     /** The files do not change. */
     readonly stays?: boolean;
-    /** Changes the wording of messages. */
-    readonly reword?: (message: string) => string;
   }): Promise<ServedCourse>;
   /** Serves the site that `exportCourse` would write. */
   previewCourse(

@@ -6,13 +6,10 @@ import { openLive, problemPage, withScript } from "./live.ts";
 /** A course in which the pages with these addresses cannot be rendered, and its open pages. */
 function liveCourse(broken: Set<string>) {
   const rendered: string[] = [];
-  const live = openLive(
-    async (path) => {
-      rendered.push(path);
-      if (broken.has(path)) throw new Error(`500 ${path}`, { cause: `a mistake in ${path}` });
-    },
-    (reason) => reason.toUpperCase(),
-  );
+  const live = openLive(async (path) => {
+    rendered.push(path);
+    if (broken.has(path)) throw new Error(`500 ${path}`, { cause: `a mistake in ${path}` });
+  });
   /** Opens a page that shows a version of the course. Returns the messages that it gets. */
   const open = async (page: string, version = live.version()) => {
     const messages: unknown[] = [];
@@ -34,11 +31,11 @@ test("after a change, each open page learns whether it can be rendered again", a
   closed.close();
   broken.add("/b/");
   const before = live.version();
-  expect(await live.update()).toBe("A MISTAKE IN /B/");
+  expect(await live.update()).toBe("a mistake in /b/");
   const version = live.version();
   expect(version).not.toBe(before);
   expect(first.messages.at(-1)).toEqual({ version, renders: true, problem: null });
-  expect(second.messages.at(-1)).toEqual({ version, renders: false, problem: "A MISTAKE IN /B/" });
+  expect(second.messages.at(-1)).toEqual({ version, renders: false, problem: "a mistake in /b/" });
   expect(rendered).toEqual(["/a/", "/b/"]);
   broken.clear();
   expect(await live.update()).toBeNull();

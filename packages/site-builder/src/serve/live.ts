@@ -70,9 +70,8 @@ export const reasonOf = ({ cause, message }: Error) => (typeof cause === "string
 /**
  * Tells the open pages about changes.
  * @param render Rejects with the reason if the page at an address cannot be rendered.
- * @param reword Changes the wording of reasons.
  */
-export function openLive(render: (path: string) => Promise<unknown>, reword: (message: string) => string) {
+export function openLive(render: (path: string) => Promise<unknown>) {
   /** The open pages, by their connections. */
   const pages = new Map<ServerResponse, string>();
   const begun = Date.now().toString(36); // a page may have been opened before this server started
@@ -89,7 +88,7 @@ export function openLive(render: (path: string) => Promise<unknown>, reword: (me
   const reasonAt = (path: string) =>
     render(path).then(
       () => null,
-      (error: Error) => reword(reasonOf(error)),
+      (error: Error) => reasonOf(error),
     );
 
   return {

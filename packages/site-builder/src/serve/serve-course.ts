@@ -46,8 +46,6 @@ type Options = Course & {
   readonly port?: number;
   /** Open pages follow the changes of the course, and show its mistakes. */
   readonly live?: boolean;
-  /** Changes the wording of messages. */
-  readonly reword?: (message: string) => string;
 };
 
 export const serveCourse = ({ port = 0, ...options }: Options = {}): Promise<ServedCourse> =>
@@ -55,11 +53,11 @@ export const serveCourse = ({ port = 0, ...options }: Options = {}): Promise<Ser
     openHandler({ ...options, origin: options.origin ?? (process.env["LIGHTCONE_ORIGIN"] || origin) }),
   );
 
-async function openHandler({ live: isLive = false, reword = (text) => text, ...course }: Options) {
+async function openHandler({ live: isLive = false, ...course }: Options) {
   requireCompiledSite();
   const modules = isLive ? openCourseModules(null) : null;
   const renderer = await startRenderer({ ...course, generated: modules?.generated });
-  const live = openLive(renderer.render, reword);
+  const live = openLive(renderer.render);
   const scripts = sirv(compiled.scripts, { etag: true });
   const standard = sirv(compiled.files, { etag: true });
   const own = modules && sirv(modules.root, { dev: true, etag: true });
@@ -100,7 +98,7 @@ async function openHandler({ live: isLive = false, reword = (text) => text, ...c
   };
 
   const refuse = (error: Error, path: string, response: ServerResponse) => {
-    if (isLive) return send(response, path, 500, problemPage(reword(reasonOf(error)), live.version()));
+    if (isLive) return send(response, path, 500, problemPage(reasonOf(error), live.version()));
     response.writeHead(500, { "Content-Type": "text/plain; charset=utf-8" }).end(error.message);
   };
 
