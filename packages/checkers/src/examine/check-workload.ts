@@ -5,8 +5,8 @@ import { brief } from "../specifications/specification.ts";
 import { checkTransactions } from "../transactions/check-transactions.ts";
 import { baseLevels, isStrong } from "../transactions/levels.ts";
 import type { TransactionOptions } from "../transactions/options.ts";
-import { checkStrongLevel } from "../transactions/strong-levels.ts";
-import type { LevelFinding, TransactionVerdict } from "../transactions/verdict.ts";
+import { checkStrongLevel, type LevelVerdict } from "../transactions/strong-levels.ts";
+import type { TransactionVerdict } from "../transactions/verdict.ts";
 import { levelsThat } from "../transactions/words.ts";
 import { beginningAsNull, unwrittenValues, usesOf } from "./initial-registers.ts";
 import { defaultLevel, type ExamineOptions, levelNames, type TransactionType } from "./options.ts";
@@ -22,28 +22,28 @@ export function checkWorkload(model: TransactionType, task: Task): Findings {
   const limit = steps === undefined ? {} : { steps };
   const groups = byKey(task.events, isKeyed(task.events));
   const tally = { count: groups.size, valid: 0, invalid: [] as string[], unknown: [] as string[] };
-  let worst: { readonly key: string; readonly verdict: TransactionVerdict } | null = null;
-  const strong = new WeakMap<TransactionVerdict, LevelFinding>();
+  let worst: (LevelVerdict & { readonly key: string }) | null = null;
   // Until a strong level is decided, only a violation of its base level counts.
-  const findingOf = (verdict: TransactionVerdict) =>
-    strong.get(verdict) ?? verdict.levels[isStrong(level) ? baseLevels[level] : level];
+  const atBaseLevel = (verdict: TransactionVerdict): LevelVerdict => ({
+    verdict,
+    finding: verdict.levels[isStrong(level) ? baseLevels[level] : level],
+  });
   const starts: Start[] = [];
   const keys = (shown: string | null): KeyResults | null => (groups.size > 1 ? { ...tally, shown } : null);
-  const findings = ({ key, verdict: plain }: NonNullable<typeof worst>): Findings => {
-    const verdict = withFlags(plain);
-    const { kind, why } = reworded(findingOf(plain));
+  const findings = ({ key, verdict, finding }: NonNullable<typeof worst>): Findings => {
+    const { kind, why } = reworded(finding);
     return {
       ...noFindings(model, level),
       outcome: outcomes[kind],
-      why: kind === "unknown" || (kind === "violated" && isStrong(level)) ? why : null,
+      why: kind === "unknown" ? why : null,
       notes: [...new Set(starts.flatMap(({ notes }) => notes))],
       initial: starts.flatMap(({ inferred }) => inferred),
       keys: keys(key),
-      transactions: verdict,
+      transactions: withFlags(verdict),
     };
   };
-  const rankOf = (verdict: TransactionVerdict) =>
-    ["holds", "unknown", "violated"].indexOf(findingOf(verdict).kind) * 100 +
+  const rankOf = ({ verdict, finding }: LevelVerdict) =>
+    ["holds", "unknown", "violated"].indexOf(finding.kind) * 100 +
     levelsThat("violated", verdict).length * 10 +
     levelsThat("unknown", verdict).length;
   const meter = { spend: (_: number, phase?: string) => task.progress(keys(worst?.key ?? null), phase) };
@@ -52,16 +52,19 @@ export function checkWorkload(model: TransactionType, task: Task): Findings {
     const start = startOf(model, events, task.options);
     starts.push(start);
     const onPartial = (verdict: TransactionVerdict) => {
-      if (worst === null || rankOf(verdict) > rankOf(worst.verdict)) task.partial(findings({ key, verdict }));
+      const soFar = atBaseLevel(verdict);
+      if (worst === null || rankOf(soFar) > rankOf(worst)) task.partial(findings({ key, ...soFar }));
     };
-    const verdict = checkTransactions(start.events, { ...start.options, limit, onPartial }, meter);
-    if (isStrong(level))
-      strong.set(verdict, checkStrongLevel(level, start.events, verdict, { ...start.options, limit }, meter));
-    const outcome = outcomes[findingOf(verdict).kind];
+    const options = { ...start.options, limit };
+    const verdict = checkTransactions(start.events, { ...options, onPartial }, meter);
+    const result = isStrong(level)
+      ? checkStrongLevel(level, start.events, verdict, options, meter)
+      : atBaseLevel(verdict);
+    const outcome = outcomes[result.finding.kind];
     if (outcome === "valid") tally.valid++;
     else tally[outcome].push(key);
-    if (worst !== null && rankOf(verdict) <= rankOf(worst.verdict)) continue;
-    worst = { key, verdict };
+    if (worst !== null && rankOf(result) <= rankOf(worst)) continue;
+    worst = { key, ...result };
     if (groups.size > 1) task.partial(findings(worst));
   }
   const found = findings(worst!);

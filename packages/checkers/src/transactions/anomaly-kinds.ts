@@ -7,6 +7,7 @@ export type CycleKind = "G0" | "G1c" | "G-single" | "G-nonadjacent" | "G2-item";
 export type AnomalyKind =
   | CycleKind
   | `${CycleKind}-realtime`
+  | `${CycleKind}-process`
   | "G1a"
   | "G1b"
   | "internal"
@@ -36,6 +37,12 @@ const strict = fromLevel("strict-serializable");
 const withRealTime = (kind: CycleKind, edges: string): AnomalyClass => ({
   names: [`${kind}-realtime`],
   meaning: `The order in real time forms a cycle with ${edges}.`,
+  rulesOut: strict,
+});
+
+const withSessions = (kind: CycleKind): AnomalyClass => ({
+  names: [`${kind}-process`],
+  meaning: `The order of a client's transactions closes a cycle of the class ${kind}.`,
   rulesOut: strict,
 });
 
@@ -86,6 +93,11 @@ export const anomalyKinds: Readonly<Record<AnomalyKind, AnomalyClass>> = {
   "G-single-realtime": withRealTime("G-single", "one read that missed a write"),
   "G-nonadjacent-realtime": withRealTime("G-nonadjacent", "several separate reads that missed a write"),
   "G2-item-realtime": withRealTime("G2-item", "reads that missed a write"),
+  "G0-process": withSessions("G0"),
+  "G1c-process": withSessions("G1c"),
+  "G-single-process": withSessions("G-single"),
+  "G-nonadjacent-process": withSessions("G-nonadjacent"),
+  "G2-item-process": withSessions("G2-item"),
   internal: {
     names: ["internal inconsistency"],
     meaning: "A read contradicts an earlier step of its own transaction.",

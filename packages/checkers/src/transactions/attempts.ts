@@ -37,6 +37,16 @@ export const momentOf = ({ invoked, returned }: Operation): number => returned ?
 export const precedes = (a: Attempt, b: Attempt): boolean =>
   a.outcome === "committed" && a.returned! < b.invoked;
 
+/** Each transaction that did not fail, after the latest committed one that its client began before it. */
+export function sessionOrder(attempts: readonly Attempt[]): (readonly [Attempt, Attempt])[] {
+  const latest = new Map<string, Attempt>();
+  return attempts.flatMap((attempt) => {
+    const before = latest.get(attempt.client);
+    if (attempt.outcome === "committed") latest.set(attempt.client, attempt);
+    return before === undefined || attempt.outcome === "failed" ? [] : [[before, attempt] as const];
+  });
+}
+
 /** A transaction as a verdict shows it. */
 export function described(attempt: Attempt, steps: readonly TransactionStep[]): Transaction {
   const { client, id, outcome, invoked, returned, invokedAt, returnedAt } = attempt;

@@ -4,7 +4,7 @@ import { findCycles } from "./cycles/find-cycles.ts";
 import { Findings } from "./findings.ts";
 import { infer } from "./inference/infer.ts";
 import { levelFindings, provedFinding } from "./level-findings.ts";
-import type { IsolationLevel } from "./levels.ts";
+import type { IsolationLevel, StrongLevel } from "./levels.ts";
 import type { TransactionOptions } from "./options.ts";
 import { decideOrder } from "./order/decide-order.ts";
 import { counted, keyText, shown } from "./phrases.ts";
@@ -13,11 +13,12 @@ import { tryEveryWriter } from "./repeated-values.ts";
 import type { TransactionAnomaly, TransactionVerdict } from "./verdict.ts";
 import { Work } from "./work.ts";
 
-/** Checks a history whose operations are lists of steps on lists, registers and sets. */
+/** Checks a history whose operations are lists of steps on lists, registers and sets. For `strong`, see `Inference`. */
 export function checkSteps(
   events: readonly HistoryEvent[],
   { initial = null, limit, onPartial }: TransactionOptions,
   meter: Meter | null,
+  strong?: StrongLevel,
 ): TransactionVerdict {
   const work = new Work(meter);
   work.begin("reading transactions");
@@ -40,7 +41,7 @@ export function checkSteps(
   );
 
   work.begin("finding dependencies");
-  const inference = infer({ history, initial, findings, work, choose: null });
+  const inference = infer({ history, initial, findings, work, choose: null, strong });
   work.begin("searching for cycles");
   findCycles(inference);
   work.begin("searching for an order of the writes");

@@ -45,3 +45,7 @@ export const strongLevels = Object.keys(baseLevels) as readonly StrongLevel[];
 
 /** Whether a level is one of `strongLevels`. */
 export const isStrong = (level: string): level is StrongLevel => Object.hasOwn(baseLevels, level);
+
+/** The order that a strong level adds to its base level. */
+export const orderOf = (level: StrongLevel): "process" | "realtime" =>
+  level.startsWith("strong-session") ? "process" : "realtime";

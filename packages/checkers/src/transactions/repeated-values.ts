@@ -6,7 +6,7 @@ import { findCycles } from "./cycles/find-cycles.ts";
 import { Findings } from "./findings.ts";
 import { infer } from "./inference/infer.ts";
 import type { Inference } from "./inference/inference.ts";
-import { type IsolationLevel, isolationLevels } from "./levels.ts";
+import { baseLevels, type IsolationLevel, isolationLevels } from "./levels.ts";
 import { decideOrder } from "./order/decide-order.ts";
 import type { TransactionAnomaly } from "./verdict.ts";
 
@@ -20,11 +20,12 @@ export type Tried = {
 };
 
 export function tryEveryWriter(
-  { history, initial, work, findings: certain }: Inference,
+  { history, initial, work, strong, findings: certain }: Inference,
   steps: number,
 ): Tried {
   const end = work.steps + steps;
-  const possible = isolationLevels.filter((level) => !certain.rulesOut(level));
+  const asked: readonly IsolationLevel[] = strong === undefined ? isolationLevels : [baseLevels[strong]];
+  const possible = asked.filter((level) => !certain.rulesOut(level));
   const proved = new Set<IsolationLevel>();
   let alwaysViolated = possible;
   let mildest: readonly TransactionAnomaly[] | null = null;
@@ -34,7 +35,7 @@ export function tryEveryWriter(
     let place = 0;
     const choose = (count: number) => (digits[place++] ??= { choice: 0, count }).choice;
     const findings = new Findings();
-    const trial = infer({ history, initial, work, findings, choose });
+    const trial = infer({ history, initial, work, findings, choose, strong });
     findCycles(trial);
     for (const level of decideOrder(trial, steps)) proved.add(level);
     const violated = alwaysViolated.filter((level) => findings.rulesOut(level));
@@ -58,7 +59,7 @@ function asExample(
     ...anomaly,
     rulesOut: anomaly.rulesOut.filter((level) => violated.includes(level) || certain.rulesOut(level)),
     why: `${anomaly.why} A value was written more than once, so this example assumes which write a read saw. Every other choice also leads to an anomaly.`,
-    cycle: anomaly.cycle.map((edge) => ({ ...edge, isAssumed: edge.kind !== "realtime" })),
+    cycle: anomaly.cycle.map((edge) => ({ ...edge, isAssumed: edge.fromStep !== null })),
     isSmallest: anomaly.cycle.length === 2,
     count: 1,
   };

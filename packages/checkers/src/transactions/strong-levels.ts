@@ -1,76 +1,81 @@
 /**
- * Levels that also respect the order of each client, or real time. They reduce to Adya's levels: if one transaction must
- * precede another, both append to a list of their own, and the first one reads that it came first.
+ * Levels that also respect the order of each client, or real time. That order constrains transactions exactly as a `ww`
+ * dependency does, so a strong level is its base level on a graph with more edges.
  */
 import type { HistoryEvent, Meter, Value } from "@lightcone/simulation";
 import { callOf } from "../specifications/specification.ts";
-import { type Attempt, precedes, transactionsOf } from "./attempts.ts";
+import { anomalyKinds, type CycleKind } from "./anomaly-kinds.ts";
+import { nameOf, precedes, sessionOrder, transactionsOf } from "./attempts.ts";
 import { checkSteps } from "./check-steps.ts";
-import { baseLevels, type StrongLevel } from "./levels.ts";
+import { levelFindings } from "./level-findings.ts";
+import { baseLevels, levelName, orderOf, type StrongLevel } from "./levels.ts";
 import type { TransactionOptions } from "./options.ts";
-import type { Dependency, LevelFinding, TransactionVerdict } from "./verdict.ts";
+import type { LevelFinding, TransactionAnomaly, TransactionVerdict } from "./verdict.ts";
 
-const ORDER_KEY = "\0order ";
+/** The finding for one level, and a verdict that contains the anomalies behind it. */
+export type LevelVerdict = { readonly finding: LevelFinding; readonly verdict: TransactionVerdict };
 
-/** Decides a strong level. `plain` is the verdict of `checkTransactions` on the same history. */
+/** Decides a strong level. `verdict` is the result of `checkTransactions` for the same history. */
 export function checkStrongLevel(
   level: StrongLevel,
   events: readonly HistoryEvent[],
-  plain: TransactionVerdict,
+  verdict: TransactionVerdict,
   options: TransactionOptions = {},
   meter: Meter | null = null,
-): LevelFinding {
-  const [base, strict] = [baseLevels[level], plain.levels["strict-serializable"]];
-  if (strict.kind === "holds") return strict;
-  if (plain.levels[base].kind === "violated") return plain.levels[base];
-  if (plain.workload === "bank" || plain.workload === "whole-set")
-    return {
-      kind: "unknown",
-      why: `This level needs transactions with steps. Check the level ${base} instead.`,
-    };
-  const isSession = level !== "strong-snapshot-isolation";
-  const { levels, anomalies } = checkSteps(withOrder(events, isSession), options, meter);
-  if (levels[base].kind !== "violated") return levels[base];
-  const cycle = anomalies.find(({ rulesOut }) => rulesOut.includes(base))?.cycle ?? [];
-  const reason = ({ key, from, to, why }: Dependency) =>
-    typeof key === "string" && key.startsWith(ORDER_KEY)
-      ? `${from} committed before ${isSession ? `its client began ${to}` : `${to} began`}.`
-      : why;
-  const claim = `No execution at this level respects ${isSession ? "the order of each client" : "real time"}.`;
+): LevelVerdict {
+  const [base, strict] = [baseLevels[level], verdict.levels["strict-serializable"]];
+  const unknown = (why: string): LevelVerdict => ({ verdict, finding: { kind: "unknown", why } });
+  if (verdict.levels[base].kind === "violated") return { verdict, finding: verdict.levels[base] };
+  const pairs = orderOf(level) === "process" ? sessionOrder(transactionsOf(events)) : [];
+  // Events with equal times are concurrent, but a client's transactions still have an order.
+  const concurrent = pairs.filter(([a, b]) => !precedes(a, b));
+  if (strict.kind === "holds" && concurrent.length === 0) return { verdict, finding: strict };
+  if (verdict.workload === "bank")
+    return unknown(`Balances do not show which transfers a read saw. Check the level ${base} instead.`);
+  const steps = verdict.workload === "whole-set" ? events.map(asTransaction) : events;
+  const strong = checkSteps(steps, options, meter, level);
+  const finding = strong.levels[base];
+  if (finding.kind === "unknown") return { verdict, finding };
+  if (finding.kind === "holds")
+    return { finding, verdict: { ...verdict, levels: { ...verdict.levels, [base]: finding } } };
+  const overlap = concurrent.find(([a, b]) => a.returnedAt! > b.invokedAt);
+  if (overlap !== undefined)
+    return unknown(
+      `One client runs ${overlap.map(nameOf).join(" and ")} at the same time, so its transactions have no order. Give each session a client of its own.`,
+    );
+  const found = strong.anomalies
+    .filter(({ rulesOut }) => rulesOut.includes(base))
+    .map((anomaly) => renamed(anomaly, level));
+  const titles = new Set(found.map(({ names }) => names.join()));
+  const anomalies = [...found, ...verdict.anomalies.filter(({ names }) => !titles.has(names.join()))];
+  const levels = levelFindings(anomalies, (each) => verdict.levels[each]);
+  return { finding, verdict: { ...verdict, anomalies, levels } };
+}
+
+/** An anomaly of the graph with more edges. Of the six usual levels, it rules out only the strongest. */
+function renamed(anomaly: TransactionAnomaly, level: StrongLevel): TransactionAnomaly {
+  const order = orderOf(level);
+  const usesOrder = anomaly.cycle.some(({ kind }) => kind === order);
+  const kind = usesOrder ? (`${anomaly.kind as CycleKind}-${order}` as const) : anomaly.kind;
+  const familiar = anomaly.names.slice(0, -anomalyKinds[anomaly.kind].names.length);
   return {
-    kind: "violated",
-    why: [claim, ...cycle.slice(0, 20).map(reason), ...(cycle.length > 20 ? ["…"] : [])].join(" "),
+    ...anomaly,
+    kind,
+    names: [...familiar, ...anomalyKinds[kind].names],
+    rulesOut: ["strict-serializable"],
+    why: `${anomaly.why} That violates ${levelName(level)}.`,
+    // The search counts each step of a session as an edge, although one edge could span several.
+    isSmallest: anomaly.cycle.length === 2,
   };
 }
 
-function withOrder(events: readonly HistoryEvent[], isSession: boolean): HistoryEvent[] {
-  const attempts = transactionsOf(events).filter(({ outcome }) => outcome !== "failed");
-  const owners = new Map<number | null, { readonly attempt: Attempt; readonly steps: Value[] }>();
-  for (const attempt of attempts) {
-    const owner = { attempt, steps: [] };
-    owners.set(attempt.invoked, owner).set(attempt.returned, owner);
-  }
-  const frontiers = new Map<string, readonly Attempt[]>(); // the commits that precede no other commit so far
-  events.forEach(({ kind, client }, place) => {
-    const owner = owners.get(place);
-    if (owner === undefined) return;
-    const scope = isSession ? client : "";
-    const frontier = frontiers.get(scope) ?? [];
-    if (kind === "ok")
-      frontiers.set(scope, [...frontier.filter((each) => !precedes(each, owner.attempt)), owner.attempt]);
-    else
-      for (const { invoked } of frontier) {
-        const key = `${ORDER_KEY}${invoked} ${place}`;
-        owners.get(invoked)!.steps.push(["append", key, 1], ["r", key, [1]]);
-        owner.steps.push(["append", key, 2]);
-      }
-  });
-  return events.map((event, place) => {
-    const [steps, call] = [owners.get(place)?.steps, callOf(event.operation)];
-    if (steps === undefined) return event;
-    const planned = call?.["value"] as readonly Value[];
-    const result =
-      event.kind === "ok" ? [...((event.result ?? planned) as readonly Value[]), ...steps] : null;
-    return { ...event, operation: { ...call, value: [...planned, ...steps] }, result };
-  });
+/** An `add` or `read` of a whole set as a transaction with one step. */
+function asTransaction(event: HistoryEvent): HistoryEvent {
+  const { f, value = null } = callOf(event.operation)!;
+  const steps = (read: Value) => [[f, "set", f === "add" ? value : read]];
+  return {
+    ...event,
+    operation: { f: "txn", value: steps(null) },
+    result: event.kind === "ok" ? steps(event.result) : null,
+  };
 }

@@ -89,9 +89,9 @@ export type TransactionStep = {
 /**
  * Why one transaction must come before another one. With `ww`, the second one wrote a later version of a key. With
  * `wr`, it read what the first one wrote. With `rw`, it wrote a later version than the first one read. With `realtime`,
- * it began after the first one had committed.
+ * it began after the first one had committed. With `process`, the same client began it later.
  */
-export type DependencyKind = "ww" | "wr" | "rw" | "realtime";
+export type DependencyKind = "ww" | "wr" | "rw" | "realtime" | "process";
 
 /** An edge of a cycle: `from` must come before `to`. */
 export type Dependency = {
@@ -99,9 +99,9 @@ export type Dependency = {
   /** The names of both transactions. */
   readonly from: string;
   readonly to: string;
-  /** Null for `realtime`. */
+  /** Null for `realtime` and `process`. */
   readonly key: Value;
-  /** The indexes of the two steps that cause the edge. Null for `realtime`. */
+  /** The indexes of the two steps that cause the edge. Null for `realtime` and `process`. */
   readonly fromStep: number | null;
   readonly toStep: number | null;
   /** The reason, as a whole sentence. */

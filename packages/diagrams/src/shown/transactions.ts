@@ -19,7 +19,7 @@ const transaction = record({
 });
 
 const dependency = record({
-  kind: among("ww", "wr", "rw", "realtime"),
+  kind: among("ww", "wr", "rw", "realtime", "process"),
   from: isText,
   to: isText,
   fromStep: orNull(isInteger),

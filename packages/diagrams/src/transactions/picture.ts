@@ -50,6 +50,7 @@ const meanings: Readonly<Record<DependencyKind, string>> = {
   wr: "write-read dependency",
   rw: "read-write anti-dependency",
   realtime: "order in real time",
+  process: "order of one client",
 };
 
 const outcomes = { committed: "committed", failed: "failed", unknown: "outcome unknown" };
@@ -91,6 +92,8 @@ const gapOf = (count: number, next: Box | null): Box => ({
   arrow: next && { kind: "gap", label: "…", heading: `The cycle goes on to ${next.name}`, why: "" },
 });
 
+const isOrder = (edge: Dependency | undefined) => edge?.kind === "realtime" || edge?.kind === "process";
+
 function boxOf({ transactions, cycle, key }: TransactionAnomaly, place: number): Box {
   const transaction = transactions[place]!;
   const [leaving, arriving] = [cycle[place], cycle.at(place - 1)];
@@ -110,9 +113,9 @@ function boxOf({ transactions, cycle, key }: TransactionAnomaly, place: number):
     name: brief(transaction.name, most.name),
     about: aboutOf(transaction),
     lines: [
-      ...(arriving?.kind === "realtime" ? [{ text: "begin", roles: ["arrives"] } as const] : []),
+      ...(isOrder(arriving) ? [{ text: "begin", roles: ["arrives"] } as const] : []),
       ...shortened(steps),
-      ...(leaving?.kind === "realtime" ? [{ text: "commit", roles: ["leaves"] } as const] : []),
+      ...(isOrder(leaving) ? [{ text: "commit", roles: ["leaves"] } as const] : []),
     ],
     arrow: leaving === undefined ? null : arrowOf(leaving),
   };
@@ -150,7 +153,7 @@ function shortened(steps: readonly Line[]): Line[] {
 }
 
 const arrowOf = ({ kind, from, to, why, isAssumed }: Dependency): Arrow => ({
-  kind,
+  kind: kind === "process" ? "realtime" : kind, // both orders have the same style
   label: kind === "realtime" ? "real time" : kind,
   heading: `${brief(from, most.name)} before ${brief(to, most.name)}: ${meanings[kind]}${isAssumed ? " (assumed)" : ""}`,
   why: displayed(why),

@@ -2,15 +2,21 @@
 import type { Value } from "@lightcone/simulation";
 import { nameOf } from "../attempts.ts";
 import type { Example } from "../findings.ts";
-import { type Hop, REALTIME, RW, WR } from "../graph/graph.ts";
+import { type Hop, RW, WR } from "../graph/graph.ts";
 import type { Inference } from "../inference/inference.ts";
+import { orderOf } from "../levels.ts";
 import { counted, keyText, listed, shown } from "../phrases.ts";
 import type { Key } from "../reading/keys.ts";
 import { stepsOf, tokenOf } from "../reading/steps.ts";
 import type { Dependency, DependencyKind } from "../verdict.ts";
 import { plainKind } from "./patterns.ts";
 
-const kindNames: readonly DependencyKind[] = ["ww", "wr", "rw", "realtime"];
+const kindNames: readonly DependencyKind[] = ["ww", "wr", "rw"];
+
+function kindOf({ strong }: Inference, { kind, fromStep }: Hop): DependencyKind {
+  if (fromStep >= 0) return kindNames[plainKind(kind)]!;
+  return strong === undefined ? "realtime" : orderOf(strong);
+}
 
 const stepAt = ({ history }: Inference, transaction: number, step: number) =>
   stepsOf(history.attempts[transaction]!)[step]!;
@@ -22,15 +28,13 @@ const keyOf = (inference: Inference, { from, fromStep }: Hop): Key =>
 export function familiarName(inference: Inference, cycle: readonly Hop[]): string | undefined {
   if (cycle.length > 4) return undefined;
   const miss = cycle.findIndex(({ kind }) => kind === RW);
-  const shape = cycle
-    .map((_, i) => kindNames[plainKind(cycle.at((miss + i) % cycle.length)!.kind)])
-    .join(" ");
+  const shape = cycle.map((_, i) => kindOf(inference, cycle.at((miss + i) % cycle.length)!)).join(" ");
   const isOneKey = () => keyOf(inference, cycle[0]!) === keyOf(inference, cycle[1]!);
   if (shape === "rw ww") return isOneKey() ? "lost update" : undefined;
   if (shape === "rw wr") return isOneKey() ? undefined : "read skew";
   if (shape === "rw rw") return "write skew";
   if (shape === "rw wr rw wr") return "long fork";
-  return shape === "rw realtime" ? "stale read" : undefined;
+  return shape === "rw realtime" || shape === "rw process" ? "stale read" : undefined;
 }
 
 /** A cycle with the reason for each edge. It begins at its earliest transaction. */
@@ -79,14 +83,14 @@ function storyOf(inference: Inference, hops: readonly Hop[]): string {
 function dependencyOf(inference: Inference, hop: Hop): Dependency {
   const { attempts } = inference.history;
   const [from, to] = [nameOf(attempts[hop.from]!), nameOf(attempts[hop.to]!)];
-  const edge = { kind: kindNames[plainKind(hop.kind)]!, from, to, isAssumed: hop.isAssumed };
-  if (hop.kind === REALTIME)
+  const edge = { kind: kindOf(inference, hop), from, to, isAssumed: hop.isAssumed };
+  if (hop.fromStep < 0)
     return {
       ...edge,
       key: null,
       fromStep: null,
       toStep: null,
-      why: `${from} had committed before ${to} began.`,
+      why: `${from} had committed before ${edge.kind === "process" ? `the same client began ${to}` : `${to} began`}.`,
     };
   const { fromStep, toStep } = hop;
   return {
@@ -118,10 +122,10 @@ function reasonFor(inference: Inference, hop: Hop, from: string, to: string): st
       : `${read}, so it missed the ${b} that ${to} wrote after reading the same value.`;
   }
   const both = `${from} ${wrote} ${a} to ${where}, and ${to} ${wrote} ${b}`;
-  const witness = inference.witnesses.get(key);
-  if (hop.isAssumed || witness === undefined) return `${both}. Suppose that they did so in this order.`;
-  const hasBoth = (witness.value as readonly Value[]).some(
+  const orderingRead = inference.orderingReads.get(key);
+  if (hop.isAssumed || orderingRead === undefined) return `${both}. Suppose that they did so in this order.`;
+  const hasBoth = (orderingRead.value as readonly Value[]).some(
     (element) => tokenOf(element) === tokenOf(values[1]),
   );
-  return `${both} later: ${nameOf(witness.by)} read ${hasBoth ? `${a} before ${b}` : `a list with ${a} but without ${b}`}.`;
+  return `${both} later: ${nameOf(orderingRead.by)} read ${hasBoth ? `${a} before ${b}` : `a list with ${a} but without ${b}`}.`;
 }

@@ -13,7 +13,7 @@ export const REALTIME = 3;
 /** A `ww` edge whose transactions are not both known to have committed. */
 export const UNSURE_WW = 4;
 
-/** A dependency between two transactions. The steps are -1 for `REALTIME`. */
+/** A dependency between two transactions. The steps are -1 for an order in real time or in a session. */
 export type Hop = {
   readonly kind: number;
   readonly from: number;

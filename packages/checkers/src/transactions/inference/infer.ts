@@ -1,5 +1,7 @@
-import { Graph } from "../graph/graph.ts";
+import { sessionOrder } from "../attempts.ts";
+import { Graph, WW } from "../graph/graph.ts";
 import { addRealTime } from "../graph/real-time.ts";
+import { orderOf } from "../levels.ts";
 import type { Key } from "../reading/keys.ts";
 import type { Inference } from "./inference.ts";
 import { inferList } from "./lists.ts";
@@ -10,7 +12,7 @@ const inferences = { append: inferList, write: inferRegister, add: inferSet };
 
 /** Builds the dependency graph, and reports the anomalies that need no search. */
 export function infer(
-  given: Pick<Inference, "history" | "initial" | "findings" | "work" | "choose">,
+  given: Pick<Inference, "history" | "initial" | "findings" | "work" | "choose" | "strong">,
 ): Inference {
   const { attempts, keys } = given.history;
   const inference: Inference = {
@@ -18,7 +20,7 @@ export function infer(
     graph: new Graph(attempts.length),
     unordered: [],
     isObserved: new Uint8Array(attempts.length),
-    witnesses: new Map(),
+    orderingReads: new Map(),
     repeated: null,
     hasUncommittedTwin: false,
   };
@@ -26,7 +28,10 @@ export function infer(
     inferences[key.kind ?? kindOfUnwritten(inference, key)](inference, key);
     given.work.spend(16 * (1 + key.reads.length + key.writes.length));
   }
-  addRealTime(inference.graph, attempts);
+  const { graph, strong } = inference;
+  if (strong === undefined) addRealTime(graph, attempts);
+  else if (orderOf(strong) === "realtime") addRealTime(graph, attempts, WW);
+  else for (const [before, after] of sessionOrder(attempts)) graph.add(WW, before.index, after.index);
   return inference;
 }
 

@@ -3,6 +3,7 @@ import { momentOf } from "../attempts.ts";
 import type { Findings } from "../findings.ts";
 import { countWhile } from "../graph/fan.ts";
 import type { Graph } from "../graph/graph.ts";
+import type { StrongLevel } from "../levels.ts";
 import type { Key, Keyed, Read, Write } from "../reading/keys.ts";
 import type { Work } from "../work.ts";
 
@@ -16,6 +17,8 @@ export type Choose = (count: number) => number;
 export type Inference = {
   readonly history: Keyed;
   readonly initial: Value;
+  /** If set, the graph has this level's order as `ww` edges without steps, and only its base level is decided. */
+  readonly strong?: StrongLevel | undefined;
   readonly graph: Graph;
   readonly findings: Findings;
   readonly work: Work;
@@ -24,7 +27,7 @@ export type Inference = {
   /** 1 for each transaction whose write was read. A transaction with an unknown outcome counts only then. */
   readonly isObserved: Uint8Array;
   /** For each list: the read that shows the order of its elements. */
-  readonly witnesses: Map<Key, Read>;
+  readonly orderingReads: Map<Key, Read>;
   /** Null: a read that several writes could explain gets no edges that depend on the choice. */
   readonly choose: Choose | null;
   /** The first value that several writes could explain. */

@@ -53,7 +53,7 @@ export function listOrderOf(inference: Inference, key: Key, bad: BadReads): List
   const longest = longestOf(sights);
   if (longest === undefined) return { sights, appends: [], placeOf: () => Infinity };
   if (!areAllCovered && !areCompatible(inference, key, sights, longest, live)) return null;
-  inference.witnesses.set(key, longest.read);
+  inference.orderingReads.set(key, longest.read);
   return { sights, ...appendsBehind(inference, key, longest.elements, live) };
 }
 

@@ -38,7 +38,7 @@ function keepsProgramOrder(inference: Inference, key: Key, { appends, placeOf }:
   const early = appends.find((write, place) => write?.previous && placeOf(write.previous) > place);
   if (!early) return true;
   const describe = () => {
-    const read = inference.witnesses.get(key)!;
+    const read = inference.orderingReads.get(key)!;
     const [first, second] = [shown(early.previous!.value), shown(early.value)];
     return {
       why: `${nameOf(early.by)} appended ${first} and then ${second} to ${keyText(key.name)}. But ${nameOf(read.by)} read ${shown(read.value)}, in which ${second} does not follow ${first}.`,

@@ -38,7 +38,7 @@ function satisfies(level: StrongLevel, all: readonly Attempt[]): boolean {
   return false;
 }
 
-it.each(strongLevels)("%s agrees with the brute force", (level) => {
+it.each(strongLevels)("TO5: %s agrees with the brute force", (level) => {
   const seen = new Set<string>();
   for (const shape of Object.values(shapes))
     for (let seed = 0; seed < 100; seed++) {
@@ -51,9 +51,18 @@ it.each(strongLevels)("%s agrees with the brute force", (level) => {
         return { ...event, client: String(clients[place]), id: String(place) };
       });
       const plain = checkTransactions(events);
-      const { kind } = checkStrongLevel(level, events, plain);
+      const {
+        finding: { kind },
+        verdict,
+      } = checkStrongLevel(level, events, plain);
       if (kind === "unknown" && baseLevels[level] === "read-uncommitted") continue;
       expect(kind, print(all)).toBe(satisfies(level, all) ? "holds" : "violated");
+      for (const { cycle, transactions } of verdict.anomalies)
+        for (const [i, edge] of cycle.entries()) {
+          const [from, to] = [transactions[i]!, transactions[(i + 1) % cycle.length]!];
+          if (edge.fromStep === null) expect(from.completed).toBeLessThan(to.invoked);
+          if (edge.kind === "process") expect(from.client).toBe(to.client);
+        }
       if (plain.levels[baseLevels[level]].kind === "holds") seen.add(kind);
     }
   expect([...seen].sort().join()).toBe("holds,violated");

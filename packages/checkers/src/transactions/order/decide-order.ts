@@ -4,7 +4,7 @@ import { cycleExample, familiarName } from "../cycles/explain.ts";
 import { classOf, simpleCycleIn } from "../cycles/patterns.ts";
 import { type Hop, REALTIME, RW } from "../graph/graph.ts";
 import type { Inference } from "../inference/inference.ts";
-import { type IsolationLevel, isolationLevels, levelName } from "../levels.ts";
+import { baseLevels, type IsolationLevel, isolationLevels, levelName } from "../levels.ts";
 import type { OrderedLevel } from "./schedule.ts";
 import { searchOrder } from "./search-order.ts";
 
@@ -26,11 +26,12 @@ const typicalKinds = {
  * reports the weakest level that no order satisfies.
  */
 export function decideOrder(inference: Inference, steps: number): readonly IsolationLevel[] {
-  const { findings } = inference;
+  const { findings, strong } = inference;
   let refuted: { readonly level: OrderedLevel; readonly walks: readonly (readonly Hop[])[] } | null = null;
   let proved: readonly IsolationLevel[] | null = null;
   for (const [level, implied] of implications) {
     if (proved !== null || findings.rulesOut(level)) continue;
+    if (strong !== undefined && level !== baseLevels[strong]) continue;
     const outcome = searchOrder(inference, level, steps);
     if (outcome.kind === "holds") proved = implied;
     if (outcome.kind === "violated") refuted = { level, walks: outcome.walks };
@@ -54,7 +55,7 @@ function report(inference: Inference, level: OrderedLevel, walks: readonly (read
   // Other orders have other cycles, so the anomaly may rule out no more than the search has proved.
   const kind = has(cycle, REALTIME) ? (`${classOf(cycle)}-realtime` as const) : classOf(cycle);
   const { rulesOut } = anomalyKinds[typicalKinds[level]];
-  const note = `The history leaves the order of some writes open, but every order has a cycle that ${levelName(level)} forbids. This is the cycle of one order.`;
+  const note = `The history leaves the order of some writes open, but every order has a cycle that ${levelName(inference.strong ?? level)} forbids. This is the cycle of one order.`;
   inference.findings.report({ kind, name: familiarName(inference, cycle), rulesOut }, () =>
     cycleExample(inference, cycle, cycle.length === 2, note),
   );
