@@ -20,9 +20,9 @@ const [firstLimit, growth] = [20_000, 16];
 /** The judgment of a key. `breach` is a violation that needs no search. It decides if the search cannot. */
 type Result = Judgment & { readonly own: Key; readonly breach: string | null };
 
-type Standing = "valid" | "invalid" | "unknown" | "unclear";
+type Outcome = "valid" | "invalid" | "unknown" | "unclear";
 
-function standingOf({ verdict, several, breach }: Result): Standing {
+function outcomeOf({ verdict, several, breach }: Result): Outcome {
   if (several !== undefined) return "unclear";
   if (verdict.kind === "ok") return "valid";
   return verdict.kind === "illegal" || breach !== null ? "invalid" : "unknown";
@@ -51,11 +51,11 @@ export function checkObject(model: ModelName, task: Task): Findings | Question {
       const allowed = Math.min(limit, factor * Math.max(firstLimit, 4 * own.operations.length));
       const result = resultOf(model, own, judgeKey(model, own, allowed, meter));
       results.set(own, result);
-      const standing = standingOf(result);
-      if (standing === "valid") valid++;
-      if (standing === "invalid" && invalid.push(own.key ?? "") === 1)
+      const outcome = outcomeOf(result);
+      if (outcome === "valid") valid++;
+      if (outcome === "invalid" && invalid.push(own.key ?? "") === 1)
         task.partial({ ...findingsOf(model, task, [result]), keys: tally() });
-      if (standing !== "unknown") continue;
+      if (outcome !== "unknown") continue;
       if (factor > 1 || allowed === limit) wasted += allowed;
       const { verdict } = result;
       if (allowed < limit && verdict.kind === "unknown" && verdict.limit.name === "configurations")
@@ -64,9 +64,9 @@ export function checkObject(model: ModelName, task: Task): Findings | Question {
     open = later;
   }
   const ended = [...results.values()];
-  const unclear = ended.find((result) => standingOf(result) === "unclear");
+  const unclear = ended.find((result) => outcomeOf(result) === "unclear");
   if (unclear !== undefined && invalid.length === 0) return whichInitial(unclear);
-  const unknown = ended.filter((result) => ["unknown", "unclear"].includes(standingOf(result)));
+  const unknown = ended.filter((result) => ["unknown", "unclear"].includes(outcomeOf(result)));
   const keys = tally();
   return {
     ...findingsOf(model, task, ended),
@@ -80,7 +80,7 @@ function resultOf(model: ModelName, own: Key, judgment: Judgment): Result {
   return {
     ...judgment,
     own,
-    breach: test?.breach(own.operations, judgment.state) ?? unwrittenRead(model, own.operations, own.initial),
+    breach: test?.breach(own.operations, judgment.state) ?? unwrittenRead(model, own, judgment.state),
   };
 }
 
@@ -113,7 +113,7 @@ function whichInitial({ own: { key }, several = [] }: Result): Question {
 }
 
 function findingsOf(model: ModelName, { events, options }: Task, results: readonly Result[]): Findings {
-  const that = (standing: Standing) => results.filter((result) => standingOf(result) === standing);
+  const that = (outcome: Outcome) => results.filter((result) => outcomeOf(result) === outcome);
   const [worst] = [...that("invalid"), ...that("unknown")];
   const known = {
     ...noFindings(model, "linearizable"),

@@ -1,8 +1,22 @@
-/** A pass that depends on a doubtful guess is no verdict. The report asks for the option that decides. */
+/** If a verdict depends on a doubtful guess, the report asks for the option that decides. */
 import type { HistoryEvent, Value } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
+import { models } from "../specifications/models.ts";
 import { initialPhrase } from "./assumptions.ts";
-import { fieldOf, type Findings, isReadStep, keyName, nameOf, type Question, stepsIn } from "./task.ts";
+import { checkEvents } from "./check-events.ts";
+import { usesOf } from "./initial-registers.ts";
+import { type DataType, isTransactional } from "./options.ts";
+import {
+  fieldOf,
+  type Findings,
+  isReadStep,
+  isRecord,
+  keyName,
+  nameOf,
+  type Question,
+  stepsIn,
+  type Task,
+} from "./task.ts";
 
 /** The question about a history that passes as long as its reads of nil are left out. */
 export const nilQuestion: Question = {
@@ -14,40 +28,79 @@ export const nilQuestion: Question = {
   ],
 };
 
-/** The question about inferred initial values that may have leaked from other keys; null if they are plausible. */
-export function initialQuestion(
-  { initial, model }: Findings,
-  events: readonly HistoryEvent[],
-): Question | null {
-  if (initial.every(({ key }) => key === null)) return null;
-  const isCollection = model === "set" || model === "log";
-  const keys = new Set(initial.map(({ key }) => key));
-  const elsewhere = events.flatMap(writesOf).filter(([key]) => !keys.has(keyName(key)));
-  const written = new Set(elsewhere.map(([, value = null]) => canonicalText(value)));
-  const isLeaked = initial
-    .flatMap(({ value }) => (isCollection ? (value as readonly Value[]) : [value]))
-    .some((value) => written.has(canonicalText(value)));
-  if (!isLeaked && new Set(initial.map(({ value }) => canonicalText(value))).size === 1) return null;
-  const doubt = isLeaked
-    ? "such a value is written to another key"
-    : "keys usually begin with the same value";
-  const empty = isCollection
-    ? []
-    : model === "counter"
-      ? 0
-      : model === "key-value"
-        ? ""
-        : model === "multi-register"
-          ? {}
-          : null;
+/** The question about a history that passes as long as its reports of missing keys are left out. */
+export const missingKeyQuestion: Question = {
+  reason:
+    "The history passes only without the operations that failed because their key did not exist. If the key was really missing, a write may be lost. Choose the meaning with --fail-means.",
+  choices: [
+    { option: "failMeans", value: "happened", meaning: "if the error describes the key" },
+    { option: "failMeans", value: "not", meaning: "to ignore failed operations, as Jepsen and Maelstrom do" },
+  ],
+};
+
+/** The question about the initial values, if the outcome depends on doubtful ones; otherwise null. */
+export function initialQuestion(findings: Findings, task: Task): Question | null {
+  const { outcome, initial, model } = findings;
+  if (outcome === "invalid") return zeroQuestion(findings, task);
+  const doubt = outcome === "valid" ? doubtAboutInferred(findings, task) : null;
+  if (doubt === null) return null;
+  const given = isRecord(task.options.initial) ? task.options.initial : {};
   const inferred = Object.fromEntries(initial.map(({ key, value }) => [key ?? "", value]));
-  return {
-    reason: `The history passes only with ${initialPhrase(initial)}, but ${doubt}. Name the initial values with --initial.`,
-    choices: [
-      { option: "initial", value: empty, meaning: "if all keys began empty" },
-      { option: "initial", value: inferred, meaning: "if the keys held these values at first" },
-    ],
-  };
+  return emptyOr(
+    { ...given, ...inferred },
+    model,
+    `The history passes only with ${initialPhrase(initial)}, but ${doubt}.`,
+  );
+}
+
+const emptyOr = (value: Value, model: DataType, reason: string): Question => ({
+  reason: `${reason} Name the initial values with --initial.`,
+  choices: [
+    {
+      option: "initial",
+      value: isTransactional(model) ? null : (models[model].initial as Value),
+      meaning: "if the system began empty",
+    },
+    { option: "initial", value, meaning: "if it began like this" },
+  ],
+});
+
+function outcomeFrom(initial: Value, model: DataType, task: Task): Findings["outcome"] {
+  const found = checkEvents(model, { ...task, options: { ...task.options, initial }, partial: () => {} });
+  return "outcome" in found ? found.outcome : "unknown";
+}
+
+const hasSteps = (model: DataType) => model === "rw-register" || model === "multi-register";
+
+/** Many registers begin at 0, so an early read of 0 proves no violation, even if a client also writes 0. */
+function zeroQuestion({ model, doubt }: Findings, task: Task): Question | null {
+  if (task.options.initial !== undefined) return null;
+  const uses = hasSteps(model) ? [...usesOf(task.events)] : [];
+  const isSuspect =
+    (isRecord(doubt?.value) ? Object.values(doubt.value) : [doubt?.value]).includes(0) ||
+    uses.some(([, { early, written }]) => early.has("0") && written.has("0"));
+  const zero = model === "multi-register" ? Object.fromEntries(uses.map(([key]) => [key, 0])) : 0;
+  if (!isSuspect || outcomeFrom(zero, model, task) === "invalid") return null;
+  return emptyOr(zero, model, "A read of 0 saw either the initial value, or a later or failed write.");
+}
+
+function doubtAboutInferred({ initial, model, keys }: Findings, task: Task): string | null {
+  if (initial.every(({ key }) => key === null)) return null;
+  if (new Set(initial.map(({ value }) => canonicalText(value))).size > 1)
+    return "keys usually begin with the same value";
+  const { value } = initial[0]!;
+  const inferred = new Set(initial.map(({ key }) => key));
+  const parts = new Set(
+    (model === "set" || model === "log" ? (value as readonly Value[]) : [value]).map(canonicalText),
+  );
+  const elsewhere = task.events.flatMap(writesOf).filter(([key]) => !inferred.has(keyName(key)));
+  if (elsewhere.some(([, written = null]) => parts.has(canonicalText(written))))
+    return "a client writes that value to another key";
+  if (task.options.initial !== undefined) return null;
+  const hasEmptyKey = hasSteps(model)
+    ? [...usesOf(task.events).values()].some(({ read, written }) => read.has("null") && !written.has("null"))
+    : inferred.size < (keys?.count ?? 1) && outcomeFrom(value, model, task) !== "valid";
+  return hasEmptyKey ? "other keys begin empty" : null;
 }
 
 /** The key and the value of each write that an event begins. */

@@ -1,17 +1,18 @@
 import { type HistoryEvent, Mistake } from "@lightcone/simulation";
 import { readHistory } from "../history/read-history.ts";
-import type { Reading } from "../history/reading.ts";
+import type { Reading, ReadOption } from "../history/reading.ts";
 import { strongLevels } from "../transactions/levels.ts";
 import { grouped } from "../transactions/phrases.ts";
 import { assumptionsOf, failureNotes } from "./assumptions.ts";
 import { checkEvents } from "./check-events.ts";
-import { initialQuestion, nilQuestion } from "./doubtful-guesses.ts";
+import { initialQuestion, missingKeyQuestion, nilQuestion } from "./doubtful-guesses.ts";
 import { lineOfName } from "./line-of-name.ts";
 import { dataTypes, type ExamineOptions, levelNames } from "./options.ts";
 import { counted, flags } from "./phrases.ts";
 import { recognize } from "./recognize.ts";
 import type { CheckedReport, Choice, ExamineHooks, ExamineProgress, Report, Source } from "./report.ts";
 import { type Findings, isRecord, nameOf, type Question, type Task } from "./task.ts";
+import { untimedFindings, untimedOptions } from "./untimed.ts";
 
 /**
  * Reads the text of a history file, recognizes its data type, and checks it: an object for linearizability, and
@@ -36,10 +37,22 @@ export function examine(text: string, options: ExamineOptions, hooks: ExamineHoo
     onProgress(0);
     const reading = readHistory(text, { ...options, onProgress });
     if (reading.kind !== "history") return unreadable(reading);
-    const report = examineReading(text, reading, options, hooks);
-    const isNilGuessed =
-      options.nilMeans === undefined && reading.notes?.some(({ option }) => option === "nilMeans");
-    return isNilGuessed && report.kind === "checked" ? withStrictNil(report, text, options, hooks) : report;
+    const report = examineReading(
+      text,
+      reading,
+      reading.format === "polysi" ? untimedOptions(options) : options,
+      hooks,
+    );
+    if (report.kind !== "checked") return report;
+    const isGuessed = (name: ReadOption) =>
+      options[name] === undefined && reading.notes?.some(({ option }) => option === name);
+    if (isGuessed("failMeans") && report.outcome === "invalid") {
+      const lenient = examine(text, { ...options, failMeans: "not" }, hooks);
+      return lenient.kind === "checked" && lenient.outcome === "invalid"
+        ? lenient
+        : asking(missingKeyQuestion, report);
+    }
+    return isGuessed("nilMeans") ? withStrictNil(report, text, options, hooks) : report;
   } catch (error) {
     if (error instanceof Mistake) return { kind: "unreadable", file, line: null, reason: error.message };
     if (!(error instanceof RangeError)) throw error;
@@ -64,11 +77,25 @@ function withStrictNil(
   if (strict.kind === "checked" && strict.outcome === "valid") return report;
   if (strict.kind === "checked" && strict.outcome === "unknown")
     return { ...strict, notes: ["The history passes with --nil-means unknown.", ...strict.notes] };
-  return { kind: "unclear", file: report.file, source: report.source, line: null, ...nilQuestion };
+  return asking(nilQuestion, report);
 }
 
-const nilAsEmpty = (event: HistoryEvent): HistoryEvent =>
-  event.kind === "ok" && event.result === null && nameOf(event) === "read" ? { ...event, result: [] } : event;
+const asking = (question: Question, { file, source }: CheckedReport): Report => ({
+  kind: "unclear",
+  file,
+  source,
+  line: null,
+  ...question,
+});
+
+/** A read that finds no value finds an empty collection, or a counter at 0. */
+function withEmptyReads(events: readonly HistoryEvent[], model: string): readonly HistoryEvent[] {
+  if (model !== "counter" && !collections.includes(model)) return events;
+  const result = model === "counter" ? 0 : [];
+  return events.map((event) =>
+    event.kind === "ok" && event.result === null && nameOf(event) === "read" ? { ...event, result } : event,
+  );
+}
 
 function requireKnown(option: string, given: string | undefined, names: readonly string[]): void {
   if (given !== undefined && !names.includes(given))
@@ -109,11 +136,12 @@ function examineReading(
   const report = (findings: Findings, isPartial: boolean): CheckedReport => {
     const assumed = events.length === 0 ? [] : assumptionsOf(findings, recognized.because, options);
     const notes = [...failureNotes(findings, source), ...findings.notes, ...assumed, ...readerNotes];
-    return { kind: "checked", file, source, ...findings, isPartial, notes };
+    const found = source.format === "polysi" ? untimedFindings(findings) : findings;
+    return { kind: "checked", file, source, ...found, isPartial, notes };
   };
   const checking = `Checking ${counted(source.operations, "operation")}`;
   const task: Task = {
-    events: collections.includes(recognized.model) ? events.map(nilAsEmpty) : events,
+    events: withEmptyReads(events, recognized.model),
     options,
     progress(keys, phase) {
       if (onProgress === undefined) return;
@@ -126,7 +154,7 @@ function examineReading(
   task.progress(null);
   const findings = checkEvents(recognized.model, task);
   if (!("outcome" in findings)) return unclear(findings);
-  const question = findings.outcome === "valid" ? initialQuestion(findings, events) : null;
+  const question = initialQuestion(findings, task);
   if (question !== null) return unclear(question);
   const isCut = readerNotes.some((note) => note.includes("the end of the run may be missing"));
   return report(

@@ -6,7 +6,7 @@ import { reportText } from "./text.ts";
 describe("EXAMINE-3: the initial value", () => {
   test.each<[string, Step[], unknown[]]>([
     ["a register", [read(0), put("write", 9), read(9)], [0]],
-    ["each key", [read(0, "a"), read(0, "b"), read(null, "c")], [0, 0]],
+    ["each key", [read(0, "a"), read(0, "b"), put("write", 1, "c")], [0, 0]],
     ["a compare-and-set", [[{ f: "cas", from: 4, to: 5 }, true], read(5)], [4]],
     ["a text that grows", [put("append", "b", "k"), [{ f: "get", key: "k" }, "ab"]], ["a"]],
     ["a counter", [read(100), put("add", 1), read(101)], [100]],

@@ -16,11 +16,7 @@ const mostCandidates = 8;
 
 /** The initial values that could explain the events of one key. */
 export function candidatesOf(model: ModelName, events: readonly HistoryEvent[]): readonly Candidate[] {
-  const written = events.flatMap((event) => {
-    const value = event.kind === "invoke" ? (fieldOf(event, "to") ?? fieldOf(event, "value")) : undefined;
-    return value === undefined ? [] : [value];
-  });
-  const texts = new Set(written.map(canonicalText));
+  const texts = writtenTexts(events);
   const isWritten = (value: Value) => texts.has(canonicalText(value));
   if (model === "register" || model === "cas-register")
     return distinct(earlyValues(events)).map((value) => ({ value, isWritten: isWritten(value) }));
@@ -42,6 +38,22 @@ export function candidatesOf(model: ModelName, events: readonly HistoryEvent[]):
   return [{ value: model === "set" ? items.toSorted(byText) : items, isWritten: items.some(isWritten) }];
 }
 
+/** The values of all writes. A write that failed, and began after its value was read, cannot be that read's source. */
+function writtenTexts(events: readonly HistoryEvent[]): ReadonlySet<string> {
+  const failed = new Set(events.filter(({ kind }) => kind === "fail").map(idOf));
+  const [read, written] = [new Set<string>(), new Set<string>()];
+  for (const event of events) {
+    if (event.kind === "ok" && ["read", "get"].includes(nameOf(event))) read.add(canonicalText(event.result));
+    const value = event.kind === "invoke" ? (fieldOf(event, "to") ?? fieldOf(event, "value")) : undefined;
+    if (value === undefined) continue;
+    const text = canonicalText(value);
+    if (!read.has(text) || !failed.has(idOf(event))) written.add(text);
+  }
+  return written;
+}
+
+const idOf = ({ client, id }: HistoryEvent): string => JSON.stringify([client, id]);
+
 /** The values that operations read or expected which began before any write had returned. */
 function earlyValues(events: readonly HistoryEvent[]): Value[] {
   const early = new Set<string>();
@@ -49,7 +61,7 @@ function earlyValues(events: readonly HistoryEvent[]): Value[] {
   const expected: Value[] = [];
   let isOverwritten = false;
   for (const event of events) {
-    const [name, id] = [nameOf(event), JSON.stringify([event.client, event.id])];
+    const [name, id] = [nameOf(event), idOf(event)];
     if (event.kind === "invoke") {
       if (!isOverwritten) early.add(id);
       if (!isOverwritten && name === "cas") expected.push(fieldOf(event, "from") ?? null);

@@ -5,7 +5,7 @@ import { callOf } from "../specifications/specification.ts";
 import type { ExamineOptions } from "./options.ts";
 import type { CheckedReport, Choice, KeyResults } from "./report.ts";
 
-/** A history that is being checked, and the way to tell the host about it. */
+/** A history that is being checked, and the way to report progress to the host. */
 export type Task = {
   readonly events: readonly HistoryEvent[];
   readonly options: ExamineOptions;

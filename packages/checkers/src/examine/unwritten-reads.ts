@@ -4,15 +4,45 @@ import { canonicalText } from "@lightcone/simulation/parts";
 import type { Operation } from "../history/operation.ts";
 import type { ModelName } from "../specifications/models.ts";
 import { brief } from "../specifications/specification.ts";
-import { fieldOf, nameOf } from "./task.ts";
+import type { Key } from "./judge-key.ts";
+import { byKey, fieldOf, isReadStep, nameOf, stepsIn } from "./task.ts";
 
-/** A sentence about the first such read of a register; null if there is none. An undefined `initial` may be any value. */
-export function unwrittenRead(
+/** A sentence about the first such read; null if there is none. `state` is the state from which the search began. */
+export function unwrittenRead(model: ModelName, { operations, initial }: Key, state: Value): string | null {
+  if (["register", "cas-register", "key-value"].includes(model))
+    return inRegister(model, operations, initial);
+  if (["stack", "log", "set"].includes(model)) return inCollection(operations, state as readonly Value[]);
+  if (model !== "multi-register") return null;
+  const registers = [...byKey(operations.flatMap(stepsAsOperations), true).values()];
+  return registers.flatMap((steps) => inRegister(model, steps, undefined) ?? [])[0] ?? null;
+}
+
+const stepsAsOperations = (whole: Operation): Operation[] =>
+  stepsIn(whole.result ?? fieldOf(whole, "value")).flatMap((step) => {
+    const [f, [, key = null, value = null]] = [isReadStep(step) ? "read" : "write", step];
+    return f === "read" && value === null ? [] : { ...whole, operation: { f, key, value }, result: value };
+  });
+
+function inCollection(operations: readonly Operation[], initial: readonly Value[]): string | null {
+  const values = operations.map((operation) => fieldOf(operation, "value") ?? null);
+  const written = new Set([null, ...initial, ...values].map(canonicalText));
+  for (const operation of operations) {
+    const { client, result } = operation;
+    const items = isRead(operation) && Array.isArray(result) ? (result as readonly Value[]) : [];
+    const seen = (nameOf(operation) === "pop" ? [result] : items).find(
+      (item) => !written.has(canonicalText(item)),
+    );
+    if (seen !== undefined) return sentence(client, seen, written);
+  }
+  return null;
+}
+
+/** An undefined `initial` may be any value. */
+function inRegister(
   model: ModelName,
   operations: readonly Operation[],
   initial: Value | undefined,
 ): string | null {
-  if (!["register", "cas-register", "key-value"].includes(model)) return null;
   if (operations.some((operation) => nameOf(operation) === "append")) return null;
   const textOf = (value: Value) => canonicalText(model === "key-value" ? (value ?? "") : value);
   const written = new Set<string>();
@@ -35,10 +65,13 @@ export function unwrittenRead(
         : undefined;
     if (returned === null || seen === undefined || written.has(textOf(seen))) continue;
     if (invoked < overwritten && (initial === undefined || textOf(initial) === textOf(seen))) continue;
-    return `Client ${client} found ${brief(seen)}, which neither a write nor the initial value explains.${typeHint(seen, written)}`;
+    return sentence(client, seen, written);
   }
   return null;
 }
+
+const sentence = (client: string, seen: Value, written: ReadonlySet<string>) =>
+  `Client ${client} found ${brief(seen)}, which neither a write nor the initial value explains.${typeHint(seen, written)}`;
 
 const isRead = (operation: Operation) => ["read", "get"].includes(nameOf(operation));
 

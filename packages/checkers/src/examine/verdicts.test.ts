@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { examine } from "./examine.ts";
 import { checked, oneByOne, type Options, put, read, type Step, txn } from "./fixtures/recorded.ts";
+import { entryOf } from "./json.ts";
 import { reportText } from "./text.ts";
 
 /** Operations of one client in EDN, each with the value of its invocation and of its completion. */
@@ -22,6 +23,11 @@ const nilAfterWrite = edn(["write", "3"], ["read", "nil"]);
 const missedOwn = edn(["txn", "[[:append 0 1]]"], ["txn", "[[:r 0 nil]]"]);
 const leak = oneByOne(put("write", 3, "a"), read(3, "b"));
 const missingKey = `${edn(["write", "1"])}{:process 0 :type :invoke :f :read}\n{:process 0 :type :fail :f :read :error [:key-does-not-exist]}\n`;
+const session = { level: "strong-session-serializable" } as const;
+const twoDays = dated("3/4/2024 9:00:01", "4/3/2024 9:00:01");
+const timedMiss = (start: number) =>
+  `client,f,value,start,end\n1,txn,[[:append 0 1]],1,3\n1,txn,[[:r 0 nil]],${start},4\n`;
+const skew = "r(1,0,1,1)\nw(2,5,1,1)\nr(2,0,2,2)\nw(1,6,2,2)\n";
 
 test.each<[string, string, string, Options?]>([
   ["nil after a write", "unclear", nilAfterWrite],
@@ -31,6 +37,76 @@ test.each<[string, string, string, Options?]>([
   ["nil after a broadcast", "invalid", edn(["broadcast", "3"], ["read", "nil"])],
   ["nil in an empty set", "valid", edn(["read", "nil"], ["add", "3"], ["read", "nil", "[3]"])],
   ["a missing key after a write", "invalid", missingKey, { failMeans: "happened" }],
+  ["a missing key by default", "unclear", missingKey],
+  ["a missing key that is ignored", "valid", missingKey, { failMeans: "not" }],
+  [
+    "a missing key before a write",
+    "valid",
+    "0 :invoke :read nil\n0\t:fail\t:read\tnil\t:not-found\n0 :invoke :write 1\n0 :ok :write 1\n",
+  ],
+  [
+    "a missing key in history.txt",
+    "unclear",
+    '0 :invoke :write [0 1]\n0 :ok :write [0 1]\n0 :invoke :read [0 nil]\n0\t:fail\t:read\t[0 nil]\t[:key-does-not-exist "no"]\n',
+  ],
+  [
+    "a missing key in a table",
+    "unclear",
+    "client,f,key,value,start,end,error\n1,put,k,a,1,2,\n1,get,k,,3,4,NOT_FOUND\n",
+  ],
+  ["a value beside an empty key", "unclear", oneByOne(read(7, "a"), read(null, "b"))],
+  ["a value beside an empty register", "unclear", oneByOne(txn(["r", "a", 7], ["r", "b", null]))],
+  ["a sum beside a counter from 0", "unclear", oneByOne(read(7, "a"), put("add", 1, "b"), read(1, "b"))],
+  [
+    "a value that a later write fails to write",
+    "valid",
+    oneByOne(read(0), [{ f: "write", value: 0 }, "failed"]),
+  ],
+  ["0 before its write", "unclear", oneByOne(read(0), put("write", 0))],
+  ["0 before its transaction", "unclear", oneByOne(txn(["r", "a", 0]), txn(["w", "a", 0]))],
+  ["0 after another write", "invalid", oneByOne(read(0), put("write", 1), read(0), put("write", 0))],
+  ["an added write", "unreadable", edn(["txn", "[[:w 1 2]]", "[[:w 1 2] [:w 2 3]]"])],
+  ["a read that changes its key", "unreadable", edn(["read", "[1 nil]", "[2 5]"])],
+  ["an add that changes its key", "unreadable", edn(["add", "[1 5]", "[2 5]"])],
+  [
+    "a dropped step in our own JSON",
+    "unreadable",
+    oneByOne([txn(["w", "a", 1], ["w", "b", 1])[0], [["w", "a", 1]]]),
+  ],
+  ["decimal amounts", "valid", csv("add,k,1.10", "add,k,2.20", "read,k,3.30", "read,k,3.3")],
+  ["a wrong decimal sum", "invalid", csv("add,k,1.10", "add,k,2.20", "read,k,3.20")],
+  ["a decimal between brackets", "valid", csv("write,k,1.10", "cas,k,[1.10 2.50]", "read,k,2.50")],
+  ["the keys 1.1 and 1.10", "valid", csv("write,1.1,a", "write,1.10,b", "read,1.1,a")],
+  ["the time 1.10 before 1.9", "invalid", dated("1.10", "1.9")],
+  ["the time 1.10 with 1.1", "valid", dated("1.1", "1.10")],
+  ["one ambiguous day", "invalid", dated("3/4/24 9:00:01", "3/4/24 9:00:02")],
+  ["a date that another one decides", "invalid", dated("12/3/2024 9:00", "13/3/2024 9:00")],
+  ["names of months", "invalid", dated("4-Mar-24 9:00", "April 1, 2024 8:00 AM")],
+  ["two ambiguous days", "unreadable", twoDays],
+  ["the day first", "valid", twoDays, { mapping: "dates=dmy" }],
+  ["the month first", "invalid", twoDays, { mapping: "dates=mdy" }],
+  ["a session with equal times", "invalid", timedMiss(3), session],
+  ["a session that overlaps itself", "unknown", timedMiss(2), session],
+  ["a set that misses an own add", "invalid", edn(["add", "1"], ["read", "nil", "[]"]), session],
+  ["a set that misses another add", "valid", oneByOne(put("add", 1), read([])), session],
+  ["write skew in PolySI's text", "valid", skew],
+  ["the same as serializable", "invalid", skew, session],
+  ["the same in real time", "unreadable", skew, { level: "strict-serializable" }],
+  ["a missed own write in PolySI's text", "invalid", "w(1,5,1,1)\nr(1,0,1,2)"],
+  ["a broken line in PolySI's text", "unreadable", "w(1,5,1,1)\nr(1,0,"],
+  [
+    "an item that nobody pushes",
+    "invalid",
+    oneByOne(lost("push", 1), lost("push", 1), put("push", 2), [{ f: "pop" }, 9]),
+    { limit: 1 },
+  ],
+  [
+    "an unwritten value in a multi-register",
+    "invalid",
+    oneByOne(txn(["write", "a", 1]), txn(["write", "a", 1]), txn(["read", "a", 9])),
+    { limit: 1 },
+  ],
+  ["an item from the future", "invalid", oneByOne(dequeue(1), put("enqueue", 1)), eventual],
   ["a value of another key", "unclear", leak],
   ["a value of another key, from null", "invalid", leak, { initial: null }],
   ["a leak in transactions", "unclear", oneByOne(txn(["w", "a", 3]), txn(["r", "b", 3]))],
@@ -68,11 +144,30 @@ test.each<[string, string, string, Options?]>([
     edn(["enqueue", "1"], ["enqueue", "2"], ["drain", "nil", "[2 1]"]),
     eventual,
   ],
-])("%s is %s", (_, expected, text, options = {}) => {
+])("EXAMINE-8, EXAMINE-9, EXAMINE-10: %s is %s", (_, expected, text, options = {}) => {
   const report = examine(text, { file: "h", ...options });
   expect(report.kind === "checked" ? report.outcome : report.kind, reportText(report)).toBe(expected);
 });
 
 test("a number that is read as text gets a hint", () => {
   expect(reportText(checked(oneByOne(put("write", 8), read("8"))))).toContain("same type");
+});
+
+test("a violation of a session level is the first anomaly", () => {
+  expect(checked(missedOwn, session).transactions!.anomalies[0]).toMatchObject({
+    names: ["stale read", "G-single-process"],
+    cycle: [{ kind: "process" }, { kind: "rw" }],
+  });
+});
+
+test.each([
+  [missingKey, "--fail-means"],
+  [nilAfterWrite, "--nil-means"],
+  [leak, "--initial"],
+  [twoDays, "--map"],
+])("question %# names its option, and its choices decide", (text, flag) => {
+  const { message, choices } = entryOf(examine(text, { file: "h" }));
+  expect(message).toContain(flag);
+  const outcomes = choices.map(({ option, value }) => checked(text, { [option]: value }).outcome);
+  expect(outcomes.sort()).toEqual(["invalid", "valid"]);
 });

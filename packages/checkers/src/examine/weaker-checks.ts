@@ -175,7 +175,7 @@ function counterAtEnd(operations: readonly Operation[], initial: Value): Ending 
   return ending(
     wrong === undefined
       ? null
-      : `Client ${wrong.client} read ${brief(wrong.result)} at the end, which is no possible sum.`,
+      : `Client ${wrong.client} read ${brief(wrong.result)} at the end, which is not a possible sum.`,
   );
 }
 
@@ -189,6 +189,12 @@ function queueBreach(operations: readonly Operation[], initial: Value): string |
   const [unexpected, repeated] = [without(items, known), surplus(items, known)];
   if (unexpected.length > 0) return `The queue returned ${some(unexpected)}, which no client enqueued.`;
   if (repeated.length > 0) return `The queue returned ${some(repeated)} too often.`;
+  const begun = new Map(enqueues.toReversed().map((each) => [canonicalText(valueOf(each)), each.invoked]));
+  for (const item of [null, ...itemsIn(initial)]) begun.set(canonicalText(item), -1);
+  const early = dequeues.find(
+    ({ result, returned }) => returned !== null && returned < begun.get(canonicalText(result))!,
+  );
+  if (early !== undefined) return `The queue returned ${brief(early.result)} before a client enqueued it.`;
   const last = dequeues.findLast(({ returned }) => returned !== null);
   if (last?.result !== null || known.includes(null)) return null;
   const lost = surplus(

@@ -103,6 +103,7 @@ const formats: Readonly<Record<Source["format"], string>> = {
   txt: "Jepsen's history.txt",
   json: "JSON",
   csv: "CSV",
+  polysi: "PolySI's text",
 };
 
 function howRead({ format, failMeans, skipped, operations, indeterminate, failed }: Source): string {

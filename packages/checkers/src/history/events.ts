@@ -1,6 +1,6 @@
 import type { HistoryEvent } from "@lightcone/simulation";
 import { type Located, withoutDrains } from "./drain.ts";
-import { areIndependent, withKey } from "./independent.ts";
+import { areIndependent, requireSameKeys, withKey } from "./independent.ts";
 import { type Meaning, meaningOf } from "./meaning.ts";
 import { type Pair, pairsOf } from "./pairing.ts";
 import type { Convention, Listener, Recorded } from "./record.ts";
@@ -16,11 +16,13 @@ export function eventsOf(recorded: readonly Recorded[], convention: Convention, 
   const pairs = pairsOf(records, convention.survivesInfo);
   const operations = pairs.filter((pair, place): pair is Pair => pair?.invoke === records[place]);
   const hasKeys = convention.independent ?? areIndependent(operations, listener);
+  if (hasKeys) requireSameKeys(operations);
   const isTimed =
     records.every(({ at }) => at !== undefined) && records.some(({ at }) => at !== records[0]!.at);
   const open = new Map<Pair, { readonly id: string; readonly meaning: Meaning }>();
   const [events, lines] = [[] as HistoryEvent[], [] as number[]];
   let [at, count, unknownNils] = [-Infinity, 0, 0];
+  let missingKeyLine: number | undefined;
   orderOf(records).forEach((place, rank) => {
     const [record, pair] = [records[place]!, pairs[place]!];
     if (rank % 16_384 === 0) listener.progress(rank / records.length);
@@ -31,10 +33,11 @@ export function eventsOf(recorded: readonly Recorded[], convention: Convention, 
       id: String(++count),
       meaning: meaningOf(hasKeys ? withKey(pair) : pair, convention),
     };
-    const { kind, operation, result, hasUnknownNil } = own.meaning;
+    const { kind, operation, result, hasUnknownNil, isKeyMissing } = own.meaning;
     if (isInvoke) open.set(pair, own);
     else open.delete(pair);
     if (isInvoke && hasUnknownNil) unknownNils++;
+    if (!isInvoke && isKeyMissing) missingKeyLine ??= record.line;
     const [client, id] = [pair.invoke.process, own.id];
     events.push({
       kind: isInvoke ? "invoke" : kind,
@@ -50,6 +53,11 @@ export function eventsOf(recorded: readonly Recorded[], convention: Convention, 
     listener.note({
       text: `${unknownNils === 1 ? "1 operation" : `${unknownNils} operations`} read nil. As in Knossos, that counts as an unknown value, which fits every state.`,
       option: "nilMeans",
+    });
+  if (missingKeyLine !== undefined && convention.failMeans === "not")
+    listener.note({
+      text: `An error that reports a missing key, as in line ${missingKeyLine}, counts as an answer.`,
+      option: "failMeans",
     });
   if (isTimed && contradictsTimes(records))
     listener.note({

@@ -54,6 +54,7 @@ export function formatOf(text: string): Exclude<HistoryFormat, "lightcone"> {
   const head = afterComments(text);
   if (/^[\s[]*\{\s*"[^"\n]*"(?::|\s+:[\s"\d[{])/.test(head)) return isLogInJson(head) ? "log" : "json";
   if (/^[\s[(,]*(?:[{^\])]|#[\w.:]*\s?\{|#_|$)|^[[(]\s*;/.test(head)) return "edn";
+  if (/^[rw]\(\s*-?\d/.test(head)) return "polysi";
   if (isLog(text)) return "log";
   if (isOperationLine(head)) return "txt";
   return /^[[(]/.test(head) ? "edn" : "csv";

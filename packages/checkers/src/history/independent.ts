@@ -61,6 +61,26 @@ export function withKey({ invoke, end }: Pair): Pair {
   };
 }
 
+/** Refuses a completion for another key. A pair may also be a plain result, but only if the objects can hold lists. */
+export function requireSameKeys(pairs: readonly Pair[]): void {
+  const holdsLists = pairs.some(
+    ({ invoke }) =>
+      ["add", "append", "broadcast", "drain", "transfer"].includes(invoke.f!) ||
+      (invoke.f !== "cas" && isList(split(invoke)?.value)),
+  );
+  for (const { invoke, end } of pairs) {
+    if (end?.type !== "ok") continue;
+    const [asked, answered] = [split(invoke), split(end)];
+    if (asked === null || answered === null || areEqual(asked.key, answered.key)) continue;
+    const repeatsArgument = asked.value !== null && areEqual(asked.value, answered.value);
+    if (repeatsArgument || (!holdsLists && !areEqual(asked.value, end.value)))
+      throw new Unreadable(
+        end.line,
+        `the completion is for the key ${brief(answered.key)}, but its invocation in line ${invoke.line} is for ${brief(asked.key)}: record the same key in both`,
+      );
+  }
+}
+
 function split({ f, value }: Recorded): { readonly key: Value; readonly value: Value } | null {
   if (isFlatCas(f, value)) return { key: value[0]!, value: value.slice(1) };
   return isPair(value) ? { key: value[0], value: value[1] } : null;

@@ -1,15 +1,16 @@
 import type { HistoryEvent, Value } from "@lightcone/simulation";
-import { brief } from "../specifications/specification.ts";
 import { areEqual } from "./equality.ts";
 import { isQuestion } from "./independent.ts";
 import type { Pair } from "./pairing.ts";
 import { type Convention, isFields, isList, isPair, type Recorded } from "./record.ts";
-import { areSteps, asked, known, missingStep, within, withoutReads } from "./steps.ts";
+import { areSteps, asked, changeOfSteps, known, within, withoutReads } from "./steps.ts";
 import { Unreadable } from "./unreadable.ts";
 
 /** An operation and its outcome. `hasUnknownNil` says that a read of nil was taken as unknown. */
 export type Meaning = Pick<HistoryEvent, "kind" | "operation" | "result"> & {
   readonly hasUnknownNil?: boolean;
+  /** Whether the result comes from an error that reports a missing key. */
+  readonly isKeyMissing?: boolean;
 };
 
 /** An operation and its outcome; `info` if the outcome is unknown. */
@@ -17,6 +18,8 @@ export function meaningOf(pair: Pair, convention: Convention): Meaning {
   if (isTransaction(pair)) return transaction(pair, convention);
   const { invoke, end } = pair;
   const operation = operationOf(invoke);
+  if (convention.trustsMissingKeys && reportsMissingKey(pair))
+    return { kind: "ok", operation, result: invoke.f === "cas" ? false : null, isKeyMissing: true };
   if (end === null || end.type === "info") return { kind: "info", operation, result: null };
   if (end.type === "fail") return { operation, ...failure(invoke, end, convention) };
   const result = resultOf(invoke, end);
@@ -38,14 +41,21 @@ export const failMeansInLog = (records: readonly Recorded[]): Convention["failMe
 const COMPARED =
   /^[[\s:"]*(?:(?:key-)?not[- ]found|key-does-not-exist|precondition-failed|(?:cas|compare)-failed|(?:cas-|value-)?mismatch)(?![\w-])/i;
 
-/** Errors that report a key without a value. */
-const MISSING = /^[[\s:"]*(?:(?:key-)?not[- ]found|key-does-not-exist)(?![\w-])/i;
+/** Errors that report a key without a value, also as the first field of a map. */
+const MISSING = /^(?:\{"\w+")?[[\s:"]*(?:(?:key.?)?not.?found|key.?does.?not.?exist|no.?such.?key)(?![\w-])/i;
 
-function failure({ f }: Recorded, { error }: Recorded, { failMeans }: Convention) {
+const reasonIn = ({ error }: Recorded) =>
+  typeof error === "string" || error === undefined ? error : JSON.stringify(error);
+
+function reportsMissingKey({ invoke: { f }, end }: Pair): boolean {
+  if (end === null || end.type === "ok") return false;
+  const isAnswer = f === "cas" ? end.type === "fail" : ["read", "get", "final-read"].includes(f!);
+  return isAnswer && MISSING.test(reasonIn(end) ?? "");
+}
+
+function failure({ f }: Recorded, end: Recorded, { failMeans }: Convention) {
   if (failMeans === "not") return { kind: "fail", result: null } as const;
-  const reason = typeof error === "string" || error === undefined ? error : JSON.stringify(error);
-  if ((f === "read" || f === "get") && MISSING.test(reason ?? ""))
-    return { kind: "ok", result: null } as const;
+  const reason = reasonIn(end);
   if (f === "cas" && (reason === undefined || COMPARED.test(reason)))
     return { kind: "ok", result: false } as const;
   return {
@@ -92,11 +102,11 @@ function transaction({ invoke, end }: Pair, convention: Convention): Meaning {
   // If the file has the outcome in a field of its own, the value only repeats the request.
   const answer = end.result === undefined ? end.value : end.result;
   const done = isList(answer) ? answer : withoutReads(planned);
-  const missing = isList(answer) ? missingStep(planned, answer) : undefined;
-  if (missing !== undefined)
+  const change = isList(answer) ? changeOfSteps(planned, answer) : null;
+  if (change !== null)
     throw new Unreadable(
       end.line,
-      `the completion does not answer the step ${brief(missing)} of its invocation in line ${line}: record the same steps in both`,
+      `the completion ${change}: record the same steps as in its invocation in line ${line}`,
     );
   const result = within(key, known(done, convention));
   return { kind: "ok", operation: operationWith(result), result, hasUnknownNil: result.length < done.length };

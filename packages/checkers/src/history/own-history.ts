@@ -1,5 +1,6 @@
 import { type HistoryEvent, historyFromJson, Mistake } from "@lightcone/simulation";
-import { isFields, type Row } from "./record.ts";
+import { isFields, isList, type Row } from "./record.ts";
+import { areSteps, changeOfSteps } from "./steps.ts";
 import { Unreadable } from "./unreadable.ts";
 
 /** Whether a text begins as `historyToJson` writes it, so that even a damaged file gets the messages of this format. */
@@ -14,11 +15,22 @@ export function isOwnHistory(entries: readonly Row[]): boolean {
 /** Reads the JSON that `historyToJson` writes. Throws an `Unreadable` with the line of the wrong event. */
 export function readOwnHistory(text: string): readonly HistoryEvent[] {
   try {
-    return historyFromJson(text);
+    const events = historyFromJson(text);
+    events.forEach(requireSameSteps);
+    return events;
   } catch (mistake) {
     if (!(mistake instanceof Mistake)) throw mistake;
     throw new Unreadable(lineOf(text, mistake.message), mistake.message);
   }
+}
+
+function requireSameSteps({ operation, result }: HistoryEvent, place: number): void {
+  const planned = isFields(operation) && operation["f"] === "txn" ? operation["value"] : null;
+  const change = areSteps(planned) && isList(result) ? changeOfSteps(planned, result) : null;
+  if (change !== null)
+    throw new Mistake(
+      `history.events[${place}].result ${change}: record the same steps as in its operation.`,
+    );
 }
 
 function lineOf(text: string, message: string): number {

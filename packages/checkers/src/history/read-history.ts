@@ -8,6 +8,7 @@ import { parseMapping } from "./mapping/mapping.ts";
 import { rowsIn } from "./mapping/paths.ts";
 import { failMeansInLog } from "./meaning.ts";
 import { beginsAsOwnHistory, isOwnHistory, readOwnHistory } from "./own-history.ts";
+import { readPolysiHistory } from "./polysi-history.ts";
 import type { HistoryFormat, Reading, ReadingNote, ReadOptions } from "./reading.ts";
 import { type Convention, isFields, type Listener, type Recording, type Row } from "./record.ts";
 import { EdnScanner } from "./syntax/edn.ts";
@@ -23,7 +24,7 @@ const SYNTAX = 0.8;
 
 /**
  * Reads a recorded history: our own JSON; the `history.edn`, `history.txt` and `jepsen.log` of Jepsen and Maelstrom; the
- * files of Knossos, Elle and Porcupine; and any other JSON or CSV with a `mapping`. The content decides the format. The
+ * files of Knossos, Elle, Porcupine and PolySI; and any other JSON or CSV with a `mapping`. The content decides the format. The
  * notes of the result say what the reader assumed. A file that cannot be read is a result, too, with the line and the
  * reason.
  *
@@ -43,6 +44,15 @@ export function readHistory(content: string, options: ReadOptions): Reading {
   try {
     const text = textOf(content);
     const format = formatOf(text);
+    if (format === "polysi")
+      return {
+        kind: "history",
+        format,
+        ...readPolysiHistory(text, listener(0, 1)),
+        failMeans: null,
+        skipped: 0,
+        notes,
+      };
     const source = sourceOf(text, format, options, listener(0, SYNTAX));
     if (source === null)
       return {
@@ -125,6 +135,7 @@ function conventionOf(
     failMeans: options.failMeans ?? (format === "log" ? failMeansInLog(records) : "not"),
     nilMeans:
       options.nilMeans ?? ((format === "edn" || format === "txt") && !isMapped ? "unknown" : "nothing"),
+    trustsMissingKeys: options.failMeans !== "not",
     shortNilMeans: options.nilMeans ?? "nothing",
     independent: options.independent,
     survivesInfo: isMapped,

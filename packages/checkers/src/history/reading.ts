@@ -2,9 +2,9 @@ import type { HistoryEvent } from "@lightcone/simulation";
 
 /**
  * The formats: our own JSON; EDN of Jepsen, Knossos, Elle and Maelstrom; Jepsen's log lines; Jepsen's `history.txt`;
- * any other JSON or JSON lines; and tables with commas, semicolons or tabs.
+ * any other JSON or JSON lines; tables with commas, semicolons or tabs; and PolySI's text.
  */
-export type HistoryFormat = "lightcone" | "edn" | "log" | "txt" | "json" | "csv";
+export type HistoryFormat = "lightcone" | "edn" | "log" | "txt" | "json" | "csv" | "polysi";
 
 /** The options of `readHistory`. */
 export type ReadOptions = {
@@ -12,7 +12,8 @@ export type ReadOptions = {
   readonly file: string;
   /**
    * The meaning of a failure. "not": the operation did not happen. "happened": a compare-and-set returned false, unless
-   * its error says that it never ran. Default: "happened" in log lines, "not" in all other formats.
+   * its error says that it never ran. Default: "happened" in log lines, "not" in all other formats. An
+   * error that reports a missing key counts as an answer, unless this option is set to "not".
    */
   readonly failMeans?: "happened" | "not";
   /**
@@ -52,7 +53,7 @@ export type Reading =
       readonly events: readonly HistoryEvent[];
       /** The line of each event. Absent for our own format. */
       readonly lines?: readonly number[];
-      /** How `:fail` was interpreted; null for our own format, in which it has only one meaning. */
+      /** How `:fail` was interpreted; null if the format leaves no choice. */
       readonly failMeans: "happened" | "not" | null;
       /** The number of lines or maps that are not client operations, such as those of other loggers or the nemesis. */
       readonly skipped: number;

@@ -44,6 +44,8 @@ export type Convention = {
    * ended without a known value, and any other outcome is unknown, unless an error says that the operation never ran.
    */
   readonly failMeans: "happened" | "not";
+  /** Whether an error such as `:key-does-not-exist` is the answer to a read or a compare-and-set. */
+  readonly trustsMissingKeys: boolean;
   /** The meaning of nil as the result of a read. */
   readonly nilMeans: "nothing" | "unknown";
   /** The meaning of nil in the step `:r` of a transaction. Elle uses this name; Knossos writes `:read`. */

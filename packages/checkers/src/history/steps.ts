@@ -1,4 +1,5 @@
 import type { Value } from "@lightcone/simulation";
+import { brief } from "../specifications/specification.ts";
 import { areEqual } from "./equality.ts";
 import { type Convention, isList, isPair } from "./record.ts";
 
@@ -25,13 +26,16 @@ export const areKeyedSteps = (value: Value | undefined): value is readonly [Valu
 export const asked = (steps: Steps): Steps =>
   steps.map((step) => (isRead(step) && step[2] !== null ? [step[0]!, step[1] ?? null, null] : step));
 
-/** The first planned step that a completion drops, moves or changes. A client may add steps and fill in null. */
-export function missingStep(planned: Steps, done: Steps): Value | undefined {
+/** How a completion departs from the planned steps; null if it does not. A client may add reads and fill in null. */
+export function changeOfSteps(planned: Steps, done: Steps): string | null {
+  const steps = planned.filter(isStep);
   let next = 0;
-  return planned.filter(isStep).find((step) => {
-    while (next < done.length) if (answers(done[next++]!, step)) return false;
-    return true;
-  });
+  let added: Value | undefined;
+  for (const step of done)
+    if (next < steps.length && answers(step, steps[next]!)) next++;
+    else if (isStep(step) && !isRead(step)) added ??= step;
+  if (next < steps.length) return `does not answer the step ${brief(steps[next]!)}`;
+  return added === undefined || steps.length === 0 ? null : `adds the step ${brief(added)}`;
 }
 
 const answers = (done: Value, planned: readonly Value[]): boolean =>

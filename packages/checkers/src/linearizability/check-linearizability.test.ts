@@ -23,7 +23,7 @@ const read = (client: string, result: Value, from: number, to: number): Interval
 const zero = { ...register, initial: 0 };
 
 /** The verdict in one line: an order that explains the history, or why there is none. */
-function told(specification: AnySpecification, history: readonly HistoryEvent[]): string {
+function explained(specification: AnySpecification, history: readonly HistoryEvent[]): string {
   const verdict = checkLinearizability(specification, history);
   if (verdict.kind === "unknown") return verdict.why;
   if (verdict.kind === "illegal") return verdict.evidence.why;
@@ -35,28 +35,28 @@ function told(specification: AnySpecification, history: readonly HistoryEvent[])
 describe("L2 known answers", () => {
   it("a read may see an overlapping write while another one does not see it yet (MIT 6.824, 2017, quiz 2)", () => {
     const history = historyOf([write("a", 100, 0, 100), read("b", 100, 25, 75), read("c", 0, 30, 60)]);
-    expect(told(zero, history)).toBe("c 0, a 100, b 100");
+    expect(explained(zero, history)).toBe("c 0, a 100, b 100");
   });
 
   it("once one read has seen a write, later reads must see it too (the same quiz)", () => {
     const history = historyOf([write("a", 200, 0, 100), read("b", 200, 10, 30), read("c", 0, 40, 90)]);
-    expect(told(zero, history)).toBe(
+    expect(explained(zero, history)).toBe(
       "read() → 0 by client c cannot be placed: every order that explains the earlier responses leaves the state 200, so the operation would have returned 200.",
     );
   });
 
   it("operations that only touch are concurrent, unless the order of events says otherwise", () => {
-    expect(told(zero, historyOf([write("a", 1, 0, 5), read("b", 0, 5, 9)]))).toBe("b 0, a 1");
+    expect(explained(zero, historyOf([write("a", 1, 0, 5), read("b", 0, 5, 9)]))).toBe("b 0, a 1");
     const [invoke, ok, ...reading] = historyOf([write("a", 1, 0, 5), read("b", 0, 6, 9)]);
     const atOnce = [invoke!, ok!, ...reading].map((event) => ({ ...event, at: 7 }));
-    expect(told(zero, atOnce)).toContain("cannot be placed");
+    expect(explained(zero, atOnce)).toContain("cannot be placed");
   });
 
   it("an operation without a response can take effect late, once or never", () => {
     const lost = write("a", 1, 0, null);
-    expect(told(zero, historyOf([lost, read("b", 0, 1, 2), read("b", 1, 3, 4)]))).toBe("b 0, a 1, b 1");
-    expect(told(zero, historyOf([lost, read("b", 0, 1, 2), read("b", 0, 3, 4)]))).toBe("b 0, b 0");
-    expect(told(zero, historyOf([lost, read("b", 1, 1, 2), read("b", 0, 3, 4)]))).toContain(
+    expect(explained(zero, historyOf([lost, read("b", 0, 1, 2), read("b", 1, 3, 4)]))).toBe("b 0, a 1, b 1");
+    expect(explained(zero, historyOf([lost, read("b", 0, 1, 2), read("b", 0, 3, 4)]))).toBe("b 0, b 0");
+    expect(explained(zero, historyOf([lost, read("b", 1, 1, 2), read("b", 0, 3, 4)]))).toContain(
       "read() → 0 by client b",
     );
   });
@@ -68,7 +68,7 @@ describe("L2 known answers", () => {
       { kind: "fail", ...own, at: 1 },
     ];
     const seen = historyOf([{ ...read("b", 1, 2, 3) }]).map((event) => ({ ...event, id: "2" }));
-    expect(told(zero, [...failed, ...seen])).toContain("leaves the state 0");
+    expect(explained(zero, [...failed, ...seen])).toContain("leaves the state 0");
   });
 
   it("a failed compare-and-set rules out more than one without a response", () => {
@@ -80,11 +80,11 @@ describe("L2 known answers", () => {
       to: at + 1,
     });
     const history = historyOf([write("a", 1, 0, 1), cas("b", 1, 2, false, 2)]);
-    expect(told(casRegister, history)).toBe(
+    expect(explained(casRegister, history)).toBe(
       "cas(1, 2) → false by client b cannot be placed: every order that explains the earlier responses leaves the state 1, so the operation would have returned true.",
     );
     expect(
-      told(casRegister, historyOf([write("a", 1, 0, 1), cas("b", 1, 2, true, 2), read("c", 2, 4, 5)])),
+      explained(casRegister, historyOf([write("a", 1, 0, 1), cas("b", 1, 2, true, 2), read("c", 2, 4, 5)])),
     ).toBe("a 1, b 2, c 2");
   });
 

@@ -1,12 +1,16 @@
-import { shortened } from "../../specifications/specification.ts";
+import { brief, shortened } from "../../specifications/specification.ts";
 import type { Listener, Row } from "../record.ts";
 import { Unreadable } from "../unreadable.ts";
-import { type Mapping, type Part, parts } from "./mapping.ts";
+import { dateOrderOf, isAmbiguous } from "./dates.ts";
+import { type DateOrder, dateOrders, type Mapping, type Part, parts } from "./mapping.ts";
 import { leavesOf, listed, pathsIn, valueAt } from "./paths.ts";
 import { guessFields, proposal, unusedIn } from "./proposal.ts";
 
 /** A mapping whose fields the file has, and a way to refuse a row with a better mapping as a proposal. */
-export type Resolved = Mapping & { readonly refuse: (line: number, reason: string) => never };
+export type Resolved = Mapping & {
+  readonly dates: DateOrder;
+  readonly refuse: (line: number, reason: string) => never;
+};
 
 /** A field with one of these names needs no entry in the mapping. */
 const ownNames = (part: Part): readonly string[] =>
@@ -44,7 +48,20 @@ export function resolve(rows: readonly Row[], given: Mapping, listener: Listener
   const unused = unusedIn(paths, fields);
   if (unused.length > 0)
     listener.note({ text: `These fields are not used: ${listed(unused)}.`, option: "mapping" });
-  return { ...mapping, fields, refuse };
+  return { ...mapping, fields, refuse, dates: given.dates ?? datesIn(rows, paths, { ...mapping, fields }) };
+}
+
+function datesIn(rows: readonly Row[], paths: readonly string[], mapping: Mapping): DateOrder {
+  const { time = [], start = [], end = [] } = mapping.fields;
+  const timesIn = ({ value }: Row) => [...time, ...start, ...end].map((path) => valueAt(value, path) ?? null);
+  const order = dateOrderOf(rows.flatMap(timesIn));
+  if (order !== null) return order;
+  const row = rows.find((each) => timesIn(each).some(isAmbiguous))!;
+  throw new Unreadable(
+    row.line,
+    `the order of events depends on whether dates such as ${brief(timesIn(row).find(isAmbiguous)!)} begin with the day or the month: add dates=dmy or dates=mdy to the mapping`,
+    { option: "mapping", proposals: dateOrders.map((dates) => proposal(rows, paths, { ...mapping, dates })) },
+  );
 }
 
 /** Paths as the file spells them, if they differ only in case. */

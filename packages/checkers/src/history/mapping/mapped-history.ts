@@ -4,6 +4,8 @@ import { isQuestion } from "../independent.ts";
 import { isFields, type Listener, type Recorded, type Recording, type Row } from "../record.ts";
 import { areSteps } from "../steps.ts";
 import { Unreadable } from "../unreadable.ts";
+import { asIsoDate } from "./dates.ts";
+import { withDecimals } from "./decimals.ts";
 import { resolve, type Resolved } from "./fields.ts";
 import { type Mapping, outcomeOf, type Part } from "./mapping.ts";
 import { valueAt, wordOf } from "./paths.ts";
@@ -34,9 +36,15 @@ export function readMappedHistory(
       rows[0]!.line,
       "no row is an invocation: name start and end in the mapping, or the word for invoke",
     );
+  if (timed.length > 0 && timed.every(({ time }) => time?.isDate && time.billionths % 60_000_000_000n === 0n))
+    listener.note({
+      text: "The times have no seconds, so all events of a minute are concurrent, which can hide a violation. If a spreadsheet has rounded them, use the original file.",
+    });
   if (!isTable) noteSpellings(records, listener);
   return {
-    records: isTable ? withTexts(records) : records,
+    records: isTable
+      ? withTexts(withDecimals(records, Boolean(mapping.fields.from?.length), listener))
+      : records,
     skipped: read.filter((events) => events.length === 0).length,
   };
 }
@@ -177,7 +185,7 @@ class MappedRow {
   private time(part: Part): Time {
     const value = this.get(part) ?? null;
     const isRounded = typeof value === "string" && /^\d[.,]\d{1,5}E\+\d\d$/.test(value);
-    const time = isRounded ? null : timeOf(value);
+    const time = isRounded ? null : timeOf(asIsoDate(value, this.mapping.dates));
     if (time !== null) return time;
     const advice = isRounded
       ? "a spreadsheet has rounded it, so use the original file"

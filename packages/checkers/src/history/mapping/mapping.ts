@@ -25,12 +25,18 @@ export type Part = (typeof parts)[number];
 
 /** The functions to which a mapping can translate the names of a file. */
 export const functions: readonly string[] =
-  "read write cas get put append add remove contains increment enqueue dequeue drain push pop acquire release txn transfer".split(
+  "read write cas get put append delete add remove contains increment enqueue dequeue drain push pop acquire release txn transfer".split(
     " ",
   );
 
 /** The nanoseconds in each unit of time. */
 export const units = { ns: 1n, us: 1_000n, ms: 1_000_000n, s: 1_000_000_000n } as const;
+
+/** The orders of day, month and year in a date such as 3/4/2024. */
+export const dateOrders = ["dmy", "mdy"] as const;
+
+/** One of `dateOrders`. */
+export type DateOrder = (typeof dateOrders)[number];
 
 /** How to read the rows of a file. Words of the file are in lower case here. */
 export type Mapping = {
@@ -43,6 +49,7 @@ export type Mapping = {
   /** The path of the list of rows, if the file is one object. */
   readonly rows?: string;
   readonly unit?: keyof typeof units;
+  readonly dates?: DateOrder;
 };
 
 /** Jepsen's names for two parts. */
@@ -55,7 +62,7 @@ const aliases = new Map([
 export function parseMapping(text: string): Mapping {
   const fields: Mapping["fields"] = {};
   const [outcomes, renamed] = [new Map<string, Recorded["type"]>(), new Map<string, string | null>()];
-  const settings: { rows?: string; unit?: keyof typeof units } = {};
+  const settings: { rows?: string; unit?: keyof typeof units; dates?: DateOrder } = {};
   for (const entry of text.split(/[,\n]/).filter((each) => each.trim() !== "")) {
     const split = entry.indexOf("=");
     if (split === -1)
@@ -75,9 +82,13 @@ export function parseMapping(text: string): Mapping {
       for (const word of words) renamed.set(word.toLowerCase(), name === "skip" ? null : name);
     else if (name === "rows") settings.rows = words[0]!;
     else if (name === "unit") settings.unit = unitOf(words[0]!);
+    else if (name === "dates")
+      settings.dates =
+        dateOrders.find((order) => order === words[0]!.toLowerCase()) ??
+        refuse("dates must be dmy (day first) or mdy (month first)");
     else
       refuse(
-        `"${shortened(written)}" is unknown. Before "=" comes a part (${parts.join(", ")}), an outcome (${types.join(", ")}), a function (${functions.join(", ")}), skip, rows or unit`,
+        `"${shortened(written)}" is unknown. Before "=" comes a part (${parts.join(", ")}), an outcome (${types.join(", ")}), a function (${functions.join(", ")}), skip, rows, unit or dates`,
       );
   }
   return { fields, outcomes, functions: renamed, ...settings };

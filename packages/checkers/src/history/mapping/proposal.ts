@@ -50,7 +50,7 @@ export function guessFields(
     const name = lastName(path);
     if (part === "result" && isAnswer(path) && commonNames.value.test(name)) return true;
     if (!commonNames[part].test(name)) return false;
-    if (part === "start" || part === "end") return holds(path, (word) => /^-?\d/.test(word));
+    if (part === "start" || part === "end") return holds(path, (word) => /^-?\d|\d:\d\d/.test(word));
     if (part === "outcome" && commonNames.f.test(name))
       return holds(path, (word) => outcomeOf(word, mapping) !== undefined);
     if (part === "id" || part === "time") return fields.start === undefined;
@@ -78,6 +78,7 @@ const commonFunctions: Readonly<Record<string, RegExp>> = {
   read: /^(?:r|load|fetch|select|lookup)$/,
   write: /^(?:w|set|store|update)$/,
   cas: /^compare.?and.?(?:set|swap)$/,
+  delete: /^del$/,
   enqueue: /^(?:enq|offer)$/,
   dequeue: /^(?:deq|poll)$/,
   acquire: /^lock$/,
@@ -98,6 +99,7 @@ export function proposal(rows: readonly Row[], paths: readonly string[], mapping
   for (const part of parts) if (fields[part] !== undefined) entries.set(part, fields[part]);
   if (entries.has("start") !== entries.has("end")) add(entries.has("end") ? "start" : "end", "FIELD");
   if (mapping.unit !== undefined) add("unit", mapping.unit);
+  if (mapping.dates !== undefined) add("dates", mapping.dates);
   for (const [word, type] of mapping.outcomes) add(type, word);
   for (const [word, f] of mapping.functions) add(f ?? "skip", word);
   const outcomes = fields.outcome === undefined ? [] : wordsAt(rows, fields.outcome);
@@ -127,12 +129,10 @@ function guessFunctions(names: readonly string[], { key }: Mapping["fields"]): (
     const common = Object.keys(commonFunctions).find((f) => commonFunctions[f]!.test(word));
     return [functions.includes(word) ? word : (common ?? word), word] as const;
   });
-  // A register calls its operations read and write, and only a register has compare-and-set.
-  const isRegister = guesses.some(([f]) => ["read", "write", "cas"].includes(f));
-  return guesses
-    .map(
-      ([f, word]) =>
-        [isRegister && f === "get" ? "read" : isRegister && f === "put" ? "write" : f, word] as const,
-    )
-    .filter(([f, word]) => f !== word);
+  // A register calls its operations read and write, and has compare-and-set. Only a store can delete.
+  const has = (name: string) => guesses.some(([f]) => f === name);
+  const renamed = new Map<string, string>();
+  if (has("delete")) renamed.set("read", "get").set("write", "put");
+  else if (["read", "write", "cas"].some(has)) renamed.set("get", "read").set("put", "write");
+  return guesses.map(([f, word]) => [renamed.get(f) ?? f, word] as const).filter(([f, word]) => f !== word);
 }

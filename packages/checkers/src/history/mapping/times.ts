@@ -9,7 +9,7 @@ const NUMBER = /^([+-]?)(\d{1,30})(?:[.,](\d{1,30}))?(?:e([+-]?\d{1,2}))?$/;
 const DATE =
   /^(\d{4})[-/](\d\d?)[-/](\d\d?)[T ](\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d{1,30}))?)? ?(?:Z|UTC|GMT|([+-])(\d\d)(?::?(\d\d))?(?: [A-Z]{3,5})?)?$/i;
 
-/** Reads a number or a date; null for anything else. A date without a zone is in UTC. */
+/** Reads a number or a date in ISO 8601; null for anything else. A date without a zone is in UTC. */
 export function timeOf(value: Value): Time | null {
   if (typeof value !== "number" && typeof value !== "string") return null;
   const text = String(value).trim();
@@ -24,21 +24,8 @@ export function timeOf(value: Value): Time | null {
   };
 }
 
-/** Puts the year first and counts 24 hours. A date such as 3/4/2024 stays, because either number may be the month. */
-const fromSpreadsheet = (text: string): string =>
-  text
-    .replace(/^(\d\d?)\.(\d\d?)\.(\d{4}),?/, "$3-$2-$1")
-    .replace(/^(\d\d?)\/(\d\d?)\/(\d{4}),?/, (date, a: string, b: string, year: string) =>
-      Number(a) > 12 ? `${year}-${b}-${a}` : Number(b) > 12 || a === b ? `${year}-${a}-${b}` : date,
-    )
-    .replace(
-      / (0?[1-9]|1[0-2])(:[\d:.,]+)\s?([AP])M$/i,
-      (_, hour: string, rest: string, half: string) =>
-        ` ${(Number(hour) % 12) + (half.toUpperCase() === "P" ? 12 : 0)}${rest}`,
-    );
-
 function dateOf(text: string): Time | null {
-  const found = DATE.exec(fromSpreadsheet(text));
+  const found = DATE.exec(text);
   if (found === null) return null;
   const at = (group: number) => Number(found[group] ?? 0);
   const [year, month, day, hour, minute, second] = [at(1), at(2), at(3), at(4), at(5), at(6)];
