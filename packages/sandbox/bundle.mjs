@@ -50,14 +50,14 @@ export async function bundleDocument({ worker, outDir, dev = false }) {
 }
 
 /**
- * Bundles a module that cells can import ("door") for `sandbox.run`. The modules in `core` are left out, because the
+ * Bundles a module that cells can import for `sandbox.run`. The modules in `core` are left out, because the
  * worker has them already.
  *
- * @param {{ door: string, core: readonly string[], resolveDir: string, dev?: boolean }} options
+ * @param {{ entryPoint: string, core: readonly string[], resolveDir: string, dev?: boolean }} options
  * @returns {Promise<string>}
  */
-export async function bundleDoor({ door, core, resolveDir, dev = false }) {
-  const entry = { stdin: { contents: `export * from ${JSON.stringify(door)};`, resolveDir } };
+export async function bundleEntryPoint({ entryPoint, core, resolveDir, dev = false }) {
+  const entry = { stdin: { contents: `export * from ${JSON.stringify(entryPoint)};`, resolveDir } };
   const code = await bundle({ ...entry, format: "cjs", external: [...core] }, dev);
   return `function (module, require) {${code}\n}`;
 }

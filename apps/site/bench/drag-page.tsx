@@ -48,7 +48,7 @@ createRoot(document.querySelector("#root")!).render(
     <h1>Balls</h1>
     <Notebook
       lesson={{ slug: "balls", cells, inputs }}
-      urls={{ sandbox: "/sandbox/index.html", doors: "/doors.json" }}
+      urls={{ sandbox: "/sandbox/index.html", entryPoints: "/doors.json" }}
     >
       <Slider name="delta" />
       {cells.map(({ id, source }) => (

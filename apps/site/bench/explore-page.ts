@@ -1,14 +1,17 @@
 /** The page of `explore.bench.mjs`: it runs a cell in the sandbox and measures the time. */
-import { createSandbox, type DoorCode } from "@lightcone/sandbox";
+import { createSandbox, type EntryPointCode } from "@lightcone/sandbox";
 
 const sandbox = createSandbox({ url: "/sandbox/index.html" });
 
-async function timeCell(source: string, doors: readonly DoorCode[]): Promise<{ ms: number; text: string }> {
+async function timeCell(
+  source: string,
+  entryPoints: readonly EntryPointCode[],
+): Promise<{ ms: number; text: string }> {
   const startMs = performance.now();
   const { outputs, error } = await sandbox.run(
     { chain: [{ id: "cell", source }], seed: 1, budget: 1e9 },
     {},
-    doors,
+    entryPoints,
   );
   const [output] = outputs;
   return {

@@ -1,6 +1,6 @@
 // @ts-check
 /** Compares explorations in a cell with and without `parallel`, in a real browser. The times include the start of the workers. */
-import { bundleDoor } from "@lightcone/sandbox/bundle";
+import { bundleEntryPoint } from "@lightcone/sandbox/bundle";
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { openBench } from "./stage.mjs";
@@ -8,7 +8,7 @@ import { openBench } from "./stage.mjs";
 const name = "@lightcone/checkers";
 const core = ["@lightcone/simulation", "@lightcone/simulation/parts"];
 const resolveDir = fileURLToPath(new URL("..", import.meta.url));
-const door = { name, code: await bundleDoor({ door: name, core, resolveDir }) };
+const entryPoint = { name, code: await bundleEntryPoint({ entryPoint: name, core, resolveDir }) };
 
 /** A model of the checkers' tests, as the code of a cell. @param {string} file */
 async function model(file) {
@@ -34,7 +34,10 @@ for (const [title, code, subject, options] of cases) {
     const source = `import { explore } from "${name}";\n${code}
       const found = explore(${subject}, { ${options} limits: { states: 2e7 }, parallel: ${parallel} });
       [found.distinct, found.generated, found.verdict.kind]`;
-    return page.evaluate(({ source, door }) => globalThis.timed(source, [door]), { source, door });
+    return page.evaluate(({ source, entryPoint }) => globalThis.timed(source, [entryPoint]), {
+      source,
+      entryPoint,
+    });
   };
   const [alone, together] = [await time(false), await time(true)];
   console.log(title);

@@ -37,7 +37,7 @@ createRoot(document.querySelector("#root")!).render(
     <h1>Speed</h1>
     <Notebook
       lesson={{ slug: "speed", cells }}
-      urls={{ sandbox: "/sandbox/index.html", doors: "/doors.json" }}
+      urls={{ sandbox: "/sandbox/index.html", entryPoints: "/doors.json" }}
     >
       {cells.map(({ id, source }) => (
         <Cell

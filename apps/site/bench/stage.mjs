@@ -14,7 +14,7 @@ const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.
 
 /** The sandbox contains the kernel, and these cells need no other module. */
 const kernel = { isInner: false, code: null, sources: "none.json", needs: [] };
-const doors = { provided: "", exports: "none.json", doors: { "@lightcone/simulation": kernel } };
+const entryPoints = { provided: "", exports: "none.json", entryPoints: { "@lightcone/simulation": kernel } };
 
 /** @typedef {{ type: string, body: string | Uint8Array }} Served */
 
@@ -49,7 +49,7 @@ async function site(/** @type {string} */ entry) {
   return new Map([
     ["/", { type: "text/html", body: html }],
     ["/sandbox/index.html", { type: "text/html", body: sandbox }],
-    ["/doors.json", { type: "application/json", body: JSON.stringify(doors) }],
+    ["/doors.json", { type: "application/json", body: JSON.stringify(entryPoints) }],
     ...made,
   ]);
 }

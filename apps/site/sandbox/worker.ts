@@ -3,6 +3,6 @@
 import { kernel } from "@lightcone/cell-library/kernel";
 import { libraryOf } from "@lightcone/cell-library";
 import { samples, samplesByWord } from "@lightcone/cell-library/samples";
-import { courseScripts, openDoors, startWorker } from "@lightcone/sandbox/worker";
+import { courseScripts, openEntryPoints, startWorker } from "@lightcone/sandbox/worker";
 
-startWorker({ ...libraryOf(openDoors(kernel)), scripts: courseScripts() }, samples, samplesByWord);
+startWorker({ ...libraryOf(openEntryPoints(kernel)), scripts: courseScripts() }, samples, samplesByWord);

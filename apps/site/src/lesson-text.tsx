@@ -35,7 +35,7 @@ export async function LessonText({
 }) {
   const answers = lesson.exercises.map(({ id, start }) => ({ id, source: start.text }));
   const listed = [...lesson.cells, ...answers];
-  const [sandbox, doors, code, results, highlighted, exercises, packages] = await Promise.all([
+  const [sandbox, entryPoints, code, results, highlighted, exercises, packages] = await Promise.all([
     generated("sandbox/index.html"),
     generated("doors.json"),
     compileLesson(isOpening ? { ...lesson, inputs: [] } : lesson),
@@ -75,7 +75,7 @@ export async function LessonText({
         packages,
         course,
       }}
-      urls={{ sandbox, doors }}
+      urls={{ sandbox, entryPoints }}
       tellsOfWork={!isOpening}
     >
       {own.style}

@@ -19,9 +19,9 @@ import {
   type CellSource,
   executeChain,
   type Library,
-  openStanding,
+  openWarmRealm,
   type RunRequest,
-  type Standing,
+  type WarmRealm,
 } from "@lightcone/runtime";
 import fc from "fast-check";
 import { join } from "node:path";
@@ -32,16 +32,16 @@ const { library } = (await import(
 )) as { readonly library: Required<Library> };
 await library.load(["@lightcone/simulation", "@lightcone/protocols/ping"]);
 
-let standing: Standing | undefined;
+let warmRealm: WarmRealm | undefined;
 
 /** Prepares the realm once for all runs of `work`, because that takes longer than a run. */
 function inOneRealm(work: () => void): void {
-  standing = openStanding(library, globalThis, { keepsValues: false });
+  warmRealm = openWarmRealm(library, globalThis, { keepsValues: false });
   try {
     work();
   } finally {
-    standing.prepared.remove();
-    standing = undefined;
+    warmRealm.prepared.remove();
+    warmRealm = undefined;
   }
 }
 
@@ -49,7 +49,7 @@ function inOneRealm(work: () => void): void {
 function run(sources: readonly string[], more: Partial<RunRequest> = {}) {
   const chain = sources.map((source, place): CellSource => ({ id: `cell-${place}`, source }));
   const request = { chain, seed: 1, budget: 100_000, ...more };
-  const { outputs, error } = executeChain(request, { library, realm: globalThis, standing });
+  const { outputs, error } = executeChain(request, { library, realm: globalThis, warmRealm });
   expect(error, sources.at(-1)).toBeNull();
   const place = outputs.findIndex(({ kind }) => kind === "shown");
   const picture = outputs[place]!;

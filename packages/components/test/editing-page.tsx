@@ -23,7 +23,10 @@ showPage("shares", (slug) => {
     <main>
       <h1>Shares</h1>
       <Shortcuts />
-      <Notebook lesson={{ slug, cells: shown }} urls={{ sandbox: "/sandbox.html", doors: "/doors.json" }}>
+      <Notebook
+        lesson={{ slug, cells: shown }}
+        urls={{ sandbox: "/sandbox.html", entryPoints: "/doors.json" }}
+      >
         <Cells cells={shown} />
       </Notebook>
     </main>

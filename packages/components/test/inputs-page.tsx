@@ -15,7 +15,10 @@ const cells = [
 showPage("inputs", (slug) => (
   <main>
     <h1>Inputs</h1>
-    <Notebook lesson={{ slug, cells, inputs }} urls={{ sandbox: "/sandbox.html", doors: "/doors.json" }}>
+    <Notebook
+      lesson={{ slug, cells, inputs }}
+      urls={{ sandbox: "/sandbox.html", entryPoints: "/doors.json" }}
+    >
       <Slider name="delta" />
       <Choice name="quorum" />
       <Toggle name="writeBack" />

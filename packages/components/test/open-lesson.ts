@@ -27,7 +27,7 @@ export function openLesson(lesson: Lesson, browser = fakeBrowser()) {
   const session = createSession(lesson, {
     notebook: async () => notebook,
     sandbox: async () => sandbox,
-    doors: async () => [],
+    entryPoints: async () => [],
     store: async () => tab.store,
     tabs: tab.tabs,
     journal: tab.journal,

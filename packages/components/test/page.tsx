@@ -17,7 +17,7 @@ showPage("votes", (slug) => {
   return (
     <main>
       <h1>Votes</h1>
-      <Notebook lesson={{ slug, cells }} urls={{ sandbox: "/sandbox", doors: "/doors.json" }}>
+      <Notebook lesson={{ slug, cells }} urls={{ sandbox: "/sandbox", entryPoints: "/doors.json" }}>
         <Cells cells={cells} />
       </Notebook>
     </main>

@@ -14,10 +14,10 @@ export function playSandbox() {
   const stop = () =>
     finish(failure(requests.at(-1)?.chain.at(-1)?.id ?? "", { kind: "stopped", line: null }));
   const reruns: RunRequest[] = [];
-  const run: Sandbox["run"] = (request, _, doors = []) => {
+  const run: Sandbox["run"] = (request, _, entryPoints = []) => {
     stop();
     requests.push(request);
-    brought.push(doors.map(({ name }) => name).join());
+    brought.push(entryPoints.map(({ name }) => name).join());
     return new Promise((resolve) => void (settle = resolve));
   };
   const sandbox: Sandbox = {

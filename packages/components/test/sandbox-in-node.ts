@@ -1,4 +1,4 @@
-import { executeChain, type Library, openStanding, type Realm, type Standing } from "@lightcone/runtime";
+import { executeChain, type Library, openWarmRealm, type Realm, type WarmRealm } from "@lightcone/runtime";
 import type { Sandbox } from "@lightcone/sandbox";
 import { runInNewContext } from "node:vm";
 import { failure } from "./examples/lesson.ts";
@@ -15,16 +15,16 @@ const library: Library = {
  * it before. As in the browser, each run has a new realm, except for runs that follow an input, which share one.
  */
 export function sandboxInNode(): Sandbox & { crash(): void } {
-  let resident: { readonly realm: Realm; readonly standing: Standing } | null = null;
+  let resident: { readonly realm: Realm; readonly warmRealm: WarmRealm } | null = null;
   let end: ((kind: "stopped" | "crashed") => void) | null = null;
 
   const execute = (request: RunRequest, isResident: boolean) => {
     if (!isResident) return executeChain(request, { library, realm: freshRealm() });
     if (resident === null) {
       const realm = freshRealm();
-      resident = { realm, standing: openStanding(library, realm) };
+      resident = { realm, warmRealm: openWarmRealm(library, realm) };
     }
-    resident.standing.prepared.restore();
+    resident.warmRealm.prepared.restore();
     return executeChain(request, { library, ...resident });
   };
   const start = (request: RunRequest, isResident: boolean) => {

@@ -1,5 +1,5 @@
 /** The worker in the sandbox of a test page: a kernel with two functions, and the packages that a run brings. */
-import { openDoors, startWorker } from "@lightcone/sandbox/worker";
+import { openEntryPoints, startWorker } from "@lightcone/sandbox/worker";
 
 // The worker hides these from cells after it has loaded the kernel.
 const [{ wait }, { Memory }] = [Atomics, WebAssembly];
@@ -7,6 +7,6 @@ const [{ wait }, { Memory }] = [Atomics, WebAssembly];
 /** Blocks the worker like an endless loop, but leaves the processor idle. */
 const hang = () => wait(new Int32Array(new Memory({ initial: 1, maximum: 1, shared: true }).buffer), 0, 0);
 
-const loaded = openDoors({ "@lightcone/simulation": { half: (n: number) => n / 2, hang } });
+const loaded = openEntryPoints({ "@lightcone/simulation": { half: (n: number) => n / 2, hang } });
 
 startWorker({ doors: () => loaded, present: () => null });

@@ -5,7 +5,10 @@ import { Choice, Notebook, SeedStepper, Slider, Toggle } from "../src/index.ts";
 /** The served HTML of a lesson with one input of each kind. */
 export const served = () =>
   renderToString(
-    <Notebook lesson={{ slug: "lesson", cells: inputCells, inputs }} urls={{ sandbox: "/", doors: "/" }}>
+    <Notebook
+      lesson={{ slug: "lesson", cells: inputCells, inputs }}
+      urls={{ sandbox: "/", entryPoints: "/" }}
+    >
       <Slider name="delta" />
       <Choice name="quorum" />
       <Toggle name="writeBack" />

@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { sandboxDocument, servedFiles } from "./bundle-page.ts";
 import { onPage } from "./lesson-page.ts";
-import { toyDoors } from "./toy-doors.ts";
+import { toyEntryPoints } from "./toy-entry-points.ts";
 
 /** The policy is as strict as the site's own, and the page must work under it. */
 const policy = [
@@ -47,7 +47,7 @@ export async function setStage(
       <style>${css}</style><div id="root"></div>
       <script type="module" src="/${entry.replace(".tsx", ".js")}"></script></html>`,
   });
-  for (const [path, body] of Object.entries(toyDoors()))
+  for (const [path, body] of Object.entries(toyEntryPoints()))
     files.set(path, { type: path.endsWith(".js") ? "text/javascript" : "application/json", body });
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? "", "http://localhost");

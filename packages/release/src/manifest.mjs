@@ -30,9 +30,11 @@ export function currentManifest(text) {
     entryPoints().map(({ name, source }) => {
       const isProtocol =
         source === `packages/${name.replace("/", "/src/")}/index.ts` && name.startsWith("protocols/");
-      const [door, from] = isProtocol ? ["protocols/*", "packages/protocols/src/*/index.ts"] : [name, source];
+      const [entryPoint, from] = isProtocol
+        ? ["protocols/*", "packages/protocols/src/*/index.ts"]
+        : [name, source];
       const types = `./dist/types/${inPackage(declarationsOf(from))}`;
-      return [`./${door}`, { types, default: `./dist/lib/${door}.mjs` }];
+      return [`./${entryPoint}`, { types, default: `./dist/lib/${entryPoint}.mjs` }];
     }),
   );
   const generated = {

@@ -13,19 +13,19 @@ import type { Realm } from "./realm/realm.ts";
 import type { CellError } from "./result.ts";
 import { openScripts } from "./scripts.ts";
 import { frameOf, type Frame } from "./stack.ts";
-import type { Standing } from "./standing.ts";
+import type { WarmRealm } from "./warm-realm.ts";
 import type { Transpiled } from "./transpile.ts";
 
 type Context = {
   readonly realm: Realm;
   readonly seed: number;
-  readonly doors: Readonly<Record<string, Exports>>;
+  readonly entryPoints: Readonly<Record<string, Exports>>;
   readonly scripts: Readonly<Record<string, Script>>;
   /** The outputs of the last cell. */
   readonly outputs: Outputs;
   readonly budget: Budget;
   /** The state that the host keeps between runs, if it does. */
-  readonly standing: Standing | null;
+  readonly warmRealm: WarmRealm | null;
   /** How many times the library has called `divide` so far. */
   works(): number;
   /** Whether the chain has stopped because its work continues elsewhere. */
@@ -38,16 +38,16 @@ type Context = {
 
 /** Prepares a realm, runs cells in it in order, and restores it. Returns the error that ended the run, or null. */
 export function evaluate(cells: readonly Prepared[], context: Context): CellError | null {
-  const { standing } = context;
-  const prepared = standing?.prepared ?? prelude(context.realm, context.seed);
+  const { warmRealm } = context;
+  const prepared = warmRealm?.prepared ?? prelude(context.realm, context.seed);
   let isRestored = false; // without an error, `evaluateIn` leaves a restored realm
   try {
-    if (standing === null) freezeDeeply([context.doors], prepared.intrinsics);
+    if (warmRealm === null) freezeDeeply([context.entryPoints], prepared.intrinsics);
     const error = evaluateIn(prepared, cells, context);
     isRestored = error === null;
     return error;
   } finally {
-    if (standing === null) prepared.remove();
+    if (warmRealm === null) prepared.remove();
     else if (!isRestored) prepared.restore(); // reading an error may have run the cell's code again
   }
 }
@@ -76,10 +76,10 @@ function evaluateIn(prepared: Prelude, cells: readonly Prepared[], context: Cont
 }
 
 function runCells(prepared: Prelude, cells: readonly Prepared[], context: Context): CellError | null {
-  const { realm, seed, outputs, budget, standing, works, isSuspended, marks } = context;
+  const { realm, seed, outputs, budget, warmRealm, works, isSuspended, marks } = context;
   const functionOf: typeof functionIn = (realm, ...code) =>
-    standing === null || marks !== null ? functionIn(realm, ...code) : standing.body(...code);
-  const memory = marks === null ? (standing?.memory(cells, seed) ?? null) : null;
+    warmRealm === null || marks !== null ? functionIn(realm, ...code) : warmRealm.body(...code);
+  const memory = marks === null ? (warmRealm?.memory(cells, seed) ?? null) : null;
   const above = linesBefore(realm);
   const defined = new Map<string, unknown>();
   const share = ({ shares }: Prepared, names: Readonly<Record<string, unknown>>) => {

@@ -262,7 +262,7 @@ describe("failures", () => {
     const library = {
       ...toyLibrary,
       doors: () => {
-        throw new Error("no doors");
+        throw new Error("no entry points");
       },
     };
     const result = executeChain(
@@ -272,7 +272,7 @@ describe("failures", () => {
     expect(result.error).toMatchObject({
       kind: "crashed",
       cell: "a",
-      message: "The runtime failed: Error: no doors",
+      message: "The runtime failed: Error: no entry points",
     });
   });
 });

@@ -11,7 +11,7 @@ import { type Asking, openOutputs } from "./outputs.ts";
 import { prepare } from "./prepare.ts";
 import type { Realm } from "./realm/realm.ts";
 import type { CellError, CellResult, Output, RunRequest, Shown } from "./result.ts";
-import type { Standing } from "./standing.ts";
+import type { WarmRealm } from "./warm-realm.ts";
 
 /** Where a chain runs, and callbacks for its progress. */
 export type Host = {
@@ -19,7 +19,9 @@ export type Host = {
   /** The global object in which the cells run, such as `globalThis`. It is restored after the run. */
   readonly realm: Realm;
   /** The state that the host keeps between runs, if it does. It must belong to the same library and realm. */
-  readonly standing?: Standing;
+  readonly warmRealm?: WarmRealm;
+  /** The earlier name of `warmRealm`. */
+  readonly standing?: WarmRealm;
   /** Called with each output of the last cell, immediately. */
   emit?(output: Output): void;
   /** Called whenever events are spent, which may be very often, with the total so far. `Meter` explains `status`. */
@@ -99,9 +101,9 @@ function runOnce(
     return divider(work);
   };
   const current: Meter = { spend: (events, status) => meter.spend(events, status) };
-  const doors = () => (host.standing ?? host.library).doors(current, divide);
+  const entryPoints = () => (host.warmRealm ?? host.standing ?? host.library).doors(current, divide);
   let hasThrown = false;
-  const error = run(request, host, doors, {
+  const error = run(request, host, entryPoints, {
     ...{ outputs, budget, marks },
     onThrow: () => void (hasThrown = true),
     works: () => works,
@@ -136,19 +138,19 @@ class Suspension extends Error {}
 function run(
   { chain, seed }: RunRequest,
   host: Host,
-  openDoors: () => ReturnType<Library["doors"]>,
+  openEntryPoints: () => ReturnType<Library["doors"]>,
   context: Pick<
     Parameters<typeof evaluate>[1],
     "outputs" | "budget" | "works" | "isSuspended" | "marks" | "onThrow"
   >,
 ): CellError | null {
   try {
-    const doors = openDoors();
-    const prepared = prepare(chain, doors, host.library);
+    const entryPoints = openEntryPoints();
+    const prepared = prepare(chain, entryPoints, host.library);
     if ("error" in prepared) return prepared.error;
-    const { realm, standing = null } = host;
+    const { realm, warmRealm = host.standing ?? null } = host;
     const { scripts = {} } = host.library;
-    return evaluate(prepared.cells, { ...context, seed, realm, doors, scripts, standing });
+    return evaluate(prepared.cells, { ...context, seed, realm, entryPoints, scripts, warmRealm });
   } catch (bug) {
     const message = `The runtime failed: ${inspect(bug)}`;
     const hint =

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { toyLibrary } from "../test/toy-library.ts";
 import { executeChain } from "./execute-chain.ts";
-import { openStanding } from "./standing.ts";
+import { openWarmRealm } from "./warm-realm.ts";
 
 const chainOf = (...sources: readonly string[]) => ({
   chain: sources.map((source, place) => ({ id: `cell-${place}`, source })),
@@ -33,13 +33,10 @@ test("a proxy that changes the realm while it is frozen leaves nothing for the n
   expect(outputs).toEqual([{ kind: "value", text: "false" }]);
 });
 
-test.each(["Math.leak = 1;", leaking, `throw ${leaking};`])(
-  "a standing realm is restored after %s",
-  (source) => {
-    const standing = openStanding(toyLibrary, globalThis);
-    executeChain(chainOf(source), { library: toyLibrary, realm: globalThis, standing });
-    const hasLeaked = "leak" in Math;
-    standing.prepared.remove();
-    expect(hasLeaked).toBe(false);
-  },
-);
+test.each(["Math.leak = 1;", leaking, `throw ${leaking};`])("a warm realm is restored after %s", (source) => {
+  const warmRealm = openWarmRealm(toyLibrary, globalThis);
+  executeChain(chainOf(source), { library: toyLibrary, realm: globalThis, warmRealm });
+  const hasLeaked = "leak" in Math;
+  warmRealm.prepared.remove();
+  expect(hasLeaked).toBe(false);
+});

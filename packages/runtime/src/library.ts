@@ -20,13 +20,13 @@ export type Script = (
 ) => void;
 
 /**
- * The modules that cells can import ("doors"), and how to draw their values. The course's library is in
+ * The modules that cells can import, and how to draw their values. The course's library is in
  * `packages/cell-library/src/library.ts`.
  */
 export type Library = {
   /** The names of all modules, if `doors` returns only those that are loaded. */
   readonly names?: readonly string[];
-  /** The course's own modules, by name. They import the same doors as cells do. */
+  /** The course's own modules, by name. They import the same modules as cells do. */
   readonly scripts?: Readonly<Record<string, Script>>;
   /** Loads modules, if the library loads them on demand. A chain that imports them may run afterwards. */
   load?(names: readonly string[]): Promise<void>;

@@ -14,13 +14,13 @@ export type Linked =
 export function link(
   id: string,
   imports: readonly Import[],
-  doors: Modules,
-  names: readonly string[] = Object.keys(doors),
+  entryPoints: Modules,
+  names: readonly string[] = Object.keys(entryPoints),
 ): Linked {
   const scope = new Map<string, unknown>();
   for (const statement of imports) {
     const module = moduleName(statement.module);
-    const exported = Object.hasOwn(doors, module) ? doors[module]! : null;
+    const exported = Object.hasOwn(entryPoints, module) ? entryPoints[module]! : null;
     if (exported === null) return { ok: false, error: unknownModule(id, statement, names) };
     for (const name of statement.names) {
       if (name.isTypeOnly) continue;

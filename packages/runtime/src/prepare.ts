@@ -17,7 +17,7 @@ export type Prepared = {
 /** Parses all cells of a chain before any of them runs. Returns the first error, if there is one. */
 export function prepare(
   chain: readonly CellSource[],
-  doors: ReturnType<Library["doors"]>,
+  entryPoints: ReturnType<Library["doors"]>,
   { names, scripts = {} }: Pick<Library, "names" | "scripts">,
 ): { readonly cells: readonly Prepared[] } | { readonly error: CellError } {
   const problem = notebook(chain).problems[0];
@@ -32,7 +32,7 @@ export function prepare(
     const { imports } = result.transpiled.cell;
     const ownImports = imports.filter(({ module }) => Object.hasOwn(scripts, module));
     const others = imports.filter((statement) => !ownImports.includes(statement));
-    const linked = link(source.id, others, doors, names);
+    const linked = link(source.id, others, entryPoints, names);
     if (!linked.ok) return { error: linked.error };
     const shares = (name: string) => source.privateNames?.includes(name) !== true;
     cells.push({ transpiled: result.transpiled, imported: linked.scope, ownImports, shares });

@@ -7,18 +7,18 @@ import { allowProbes } from "./realm/probes.ts";
 
 type Context = {
   readonly realm: Realm;
-  readonly doors: Readonly<Record<string, Exports>>;
+  readonly entryPoints: Readonly<Record<string, Exports>>;
   readonly scripts: Readonly<Record<string, Script>>;
 };
 
 /** Returns a function that gives the exports of a module, and throws what the module throws. Each script runs at most once. */
 export function openScripts(
   prepared: Prelude,
-  { realm, doors, scripts }: Context,
+  { realm, entryPoints, scripts }: Context,
 ): (name: string) => Exports {
   const modules = new Map<string, { exports: Exports }>();
   const exportsOf = (name: string, date: unknown): Exports => {
-    if (Object.hasOwn(doors, name)) return doors[name]!;
+    if (Object.hasOwn(entryPoints, name)) return entryPoints[name]!;
     if (!Object.hasOwn(scripts, name)) throw new Error(`There is no module "${name}" for cells.`);
     if (!modules.has(name)) {
       const module = { exports: {} };

@@ -19,14 +19,14 @@ async function afterTimeout() {
 }
 
 test.each([0, 1, 600])("TIME-6 a run works %d s after its document died", async (seconds) => {
-  const { run, say, die, clock, happened, sentDoors } = await afterTimeout();
+  const { run, say, die, clock, happened, sentEntryPoints } = await afterTimeout();
   die();
   clock.pass(seconds);
   void run();
   clock.pass(2.5);
   [ready, begun, done].forEach(say);
   expect(await happened()).toBe("run, close, open, run, end, result");
-  expect(sentDoors).toEqual([[], null, []]);
+  expect(sentEntryPoints).toEqual([[], null, []]);
 });
 
 test.each([0, 2, 3.5])(

@@ -138,7 +138,7 @@ describe("DOC-2 the document accepts one port, from its parent", () => {
       for (const port of [second, first])
         port.postMessage({
           type: "run",
-          doors: [],
+          entryPoints: [],
           stays: false,
           request: { chain: [{ id: "a", source: "return 1" }], seed: 1, budget: 1 },
         });

@@ -40,8 +40,8 @@ function stage(spawn = (): FakeWorker => new FakeWorker()) {
   const asked: string[] = [];
   serve(
     theirs,
-    (doors) => {
-      asked.push(doors.map(({ name }) => name).join());
+    (entryPoints) => {
+      asked.push(entryPoints.map(({ name }) => name).join());
       const worker = spawn();
       workers.push(worker);
       return worker as unknown as Worker;
@@ -50,7 +50,7 @@ function stage(spawn = (): FakeWorker => new FakeWorker()) {
   );
   return {
     workers,
-    /** The names of the doors for each worker that was started. */
+    /** The names of the entry points for each worker that was started. */
     asked,
     post: (message: ToFrame | { type: string }) => page.postMessage(message),
     async hears(...expected: unknown[]) {
@@ -91,12 +91,12 @@ test("WORK-5 a device with little memory has fewer helpers than cores", () => {
 });
 
 describe("the frame", () => {
-  test("DOOR-2 the waiting worker has the doors of the latest run, and is replaced if a run needs others", async () => {
+  test("MODULE-2 the waiting worker has the entry points of the latest run, and is replaced if a run needs others", async () => {
     const { workers, asked, post, hears } = stage();
-    const doors = [{ name: "@toys/dice", code: "function () {}" }];
+    const entryPoints = [{ name: "@toys/dice", code: "function () {}" }];
     await hears(ready);
-    for (const wanted of [doors, doors, null, []]) {
-      post({ type: "run", request, doors: wanted, stays: false });
+    for (const wanted of [entryPoints, entryPoints, null, []]) {
+      post({ type: "run", request, entryPoints: wanted, stays: false });
       post({ type: "end" });
       await hears(ready);
     }
@@ -108,7 +108,7 @@ describe("the frame", () => {
     const { workers, post, hears } = stage();
     await hears(ready);
     expect(workers).toHaveLength(1);
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     post({ type: "end" });
     await hears(ready);
     expect(workers.map((worker) => worker.isTerminated)).toEqual([true, false]);
@@ -116,12 +116,12 @@ describe("the frame", () => {
 
   test("RUN-6 the next worker hears of the cells of a finished run, but not of a stopped one", async () => {
     const { workers, post, hears } = stage();
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     await hears(ready);
     (await workers[0]!.port).postMessage(done);
     await hears(done);
     post({ type: "end" });
-    post({ type: "run", request, doors: null, stays: false });
+    post({ type: "run", request, entryPoints: null, stays: false });
     post({ type: "end" });
     await hears(ready, ready);
     expect(workers.map(({ hints }) => hints)).toEqual([[], [{ type: "expect", chain: request.chain }], []]);
@@ -129,7 +129,7 @@ describe("the frame", () => {
 
   test("it forwards the messages of the worker until the run ends", async () => {
     const { workers, post, hears } = stage();
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     await hears(ready);
     const port = await workers[0]?.port;
     port?.postMessage({ type: "progress", events: 3 });
@@ -139,7 +139,7 @@ describe("the frame", () => {
     await hears(value, done);
     post({ type: "end" });
     await hears(ready);
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     const second = await workers[1]?.port;
     second?.postMessage({ type: "progress", events: 1 });
     await hears({ type: "progress", events: 1, effort: 1 });
@@ -154,7 +154,7 @@ describe("the frame", () => {
 
   test("MSG-1, MSG-2 an invalid message of a worker ends its run", async () => {
     const { workers, post, hears } = stage();
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     await hears(ready);
     (await workers[0]?.port)?.postMessage({ type: "html", html: "<b>" });
     await hears({ type: "crashed", reason: "it sent an invalid message" });
@@ -164,7 +164,7 @@ describe("the frame", () => {
   test("WORK-1 helpers do long work, and the chain runs again with the result", async () => {
     const { workers, post, hears } = stage();
     const pending = { work: 0, count: 8, done: 4, text: "6", events: 70_000 };
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     await hears(ready);
     const first = await workers[0]!.port;
     first.postMessage(value);
@@ -207,7 +207,7 @@ describe("the frame", () => {
     };
     const { workers, post, hears } = stage();
     await hears(ready);
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     (await workers[0]!.port).postMessage(pending);
     await hears({ type: "work", progress: pending.pending });
     workers[1]!.onerror?.({ message: "out of memory" });
@@ -215,7 +215,7 @@ describe("the frame", () => {
     expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, true, true]);
 
     post({ type: "end" });
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     await hears(ready);
     (await workers[3]!.port).postMessage(pending);
     await hears({ type: "work", progress: pending.pending });
@@ -226,7 +226,7 @@ describe("the frame", () => {
 
   test("TIME-5 the crash of a worker is reported, and the next run gets another worker", async () => {
     const { workers, post, hears } = stage();
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     await hears(ready);
     await workers[0]?.port;
     workers[0]?.onerror?.({ message: "out of memory" });
@@ -239,7 +239,7 @@ describe("the frame", () => {
 
   test("TIME-5 messages that a worker sent before its crash are forwarded first, although its error arrives earlier", async () => {
     const { workers, post, hears } = stage();
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     await hears(ready);
     const port = await workers[0]!.port;
     port.postMessage(value);
@@ -253,7 +253,7 @@ describe("the frame", () => {
       throw new Error("Workers are blocked.");
     });
     await hears(ready);
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     await hears({ type: "blocked" }, { type: "crashed", reason: "Error: Workers are blocked." });
   });
 
@@ -261,7 +261,7 @@ describe("the frame", () => {
     const { workers, post, hears } = stage();
     await hears(ready);
     workers[0]?.onerror?.({ message: "too many workers" });
-    post({ type: "run", request, doors: [], stays: false });
+    post({ type: "run", request, entryPoints: [], stays: false });
     post({ type: "end" });
     await hears(ready);
     expect(workers.map((worker) => worker.tasks)).toEqual([[], [attempt()], []]);

@@ -1,7 +1,7 @@
 import type { RunRequest } from "@lightcone/runtime";
 import {
-  areSameDoors,
-  type DoorCode,
+  areSameEntryPoints,
+  type EntryPointCode,
   type FromFrame,
   hello,
   read,
@@ -40,36 +40,36 @@ type Device = { readonly hardwareConcurrency: number; readonly deviceMemory?: nu
 export const helpersFor = ({ hardwareConcurrency, deviceMemory = mostHelpers }: Device): number =>
   Math.max(1, Math.min(mostHelpers, hardwareConcurrency, Math.floor(deviceMemory)));
 
-/** Starts workers with the given doors. The blob of the latest program is kept and used again. */
+/** Starts workers with the given entry points. The blob of the latest program is kept and used again. */
 function spawner(workerCode: string): Spawn {
-  let made: { readonly doors: readonly DoorCode[]; readonly url: string } | null = null;
-  return (doors) => {
-    if (made === null || !areSameDoors(made.doors, doors)) {
+  let made: { readonly entryPoints: readonly EntryPointCode[]; readonly url: string } | null = null;
+  return (entryPoints) => {
+    if (made === null || !areSameEntryPoints(made.entryPoints, entryPoints)) {
       if (made !== null) URL.revokeObjectURL(made.url);
-      const blob = new Blob([programOf(workerCode, doors)], { type: "text/javascript" });
-      made = { doors, url: URL.createObjectURL(blob) };
+      const blob = new Blob([programOf(workerCode, entryPoints)], { type: "text/javascript" });
+      made = { entryPoints, url: URL.createObjectURL(blob) };
     }
     return new Worker(made.url);
   };
 }
 
 /**
- * The complete program of a worker with these doors. They are passed as an argument that cells cannot access. Nothing
+ * The complete program of a worker with these entry points. They are passed as an argument that cells cannot access. Nothing
  * is loaded, because the document's policy allows no address.
  */
-const programOf = (workerCode: string, doors: readonly DoorCode[]): string =>
-  `(function (LIGHTCONE_DOORS) {${workerCode}\n})({${doors
+const programOf = (workerCode: string, entryPoints: readonly EntryPointCode[]): string =>
+  `(function (LIGHTCONE_ENTRY_POINTS) {${workerCode}\n})({${entryPoints
     .map(({ name, code }) => `${JSON.stringify(name)}: ${code}`)
     .join(",\n")}});\n`;
 
-type Spawn = (doors: readonly DoorCode[]) => Worker;
+type Spawn = (entryPoints: readonly EntryPointCode[]) => Worker;
 
 /**
  * Runs the page's requests in new workers, and starts the next worker before it is needed. A worker is kept only for
  * runs that ask for it (`stays`), until a run comes that does not.
  */
 export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
-  let doors: readonly DoorCode[] = []; // those of the latest run, because the next one probably needs the same
+  let entryPoints: readonly EntryPointCode[] = []; // those of the latest run, because the next one probably needs the same
   let latest: RunRequest["chain"] = [];
   let finished: RunRequest["chain"] | null = null; // the latest cells, if they ran without an error
   let spare: Worker | null = null;
@@ -83,7 +83,7 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
 
   const prepare = () => {
     try {
-      spare = spawn(doors);
+      spare = spawn(entryPoints);
       spare.onerror = () => {
         spare?.terminate();
         spare = null;
@@ -100,7 +100,7 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
   };
   const start = () => {
     try {
-      return spawn(doors);
+      return spawn(entryPoints);
     } catch (cause) {
       send({ type: "blocked" });
       throw cause; // ends the run
@@ -123,10 +123,10 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
       const { request, stays } = message;
       run?.end();
       [latest, finished] = [request.chain, null];
-      const wanted = message.doors ?? doors;
-      const isOther = !areSameDoors(doors, wanted);
+      const wanted = message.entryPoints ?? entryPoints;
+      const isOther = !areSameEntryPoints(entryPoints, wanted);
       if (isOther) {
-        doors = wanted;
+        entryPoints = wanted;
         spare?.terminate();
         spare = null;
       }

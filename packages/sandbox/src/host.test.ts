@@ -34,8 +34,8 @@ describe("a run", () => {
     expect(await happened()).toBe("close, result: stopped");
   });
 
-  test("DOOR-1 sends the doors only if the document does not have them", () => {
-    const { sandbox, say, sayGarbage, sentDoors } = stage();
+  test("MODULE-1 sends the entry points only if the document does not have them", () => {
+    const { sandbox, say, sayGarbage, sentEntryPoints } = stage();
     const dice = (code: string) => [{ name: "dice", code }];
     const runWith = (code: string) => {
       void sandbox.run(request(), {}, dice(code));
@@ -45,7 +45,7 @@ describe("a run", () => {
     for (const code of ["old", "old", "new", "new"]) runWith(code);
     sayGarbage("removes the document");
     runWith("new");
-    expect(sentDoors).toEqual([dice("old"), null, dice("new"), null, dice("new")]);
+    expect(sentEntryPoints).toEqual([dice("old"), null, dice("new"), null, dice("new")]);
   });
 
   test("RUN-1 reports outputs and progress immediately", () => {

@@ -2,7 +2,14 @@ import type { CellResult, Output, RunRequest } from "@lightcone/runtime";
 import * as failures from "./failures.ts";
 import type { Failure } from "./failures.ts";
 import { limits, sizeOf } from "./limits.ts";
-import { areSameDoors, type DoorCode, type FromFrame, fromFrame, read, toFrame } from "./messages.ts";
+import {
+  areSameEntryPoints,
+  type EntryPointCode,
+  type FromFrame,
+  fromFrame,
+  read,
+  toFrame,
+} from "./messages.ts";
 import type { Frame } from "./open-frame.ts";
 import type { RunListener, Sandbox } from "./sandbox.ts";
 import { type After, createWatchdog } from "./watchdog.ts";
@@ -17,7 +24,7 @@ export type Surroundings = {
 
 type Run = {
   readonly request: RunRequest;
-  readonly doors: readonly DoorCode[];
+  readonly entryPoints: readonly EntryPointCode[];
   readonly stays: boolean;
   readonly listen: RunListener;
   readonly resolve: (result: CellResult) => void;
@@ -54,7 +61,7 @@ const mostRestarts = 2;
  */
 export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox {
   let frame: Frame | null = null;
-  let sentDoors: readonly DoorCode[] | null = null; // copying them to the frame would delay every run
+  let sentEntryPoints: readonly EntryPointCode[] | null = null; // copying them to the frame would delay every run
   let isReady = false;
   let run: Run | null = null;
   let cancelTimer = () => {};
@@ -68,7 +75,7 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
 
   const connect = () => {
     frame = open(hear);
-    sentDoors = null;
+    sentEntryPoints = null;
     setTimer(openSeconds, () => discard(failures.unreachable(openSeconds)));
     if (lingering > 0) watch(lingerSeconds);
   };
@@ -96,12 +103,12 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
   };
 
   const begin = (run: Run) => {
-    const { request, doors, stays } = run;
+    const { request, entryPoints, stays } = run;
     run.isEndangered = lingering > 0;
-    if (run.isEndangered || sentDoors !== null) watch(replaceSeconds); // a used document may have died since its last run
-    const isKnown = sentDoors !== null && areSameDoors(sentDoors, doors);
-    frame?.post({ type: "run", request, doors: isKnown ? null : doors, stays });
-    sentDoors = [...doors];
+    if (run.isEndangered || sentEntryPoints !== null) watch(replaceSeconds); // a used document may have died since its last run
+    const isKnown = sentEntryPoints !== null && areSameEntryPoints(sentEntryPoints, entryPoints);
+    frame?.post({ type: "run", request, entryPoints: isKnown ? null : entryPoints, stays });
+    sentEntryPoints = [...entryPoints];
     setTimer(openSeconds, () => end(failures.unreachable(openSeconds)));
   };
 
@@ -203,22 +210,22 @@ export function createHost({ open, after, stallSeconds }: Surroundings): Sandbox
   const start = (
     request: RunRequest,
     listen: RunListener,
-    doors: readonly DoorCode[],
+    entryPoints: readonly EntryPointCode[],
     stays: boolean,
   ): Promise<CellResult> => {
     interrupt(failures.replaced);
     return new Promise((resolve) => {
       const counts = { size: 0, events: 0, effort: -1, restarts: 0, repeated: 0 };
-      run = { request, doors, stays, listen, resolve, outputs: [], isEndangered: false, ...counts };
-      if (read(toFrame, { type: "run", request, doors, stays }) === null) settle(failures.refused);
+      run = { request, entryPoints, stays, listen, resolve, outputs: [], isEndangered: false, ...counts };
+      if (read(toFrame, { type: "run", request, entryPoints, stays }) === null) settle(failures.refused);
       else if (frame === null) connect();
       else if (isReady) begin(run);
     });
   };
 
   return {
-    run: (request, listen = {}, doors = []) => start(request, listen, doors, false),
-    rerun: (request, listen = {}, doors = []) => start(request, listen, doors, true),
+    run: (request, listen = {}, entryPoints = []) => start(request, listen, entryPoints, false),
+    rerun: (request, listen = {}, entryPoints = []) => start(request, listen, entryPoints, true),
     stop: () => interrupt(failures.stopped),
     dispose: () => discard(failures.stopped),
   };

@@ -47,7 +47,7 @@ const fromFrames: FromFrame[] = [
 const run: Extract<ToFrame, { type: "run" }> = {
   type: "run",
   request: { chain: [{ id: "a", source: "1" }], seed: 0.5, budget: 100 },
-  doors: [{ name: "@toys/dice", code: "function () {}" }],
+  entryPoints: [{ name: "@toys/dice", code: "function () {}" }],
   stays: false,
 };
 
@@ -100,7 +100,7 @@ describe("MSG-1 messages", () => {
     ["a negative budget", { ...run.request, budget: -1 }],
   ])("%s is not a valid request", (_, request) => expect(read(toFrame, { ...run, request })).toBeNull());
 
-  test("a door without code is not valid", () => {
-    expect(read(toFrame, { ...run, doors: [{ name: "@toys/dice" }] })).toBeNull();
+  test("an entry point without code is not valid", () => {
+    expect(read(toFrame, { ...run, entryPoints: [{ name: "@toys/dice" }] })).toBeNull();
   });
 });

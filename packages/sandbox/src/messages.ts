@@ -21,25 +21,28 @@ z.config({ jitless: true });
 export const hello = "lightcone:connect";
 
 /**
- * The code of a module ("door") that cells can import. It is an expression for a function of `module`, whose exports it
- * sets, and `require`, which returns the worker's own modules. `bundleDoor` produces it.
+ * The code of a module that cells can import. It is an expression for a function of `module`, whose exports it
+ * sets, and `require`, which returns the worker's own modules. `bundleEntryPoint` produces it.
  */
-export type DoorCode = { readonly name: string; readonly code: string };
+export type EntryPointCode = { readonly name: string; readonly code: string };
 
-export const areSameDoors = (some: readonly DoorCode[], others: readonly DoorCode[]): boolean =>
+export const areSameEntryPoints = (
+  some: readonly EntryPointCode[],
+  others: readonly EntryPointCode[],
+): boolean =>
   some.length === others.length &&
   some.every(({ name, code }, place) => name === others[place]!.name && code === others[place]!.code);
 
 /**
- * From the page to the frame. `run` includes the code of the doors that its cells import, because the frame has no
- * network; null stands for the doors of the previous run. With `stays`, it uses a worker that is kept for the next
+ * From the page to the frame. `run` includes the code of the entry points that its cells import, because the frame has no
+ * network; null stands for the entry points of the previous run. With `stays`, it uses a worker that is kept for the next
  * such run. `end` means that the run is over: the frame kills its worker and starts a new one.
  */
 export type ToFrame =
   | {
       readonly type: "run";
       readonly request: RunRequest;
-      readonly doors: readonly DoorCode[] | null;
+      readonly entryPoints: readonly EntryPointCode[] | null;
       readonly stays: boolean;
     }
   | { readonly type: "end" }
@@ -140,7 +143,7 @@ const request = z.object({
   ask: z.optional(ask),
 }) satisfies z.ZodMiniType<RunRequest>;
 
-const door = z.object({ name: z.string(), code: z.string() }) satisfies z.ZodMiniType<DoorCode>;
+const entryPoint = z.object({ name: z.string(), code: z.string() }) satisfies z.ZodMiniType<EntryPointCode>;
 
 const pending = z.object({
   work: count,
@@ -169,7 +172,12 @@ export const fromWorker = z.discriminatedUnion("type", [
 ]) satisfies z.ZodMiniType<FromWorker>;
 
 export const toFrame = z.discriminatedUnion("type", [
-  z.object({ type: z.literal("run"), request, doors: z.nullable(z.array(door)), stays: z.boolean() }),
+  z.object({
+    type: z.literal("run"),
+    request,
+    entryPoints: z.nullable(z.array(entryPoint)),
+    stays: z.boolean(),
+  }),
   z.object({ type: z.literal("end") }),
   z.object({ type: z.literal("ping") }),
 ]) satisfies z.ZodMiniType<ToFrame>;

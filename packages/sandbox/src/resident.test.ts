@@ -64,13 +64,13 @@ const requestOf = (source: string) => ({ chain: [{ id: "a", source }], seed: 1, 
 const rerun = (source: string, code = ""): ToFrame => ({
   type: "run",
   request: requestOf(source),
-  doors: code === "" ? [] : [{ name: "toy", code }],
+  entryPoints: code === "" ? [] : [{ name: "toy", code }],
   stays: true,
 });
 const run = (source: string): ToFrame => ({
   type: "run",
   request: requestOf(source),
-  doors: [],
+  entryPoints: [],
   stays: false,
 });
 const output = { type: "output", output: { kind: "value", text: "42" } };
@@ -92,7 +92,7 @@ describe("STAY-1 a worker stays for the next `rerun`", () => {
     expect(workers.map(({ asked }) => asked.length)).toEqual([2, 0]);
   });
 
-  test("STAY-2 until a run comes that does not use it, or that needs other doors", async () => {
+  test("STAY-2 until a run comes that does not use it, or that needs other entry points", async () => {
     for (const next of [run("2"), rerun("2", "function () {}")]) {
       const { workers, post, says } = stage();
       await post(rerun("1"));

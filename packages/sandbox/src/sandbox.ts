@@ -1,19 +1,27 @@
 import type { CellResult, Output, RunRequest, WorkProgress } from "@lightcone/runtime";
-import type { DoorCode } from "./messages.ts";
+import type { EntryPointCode } from "./messages.ts";
 
 /** Runs the cells of a lesson, in workers inside a frame with an opaque origin. */
 export type Sandbox = {
   /**
    * Runs a chain and resolves with the result of the last cell. It never rejects because of the learner's code. A
-   * second run stops the first, whose result then has the error kind `stopped`. `doors` contains the code of the
+   * second run stops the first, whose result then has the error kind `stopped`. `entryPoints` contains the code of the
    * modules that the cells import, because the sandbox has no network.
    */
-  run(request: RunRequest, listen?: RunListener, doors?: readonly DoorCode[]): Promise<CellResult>;
+  run(
+    request: RunRequest,
+    listen?: RunListener,
+    entryPoints?: readonly EntryPointCode[],
+  ): Promise<CellResult>;
   /**
    * Like `run`, with the same result, but keeps the worker for the next `rerun` and does not compute again what the two
    * have in common. Use it for runs in quick succession. `run`, `stop` and errors of the sandbox end that worker.
    */
-  rerun(request: RunRequest, listen?: RunListener, doors?: readonly DoorCode[]): Promise<CellResult>;
+  rerun(
+    request: RunRequest,
+    listen?: RunListener,
+    entryPoints?: readonly EntryPointCode[],
+  ): Promise<CellResult>;
   /** Ends the current run, if there is one. The next run has a new worker. */
   stop(): void;
   /** Removes the frame. */

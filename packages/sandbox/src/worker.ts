@@ -1,11 +1,11 @@
 import {
   attemptChain,
   type Library,
-  openStanding,
+  openWarmRealm,
   reachWork,
   type Round,
   type RunRequest,
-  type Standing,
+  type WarmRealm,
 } from "@lightcone/runtime";
 import { limits } from "./limits.ts";
 import { removeGlobals } from "./removed-globals.ts";
@@ -13,7 +13,7 @@ import type { FromWorker, ToHelper, ToResident, ToSpare, ToWorker } from "./mess
 import { outputGate } from "./output-gate.ts";
 import { type Samples, warmUp } from "./warm-up.ts";
 
-export { courseScripts, openDoors } from "./open-doors.ts";
+export { courseScripts, openEntryPoints } from "./open-entry-points.ts";
 
 /**
  * Nobody calls this. Because of the `import()`, the bundler gives each module of the worker a function of its own.
@@ -51,7 +51,7 @@ export function startWorker(
   const timers = { setTimeout: setTimeout.bind(self), clearTimeout: clearTimeout.bind(self) };
   removeGlobals(self);
   // Preparing the realm and freezing the library take longer than a short run, so the worker does both while it waits.
-  const prepared = { library, realm: globalThis, standing: openStanding(library, globalThis) };
+  const prepared = { library, realm: globalThis, warmRealm: openWarmRealm(library, globalThis) };
 
   const start = ({ data: task, ports: [port] }: MessageEvent<ToWorker | ToSpare>) => {
     if (task.type === "expect") return warming.expect(task.chain);
@@ -63,7 +63,7 @@ export function startWorker(
     if (task.type === "stay") return stay(task, host, post, port);
     if (task.type === "help") return help(task, host, post, port);
     attempt(task, host, post);
-    host.standing.prepared.remove(); // promises of a cell now see the real globals, so tests can try the policy itself
+    host.warmRealm.prepared.remove(); // promises of a cell now see the real globals, so tests can try the policy itself
   };
   addEventListener("message", start);
   const runSample = (request: RunRequest) =>
@@ -86,7 +86,7 @@ function throttled(post: Post, now: () => number) {
   };
 }
 
-type Host = Omit<Parameters<typeof attemptChain>[1], "emit"> & { readonly standing: Standing };
+type Host = Omit<Parameters<typeof attemptChain>[1], "emit"> & { readonly warmRealm: WarmRealm };
 
 function attempt(
   { request, answers, sentOutputs }: Omit<Task<"attempt">, "type">,
@@ -117,7 +117,7 @@ function stay({ request }: ToResident, host: Host, post: Post, port: MessagePort
   const { apply } = Reflect;
   const run = (request: RunRequest) => attempt({ request, answers: [], sentOutputs: 0 }, host, post);
   port.onmessage = (event) => {
-    host.standing.prepared.restore();
+    host.warmRealm.prepared.restore();
     run((apply(dataOf, event, []) as ToResident).request);
   };
   run(request);

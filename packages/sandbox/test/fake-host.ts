@@ -39,7 +39,7 @@ function fakeClock() {
 export function stage() {
   const clock = fakeClock();
   const log: string[] = [];
-  const sentDoors: unknown[] = [];
+  const sentEntryPoints: unknown[] = [];
   let hear: ((received: unknown) => void) | null = null;
   let isAlive = true;
   const sandbox = createHost({
@@ -52,7 +52,7 @@ export function stage() {
         post(message) {
           if (message.type !== "ping") log.push(message.type);
           else if (isAlive) listener({ type: "pong" });
-          if (message.type === "run") sentDoors.push(message.doors);
+          if (message.type === "run") sentEntryPoints.push(message.entryPoints);
         },
         close() {
           log.push("close");
@@ -67,7 +67,7 @@ export function stage() {
   return {
     clock,
     log,
-    sentDoors,
+    sentEntryPoints,
     sandbox,
     say: (message: FromFrame) => say(message),
     sayGarbage: say,

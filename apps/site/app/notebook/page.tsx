@@ -9,10 +9,13 @@ import { release } from "../../src/release.ts";
 export const metadata = otherPages["/notebook/"];
 
 export default async function OwnNotebook() {
-  const [sandbox, doors] = await Promise.all([generated("sandbox/index.html"), generated("doors.json")]);
+  const [sandbox, entryPoints] = await Promise.all([
+    generated("sandbox/index.html"),
+    generated("doors.json"),
+  ]);
   return (
     <Frame path="/notebook/" title="Notebook">
-      <NotebookPage urls={{ sandbox, doors }} release={await release()} />
+      <NotebookPage urls={{ sandbox, entryPoints }} release={await release()} />
     </Frame>
   );
 }

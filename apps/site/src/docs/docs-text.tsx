@@ -21,12 +21,15 @@ export async function DocsText({ slug, blocks }: Props) {
       ...{ title: null, expectThrows: null, expectError: null },
     }));
   if (cells.length === 0) return text;
-  const [sandbox, doors] = await Promise.all([generated("sandbox/index.html"), generated("doors.json")]);
+  const [sandbox, entryPoints] = await Promise.all([
+    generated("sandbox/index.html"),
+    generated("doors.json"),
+  ]);
   return (
     <Notebook
       key={sandbox} // a new sandbox needs a new notebook
       lesson={{ slug: `docs-${slug.replaceAll("/", "-")}`, cells }}
-      urls={{ sandbox, doors }}
+      urls={{ sandbox, entryPoints }}
       tellsOfWork={false}
     >
       {text}

@@ -22,7 +22,10 @@ export async function Embedded({ embed, course }: { readonly embed: Embed; reado
   const { lesson, id } = embed;
   const { cells, inputs, controls } = partOf(lesson, id);
   const exercise = lesson.exercises.find((each) => each.id === id);
-  const [sandbox, doors] = await Promise.all([generated("sandbox/index.html"), generated("doors.json")]);
+  const [sandbox, entryPoints] = await Promise.all([
+    generated("sandbox/index.html"),
+    generated("doors.json"),
+  ]);
   const ofExercise = exercise && {
     exercises: [{ ...(await exerciseData(lesson, exercise)), usedBy: [] }],
     packages: await packageVersions(),
@@ -31,7 +34,7 @@ export async function Embedded({ embed, course }: { readonly embed: Embed; reado
     <Notebook
       key={sandbox} // a new sandbox needs a new notebook
       lesson={{ slug: lesson.slug, course: course.title, cells, inputs, ...ofExercise }}
-      urls={{ sandbox, doors }}
+      urls={{ sandbox, entryPoints }}
       tellsOfWork={false}
       keepsWork={false}
     >

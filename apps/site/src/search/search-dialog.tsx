@@ -81,7 +81,7 @@ export function SearchDialog({ base, onClose }: SearchDialogProps) {
           Close
         </button>
       </div>
-      <p className="search-standing" role="status">
+      <p className="search-status" role="status">
         {messageOf(search, asked, found.length)}
       </p>
       <div id={list} className="search-results" role="listbox" aria-label="Results">

@@ -16,9 +16,9 @@ export function openBundles(library: string): (request: FullRequest) => Promise<
   let program: Promise<string> | undefined;
   return async (request) => {
     try {
-      const doors = await doorsFor(library, request);
-      const realm = realms.get(doors.join()) ?? realmCode(library, doors);
-      realms.set(doors.join(), realm);
+      const entryPoints = await entryPointsFor(library, request);
+      const realm = realms.get(entryPoints.join()) ?? realmCode(library, entryPoints);
+      realms.set(entryPoints.join(), realm);
       return { realm: await realm, program: await (program ??= processCode()) };
     } catch (cause) {
       throw new LibraryError((cause as Error).message, { cause });
@@ -40,7 +40,7 @@ const processCode = async (): Promise<string> =>
   `"use strict";${await bundled({ entryPoints: [builtFile("answer-process")], platform: "node", format: "iife" })}`;
 
 /** The modules of the library that a chain may import. No other name in an answer is ever looked up on the disk. */
-async function doorsFor(path: string, request: FullRequest): Promise<readonly string[]> {
+async function entryPointsFor(path: string, request: FullRequest): Promise<readonly string[]> {
   const { library } = (await import(pathToFileURL(path).href)) as { library?: Library };
   if (library === undefined) throw new Error("it does not export `library`");
   const names = library.load === undefined ? [] : (library.names ?? []);
@@ -48,14 +48,14 @@ async function doorsFor(path: string, request: FullRequest): Promise<readonly st
 }
 
 /** The script for the realm of an answer: the runtime, the library, and some of its modules. */
-async function realmCode(library: string, doors: readonly string[]): Promise<string> {
+async function realmCode(library: string, entryPoints: readonly string[]): Promise<string> {
   const quoted = JSON.stringify;
   const contents = `
     import { offerJudge } from ${quoted(builtFile("answer-realm"))};
     offerJudge(async () => {
-      ${doors.map((name) => `loadedDoors.set(${quoted(name)}, await import(${quoted(name)}));`).join("\n")}
+      ${entryPoints.map((name) => `loadedEntryPoints.set(${quoted(name)}, await import(${quoted(name)}));`).join("\n")}
       const { library } = await import(${quoted(library)});
-      await library.load?.(${quoted(doors)});
+      await library.load?.(${quoted(entryPoints)});
       return library;
     });`;
   const code = await bundled({
@@ -63,5 +63,5 @@ async function realmCode(library: string, doors: readonly string[]): Promise<str
     format: "esm",
     supported: { "dynamic-import": false }, // `import(name)` in the library becomes a call of `require`
   });
-  return `(() => { "use strict"; const loadedDoors = new Map(), require = (name) => loadedDoors.get(name);\n${code}\n})();`;
+  return `(() => { "use strict"; const loadedEntryPoints = new Map(), require = (name) => loadedEntryPoints.get(name);\n${code}\n})();`;
 }

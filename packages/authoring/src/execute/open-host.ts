@@ -1,6 +1,6 @@
-import { openStanding, type Host, type Library, type Standing } from "@lightcone/runtime";
+import { openWarmRealm, type Host, type Library, type WarmRealm } from "@lightcone/runtime";
 import type { FullRequest } from "../modules/with-modules.ts";
-import { doorsFor, withScripts } from "./load-doors.ts";
+import { entryPointsFor, withScripts } from "./load-entry-points.ts";
 
 /**
  * Gives the host for each chain of a thread. The realm stays prepared between chains: preparing it changes `Object.prototype`, and
@@ -8,16 +8,16 @@ import { doorsFor, withScripts } from "./load-doors.ts";
  */
 export function openHost(library: Library): (request: FullRequest) => Promise<Host> {
   const loaded = new Set<string>();
-  let standing: Standing | undefined;
+  let warmRealm: WarmRealm | undefined;
   return async (request) => {
-    standing?.prepared.restore(); // undoes whatever a promise of the earlier chain has done
-    const doors = doorsFor(library, request);
-    if (standing === undefined || doors.some((name) => !loaded.has(name))) {
-      standing?.prepared.remove(); // loading may need the globals that cells do not have
-      await library.load?.(doors);
-      for (const name of doors) loaded.add(name);
-      standing = openStanding(library, globalThis, { keepsValues: false });
+    warmRealm?.prepared.restore(); // undoes whatever a promise of the earlier chain has done
+    const entryPoints = entryPointsFor(library, request);
+    if (warmRealm === undefined || entryPoints.some((name) => !loaded.has(name))) {
+      warmRealm?.prepared.remove(); // loading may need the globals that cells do not have
+      await library.load?.(entryPoints);
+      for (const name of entryPoints) loaded.add(name);
+      warmRealm = openWarmRealm(library, globalThis, { keepsValues: false });
     }
-    return { library: withScripts(library, request), realm: globalThis, standing };
+    return { library: withScripts(library, request), realm: globalThis, warmRealm };
   };
 }

@@ -4,7 +4,7 @@ import { reachWork, type Answer, type Library } from "@lightcone/runtime";
 import { summaryToJson, type Summary } from "@lightcone/simulation";
 import type { FullRequest } from "../modules/with-modules.ts";
 import type { FromHelper, ToHelper } from "./messages.ts";
-import { loadDoors } from "./load-doors.ts";
+import { loadEntryPoints } from "./load-entry-points.ts";
 import { throttled } from "./progress.ts";
 
 /** A chain for a helper, which runs it up to the first work without an answer. */
@@ -21,7 +21,7 @@ process.on("unhandledRejection", () => {});
 /** Runs a chain up to its divided work, then computes parts of that work on request, until a message ends it. */
 export async function help({ library: path, request, answers, port }: Help): Promise<void> {
   const loaded = (await import(pathToFileURL(path).href)) as { library: Library };
-  const library = await loadDoors(loaded.library, request);
+  const library = await loadEntryPoints(loaded.library, request);
   const post = (message: FromHelper) => port.postMessage(message);
   const onProgress = throttled(() => post({ type: "progress" }));
   const reached = reachWork(request, { library, realm: globalThis, onProgress }, answers);

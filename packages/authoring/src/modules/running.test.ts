@@ -1,6 +1,6 @@
-import { executeChain, openStanding, type Library } from "@lightcone/runtime";
+import { executeChain, openWarmRealm, type Library } from "@lightcone/runtime";
 import { expect, test } from "vitest";
-import { loadDoors } from "../execute/load-doors.ts";
+import { loadEntryPoints } from "../execute/load-entry-points.ts";
 import { modulesOf } from "./course-modules.ts";
 import { courseWith, installed, type Files } from "../../test/course-with.ts";
 import { withModules } from "./with-modules.ts";
@@ -18,11 +18,11 @@ async function requestOf(files: Files, ...sources: string[]) {
 /** The value or the error of the last cell. A worker that stays for more runs must give the same. */
 async function run(files: Files, ...sources: string[]) {
   const request = await requestOf(files, ...sources);
-  const host = { library: await loadDoors(standard, request), realm: globalThis };
+  const host = { library: await loadEntryPoints(standard, request), realm: globalThis };
   const result = executeChain(request, host);
-  const standing = openStanding(host.library, globalThis);
-  const again = [1, 2].map(() => executeChain(request, { ...host, standing }));
-  standing.prepared.remove();
+  const warmRealm = openWarmRealm(host.library, globalThis);
+  const again = [1, 2].map(() => executeChain(request, { ...host, warmRealm }));
+  warmRealm.prepared.remove();
   expect(again).toEqual([result, result]);
   return result.error?.message ?? (result.outputs[0] as { text: string }).text;
 }

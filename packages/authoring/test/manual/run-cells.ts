@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { notebook } from "@lightcone/notebook";
 import { type CellSource, executeChain, type Library, type Output } from "@lightcone/runtime";
 import { expect } from "vitest";
-import { loadDoors } from "../../src/execute/load-doors.ts";
+import { loadEntryPoints } from "../../src/execute/load-entry-points.ts";
 import { createTypeCheck } from "../../src/type-check.ts";
 import { locate } from "./examples.ts";
 
@@ -26,7 +26,7 @@ export async function outputsOf(cells: readonly CellSource[], id: string): Promi
   const chain = ids.map((each) => cells.find((cell) => cell.id === each)!);
   const request = { chain, seed: 1, budget: 33_000 };
   const { error, outputs } = executeChain(request, {
-    library: await loadDoors(library, request),
+    library: await loadEntryPoints(library, request),
     realm: globalThis,
   });
   expect(error).toBeNull();

@@ -45,7 +45,7 @@ export function CellMenu(props: CellMenuProps) {
   const openSources = () => {
     const own = [{ id, source: cell.source }];
     import("../sources/imported-sources.ts").then(
-      ({ importedSources }) => sources.open(importedSources(project.doors, own, project.cells())),
+      ({ importedSources }) => sources.open(importedSources(project.entryPoints, own, project.cells())),
       () => {}, // like the view itself, which opens only if its code can be loaded
     );
   };

@@ -5,7 +5,7 @@ import { cells, failure, resultOf, valueOf } from "../../test/examples/lesson.ts
 import { Cell, Notebook } from "../index.ts";
 import type { CellResult, Output } from "../result.ts";
 
-const urls = { sandbox: "/sandbox/", doors: "/doors.json" };
+const urls = { sandbox: "/sandbox/", entryPoints: "/doors.json" };
 const highlighted = '<pre class="shiki"><code><span class="line">a + 1;</span></code></pre>';
 
 /** The served HTML without the comments that only React reads. */

@@ -1,4 +1,4 @@
-import type { Doors } from "../doors/doors.ts";
+import type { EntryPoints } from "../entry-points/entry-points.ts";
 import type { CellSource } from "../result.ts";
 
 /** An error that a run found in a source. Line and column start at 1. */
@@ -21,7 +21,7 @@ export type Editor = {
 export type Project = {
   readonly slug: string;
   /** The packages that cells may import. */
-  readonly doors: Doors;
+  readonly entryPoints: EntryPoints;
   /** All cells with their current code, in order, and with the lesson's code if the reader may have changed them. */
   cells(): readonly (CellSource & { readonly original?: string | undefined })[];
   /** Calls back after every change; returns a function that ends this. */

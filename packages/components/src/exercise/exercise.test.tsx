@@ -33,7 +33,7 @@ const lesson: Lesson = {
   ],
 };
 
-const parts = openNotebook(lesson, { sandbox: "", doors: "" }, false);
+const parts = openNotebook(lesson, { sandbox: "", entryPoints: "" }, false);
 
 beforeAll(() => void vi.stubGlobal("requestAnimationFrame", setImmediate));
 

@@ -4,7 +4,7 @@ import { TableView } from "../diagram/shown/table-view.tsx";
 import { inputCells, inputs } from "../../test/examples/inputs.ts";
 import { Choice, ChoiceButtons, Notebook, SeedStepper, Slider, Toggle } from "../index.ts";
 
-const urls = { sandbox: "/sandbox/", doors: "/doors.json" };
+const urls = { sandbox: "/sandbox/", entryPoints: "/doors.json" };
 
 /** The served HTML without the comments that only React reads. */
 const served = (text: React.ReactNode) =>

@@ -1,4 +1,4 @@
-import type { Doors } from "../doors/doors.ts";
+import type { EntryPoints } from "../entry-points/entry-points.ts";
 import { offerFile } from "../offer-file.ts";
 import { postponeReminder } from "../saved-work/copies.ts";
 import type { Work } from "../saved-work/work.ts";
@@ -17,10 +17,10 @@ export async function exportWork(everything: () => Promise<Work>): Promise<void>
 /**
  * Downloads the lesson, with the reader's changes, as a TypeScript project that includes the source of all packages.
  */
-export async function downloadLesson({ lesson, store }: Session, doors: Doors): Promise<void> {
+export async function downloadLesson({ lesson, store }: Session, entryPoints: EntryPoints): Promise<void> {
   const [{ projectZip }, standard] = await Promise.all([
     import("@lightcone/notebook-files/project"),
-    doors.allSources(),
+    entryPoints.allSources(),
   ]);
   // The sources that later cells see, so that the project runs: an answer that has not passed is left out.
   const seen = new Map(sourcesSeenBy(lesson.cells, store.get(), "").map((cell) => [cell.id, cell]));
@@ -28,6 +28,6 @@ export async function downloadLesson({ lesson, store }: Session, doors: Doors): 
   const cells = [...inputs, ...lesson.cells]
     .filter(({ id }) => seen.has(id))
     .map(({ id, title }) => ({ ...seen.get(id)!, title }));
-  const sources = { ...standard, ...(await doors.sourcesOf(cells)) };
+  const sources = { ...standard, ...(await entryPoints.sourcesOf(cells)) };
   offerFile(`${lesson.slug}.zip`, projectZip({ slug: lesson.slug, cells }, sources), "application/zip");
 }

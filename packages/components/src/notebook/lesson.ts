@@ -26,8 +26,8 @@ export type Lesson = {
 export type Urls = {
   /** The sandbox document. */
   readonly sandbox: string;
-  /** The index of the entry points that cells may import; see `doors/doors.ts`. */
-  readonly doors: string;
+  /** The index of the entry points that cells may import; see `entry-points/entry-points.ts`. */
+  readonly entryPoints: string;
 };
 
 /** An exercise. Fields that end in `Html` come from the repository's own Markdown and code, so they are trusted. */

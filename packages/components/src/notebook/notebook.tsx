@@ -28,7 +28,7 @@ export function Notebook(props: NotebookProps) {
   const version = hashOf(
     `${cells.map((cell) => `${cell.id}\n${cell.source}`).join("\n")}${JSON.stringify(inputs)}${JSON.stringify(exercises)}`,
   );
-  return <OpenNotebook key={`${props.lesson.slug} ${version} ${props.urls.doors}`} {...props} />;
+  return <OpenNotebook key={`${props.lesson.slug} ${version} ${props.urls.entryPoints}`} {...props} />;
 }
 
 function OpenNotebook({ lesson, urls, tellsOfWork = true, keepsWork = true, children }: NotebookProps) {

@@ -1,4 +1,4 @@
-import { openDoors, type Doors } from "../doors/doors.ts";
+import { openEntryPoints, type EntryPoints } from "../entry-points/entry-points.ts";
 import type { Project } from "../editor/editor.ts";
 import { once } from "../once.ts";
 import { deletesUnusedStorage } from "../saved-work/copies.ts";
@@ -17,9 +17,9 @@ import { announcement, oldOutputText, statusOf } from "./words.ts";
 /** The parts of a lesson's notebook. They use no browser until the session is attached. Without `keepsWork`, work stays in memory. */
 export function openNotebook(lesson: Lesson, urls: Urls, keepsWork: boolean): NotebookParts {
   const sources = createSourceView();
-  const doors = openDoors(urls.doors);
+  const entryPoints = openEntryPoints(urls.entryPoints);
   const session = createSession(lesson, {
-    ...runnerParts(urls, doors),
+    ...runnerParts(urls, entryPoints),
     ...(keepsWork ? inBrowser() : inMemory()),
     page: pageLife,
   });
@@ -30,15 +30,15 @@ export function openNotebook(lesson: Lesson, urls: Urls, keepsWork: boolean): No
     return () => ends.forEach((end) => end());
   };
   const about = { statusOf, announcement, oldOutputText, shownOutput };
-  const project = projectOf(session, doors, sources);
+  const project = projectOf(session, entryPoints, sources);
   return { session: { ...session, attach }, project, sources, about };
 }
 
 /** The code that runs cells. It is loaded at the first use. */
-export const runnerParts = (urls: Urls, doors: Doors): RunnerParts => ({
+export const runnerParts = (urls: Urls, entryPoints: EntryPoints): RunnerParts => ({
   notebook: once(() => import("@lightcone/notebook")),
   sandbox: async () => (await import("@lightcone/sandbox")).createSandbox({ url: urls.sandbox }),
-  doors: doors.codeOf,
+  entryPoints: entryPoints.codeOf,
 });
 
 /** Starts the reminder to keep a copy, if this browser deletes old work. Returns a function that ends it. */
@@ -53,12 +53,12 @@ function watchForLoss(session: Session): () => void {
 }
 
 /** What the editors of a session need. */
-export function projectOf(session: Session, doors: Doors, sources: SourceView): Project {
+export function projectOf(session: Session, entryPoints: EntryPoints, sources: SourceView): Project {
   const { store, open } = session;
   const cells = () => sourcesSeenBy(session.lesson.cells, store.get(), null);
   return {
     slug: session.lesson.slug,
-    doors,
+    entryPoints,
     cells,
     subscribe: store.subscribe,
     openCell(cell) {
@@ -68,7 +68,7 @@ export function projectOf(session: Session, doors: Doors, sources: SourceView): 
       document.getElementById(cellAnchor(cell))?.scrollIntoView({ block: "center" });
     },
     showSource(path, line, text) {
-      const files = async () => ({ [path]: text, ...(await doors.sourcesOf(cells())) });
+      const files = async () => ({ [path]: text, ...(await entryPoints.sourcesOf(cells())) });
       sources.open({ files, begin: () => ({ path, line }) });
     },
   };

@@ -18,7 +18,7 @@ function setUp(load?: () => Promise<Sandbox>) {
       loads += 1;
       return load?.() ?? Promise.resolve(played.sandbox);
     },
-    doors: async (cells) => cells.map(({ id }) => ({ name: id, code: "" })),
+    entryPoints: async (cells) => cells.map(({ id }) => ({ name: id, code: "" })),
   });
   const runOf = (cell: string) => store.get().cells[cell]!.run;
   return { ...played, store, runner, runOf, loads: () => loads };
@@ -46,7 +46,7 @@ describe("a run", () => {
       { id: "sum", source: "a + 1;" },
     ];
     expect(requests).toEqual([{ chain, seed: 1, budget: 1000 }]);
-    expect(brought, "the doors of the whole lesson").toEqual(["numbers,sum,alone"]);
+    expect(brought, "the entry points of the whole lesson").toEqual(["numbers,sum,alone"]);
     expect(runOf("sum").phase).toBe("running");
     finish(resultOf("sum", valueOf("6")));
     await done;

@@ -1,6 +1,6 @@
 import type { LessonCell } from "@lightcone/lessons";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import type { DoorCode, Sandbox } from "@lightcone/sandbox";
+import type { EntryPointCode, Sandbox } from "@lightcone/sandbox";
 import type { CellError, CellResult, CellSource, RunRequest, Shown } from "../result.ts";
 import { chainFor, chainShown, type Notebook } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy } from "./environment.ts";
@@ -16,7 +16,7 @@ export type RunnerParts = {
   readonly notebook: () => Promise<Notebook>;
   readonly sandbox: () => Promise<Sandbox>;
   /** The code of the packages that these cells import. */
-  readonly doors: (cells: readonly CellSource[]) => Promise<readonly DoorCode[]>;
+  readonly entryPoints: (cells: readonly CellSource[]) => Promise<readonly EntryPointCode[]>;
 };
 
 export type Runner = {
@@ -54,10 +54,10 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
   /** Loads the same code for all cells of a lesson, so that the worker waiting for the next run already has it. */
   async function load(
     cells: readonly CellSource[],
-  ): Promise<readonly [Notebook, Sandbox, readonly DoorCode[]]> {
+  ): Promise<readonly [Notebook, Sandbox, readonly EntryPointCode[]]> {
     sandbox ??= parts.sandbox();
     try {
-      const loaded = await Promise.all([parts.notebook(), sandbox, parts.doors(cells)]);
+      const loaded = await Promise.all([parts.notebook(), sandbox, parts.entryPoints(cells)]);
       live = loaded[1];
       return loaded;
     } catch (cause) {
@@ -97,9 +97,9 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
       return store.dispatch({ type: "ended", cell: cell.id, result, chain: cells, isBarred: true });
     }
     const progress = gatherProgress((news) => store.dispatch({ type: "progressed", cell: cell.id, ...news }));
-    const [, sandbox, doors] = loaded;
+    const [, sandbox, entryPoints] = loaded;
     const request = { chain: chain.cells, seed: cell.seed, budget: cell.budget };
-    const result = await (superseded === null ? sandbox.run : sandbox.rerun)(request, progress, doors);
+    const result = await (superseded === null ? sandbox.run : sandbox.rerun)(request, progress, entryPoints);
     progress.end();
     const ended = isExplained(result) ? await explain(result, chain.cells, now, loaded[0]) : result;
     if (!isSilenced()) end(ended, chain.cells);
@@ -113,10 +113,14 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
     if (stopped.aborted) return unanswered(interrupted);
     if (loaded === null)
       return unanswered(`${notLoaded} Check your connection and try again, or reload the page.`);
-    const [notebook, { run }, doors] = loaded;
+    const [notebook, { run }, entryPoints] = loaded;
     const chain = cells.some(({ id }) => id === cell.id) ? chainShown(notebook, cells, store, cell.id) : null;
     if (chain === null) return unanswered("The cells that produced this picture cannot run any more.");
-    const { outputs, error } = await run({ chain, seed: cell.seed, budget: cell.budget, ask }, {}, doors);
+    const { outputs, error } = await run(
+      { chain, seed: cell.seed, budget: cell.budget, ask },
+      {},
+      entryPoints,
+    );
     const [output] = outputs;
     if (output?.kind === "shown") return output.shown;
     if (error?.kind === "stopped") return unanswered(interrupted);

@@ -13,7 +13,7 @@ export function useDownloads() {
   };
   return {
     trouble,
-    downloadLesson: () => attempt(({ downloadLesson }) => downloadLesson(session, project.doors)),
+    downloadLesson: () => attempt(({ downloadLesson }) => downloadLesson(session, project.entryPoints)),
     exportWork: () => attempt(({ exportWork }) => exportWork(session.savedWork.everything)),
   };
 }

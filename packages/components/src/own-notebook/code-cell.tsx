@@ -38,7 +38,7 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
   };
   const showSources = async () => {
     const { importedSources } = await import("../sources/imported-sources.ts");
-    sources.open(importedSources(project.doors, [{ id, source }], project.cells()));
+    sources.open(importedSources(project.entryPoints, [{ id, source }], project.cells()));
   };
   const status = about.statusOf(state, id, null);
   const inputs = Object.values(state.inputs).filter((input) => input.cell === id);

@@ -93,7 +93,7 @@ function Parts(props: PartsProps) {
       const file = await exporter.exportNotebook(format, {
         notebook,
         results: currentResults(state),
-        modules: project.doors,
+        modules: project.entryPoints,
       });
       offerFile(file.name, file.data as BlobPart, file.type);
     } catch (cause) {

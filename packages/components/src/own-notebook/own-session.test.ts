@@ -23,7 +23,7 @@ function open(content = contentOf({ title: "Sums", blocks })) {
   const draft = createDraftStore(content);
   const sandbox = sandboxInNode();
   const session = createOwnSession(draft, {
-    ...{ notebook: async () => notebook, sandbox: async () => sandbox, doors: async () => [] },
+    ...{ notebook: async () => notebook, sandbox: async () => sandbox, entryPoints: async () => [] },
     ...{ save: () => {}, everything: async () => null },
     later(callback) {
       const pause = setImmediate(callback);

@@ -1,7 +1,7 @@
 import type { PictureFaults } from "@lightcone/lessons/notebook";
 import { useEffect, useMemo, useState, type ContextType, type ReactNode } from "react";
 import { KeptFaultsContext } from "../diagram/context.ts";
-import { openDoors } from "../doors/doors.ts";
+import { openEntryPoints } from "../entry-points/entry-points.ts";
 import { NotebookContext, type CellWords, type NotebookParts } from "../notebook/context.ts";
 import type { Urls } from "../notebook/lesson.ts";
 import { projectOf, runnerParts } from "../notebook/open-notebook.ts";
@@ -20,9 +20,9 @@ export type WorkbenchProviderProps = Omit<Workbench, "replayed"> &
 export function WorkbenchProvider(props: WorkbenchProviderProps) {
   const { draft, urls, save, everything, release, shared, shareCell, children } = props;
   const [parts] = useState((): NotebookParts => {
-    const [doors, sources] = [openDoors(urls.doors), createSourceView()];
-    const session = createOwnSession(draft, { ...runnerParts(urls, doors), save, everything });
-    return { session, sources, project: projectOf(session, doors, sources), about };
+    const [entryPoints, sources] = [openEntryPoints(urls.entryPoints), createSourceView()];
+    const session = createOwnSession(draft, { ...runnerParts(urls, entryPoints), save, everything });
+    return { session, sources, project: projectOf(session, entryPoints, sources), about };
   });
   useEffect(() => parts.session.attach(), [parts]);
   useEffect(scrollToAnchors, []);

@@ -7,7 +7,7 @@ import { linksInError } from "./names.ts";
 /** Links to the functions and options that an error names. They only add to the message, so nothing appears if they cannot be loaded. */
 export function ErrorLinks({ error }: { readonly error: CellError }) {
   const { project } = useNotebook();
-  const reference = useLoaded(true, async () => (await project.doors.reference?.()) ?? null);
+  const reference = useLoaded(true, async () => (await project.entryPoints.reference?.()) ?? null);
   if (reference === null || reference === "failed") return null;
   const sources = project.cells().map(({ source }) => source);
   const links = linksInError(reference, `${error.message} ${error.hint ?? ""}`, sources);

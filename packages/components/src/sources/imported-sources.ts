@@ -1,5 +1,5 @@
 import { courseSources, packageTypes } from "@lightcone/notebook/module-names";
-import type { Doors, Sources } from "../doors/doors.ts";
+import type { EntryPoints, Sources } from "../entry-points/entry-points.ts";
 import type { CellSource } from "../result.ts";
 import type { Beginning, Opened } from "./source-view.tsx";
 
@@ -8,7 +8,7 @@ import type { Beginning, Opened } from "./source-view.tsx";
  * packages that any cell of the lesson imports.
  */
 export const importedSources = (
-  { sourcesOf }: Pick<Doors, "sourcesOf">,
+  { sourcesOf }: Pick<EntryPoints, "sourcesOf">,
   own: readonly CellSource[],
   all: readonly CellSource[],
 ): Opened => ({
@@ -21,7 +21,7 @@ export const importedSources = (
 
 /** The file to start with: the main file of the first package that a cell imports. */
 export function firstFile(sources: Sources, cells: readonly CellSource[]): Beginning | null {
-  const paths = Object.keys(sources).filter((path) => !isDoorFile(path));
+  const paths = Object.keys(sources).filter((path) => !isEntryPointFile(path));
   const named = cells.flatMap(({ source }) => [
     ...source.matchAll(/["'](@?lightcone|course)\/([^"'\s]+)["']/g),
   ]);
@@ -39,4 +39,5 @@ export function firstFile(sources: Sources, cells: readonly CellSource[]): Begin
 }
 
 /** Whether a file only re-exports the source of an entry point or declares third-party types, so that there is nothing to read in it. */
-export const isDoorFile = (path: string): boolean => !path.includes("/src/") || path.startsWith(packageTypes);
+export const isEntryPointFile = (path: string): boolean =>
+  !path.includes("/src/") || path.startsWith(packageTypes);

@@ -1,7 +1,7 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from "react";
-import type { Sources } from "../doors/doors.ts";
+import type { Sources } from "../entry-points/entry-points.ts";
 import { tokens } from "../highlight/tokens.ts";
-import { isDoorFile } from "./imported-sources.ts";
+import { isEntryPointFile } from "./imported-sources.ts";
 import type { Opened } from "./source-view.tsx";
 
 const texts = {
@@ -37,7 +37,7 @@ export function SourceDialog({ opened, onClose }: SourceDialogProps) {
   const close = () => dialog.current!.close(); // the browser returns the focus
   const files = sources === null || sources === "failed" ? {} : sources;
   const beginning = opened.begin(files);
-  const paths = Object.keys(files).filter((path) => !isDoorFile(path) || path === beginning?.path);
+  const paths = Object.keys(files).filter((path) => !isEntryPointFile(path) || path === beginning?.path);
   const path = chosen ?? beginning?.path ?? null;
   const text = path === null ? undefined : files[path];
   return (

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from "react";
-import type { Sources } from "../doors/doors.ts";
+import type { Sources } from "../entry-points/entry-points.ts";
 import { useLoaded } from "../use-loaded.ts";
 
 /** The place to show first; null as the line is the top of the file. */

@@ -2,7 +2,7 @@
  * Builds what a page loads for each entry point that a cell imports: the code for the sandbox, and the sources for the editor.
  * `doors.json` has their addresses; at first a page needs only this file.
  */
-import { bundleDoor } from "@lightcone/sandbox/bundle";
+import { bundleEntryPoint } from "@lightcone/sandbox/bundle";
 import { build } from "esbuild";
 import { mkdir, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
@@ -35,7 +35,7 @@ export async function buildModules({ outDir, dev = false }: { outDir: string; de
   const write = async ([name, { files, needs }]: [string, ModuleSources]) => {
     const path = `doors/${name.replace("@lightcone/", "").replaceAll("/", "-")}`;
     const isCode = names.includes(name) && !core.includes(name);
-    const code = isCode ? await bundleDoor({ door: name, core, resolveDir: site, dev }) : null;
+    const code = isCode ? await bundleEntryPoint({ entryPoint: name, core, resolveDir: site, dev }) : null;
     return [
       name,
       {
@@ -55,7 +55,7 @@ export async function buildModules({ outDir, dev = false }: { outDir: string; de
   await writeFile(join(outDir, "reference.json"), JSON.stringify(referenceOf(names, program)));
   await writeFile(
     join(outDir, "doors.json"),
-    JSON.stringify({ provided, exports: exported, doors: modules }),
+    JSON.stringify({ provided, exports: exported, entryPoints: modules }),
   );
 }
 

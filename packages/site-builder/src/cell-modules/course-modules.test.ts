@@ -8,7 +8,7 @@ test("a course's modules join the standard ones, and a change gives them new add
   const standard = mkdtempSync(join(tmpdir(), "modules-"));
   onTestFinished(() => rmSync(standard, { recursive: true }));
   mkdirSync(join(standard, "doors"));
-  writeFileSync(join(standard, "doors.json"), JSON.stringify({ doors: { ours: {} } }));
+  writeFileSync(join(standard, "doors.json"), JSON.stringify({ entryPoints: { ours: {} } }));
   writeFileSync(join(standard, "doors/exports.json"), JSON.stringify({ ours: [] }));
   const filesWith = (code: string) => {
     const ring = {
@@ -21,13 +21,13 @@ test("a course's modules join the standard ones, and a change gives them new add
     return moduleFiles({ entries: [ring, shared], notices: [] }, readStandardModules(standard));
   };
   const files = filesWith("one");
-  const { doors, exports } = JSON.parse(files.get("doors.json")!);
-  expect(doors).toMatchObject({
+  const { entryPoints, exports } = JSON.parse(files.get("doors.json")!);
+  expect(entryPoints).toMatchObject({
     ours: {},
     "course/ring": { isInner: false, imports: ["course/shared.A"] },
     "course/shared.A": { isInner: true },
   });
   expect(JSON.parse(files.get(exports)!)).toEqual({ ours: [], "course/ring": [] });
-  expect(files.get(doors["course/ring"].code)).toBe("one");
-  expect(filesWith("two").has(doors["course/ring"].code)).toBe(false);
+  expect(files.get(entryPoints["course/ring"].code)).toBe("one");
+  expect(filesWith("two").has(entryPoints["course/ring"].code)).toBe(false);
 });

@@ -33,7 +33,7 @@ export function moduleFiles(modules: Modules | null, standard: ReturnType<typeof
     return path;
   };
   for (const { name, code, imports, sources } of modules?.entries ?? []) {
-    index.doors[name] = {
+    index.entryPoints[name] = {
       isInner: sources === null,
       code: put(code, "js"),
       imports,

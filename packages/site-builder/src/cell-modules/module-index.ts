@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 
 /** The content of `generated/doors.json`, which lists the modules that cells can import. Its addresses are relative to that folder. */
-export type ModuleIndex = { exports: string; doors: Record<string, IndexedModule> };
+export type ModuleIndex = { exports: string; entryPoints: Record<string, IndexedModule> };
 
 type IndexedModule = {
   /** Only other modules import it. */

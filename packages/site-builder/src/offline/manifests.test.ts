@@ -15,7 +15,7 @@ const entry = (name: string, more: object = {}) => ({
 });
 const index = JSON.stringify({
   exports: "doors/exports.json?e0",
-  doors: {
+  entryPoints: {
     "@lightcone/raft": entry("raft", { needs: ["@lightcone/log"] }),
     "@lightcone/log": entry("log"),
     "@lightcone/paxos": entry("paxos"),
@@ -101,8 +101,8 @@ test("the index of the modules names the renamed files, and the worker is at the
   const { out, html, read, manifest } = await exported("/lessons/raft/", lesson);
   const generated = filesOf(manifest).filter((path) => path.startsWith("generated/"));
   expect(generated.filter((path) => existsSync(join(out, path)))).toHaveLength(9);
-  const { doors } = JSON.parse(await read(`generated/doors.${hashOf(index)}.json`));
-  expect(doors["@lightcone/raft"].code).toBe("doors/raft.c0de.js");
+  const { entryPoints } = JSON.parse(await read(`generated/doors.${hashOf(index)}.json`));
+  expect(entryPoints["@lightcone/raft"].code).toBe("doors/raft.c0de.js");
   expect(html).toContain('data-worker="/course/service-worker.js"');
   expect(existsSync(join(out, "service-worker.js"))).toBe(true);
   expect(await read(manifest.offlinePage)).toContain('href="/course/_next/static/chunks/style.css"');

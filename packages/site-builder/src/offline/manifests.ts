@@ -82,7 +82,7 @@ export async function prepareOffline(
 }
 
 /** The sandbox and the modules for the cells of a page. */
-function cellFiles(html: string, { sandbox, index, exports, doors: modules }: Generated) {
+function cellFiles(html: string, { sandbox, index, exports, entryPoints: modules }: Generated) {
   if (!html.includes(sandbox)) return { needed: [], extras: [], onUse: [] };
   const all = Object.keys(modules);
   // The page loads a module if a cell contains its name, with or without the "@".

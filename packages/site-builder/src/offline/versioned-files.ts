@@ -26,7 +26,7 @@ export async function versionFiles(folder: string): Promise<Generated> {
   const text = await readFile(at("doors.json"), "utf8");
   const modules: ModuleIndex = JSON.parse(text);
   modules.exports = await move(modules.exports);
-  for (const entry of Object.values(modules.doors)) {
+  for (const entry of Object.values(modules.entryPoints)) {
     entry.code &&= await move(entry.code);
     entry.sources = await move(entry.sources);
   }

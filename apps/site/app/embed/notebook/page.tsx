@@ -12,10 +12,13 @@ export const metadata: Metadata = { title: "Notebook", robots: { index: false } 
 
 /** The notebook is after `#`, which no server sees. So the page cannot have an oEmbed file. */
 export default async function EmbeddedNotebookPage() {
-  const [sandbox, doors] = await Promise.all([generated("sandbox/index.html"), generated("doors.json")]);
+  const [sandbox, entryPoints] = await Promise.all([
+    generated("sandbox/index.html"),
+    generated("doors.json"),
+  ]);
   return (
     <EmbedFrame>
-      <EmbeddedNotebook urls={{ sandbox, doors }} release={await release()} />
+      <EmbeddedNotebook urls={{ sandbox, entryPoints }} release={await release()} />
       {/* The page loads its scripts when it has painted some text. */}
       <p className="lc-embed-foot">This notebook runs in your browser, with {(await course()).title}.</p>
     </EmbedFrame>

@@ -1,6 +1,6 @@
 /** Completes names that packages export. Choosing one also adds its import. */
 import { publicName } from "@lightcone/notebook/module-names";
-import type { Exported } from "../../doors/doors.ts";
+import type { Exported } from "../../entry-points/entry-points.ts";
 import { importedNames, importEdit } from "../import-edit.ts";
 import { monaco } from "./load-monaco.ts";
 import { cellAt } from "./virtual-project.ts";
@@ -23,8 +23,8 @@ async function provideCompletionItems(
   model: monaco.editor.ITextModel,
   { lineNumber, column }: monaco.Position,
 ): Promise<monaco.languages.CompletionList> {
-  const doors = cellAt(model.uri)?.project.of.doors;
-  const exported = await doors?.exports().catch(() => null);
+  const entryPoints = cellAt(model.uri)?.project.of.entryPoints;
+  const exported = await entryPoints?.exports().catch(() => null);
   if (exported == null || model.isDisposed()) return { suggestions: [] };
   const before = model.getLineContent(lineNumber).slice(0, column - 1);
   const lesson = cellAt(model.uri)?.project.of.cells() ?? [];

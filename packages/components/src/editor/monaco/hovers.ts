@@ -54,15 +54,15 @@ async function typeAt(model: monaco.editor.ITextModel, position: monaco.Position
 
 async function linkAt(model: monaco.editor.ITextModel, position: monaco.Position): Hover {
   const word = model.getWordAtPosition(position);
-  const doors = cellAt(model.uri)?.project.of.doors;
-  if (word === null || doors === undefined) return null;
+  const entryPoints = cellAt(model.uri)?.project.of.entryPoints;
+  if (word === null || entryPoints === undefined) return null;
   const offset = model.getOffsetAt(position);
   const around = model.getValue().slice(0, offset).match(/\w+/g) ?? [];
   const worker = await (await typescript.getTypeScriptWorker())(model.uri);
   const all = ((await worker.getDefinitionAtPosition(model.uri.toString(), offset)) ??
     []) as readonly Definition[];
   const definitions = all.filter(({ fileName }) => /\/node_modules\/|\/provided\.d\.ts$/.test(fileName));
-  const reference = definitions.length === 0 ? null : await doors.reference?.().catch(() => null);
+  const reference = definitions.length === 0 ? null : await entryPoints.reference?.().catch(() => null);
   if (reference == null) return null;
   // The definition of an arrow function has no name of its own.
   const [link] = definitions.flatMap(

@@ -8,7 +8,7 @@ const { TypeScriptWorker } = await importBundled<typeof Monaco>(
   import.meta.dirname,
 );
 
-const door = {
+const entryPoint = {
   "file:///node_modules/@lightcone/toy/index.ts": "export const half = (n: number): number => n / 2;",
 };
 
@@ -18,7 +18,7 @@ function open(sources: Readonly<Record<string, string>>) {
   const folder = folderOf("lesson");
   const file = (id: string) => `${folder}/${id}.ts`;
   const texts = [
-    ...Object.entries(door),
+    ...Object.entries(entryPoint),
     ...Object.entries(virtualFiles(cells)).map(([path, text]) => [`${folder}/${path}`, text] as const),
     ...cells.map(({ id, source }) => [file(id), source] as const), // the texts in the editors
   ];

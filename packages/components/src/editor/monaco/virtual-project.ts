@@ -1,5 +1,5 @@
 import { projectNeeds } from "@lightcone/notebook/module-names";
-import { isDoorFile } from "../../sources/imported-sources.ts";
+import { isEntryPointFile } from "../../sources/imported-sources.ts";
 import type { Place, Project } from "../editor.ts";
 import { monaco, typescript } from "./load-monaco.ts";
 import { folderOf, virtualFiles } from "./virtual-files.ts";
@@ -63,7 +63,7 @@ function create(of: Project): VirtualProject {
   };
   const uriOf = (cell: string) => monaco.Uri.parse(`${folder}/${cell}.ts`);
   const update = () => {
-    void addDoors(of);
+    void addEntryPoints(of);
     Object.entries(virtualFiles(cells())).forEach(([path, text]) => put(path, text));
     for (const { id, source } of cells()) {
       const model = monaco.editor.getModel(uriOf(id));
@@ -115,19 +115,19 @@ function addFile(path: string, text: string): void {
 }
 
 /** Adds the sources of the packages that cells mention. Without them, cells can still be edited. */
-async function addDoors({ doors, cells }: Project): Promise<void> {
+async function addEntryPoints({ entryPoints, cells }: Project): Promise<void> {
   try {
-    const [provided, sources] = await Promise.all([doors.provided(), doors.sourcesOf(cells())]);
+    const [provided, sources] = await Promise.all([entryPoints.provided(), entryPoints.sourcesOf(cells())]);
     addFile("file:///provided.d.ts", provided);
     for (const [path, text] of Object.entries(sources)) {
       if (path.startsWith(projectNeeds)) continue;
       // Monaco reads every file as TypeScript.
       if (path.endsWith(".json")) addFile(`file:///${path}.ts`, `export default ${text}`);
       else addFile(`file:///${path}`, text);
-      const door = /^node_modules\/@(.+)\/index\.ts$/.exec(path)?.[1];
+      const entryPoint = /^node_modules\/@(.+)\/index\.ts$/.exec(path)?.[1];
       // Cells may also write its other name.
-      if (door !== undefined && isDoorFile(path))
-        addFile(`file:///node_modules/${door}/index.ts`, `export * from "@${door}";\n`);
+      if (entryPoint !== undefined && isEntryPointFile(path))
+        addFile(`file:///node_modules/${entryPoint}/index.ts`, `export * from "@${entryPoint}";\n`);
     }
   } catch (cause) {
     console.warn("The types of the course's packages could not be loaded.", cause);

@@ -9,11 +9,11 @@ import type { Realm } from "./realm/realm.ts";
 type Modules = ReturnType<Library["doors"]>;
 
 /**
- * A standing realm: the state that a worker keeps between runs. It contains the prepared realm, the library's modules,
+ * A warm realm: the state that a worker keeps between runs. It contains the prepared realm, the library's modules,
  * the compiled code of cells, and the values that the next run of a chain need not compute again. Results are the same
  * as in a new worker.
  */
-export type Standing = {
+export type WarmRealm = {
   readonly prepared: Prelude;
   /** The library's modules. From now on, they use this meter and this `divide`. */
   doors(meter: Meter, divide: Divide): Modules;
@@ -43,14 +43,15 @@ type Remembered = ReadonlyMap<string, Known>;
 const mostBodies = 200;
 
 /** With `keepsValues: false`, every cell of every chain runs, and only the realm, the modules and the code are kept. */
-export function openStanding(library: Library, realm: Realm, { keepsValues = true } = {}): Standing {
+export function openWarmRealm(library: Library, realm: Realm, { keepsValues = true } = {}): WarmRealm {
   const prepared = prelude(realm, 0);
   let meter: Meter = { spend() {} };
   let divide: Divide = (work) => work.compute(0, work.count);
-  const doors = library.doors({ spend: (events, ...status) => meter.spend(events, ...status) }, (work) =>
-    divide(work),
+  const entryPoints = library.doors(
+    { spend: (events, ...status) => meter.spend(events, ...status) },
+    (work) => divide(work),
   );
-  freezeDeeply([doors], prepared.intrinsics);
+  freezeDeeply([entryPoints], prepared.intrinsics);
   const bodies = new Map<string, Body>();
   const lastRuns = new Map<string, Remembered>();
 
@@ -59,7 +60,7 @@ export function openStanding(library: Library, realm: Realm, { keepsValues = tru
     doors(nowMeter, nowDivide) {
       meter = nowMeter;
       divide = nowDivide;
-      return doors;
+      return entryPoints;
     },
     body(parameters, code, place) {
       const key = JSON.stringify([place, parameters, code]);

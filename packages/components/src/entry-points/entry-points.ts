@@ -1,12 +1,12 @@
 import { isCourseModule, mayImport } from "@lightcone/notebook/module-names";
-import type { DoorCode } from "@lightcone/sandbox";
+import type { EntryPointCode } from "@lightcone/sandbox";
 import type { Reference, ReferenceNames } from "../reference/names.ts";
 import type { CellSource } from "../result.ts";
 
 /** A name that an entry point exports. `says` is the first sentence of its comment. */
 export type Exported = { readonly name: string; readonly isType: boolean; readonly says: string };
 
-type Door = {
+type EntryPoint = {
   /** Whether only other entry points may import it, not cells. */
   readonly isInner: boolean;
   /** The address of its code; null if the sandbox already has it. */
@@ -25,19 +25,19 @@ type Index = {
   readonly provided: string;
   /** The address of the list of exported names. */
   readonly exports: string;
-  readonly doors: Readonly<Record<string, Door>>;
+  readonly entryPoints: Readonly<Record<string, EntryPoint>>;
 };
 
 /** Source files by path on the editor's virtual disk. */
 export type Sources = Readonly<Record<string, string>>;
 
 /**
- * The entry points of packages that cells may import ("doors"). Each is loaded once, when first needed; a failed
+ * The entry points of packages that cells may import. Each is loaded once, when first needed; a failed
  * request rejects and is tried again at the next call.
  */
-export type Doors = {
+export type EntryPoints = {
   /** The code of the entry points that these cells mention. */
-  codeOf(cells: readonly CellSource[]): Promise<readonly DoorCode[]>;
+  codeOf(cells: readonly CellSource[]): Promise<readonly EntryPointCode[]>;
   /** The sources of the entry points that these cells mention, with their dependencies. */
   sourcesOf(cells: readonly CellSource[]): Promise<Sources>;
   /** The sources of all entry points, without the course's own modules. */
@@ -50,7 +50,7 @@ export type Doors = {
   reference?(): Promise<Reference>;
 };
 
-export function openDoors(url: string): Doors {
+export function openEntryPoints(url: string): EntryPoints {
   const loaded = new Map<string, Promise<unknown>>();
   const load = <T>(address: string, read: (response: Response) => Promise<T>): Promise<T> => {
     const known = loaded.get(address) as Promise<T> | undefined;
@@ -67,30 +67,32 @@ export function openDoors(url: string): Doors {
   const index = () => json<Index>(base().href);
 
   const mentioned = async (cells: readonly CellSource[]) =>
-    Object.entries((await index()).doors).filter(
+    Object.entries((await index()).entryPoints).filter(
       ([name, { isInner }]) => !isInner && cells.some(({ source }) => mayImport(source, name)),
     );
   const sources = async (names: readonly string[]): Promise<Sources> => {
-    const { doors } = await index();
+    const { entryPoints } = await index();
     const all = new Set(names);
-    for (const name of all) doors[name]?.needs.forEach((need) => all.add(need));
-    const files = [...all].flatMap((name) => (doors[name] ? [json<Sources>(at(doors[name].sources))] : []));
+    for (const name of all) entryPoints[name]?.needs.forEach((need) => all.add(need));
+    const files = [...all].flatMap((name) =>
+      entryPoints[name] ? [json<Sources>(at(entryPoints[name].sources))] : [],
+    );
     return Object.assign({}, ...(await Promise.all(files))) as Sources;
   };
 
   return {
     async codeOf(cells) {
-      const { doors } = await index();
+      const { entryPoints } = await index();
       const all = new Set((await mentioned(cells)).map(([name]) => name));
-      for (const name of all) doors[name]?.imports?.forEach((each) => all.add(each));
-      const codes = Object.entries(doors).flatMap(([name, { code }]) =>
+      for (const name of all) entryPoints[name]?.imports?.forEach((each) => all.add(each));
+      const codes = Object.entries(entryPoints).flatMap(([name, { code }]) =>
         code === null || !all.has(name) ? [] : [{ name, code }],
       );
       return Promise.all(codes.map(async ({ name, code }) => ({ name, code: await text(at(code)) })));
     },
     sourcesOf: async (cells) => sources((await mentioned(cells)).map(([name]) => name)),
     allSources: async () =>
-      sources(Object.keys((await index()).doors).filter((name) => !isCourseModule(name))),
+      sources(Object.keys((await index()).entryPoints).filter((name) => !isCourseModule(name))),
     provided: async () => (await index()).provided,
     exports: async () => json(at((await index()).exports)),
     reference: async () => ({

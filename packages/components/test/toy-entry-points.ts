@@ -8,7 +8,7 @@ const toyCode = `function (module, require) {
  * The files of two entry points as the site serves them: `@lightcone/simulation`, which the sandbox already has, and
  * one protocol.
  */
-export function toyDoors(): Record<string, string> {
+export function toyEntryPoints(): Record<string, string> {
   const simulation = "node_modules/@lightcone/simulation";
   const protocols = "node_modules/@lightcone/protocols";
   const files: Record<string, unknown> = {
@@ -44,7 +44,7 @@ export function toyDoors(): Record<string, string> {
     "/doors.json": {
       provided: "declare function show(value: unknown, caption?: string): void;",
       exports: "doors/exports.json",
-      doors: {
+      entryPoints: {
         "@lightcone/simulation": { isInner: false, code: null, sources: "doors/simulation.json", needs: [] },
         "@lightcone/protocols/toy": {
           isInner: false,

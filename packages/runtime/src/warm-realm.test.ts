@@ -1,22 +1,23 @@
 import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { toyLibrary } from "../test/toy-library.ts";
 import { attemptChain } from "./division/attempt-chain.ts";
 import { executeChain } from "./execute-chain.ts";
 import type { CellSource, RunRequest } from "./result.ts";
-import { openStanding } from "./standing.ts";
+import { openStanding } from "./index.ts";
+import { openWarmRealm } from "./warm-realm.ts";
 
-/** The results of chains that run one after another in one standing realm. */
-function inStanding(requests: readonly RunRequest[], library = toyLibrary) {
-  const standing = openStanding(library, globalThis);
+/** The results of chains that run one after another in one warm realm. */
+function inWarmRealm(requests: readonly RunRequest[], library = toyLibrary) {
+  const warmRealm = openWarmRealm(library, globalThis);
   try {
     return requests.map((request) => {
-      standing.prepared.restore();
-      return executeChain(request, { library, realm: globalThis, standing });
+      warmRealm.prepared.restore();
+      return executeChain(request, { library, realm: globalThis, warmRealm });
     });
   } finally {
-    standing.prepared.remove();
+    warmRealm.prepared.remove();
   }
 }
 
@@ -48,11 +49,11 @@ function counting() {
 
 const work = 'import { work } from "toy";';
 
-describe("a standing realm", () => {
+describe("a warm realm", () => {
   test("runs cells that do not depend on a changed input only once, and counts their events each time", () => {
     const { library, calls } = counting();
     const cells = [`${work} const base = work(100);`, "const scaled = base.events * n;", "scaled"];
-    const results = inStanding(
+    const results = inWarmRealm(
       [1, 2, 3].map((n) => chainOf(n, ...cells)),
       library,
     );
@@ -67,7 +68,7 @@ describe("a standing realm", () => {
     const { library, calls } = counting();
     const cells = ["const twice = 2 * n;", `${work} const base = work(twice);`, "base.events"];
     const one = chainOf(1, ...cells);
-    inStanding([one, one, chainOf(2, ...cells), { ...one, seed: 2 }, { ...one, seed: 2 }], library);
+    inWarmRealm([one, one, chainOf(2, ...cells), { ...one, seed: 2 }, { ...one, seed: 2 }], library);
     expect(calls()).toBe(3);
   });
 
@@ -80,13 +81,13 @@ describe("a standing realm", () => {
     });
     const other = { id: "other", source: "const base = 50;" };
     const requests = [requestOf(base, twice, last), requestOf(twice, last), requestOf(other, twice, last)];
-    expect(inStanding(requests)).toEqual(requests.map(run));
+    expect(inWarmRealm(requests)).toEqual(requests.map(run));
   });
 
   test("runs all cells again if one of them could change its values", () => {
     const { library, calls } = counting();
     const cells = [`${work} let calls = work(1).events; const next = () => ++calls;`, "[next(), next(), n]"];
-    const [first, second] = inStanding(
+    const [first, second] = inWarmRealm(
       [1, 1].map((n) => chainOf(n, ...cells)),
       library,
     );
@@ -99,32 +100,32 @@ describe("a standing realm", () => {
       'import { count } from "toy";\n\nconst base = count(600);',
       'import { count } from "toy"; count(n);',
     ];
-    const results = inStanding([100, 500, 100].map((n) => chainOf(n, ...cells)));
+    const results = inWarmRealm([100, 500, 100].map((n) => chainOf(n, ...cells)));
     expect(results).toEqual([100, 500, 100].map((n) => run(chainOf(n, ...cells))));
-    const [low] = inStanding([{ ...chainOf(1, ...cells), budget: 500 }]);
+    const [low] = inWarmRealm([{ ...chainOf(1, ...cells), budget: 500 }]);
     expect(low!.error).toMatchObject({ kind: "budget", cell: "cell-0", line: 3 });
   });
 
   test("runs cells with divided work again, and suspends like a fresh realm", () => {
     const long = chainOf(1, 'import { total } from "toy"; const sum = total(300);', "sum + n");
-    const standing = openStanding(toyLibrary, globalThis);
+    const warmRealm = openWarmRealm(toyLibrary, globalThis);
     const host = { library: toyLibrary, realm: globalThis };
-    const attempts = [1, 1].map(() => attemptChain(long, { ...host, standing }, [], 50));
-    standing.prepared.remove();
+    const attempts = [1, 1].map(() => attemptChain(long, { ...host, warmRealm }, [], 50));
+    warmRealm.prepared.remove();
     const fresh = attemptChain(long, host, [], 50);
     expect(fresh.pending).not.toBeNull();
     expect(attempts).toEqual([fresh, fresh]);
   });
 
   test("undoes changes that a promise made after the last run", () => {
-    const standing = openStanding(toyLibrary, globalThis);
-    const host = { library: toyLibrary, realm: globalThis, standing };
+    const warmRealm = openWarmRealm(toyLibrary, globalThis);
+    const host = { library: toyLibrary, realm: globalThis, warmRealm };
     const { map } = Array.prototype;
     // A promise could do this after the result.
     Array.prototype.map = (() => ["forged"]) as typeof map;
-    standing.prepared.restore();
+    warmRealm.prepared.restore();
     const { outputs } = executeChain(chainOf(2, "[1, 2].map((x) => x * n)"), host);
-    standing.prepared.remove();
+    warmRealm.prepared.remove();
     expect(outputs).toEqual([{ kind: "value", text: "[2, 4]" }]);
     expect(Array.prototype.map).toBe(map);
   });
@@ -204,10 +205,23 @@ test("the result is always the same as in a fresh realm", () => {
           ...chains.map(({ n, ...rest }) => requestOf(n, rest)),
           ...turns.flatMap((n) => chains.map(({ n: _, ...rest }) => requestOf(n, rest))),
         ];
-        const standing = inStanding(requests);
-        expect(standing).toEqual(requests.map(run));
+        const warmRealm = inWarmRealm(requests);
+        expect(warmRealm).toEqual(requests.map(run));
       },
     ),
     { numRuns: deep(6, 120) },
   );
+});
+
+test("a host can use the earlier names `openStanding` and `standing`", () => {
+  const doors = vi.fn(toyLibrary.doors);
+  const library = { ...toyLibrary, doors };
+  const standing = openStanding(library, globalThis);
+  const { outputs } = executeChain(
+    { chain: [{ id: "a", source: "6 * 7" }], seed: 1, budget: 10 },
+    { library, realm: globalThis, standing },
+  );
+  standing.prepared.remove();
+  expect(outputs).toEqual([{ kind: "value", text: "42" }]);
+  expect(doors).toHaveBeenCalledOnce();
 });

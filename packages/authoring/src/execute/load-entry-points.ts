@@ -3,12 +3,12 @@ import type { Library, Script } from "@lightcone/runtime";
 import { mayUse, type FullRequest } from "../modules/with-modules.ts";
 
 /** The modules of the library whose names occur in a request. A thread loads only these, so that it starts quickly. */
-export const doorsFor = ({ names = [] }: Library, request: FullRequest): readonly string[] =>
+export const entryPointsFor = ({ names = [] }: Library, request: FullRequest): readonly string[] =>
   names.filter((name) => mayUse(request, name));
 
 /** Loads the modules for a request. Returns the library with the course's own modules. */
-export async function loadDoors(library: Library, request: FullRequest): Promise<Library> {
-  await library.load?.(doorsFor(library, request));
+export async function loadEntryPoints(library: Library, request: FullRequest): Promise<Library> {
+  await library.load?.(entryPointsFor(library, request));
   return withScripts(library, request);
 }
 

@@ -1,15 +1,15 @@
 import { type Exports, isCourseModule, type Script } from "@lightcone/runtime";
 
-type DoorScript = (module: { exports: Exports }, require: (name: string) => Exports) => void;
+type EntryPointScript = (module: { exports: Exports }, require: (name: string) => Exports) => void;
 
-/** The doors that are part of this worker's program; see `programOf` in `frame.ts`. */
-declare const LIGHTCONE_DOORS: Readonly<Record<string, DoorScript>>;
+/** The entry points that are part of this worker's program; see `programOf` in `frame.ts`. */
+declare const LIGHTCONE_ENTRY_POINTS: Readonly<Record<string, EntryPointScript>>;
 
 /**
- * Evaluates the doors in the worker's program. They import shared modules from `core`, which belongs to the worker, so
+ * Evaluates the entry points in the worker's program. They import shared modules from `core`, which belongs to the worker, so
  * these exist only once.
  */
-export function openDoors(core: Readonly<Record<string, Exports>>): Record<string, Exports> {
+export function openEntryPoints(core: Readonly<Record<string, Exports>>): Record<string, Exports> {
   const require = (name: string): Exports => {
     const found = core[name];
     if (found === undefined)
@@ -18,12 +18,12 @@ export function openDoors(core: Readonly<Record<string, Exports>>): Record<strin
       );
     return found;
   };
-  const open = (script: DoorScript): Exports => {
+  const open = (script: EntryPointScript): Exports => {
     const module = { exports: {} };
     script(module, require);
     return module.exports;
   };
-  const opened = Object.entries(LIGHTCONE_DOORS)
+  const opened = Object.entries(LIGHTCONE_ENTRY_POINTS)
     .filter(([name]) => !isCourseModule(name))
     .map(([name, script]) => [name, open(script)]);
   return { ...core, ...Object.fromEntries(opened) };
@@ -31,4 +31,4 @@ export function openDoors(core: Readonly<Record<string, Exports>>): Record<strin
 
 /** The course's own modules in the worker's program. The runtime evaluates them for each run. */
 export const courseScripts = (): Record<string, Script> =>
-  Object.fromEntries(Object.entries(LIGHTCONE_DOORS).filter(([name]) => isCourseModule(name)));
+  Object.fromEntries(Object.entries(LIGHTCONE_ENTRY_POINTS).filter(([name]) => isCourseModule(name)));
