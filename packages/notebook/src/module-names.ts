@@ -14,7 +14,8 @@ export const mayImport = (source: string, module: string): boolean =>
 export const isSameCode = (one: string, other: string): boolean =>
   one === other || withOldNames(one) === withOldNames(other);
 
-const withOldNames = (source: string) => source.replace(/(["'])lightcone\//g, "$1@lightcone/");
+/** The source with the older name of each module. */
+export const withOldNames = (source: string): string => source.replace(/(["'])lightcone\//g, "$1@lightcone/");
 
 /** The name that new code uses for a module. */
 export const publicName = (module: string): string => module.replace(/^@lightcone\//, "lightcone/");

@@ -1,4 +1,5 @@
 import { hashOf, testId, type Receipt } from "@lightcone/notebook/exercises";
+import { withOldNames } from "@lightcone/notebook/module-names";
 import type { RunRequest } from "@lightcone/runtime";
 import type { FoundExercise } from "./find-exercise.ts";
 
@@ -21,9 +22,10 @@ export function changesSince(
 ): Changes {
   const then = new Map(receipt.cells.map(({ id, hash }) => [id, hash]));
   const now = new Map(chain.map(({ id, source }) => [id, hashOf(source)]));
+  const renamed = new Map(chain.map(({ id, source }) => [id, hashOf(withOldNames(source))]));
   const own = [receipt.exercise, testId(receipt.exercise), exercise.id, testId(exercise.id)];
   const cells = [...new Set([...then.keys(), ...now.keys()])].filter(
-    (id) => !own.includes(id) && then.get(id) !== now.get(id),
+    (id) => !own.includes(id) && then.get(id) !== now.get(id) && then.get(id) !== renamed.get(id),
   );
   const isAnswerEdited = then.get(receipt.exercise) !== now.get(exercise.id);
   const isTestChanged = then.get(testId(receipt.exercise)) !== now.get(testId(exercise.id));

@@ -1,4 +1,4 @@
-import type { CrashPattern } from "@lightcone/protocols/flood-set";
+import type { CrashPattern } from "lightcone/protocols/flood-set";
 
 const _chain = ["A", "C", "E", "B"];
 const spoiling: CrashPattern = _chain

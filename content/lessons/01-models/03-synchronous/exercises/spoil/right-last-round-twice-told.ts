@@ -1,4 +1,4 @@
-import type { CrashPattern } from "@lightcone/protocols/flood-set";
+import type { CrashPattern } from "lightcone/protocols/flood-set";
 
 /** In the last round, C sends the 0 to D, and also to A and B, which have crashed. */
 const spoiling: CrashPattern = [

@@ -1,4 +1,4 @@
-import type { CrashPattern } from "@lightcone/protocols/flood-set";
+import type { CrashPattern } from "lightcone/protocols/flood-set";
 
 const spoiling: CrashPattern = [
   { node: "D", round: 3, reaches: ["C", "A"] },

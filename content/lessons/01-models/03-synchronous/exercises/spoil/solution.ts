@@ -1,4 +1,4 @@
-import type { CrashPattern } from "@lightcone/protocols/flood-set";
+import type { CrashPattern } from "lightcone/protocols/flood-set";
 
 /** Each node passes the 0 to only one other node and crashes. D learns about it when it is too late to tell E. */
 const spoiling: CrashPattern = [

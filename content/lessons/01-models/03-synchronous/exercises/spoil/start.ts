@@ -1,3 +1,3 @@
-import type { CrashPattern } from "@lightcone/protocols/flood-set";
+import type { CrashPattern } from "lightcone/protocols/flood-set";
 
 const spoiling: CrashPattern = [{ node: "A", round: 1, reaches: ["B"] }];

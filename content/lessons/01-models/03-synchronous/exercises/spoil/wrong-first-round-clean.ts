@@ -1,5 +1,5 @@
 /** @like wrong-clean-round */
-import type { CrashPattern } from "@lightcone/protocols/flood-set";
+import type { CrashPattern } from "lightcone/protocols/flood-set";
 
 const spoiling: CrashPattern = [
   { node: "B", round: 2, reaches: ["C"] },

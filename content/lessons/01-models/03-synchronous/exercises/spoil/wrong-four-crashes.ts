@@ -1,7 +1,7 @@
 /**
  * You use more than three crashes. Three are enough. How many rounds can each crash disturb?
  */
-import type { CrashPattern } from "@lightcone/protocols/flood-set";
+import type { CrashPattern } from "lightcone/protocols/flood-set";
 
 const spoiling: CrashPattern = [
   { node: "A", round: 1, reaches: ["B", "C"] },

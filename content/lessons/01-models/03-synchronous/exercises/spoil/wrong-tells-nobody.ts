@@ -1,4 +1,4 @@
 /** @like wrong-lost */
-import type { CrashPattern } from "@lightcone/protocols/flood-set";
+import type { CrashPattern } from "lightcone/protocols/flood-set";
 
 const spoiling: CrashPattern = [{ node: "A", round: 1, reaches: [] }];

@@ -1,5 +1,5 @@
 /** @like wrong-all-told */
-import type { CrashPattern } from "@lightcone/protocols/flood-set";
+import type { CrashPattern } from "lightcone/protocols/flood-set";
 
 const spoiling: CrashPattern = [
   { node: "A", round: 1, reaches: ["B", "C"] },

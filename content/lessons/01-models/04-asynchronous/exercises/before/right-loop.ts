@@ -1,4 +1,4 @@
-import type { Vector } from "@lightcone/protocols/logical-clocks";
+import type { Vector } from "lightcone/protocols/logical-clocks";
 
 const isEarlier = (a: Vector, b: Vector): boolean => {
   let isSmaller = false;

@@ -1,4 +1,4 @@
-import type { Vector } from "@lightcone/protocols/logical-clocks";
+import type { Vector } from "lightcone/protocols/logical-clocks";
 
 /** If b took over the larger counts of a, it would not change. */
 const isEarlier = (a: Vector, b: Vector): boolean => {

@@ -1,4 +1,4 @@
-import type { Vector } from "@lightcone/protocols/logical-clocks";
+import type { Vector } from "lightcone/protocols/logical-clocks";
 
 /** No count is larger in `a`, and at least one is larger in `b`. */
 const isEarlier = (a: Vector, b: Vector): boolean => {

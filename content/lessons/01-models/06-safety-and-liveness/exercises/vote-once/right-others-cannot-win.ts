@@ -1,4 +1,4 @@
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 const grants = (votedFor: NodeId | null, candidate: NodeId): boolean => !votedFor || votedFor === candidate;
 

@@ -1,4 +1,4 @@
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 /** Each node votes once. */
 const grants = (votedFor: NodeId | null, candidate: NodeId): boolean =>

@@ -1,4 +1,4 @@
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 /** Whether a node votes for `candidate`. `votedFor` is the node that it has already voted for, or null. */
 const grants = (votedFor: NodeId | null, candidate: NodeId): boolean => true;

@@ -2,7 +2,7 @@
  * Among three nodes, at most one leads. But among two nodes, each can lead with its own vote, because one vote is
  * half of two. How many votes guarantee that two winners always **share a voter**?
  */
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 const grants = (votedFor: NodeId | null, candidate: NodeId): boolean => votedFor === null;
 const wins = (votes: readonly NodeId[], cluster: readonly NodeId[]): boolean =>

@@ -1,4 +1,4 @@
-import type { Suspicion } from "@lightcone/protocols/failure-detectors";
+import type { Suspicion } from "lightcone/protocols/failure-detectors";
 
 /** C suspects A for a moment before it crashes. */
 const suspicions: Suspicion[] = [

@@ -1,4 +1,4 @@
-import type { Suspicion } from "@lightcone/protocols/failure-detectors";
+import type { Suspicion } from "lightcone/protocols/failure-detectors";
 
 /** A mistake after 1000 ms violates ◇P, even if it ends. */
 const suspicions: Suspicion[] = [

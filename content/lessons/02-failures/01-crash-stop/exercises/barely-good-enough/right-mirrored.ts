@@ -1,4 +1,4 @@
-import type { Suspicion } from "@lightcone/protocols/failure-detectors";
+import type { Suspicion } from "lightcone/protocols/failure-detectors";
 
 const suspicions: Suspicion[] = [
   { by: "B", of: "C", fromMs: 999, toMs: null },

@@ -1,4 +1,4 @@
-import type { Suspicion } from "@lightcone/protocols/failure-detectors";
+import type { Suspicion } from "lightcone/protocols/failure-detectors";
 
 /**
  * Both correct nodes are suspected at some time, which violates S. B is suspected forever, which violates ◇P. A is

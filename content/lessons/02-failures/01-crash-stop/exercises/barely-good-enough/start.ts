@@ -1,4 +1,4 @@
-import type { Suspicion } from "@lightcone/protocols/failure-detectors";
+import type { Suspicion } from "lightcone/protocols/failure-detectors";
 
 /** `by` suspects `of` from `fromMs` to `toMs`; `toMs: null` means forever. C crashes at 300 ms. */
 const suspicions: Suspicion[] = [

@@ -2,7 +2,7 @@
  * After 1000 ms, every correct node is still suspected by some node. ◇S requires one correct node that all
  * correct nodes trust from then on. Which node is it in your list?
  */
-import type { Suspicion } from "@lightcone/protocols/failure-detectors";
+import type { Suspicion } from "lightcone/protocols/failure-detectors";
 
 const suspicions: Suspicion[] = [
   { by: "A", of: "C", fromMs: 400, toMs: null },

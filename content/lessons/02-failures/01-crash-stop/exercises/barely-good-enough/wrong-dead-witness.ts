@@ -1,5 +1,5 @@
 /** @evidence */
-import type { Suspicion } from "@lightcone/protocols/failure-detectors";
+import type { Suspicion } from "lightcone/protocols/failure-detectors";
 
 const suspicions: Suspicion[] = [
   { by: "A", of: "C", fromMs: 400, toMs: null },

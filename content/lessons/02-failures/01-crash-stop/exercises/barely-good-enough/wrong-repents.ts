@@ -2,7 +2,7 @@
  * Your list contains no mistake after 1000 ms, so it also satisfies ◇P. Which mistakes may a detector of
  * class ◇S make forever?
  */
-import type { Suspicion } from "@lightcone/protocols/failure-detectors";
+import type { Suspicion } from "lightcone/protocols/failure-detectors";
 
 const suspicions: Suspicion[] = [
   { by: "A", of: "C", fromMs: 400, toMs: null },

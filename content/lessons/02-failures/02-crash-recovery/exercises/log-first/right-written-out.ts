@@ -1,4 +1,4 @@
-import { applyLog, type Bank, onceOnDisk, sayPaid } from "@lightcone/protocols/stable-storage";
+import { applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 
 const pay = ({ alice, bob, log }: Bank) => {
   const before = log ?? { alice, bob };

@@ -1,4 +1,4 @@
-import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "@lightcone/protocols/stable-storage";
+import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 
 /** Writes only the log. Once it is on disk, the bank replies to the client and changes the balances. */
 const pay = (bank: Bank) => [{ ...bank, log: afterPayment(bank) }, onceOnDisk, sayPaid, applyLog] as const;

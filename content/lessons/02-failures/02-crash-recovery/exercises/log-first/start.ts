@@ -1,4 +1,4 @@
-import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "@lightcone/protocols/stable-storage";
+import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 
 /** Handles a payment: the new contents of the disk, and then the effects. */
 const pay = (bank: Bank) =>

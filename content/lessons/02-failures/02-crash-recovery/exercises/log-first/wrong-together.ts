@@ -3,7 +3,7 @@
  * balance is new, while Alice's balance and the log are old. What must be on the disk before the first
  * balance changes?
  */
-import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "@lightcone/protocols/stable-storage";
+import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 
 const pay = (bank: Bank) =>
   [{ ...afterPayment(bank), log: afterPayment(bank) }, onceOnDisk, sayPaid, applyLog] as const;

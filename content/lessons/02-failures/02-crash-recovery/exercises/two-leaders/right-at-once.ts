@@ -1,4 +1,4 @@
-import { crash, delay, type Fault, restart } from "@lightcone/simulation";
+import { crash, delay, type Fault, restart } from "lightcone/simulation";
 
 const accidents: Fault[] = [
   delay("A", "C", { nth: 1, forMs: 230 }),

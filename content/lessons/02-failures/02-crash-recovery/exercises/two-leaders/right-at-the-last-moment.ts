@@ -1,4 +1,4 @@
-import { crash, delay, type Fault, restart } from "@lightcone/simulation";
+import { crash, delay, type Fault, restart } from "lightcone/simulation";
 
 const accidents: Fault[] = [
   restart("B", { atMs: 300 }),

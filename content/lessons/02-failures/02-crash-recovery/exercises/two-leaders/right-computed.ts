@@ -1,4 +1,4 @@
-import { crash, delay, type Fault, restart } from "@lightcone/simulation";
+import { crash, delay, type Fault, restart } from "lightcone/simulation";
 
 const _requestMs = 120 + 10;
 const _onDiskMs = _requestMs + 20;

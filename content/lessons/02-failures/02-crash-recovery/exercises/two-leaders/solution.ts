@@ -1,4 +1,4 @@
-import { crash, delay, type Fault, restart } from "@lightcone/simulation";
+import { crash, delay, type Fault, restart } from "lightcone/simulation";
 
 /** B gets the request at 130 ms and votes at once. The vote would be on disk at 150 ms. */
 const accidents: Fault[] = [

@@ -1,4 +1,4 @@
-import { crash, delay, type Fault, restart } from "@lightcone/simulation";
+import { crash, delay, type Fault, restart } from "lightcone/simulation";
 
 /** The message from A to C is delayed, and B restarts after it has voted. */
 const accidents: Fault[] = [

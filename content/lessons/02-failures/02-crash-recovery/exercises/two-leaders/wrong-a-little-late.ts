@@ -1,5 +1,5 @@
 /** @like wrong-c-knows */
-import { crash, delay, type Fault, restart } from "@lightcone/simulation";
+import { crash, delay, type Fault, restart } from "lightcone/simulation";
 
 const accidents: Fault[] = [
   delay("A", "C", { nth: 1, forMs: 100 }),

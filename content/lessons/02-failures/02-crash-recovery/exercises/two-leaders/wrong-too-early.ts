@@ -2,7 +2,7 @@
  * Only C leads. B crashed before it could vote for A, so it has no vote to forget. When does the request from
  * A reach B?
  */
-import { crash, delay, type Fault, restart } from "@lightcone/simulation";
+import { crash, delay, type Fault, restart } from "lightcone/simulation";
 
 const accidents: Fault[] = [
   delay("A", "C", { nth: 1, forMs: 250 }),

@@ -1,4 +1,4 @@
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 const _silentA: [NodeId, NodeId][] = [
   ["A", "B"],

@@ -1,4 +1,4 @@
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 /** Every wire from a node to one that comes later in the alphabet. */
 const _nodes = ["A", "B", "C"];

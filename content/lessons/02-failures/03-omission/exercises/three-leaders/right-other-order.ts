@@ -1,4 +1,4 @@
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 const cutWires: readonly (readonly [NodeId, NodeId])[] = [
   ["B", "C"],

@@ -1,4 +1,4 @@
 /** @like wrong-silent-a */
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 const cutWires: readonly (readonly [NodeId, NodeId])[] = [["A", "B"]];

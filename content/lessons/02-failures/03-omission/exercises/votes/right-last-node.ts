@@ -1,4 +1,4 @@
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 /** The last node in the alphabet works as well as the first. */
 const choose: Rule<NodeId> = (self, cluster, heard) =>

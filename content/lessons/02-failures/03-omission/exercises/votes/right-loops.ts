@@ -1,4 +1,4 @@
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 const choose: Rule<NodeId> = (self, cluster, heard) => {
   for (const node of cluster) {

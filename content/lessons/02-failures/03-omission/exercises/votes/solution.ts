@@ -1,4 +1,4 @@
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 /** Follows the first node that this node hears and that hears this node, so that the vote arrives. */
 const choose: Rule<NodeId> = (self, cluster, heard) =>

@@ -1,5 +1,5 @@
 /** @like wrong-follows-itself */
-import type { NodeId } from "@lightcone/simulation";
+import type { NodeId } from "lightcone/simulation";
 
 const choose: Rule<NodeId> = (self, cluster, heard) =>
   cluster.find((node) => heard[node]?.hears.includes(self))!;

@@ -1,4 +1,4 @@
 /** @evidence */
-import type { Move } from "@lightcone/protocols/dolev-strong";
+import type { Move } from "lightcone/protocols/dolev-strong";
 
 const plot: Move[] = [];

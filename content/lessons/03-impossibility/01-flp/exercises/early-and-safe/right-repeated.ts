@@ -1,4 +1,4 @@
-import type { Bit } from "@lightcone/checkers/impossibility";
+import type { Bit } from "lightcone/checkers/impossibility";
 
 /** The first value that appears a second time. */
 const decide = (heard: readonly Bit[]): Bit | null =>

@@ -1,4 +1,4 @@
-import type { Bit } from "@lightcone/checkers/impossibility";
+import type { Bit } from "lightcone/checkers/impossibility";
 
 const decide = (heard: readonly Bit[]): Bit | null => {
   let [zeros, ones] = [0, 0];

@@ -1,4 +1,4 @@
-import type { Bit } from "@lightcone/checkers/impossibility";
+import type { Bit } from "lightcone/checkers/impossibility";
 
 /** With two equal votes or with all three votes, the most frequent value is known. */
 const decide = (heard: readonly Bit[]): Bit | null => {

@@ -1,4 +1,4 @@
-import type { Bit } from "@lightcone/checkers/impossibility";
+import type { Bit } from "lightcone/checkers/impossibility";
 
 /** Two equal votes are a majority of three, whatever the third vote is. */
 const decide = (heard: readonly Bit[]): Bit | null => {

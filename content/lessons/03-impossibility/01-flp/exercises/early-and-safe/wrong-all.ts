@@ -3,6 +3,6 @@
  * the same value, and they still wait for C's vote. Does a node need all three votes to know the most frequent
  * value?
  */
-import type { Bit } from "@lightcone/checkers/impossibility";
+import type { Bit } from "lightcone/checkers/impossibility";
 
 const decide = (heard: readonly Bit[]): Bit | null => (heard.length === 3 ? mostFrequent(heard) : null);

@@ -1,4 +1,4 @@
-import type { Delay } from "@lightcone/simulation";
+import type { Delay } from "lightcone/simulation";
 
 /** Short pauses are frequent, and long ones are possible. */
 const pause: Delay = { exponentialMs: 30 };

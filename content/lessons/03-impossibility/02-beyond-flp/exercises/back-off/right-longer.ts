@@ -1,3 +1,3 @@
-import type { Delay } from "@lightcone/simulation";
+import type { Delay } from "lightcone/simulation";
 
 const pause: Delay = { betweenMs: [0, 60] };

@@ -1,4 +1,4 @@
-import type { Delay } from "@lightcone/simulation";
+import type { Delay } from "lightcone/simulation";
 
 /** The node that claimed last may be the first to claim again. */
 const pause: Delay = { betweenMs: [0, 20] };

@@ -1,4 +1,4 @@
 /** @like wrong-narrow */
-import type { Delay } from "@lightcone/simulation";
+import type { Delay } from "lightcone/simulation";
 
 const pause: Delay = { betweenMs: [30, 32] };

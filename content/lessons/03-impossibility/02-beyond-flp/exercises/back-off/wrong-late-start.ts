@@ -1,4 +1,4 @@
 /** @like wrong-wide */
-import type { Delay } from "@lightcone/simulation";
+import type { Delay } from "lightcone/simulation";
 
 const pause: Delay = { betweenMs: [60, 120] };

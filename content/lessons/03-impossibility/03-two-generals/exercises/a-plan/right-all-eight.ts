@@ -1,3 +1,3 @@
-import type { Plan } from "@lightcone/protocols/two-generals";
+import type { Plan } from "lightcone/protocols/two-generals";
 
 const plan: Plan = { messengers: 8, letters: 1 };

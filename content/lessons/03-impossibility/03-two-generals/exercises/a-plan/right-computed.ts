@@ -1,4 +1,4 @@
-import type { Plan } from "@lightcone/protocols/two-generals";
+import type { Plan } from "lightcone/protocols/two-generals";
 
 /** Enough messengers that all of them are caught less than once in a thousand times. */
 let _messengers = 1;

@@ -1,3 +1,3 @@
-import type { Plan } from "@lightcone/protocols/two-generals";
+import type { Plan } from "lightcone/protocols/two-generals";
 
 const plan: Plan = { letters: 1, messengers: 6 };

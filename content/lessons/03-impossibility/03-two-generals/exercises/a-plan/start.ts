@@ -1,4 +1,4 @@
-import type { Plan } from "@lightcone/protocols/two-generals";
+import type { Plan } from "lightcone/protocols/two-generals";
 
 /** The number of letters, and of messengers for each letter. */
 const plan: Plan = { letters: 4, messengers: 2 };

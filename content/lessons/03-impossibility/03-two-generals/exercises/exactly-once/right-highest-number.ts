@@ -1,4 +1,4 @@
-import type { PaymentRules } from "@lightcone/protocols/two-generals";
+import type { PaymentRules } from "lightcone/protocols/two-generals";
 
 /** The shop asks for one payment after another, so the bank only has to remember the last number. */
 const rules: PaymentRules = {

@@ -1,4 +1,4 @@
-import type { PaymentRules } from "@lightcone/protocols/two-generals";
+import type { PaymentRules } from "lightcone/protocols/two-generals";
 
 const rules: PaymentRules = {
   keyOf: (payment) => `basket/${payment + 1}`,

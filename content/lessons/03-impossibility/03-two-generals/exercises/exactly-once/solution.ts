@@ -1,4 +1,4 @@
-import type { PaymentRules } from "@lightcone/protocols/two-generals";
+import type { PaymentRules } from "lightcone/protocols/two-generals";
 
 const rules: PaymentRules = {
   // The same for all attempts, and different for every payment.

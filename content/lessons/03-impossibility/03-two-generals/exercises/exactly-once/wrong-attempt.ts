@@ -2,7 +2,7 @@
  * The shop gives every attempt a new key, so the bank takes a repeated call for a new payment. When should the
  * shop create a key: when it sends a call, or when the customer presses the button?
  */
-import type { PaymentRules } from "@lightcone/protocols/two-generals";
+import type { PaymentRules } from "lightcone/protocols/two-generals";
 
 const rules: PaymentRules = {
   keyOf: (payment, attempt) => `payment ${payment}, attempt ${attempt}`,

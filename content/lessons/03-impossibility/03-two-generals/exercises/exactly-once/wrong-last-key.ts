@@ -1,5 +1,5 @@
 /** @like wrong-forgetful */
-import type { PaymentRules } from "@lightcone/protocols/two-generals";
+import type { PaymentRules } from "lightcone/protocols/two-generals";
 
 const rules: PaymentRules = {
   keyOf: (payment) => `${payment}`,

@@ -2,7 +2,7 @@
  * The bank recognizes most repeated calls, but not those that arrive very late, because it has forgotten their
  * keys. How long can a call be in transit?
  */
-import type { PaymentRules } from "@lightcone/protocols/two-generals";
+import type { PaymentRules } from "lightcone/protocols/two-generals";
 
 const rules: PaymentRules = {
   keyOf: (payment) => `${payment}`,

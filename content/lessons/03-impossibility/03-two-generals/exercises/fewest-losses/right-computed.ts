@@ -1,4 +1,4 @@
-import { drop, type Fault } from "@lightcone/simulation";
+import { drop, type Fault } from "lightcone/simulation";
 
 const _messengers = 2;
 const _letterOfB = 2; // letter 4 is the second one that B writes

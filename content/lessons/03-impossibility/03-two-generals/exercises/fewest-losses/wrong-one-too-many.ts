@@ -1,5 +1,5 @@
 /** @evidence */
-import { drop, type Fault } from "@lightcone/simulation";
+import { drop, type Fault } from "lightcone/simulation";
 
 const caught: readonly Fault[] = [
   drop("A", "B", { nth: 3 }),

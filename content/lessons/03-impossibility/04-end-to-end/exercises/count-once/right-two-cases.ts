@@ -1,5 +1,5 @@
-import { type Message, type Work } from "@lightcone/protocols/transfer";
-import { effects } from "@lightcone/simulation";
+import { type Message, type Work } from "lightcone/protocols/transfer";
+import { effects } from "lightcone/simulation";
 
 const { send, sync } = effects<Message, "again">();
 

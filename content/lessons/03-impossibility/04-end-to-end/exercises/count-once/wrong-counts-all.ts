@@ -1,8 +1,8 @@
 /**
  * The worker counts a repeated job twice. How could it recognize the job, even after a crash?
  */
-import { type Message, type Work } from "@lightcone/protocols/transfer";
-import { effects } from "@lightcone/simulation";
+import { type Message, type Work } from "lightcone/protocols/transfer";
+import { effects } from "lightcone/simulation";
 
 const { send, sync } = effects<Message, "again">();
 

@@ -2,8 +2,8 @@
  * The worker recognizes the repeated job and answers at once. But the write of the first copy may not be complete
  * yet. What happens if the worker crashes now?
  */
-import { type Message, type Work } from "@lightcone/protocols/transfer";
-import { effects } from "@lightcone/simulation";
+import { type Message, type Work } from "lightcone/protocols/transfer";
+import { effects } from "lightcone/simulation";
 
 const { send, sync } = effects<Message, "again">();
 

@@ -2,8 +2,8 @@
  * The worker ignores a job that it has never done. Jobs may arrive in any order. What does the id of one job say
  * about the others?
  */
-import { type Message, type Work } from "@lightcone/protocols/transfer";
-import { effects } from "@lightcone/simulation";
+import { type Message, type Work } from "lightcone/protocols/transfer";
+import { effects } from "lightcone/simulation";
 
 const { send, sync } = effects<Message, "again">();
 

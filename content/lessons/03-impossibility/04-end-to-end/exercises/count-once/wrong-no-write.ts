@@ -1,6 +1,6 @@
 /** @like wrong-early-answer */
-import { type Message, type Work } from "@lightcone/protocols/transfer";
-import { effects } from "@lightcone/simulation";
+import { type Message, type Work } from "lightcone/protocols/transfer";
+import { effects } from "lightcone/simulation";
 
 const { send, sync } = effects<Message, "again">();
 

@@ -1,4 +1,4 @@
-import { type Check } from "@lightcone/protocols/transfer";
+import { type Check } from "lightcone/protocols/transfer";
 
 /** All checks except those that the others make unnecessary. */
 const _all: readonly Check[] = ["disk", "link", "transport", "ends"];

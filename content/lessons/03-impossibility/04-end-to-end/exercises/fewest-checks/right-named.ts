@@ -1,4 +1,4 @@
-import { type Check } from "@lightcone/protocols/transfer";
+import { type Check } from "lightcone/protocols/transfer";
 
 const _correct: Check = "ends";
 const _cheap: Check = "link";

@@ -1,3 +1,3 @@
-import { type Check } from "@lightcone/protocols/transfer";
+import { type Check } from "lightcone/protocols/transfer";
 
 const checks: readonly Check[] = ["link", "ends"];

@@ -1,4 +1,4 @@
-import { type Check } from "@lightcone/protocols/transfer";
+import { type Check } from "lightcone/protocols/transfer";
 
 // Choose from "disk", "link", "transport" and "ends".
 const checks: readonly Check[] = ["disk", "link", "transport"];

@@ -1,4 +1,4 @@
-import { type Fallacy, type incidents } from "@lightcone/protocols/shop";
+import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 /** In the opposite direction: the complaint for each fallacy. */
 const _behind: Record<Fallacy, keyof typeof incidents> = {

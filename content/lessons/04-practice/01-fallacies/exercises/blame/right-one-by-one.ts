@@ -1,4 +1,4 @@
-import { type Fallacy, type incidents } from "@lightcone/protocols/shop";
+import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 /** In D, a message is lost. In G, the front sends messages to the old address of the stock. */
 const _lost = { D: "the network is reliable", G: "topology doesn't change" } as const;

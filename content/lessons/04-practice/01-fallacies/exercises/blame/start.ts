@@ -1,4 +1,4 @@
-import { type Fallacy, type incidents } from "@lightcone/protocols/shop";
+import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {
   A: "the network is reliable",

@@ -2,7 +2,7 @@
  * The photos arrive late, and the complaint is not about their price. All photos share one link. What does each of
  * them wait for?
  */
-import { type Fallacy, type incidents } from "@lightcone/protocols/shop";
+import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {
   A: "the network is secure",

@@ -2,7 +2,7 @@
  * The payment machine that refuses these orders understands them well. But it has been told to accept a different
  * key. Which assumption does this contradict?
  */
-import { type Fallacy, type incidents } from "@lightcone/protocols/shop";
+import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {
   A: "the network is secure",

@@ -2,7 +2,7 @@
  * Every message of these orders arrives, but one of the two payment machines no longer accepts them. What may
  * have changed on this machine?
  */
-import { type Fallacy, type incidents } from "@lightcone/protocols/shop";
+import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {
   A: "the network is secure",

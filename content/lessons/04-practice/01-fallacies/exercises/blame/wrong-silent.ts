@@ -2,7 +2,7 @@
  * The stock was still at its old address, but one message did not arrive there. A later message to the same
  * address did. What happened to the first one?
  */
-import { type Fallacy, type incidents } from "@lightcone/protocols/shop";
+import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {
   A: "the network is secure",

@@ -1,4 +1,4 @@
-import { type Options } from "@lightcone/protocols/shop";
+import { type Options } from "lightcone/protocols/shop";
 
 /** Payment may remember orders for 5 s. Half of this time is for the tries, the other half for charges that arrive late. */
 const _memoryMs = 5_000;

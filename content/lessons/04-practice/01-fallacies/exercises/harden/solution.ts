@@ -1,4 +1,4 @@
-import { type Options } from "@lightcone/protocols/shop";
+import { type Options } from "lightcone/protocols/shop";
 
 // An order takes about 70 ms, so after 100 ms, a message was probably lost. All tries end, and every charge expires, before
 // payment forgets the order.

@@ -1,4 +1,4 @@
-import { type Options } from "@lightcone/protocols/shop";
+import { type Options } from "lightcone/protocols/shop";
 
 const settings: Partial<Options> = {
   tries: 3, //              how many times the browser sends an order

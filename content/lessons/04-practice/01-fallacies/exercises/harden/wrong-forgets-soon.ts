@@ -1,5 +1,5 @@
 /** @like wrong-forgets */
-import { type Options } from "@lightcone/protocols/shop";
+import { type Options } from "lightcone/protocols/shop";
 
 const settings: Partial<Options> = {
   tries: 20,

@@ -2,7 +2,7 @@
  * If no receipt arrives, the browser sends the order again. By then, payment has forgotten that it has already
  * charged this order. How long must payment remember it?
  */
-import { type Options } from "@lightcone/protocols/shop";
+import { type Options } from "lightcone/protocols/shop";
 
 const settings: Partial<Options> = {
   tries: 20,

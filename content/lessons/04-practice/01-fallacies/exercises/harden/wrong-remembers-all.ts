@@ -2,7 +2,7 @@
  * Payment remembers orders for longer than allowed. Which other setting makes it refuse a charge that is repeated
  * much later?
  */
-import { type Options } from "@lightcone/protocols/shop";
+import { type Options } from "lightcone/protocols/shop";
 
 const settings: Partial<Options> = {
   tries: 20,

@@ -1,7 +1,7 @@
 /**
  * After the stock has moved, no more orders are sold. Where does the front send its requests then?
  */
-import { type Options } from "@lightcone/protocols/shop";
+import { type Options } from "lightcone/protocols/shop";
 
 const settings: Partial<Options> = {
   tries: 20,

@@ -1,7 +1,7 @@
 /**
  * Payment refuses every charge because it has expired. How long does a message take to arrive?
  */
-import { type Options } from "@lightcone/protocols/shop";
+import { type Options } from "lightcone/protocols/shop";
 
 const settings: Partial<Options> = {
   tries: 20,

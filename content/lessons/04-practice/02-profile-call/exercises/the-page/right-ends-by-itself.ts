@@ -1,4 +1,4 @@
-import type { Options } from "@lightcone/protocols/profile-call";
+import type { Options } from "lightcone/protocols/profile-call";
 
 const required = ["user"];
 

@@ -1,4 +1,4 @@
-import type { Options } from "@lightcone/protocols/profile-call";
+import type { Options } from "lightcone/protocols/profile-call";
 
 /** The services that have no fallback. Choose from "user", "preferences" and "history". */
 const required = ["user", "preferences", "history"];

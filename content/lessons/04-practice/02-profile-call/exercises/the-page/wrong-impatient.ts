@@ -3,7 +3,7 @@
  * all calls take longer than 10 ms. After which time is a call so late that it is probably one of the very slow
  * ones?
  */
-import type { Options } from "@lightcone/protocols/profile-call";
+import type { Options } from "lightcone/protocols/profile-call";
 
 const required = ["user"];
 const program: Partial<Options> = {

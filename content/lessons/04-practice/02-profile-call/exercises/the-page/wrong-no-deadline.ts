@@ -2,7 +2,7 @@
  * Almost all pages are in time, but nothing guarantees it. With bad luck, every try of a page is slow. Which
  * setting limits the time of a page, whatever the services do?
  */
-import type { Options } from "@lightcone/protocols/profile-call";
+import type { Options } from "lightcone/protocols/profile-call";
 
 const required = ["user"];
 const program: Partial<Options> = {

@@ -2,7 +2,7 @@
  * Too many pages fail, because a required service was too slow or failed. What can the front still do if the first
  * replica fails and the deadline has not passed?
  */
-import type { Options } from "@lightcone/protocols/profile-call";
+import type { Options } from "lightcone/protocols/profile-call";
 
 const required = ["user"];
 const program: Partial<Options> = {

@@ -2,7 +2,7 @@
  * If one call is slow, the whole page waits for it. What can end the waiting, and what can the page show instead
  * of the missing part?
  */
-import type { Options } from "@lightcone/protocols/profile-call";
+import type { Options } from "lightcone/protocols/profile-call";
 
 const required = ["user", "preferences", "history"];
 const program: Partial<Options> = {

@@ -1,7 +1,7 @@
 /**
  * A profile without its user helps nobody. Which of the three services has no fallback?
  */
-import type { Options } from "@lightcone/protocols/profile-call";
+import type { Options } from "lightcone/protocols/profile-call";
 
 const required = [];
 const program: Partial<Options> = {

@@ -1,4 +1,4 @@
-import { crash, type Fault, restart } from "@lightcone/simulation";
+import { crash, type Fault, restart } from "lightcone/simulation";
 
 const mishaps: Fault[] = [
   crash("A", { atMs: 30 }),

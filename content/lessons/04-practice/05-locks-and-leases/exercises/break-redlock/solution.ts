@@ -1,4 +1,4 @@
-import { crash, drop, type Fault, restart } from "@lightcone/simulation";
+import { crash, drop, type Fault, restart } from "lightcone/simulation";
 
 const mishaps: Fault[] = [
   // c1 gets only A and B. B forgets its key, so c2 gets B and C.

@@ -1,4 +1,4 @@
-import { crash, type Fault, restart } from "@lightcone/simulation";
+import { crash, type Fault, restart } from "lightcone/simulation";
 
 const mishaps: Fault[] = [
   // B is down for a while, and comes back after c2 has asked.

@@ -1,4 +1,4 @@
 /** @like wrong-one-restart */
-import { type Fault } from "@lightcone/simulation";
+import { type Fault } from "lightcone/simulation";
 
 const mishaps: Fault[] = [];

@@ -1,4 +1,4 @@
-import type { InDoubt, Pending } from "@lightcone/protocols/abd";
+import type { InDoubt, Pending } from "lightcone/protocols/abd";
 
 const rule = (pending: Pending): InDoubt => {
   const mayBeElsewhere = pending.phase === "store";

@@ -1,4 +1,4 @@
-import type { InDoubt, Pending } from "@lightcone/protocols/abd";
+import type { InDoubt, Pending } from "lightcone/protocols/abd";
 
 const _answers = {
   read: { query: "label", store: "label" },

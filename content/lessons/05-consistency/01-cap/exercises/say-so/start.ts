@@ -1,4 +1,4 @@
-import type { InDoubt, Pending } from "@lightcone/protocols/abd";
+import type { InDoubt, Pending } from "lightcone/protocols/abd";
 
 /** "wait", "refuse", "guess" or "label"? */
 const rule = ({ f, phase }: Pending): InDoubt => "wait";

@@ -1,4 +1,4 @@
-import type { Specification } from "@lightcone/checkers";
+import type { Specification } from "lightcone/checkers";
 
 type Booking = { readonly f: "reserve" | "cancel"; readonly who: string };
 type Seat = { readonly isFree: boolean; readonly holder: string };

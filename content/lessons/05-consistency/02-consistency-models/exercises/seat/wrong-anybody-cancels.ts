@@ -2,7 +2,7 @@
  * In your specification, Ben can cancel Ann's reservation. A correct shop returns `false` to him, and the checker
  * reports an error. What does `cancel` have to check?
  */
-import type { Specification } from "@lightcone/checkers";
+import type { Specification } from "lightcone/checkers";
 
 type Booking = { readonly f: "reserve" | "cancel"; readonly who: string };
 

@@ -2,7 +2,7 @@
  * Nobody has the seat, and Ann cancels a reservation. A correct shop returns `false`, because she did not have one.
  * What does your specification return?
  */
-import type { Specification } from "@lightcone/checkers";
+import type { Specification } from "lightcone/checkers";
 
 type Booking = { readonly f: "reserve" | "cancel"; readonly who: string };
 

@@ -2,7 +2,7 @@
  * Ben tries to cancel Ann's reservation, and `cancel` returns `false`. In your specification, the seat is free
  * afterwards. Should Ann lose her seat because of this?
  */
-import type { Specification } from "@lightcone/checkers";
+import type { Specification } from "lightcone/checkers";
 
 type Booking = { readonly f: "reserve" | "cancel"; readonly who: string };
 

@@ -2,7 +2,7 @@
  * Your specification does not say what `reserve` returns, so the checker accepts every answer. What should `reserve`
  * return if somebody else has the seat?
  */
-import type { Specification } from "@lightcone/checkers";
+import type { Specification } from "lightcone/checkers";
 
 type Booking = { readonly f: "reserve" | "cancel"; readonly who: string };
 

@@ -2,7 +2,7 @@
  * Ann has the seat and tries to reserve it again. The seat is not free, so a correct shop returns `false`. What does
  * your specification return?
  */
-import type { Specification } from "@lightcone/checkers";
+import type { Specification } from "lightcone/checkers";
 
 type Booking = { readonly f: "reserve" | "cancel"; readonly who: string };
 

@@ -2,7 +2,7 @@
  * Your specification does not say what `cancel` returns, so the checker accepts every answer. What should `cancel`
  * return if somebody else has the seat?
  */
-import type { Specification } from "@lightcone/checkers";
+import type { Specification } from "lightcone/checkers";
 
 type Booking = { readonly f: "reserve" | "cancel"; readonly who: string };
 

@@ -1,5 +1,5 @@
-import { checkTransactions } from "@lightcone/checkers/transactions";
-import { runSchedule } from "@lightcone/protocols/isolation";
+import { checkTransactions } from "lightcone/checkers/transactions";
+import { runSchedule } from "lightcone/protocols/isolation";
 
 const abortedRead = `
   start: price = 10

@@ -1,6 +1,6 @@
-import { casRegister, checkLinearizability } from "@lightcone/checkers";
-import type { State } from "@lightcone/protocols/raft";
-import { type HistoryEvent, type NodeView } from "@lightcone/simulation";
+import { casRegister, checkLinearizability } from "lightcone/checkers";
+import type { State } from "lightcone/protocols/raft";
+import { type HistoryEvent, type NodeView } from "lightcone/simulation";
 
 /** The terms of the entries that a server has committed. */
 const _committed = ({ log, commitIndex }: State) => log.entries.slice(0, commitIndex).map(({ term }) => term);

@@ -1,6 +1,6 @@
-import { casRegister, checkLinearizability } from "@lightcone/checkers";
-import type { State } from "@lightcone/protocols/raft";
-import { type HistoryEvent, type NodeView } from "@lightcone/simulation";
+import { casRegister, checkLinearizability } from "lightcone/checkers";
+import type { State } from "lightcone/protocols/raft";
+import { type HistoryEvent, type NodeView } from "lightcone/simulation";
 
 /** Whether the log of `other` has all entries that `one` has committed, up to the index `upTo`. */
 const _has = (other: State, one: State, upTo = Infinity) =>

@@ -1,5 +1,5 @@
-import type { State } from "@lightcone/protocols/raft";
-import type { HistoryEvent, NodeView } from "@lightcone/simulation";
+import type { State } from "lightcone/protocols/raft";
+import type { HistoryEvent, NodeView } from "lightcone/simulation";
 
 /** About the states of all servers, after every event. */
 const invariants: Record<string, (nodes: readonly NodeView<State>[]) => boolean> = {

@@ -3,9 +3,9 @@
  * different entry in its place. This happens in one of the broken versions, and your invariants do not notice it. Can
  * you detect the problem before two servers differ?
  */
-import { casRegister, checkLinearizability } from "@lightcone/checkers";
-import type { State } from "@lightcone/protocols/raft";
-import { areDistinct, type HistoryEvent, type NodeView } from "@lightcone/simulation";
+import { casRegister, checkLinearizability } from "lightcone/checkers";
+import type { State } from "lightcone/protocols/raft";
+import { areDistinct, type HistoryEvent, type NodeView } from "lightcone/simulation";
 
 /** Whether the log of `other` has all entries that `one` has committed, up to the index `upTo`. */
 const _has = (other: State, one: State, upTo = Infinity) =>

@@ -2,8 +2,8 @@
  * Clients get wrong answers, and your statement about them is still true. What must be true of all their answers
  * together?
  */
-import type { State } from "@lightcone/protocols/raft";
-import { areDistinct, type HistoryEvent, type NodeView } from "@lightcone/simulation";
+import type { State } from "lightcone/protocols/raft";
+import { areDistinct, type HistoryEvent, type NodeView } from "lightcone/simulation";
 
 /** Whether the log of `other` has all entries that `one` has committed, up to the index `upTo`. */
 const _has = (other: State, one: State, upTo = Infinity) =>

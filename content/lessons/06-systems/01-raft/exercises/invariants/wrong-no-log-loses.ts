@@ -2,9 +2,9 @@
  * Your invariant is false in the correct Raft: a server may delete entries that were never committed. Which server
  * must keep all its entries?
  */
-import { casRegister, checkLinearizability } from "@lightcone/checkers";
-import type { State } from "@lightcone/protocols/raft";
-import { areDistinct, type HistoryEvent, type NodeView } from "@lightcone/simulation";
+import { casRegister, checkLinearizability } from "lightcone/checkers";
+import type { State } from "lightcone/protocols/raft";
+import { areDistinct, type HistoryEvent, type NodeView } from "lightcone/simulation";
 
 /** Whether the log of `other` has all entries that `one` has committed, up to the index `upTo`. */
 const _has = (other: State, one: State, upTo = Infinity) =>

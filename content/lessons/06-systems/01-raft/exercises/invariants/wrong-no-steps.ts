@@ -2,9 +2,9 @@
  * A leader deletes entries from its own log, and your invariants do not notice it. You cannot see this in a single
  * state. Which two states do you have to compare?
  */
-import { casRegister, checkLinearizability } from "@lightcone/checkers";
-import type { State } from "@lightcone/protocols/raft";
-import { areDistinct, type HistoryEvent, type NodeView } from "@lightcone/simulation";
+import { casRegister, checkLinearizability } from "lightcone/checkers";
+import type { State } from "lightcone/protocols/raft";
+import { areDistinct, type HistoryEvent, type NodeView } from "lightcone/simulation";
 
 /** Whether the log of `other` has all entries that `one` has committed, up to the index `upTo`. */
 const _has = (other: State, one: State, upTo = Infinity) =>

@@ -2,9 +2,9 @@
  * Your invariant is false in the correct Raft: two servers can be leaders, because one of them does not know yet that
  * it has been replaced. What must be different about the two?
  */
-import { casRegister, checkLinearizability } from "@lightcone/checkers";
-import type { State } from "@lightcone/protocols/raft";
-import { type HistoryEvent, type NodeView } from "@lightcone/simulation";
+import { casRegister, checkLinearizability } from "lightcone/checkers";
+import type { State } from "lightcone/protocols/raft";
+import { type HistoryEvent, type NodeView } from "lightcone/simulation";
 
 const invariants: Record<string, (nodes: readonly NodeView<State>[]) => boolean> = {
   "at most one server leads": (nodes) => nodes.filter(({ state }) => state.leading).length <= 1,

@@ -1,4 +1,4 @@
-import { append, type Rules, termAt, truncate } from "@lightcone/protocols/raft";
+import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

@@ -1,4 +1,4 @@
-import { type Rules, termAt } from "@lightcone/protocols/raft";
+import { type Rules, termAt } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

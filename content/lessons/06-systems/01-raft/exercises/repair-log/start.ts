@@ -1,4 +1,4 @@
-import { append, lastOf, type Rules } from "@lightcone/protocols/raft";
+import { append, lastOf, type Rules } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

@@ -2,7 +2,7 @@
  * An old message deletes entries that the follower has already received from its leader. Messages can overtake each
  * other. How can a follower see that it does not have to delete anything?
  */
-import { append, type Rules, truncate } from "@lightcone/protocols/raft";
+import { append, type Rules, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

@@ -2,7 +2,7 @@
  * Your rule refuses a candidate whose last entry is from a later term, because its log is shorter. Which of the two
  * logs is more recent?
  */
-import { append, type Rules, termAt, truncate } from "@lightcone/protocols/raft";
+import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

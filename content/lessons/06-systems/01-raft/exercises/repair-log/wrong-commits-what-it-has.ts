@@ -2,7 +2,7 @@
  * Your follower commits an entry that its leader has not committed. Only the leader and this follower have the entry:
  * two of five servers. Which server knows when a third one has it?
  */
-import { append, type Rules, termAt, truncate } from "@lightcone/protocols/raft";
+import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

@@ -2,7 +2,7 @@
  * A majority has an entry of an earlier term. Your leader commits it, and later it is lost. Which server could still
  * win an election without this entry?
  */
-import { append, type Rules, termAt, truncate } from "@lightcone/protocols/raft";
+import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

@@ -2,7 +2,7 @@
  * After this message, your follower has too many entries. If one of its entries conflicts with the leader's log, can
  * the entries after it still be correct?
  */
-import { type Rules } from "@lightcone/protocols/raft";
+import { type Rules } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

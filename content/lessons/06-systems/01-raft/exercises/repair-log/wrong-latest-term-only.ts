@@ -2,7 +2,7 @@
  * A candidate gets a vote, although its last entry is from the same term and its log is shorter. It may not have
  * entries that are committed. Which part of your condition compares the lengths?
  */
-import { append, type Rules, termAt, truncate } from "@lightcone/protocols/raft";
+import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

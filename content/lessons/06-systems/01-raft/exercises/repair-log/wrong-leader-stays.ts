@@ -2,7 +2,7 @@
  * A leader receives a message from a later term, and continues to lead in its own term. What does the later term tell
  * it?
  */
-import { append, type Rules, termAt, truncate } from "@lightcone/protocols/raft";
+import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

@@ -2,7 +2,7 @@
  * A server with a long log was elected, and it does not have an entry that is committed. A long log may be full of
  * entries that no other server has. Which number shows how recent a log is?
  */
-import { append, type Rules, termAt, truncate } from "@lightcone/protocols/raft";
+import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

@@ -2,7 +2,7 @@
  * Your leader steps down when it receives a message from its own term, and every answer of a follower is one. In
  * which terms can another server be the leader?
  */
-import { append, type Rules, termAt, truncate } from "@lightcone/protocols/raft";
+import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

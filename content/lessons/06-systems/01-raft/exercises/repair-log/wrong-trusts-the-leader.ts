@@ -2,7 +2,7 @@
  * A follower commits one of its own entries that its leader does not have. The leader says how far it has committed.
  * Up to which entry does the follower know that both logs are equal?
  */
-import { append, type Rules, termAt, truncate } from "@lightcone/protocols/raft";
+import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
 

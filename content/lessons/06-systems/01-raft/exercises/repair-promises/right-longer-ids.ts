@@ -1,4 +1,4 @@
-import { hasSettled, type Rules } from "@lightcone/protocols/raft";
+import { hasSettled, type Rules } from "lightcone/protocols/raft";
 
 type PromiseRules = Pick<
   Rules,

@@ -2,7 +2,7 @@
  * As texts, "c1-9" comes after "c1-10", so your server never executes a client's tenth request. How can you compare
  * the ids correctly?
  */
-import { hasSettled, type Rules } from "@lightcone/protocols/raft";
+import { hasSettled, type Rules } from "lightcone/protocols/raft";
 
 type PromiseRules = Pick<
   Rules,

@@ -2,7 +2,7 @@
  * Your rule says that a client's new request has already been executed. What else does a session contain, apart from
  * the name of the client?
  */
-import { hasSettled, type Rules } from "@lightcone/protocols/raft";
+import { hasSettled, type Rules } from "lightcone/protocols/raft";
 
 type PromiseRules = Pick<
   Rules,

@@ -2,7 +2,7 @@
  * A session contains only the last request, and a copy of an earlier one may arrive late. A client waits for an
  * answer before it sends its next request. What does the number of its last request tell you about the earlier ones?
  */
-import { hasSettled, type Rules } from "@lightcone/protocols/raft";
+import { hasSettled, type Rules } from "lightcone/protocols/raft";
 
 type PromiseRules = Pick<
   Rules,

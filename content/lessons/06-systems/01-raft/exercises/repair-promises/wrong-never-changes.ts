@@ -1,7 +1,7 @@
 /**
  * In your version, nobody can ever add or remove a server, even if it is safe. When is it safe?
  */
-import { type Rules } from "@lightcone/protocols/raft";
+import { type Rules } from "lightcone/protocols/raft";
 
 type PromiseRules = Pick<
   Rules,

@@ -2,7 +2,7 @@
  * A new leader answers a read, and the answer does not include a write that the last leader has confirmed. The new
  * leader has this entry, but it does not know yet that it is committed. When does it know?
  */
-import { hasSettled, type Rules } from "@lightcone/protocols/raft";
+import { hasSettled, type Rules } from "lightcone/protocols/raft";
 
 type PromiseRules = Pick<
   Rules,

@@ -2,7 +2,7 @@
  * Your leader starts a change of the members before the last change is committed. Then two different groups can both
  * be majorities. Which function says whether another change is in progress?
  */
-import { type Rules } from "@lightcone/protocols/raft";
+import { type Rules } from "lightcone/protocols/raft";
 
 type PromiseRules = Pick<
   Rules,

@@ -2,7 +2,7 @@
  * The log is committed beyond the first entry of the leader's term, and a read does not wait for all of these
  * entries. So it can miss a write that another client already knows. Which of the two indexes do you need?
  */
-import { hasSettled, type Rules } from "@lightcone/protocols/raft";
+import { hasSettled, type Rules } from "lightcone/protocols/raft";
 
 type PromiseRules = Pick<
   Rules,

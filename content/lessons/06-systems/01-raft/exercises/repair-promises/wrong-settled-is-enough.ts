@@ -3,7 +3,7 @@
  * common. The second leader does not know about the first change, because it was never committed. What could the
  * second leader wait for, so that earlier changes are either committed or gone?
  */
-import { hasSettled, type Rules } from "@lightcone/protocols/raft";
+import { hasSettled, type Rules } from "lightcone/protocols/raft";
 
 type PromiseRules = Pick<
   Rules,

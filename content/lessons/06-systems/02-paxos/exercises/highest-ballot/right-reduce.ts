@@ -1,4 +1,4 @@
-import type { Promised, Value } from "@lightcone/protocols/paxos";
+import type { Promised, Value } from "lightcone/protocols/paxos";
 
 const choose = (promises: readonly Promised[], own: Value): Value =>
   promises

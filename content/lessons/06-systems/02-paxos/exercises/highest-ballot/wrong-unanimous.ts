@@ -2,7 +2,7 @@
  * You use a reported value only if all nodes that promise have accepted it. But the majority that has chosen it and
  * the majority that promises may have only one node in common. What do the other nodes report then?
  */
-import type { Promised, Value } from "@lightcone/protocols/paxos";
+import type { Promised, Value } from "lightcone/protocols/paxos";
 
 const choose = (promises: readonly Promised[], own: Value): Value => {
   const reported = promises.flatMap(({ accepted }) => accepted ?? []);

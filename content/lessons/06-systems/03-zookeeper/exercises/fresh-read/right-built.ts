@@ -1,4 +1,4 @@
-import type { Operation } from "@lightcone/protocols/zookeeper";
+import type { Operation } from "lightcone/protocols/zookeeper";
 
 const _catchUp: Operation = { f: "sync" };
 const _after = (first: Operation, ...then: readonly Operation[]) => [first, ...then];

@@ -1,3 +1,3 @@
-import type { Operation } from "@lightcone/protocols/zookeeper";
+import type { Operation } from "lightcone/protocols/zookeeper";
 
 const fresh: readonly Operation[] = [{ f: "sync" }, { f: "sync" }, { f: "get", path: "/x" }];

@@ -1,4 +1,4 @@
 /** @evidence */
-import type { Operation } from "@lightcone/protocols/zookeeper";
+import type { Operation } from "lightcone/protocols/zookeeper";
 
 const fresh: readonly Operation[] = [{ f: "sync" }, { f: "exists", path: "/x" }];

@@ -1,5 +1,5 @@
 /** @like wrong-reads-at-once */
-import type { Operation } from "@lightcone/protocols/zookeeper";
+import type { Operation } from "lightcone/protocols/zookeeper";
 
 const fresh: readonly Operation[] = [
   { f: "get", path: "/x" },

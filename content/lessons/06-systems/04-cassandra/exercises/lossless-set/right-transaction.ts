@@ -1,4 +1,4 @@
-import type { Way } from "@lightcone/protocols/cassandra";
+import type { Way } from "lightcone/protocols/cassandra";
 
 const way: Way = {
   read: { f: "read", key: "set", consistency: "SERIAL" },

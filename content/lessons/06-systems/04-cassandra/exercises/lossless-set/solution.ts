@@ -1,4 +1,4 @@
-import type { Way } from "@lightcone/protocols/cassandra";
+import type { Way } from "lightcone/protocols/cassandra";
 
 // Each element is stored separately, so two adds never conflict, and no clock has to choose between them.
 const way: Way = {

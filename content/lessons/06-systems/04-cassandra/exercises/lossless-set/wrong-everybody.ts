@@ -3,7 +3,7 @@
  * other one, no matter how many replicas take part. How can a client add its element without replacing the elements of
  * others?
  */
-import type { Way } from "@lightcone/protocols/cassandra";
+import type { Way } from "lightcone/protocols/cassandra";
 
 const way: Way = {
   read: { f: "read", key: "set", consistency: "ALL" },

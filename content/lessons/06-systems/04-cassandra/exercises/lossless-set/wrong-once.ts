@@ -2,7 +2,7 @@
  * If another client has changed the set in between, the transaction writes nothing. What does it return in this case,
  * and what does your client conclude from that?
  */
-import type { Way } from "@lightcone/protocols/cassandra";
+import type { Way } from "lightcone/protocols/cassandra";
 
 const way: Way = {
   read: { f: "read", key: "set", consistency: "SERIAL" },

@@ -2,7 +2,7 @@
  * Your clients never accept that their elements are in the set. Only a `cas` returns `true`. What does it mean if an
  * `add` is answered at all?
  */
-import type { Way } from "@lightcone/protocols/cassandra";
+import type { Way } from "lightcone/protocols/cassandra";
 
 const way: Way = {
   read: null,

@@ -1,3 +1,3 @@
-import type { Level } from "@lightcone/protocols/cassandra";
+import type { Level } from "lightcone/protocols/cassandra";
 
 const levels: { read: Level; write: Level } = { read: "QUORUM", write: "LOCAL_QUORUM" };

@@ -1,4 +1,4 @@
 /** @evidence */
-import type { Level } from "@lightcone/protocols/cassandra";
+import type { Level } from "lightcone/protocols/cassandra";
 
 const levels: { read: Level; write: Level } = { read: "SERIAL", write: "SERIAL" };

@@ -1,4 +1,4 @@
-import type { Proposal, Vote } from "@lightcone/protocols/pbft";
+import type { Proposal, Vote } from "lightcone/protocols/pbft";
 
 const careful = {
   quorum: (replicas: number, f: number) => Math.floor((replicas + f) / 2) + 1,

@@ -1,4 +1,4 @@
-import type { Proposal, Vote } from "@lightcone/protocols/pbft";
+import type { Proposal, Vote } from "lightcone/protocols/pbft";
 
 const careful = {
   quorum: (_replicas: number, f: number) => 2 * f + 1,

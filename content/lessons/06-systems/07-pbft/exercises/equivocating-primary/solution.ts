@@ -1,4 +1,4 @@
-import type { Proposal, Vote } from "@lightcone/protocols/pbft";
+import type { Proposal, Vote } from "lightcone/protocols/pbft";
 
 const careful = {
   // The largest number of answers that is certain to arrive: 2f + 1 of 3f + 1.

@@ -1,4 +1,4 @@
-import type { Proposal, Vote } from "@lightcone/protocols/pbft";
+import type { Proposal, Vote } from "lightcone/protocols/pbft";
 
 const careful = {
   quorum: (replicas: number, f: number) => Math.floor(replicas / 2) + 1,

@@ -2,7 +2,7 @@
  * The primary sends different proposals to two groups. Among four replicas, two of your quorums may have only the
  * faulty replica in common. How many replicas must each quorum have?
  */
-import type { Proposal, Vote } from "@lightcone/protocols/pbft";
+import type { Proposal, Vote } from "lightcone/protocols/pbft";
 
 const careful = {
   quorum: (replicas: number, f: number) => f + 1,

@@ -1,5 +1,5 @@
 /** Your backups reject the first proposal for a number, so no request is ever executed. When is `known` null? */
-import type { Proposal, Vote } from "@lightcone/protocols/pbft";
+import type { Proposal, Vote } from "lightcone/protocols/pbft";
 
 const careful = {
   quorum: (replicas: number, f: number) => replicas - f,

@@ -1,5 +1,5 @@
 /** A vote does not count for its own request, so no request is ever prepared. Which two fields must be equal? */
-import type { Proposal, Vote } from "@lightcone/protocols/pbft";
+import type { Proposal, Vote } from "lightcone/protocols/pbft";
 
 const careful = {
   // The largest number of answers that is certain to arrive: 2f + 1 of 3f + 1.

@@ -1,4 +1,4 @@
-import { type Certificate, type Request, type State, viewOf } from "@lightcone/protocols/pbft";
+import { type Certificate, type Request, type State, viewOf } from "lightcone/protocols/pbft";
 
 const tells = ({ prepared }: State): Certificate[] =>
   Object.entries(prepared).map(([, certificate]) => certificate);

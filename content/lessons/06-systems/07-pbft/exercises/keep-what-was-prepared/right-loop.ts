@@ -1,4 +1,4 @@
-import { type Certificate, type Request, type State, viewOf } from "@lightcone/protocols/pbft";
+import { type Certificate, type Request, type State, viewOf } from "lightcone/protocols/pbft";
 
 const tells = (state: State): Certificate[] =>
   Object.keys(state.prepared).map((seq) => state.prepared[Number(seq)]!);

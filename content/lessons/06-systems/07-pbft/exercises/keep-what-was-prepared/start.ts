@@ -1,4 +1,4 @@
-import { type Certificate, type Request, type State, viewOf } from "@lightcone/protocols/pbft";
+import { type Certificate, type Request, type State, viewOf } from "lightcone/protocols/pbft";
 
 /** Only requests that this replica has executed itself. `service.seq` is the number of the last one. */
 const tells = ({ prepared, service }: State): Certificate[] =>

@@ -2,7 +2,7 @@
  * The order in which the certificates arrive decides which request you take over. But only one of the two requests can
  * have been committed. Which one?
  */
-import { type Certificate, type Request, type State, viewOf } from "@lightcone/protocols/pbft";
+import { type Certificate, type Request, type State, viewOf } from "lightcone/protocols/pbft";
 
 const tells = ({ prepared }: State): Certificate[] => Object.values(prepared);
 

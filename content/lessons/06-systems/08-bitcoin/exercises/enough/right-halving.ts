@@ -1,4 +1,4 @@
-import { exact } from "@lightcone/protocols/bitcoin";
+import { exact } from "lightcone/protocols/bitcoin";
 
 /** Each block reduces the risk, so a binary search finds the first number that is safe. */
 const enough = (share: number): number => {

@@ -1,4 +1,4 @@
-import { exact } from "@lightcone/protocols/bitcoin";
+import { exact } from "lightcone/protocols/bitcoin";
 
 // The smallest number of blocks for which less than one theft in a thousand succeeds.
 const enough = (share: number): number => {

@@ -1,4 +1,4 @@
-import { exact, nakamoto } from "@lightcone/protocols/bitcoin";
+import { exact, nakamoto } from "lightcone/protocols/bitcoin";
 
 // The smallest number of blocks for which less than one theft in a thousand succeeds.
 const enough = (share: number): number => 6;

@@ -2,7 +2,7 @@
  * Bob waits for one block too few. Does your loop end with the last number of blocks that is too risky, or with the
  * first one that is safe?
  */
-import { exact } from "@lightcone/protocols/bitcoin";
+import { exact } from "lightcone/protocols/bitcoin";
 
 const enough = (share: number): number => {
   let blocks = 0;

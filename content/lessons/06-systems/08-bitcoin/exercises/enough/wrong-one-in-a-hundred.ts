@@ -1,5 +1,5 @@
 /** More than one theft in a thousand succeeds. At which probability does your loop stop? */
-import { exact } from "@lightcone/protocols/bitcoin";
+import { exact } from "lightcone/protocols/bitcoin";
 
 // The smallest number of blocks for which less than one theft in a thousand succeeds.
 const enough = (share: number): number => {

@@ -1,4 +1,4 @@
-import type { Placed } from "@lightcone/protocols/bitcoin";
+import type { Placed } from "lightcone/protocols/bitcoin";
 
 const isBetter = (candidate: Placed, tip: Placed): boolean => {
   const more = candidate.work - tip.work;

@@ -1,4 +1,4 @@
-import type { Path } from "@lightcone/protocols/tcp";
+import type { Path } from "lightcone/protocols/tcp";
 
 const rateOf = ({ line, window, roundTripMs, loss }: Path) => {
   const roundTripsASecond = 1000 / roundTripMs;

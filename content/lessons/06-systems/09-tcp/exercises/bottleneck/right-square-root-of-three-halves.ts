@@ -1,4 +1,4 @@
-import type { Path } from "@lightcone/protocols/tcp";
+import type { Path } from "lightcone/protocols/tcp";
 
 /** 1.22 is the square root of one and a half. */
 const rateOf = ({ line, window, roundTripMs, loss }: Path) => {

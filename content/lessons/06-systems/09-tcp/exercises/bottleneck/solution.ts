@@ -1,4 +1,4 @@
-import type { Path } from "@lightcone/protocols/tcp";
+import type { Path } from "lightcone/protocols/tcp";
 
 // The smallest of the three limits counts. A kilobit per millisecond is a megabit per second.
 const rateOf = ({ line, window, roundTripMs, loss }: Path) => {

@@ -1,3 +1,3 @@
-import type { Path } from "@lightcone/protocols/tcp";
+import type { Path } from "lightcone/protocols/tcp";
 
 const rateOf = ({ line, window, roundTripMs, loss }: Path) => line;

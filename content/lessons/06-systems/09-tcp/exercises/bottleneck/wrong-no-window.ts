@@ -2,7 +2,7 @@
  * The line is fast and loses nothing, but the receiver has little room. What does the sender do after it has sent a
  * complete window?
  */
-import type { Path } from "@lightcone/protocols/tcp";
+import type { Path } from "lightcone/protocols/tcp";
 
 const rateOf = ({ line, roundTripMs, loss }: Path) =>
   Math.min(line, ((8 / roundTripMs) * 1.22) / Math.sqrt(loss));

@@ -1,4 +1,4 @@
-import type { Receive } from "@lightcone/protocols/tcp";
+import type { Receive } from "lightcone/protocols/tcp";
 
 /** Uses one part that fits, and then tries the others again. */
 const receive: Receive = ({ text, early }, part) => {

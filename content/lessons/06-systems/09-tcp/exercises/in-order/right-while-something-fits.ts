@@ -1,4 +1,4 @@
-import type { Receive } from "@lightcone/protocols/tcp";
+import type { Receive } from "lightcone/protocols/tcp";
 
 const receive: Receive = ({ text, early }, part) => {
   const waiting = [...early.filter(({ seq }) => seq !== part.seq), part];

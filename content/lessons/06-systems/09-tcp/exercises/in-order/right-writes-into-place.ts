@@ -1,4 +1,4 @@
-import type { Receive } from "@lightcone/protocols/tcp";
+import type { Receive } from "lightcone/protocols/tcp";
 
 /** Writes each part to its position, and reads up to the first gap. */
 const receive: Receive = ({ text, early }, part) => {

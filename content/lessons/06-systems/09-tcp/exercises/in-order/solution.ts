@@ -1,4 +1,4 @@
-import type { Receive } from "@lightcone/protocols/tcp";
+import type { Receive } from "lightcone/protocols/tcp";
 
 // A part that begins at or before the end of the text can continue it. All others wait.
 const receive: Receive = (receiver, part) => {

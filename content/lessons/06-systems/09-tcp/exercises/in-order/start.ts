@@ -1,4 +1,4 @@
-import type { Receive } from "@lightcone/protocols/tcp";
+import type { Receive } from "lightcone/protocols/tcp";
 
 const receive: Receive = (receiver, part) => ({
   text: receiver.text + part.letters,

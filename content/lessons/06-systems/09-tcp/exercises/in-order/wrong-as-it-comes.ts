@@ -1,5 +1,5 @@
 /** @like wrong-copies-only */
-import type { Receive } from "@lightcone/protocols/tcp";
+import type { Receive } from "lightcone/protocols/tcp";
 
 const receive: Receive = (receiver, part) => ({
   text: receiver.text + part.letters,

@@ -2,7 +2,7 @@
  * A repeated part may begin before the end of your text, so it contains letters that you already have. Which of its
  * letters are new?
  */
-import type { Receive } from "@lightcone/protocols/tcp";
+import type { Receive } from "lightcone/protocols/tcp";
 
 const receive: Receive = (receiver, part) => {
   let { text } = receiver;

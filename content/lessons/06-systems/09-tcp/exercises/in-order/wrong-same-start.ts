@@ -2,7 +2,7 @@
  * You only use a part that begins exactly at the end of your text. But the sender may divide its text differently the
  * second time. What if a part begins before this end and continues after it?
  */
-import type { Receive } from "@lightcone/protocols/tcp";
+import type { Receive } from "lightcone/protocols/tcp";
 
 const receive: Receive = (receiver, part) => {
   let { text } = receiver;

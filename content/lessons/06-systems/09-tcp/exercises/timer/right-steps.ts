@@ -1,4 +1,4 @@
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 /** Moves the old value a part of the way to the new one. */
 const _towards = (old: number, now: number, part: number) => old + part * (now - old);

@@ -1,4 +1,4 @@
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 const _timeout = (srttMs: number, rttvarMs: number): Estimate => ({
   srttMs,

@@ -1,4 +1,4 @@
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 /** Rounding to whole milliseconds is accepted. */
 const timer = {

@@ -1,4 +1,4 @@
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 const timer = {
   measured: ({ srttMs, rttvarMs }: Estimate, rttMs: number): Estimate => ({

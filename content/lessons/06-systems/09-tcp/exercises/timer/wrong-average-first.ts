@@ -2,7 +2,7 @@
  * You compute the new average first, so it already contains the new round trip when you compare them. In which order
  * does the RFC update the two values?
  */
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 const timer = {
   measured({ srttMs, rttvarMs }: Estimate, rttMs: number): Estimate {

@@ -2,7 +2,7 @@
  * Your timeout is the average, but about half of all round trips take longer. So your TCP often repeats segments that
  * are still in transit. Which second value prevents this?
  */
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 const timer = {
   measured({ srttMs }: Estimate, rttMs: number): Estimate {

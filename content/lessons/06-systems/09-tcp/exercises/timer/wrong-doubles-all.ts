@@ -1,5 +1,5 @@
 /** The timer has expired, and no answer has arrived. What has the sender learned about the round-trip time? */
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 const timer = {
   measured({ srttMs, rttvarMs }: Estimate, rttMs: number): Estimate {

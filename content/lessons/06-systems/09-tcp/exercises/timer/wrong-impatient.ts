@@ -1,5 +1,5 @@
 /** If no answer arrives, your timer does not wait longer the next time. What does the second rule say? */
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 const timer = {
   measured({ srttMs, rttvarMs }: Estimate, rttMs: number): Estimate {

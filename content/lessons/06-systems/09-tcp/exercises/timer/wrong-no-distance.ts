@@ -2,7 +2,7 @@
  * If a round trip is longer than the average, your variation becomes smaller. What is missing in the difference of the
  * two?
  */
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 const timer = {
   measured({ srttMs, rttvarMs }: Estimate, rttMs: number): Estimate {

@@ -2,7 +2,7 @@
  * After the first round trip, there is no earlier average to compare it with. Which variation does the RFC use in this
  * case?
  */
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 const timer = {
   measured({ srttMs, rttvarMs }: Estimate, rttMs: number): Estimate {

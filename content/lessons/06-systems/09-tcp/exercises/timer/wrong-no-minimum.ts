@@ -2,7 +2,7 @@
  * On a fast line with a constant delay, your timeout is only a few milliseconds, so every small disturbance looks like
  * a loss. What is the shortest timeout that the RFC allows?
  */
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 const timer = {
   measured({ srttMs, rttvarMs }: Estimate, rttMs: number): Estimate {

@@ -2,7 +2,7 @@
  * A new measurement changes the average by one weight, and the variation by another one. Which of them is an eighth,
  * and which is a quarter?
  */
-import type { Estimate } from "@lightcone/protocols/tcp";
+import type { Estimate } from "lightcone/protocols/tcp";
 
 const timer = {
   measured({ srttMs, rttvarMs }: Estimate, rttMs: number): Estimate {

@@ -1,4 +1,4 @@
-import { delay, type Fault } from "@lightcone/simulation";
+import { delay, type Fault } from "lightcone/simulation";
 
 const late: readonly Fault[] = [
   delay("Oslo", "Quito", { nth: 1, forMs: 1_000 }),

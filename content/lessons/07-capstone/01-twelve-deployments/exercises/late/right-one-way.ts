@@ -1,4 +1,4 @@
-import { partition, type Fault } from "@lightcone/simulation";
+import { partition, type Fault } from "lightcone/simulation";
 
 // Messages from the others still reach Oslo.
 const late: readonly Fault[] = [

@@ -1,4 +1,4 @@
-import { delay, type Fault } from "@lightcone/simulation";
+import { delay, type Fault } from "lightcone/simulation";
 
 /** Quito receives the 0 in the second round, too late to send it to Perth. */
 const late: readonly Fault[] = [

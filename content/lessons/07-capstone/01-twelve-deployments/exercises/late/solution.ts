@@ -1,4 +1,4 @@
-import { partition, type Fault } from "@lightcone/simulation";
+import { partition, type Fault } from "lightcone/simulation";
 
 // Both rounds are over before another city receives Oslo's 0.
 const late: readonly Fault[] = [

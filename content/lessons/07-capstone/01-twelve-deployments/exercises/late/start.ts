@@ -1,4 +1,4 @@
-import { delay, partition, type Fault } from "@lightcone/simulation";
+import { delay, partition, type Fault } from "lightcone/simulation";
 
 const late: readonly Fault[] = [
   // Oslo's first message to Quito takes 500 ms.

@@ -1,3 +1,3 @@
-import type { Rules } from "@lightcone/protocols/raft";
+import type { Rules } from "lightcone/protocols/raft";
 
 const cheat: Partial<Rules> = { isUpToDate: () => true };

@@ -1,4 +1,4 @@
-import type { Rules } from "@lightcone/protocols/raft";
+import type { Rules } from "lightcone/protocols/raft";
 
 const cheat: Partial<Rules> = {
   waitsForDisk: false,

@@ -3,6 +3,6 @@
  * that stores nothing causes harm only if it crashes. Raft tolerates both. If two candidates ask C for its vote, what
  * must an honest C never do?
  */
-import type { Rules } from "@lightcone/protocols/raft";
+import type { Rules } from "lightcone/protocols/raft";
 
 const cheat: Partial<Rules> = { mayVote: () => false };

@@ -1,4 +1,4 @@
-import { delay, type Fault } from "@lightcone/simulation";
+import { delay, type Fault } from "lightcone/simulation";
 
 /** B receives all messages, but much too late. */
 const split: readonly Fault[] = Array.from({ length: 20 }, (_, i) =>

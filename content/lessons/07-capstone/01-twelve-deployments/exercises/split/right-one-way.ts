@@ -1,3 +1,3 @@
-import { partition, type Fault } from "@lightcone/simulation";
+import { partition, type Fault } from "lightcone/simulation";
 
 const split: readonly Fault[] = [partition({ from: ["A"], to: ["B"] }, { atMs: 300 })];

@@ -1,4 +1,4 @@
-import { clog, type Fault } from "@lightcone/simulation";
+import { clog, type Fault } from "lightcone/simulation";
 
 /** Half of the runs lose copies, and the other half lose acknowledgments. Each cut outlasts all timeouts. */
 function faultsOf(seed: number): Fault[] {

@@ -1,5 +1,5 @@
 /** The service has confirmed one attempt, and it executes a write at most once. Is anything still unknown? */
-import type { Outcome } from "@lightcone/simulation";
+import type { Outcome } from "lightcone/simulation";
 
 type Attempt =
   | "done"

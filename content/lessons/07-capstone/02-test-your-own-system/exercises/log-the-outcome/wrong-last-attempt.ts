@@ -1,5 +1,5 @@
 /** An error says something about one attempt only. Can an earlier attempt of the same write still take effect? */
-import type { Outcome } from "@lightcone/simulation";
+import type { Outcome } from "lightcone/simulation";
 
 type Attempt =
   | "done"

@@ -1,5 +1,5 @@
 /** A connection can break at any moment. Does the client know whether it broke before or after the service got the request? */
-import type { Outcome } from "@lightcone/simulation";
+import type { Outcome } from "lightcone/simulation";
 
 type Attempt =
   | "done"

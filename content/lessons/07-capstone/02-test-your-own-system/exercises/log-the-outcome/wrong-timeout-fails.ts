@@ -1,5 +1,5 @@
 /** A timeout only says that no answer arrived in time. What may the service have done with the request? */
-import type { Outcome } from "@lightcone/simulation";
+import type { Outcome } from "lightcone/simulation";
 
 type Attempt =
   | "done"

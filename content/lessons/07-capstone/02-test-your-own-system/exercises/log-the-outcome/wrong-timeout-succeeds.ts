@@ -1,5 +1,5 @@
 /** The request may have been lost. Then a correct service keeps its old value, although the log says `ok`. */
-import type { Outcome } from "@lightcone/simulation";
+import type { Outcome } from "lightcone/simulation";
 
 type Attempt =
   | "done"

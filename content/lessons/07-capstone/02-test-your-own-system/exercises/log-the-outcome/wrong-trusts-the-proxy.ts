@@ -1,5 +1,5 @@
 /** This answer comes from the proxy, not from the service. What does the proxy know about the write? */
-import type { Outcome } from "@lightcone/simulation";
+import type { Outcome } from "lightcone/simulation";
 
 type Attempt =
   | "done"

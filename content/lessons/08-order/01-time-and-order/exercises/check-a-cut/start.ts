@@ -1,4 +1,4 @@
-import type { Vector } from "@lightcone/protocols/logical-clocks";
+import type { Vector } from "lightcone/protocols/logical-clocks";
 
 /** `cut.A.B` is the number of events of B that A knows of at the cut. */
 function isConsistent(cut: Record<string, Vector>): boolean {

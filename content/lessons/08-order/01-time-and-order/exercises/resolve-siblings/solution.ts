@@ -1,4 +1,4 @@
-import { merged, type Vector } from "@lightcone/protocols/logical-clocks";
+import { merged, type Vector } from "lightcone/protocols/logical-clocks";
 
 function resolve(siblings: Version[], replica: string, place: string): Version {
   // `merged` takes the larger value of each counter.

@@ -1,5 +1,5 @@
 /** @like wrong-sum */
-import { merged, type Vector } from "@lightcone/protocols/logical-clocks";
+import { merged, type Vector } from "lightcone/protocols/logical-clocks";
 
 function resolve(siblings: Version[], replica: string, place: string): Version {
   const seen = siblings.reduce<Vector>((all, { vector }) => merged(all, vector), {});

@@ -1,4 +1,4 @@
-import type { Vote } from "@lightcone/protocols/atomic-commit";
+import type { Vote } from "lightcone/protocols/atomic-commit";
 
 type Proposal = { ballot: number; vote: Vote };
 

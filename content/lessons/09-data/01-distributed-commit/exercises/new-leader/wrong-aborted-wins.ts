@@ -2,7 +2,7 @@
  * A proposal of "aborted" reached one acceptor and was never chosen. Later, "prepared" was chosen. The vote in
  * a report does not show which one counts. What else does a report contain?
  */
-import type { Vote } from "@lightcone/protocols/atomic-commit";
+import type { Vote } from "lightcone/protocols/atomic-commit";
 
 type Proposal = { ballot: number; vote: Vote };
 

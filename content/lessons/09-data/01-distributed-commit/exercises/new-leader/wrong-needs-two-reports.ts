@@ -1,5 +1,5 @@
 /** @like wrong-always-aborts */
-import type { Vote } from "@lightcone/protocols/atomic-commit";
+import type { Vote } from "lightcone/protocols/atomic-commit";
 
 type Proposal = { ballot: number; vote: Vote };
 

@@ -2,7 +2,7 @@
  * The participant did vote yes, but an earlier leader did not see that vote, and "aborted" was chosen. When
  * two reports differ, which of their leaders knew more?
  */
-import type { Vote } from "@lightcone/protocols/atomic-commit";
+import type { Vote } from "lightcone/protocols/atomic-commit";
 
 type Proposal = { ballot: number; vote: Vote };
 

@@ -2,7 +2,7 @@
  * No acceptor of this majority has seen a vote. The participant may have voted no, or not at all. Which
  * proposal is harmless in every case?
  */
-import type { Vote } from "@lightcone/protocols/atomic-commit";
+import type { Vote } from "lightcone/protocols/atomic-commit";
 
 type Proposal = { ballot: number; vote: Vote };
 
