@@ -3,7 +3,7 @@ import { canonicalText } from "@lightcone/simulation/parts";
 import { operationsOf } from "../history/operation.ts";
 import { brief } from "../specifications/specification.ts";
 import { checkTransactions } from "../transactions/check-transactions.ts";
-import { baseLevels, isStrong } from "../transactions/levels.ts";
+import { baseLevels, isStrong, type StrongLevel } from "../transactions/levels.ts";
 import type { TransactionOptions } from "../transactions/options.ts";
 import { checkStrongLevel, type LevelVerdict } from "../transactions/strong-levels.ts";
 import type { TransactionVerdict } from "../transactions/verdict.ts";
@@ -56,10 +56,19 @@ export function checkWorkload(model: TransactionType, task: Task): Findings {
       if (worst === null || rankOf(soFar) > rankOf(worst)) task.partial(findings({ key, ...soFar }));
     };
     const options = { ...start.options, limit };
-    const verdict = checkTransactions(start.events, { ...options, onPartial }, meter);
-    const result = isStrong(level)
-      ? checkStrongLevel(level, start.events, verdict, options, meter)
-      : atBaseLevel(verdict);
+    // A higher limit is meant for the level that decides.
+    const verdict = checkTransactions(
+      start.events,
+      { ...(isStrong(level) ? start.options : options), onPartial },
+      meter,
+    );
+    const strong = (name: StrongLevel) => checkStrongLevel(name, start.events, verdict, options, meter);
+    let result = isStrong(level) ? strong(level) : atBaseLevel(verdict);
+    // Most databases keep each client's order, and the search among such orders is much shorter.
+    if (result.finding.kind === "unknown" && (level === "snapshot-isolation" || level === "serializable")) {
+      const inSessions = strong(`strong-session-${level}`);
+      if (inSessions.finding.kind === "holds") result = inSessions;
+    }
     const outcome = outcomes[result.finding.kind];
     if (outcome === "valid") tally.valid++;
     else tally[outcome].push(key);

@@ -79,19 +79,19 @@ function failed(known: Report, reason: string): Report {
 
 type Thread = {
   readonly worker: Worker;
-  /** Tells the latest listener why the thread has ended, also if it ended earlier. */
+  /** Gives the latest listener the reason why the thread has ended, also if it ended earlier. */
   readonly failure: { listen(listener: (reason: string) => void): void };
 };
 
 function startThread(): Thread {
   const worker = new Worker(builtFile("history-thread"));
   let reason: string | null = null;
-  let tell: (reason: string) => void = () => {};
+  let notify: (reason: string) => void = () => {};
   worker.on("error", (error: NodeJS.ErrnoException) => {
     const isMemory = error.code === "ERR_WORKER_OUT_OF_MEMORY" || /allocation failed/i.test(error.message);
     reason = isMemory ? outOfMemory : `The check failed because of a bug in Lightcone: ${error.message}`;
-    tell(reason);
+    notify(reason);
   });
-  const listen = (listener: typeof tell) => (reason === null ? void (tell = listener) : listener(reason));
+  const listen = (listener: typeof notify) => (reason === null ? void (notify = listener) : listener(reason));
   return { worker, failure: { listen } };
 }

@@ -48,12 +48,12 @@ describe("a file", () => {
   });
 
   test("has a report that a notebook can export with its picture", async () => {
-    const told = describeShown({ type: "report", data: await reportOn(skew) });
-    expect(told).toContainEqual({
+    const described = describeShown({ type: "report", data: await reportOn(skew) });
+    expect(described).toContainEqual({
       text: expect.stringContaining("write skew"),
       svg: expect.stringContaining("<svg"),
     });
-    expect(told).toContainEqual(expect.stringContaining("T1 before T2"));
+    expect(described).toContainEqual(expect.stringContaining("T1 before T2"));
   });
 });
 
