@@ -152,7 +152,7 @@ describe("in every order of events", () => {
     const { verdict, unreached, distinct, depth } = explore(protocol, options);
     expect({ verdict, unreached }).toEqual({ verdict: { kind: "ok" }, unreached: [] });
     expect({ distinct, depth }).toEqual(
-      deep({ distinct: 9_121, depth: 29 }, { distinct: 122_363, depth: 37 }),
+      deep({ distinct: 5_218, depth: 28 }, { distinct: 43_450, depth: 35 }),
     );
     covered({ states: distinct });
   });

@@ -65,7 +65,7 @@ describe("in every order of events", () => {
   );
 
   it("a client gets the event of a watch before it sees a later state", () => {
-    expect(exhausted(watching)).toBe(8_396);
+    expect(exhausted(watching)).toBe(6_736);
   });
 
   it.each([

@@ -56,11 +56,11 @@ const totalOrderMonitor = monitor<Order>({ all: [], upTo: {} }, (memory, { id, s
 /** Remembers all broadcast transactions. Each delivered one must be among them. */
 const integrityMonitor = monitor<readonly Transaction[]>([], (all, { state }) => {
   const { history, delivered, currentEpoch } = state;
+  const isKnown = (one: Transaction) => all.findLastIndex((other) => isEqual(one, other)) >= 0;
   const last = history.log.at(-1);
-  if (isPrimary(state) && last?.zxid[0] === currentEpoch && all.at(-1) !== last && !all.includes(last))
-    return [...all, last];
+  if (isPrimary(state) && last?.zxid[0] === currentEpoch && !isKnown(last)) return [...all, last];
   const newest = history.log.findLast(({ zxid }) => isSame(zxid, delivered));
-  return !newest || all.includes(newest) || all.some((one) => isEqual(one, newest)) ? all : null;
+  return !newest || isKnown(newest) ? all : null;
 });
 
 /** Remembers the last delivered transaction and the latest primary's epoch. */
