@@ -1,5 +1,13 @@
 import { covered, deep } from "@lightcone/config/covered";
-import { asynchronous, crashRecovery, crashStop, durable, links, systemModel } from "@lightcone/simulation";
+import {
+  asynchronous,
+  crashRecovery,
+  crashStop,
+  durable,
+  effects,
+  links,
+  systemModel,
+} from "@lightcone/simulation";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { explore } from "../explore.ts";
@@ -70,6 +78,22 @@ it.each([false, true])("EP1 workers miss no late flaw of a system; shared memory
 });
 
 describe("EP1 several workers have the result of one", () => {
+  it.each([
+    ["CBD", "illegal"],
+    ["DCB", "illegal"],
+    ["none", "ok"],
+  ])("if the order of keys %s violates a property", (order, kind) => {
+    const protocol = {
+      name: "greetings",
+      init: ({ peers }) => [{}, ...effects().broadcast(peers, { type: "Hello" })],
+      onMessage: { Hello: (heard, _, { from }) => [{ ...heard, [from]: true }] },
+      onTimer: {},
+      always: { good: ([a]) => Object.keys(a.state).join("") !== order },
+    };
+    const { result, isRepeated } = together(protocol, { nodes: 4, model: modelWith() }, 2, { width: 20 });
+    expect([result.verdict.kind, isRepeated]).toEqual([kind, kind === "illegal"]);
+  });
+
   it("for random graphs with cycles, violations, liveness properties and limits", () => {
     const graphs = fc.array(fc.array(fc.nat(299), { maxLength: 5 }), { minLength: 300, maxLength: 300 });
     const limits = fc.constantFrom({}, {}, {}, { depth: 6 }, { states: 150 });

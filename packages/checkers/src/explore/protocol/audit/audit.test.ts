@@ -28,6 +28,7 @@ describe.each(["BCD", "CBD", "DBC", "DCB"])("E41 the order of keys %s is found",
     Object.entries({
       "a handler": { onTimer: { wake: (state) => judge(state) } },
       "an invariant": { always: { good: ([a]) => !isBad(a.state) } },
+      "a property of steps": { onStep: { good: (before) => !isBad(before) } },
       "a monitor": {
         monitors: {
           good: { init: { heard: {} }, step: (_, __, [a]) => a.state, holds: (memory) => !isBad(memory) },
@@ -49,6 +50,20 @@ describe.each(["BCD", "CBD", "DBC", "DCB"])("E41 the order of keys %s is found",
       },
     }),
   )("in %s", (_, parts) => expect(kindOf({ ...collecting, ...parts }, { nodes: 4 })).toBe("illegal"));
+
+  it.each([{ partialOrder: true }, { strategy: "depth-first" }, { time: { tickMs: 10 } }])(
+    "with %j",
+    (more) => {
+      const onTimer = { wake: (state) => judge(state) };
+      expect(kindOf({ ...collecting, onTimer }, { nodes: 4, ...more })).toBe("illegal");
+    },
+  );
+
+  it("in a goal", () => {
+    const holds = ([a]) => Object.keys(a.state.heard).length === 3 && !isBad(a.state);
+    const eventually = { good: { withinMs: 100, holds } };
+    expect(kindOf({ ...collecting, eventually }, { nodes: 4, liveness: true })).toBe("illegal");
+  });
 
   it("on a disk", () => {
     const stored = { ...collecting, durable: (state) => state, onRestart: (state) => judge(state) };
