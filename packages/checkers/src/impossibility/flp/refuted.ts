@@ -46,7 +46,7 @@ function refuted(
   attempt: AnyAttempt,
   inputs: readonly Bit[],
   adversary: Adversary,
-  { property, steps, story, execution }: Counterexample<unknown> | ReturnType<typeof tell>,
+  { property, steps, story, execution }: Counterexample<unknown>,
   { before, after, starts, loopsTo, staysBivalent }: Found,
 ): Refuted<FlpEvidence> {
   const drawn = execution!;
