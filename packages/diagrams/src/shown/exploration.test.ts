@@ -54,7 +54,7 @@ describe("an exploration in words", () => {
       headline: expect.stringContaining("not all states were seen"),
     });
     expect(headline(broken())).toBe("“mutual exclusion” is broken after 2 steps.");
-    expect(headline({ ...ok, verdict: { kind: "unknown", limit: "1,000 states" } })).toBe(
+    expect(headline({ ...ok, complete: false, verdict: { kind: "unknown", limit: "1,000 states" } })).toBe(
       "Not decided: the search ended at its limit (1,000 states).",
     );
   });
