@@ -59,7 +59,8 @@ export function systemTask<State>(
 const mostForms = 200_000;
 
 const doubtsReferences = <State>({ references }: SystemSpace<State>, states: number): boolean =>
-  references !== null && (references.isSuspicious || (references.sawOtherSharing && states <= sample.first));
+  references !== null &&
+  (references.isSuspicious || (states <= sample.first && references.sawOtherSharing()));
 
 /** If a complete search may have merged different forms of a state, a second one keeps them apart. */
 function auditForms<State>(

@@ -19,6 +19,8 @@ export class StructuralHash {
   /** Two words for each element of the remembered lists. */
   private elementWords = new Int32Array(256);
   private elements = 0;
+  /** Looking for named properties is slow, and the value of `compareWith` has passed that check before. */
+  private checksLists = true;
   private readonly forms: SeenForms | null;
 
   /** `forms` is told about the details that the hash ignores. */
@@ -42,6 +44,12 @@ export class StructuralHash {
    * then not read again, because most states share most of their parts with the state before them.
    */
   compareWith(value: unknown): void {
+    this.checksLists = false;
+    this.remember(value);
+    this.checksLists = true;
+  }
+
+  private remember(value: unknown): void {
     this.fields.length = 0;
     this.list = null;
     this.elements = 0;
@@ -135,7 +143,7 @@ export class StructuralHash {
   }
 
   private readList(list: readonly unknown[], known: KnownList | null): boolean {
-    if (Object.values(list).length !== list.length) return false; // it has holes or named properties
+    if (this.checksLists && Object.values(list).length !== list.length) return false;
     if (known !== null) return this.readSimilar(list, known);
     let low = 0x2545f491 ^ list.length;
     let high = 0x6c078965;

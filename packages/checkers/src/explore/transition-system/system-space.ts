@@ -74,8 +74,6 @@ export class SystemSpace<State> implements Space<State> {
     this.system.initial.forEach((state, i) => this.offer(found, state, -1, i));
     if (found.violation !== null) return;
     this.references = new ReferenceProbe(this.system, this.successorsOf);
-    this.references.sawOtherSharing =
-      found.visited.size < found.generated && typeof this.system.initial[0] === "object";
   }
 
   expand(found: Found, place: number): void {
@@ -129,7 +127,7 @@ export class SystemSpace<State> implements Space<State> {
 
   private checkedTransitions(state: State): readonly Transition<State>[] {
     const transitions = [...pureTransitions(this.system, state, this.hash)];
-    this.references?.probe(state, targetsOf(transitions), this.expanded <= sample.first);
+    this.references?.probe(state, targetsOf(transitions));
     return transitions;
   }
 

@@ -30,7 +30,11 @@ export class FormSpace<State> extends SystemSpace<State> {
 
   protected override transitions(state: State): readonly Transition<State>[] {
     const transitions = [...transitionsFrom(this.system, state)];
-    if (this.findsConstants) this.identities.writer.addConstants(transitions, this.successorsOfCopy(state));
+    if (this.findsConstants)
+      this.identities.writer.addConstants(
+        transitions.map((step) => step.state),
+        this.successorsOfCopy(state),
+      );
     return transitions;
   }
 

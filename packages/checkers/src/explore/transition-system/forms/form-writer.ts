@@ -34,9 +34,15 @@ export class FormWriter {
   }
 
   /** Finds and distinguishes the constants of a model: the objects that a state and its copy both lead to. */
-  addConstants(successors: readonly unknown[], ofCopy: readonly unknown[]): object[] {
-    const others = containersIn(ofCopy);
-    const constants = [...containersIn(successors)].filter((part) => others.has(part));
+  addConstants(successors: readonly unknown[], ofCopy: readonly unknown[]): Set<object> {
+    const constants = new Set<object>();
+    const compare = (one: unknown, other: unknown): void => {
+      if (!isContainer(one) || !isContainer(other)) return;
+      if (one === other) containersIn(one, constants);
+      else if (Array.isArray(one)) for (let i = 0; i < one.length; i++) compare(one[i], other[i]);
+      else for (const key in one) compare(one[key], other[key]);
+    };
+    compare(successors, ofCopy);
     for (const constant of constants) this.distinguish(constant);
     return constants;
   }

@@ -1,22 +1,22 @@
-import { absent, PairTable } from "../../table/pair-table.ts";
 import { StructuralHash } from "../structural-hash.ts";
 import type { TransitionSystem } from "../transition-system.ts";
 import { containersIn, copyOf, FormWriter, isContainer } from "./form-writer.ts";
+
+/** The sharing of objects is compared among this many generated states. */
+const mostStates = 10_000;
 
 /** Looks at some states for signs that a model compares objects with `===`. */
 export class ReferenceProbe<State> {
   /** Whether a copy of a state had other successors, or a constant has a double with equal data. */
   isSuspicious = false;
-  /** Whether two equal states shared their objects in different ways. That is common, and mostly harmless. */
-  sawOtherSharing = false;
   private readonly system: TransitionSystem<State>;
   private readonly successorsOf: (state: State) => State[];
   private readonly writer = new FormWriter();
   private readonly hash = new StructuralHash();
   /** The constants and the parts of the first initial state, by their data. */
   private readonly constants = new Map<string, object>();
-  /** The hash of each state's form, by that of its data. */
-  private readonly forms = new PairTable();
+  /** The first states that the probe saw. */
+  private readonly states: State[] = [];
 
   constructor(system: TransitionSystem<State>, successorsOf: (state: State) => State[]) {
     this.system = system;
@@ -24,13 +24,13 @@ export class ReferenceProbe<State> {
     for (const part of containersIn(system.initial[0])) this.constants.set(this.keyOf(part), part);
   }
 
-  probe(state: State, successors: readonly State[], notesSharing: boolean): void {
+  probe(state: State, successors: readonly State[]): void {
     if (this.isSuspicious || !isContainer(state)) return;
     try {
       const ofCopy = this.successorsOf(copyOf(state));
       if (this.keyOf(successors) !== this.keyOf(ofCopy)) this.isSuspicious = true;
       for (const constant of this.writer.addConstants(successors, ofCopy)) this.noteConstant(constant);
-      if (notesSharing) for (const one of [state, ...successors]) this.noteSharing(one);
+      for (const one of [state, ...successors]) if (this.states.length < mostStates) this.states.push(one);
     } catch {
       this.isSuspicious = true; // `next` fails on the copy, but not on the state
     }
@@ -44,14 +44,17 @@ export class ReferenceProbe<State> {
     this.constants.set(key, constant);
   }
 
-  private noteSharing(state: State): void {
-    const { hash, forms } = this;
-    if (this.sawOtherSharing || !hash.take(state)) return;
-    const { low, high } = hash;
-    hash.take(this.writer.textOf(state));
-    const known = forms.get(low, high);
-    if (known === absent) forms.set(low, high, hash.low >>> 1);
-    else this.sawOtherSharing = known !== hash.low >>> 1;
+  /** Whether equal states may share their objects in different ways. That is common, and mostly harmless. */
+  sawOtherSharing(): boolean {
+    const initial = this.system.initial.filter(isContainer).map((state) => this.keyOf(state));
+    if (new Set(initial).size < initial.length) return true;
+    const forms = new Map<string, string>();
+    for (const state of this.states) {
+      const [key, form] = [this.keyOf(state), this.writer.textOf(state)];
+      if ((forms.get(key) ?? form) !== form) return true;
+      forms.set(key, form);
+    }
+    return false;
   }
 
   private keyOf(value: unknown): string {
