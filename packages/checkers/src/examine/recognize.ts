@@ -119,7 +119,11 @@ function byValues(
       events.every((event) => typeof (fieldOf(event, "value") ?? 1) === "number");
     if (isCount) return "counter";
     if (reads.every((result) => Array.isArray(result))) return "set";
-    const reason = "A counter adds and returns numbers, and a set returns lists, but the values fit neither.";
+    const odd = [...reads, ...events.map((event) => fieldOf(event, "value"))].find(
+      (value) => typeof value === "string",
+    );
+    const example = odd === undefined ? "" : `: ${brief(odd)} is text`;
+    const reason = `A counter adds and returns numbers, and a set returns lists, but the values fit neither${example}.`;
     return ask(reason, "counter", "set");
   }
   return modelOf(events) ?? candidates.find((model) => fits(model, names))!;

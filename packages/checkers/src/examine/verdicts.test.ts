@@ -73,7 +73,11 @@ test.each<[string, string, string, Options?]>([
     "unreadable",
     oneByOne([txn(["w", "a", 1], ["w", "b", 1])[0], [["w", "a", 1]]]),
   ],
-  ["decimal amounts", "valid", csv("add,k,1.10", "add,k,2.20", "read,k,3.30", "read,k,3.3")],
+  [
+    "decimal amounts",
+    "valid",
+    csv("add,k,1.10", "add,k,2.20", "read,k,3.30", "read,k,3.3", "read,k,3.3E+00"),
+  ],
   ["a wrong decimal sum", "invalid", csv("add,k,1.10", "add,k,2.20", "read,k,3.20")],
   ["a decimal between brackets", "valid", csv("write,k,1.10", "cas,k,[1.10 2.50]", "read,k,2.50")],
   ["the keys 1.1 and 1.10", "valid", csv("write,1.1,a", "write,1.10,b", "read,1.1,a")],

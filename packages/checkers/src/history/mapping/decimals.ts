@@ -3,7 +3,9 @@ import type { Value } from "@lightcone/simulation";
 import { isFields, isList, type Listener, type Recorded } from "../record.ts";
 
 const isDecimal = (value: Value | undefined): value is string =>
-  typeof value === "string" && value.length <= 15 && /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/.test(value);
+  typeof value === "string" &&
+  value.length <= 15 &&
+  /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]\d\d?)?$/i.test(value);
 
 const asNumber = (value: Value): Value => (isDecimal(value) ? Number(value) + 0 : value);
 
