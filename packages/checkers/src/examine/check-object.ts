@@ -9,7 +9,7 @@ import { judgeKey, type Judgment, type Key } from "./judge-key.ts";
 import { counted, some } from "./phrases.ts";
 import type { KeyResults } from "./report.ts";
 import { byKey, type Findings, isKeyed, isRecord, noFindings, type Question, type Task } from "./task.ts";
-import { unwrittenRead } from "./unwritten-reads.ts";
+import { hasTypeHint, unwrittenRead } from "./unwritten-reads.ts";
 import { leftInQueue, weakerResult, weakerTestOf } from "./weaker-checks.ts";
 
 const defaultLimit = 5_000_000;
@@ -80,7 +80,8 @@ function resultOf(model: ModelName, own: Key, judgment: Judgment): Result {
   return {
     ...judgment,
     own,
-    breach: test?.breach(own.operations, judgment.state) ?? unwrittenRead(model, own, judgment.state),
+    breach:
+      test === null ? unwrittenRead(model, own, judgment.state) : test.breach(own.operations, judgment.state),
   };
 }
 
@@ -127,7 +128,7 @@ function findingsOf(model: ModelName, { events, options }: Task, results: readon
   const test = weakerTestOf(model, worst.own.operations);
   const firstBreach = breach ?? results.find((result) => result.breach !== null)?.breach ?? null;
   const found = test === null ? known : { ...known, weaker: weakerResult(test, firstBreach) };
-  const notes = test === null && breach !== null ? [breach] : found.notes;
+  const notes = breach !== null && hasTypeHint(breach) ? [breach] : found.notes;
   if (verdict.kind !== "unknown") return { ...found, notes, outcome: "invalid", linearizability: verdict };
   if (breach !== null) return { ...found, outcome: "invalid", why: breach };
   const why =

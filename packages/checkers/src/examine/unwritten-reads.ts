@@ -71,7 +71,7 @@ function inRegister(
 }
 
 const sentence = (client: string, seen: Value, written: ReadonlySet<string>) =>
-  `Client ${client} found ${brief(seen)}, which neither a write nor the initial value explains.${typeHint(seen, written)}`;
+  `Client ${client} found ${brief(seen)}, which no client writes and which cannot be left from the initial state.${typeHint(seen, written)}`;
 
 const isRead = (operation: Operation) => ["read", "get"].includes(nameOf(operation));
 
@@ -82,3 +82,6 @@ function typeHint(seen: Value, written: ReadonlySet<string>): string {
     ? ` A client wrote ${brief(other)}, but a number and a text differ: record both with the same type.`
     : "";
 }
+
+/** Whether a sentence of `unwrittenRead` says more than the evidence of a search does. */
+export const hasTypeHint = (text: string): boolean => text.includes("same type");
