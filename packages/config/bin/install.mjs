@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Runs before `npm start`, `npm test` and `npm run dev`: installs the dependencies if they are missing or differ
+// Runs before the scripts that work in a fresh clone: installs the dependencies if they are missing or differ
 // from package-lock.json. It uses only built-in modules, because nothing may be installed yet, and old syntax, so that an
 // old Node can run it and print which version is needed.
 import { spawnSync } from "node:child_process";
@@ -81,12 +81,15 @@ const inWords = (range) =>
     .replace(/, ([^,]*)$/, " and $1");
 
 function install() {
-  console.log("Installing the dependencies that package-lock.json names (npm ci) ...");
+  console.error("Installing the dependencies that package-lock.json names (npm ci) ...");
+  // The standard input and output belong to the command that follows: it may read a history, or print JSON.
+  /** @type {import("node:child_process").StdioOptions} */
+  const stdio = ["ignore", 2, 2];
   const npm = process.env.npm_execpath;
   // Use the npm that started this script, or else the one on the PATH. On Windows that is a .cmd file, which needs a shell.
   const { status, error } = npm
-    ? spawnSync(process.execPath, [npm, "ci"], { cwd: root, stdio: "inherit" })
-    : spawnSync("npm", ["ci"], { cwd: root, stdio: "inherit", shell: process.platform === "win32" });
+    ? spawnSync(process.execPath, [npm, "ci"], { cwd: root, stdio })
+    : spawnSync("npm", ["ci"], { cwd: root, stdio, shell: process.platform === "win32" });
   if (status === 0) return;
   console.error(
     `npm ci failed${error ? ` (${error.message})` : ""}. Read its message above, then try again.`,

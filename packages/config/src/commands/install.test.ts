@@ -53,7 +53,10 @@ function installed() {
 const silent = { status: 0, stdout: "", stderr: "" };
 
 test("installs a new clone once, and then does and prints nothing", () => {
-  expect(install().stdout).toMatch(/Installing the dependencies .*\nnpm ci\n/);
+  expect(install()).toEqual({
+    ...silent,
+    stderr: expect.stringMatching(/Installing the dependencies .*\nnpm ci\n/),
+  });
   expect(install()).toEqual(silent);
 });
 
@@ -64,7 +67,7 @@ test.each([
 ])("installs again if the lockfile has %s", (_, names) => {
   installed();
   lock("package-lock.json", names);
-  expect(install().stdout).toContain("npm ci");
+  expect(install().stderr).toContain("npm ci");
 });
 
 test("accepts a missing optional package, which may be for another platform", () => {
@@ -79,7 +82,7 @@ test("accepts a missing optional package, which may be for another platform", ()
 test("installs again after an interrupted installation", () => {
   installed();
   rmSync(join(clone, "node_modules/.package-lock.json"));
-  expect(install().stdout).toContain("npm ci");
+  expect(install().stderr).toContain("npm ci");
 });
 
 test("fails if npm ci fails", () => {
