@@ -120,6 +120,11 @@ export default defineConfig(
   // Templates become files of a course, which imports the published package.
   { files: ["**/template/**/*.ts"], rules: boundaries(true, ["lightcone/**"]) },
   { files: shippedIn(() => true), rules: boundaries(false) },
+  // Exercises are cells, which use the public names. `lightcone check` checks these imports.
+  {
+    files: [[...shippedIn(({ name }) => name === "content"), "**/exercises/*/*.ts"]],
+    rules: boundaries(false, ["lightcone/**"]),
+  },
   {
     files: shippedIn(({ platform }) => platform === "pure"),
     rules: {

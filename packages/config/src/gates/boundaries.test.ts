@@ -97,3 +97,8 @@ describe("the table of layers", () => {
     expect(layerOf("tsconfig.base.json")).toBe(null);
   });
 });
+
+test("an exercise may import modules by their public names", async () => {
+  const text = 'import { simulate } from "lightcone/simulation";';
+  expect(await lintText("content/lessons/a/exercises/b/start.ts", text)).toEqual([]);
+});
