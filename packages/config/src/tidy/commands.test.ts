@@ -26,6 +26,7 @@ check --lesson a\`, \`npm install\`, \`node packages/x/bin/run.mjs\`
 
 \`\`\`console
 $ PORT=1 npm start       # a comment
+$ npm run bench -w packages/x
 $ npm run -s course -- check-history FILE
 $ cd ../packages/x && node bin/run.mjs
 \`\`\`

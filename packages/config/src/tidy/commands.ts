@@ -68,7 +68,7 @@ function scriptProblem(
 ): string | null {
   const named = words.includes("-w") ? words[words.indexOf("-w") + 1] : undefined;
   const places = [...projects].filter(([place, { name }]) =>
-    named === undefined ? place === "" || place === folder : name === named,
+    named === undefined ? place === "" || place === folder : name === named || place === named,
   );
   if (places.some(([, { scripts }]) => scripts?.[script])) return null;
   return `no package.json has the script "${script}"`;
