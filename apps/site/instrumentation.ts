@@ -1,6 +1,6 @@
 import type { Instrumentation } from "next";
 
-/** `scripts/server.mjs` sets this listener to learn why a page failed, because the response does not contain the reason. */
+/** The site builder sets this listener to learn why a page failed, because the response does not contain the reason. */
 const listener = globalThis as { onPageFailure?: (path: string, reason: string) => void };
 
 export const onRequestError: Instrumentation.onRequestError = (error, { path }) =>

@@ -17,7 +17,7 @@ buildSync({ entryPoints: workers, outdir, bundle: true, minify: true, target: "e
 
 /** @type {import("next").NextConfig} */
 export default {
-  // The compiled site is a separate server. `scripts/renderer.mjs` starts it for the folder of a course.
+  // The compiled site is a separate server. The site builder starts it for the folder of a course.
   output: "standalone",
   outputFileTracingRoot: fileURLToPath(new URL("../..", import.meta.url)),
   outputFileTracingExcludes: {

@@ -90,7 +90,7 @@ test("Monaco is stored only after a reader has used it, and then works offline @
     async (address) => {
       for (const name of await caches.keys()) await (await caches.open(name)).delete(address);
     },
-    editor.find((address) => address.includes("turbopack-worker"))!,
+    editor.find((address) => address.includes("typescript-worker"))!,
   );
   await clearHttpCache(page);
   await page.reload();
