@@ -1,8 +1,8 @@
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { openPages, htmlFiles } from "./export-pages.ts";
+import { openPages } from "./export-pages.ts";
 import { headersFor } from "./headers.ts";
 import { inlineScripts, scriptHash } from "../html/policy.ts";
 
@@ -51,7 +51,7 @@ test("every page is saved with the policy for its own scripts, in the page and i
     expect(sent).toBe(`${policy}; frame-ancestors 'none'`);
   }
   expect(await readFile(join(out, "cards/a.png"), "utf8")).toBe("card");
-  expect(await htmlFiles(out)).toHaveLength(3);
+  expect((await readdir(out, { recursive: true })).filter((file) => file.endsWith(".html"))).toHaveLength(3);
 });
 
 test("an embed page does not store the course for offline use", async () => {

@@ -1,4 +1,4 @@
-import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join, sep } from "node:path";
 import { finishPage } from "../html/finish-page.ts";
 import type { Page } from "../offline/manifests.ts";
@@ -63,15 +63,6 @@ export async function openPages(
         basePath,
       ),
   };
-}
-
-/** The pages of an export, in a fixed order. Documents below `generated/` are not pages, because the sandbox has its own policy. */
-export async function htmlFiles(out: string) {
-  const files = await readdir(out, { recursive: true });
-  return files
-    .filter((file) => file.endsWith(".html") && !file.startsWith(`generated${sep}`))
-    .sort()
-    .map((file) => join(out, file));
 }
 
 /** `lessons/x/index.html` is served at `/lessons/x/`. */
