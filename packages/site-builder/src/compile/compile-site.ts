@@ -5,13 +5,16 @@ import { cp, readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { compiled, site } from "../folders.ts";
+import { addCompileHints } from "./compile-hints.ts";
 import { writeNotices } from "./notices.ts";
 
 /** Compiles the site into a server that renders any course folder. It is in `.next/standalone`, with the pages' scripts and styles. */
 export async function compileSite(): Promise<void> {
-  // Under a base path, an export changes scripts that browsers keep forever. So their names also depend on the code that changes them.
-  const patch = await readFile(new URL("../html/base-path.ts", import.meta.url));
-  const salt = createHash("sha256").update(patch).digest("hex");
+  // These modules change scripts that browsers keep forever, so the names of the scripts also depend on them.
+  const hash = createHash("sha256");
+  for (const path of ["compile-hints.ts", "../html/base-path.ts"])
+    hash.update(await readFile(new URL(path, import.meta.url)));
+  const salt = hash.digest("hex");
   const [status] = await once(
     startNext(["build"], { LIGHTCONE_BASE_PATH: "", NEXT_HASH_SALT: salt }),
     "exit",
@@ -19,6 +22,7 @@ export async function compileSite(): Promise<void> {
   if (status !== 0)
     throw new Error("The site was not compiled. Read the reason above, in the output of Next.");
   await cp(join(site, ".next/static"), compiled.scripts, { recursive: true });
+  await addCompileHints(join(compiled.server, ".next"));
   await writeNotices(site, compiled.notices);
 }
 
