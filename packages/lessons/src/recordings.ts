@@ -6,10 +6,15 @@ import type { Loaded } from "./problem.ts";
 export const recordingVersion = 1;
 
 const versioned = z.looseObject({ version: z.int().positive().optional() });
+const output = z.discriminatedUnion("kind", [
+  z.object({ kind: z.enum(["console", "value"]), text: z.string() }),
+  z.object({ kind: z.literal("omitted"), lines: z.number() }),
+  z.object({ kind: z.literal("shown"), shown: z.object({ type: z.string() }) }),
+]);
 const content = z.union([
   z.object({
     cell: z.string(),
-    outputs: z.array(z.object({ kind: z.string() })),
+    outputs: z.array(output),
     error: z.object({ message: z.string() }).nullable(),
     events: z.number(),
   }),

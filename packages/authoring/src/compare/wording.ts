@@ -46,34 +46,38 @@ function hasSameFacts(before: string, now: string): boolean {
   return next === facts.length;
 }
 
-/** Remarks that only some releases add to a result. */
-const remarks = [
-  /; (?:not covered|assumed but not guaranteed): .*/g,
-  /; what must come about was not asked/g,
-];
+/** The start of a remark that the library appends to the sentence of an exploration. */
+const remark = /; (?:not covered|assumed but not guaranteed): /g;
+/** Earlier releases had this remark in the middle of that sentence. */
+const formerRemark = "; what must come about was not asked";
 
-const withoutRemarks = (text: string, own: Vocabulary) =>
-  remarks.reduce(
-    (rest, remark) => rest.replace(remark, (part) => (hasOtherWords(part, own) ? "" : part)),
-    text,
-  );
+const withoutRemarks = (text: string) => text.replace(formerRemark, "").split(remark, 1)[0]!;
+
+/** A line without the remarks that its recording lacks. The cell may have printed results of its own after them. */
+function withoutNewRemarks(before: string, now: string): string {
+  const at = [...now.matchAll(remark)][before.match(remark)?.length ?? 0]?.index;
+  if (at === undefined) return now;
+  const head = now.slice(0, at);
+  return before.startsWith(head) && now.endsWith(before.slice(at)) ? before : head;
+}
 
 /** The number of tokens on each side of a difference that must come from the library too. */
 const context = 3;
 
 /** Whether two texts differ only in the library's words. */
 export function isReworded(before: string, now: string, own: Vocabulary): boolean {
-  const old = withoutRemarks(before, own).split("\n");
-  const lines = withoutRemarks(now, own).split("\n");
+  const old = before.replaceAll(formerRemark, "").split("\n");
+  const lines = now.split("\n");
   return (
     old.length === lines.length &&
-    lines.every((line, at) => line === old[at] || isLineReworded(old[at]!, line, own))
+    old.every((line, at) => isLineReworded(line, withoutNewRemarks(line, lines[at]!), own))
   );
 }
 
 /** The looser rule for a field that only explains other fields: the library may write it anew, if it keeps all numbers. */
 export function isRewritten(before: string, now: string, own: Vocabulary): boolean {
-  const [old, text] = [withoutRemarks(before, own), withoutRemarks(now, own)];
+  const [old, text] = [withoutRemarks(before), withoutRemarks(now)];
+  if (old === text) return true;
   const numbers = new Set(text.match(/\d+/g));
   const oldWords = new Set(tokensOf(old));
   return (
@@ -89,6 +93,7 @@ export function isRewritten(before: string, now: string, own: Vocabulary): boole
 }
 
 function isLineReworded(before: string, now: string, own: Vocabulary): boolean {
+  if (before === now) return true;
   if (!hasOtherWords(now, own) || !hasSameFacts(before, now) || !quotesLibrary(now)) return false;
   const [old, tokens] = [tokensOf(before), tokensOf(now)];
   let end = 0;

@@ -21,7 +21,7 @@ function chainsOf(examples: readonly Example[]): readonly (readonly Example[])[]
   return chains;
 }
 
-// If the new output is right, `npx vitest run --update src/manual` in this package writes it into the page.
+// If the new output is right, `npx vitest run --update test/manual` in this package writes it into the page.
 test.each(tested)("the examples in %s print what the page says", async (path) => {
   const page = read(path);
   const outputs: string[] = [];
