@@ -40,7 +40,7 @@ async function courseOf(files: Record<string, string>) {
 }
 
 test("the site shows any folder with a course and its recorded outputs, and reads changes immediately", async () => {
-  const result = { cell: "sum", outputs: [] };
+  const result = { cell: "sum", outputs: [], error: null, events: 0 };
   const folder = await courseOf({
     "course.json": table("a"),
     "lessons/a/lesson.mdx": lesson("First", cell),
@@ -55,7 +55,7 @@ test("the site shows any folder with a course and its recorded outputs, and read
 
 test("a recorded number keeps all its digits, so a run does not change the page", async () => {
   // A round-trip time in the lesson on TCP. It lost its last digits when the bundler imported the recordings.
-  const text = '{ "cell": "sum", "outputs": [], "srttMs": 100.00087500000001 }';
+  const text = '{ "cell": "sum", "outputs": [], "error": null, "events": 0, "srttMs": 100.00087500000001 }';
   await courseOf({
     "course.json": table("a"),
     "lessons/a/lesson.mdx": lesson("First", cell),

@@ -13,7 +13,7 @@ afterAll(() => rmSync(scratch, { recursive: true }));
 
 function restore(release: string) {
   rmSync(cwd, { recursive: true, force: true });
-  for (const folder of ["common", release])
+  for (const folder of ["all-releases", release])
     cpSync(join(import.meta.dirname, "../test/fixtures/upgrades", folder), cwd, { recursive: true });
 }
 
