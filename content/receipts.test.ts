@@ -4,8 +4,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
-const receipt =
-  "packages/authoring/test/fixtures/released/receipts/receipt-system-models-vote-once.json";
+const receipt = "packages/authoring/test/fixtures/released/receipts/receipt-system-models-vote-once.json";
 
 test("a receipt from the first release passes in the current lessons", async () => {
   const command = ["packages/authoring/bin/course.mjs", "receipt", receipt];
