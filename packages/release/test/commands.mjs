@@ -20,8 +20,10 @@ export async function proveCommands({ path, run }) {
 
   const guide = readFileSync(join(root, "docs/large-sweeps.md"), "utf8");
   writeFileSync(path("pings.ts"), /```ts\n(.*?)```/s.exec(guide)?.[1] ?? "");
-  for (const options of ["--out whole.json", "--part 1/2", "--part 2/2"])
-    await lightcone(`sweep pings.ts --count 100 ${options}`);
-  await lightcone("merge pings.parts");
+  const sweep = "sweep pings.ts --count 100";
+  for (const part of [1, 2]) await lightcone(`${sweep} --part ${part}/2`);
+  // In an asynchronous network, ping suspects nodes that are alive.
+  for (const args of [`${sweep} --out whole.json`, "merge pings.parts"])
+    assert.match(await lightcone(`${args}; test $? = 1`), /✗ strong accuracy/);
   assert.deepEqual(readFileSync(path("pings.summary.json")), readFileSync(path("whole.json")));
 }
