@@ -4,7 +4,10 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { readReceipt } from "./read-receipt.ts";
 
-const released = join(import.meta.dirname, "../../test/fixtures/released/receipts/receipt-system-models-vote-once.json");
+const released = join(
+  import.meta.dirname,
+  "../../test/fixtures/released/receipts/receipt-system-models-vote-once.json",
+);
 const first = await readFile(released, "utf8");
 const { fingerprint: _, ...proof } = JSON.parse(first) as Record<string, unknown>;
 const second = JSON.stringify({ ...proof, version: 2, verdict: "0123456789abcdef" }, null, 2);

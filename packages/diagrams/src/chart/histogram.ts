@@ -5,6 +5,7 @@ import { rangeAxis } from "./axes.ts";
 import { standalonePlotSvg } from "./chart-file.ts";
 import { bar, type ChartDrawing, drawPlot, percent, plotHeight, sampleOf, seriesClass } from "./chart-svg.ts";
 import { extentOf, linearScale } from "./scale.ts";
+import { numberText } from "./words.ts";
 
 /** A figure that a vertical line marks, and its confidence interval. */
 type Marker = { readonly name: string; readonly value: number; readonly low: number; readonly high: number };
@@ -65,7 +66,7 @@ function markersOf({ figures, isLogarithmic }: SweepMeasure, first: number, last
     }));
   const others = figures.flatMap(({ statistic, published }) =>
     published.map(({ value }) => ({
-      name: `published ${statisticName(statistic)} ${value.toLocaleString("en-US")}`,
+      name: `published ${statisticName(statistic)} ${numberText(value)}`,
       value,
       low: value,
       high: value,
