@@ -2,6 +2,7 @@ import type { HistoryEvent } from "@lightcone/simulation";
 import { type Located, withoutDrains } from "./drain.ts";
 import { areIndependent, requireSameKeys, withKey } from "./independent.ts";
 import { type Meaning, meaningOf } from "./meaning.ts";
+import { orderOfEvents } from "./order-of-events.ts";
 import { type Pair, pairsOf } from "./pairing.ts";
 import type { Convention, Listener, Recorded } from "./record.ts";
 import { withInvocations } from "./sparse-histories.ts";
@@ -23,7 +24,7 @@ export function eventsOf(recorded: readonly Recorded[], convention: Convention, 
   const [events, lines] = [[] as HistoryEvent[], [] as number[]];
   let [at, count, unknownNils] = [-Infinity, 0, 0];
   let missingKeyLine: number | undefined;
-  orderOf(records).forEach((place, rank) => {
+  orderOfEvents(records, operations, listener).forEach((place, rank) => {
     const [record, pair] = [records[place]!, pairs[place]!];
     if (rank % 16_384 === 0) listener.progress(rank / records.length);
     if (pair === null) return;
@@ -70,14 +71,6 @@ export function eventsOf(recorded: readonly Recorded[], convention: Convention, 
 function withPlainSteps(record: Recorded): Recorded {
   const [value, result] = [withoutColons(record.value), record.result && withoutColons(record.result)];
   return value === record.value && result === record.result ? record : { ...record, value, result };
-}
-
-/** The places of the records in the order of events. In a tie, invocations come first, so the operations overlap. */
-function orderOf(records: readonly Recorded[]): readonly number[] {
-  const places = records.map((_, place) => place);
-  if (records[0]?.instant === undefined) return places;
-  const rank = (place: number) => (records[place]!.type === "invoke" ? 0 : 1);
-  return places.sort((a, b) => records[a]!.instant! - records[b]!.instant! || rank(a) - rank(b) || a - b);
 }
 
 /**

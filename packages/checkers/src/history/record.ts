@@ -56,6 +56,9 @@ export type Convention = {
   readonly survivesInfo: boolean;
 };
 
+/** The process of the rows that name no client. */
+export const unnamedClient = "client";
+
 /** The types of events. */
 export const types = ["invoke", "ok", "fail", "info"] as const;
 

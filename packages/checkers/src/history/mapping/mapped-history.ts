@@ -1,7 +1,14 @@
 import type { Value } from "@lightcone/simulation";
 import { brief } from "../../specifications/specification.ts";
 import { isQuestion } from "../independent.ts";
-import { isFields, type Listener, type Recorded, type Recording, type Row } from "../record.ts";
+import {
+  isFields,
+  type Listener,
+  type Recorded,
+  type Recording,
+  type Row,
+  unnamedClient,
+} from "../record.ts";
 import { areSteps } from "../steps.ts";
 import { Unreadable } from "../unreadable.ts";
 import { asIsoDate } from "./dates.ts";
@@ -100,7 +107,7 @@ class MappedRow {
     const record: Recorded = {
       line: this.row.line,
       type: "invoke",
-      process: client === null ? "client" : typeof client === "string" ? client : JSON.stringify(client),
+      process: client === null ? unnamedClient : typeof client === "string" ? client : JSON.stringify(client),
       f: name,
       value: this.argument(name),
       key: this.get("key") ?? undefined,
