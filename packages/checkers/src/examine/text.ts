@@ -1,10 +1,11 @@
 /** Reports as the terminal shows them. */
+import { isStrong, levelName } from "../transactions/levels.ts";
 import { grouped } from "../transactions/phrases.ts";
 import { initialPhrase } from "./assumptions.ts";
 import type { Entry, Run } from "./json.ts";
 import { counted, flagOf, printable } from "./phrases.ts";
 import type { CheckedReport, Report } from "./report.ts";
-import { type OrderWords, reasonOf, sizeOf, wordsOf } from "./words.ts";
+import { type Mark, type OrderWords, reasonOf, sizeOf, wordsOf } from "./words.ts";
 
 const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
 
@@ -18,17 +19,26 @@ export function reportText(report: Report): string {
   const { mark, headline, verdict, details, levels, anomalies, order, notes, choices } = wordsOf(report);
   if (report.kind !== "checked")
     return [`${mark} ${headline}  ${verdict}`, ...indented(indented(choices)), ""].join("\n");
+  const rows = [...levels, ...strongLevelRows(report, mark)];
+  const width = Math.max(21, ...rows.map(({ name }) => name.length + 2));
   const isOrderNext = order !== null && details.length === 0 && levels.length === 0;
   return [
     headline,
     `${mark} ${verdict}${isOrderNext ? ` ${order.title}` : ""}`,
     ...indented(details),
-    ...indented(indented(levels.map((level) => `${level.mark} ${level.name.padEnd(21)}${level.text}`))),
+    ...indented(indented(rows.map((level) => `${level.mark} ${level.name.padEnd(width)}${level.text}`))),
     ...anomalies.flatMap(({ title, lines }) => ["", title, ...indented(lines)]),
     ...(order === null ? [] : [...(isOrderNext ? [] : indented([order.title])), ...stepLines(order)]),
     ...(notes.length === 0 ? [] : ["", ...notes.map((note) => `Note: ${note}`)]),
     "",
   ].join("\n");
+}
+
+/** A strong level is only checked on request, so its row shows the outcome of the report. */
+function strongLevelRows({ transactions, property, outcome }: CheckedReport, mark: Mark) {
+  if (transactions === null || !isStrong(property)) return [];
+  const text = outcome === "valid" ? "holds" : outcome === "invalid" ? "violated" : "unknown";
+  return [{ name: levelName(property), mark, text }];
 }
 
 function stepLines({ steps, omitted }: OrderWords): string[] {
@@ -73,7 +83,8 @@ export function totalsOf({ entries, skipped = [], unchecked = [] }: Run): string
     `${grouped(count("valid"))} ${hasLevels ? "valid" : "linearizable"}`,
     `${grouped(count("invalid"))} not`,
     `${grouped(count("unknown", "stopped"))} unknown`,
-    `${grouped(count("unreadable", "unclear"))} unreadable`,
+    `${grouped(count("unreadable"))} unreadable`,
+    ...(count("unclear") === 0 ? [] : [`${grouped(count("unclear"))} unclear`]),
     ...(count("empty") === 0 ? [] : [`${grouped(count("empty"))} with nothing to check`]),
   ];
   const names = skipped.slice(0, 3).join(", ") + (skipped.length > 3 ? ", …" : "");

@@ -157,6 +157,18 @@ test("a number that is read as text gets a hint", () => {
   expect(reportText(checked(oneByOne(put("write", 8), read("8"))))).toContain("same type");
 });
 
+test.each([
+  [missedOwn, "✗ strong session serializable  violated"],
+  [edn(["txn", "[[:append 0 1]]"]), "✓ strong session serializable  holds"],
+  [timedMiss(2), "? strong session serializable  unknown"],
+])("the table of levels includes the requested one (%#)", (text, row) => {
+  expect(reportText(checked(text, session))).toContain(row);
+});
+
+test("a lost write is not described as a value that nobody wrote", () => {
+  expect(reportText(checked(nilAfterWrite, { nilMeans: "nothing" }))).not.toContain("found null");
+});
+
 test("a violation of a session level is the first anomaly", () => {
   expect(checked(missedOwn, session).transactions!.anomalies[0]).toMatchObject({
     names: ["stale read", "G-single-process"],

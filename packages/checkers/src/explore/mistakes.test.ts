@@ -151,7 +151,7 @@ const mistakes: Record<string, [() => unknown, string]> = {
         model: systemModel({ timing: synchronous({ deltaMs: 5 }) }),
         workload: closedLoop({ clients: 1, operations: 1, mix: [{ operation: 1 }] }),
       }),
-    "Clients do not work in lock-step rounds.",
+    "Clients do not work in lock-step rounds. Choose time: { tickMs: 10 }",
   ],
   "nodes that come back in rounds": [
     () =>
@@ -177,7 +177,7 @@ const mistakes: Record<string, [() => unknown, string]> = {
       inRounds({
         init: ({ self }: { self: string }) => [0, setTimer("tick", { afterMs: self === "A" ? 50 : 60 })],
       }),
-    "A timer is set for 60 ms, but in lock-step rounds all timers must last equally long, here 50 ms.",
+    "A timer is set for 60 ms, but in lock-step rounds all timers must last equally long, here 50 ms. Explore it in ticks",
   ],
   "two timers in rounds": [
     () =>

@@ -128,7 +128,7 @@ describe("a folder", () => {
         expect.stringMatching(/^! more\/unknown-object\.edn:1 {2}No data type/),
         "✗ refused-cas.log  3 operations on a cas-register: cas(3, 4) → false by client 0 cannot be placed: every order that explains the earlier responses leaves the state 3, so the operation would have returned true.",
         expect.stringMatching(/^✗ stale-key\.edn {2}4 operations on a key-value: get/),
-        "6 histories: 2 linearizable, 2 not, 1 unknown, 1 unreadable",
+        "6 histories: 2 linearizable, 2 not, 1 unknown, 0 unreadable, 1 unclear",
       ],
     });
   });

@@ -167,7 +167,7 @@ function readTime(
       );
     if (failures.kind === "crashRecovery" || workload)
       throw new Mistake(
-        `${workload ? "Clients" : "Nodes that come back"} do not work in lock-step rounds. Choose time: "any order", or { tickMs: 10 }.`,
+        `${workload ? "Clients" : "Nodes that come back"} do not work in lock-step rounds. Choose time: { tickMs: 10 }, or "any order" if safety does not depend on timing.`,
       );
     return chosen;
   }

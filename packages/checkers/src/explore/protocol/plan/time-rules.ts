@@ -73,7 +73,8 @@ function inRounds({ timing, clocks, links }: SystemModel): TimeRules {
   };
 }
 
-export const elsewhere = 'Explore it with time: "any order" or in ticks, time: { tickMs: 10 }.';
+export const elsewhere =
+  'Explore it in ticks, with time: { tickMs: 10 }. If its safety does not depend on timing, time: "any order" works too.';
 
 /**
  * An action that takes between a and b ms spans at least floor(a / tick) and at most ceil(b / tick) ticks, wherever
