@@ -24,6 +24,13 @@ export default {
     // The server does not use these: TypeScript and Monaco run in a browser, or while the site is compiled.
     "*": ["sharp", "@img/**", "typescript", "monaco-editor"].map((name) => `../../node_modules/${name}/**`),
   },
+  outputFileTracingIncludes: {
+    // `plain-react.ts` of the lessons reads these files to try the components of a course.
+    "/*": [
+      "../../node_modules/react/cjs/react{,-jsx-runtime}.production.js",
+      "../../node_modules/react-dom/cjs/react-dom{,-server-legacy.node}.production.js",
+    ],
+  },
   env: { LIGHTCONE_REPOSITORY: repository.replace(/(?:\.git|\/)$/, "") },
   trailingSlash: true,
   // Only `npm run dev` sets this variable. A compiled site gets its base path when its pages are rendered.
