@@ -66,7 +66,7 @@ export const help = `Writes, checks and publishes courses whose code runs in the
   --claims          only the claims (check and record)
   --claim MODEL     only the claims of this model, or one claim by its id (check and record)
   --again           computes everything, even if nothing has changed since it was recorded (check and record)
-  --quick           judges only some answers to exercises that have changed (check)
+  --quick           judges only the solution and one wrong answer of each exercise (check)
 
 The exit status is 0 if everything is right, 1 if there are problems, and 2 if the arguments are wrong or a file is
 unreadable.
