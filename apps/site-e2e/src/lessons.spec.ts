@@ -1,6 +1,7 @@
 /** Visits each lesson of the real course once, and tries its cells, its inputs and its exercises. */
 import { exercisesIn, expectVerdicts, isTold } from "./answers.ts";
 import { type Course, expect } from "./course.ts";
+import { withoutMemoryFigure } from "./engines/memory-figure.ts";
 import { apartInputs, idleInputs, openLesson, screens } from "./inputs/on-screen.ts";
 import { lessons, test } from "./real-course.ts";
 
@@ -44,7 +45,9 @@ async function expectRecordedTexts(course: Course): Promise<void> {
   await expect
     .poll(() => page.locator(`${cells} [data-standing]`).allTextContents(), { timeout: 540_000 })
     .toEqual(Object.keys(recorded).map(() => "up to date"));
-  expect(await textsOf(course)).toEqual(recorded);
+  const results = (texts: Record<string, string>) =>
+    Object.entries(texts).map(([cell, text]) => [cell, withoutMemoryFigure(text)]);
+  expect(results(await textsOf(course))).toEqual(results(recorded));
 }
 
 /** All cells except those of exercises, which need an answer. */

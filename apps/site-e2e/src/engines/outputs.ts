@@ -1,4 +1,5 @@
 import { expect } from "@playwright/test";
+import { withoutMemoryFigure } from "./memory-figure.ts";
 import { shortcutKey, type Tab } from "./tab.ts";
 
 /** All cells except those of exercises, which need an answer. */
@@ -36,7 +37,9 @@ export async function expectRecordedOutputs(tab: Tab): Promise<void> {
 /** The first line that differs in each cell. A diff of whole pictures would take minutes. */
 function differences(recorded: Outputs, shown: Outputs): object[] {
   const linesOf = (output: Outputs[string] | undefined) =>
-    output === undefined ? [] : [output.text, ...output.pictures.flatMap((picture) => picture.split("\n"))];
+    output === undefined
+      ? []
+      : [withoutMemoryFigure(output.text), ...output.pictures.flatMap((picture) => picture.split("\n"))];
   return Object.keys({ ...recorded, ...shown }).flatMap((cell) => {
     const [was, is] = [linesOf(recorded[cell]), linesOf(shown[cell])];
     const line = (was.length > is.length ? was : is).findIndex((_, at) => was[at] !== is[at]);
