@@ -27,10 +27,9 @@ const notImported = {
   checkers: { entry: ["bench/long-explorations.ts"] },
   components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
   config: {
-    entry: ["src/covered-reporter.ts"],
     ignoreDependencies: ["@nx/js", "@oxc-node/core", "typescript-native"],
   },
-  content: { entry: ["**/claims.ts"] },
+  content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix"] },
   lessons: { ignoreDependencies: ["react", "react-dom"] },
   protocols: { entry: ["bench/five-servers.ts"] },
   release: {
@@ -44,9 +43,9 @@ const notImported = {
   },
   "site-builder": {
     entry: ["src/render/server.mjs", "src/service-worker/main.ts"],
-    ignoreDependencies: ["@lightcone/cell-library", "monaco-editor", "next"],
+    ignoreDependencies: ["@lightcone/cell-library", "monaco-editor"],
   },
-  "site-e2e": { entry: ["bench/lighthouse.ts"], ignoreDependencies: ["@lightcone/site"] },
+  "site-e2e": { ignoreDependencies: ["@lightcone/site"] },
 };
 
 const everywhere = ["**/*.{test,test-d,bench}.{ts,tsx,mjs}", "{eslint,vitest}.config.*"];
@@ -61,7 +60,7 @@ export default {
   ignoreFiles: ["**/{fixtures,template}/**", "{content,apps/site-e2e/course}/**/exercises/**"],
   // All projects get their tools through this package.
   ignoreDependencies: ["fast-check", "nx", "tsx", "vitest"],
-  ignoreBinaries: ["lighthouse", "lint", "nx", "oxfmt", "tsx", "typecheck", "vitest"],
+  ignoreBinaries: ["lint", "nx", "oxfmt", "tsx", "typecheck", "vitest"],
   workspaces: {
     ".": { entry: ["vitest.config.ts"] },
     ...Object.fromEntries(

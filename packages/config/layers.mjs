@@ -56,7 +56,7 @@ export const layers = {
   content: {
     folder: "content",
     platform: "pure",
-    imports: ["cell-library", "protocols", "checkers", "simulation"],
+    imports: ["cell-library", "matrix", "protocols", "checkers", "simulation"],
   },
   authoring: {
     folder: "packages/authoring",

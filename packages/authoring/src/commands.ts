@@ -9,7 +9,7 @@ export type LessonCommand = {
   readonly claim: string | null;
   /** Computes all claims and exercises, even if nothing has changed since they were recorded. */
   readonly again: boolean;
-  /** Judges only some answers to the exercises that have changed. */
+  /** Judges only the solution and one wrong answer of each exercise. */
   readonly quick: boolean;
 };
 

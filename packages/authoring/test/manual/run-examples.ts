@@ -16,6 +16,7 @@ import * as runtime from "@lightcone/runtime";
 import * as simulation from "@lightcone/simulation";
 import { transform } from "esbuild";
 import { expect, vi } from "vitest";
+// eslint-disable-next-line @nx/enforce-module-boundaries -- the guides use the public entry point, which a higher layer assembles
 import * as authoring from "../../../cli/src/authoring.ts";
 import type { Example } from "./examples.ts";
 

@@ -1,3 +1,4 @@
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { explore } from "@lightcone/checkers";
@@ -56,7 +57,13 @@ test.each([
 });
 
 test("a module that explores itself while it loads is refused, because its threads would multiply", async () => {
-  const itself = pathToFileURL(compileModule(join(source, "../explores-itself.ts"))).href;
+  const itself = new URL("explores-itself.mjs", module).href; // beside a compiled module, so that it finds the build
+  writeFileSync(
+    new URL(itself),
+    `import { exploreOverCores } from "@lightcone/node";
+    export const still = { system: { initial: [0], next: () => [] } };
+    await exploreOverCores({ module: import.meta.url, name: "still" }, { workers: 2 });`,
+  );
   await expect(exploreOverCores({ module: itself, name: "still" }, { workers: 2 })).rejects.toThrow(
     "Move the call to another module.",
   );
