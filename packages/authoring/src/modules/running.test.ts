@@ -94,6 +94,6 @@ test("a request contains only the own modules that its cells import", async () =
     "modules/b.ts": 'export * from "lightcone/matrix";',
   };
   const request = await requestOf(files, 'import "course/a"; import "lightcone/checkers";');
-  expect(Object.keys(request.scripts!)).toEqual(["course/a"]);
+  expect(Object.keys(request.scripts!)).toEqual(["course/a", expect.stringMatching(/^course\/shared\./)]);
   expect(await requestOf(files, "1")).not.toHaveProperty("scripts");
 });
