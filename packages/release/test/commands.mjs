@@ -19,7 +19,7 @@ export async function proveCommands({ path, run }) {
   assert.match(await lightcone("grade class"), /vote-once,passes/);
 
   const guide = readFileSync(join(root, "docs/large-sweeps.md"), "utf8");
-  writeFileSync(path("pings.ts"), /```ts\n(.*?)```/s.exec(guide)?.[1] ?? "");
+  writeFileSync(path("pings.ts"), /```ts [^\n]*\n(.*?)```/s.exec(guide)?.[1] ?? "");
   const sweep = "sweep pings.ts --count 100";
   for (const part of [1, 2]) await lightcone(`${sweep} --part ${part}/2`);
   // In an asynchronous network, ping suspects nodes that are alive.
