@@ -5,7 +5,7 @@
 import { createServer } from "node:net";
 import type { AddressInfo } from "node:net";
 import { findBrowser } from "@lightcone/config/browser";
-import { type Browser, chromium, type Page } from "@playwright/test";
+import { type Browser, type CDPSession, chromium, type Page } from "@playwright/test";
 import { type Canary, expect, saveData, test, withoutServiceWorkers } from "./course.ts";
 import { endless, type Hostile } from "./hostile/hostile.ts";
 import { playOn } from "./hostile/play.ts";
@@ -57,19 +57,32 @@ async function attack(
     if (!hasServiceWorker) await page.addInitScript(withoutServiceWorkers);
     await page.goto(new URL("lessons/system-models/", site).href);
     if (hasServiceWorker) await expect(page.locator("script[data-state=stored]")).toBeAttached();
+    const session = await page.context().newCDPSession(page);
     await playOn(page, canary.url).begin(hostile, note);
     await isOver(page);
+    await expectNextRun(session);
     await first.close();
 
     const second = await connect();
     const play = playOn(lessonIn(second), canary.url);
     await play.ends(hostile);
     await play.explains(hostile);
-    await play.runsAgain(note);
     await play.keepsWork(hostile, note);
     expect(canary.requests).toEqual([]);
     await second.close();
   });
+}
+
+/** The run right after the hostile one works. The frame may die at any moment, which only a plain session survives. */
+async function expectNextRun(session: CDPSession): Promise<void> {
+  const use = async (selector: string, member: string): Promise<unknown> => {
+    const expression = `document.querySelector("${selector}")?.${member}`;
+    return (await session.send("Runtime.evaluate", { expression })).result.value;
+  };
+  await expect.poll(() => use("#cell-gst [data-standing]", "textContent")).toMatch(/^failed/);
+  await use("#cell-timeouts .lc-run", "click()");
+  await expect.poll(() => use("#cell-timeouts .lc-output", "textContent")).toBe(`"${note}"`);
+  await use("iframe", "remove()"); // Playwright cannot connect to a page with a dead frame
 }
 
 async function crashFrame(page: Page): Promise<void> {
