@@ -37,12 +37,14 @@ function weaker(options) {
   const { model } = options;
   const failures = { none: crashStop, crashStop: omission, omission: byzantine }[model.failures.kind];
   const changed = (parts) => ({ ...options, model: { ...model, ...parts } });
+  // Asynchrony alone loses no message, so it is weaker than a timing that does only if its links may lose them.
+  const links = model.timing.beforeGst === "lost" ? { ...model.links, loss: 0 } : model.links;
   return [
     ...[{ loss: 0 }, { duplication: 0 }, { fifo: false }].map((rule) =>
       changed({ links: { ...model.links, ...rule } }),
     ),
     ...(failures ? [changed({ failures: failures({ f: 1 }) })] : []),
-    { ...changed({ timing: asynchronous() }), time: "any order" },
+    { ...changed({ timing: asynchronous(), links }), time: "any order" },
   ];
 }
 
