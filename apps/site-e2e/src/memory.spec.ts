@@ -88,7 +88,9 @@ async function expectNextRun(session: CDPSession): Promise<void> {
 async function crashFrame(page: Page): Promise<void> {
   const frame = page.frames().find((each) => each !== page.mainFrame())!;
   const process = await page.context().newCDPSession(frame); // the frame has its own process
-  await Promise.all([page.waitForEvent("crash"), process.send("Page.crash").catch(() => null)]);
+  const crashed = page.waitForEvent("crash");
+  void process.send("Page.crash").catch(() => null); // a dead process does not answer
+  await crashed;
 }
 
 const note = "the reader's own";
