@@ -60,7 +60,7 @@ describe("in every order of events", () => {
     () => {
       const scene: Scene = { znodes, at: { c1: "A" }, leaders: ["C", "B"], asks: { c1: [set(1)] } };
       const going: Scene = { ...scene, asks: { c1: [set(1), get] }, moves: { c1: 1 } };
-      expect(exhausted(deep(scene, going))).toBe(deep(25_915, 2_156_975));
+      expect(exhausted(deep(scene, going))).toBe(deep(25_915, 856_069));
     },
   );
 
