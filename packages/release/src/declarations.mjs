@@ -16,11 +16,14 @@ const ts = require("typescript");
 const draft = join(root, "node_modules/.cache/lightcone/declarations");
 
 /**
- * Declarations in place of the compiler's. Those of the parser of lessons need third-party types, which nobody wants to install for
- * the sake of one property.
+ * Declarations in place of the compiler's. Those of the parser of lessons and of the site builder need third-party types, which
+ * nobody wants to install for the sake of one property.
  * @type {Readonly<Record<string, string>>}
  */
 const replaced = {
+  "packages/cli/src/site/site.ts": `/** The site builder, which only the commands use. */
+export type Site = object;
+`,
   "packages/lessons/src/tree.ts": `/** The syntax tree of a lesson's text, in the format "mdast". */
 export type Tree = { readonly type: "root"; readonly children: readonly { readonly type: string }[] };
 `,
@@ -98,6 +101,8 @@ export function withRelativeImports(text, source, modules) {
     const target = fileName.startsWith(".")
       ? posix.join(posix.dirname(source), fileName)
       : modules.get(fileName);
+    if (target === undefined && fileName.startsWith("@lightcone/"))
+      throw new Error(`The types of ${source} need ${fileName}, which the package has no types for.`);
     if (target === undefined) continue;
     imports.push(target);
     const path = posix.relative(posix.dirname(source), target).replace(/\.ts$/, ".js");

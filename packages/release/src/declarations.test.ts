@@ -24,3 +24,8 @@ export declare const first: import("./first.js").First | import("node:fs").Stats
     ],
   });
 });
+
+test("an import that only works in this repository fails the build", () => {
+  const text = `import type * as builder from "@lightcone/site-builder";`;
+  expect(() => withRelativeImports(text, source, modules)).toThrow("need @lightcone/site-builder");
+});
