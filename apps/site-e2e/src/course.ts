@@ -162,7 +162,7 @@ export class Cell {
 
   button = (name: string): Locator => this.locator.getByRole("button", { name, exact: true });
   get status(): Locator {
-    return this.locator.locator("[data-standing]");
+    return this.locator.locator("[data-status]");
   }
   get value(): Locator {
     return this.locator.getByRole("group", { name: "Value of the last expression" });

@@ -106,7 +106,7 @@ test("an embedded exercise is checked, and its answer replaces saved work only b
   await expect(exercise.locator(".lc-code")).toContainText("// saved");
   await take.click();
   await expect(exercise.locator(".lc-code")).toContainText("const grants");
-  await expect(exercise.locator("[data-standing]")).toHaveText("edited");
+  await expect(exercise.locator("[data-status]")).toHaveText("edited");
   const versions = async () => (await savedEdits(tab)).map(({ source }) => source.slice(0, 8)).sort();
   await expect.poll(versions).toEqual(["// saved", "const gr"]);
 });

@@ -129,7 +129,7 @@ test("a shortcut runs a cell @deep", async ({ course, page }) => {
   const running = page.locator(".lc-cell[aria-busy=true]");
   await expect(running).toHaveCount(1);
   arrive();
-  await expect(page.locator("[data-standing=done]")).toHaveText("up to date");
+  await expect(page.locator("[data-status=done]")).toHaveText("up to date");
 });
 
 test("without a connection, the page says so, and the next try works", async ({ course, page }) => {

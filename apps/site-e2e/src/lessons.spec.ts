@@ -43,7 +43,7 @@ async function expectRecordedTexts(course: Course): Promise<void> {
   await page.locator(".lc-run:visible").first().focus();
   await page.keyboard.press("ControlOrMeta+Shift+Enter");
   await expect
-    .poll(() => page.locator(`${cells} [data-standing]`).allTextContents(), { timeout: 540_000 })
+    .poll(() => page.locator(`${cells} [data-status]`).allTextContents(), { timeout: 540_000 })
     .toEqual(Object.keys(recorded).map(() => "up to date"));
   const results = (texts: Record<string, string>) =>
     Object.entries(texts).map(([cell, text]) => [cell, withoutMemoryFigure(text)]);

@@ -79,7 +79,7 @@ async function expectNextRun(session: CDPSession): Promise<void> {
     const expression = `document.querySelector("${selector}")?.${member}`;
     return (await session.send("Runtime.evaluate", { expression })).result.value;
   };
-  await expect.poll(() => use("#cell-gst [data-standing]", "textContent")).toMatch(/^failed/);
+  await expect.poll(() => use("#cell-gst [data-status]", "textContent")).toMatch(/^failed/);
   await use("#cell-timeouts .lc-run", "click()");
   await expect.poll(() => use("#cell-timeouts .lc-output", "textContent")).toBe(`"${note}"`);
   await use("iframe", "remove()"); // Playwright cannot connect to a page with a dead frame
@@ -103,7 +103,7 @@ for (const hostile of bombs)
       site.url,
       canary,
       (page) => {
-        const ended = page.locator("#cell-gst [data-turn]:not([data-standing=running])").waitFor();
+        const ended = page.locator("#cell-gst [data-turn]:not([data-status=running])").waitFor();
         return Promise.race([page.waitForEvent("crash"), ended.catch(() => null)]);
       },
       { hasSmallHeap: hostile !== bombs[0] },

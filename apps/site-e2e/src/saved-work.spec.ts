@@ -91,7 +91,7 @@ test("an edit survives a cell that breaks the sandbox @deep", async ({ context, 
   await expect(tab.cell).toContainText("The cell's worker broke down");
   await tab.page.reload();
   await tab.shows(source);
-  await expect(tab.cell.locator("[data-standing]")).toHaveText("edited"); // it does not run automatically
+  await expect(tab.cell.locator("[data-status]")).toHaveText("edited"); // it does not run automatically
 });
 
 test(

@@ -82,7 +82,7 @@ test("pages, assets, search, cells and editor also work under a base path", asyn
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("System models");
   const cell = page.locator("#cell-timeouts");
   await cell.getByRole("button", { name: "Run" }).click();
-  await expect(cell.locator("[data-standing]")).toHaveText("up to date");
+  await expect(cell.locator("[data-status]")).toHaveText("up to date");
   await cell.getByRole("button", { name: "Edit" }).click();
   await expect(cell.locator(".monaco-editor").first()).toBeVisible();
   expect(misses).toEqual([]);

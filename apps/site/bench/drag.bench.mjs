@@ -10,7 +10,7 @@ const { page, close } = await openBench("drag-page.tsx");
 const fresh = median(await page.evaluate(() => globalThis.bench.timeRuns("run", 12)));
 const kept = median(await page.evaluate(() => globalThis.bench.timeRuns("rerun", 60)));
 await page.locator("#cell-run").getByRole("button", { name: "Run", exact: true }).click();
-await page.locator("#cell-run .lc-standing-done").waitFor();
+await page.locator("#cell-run .lc-status-done").waitFor();
 await page.evaluate(() => globalThis.bench.drag(2_000)); // warms up the code that draws
 const { updates, frames, settledMs } = await page.evaluate(() => globalThis.bench.drag(6_000));
 

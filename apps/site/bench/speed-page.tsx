@@ -67,8 +67,8 @@ function when(id: string, isSo: (cell: Element) => boolean): Promise<void> {
   });
 }
 
-const isDone = (cell: Element) => cell.querySelector("[data-standing]")!.textContent === "up to date";
-const turnOf = (cell: Element) => cell.querySelector("[data-standing]")!.getAttribute("data-turn");
+const isDone = (cell: Element) => cell.querySelector("[data-status]")!.textContent === "up to date";
+const turnOf = (cell: Element) => cell.querySelector("[data-status]")!.getAttribute("data-turn");
 
 /** A pause like that of a reader between two clicks. It gives the next worker time to start. */
 const readersPause = () => new Promise((resolve) => setTimeout(resolve, 500));

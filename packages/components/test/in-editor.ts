@@ -14,7 +14,7 @@ export function inEditor(page: Page, id: string) {
   return {
     root,
     button,
-    status: root.locator("[data-standing]"),
+    status: root.locator("[data-status]"),
     output: root.locator(".lc-output"),
     /** Opens the editor and waits until it has the focus. */
     async open() {

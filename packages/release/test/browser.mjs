@@ -42,7 +42,7 @@ export async function visit(url, use, { hasServiceWorker = false } = {}) {
 export async function runCell(page, id) {
   const cell = page.locator(`#cell-${id}`);
   await cell.getByRole("button", { name: "Run", exact: true }).click();
-  await cell.locator("[data-standing]", { hasText: "up to date" }).waitFor();
+  await cell.locator("[data-status]", { hasText: "up to date" }).waitFor();
   return cell;
 }
 

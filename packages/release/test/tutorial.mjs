@@ -72,6 +72,6 @@ async function workInBoth(page) {
   await choose("Basics");
   // The saved value runs the cell by itself. A click on Run could come while the button says Stop.
   await page.locator("#contents a").first().click();
-  await page.locator("#cell-conversation [data-standing]", { hasText: "up to date" }).waitFor();
+  await page.locator("#cell-conversation [data-status]", { hasText: "up to date" }).waitFor();
   await expect(slider).toHaveValue("30");
 }

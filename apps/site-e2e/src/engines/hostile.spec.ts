@@ -40,7 +40,7 @@ for (const [kind, hostiles] of Object.entries(table))
         await tab.setTimeLimit(seen === timeLimitReached ? "short" : "long");
         await tab.enter("rounds", source.replaceAll("CANARY", canary.url));
         await tab.status("rounds").toMatch(/^(?:up to date|failed)/);
-        const [ended, output] = await tab.texts("#cell-rounds [data-standing], #cell-rounds .lc-output");
+        const [ended, output] = await tab.texts("#cell-rounds [data-status], #cell-rounds .lc-output");
         expect.soft(ended, name).toContain(status);
         expect
           .soft(output, name)

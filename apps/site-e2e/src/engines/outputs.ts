@@ -49,7 +49,7 @@ function differences(recorded: Outputs, shown: Outputs): object[] {
 
 /** Runs in the page. Reading `innerText` instead would lay out the whole lesson at every look. */
 const statusesOf = (cells: string): string[] =>
-  [...document.querySelectorAll(`${cells} [data-standing]`)].map((status) => status.textContent);
+  [...document.querySelectorAll(`${cells} [data-status]`)].map((status) => status.textContent);
 
 /** Runs in the page. A picture is the list of its elements with their sorted attributes. */
 function outputsOf(cells: string): Outputs {

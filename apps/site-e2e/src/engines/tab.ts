@@ -101,7 +101,7 @@ export class Tab {
 
   press = (cell: string, button: string): Promise<void> => this.click([`#cell-${cell} button`, button]);
 
-  status = (cell: string) => this.text(`#cell-${cell} [data-standing]`);
+  status = (cell: string) => this.text(`#cell-${cell} [data-status]`);
   output = (cell: string) => this.text(`#cell-${cell} .lc-output`);
 
   async run(cell: string, status = /^up to date/): Promise<void> {

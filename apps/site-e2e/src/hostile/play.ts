@@ -64,7 +64,7 @@ export function playOn(page: Page, canary: string) {
     },
     /** The run ends with the status in the table. */
     async ends({ status }: Hostile) {
-      await expect(cell(hostileId).locator("[data-standing]")).toHaveText(new RegExp(`^${status}`));
+      await expect(cell(hostileId).locator("[data-status]")).toHaveText(new RegExp(`^${status}`));
     },
     /** Runs the cell to its end, and checks that the page draws frames in the meantime. */
     async attack(hostile: Hostile, note: string) {

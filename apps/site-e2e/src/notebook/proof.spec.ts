@@ -47,7 +47,7 @@ for (const width of [390, 1280])
       const other = await context.newPage();
       await other.goto(link);
       await expect(other.getByText("Somebody else wrote this notebook")).toBeVisible();
-      await expect(other.locator("[data-standing]")).toHaveText(["not run yet", "not run yet"]);
+      await expect(other.locator("[data-status]")).toHaveText(["not run yet", "not run yet"]);
       await expect(other.locator("iframe")).toHaveCount(0); // not even the sandbox has started
       await press(button(other.locator("#cell-code-2"), "Run"));
       await expect(other.getByText("This execution is identical to the shared one.")).toBeVisible();

@@ -1,5 +1,6 @@
 /** Small pieces of sentences. Text from a history is shortened, and its control characters are escaped. */
 import type { Value } from "@lightcone/simulation";
+import { groupDigits } from "@lightcone/simulation/parts";
 import type { TransactionStep } from "./verdict.ts";
 
 const LONGEST_TEXT = 40;
@@ -43,7 +44,7 @@ export const listed = (words: readonly string[]): string =>
   words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
 
 /** A number with commas between its thousands. */
-export const grouped = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ",");
+export const grouped = groupDigits;
 
 /** "1 step" or "1,200 steps". */
 export const counted = (count: number, noun: string): string =>

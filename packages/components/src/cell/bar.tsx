@@ -59,7 +59,7 @@ export function Bar(props: BarProps) {
         <MenuButton text={words.menu} label={words.menuOf(name)} onNear={prefetchMenu}>
           {(menu) => <LoadedMenu {...props} menu={menu} onNote={setNote} />}
         </MenuButton>
-        <span className={`lc-standing lc-standing-${kind}`} data-standing={kind} data-turn={cell.turn}>
+        <span className={`lc-status lc-status-${kind}`} data-status={kind} data-turn={cell.turn}>
           <WithLinks text={text} />
         </span>
       </div>

@@ -29,10 +29,10 @@ async function open({ page, cell } = lesson) {
     control,
     slider: control("Longest delay"),
     output: (id: string) => cell(id).root.locator(".lc-output").innerText(),
-    status: (id: string) => cell(id).root.locator(".lc-standing").innerText(),
+    status: (id: string) => cell(id).root.locator(".lc-status").innerText(),
     async run(id: string) {
       await cell(id).button("Run").click();
-      await expect.poll(() => cell(id).root.locator(".lc-standing").innerText()).toBe("up to date");
+      await expect.poll(() => cell(id).root.locator(".lc-status").innerText()).toBe("up to date");
     },
     focused: () => page.evaluate(() => document.activeElement?.getAttribute("type") ?? null),
   };
@@ -46,7 +46,7 @@ test("a shortcut in one cell runs all cells", async () => {
   const { page, cell, output } = await open();
   await cell("alone").button("Run").focus();
   await page.keyboard.press("ControlOrMeta+Shift+Enter");
-  const statuses = () => page.locator(".lc-standing").allInnerTexts();
+  const statuses = () => page.locator(".lc-status").allInnerTexts();
   await expect.poll(statuses).toEqual(Array(4).fill("up to date"));
   await expect.poll(() => output("told")).toBe('"100 ms, majority, true, seed 1"');
 });

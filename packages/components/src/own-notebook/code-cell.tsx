@@ -74,8 +74,8 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
             { label: "Show the imported sources", onChoose: () => void showSources() },
           ])}
         <span
-          className={`lc-standing lc-standing-${status.kind}`}
-          data-standing={status.kind}
+          className={`lc-status lc-status-${status.kind}`}
+          data-status={status.kind}
           data-turn={cell.turn}
         >
           <WithLinks text={status.text} />

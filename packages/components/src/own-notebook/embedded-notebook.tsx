@@ -64,7 +64,7 @@ function Cells() {
         <button type="button" className="lc-button" onClick={openInCourse}>
           Open in the course
         </button>
-        <span className="lc-standing">Changes are not saved here.</span>
+        <span className="lc-status">Changes are not saved here.</span>
       </div>
     </>
   );

@@ -65,7 +65,7 @@ export function Toolbar({ structure, status, onShare, onExport, onImport }: Tool
         <button type="button" className="lc-button" aria-haspopup="dialog" onClick={onShare}>
           Share
         </button>
-        <span className="lc-standing">{status}</span>
+        <span className="lc-status">{status}</span>
       </div>
       <p className="lc-notebook-help">
         <a href={pageAddress("docs/")} target="_blank">

@@ -1,4 +1,5 @@
 /** A chart in words: its numbers, a description of the picture, and a table. */
+import { groupDigits } from "@lightcone/simulation/parts";
 import { grouped } from "../shown/numbers.ts";
 import { type Chart, type ChartAxis, type ChartPoint, isDrawn } from "./chart.ts";
 
@@ -8,7 +9,7 @@ export function numberText(value: number, digits = 12): string {
   const size = Math.abs(rounded);
   if (size !== 0 && (size >= 1e15 || size < 1e-5)) return rounded.toExponential().replace("+", "");
   const [whole = "", part] = String(rounded).split(".");
-  return whole.replaceAll(/\B(?=(\d{3})+$)/g, ",") + (part === undefined ? "" : `.${part}`);
+  return groupDigits(whole) + (part === undefined ? "" : `.${part}`);
 }
 
 const withUnit = (name: string, { unit }: ChartAxis) => (unit === null ? name : `${name} (${unit})`);

@@ -1,9 +1,11 @@
+import { groupDigits } from "@lightcone/simulation/parts";
+
 /** A number for readers: integers in groups of three digits, others with at least three significant digits. */
 export function grouped(value: number): string {
   if (!Number.isFinite(value)) return String(value);
   if (Math.abs(value) >= 1e15) return value.toPrecision(4);
   const [whole = "0", part] = Number.isInteger(value) ? [String(value)] : decimals(value).split(".");
-  const head = whole.replaceAll(/\B(?=(\d{3})+$)/g, ",");
+  const head = groupDigits(whole);
   return part === undefined ? head : `${head}.${part}`;
 }
 

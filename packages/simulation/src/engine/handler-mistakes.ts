@@ -1,7 +1,7 @@
 import { checkDelay } from "../protocol/delay.ts";
 import type { Effect } from "../protocol/effects.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
-import { seal } from "../values/canonical.ts";
+import { freezeValue } from "../values/canonical.ts";
 import { Mistake, nearest } from "../values/mistake.ts";
 
 /**
@@ -18,7 +18,7 @@ export function checkStep(
 ): void {
   const where = placeOf(protocol, handler, node);
   if (!Array.isArray(result) || result.length === 0) noStep(result, protocol, handler, node);
-  seal(result[0], () => `The state that ${where} returned`, checkedState);
+  freezeValue(result[0], () => `The state that ${where} returned`, checkedState);
   for (let i = 1; i < result.length; i++) checkEffect(result[i], protocol, where);
 }
 
@@ -36,14 +36,14 @@ export const placeOf = (protocol: AnyProtocol, handler: string, node: NodeId): s
 function checkEffect(effect: Effect | null | undefined, protocol: AnyProtocol, where: string): void {
   switch (effect?.type) {
     case "send":
-      return seal(effect.message, () => `The message that ${where} sent`);
+      return freezeValue(effect.message, () => `The message that ${where} sent`);
     case "setTimer":
       requireTimer(effect.timer, protocol, where);
       return checkDelay(effect.delay, `setTimer("${effect.timer}") in ${where}`);
     case "choose":
       return requireChoice(effect, protocol, where);
     case "reply":
-      return seal(effect.result, () => `The result that ${where} replied`);
+      return freezeValue(effect.result, () => `The result that ${where} replied`);
     case "cancelTimer":
     case "sync":
     case "refuse":

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { canonicalText, Digest, seal } from "./canonical.ts";
+import { canonicalText, Digest, freezeValue } from "./canonical.ts";
 
 const plain = fc.letrec<{ value: unknown }>((tie) => ({
   value: fc.oneof(
@@ -45,32 +45,32 @@ describe("canonicalText", () => {
   });
 });
 
-describe("seal", () => {
+describe("freezeValue", () => {
   it("checks and freezes the new parts of a value that shares others with an earlier one", () => {
     const earlier = { log: [{ term: 1 }], votes: ["A"] };
-    seal(earlier, () => "state");
+    freezeValue(earlier, () => "state");
     const state = { ...earlier, log: [...earlier.log, { term: 2 }] };
-    seal(state, () => "state", earlier);
+    freezeValue(state, () => "state", earlier);
     expect([state, state.log, ...state.log, state.votes].every(Object.isFrozen)).toBe(true);
     const wrong = { ...state, log: [...state.log, { term: NaN }] };
-    expect(() => seal(wrong, () => "state", state)).toThrowError("state.log[2].term is NaN");
+    expect(() => freezeValue(wrong, () => "state", state)).toThrowError("state.log[2].term is NaN");
   });
 
   it("accepts plain data and freezes it at every depth", () => {
     const state = { log: [{ term: 1 }], leader: null };
-    seal(state, () => "state");
+    freezeValue(state, () => "state");
     expect([state, state.log, state.log[0]].every(Object.isFrozen)).toBe(true);
   });
 
   it("checks values that other code has frozen", () => {
     const frozen = Object.freeze({ votes: Object.freeze(new Set()) });
-    expect(() => seal(frozen, () => "state")).toThrowError("state.votes is a Set: ");
+    expect(() => freezeValue(frozen, () => "state")).toThrowError("state.votes is a Set: ");
   });
 
   it("refuses a value that contains itself", () => {
     const list: unknown[] = [];
     list.push({ list });
-    expect(() => seal(list, () => "state")).toThrowError(/^state\[0\]\.list.* contains itself/);
+    expect(() => freezeValue(list, () => "state")).toThrowError(/^state\[0\]\.list.* contains itself/);
   });
 
   class Vote {}
@@ -85,7 +85,7 @@ describe("seal", () => {
     ["a bigint", { term: 1n }, "state.term is a bigint: "],
     ["a date", { at: new Date(0) }, "state.at is a Date: "],
   ])("refuses %s and says where it is", (_, state, beginning) => {
-    expect(() => seal(state, () => "state")).toThrowError(beginning);
+    expect(() => freezeValue(state, () => "state")).toThrowError(beginning);
   });
 });
 

@@ -8,21 +8,21 @@ import { mix } from "../chance/random.ts";
  */
 
 /** Values that were checked and frozen here. `Object.isFrozen` is not enough, because other code may have frozen a Set. */
-const sealed = new WeakSet<object>();
+const checked = new WeakSet<object>();
 
-/** Checking a value with fewer parts again costs less than the garbage collector pays for an entry in `sealed`. */
+/** Checking a value with fewer parts again costs less than the garbage collector pays for an entry in `checked`. */
 const worthRemembering = 24;
 
 /** The deepest nesting that is allowed. No readable state is deeper; a value that contains itself is. */
 const deepest = 200;
 
 /**
- * Checks a value and freezes it, so that no handler can change it later. Parts that were sealed before are skipped.
+ * Checks a value and freezes it, so that no handler can change it later. Parts that were checked before are skipped.
  * Throws a `Mistake` that begins with `what()` and the path to the part that is not plain data.
  *
- * `earlier` must be a sealed value, such as the previous state. Parts that it has in the same place are skipped too.
+ * `earlier` must be a checked value, such as the previous state. Parts that it has in the same place are skipped too.
  */
-export function seal(value: unknown, what: () => string, earlier: unknown = null): void {
+export function freezeValue(value: unknown, what: () => string, earlier: unknown = null): void {
   if (!freezePlain(value, earlier)) throw new Mistake(explain(value, what()));
 }
 
@@ -32,7 +32,7 @@ export function seal(value: unknown, what: () => string, earlier: unknown = null
  */
 function freezePlain(value: unknown, earlier: unknown = null, depth = 0): number {
   if (typeof value !== "object" || value === null) return isPlainScalar(value) ? 1 : 0;
-  if (value === earlier || sealed.has(value)) return 1;
+  if (value === earlier || checked.has(value)) return 1;
   if (depth > deepest) return 0;
   let parts = 1;
   if (Array.isArray(value)) {
@@ -53,7 +53,7 @@ function freezePlain(value: unknown, earlier: unknown = null, depth = 0): number
   }
   Object.freeze(value);
   if (parts < worthRemembering) return parts;
-  sealed.add(value);
+  checked.add(value);
   return 1;
 }
 

@@ -2,15 +2,14 @@
  * Checks the arguments of functions that compute figures. Without these checks, a wrong argument would give NaN or an
  * endless computation.
  */
+import { groupDigits } from "./group-digits.ts";
 import { Mistake } from "./mistake.ts";
 
 export type Range = { readonly holds: (value: number) => boolean; readonly advice: string };
 
-const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+$)/g, ",");
-
 export const whole = (least: number, most = 1_000_000_000): Range => ({
   holds: (value) => Number.isInteger(value) && value >= least && value <= most,
-  advice: `give a whole number from ${grouped(least)} to ${grouped(most)}`,
+  advice: `give a whole number from ${groupDigits(least)} to ${groupDigits(most)}`,
 });
 
 export const share: Range = {

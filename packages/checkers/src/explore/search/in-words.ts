@@ -1,5 +1,7 @@
+import { groupDigits } from "@lightcone/simulation/parts";
+
 /** A count with commas between its thousands. */
-export const inWords = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ",");
+export const inWords = groupDigits;
 
 /** A count with its noun: "1 state", "1,111 states". */
 export const counted = (count: number, thing: string): string =>

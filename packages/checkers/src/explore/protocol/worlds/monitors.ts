@@ -1,5 +1,5 @@
 import { type EventView, type Monitor, type NodeView } from "@lightcone/simulation";
-import { seal, truth } from "@lightcone/simulation/parts";
+import { freezeValue, truth } from "@lightcone/simulation/parts";
 import { textUnder } from "../../table/forms.ts";
 import { DataInterner } from "../../table/interner.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
@@ -73,7 +73,7 @@ export class Monitors {
 
   private number(memories: readonly unknown[]): number {
     memories.forEach((remembered, i) =>
-      seal(remembered, () => `The memory of the monitor "${this.monitors[i]![0]}"`),
+      freezeValue(remembered, () => `The memory of the monitor "${this.monitors[i]![0]}"`),
     );
     return this.memories.number(memories);
   }
