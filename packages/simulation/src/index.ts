@@ -119,6 +119,7 @@ export { packExecution, type PackedExecution } from "./trace/packed/packed-execu
 export { readExecution } from "./trace/read-execution.ts";
 export { storyOf } from "./trace/story.ts";
 export { type Sight } from "./trace/view.ts";
+export type * from "./views/state-view.ts";
 export { Mistake } from "./values/mistake.ts";
 export { chaosThenCalm, type PlanOptions, randomFaults } from "./faults/random-plan.ts";
 export {

@@ -1,7 +1,7 @@
 import { Mistake, refuseUnknownKeys } from "../values/mistake.ts";
 import type { AnyProtocol, Protocol, Tagged } from "./protocol.ts";
 
-const functions = ["init", "onRequest", "durable", "onRestart"] as const;
+const functions = ["init", "onRequest", "durable", "onRestart", "view", "label"] as const;
 const records = ["onMessage", "onTimer", "onChoice", "always", "sometimes", "onStep", "assumes"] as const;
 const parts = ["name", ...functions, ...records, "eventually", "monitors"];
 const required: readonly string[] = ["init", "onMessage", "onTimer"];

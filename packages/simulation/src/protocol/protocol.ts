@@ -1,4 +1,5 @@
 import type { TimeInterval } from "../model/clocks.ts";
+import type { StateView, ViewContext } from "../views/state-view.ts";
 import type { Effect } from "./effects.ts";
 import type { Properties } from "./property-types.ts";
 import type { Signature } from "./signature.ts";
@@ -70,6 +71,10 @@ export type Protocol<State, Message extends Tagged, Timer extends string> = Prop
   durable?(state: State): unknown;
   /** The first step after a crash. It receives what the disk kept. */
   onRestart?(durable: never, context: Context): Step<State, Message, Timer>;
+  /** Describes how a node's state looks. Only pictures call it, so it changes no run and slows no sweep. */
+  view?(state: State, context: ViewContext): StateView;
+  /** Words the label of a message between two nodes in pictures. Undefined keeps the usual label. */
+  label?(message: Message): string | undefined;
 };
 
 type AnyStep = Step<unknown, unknown, string>;
@@ -86,4 +91,6 @@ export type AnyProtocol = Properties<never> & {
   onRequest?(state: never, request: Request, context: RequestContext): AnyStep;
   durable?(state: never): unknown;
   onRestart?(durable: never, context: Context): AnyStep;
+  view?(state: never, context: ViewContext): StateView;
+  label?(message: never): string | undefined;
 };

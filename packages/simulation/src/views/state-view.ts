@@ -1,0 +1,94 @@
+/** The vocabulary in which a protocol describes how its state looks. Everything is plain data, and text stays text. */
+
+/** A short text in a picture. Null is drawn as a dash. */
+export type ViewText = string | number | boolean | null;
+
+/** A log, drawn as boxes that are aligned between the nodes. Different entries at one index are marked. */
+export type LogView = {
+  /** An entry with a `term` gets the term's color. Null is a hole. */
+  readonly entries: readonly (
+    | ViewText
+    | { readonly text: ViewText; readonly term?: number | string | undefined }
+  )[];
+  /** The index of the last committed entry. */
+  readonly committed?: number | undefined;
+  /** The index of the first of `entries`: 1, unless a snapshot has replaced the beginning. */
+  readonly first?: number | undefined;
+};
+
+/** A table of versions. A key may have several. Keys for which the nodes hold different versions are marked. */
+export type VersionsView = {
+  readonly versions: readonly {
+    readonly key: string | number;
+    readonly value: ViewText;
+    readonly version?: ViewText | undefined;
+  }[];
+};
+
+/** A ring. Each token owns the arc that ends at it, and the keys on that arc. */
+export type RingView = {
+  readonly ring: readonly { readonly at: number; readonly owner: string }[];
+  readonly keys?:
+    | readonly { readonly at: number; readonly text?: ViewText | undefined; readonly isMarked?: boolean | undefined }[]
+    | undefined;
+  /** Positions go from 0 to this number. Default 1. */
+  readonly size?: number | undefined;
+};
+
+/** A tree, such as the blocks that a miner knows. The trees of all nodes are drawn as one. */
+export type TreeView = {
+  readonly tree: readonly {
+    readonly id: string | number;
+    /** An item whose parent is not in the list is a root. */
+    readonly parent?: string | number | null | undefined;
+    /** Default: the id. */
+    readonly text?: ViewText | undefined;
+    readonly isMarked?: boolean | undefined;
+  }[];
+  /** The id at the end of the branch that the node has chosen. */
+  readonly head?: string | number | null | undefined;
+};
+
+/** A queue or a buffer. Null is an empty place. */
+export type QueueView = {
+  readonly queue: readonly ViewText[];
+  /** The places in the window, counted from 0. As in `slice`, the second one is not included. */
+  readonly window?: readonly number[] | undefined;
+};
+
+/** An interval of time, such as a lease or a clock's uncertainty. All intervals of a picture share one axis. */
+export type IntervalView = {
+  /** The beginning and the end, in milliseconds. */
+  readonly interval: readonly number[];
+  /** A moment to mark, such as a timestamp. */
+  readonly at?: number | undefined;
+};
+
+/** A value on which the nodes must agree, or null before the decision. Different decisions are marked. */
+export type DecisionView = { readonly decided: ViewText };
+
+/** One named part of a view: a text, a list of texts, or a figure. */
+export type ViewPart =
+  | ViewText
+  | readonly ViewText[]
+  | LogView
+  | VersionsView
+  | RingView
+  | TreeView
+  | QueueView
+  | IntervalView
+  | DecisionView;
+
+/**
+ * How a node's state looks. `role` and `term` appear along the node's line. Every other field is drawn under its name
+ * for all nodes, unless it is undefined.
+ */
+export type StateView = {
+  readonly role?: string | null | undefined;
+  /** A number reads "term 3". Give a string for another word: "ballot 3", "view 1". */
+  readonly term?: number | string | null | undefined;
+  readonly [name: string]: ViewPart | undefined;
+};
+
+/** The node whose state a view describes, and all nodes. */
+export type ViewContext = { readonly self: string; readonly cluster: readonly string[] };
