@@ -35,3 +35,5 @@ export {
   whole,
   zeroOrMore,
 } from "./values/ranges.ts";
+export { type Origin, originOf, withOrigin } from "./runs/origin.ts";
+export { failurePictureOf } from "./trace/picture-of.ts";

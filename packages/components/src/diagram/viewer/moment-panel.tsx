@@ -12,7 +12,6 @@ import type { Jump } from "../jump.ts";
 import { IconButton } from "./icon-button.tsx";
 import { MessageView } from "./message-view.tsx";
 import type { Moment } from "./moment.ts";
-import { World } from "./world.tsx";
 
 export type MomentPanelProps = {
   /** The accessible name of the panel. */
@@ -31,7 +30,7 @@ export type MomentPanelProps = {
   readonly children?: ReactNode;
 };
 
-/** Everything at the time cursor: the last event, its messages, and the state of every node. */
+/** Everything at the time cursor: the last event and its messages. */
 export function MomentPanel({ name, layout, cursor, message, cone, children, ...on }: MomentPanelProps) {
   const { execution } = layout;
   const { event } = cursor;
@@ -58,7 +57,6 @@ export function MomentPanel({ name, layout, cursor, message, cone, children, ...
         <MessageView execution={execution} {...{ messages, received, picked, event }} {...on} />
       )}
       {children}
-      <World layout={layout} event={event} />
     </section>
   );
 }

@@ -23,6 +23,7 @@ import { Inspector } from "../inspector.tsx";
 import { jumpAmong, showLine } from "../jump.ts";
 import { most } from "../measures.ts";
 import { neighbor, wayOfKey } from "../navigation.ts";
+import { OnSelectContext, WantedEventContext } from "../selection.ts";
 import { Stage } from "../stage.tsx";
 import { Faults, MissingAssumptions, Stopped } from "./faults.tsx";
 import { Filter } from "./filter.tsx";
@@ -37,6 +38,8 @@ import { useGestures } from "./use-gestures.ts";
 import { usePlayer } from "./use-player.ts";
 import { elementAt, envelopeAt, eventAt, usePointing } from "./use-pointing.ts";
 import { useViewport } from "./use-viewport.ts";
+import { ViewerContext } from "./viewer-context.ts";
+import { World } from "./world.tsx";
 
 export type ViewerProps = {
   readonly execution: Execution;
@@ -55,6 +58,12 @@ export type ViewerProps = {
   readonly landmark?: Landmark | null;
   /** The accessible name of the panel at the time cursor. */
   readonly momentName?: string;
+  /** Takes the place of the diagram. Like all parts of a viewer, it can call `useViewer`. */
+  readonly picture?: ReactNode;
+  /** Appears above the picture. */
+  readonly captions?: ReactNode;
+  /** More buttons in the time bar. */
+  readonly tools?: ReactNode;
   /** More controls, below the faults. */
   readonly children?: ReactNode;
 };
@@ -74,6 +83,9 @@ export function Viewer({
   faultControls,
   landmark = null,
   momentName = "Selected moment",
+  picture = null,
+  captions,
+  tools,
   children,
 }: ViewerProps) {
   const stage = useRef<HTMLDivElement>(null);
@@ -101,6 +113,19 @@ export function Viewer({
   useEffect(() => {
     if (landmark !== null) visit(landmark.event);
   }, [landmark]);
+  const wanted = useContext(WantedEventContext);
+  const visitWanted = useEffectEvent(() => {
+    if (wanted?.fingerprint !== execution.fingerprint || wanted.event >= execution.events.length) return;
+    goTo(wanted.event);
+    stage.current!.scrollIntoView({ block: "nearest" });
+  });
+  useEffect(() => visitWanted(), [wanted]);
+  const onSelect = useContext(OnSelectContext);
+  const selected = player.isPlaying ? null : (moment?.event ?? null);
+  const report = useEffectEvent((event: number) => onSelect?.(execution, event));
+  useEffect(() => {
+    if (selected !== null) report(selected);
+  }, [selected]);
   useGestures({ scroller, orientation, zoomAt: viewport.zoomAt });
 
   const kept = keepsCone ? (moment?.event ?? null) : null;
@@ -136,64 +161,85 @@ export function Viewer({
     }
   };
   return (
-    <>
-      <div ref={stage} className="lc-stage" {...pointing.handlers} onClick={onClick} onKeyDown={onKeyDown}>
-        <div className="lc-views">
-          <Stage {...{ layout, drawing, cone, differences, isPassing, scroller }}>
-            {landmark !== null && <LandmarkMark layout={layout} {...landmark} />}
-            {moment !== null && <Overlay layout={layout} cursor={moment} />}
-          </Stage>
-          {drawing.dense !== null && <Dense dense={drawing.dense} onZoom={() => viewport.zoomBy(4)} />}
+    <ViewerContext value={{ layout, moment, player, go, goTo }}>
+      <div className="lc-viewer">
+        <div className="lc-viewer-picture">
+          {captions}
+          {picture}
+          <div
+            ref={stage}
+            hidden={picture !== null}
+            className="lc-stage"
+            {...pointing.handlers}
+            onClick={onClick}
+            onKeyDown={onKeyDown}
+          >
+            <div className="lc-views">
+              <Stage {...{ layout, drawing, cone, differences, isPassing, scroller }}>
+                {landmark !== null && <LandmarkMark layout={layout} {...landmark} />}
+                {moment !== null && <Overlay layout={layout} cursor={moment} />}
+              </Stage>
+              {drawing.dense !== null && <Dense dense={drawing.dense} onZoom={() => viewport.zoomBy(4)} />}
+            </div>
+            {pointing.chosen !== null &&
+              (pointing.chosen !== moment?.event || orientation === "vertical") && (
+                <Inspector execution={execution} event={pointing.chosen} orientation={orientation} />
+              )}
+          </div>
+          <TimeBar
+            layout={layout}
+            cursor={moment}
+            controls={{
+              isPlaying: player.isPlaying,
+              onPlay: player.toggle,
+              onMove: (to, how) => {
+                player.pause();
+                go(to);
+                if (how === "step") setTold(to.event === null ? "" : sentence(execution, to.event));
+              },
+              onZoom: (factor) => viewport.zoomBy(factor),
+              canZoom: viewport.canZoom,
+            }}
+          >
+            {tools}
+            <Filter execution={execution} hidden={view.hidden} onHide={viewport.hide} />
+            <SaveAs execution={execution} />
+          </TimeBar>
         </div>
-        {pointing.chosen !== null && (pointing.chosen !== moment?.event || orientation === "vertical") && (
-          <Inspector execution={execution} event={pointing.chosen} orientation={orientation} />
-        )}
+        <div className="lc-viewer-state">
+          <World layout={layout} event={moment?.event ?? null} />
+          {moment !== null && (
+            <MomentPanel
+              name={momentName}
+              layout={layout}
+              cursor={moment}
+              message={cursor.message}
+              cone={kept === null ? null : kept === lit ? cone : coneOf(execution, kept)}
+              jump={jump}
+              onGo={goTo}
+              onMessage={cursor.read}
+              onCone={() => setKeepsCone(!keepsCone)}
+              onClose={() => {
+                player.pause();
+                cursor.clear();
+              }}
+            >
+              {moment.event !== null && faultControls?.(moment.event)}
+            </MomentPanel>
+          )}
+        </div>
+        <div className="lc-viewer-notes">
+          {" "}
+          <Stopped execution={execution} />
+          <MissingAssumptions execution={execution} />
+          <Faults execution={execution} onGo={goTo} />
+          {children}
+          <p role="status" className="lc-unseen">
+            {told}
+          </p>
+        </div>
       </div>
-      <TimeBar
-        layout={layout}
-        cursor={moment}
-        controls={{
-          isPlaying: player.isPlaying,
-          onPlay: player.toggle,
-          onMove: (to, how) => {
-            player.pause();
-            go(to);
-            if (how === "step") setTold(to.event === null ? "" : sentence(execution, to.event));
-          },
-          onZoom: (factor) => viewport.zoomBy(factor),
-          canZoom: viewport.canZoom,
-        }}
-      >
-        <Filter execution={execution} hidden={view.hidden} onHide={viewport.hide} />
-        <SaveAs execution={execution} />
-      </TimeBar>
-      <Stopped execution={execution} />
-      <MissingAssumptions execution={execution} />
-      <Faults execution={execution} onGo={goTo} />
-      {children}
-      <p role="status" className="lc-unseen">
-        {told}
-      </p>
-      {moment !== null && (
-        <MomentPanel
-          name={momentName}
-          layout={layout}
-          cursor={moment}
-          message={cursor.message}
-          cone={kept === null ? null : kept === lit ? cone : coneOf(execution, kept)}
-          jump={jump}
-          onGo={goTo}
-          onMessage={cursor.read}
-          onCone={() => setKeepsCone(!keepsCone)}
-          onClose={() => {
-            player.pause();
-            cursor.clear();
-          }}
-        >
-          {moment.event !== null && faultControls?.(moment.event)}
-        </MomentPanel>
-      )}
-    </>
+    </ViewerContext>
   );
 }
 
