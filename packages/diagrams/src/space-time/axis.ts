@@ -4,18 +4,12 @@ import type { Axis, Fold, Point, Stretch, Tick } from "./drawing.ts";
 import { type Frame, isCut, NOTE, place, tenth } from "./frame.ts";
 import { zigzag } from "./path.ts";
 import { type Piece, position } from "./scale.ts";
-import { ticks } from "./ticks.ts";
+import { TICK_SPACING, ticks } from "./ticks.ts";
 import { textWidth, typeSize } from "./type-size.ts";
-
-/**
- * The minimum distance between two ticks. Their numbers are side by side in one orientation and one above the other in
- * the other.
- */
-const SPACING = { horizontal: 72, vertical: 56 };
 
 /** The time axis: lines at round moments across the lanes, marks at folds, and numbers where there is room. */
 export function axisOf(execution: Execution, frame: Frame, stretch: Stretch): Axis {
-  const { unit, ticks: times } = ticks(frame.scale, SPACING[frame.orientation], stretch);
+  const { unit, ticks: times } = ticks(frame.scale, TICK_SPACING[frame.orientation], stretch);
   const isFree = rowOfNumbers();
   // If time runs down, the label of the stabilization time is among the numbers.
   if (!isHorizontal(frame) && execution.gst !== null)

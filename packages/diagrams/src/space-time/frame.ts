@@ -2,6 +2,8 @@ import { type Execution, linksOf } from "@lightcone/simulation";
 import { nodeName } from "../words/message.ts";
 import type { Orientation, Point } from "./drawing.ts";
 import { timeScale, type TimeScale, zoomed } from "./scale.ts";
+import { TICK_SPACING, ticks } from "./ticks.ts";
+import { timetableOf } from "./timetable.ts";
 import { textWidth } from "./type-size.ts";
 
 /**
@@ -55,7 +57,7 @@ export function frameFor(
   const unzoomed =
     orientation === "horizontal"
       ? horizontal(execution, rows, shown, width)
-      : vertical(execution, rows, shown, width);
+      : vertical(execution, rows, shown, width, zoom);
   return zoom === 1 ? unzoomed : stretched(unzoomed, zoom);
 }
 
@@ -73,7 +75,7 @@ function horizontal(execution: Execution, rows: readonly number[], shown: number
     orientation: "horizontal",
     width: start + length + OVERHANG + 8,
     height: bottom + 24 + cutRoom(execution),
-    scale: timeScale(momentsOf(execution), start, length),
+    scale: scaleOf(execution, start, length),
     start,
     end: start + length,
     rows,
@@ -83,23 +85,29 @@ function horizontal(execution: Execution, rows: readonly number[], shown: number
   };
 }
 
-function vertical(execution: Execution, rows: readonly number[], shown: number, width: number): Frame {
-  // Seconds with three decimals are the widest numbers on the axis.
-  const axis = endOf(execution) < 10_000_000 ? 36 : 46;
-  const margin = Math.min(40, width / (shown + 2));
-  const first = axis + margin;
-  const gap = shown < 2 ? width - first : (width - first - margin) / (shown - 1);
+function vertical(
+  execution: Execution,
+  rows: readonly number[],
+  shown: number,
+  width: number,
+  zoom: number,
+): Frame {
   const start = 44;
   const count = linksOf(execution).byNode.reduce(
     (sum, events, node) => sum + (rows[node] === -1 ? 0 : events.length),
     0,
   );
   const length = Math.max(240, count * EVENT.vertical);
+  const scale = scaleOf(execution, start, length);
+  const axis = Math.max(36, Math.ceil(widestNumber(zoomed(scale, zoom))) + 9);
+  const margin = Math.min(40, width / (shown + 2));
+  const first = axis + margin;
+  const gap = shown < 2 ? width - first : (width - first - margin) / (shown - 1);
   return {
     orientation: "vertical",
     width,
     height: start + length + OVERHANG + 12 + cutRoom(execution) + lateRoom(execution),
-    scale: timeScale(momentsOf(execution), start, length),
+    scale,
     start,
     end: start + length,
     rows,
@@ -107,6 +115,16 @@ function vertical(execution: Execution, rows: readonly number[], shown: number, 
     gap,
     axis,
   };
+}
+
+const scaleOf = (execution: Execution, start: number, length: number): TimeScale =>
+  timeScale(momentsOf(execution), start, length, timetableOf(execution).typicalDelay ?? 0);
+
+/** The width of the longest number on a vertical axis. Numbers grow, so it is near the end of a piece. */
+function widestNumber(scale: TimeScale): number {
+  const spacing = TICK_SPACING.vertical;
+  const last = scale.pieces.flatMap(({ to }) => ticks(scale, spacing, { from: to - 10 * spacing, to }).ticks);
+  return Math.max(0, ...last.map(({ text }) => textWidth(text, "tick")));
 }
 
 /** The same lanes with a different scale along time. */

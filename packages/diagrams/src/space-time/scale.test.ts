@@ -71,6 +71,19 @@ describe("time along the axis", () => {
     expect([folded(0, 5_000, 5_010, 5_020, 5_030), folded(0, 10, 5_010, 5_020, 5_030)]).toEqual([1, 1]);
   });
 
+  it("takes neither disk writes nor messages under way for pauses", () => {
+    const times = ms(0, 150, 160, 170, 180, 190).flatMap((time) => [time, time + 1]);
+    expect(timeScale(times, 0, 600).pieces).toHaveLength(1);
+    expect(timeScale(ms(0, 1, 2, 100, 101, 102), 0, 600, 100_000).pieces).toHaveLength(1);
+    expect(timeScale([...times, 60_000_000], 0, 600, 10_000).pieces).toHaveLength(3);
+  });
+
+  it("folds only the three longest pauses", () => {
+    const bursts = [0, 1_000, 20_000, 21_000, 50_000, 90_000].flatMap((at) => ms(at, at + 5, at + 10));
+    const folds = timeScale(bursts, 0, 600).pieces.filter(({ folded }) => folded);
+    expect(folds.map(({ toMicros }) => toMicros)).toEqual(ms(19_995, 49_995, 89_995));
+  });
+
   it("continues after the last event, for messages still in transit", () => {
     const scale = timeScale(ms(0, 100), 0, 100);
     expect(position(scale, 150_000)).toBeCloseTo(150);

@@ -31,15 +31,21 @@ const FOLDED_PIXELS = 64;
  */
 const FOLD = 28;
 const MIN_GAIN = 2;
+/** With more folds than this, readers lose the sense of time. */
+const MOST_FOLDS = 3;
+/** The default write to a disk takes one microsecond. It orders two events, and says nothing about the pace of a run. */
+const INSTANT = 1;
+/** A pause lasts at least this many typical delays. In a shorter stretch, the nodes only wait for messages. */
+const PAUSE_DELAYS = 5;
 
 /**
  * The scale that maps `moments` to `length` pixels starting at `from`. The moments are the times of all events in
- * microseconds, sorted and without duplicates.
+ * microseconds, sorted and without duplicates. `delay` is the typical delay of a message.
  */
-export function timeScale(moments: ArrayLike<number>, from: number, length: number): TimeScale {
+export function timeScale(moments: ArrayLike<number>, from: number, length: number, delay = 0): TimeScale {
   const first = moments[0] ?? 0;
   const last = Math.max(moments[moments.length - 1] ?? 0, first + 1); // a run with a single moment is drawn as one microsecond
-  const { folds, foldLength, perMicro } = foldsIn(moments, last - first, length);
+  const { folds, foldLength, perMicro } = foldsIn(moments, last - first, length, delay);
   const pieces: Piece[] = [];
   let at = { micros: first, along: from };
   const extend = (toMicros: number, pixels: number, folded: boolean) => {
@@ -74,12 +80,14 @@ type Stretch = { readonly fromMicros: number; readonly toMicros: number };
  * Selects the stretches to fold. Every fold widens the rest, so the longest stretch is folded first and the next is
  * judged by the new scale.
  */
-function foldsIn(moments: ArrayLike<number>, span: number, length: number) {
+function foldsIn(moments: ArrayLike<number>, span: number, length: number, delay: number) {
   const none = { folds: [], foldLength: 0, perMicro: length / span };
   if (moments.length < 2) return none;
   const lengths = new Float64Array(moments.length - 1);
   for (let i = 0; i < lengths.length; i++) lengths[i] = moments[i + 1]! - moments[i]!;
-  const usual = lengths.slice().sort()[lengths.length - 1 - Math.floor((lengths.length * 3) / 4)]!;
+  const sorted = lengths.filter((micros) => micros > INSTANT).sort();
+  const quartile = sorted[sorted.length - 1 - Math.floor((sorted.length * 3) / 4)] ?? INSTANT;
+  const usual = Math.max(quartile, Math.ceil((delay * PAUSE_DELAYS) / LONG_RATIO));
   const long: Stretch[] = [];
   for (let i = 0; i < lengths.length; i++)
     if (lengths[i]! >= LONG_RATIO * usual) long.push({ fromMicros: moments[i]!, toMicros: moments[i + 1]! });
@@ -88,7 +96,7 @@ function foldsIn(moments: ArrayLike<number>, span: number, length: number) {
   let { foldLength, perMicro } = { ...none, foldLength: FOLD };
   let linear = span;
   for (const stretch of long.sort((a, b) => lengthOf(b) - lengthOf(a) || a.fromMicros - b.fromMicros)) {
-    if (lengthOf(stretch) * perMicro <= FOLDED_PIXELS) break;
+    if (folds.length === MOST_FOLDS || lengthOf(stretch) * perMicro <= FOLDED_PIXELS) break;
     // Only the middle is folded. Some linear time remains at both ends to show slopes.
     const fold = { fromMicros: stretch.fromMicros + usual, toMicros: stretch.toMicros - usual };
     folds.push(fold);

@@ -6,6 +6,12 @@ export type Unit = { readonly name: "µs" | "ms" | "s"; readonly micros: number 
 
 export type TickTime = { readonly micros: number; readonly along: number; readonly text: string };
 
+/**
+ * The minimum distance between two ticks. Their numbers are side by side in one orientation and one above the other in
+ * the other.
+ */
+export const TICK_SPACING = { horizontal: 72, vertical: 56 };
+
 /** Round moments (1, 2 or 5 times a power of ten) at least `spacing` pixels apart, and their unit. */
 export function ticks(
   scale: TimeScale,

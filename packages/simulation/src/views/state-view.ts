@@ -29,7 +29,11 @@ export type VersionsView = {
 export type RingView = {
   readonly ring: readonly { readonly at: number; readonly owner: string }[];
   readonly keys?:
-    | readonly { readonly at: number; readonly text?: ViewText | undefined; readonly isMarked?: boolean | undefined }[]
+    | readonly {
+        readonly at: number;
+        readonly text?: ViewText | undefined;
+        readonly isMarked?: boolean | undefined;
+      }[]
     | undefined;
   /** Positions go from 0 to this number. Default 1. */
   readonly size?: number | undefined;
