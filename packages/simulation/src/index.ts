@@ -21,6 +21,7 @@ export {
   type OperationSource,
   type Workload,
 } from "./clients/workload.ts";
+export { noExceptions, type RunException } from "./engine/exception.ts";
 export { type SimulateOptions } from "./engine/options.ts";
 export { type Violation } from "./engine/properties.ts";
 export { type Meter, simulate } from "./engine/simulate.ts";
@@ -130,6 +131,7 @@ export {
   type RoundState,
 } from "./protocol/rounds.ts";
 export { compare, identities, indistinguishable, type RunComparison } from "./runs/compare.ts";
+export { runOf } from "./runs/exceptions.ts";
 export { type Edit, fork, input, type MessageName, swap } from "./runs/fork.ts";
 export { type Difference, optionsOf, replay, selfCheck } from "./runs/replay.ts";
 export { toChromeTrace } from "./exports/chrome-trace.ts";

@@ -12,6 +12,9 @@ export {
   impure,
   unknownNode,
 } from "./engine/handler-mistakes.ts";
+export { type PrintLevel, type PrintPlace, reportPrint } from "./engine/printing.ts";
+export { describeException, isSameException, type Thrown, thrownOf } from "./runs/exceptions.ts";
+export { capturePrints, describePrints, type Print, type Prints, printsOf } from "./runs/prints.ts";
 export { type SoFar, simulateUntil } from "./engine/simulate.ts";
 export { knownMessages, readVersions, type Versions } from "./engine/versions.ts";
 export { neighborsUnder } from "./model/topology.ts";

@@ -6,31 +6,28 @@ import { checkStep } from "./handler-mistakes.ts";
 import { halt } from "./strike.ts";
 import type { World } from "./world.ts";
 
-/**
- * Applies a handler's result: resolves choices, records the new state, and carries out the effects. `happening`, `record`
- * and `cause` describe the event, as in `World.record`.
- */
-export function commit(
-  world: World,
-  entity: Entity,
-  happening: number,
-  record: number,
-  cause: unknown,
-  handler: string,
-  result: readonly unknown[],
-): void {
+/** Ends the current step with its handler's result: resolves choices, records the new state, and carries out the effects. */
+export function commit(world: World, entity: Entity, handler: string, result: readonly unknown[]): void {
+  const { step } = world;
+  const { happening, record, cause } = step;
   if (needsCheck(world, result)) check(world, entity, handler, result);
   entity.steps++;
   entity.state = result[0];
   const effects =
     entity.record.onChoice && hasChoice(result) ? choose(world, entity, handler, result) : result;
   const event = world.record(entity, happening, record, cause);
-  if (entity.disk) entity.disk.write(entity.record.durable!(entity.state as never));
+  if (entity.disk) {
+    step.part = "durable";
+    entity.disk.write(entity.record.durable!(entity.state as never));
+    step.part = null;
+  }
   if (happening === happeningNumbers.start) entity.disk?.markSynced(0, world.now);
   if (world.phi !== 0) entity.busyUntil = world.now + world.stepDuration(entity);
   const short = entity.cutShort?.get(entity.steps);
-  if (!short) return carryOut(world, entity, effects, 1, effects.length, event, handler);
-  carryOut(world, entity, effects, 1, Math.min(effects.length, 1 + short.keeping), event, handler);
+  const end = short ? Math.min(effects.length, 1 + short.keeping) : effects.length;
+  carryOut(world, entity, effects, 1, end, event, handler);
+  step.end();
+  if (!short) return;
   world.adversary.admit(short, entity.name, world.down);
   world.recordFault(short, entity.place);
   halt(world, entity, "any");
@@ -61,8 +58,10 @@ function choose(
   for (let i = 1; i < result.length; i++) {
     const effect = result[i];
     if (isChoice(effect)) {
+      const part = (world.step.part = `onChoice.${effect.choice}`);
       const next = answerChoice(entity, effect, handler, world.options.seed);
-      if (needsCheck(world, next)) check(world, entity, `onChoice.${effect.choice}`, next);
+      if (needsCheck(world, next)) check(world, entity, part, next);
+      world.step.part = null;
       entity.state = next[0];
       choose(world, entity, handler, next, resolved);
     } else resolved.push(effect);

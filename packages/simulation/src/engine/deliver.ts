@@ -14,8 +14,9 @@ export function deliver(world: World, entity: Entity, from: number, record: numb
   const message = payload as Tagged;
   world.metrics.delivered++;
   if (entity.isByzantine) world.coalition?.learn(message);
+  world.begin(entity, happeningNumbers.message, record, message);
   const result = handle(world, entity, from, message);
-  commit(world, entity, happeningNumbers.message, record, message, message.type, result);
+  commit(world, entity, message.type, result);
 }
 
 function handle(world: World, entity: Entity, from: number, message: Tagged): readonly unknown[] {

@@ -23,10 +23,13 @@ export function checkStep(
 }
 
 function noStep(result: unknown, protocol: AnyProtocol, handler: string, node: NodeId): never {
+  const where = placeOf(protocol, handler, node);
+  if (typeof (result as Partial<Promise<unknown>> | null | undefined)?.then === "function")
+    throw new Mistake(
+      `${where} returned a promise: a handler cannot be async or wait. Remove async, and return [state, setTimer(...)] to continue later.`,
+    );
   const got = Array.isArray(result) ? "an empty array" : typeof result;
-  throw new Mistake(
-    `${placeOf(protocol, handler, node)} returned ${got}: a handler returns [state, ...effects].`,
-  );
+  throw new Mistake(`${where} returned ${got}: a handler returns [state, ...effects].`);
 }
 
 /** The beginning of an error message: the handler, its protocol and the node. */

@@ -35,6 +35,11 @@ export type SimulateOptions = {
    * true.
    */
   readonly trace?: boolean;
+  /**
+   * With "stop", an exception in a handler ends the run as a violation of "no handler throws", so a sweep counts it and
+   * goes on. Default "throw".
+   */
+  readonly onException?: "throw" | "stop";
 };
 
 /** The checked options, with all defaults filled in. */
@@ -50,9 +55,21 @@ export type ReadOptions = {
   readonly untilMs: number;
   readonly maxEvents: number;
   readonly trace: boolean;
+  readonly onException?: "stop";
 };
 
-const known = ["nodes", "model", "faults", "byzantine", "versions", "workload", "seed", "until", "trace"];
+const known = [
+  "nodes",
+  "model",
+  "faults",
+  "byzantine",
+  "versions",
+  "workload",
+  "seed",
+  "until",
+  "trace",
+  "onException",
+];
 
 /** Checks the options and fills in defaults. Every mistake is reported in one sentence before the run starts. */
 export function readOptions(options: SimulateOptions): ReadOptions {
@@ -68,6 +85,9 @@ export function readOptions(options: SimulateOptions): ReadOptions {
     throw new Mistake(
       "simulate needs a model: give model: systemModel({ timing: synchronous({ deltaMs: 50 }) }), for example.",
     );
+  const { onException = "throw" } = options;
+  if (onException !== "throw" && onException !== "stop")
+    throw new Mistake(`simulate({ onException }) is ${String(onException)}: give "throw" or "stop".`);
   const nodes = readNodes(options.nodes);
   const byzantine = (options.byzantine ?? {}) as Readonly<Record<NodeId, AnyProtocol>>;
   checkByzantine(byzantine, model, nodes);
@@ -87,6 +107,7 @@ export function readOptions(options: SimulateOptions): ReadOptions {
     untilMs: timeMs,
     maxEvents: events,
     trace,
+    ...(onException === "stop" && { onException }),
   };
 }
 

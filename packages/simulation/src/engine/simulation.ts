@@ -1,18 +1,21 @@
 import { withMissingAssumptions } from "../protocol/assumptions.ts";
 import type { AnyProtocol } from "../protocol/protocol.ts";
 import type { WorldFault } from "../faults/fault.ts";
-import type { Outcome } from "../runs/run.ts";
+import { type Outcome, Run } from "../runs/run.ts";
 import { happeningNumbers, none } from "../trace/trace.ts";
 import { type AfterSync, carryOut } from "./carry-out.ts";
 import { commit } from "./commit.ts";
 import { deliver } from "./deliver.ts";
 import type { Entity, TimerSlot } from "./entity.ts";
 import { kinds, type PendingEvent } from "./event-queue.ts";
+import { recordException, type RunException } from "./exception.ts";
 import { changesItsInput, handlerMissing, impure, placeOf } from "./handler-mistakes.ts";
 import { microseconds } from "../protocol/delay.ts";
 import type { ReadOptions } from "./options.ts";
+import { setRunning } from "./printing.ts";
 import { omits, refusedByChecksum } from "./send.ts";
 import type { SoFar } from "./simulate.ts";
+import { rememberStoppedRun } from "./stopped-runs.ts";
 import { strike } from "./strike.ts";
 import { World } from "./world.ts";
 
@@ -21,8 +24,7 @@ export class Simulation {
   private readonly protocol: AnyProtocol;
   private readonly world: World;
   private readonly end: number;
-  /** The event that is being processed, for error messages. */
-  private current: PendingEvent | null = null;
+  private exception: RunException | null = null;
 
   constructor(protocol: AnyProtocol, options: ReadOptions) {
     this.protocol = protocol;
@@ -39,6 +41,8 @@ export class Simulation {
     const { world, end } = this;
     const { queue, metrics, adversary } = world;
     const limit = Math.min(events, world.options.maxEvents);
+    if (this.exception !== null) return false;
+    const outer = setRunning(world);
     try {
       while (metrics.events < limit) {
         const event = queue.pop(end);
@@ -49,19 +53,32 @@ export class Simulation {
       }
       return metrics.events >= events;
     } catch (error) {
-      if (changesItsInput(error)) throw impure(error, this.handlerOf(this.current!));
-      throw withMissingAssumptions(error, this.protocol, this.world.options);
+      this.stopAt(this.explained(error));
+      return false;
+    } finally {
+      setRunning(outer);
     }
   }
 
-  /** Names the handler that was called for an event. */
-  private handlerOf({ target, kind, payload }: PendingEvent): string {
-    const { entities } = this.world;
-    const { record, name } = entities[target] ?? entities[0]!;
-    if (kind === kinds.message)
-      return placeOf(record, `onMessage.${(payload as { type: string }).type}`, name);
-    if (kind === kinds.timer) return placeOf(record, `onTimer.${(payload as TimerSlot).name}`, name);
-    return `A handler of "${record.name}"`;
+  private explained(error: unknown): unknown {
+    const { step, options } = this.world;
+    if (!changesItsInput(error)) return withMissingAssumptions(error, this.protocol, options);
+    const { entity, handler } = step;
+    return impure(
+      error,
+      entity ? placeOf(entity.record, handler, entity.name) : `A handler of "${this.protocol.name}"`,
+    );
+  }
+
+  /** Ends the run with an exception, and throws it unless the options ask to stop. */
+  private stopAt(error: unknown): void {
+    const { world } = this;
+    this.exception = recordException(world, error);
+    if (this.exception === null) throw error;
+    if (world.options.onException === "stop") return;
+    const options = { ...world.options, onException: "stop" } as const;
+    rememberStoppedRun(error, new Run(this.protocol, { ...this.finish(), options }));
+    throw error;
   }
 
   private strikeDueFaults(): void {
@@ -78,10 +95,13 @@ export class Simulation {
 
   /** Ends the run and returns its outcome. With `isCut`, the run counts as stopped after its current number of events. */
   finish({ isCut = this.world.metrics.events >= this.world.options.maxEvents } = {}): Outcome {
-    const { world } = this;
+    const { world, exception } = this;
+    const { properties } = world;
     const isQuiescent = world.queue.size === 0;
-    const endedAt = isQuiescent || isCut ? world.now : this.end;
-    const verdicts = world.properties.end(Math.max(0, world.metrics.events - 1), endedAt, isQuiescent);
+    const endedAt = isQuiescent || isCut || exception ? world.now : this.end;
+    const verdicts = exception
+      ? { violations: properties.violations, unreached: properties.unreached }
+      : properties.end(Math.max(0, world.metrics.events - 1), endedAt, isQuiescent);
     if (world.trace) world.trace.cuts = world.network.cuts.records;
     return {
       options: isCut ? { ...world.options, maxEvents: world.metrics.events } : world.options,
@@ -89,13 +109,14 @@ export class Simulation {
       history: world.history,
       forgeries: world.forgeries,
       downAtEnd: world.down,
+      exception,
+      printCount: world.printCount,
       ...verdicts,
       metrics: { ...world.metrics, endedAt },
     };
   }
 
   private process(event: PendingEvent): void {
-    this.current = event;
     const { target, kind, source, index, record, payload } = event;
     if (kind === kinds.fault) return strike(this.world, payload as WorldFault, this.restart);
     const entity = this.world.entities[target]!;
@@ -104,16 +125,12 @@ export class Simulation {
     if (kind === kinds.message) this.receive(entity, source, index, record, payload);
     else if (kind === kinds.timer) this.fire(entity, payload as TimerSlot, index, record);
     else if (kind === kinds.synced) this.synced(entity, payload as AfterSync);
-    else
-      commit(
-        this.world,
-        entity,
-        happeningNumbers.start,
-        none,
-        null,
-        "init",
-        entity.record.init(entity.context),
-      );
+    else this.start(entity);
+  }
+
+  private start(entity: Entity): void {
+    this.world.begin(entity, happeningNumbers.start, none, null);
+    commit(this.world, entity, "init", entity.record.init(entity.context));
   }
 
   /** A busy entity processes the event later, and a crashed one never does. */
@@ -150,9 +167,10 @@ export class Simulation {
   private fire(entity: Entity, timer: TimerSlot, index: number, record: number): void {
     if (timer.inForce !== index) return; // replaced, canceled or cleared since
     timer.inForce = none;
+    this.world.begin(entity, happeningNumbers.timer, record, timer.name);
     const handler = entity.record.onTimer[timer.name] ?? handlerMissing(entity.record, "onTimer", timer.name);
     const result = handler(entity.state as never, timer.context);
-    commit(this.world, entity, happeningNumbers.timer, record, timer.name, timer.name, result);
+    commit(this.world, entity, timer.name, result);
   }
 
   /** Marks a write as synced, even if the node is still too busy to process the event. */
@@ -164,8 +182,10 @@ export class Simulation {
     const { effects, next, life, handler, event } = after;
     if (life !== entity.life) return;
     this.markSynced(entity, after);
+    this.world.begin(entity, happeningNumbers.sync, event, handler);
     const syncEvent = this.world.record(entity, happeningNumbers.sync, event, null);
     carryOut(this.world, entity, effects, next, effects.length, syncEvent, handler);
+    this.world.step.end();
   }
 
   /** Restarts a node that was down. */
@@ -175,12 +195,11 @@ export class Simulation {
     const { record, disk, context } = entity;
     entity.isDown = false;
     const isForgetful = !disk || !record.onRestart || this.world.options.model.storage.kind === "amnesic";
+    this.world.begin(entity, happeningNumbers.restart, none, null);
+    if (isForgetful) this.world.step.part = "init";
     commit(
       this.world,
       entity,
-      happeningNumbers.restart,
-      none,
-      null,
       "onRestart",
       isForgetful ? record.init(context) : record.onRestart!(disk.latest as never, context),
     );

@@ -36,7 +36,7 @@ export function strike(world: World, fault: WorldFault, restart: (entity: Entity
       if (entity.isDown) return;
       world.recordFault(fault, entity.place);
       entity.busyUntil = Math.max(entity.busyUntil, now + microseconds(fault.forMs));
-      return void world.record(entity, happeningNumbers.pause, none, null);
+      return recordWithoutHandler(world, entity, happeningNumbers.pause);
     case "omit":
       adversary.admit(fault, entity.name, world.down);
       world.recordFault(fault, entity.place);
@@ -71,5 +71,12 @@ export function halt(world: World, entity: Entity, disk: "any" | "synced" | "lat
   entity.waiting = [];
   entity.busyUntil = 0;
   entity.disk?.crash(disk);
-  world.record(entity, happeningNumbers.crash, none, null);
+  recordWithoutHandler(world, entity, happeningNumbers.crash);
+}
+
+/** No handler runs in such an event, but properties do, and they may print or throw. */
+function recordWithoutHandler(world: World, entity: Entity, happening: number): void {
+  world.begin(entity, happening, none, null);
+  world.record(entity, happening, none, null);
+  world.step.end();
 }

@@ -9,6 +9,7 @@ import type { HistoryEvent } from "../trace/history.ts";
 import { happenings, none, Trace } from "../trace/trace.ts";
 import { Adversary } from "./adversary.ts";
 import { NodeContext, nodeClock, surroundingsOf } from "./contexts.ts";
+import { CurrentStep } from "./current-step.ts";
 import { Disk } from "./disk.ts";
 import type { Entity } from "./entity.ts";
 import { EventQueue, kinds } from "./event-queue.ts";
@@ -51,6 +52,9 @@ export class World {
   readonly knownMessages: ReadonlySet<string> | null;
   /** The number of first steps whose results are all checked and frozen. */
   readonly checkedSteps: number;
+  readonly step = new CurrentStep();
+  /** The number of lines that a console has reported. */
+  printCount = 0;
   /** Integer microseconds. */
   now = 0;
 
@@ -125,6 +129,11 @@ export class World {
     };
   }
 
+  /** Begins the step of the next event. The arguments are those of `record`. */
+  begin(entity: Entity, happening: number, record: number, cause: unknown): void {
+    this.step.begin(entity, this.metrics.events, happening, record, cause);
+  }
+
   /**
    * Adds an event to the trace, checks the properties, and returns the event's number. `happening` is an index in
    * `happenings`. Properties see `cause`.
@@ -151,7 +160,9 @@ export class World {
     const happening = happenings[number]!;
     const isRequest = happening === "message" && isClientRequest(entity.record, cause as Tagged);
     const view: EventView = { kind: isRequest ? "request" : happening, node: entity.name, cause };
+    this.step.part = "a property";
     this.properties.observe(event, this.now, entity.place, !entity.isDown, entity.state, view);
+    this.step.part = null;
   }
 
   /** The nodes as the conditions of faults see them, once all have started. */

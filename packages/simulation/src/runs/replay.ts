@@ -16,6 +16,7 @@ export function optionsOf({ options }: Run): SimulateOptions {
     ...(workload ? { workload } : {}),
     seed,
     until: { timeMs: untilMs, events: maxEvents },
+    ...(options.onException && { onException: options.onException }),
   };
 }
 

@@ -1,3 +1,4 @@
+import type { RunException } from "../engine/exception.ts";
 import type { Forgery } from "../engine/world.ts";
 import type { ReadOptions } from "../engine/options.ts";
 import type { Verdicts, Violation } from "../engine/properties.ts";
@@ -23,6 +24,8 @@ export type Metrics = {
 export type Outcome = Verdicts & {
   readonly options: ReadOptions;
   readonly downAtEnd?: readonly NodeId[];
+  readonly exception?: RunException | null;
+  readonly printCount?: number;
   readonly trace: Trace | null;
   readonly history: readonly HistoryEvent[];
   readonly forgeries: readonly Forgery[];
@@ -46,11 +49,24 @@ export class Run<State = unknown> {
   readonly metrics: Metrics;
   readonly #downAtEnd: Outcome["downAtEnd"];
   readonly #trace: Trace | null;
+  readonly #exception: RunException | null;
+  readonly #printCount: number;
   #fingerprint: string | null = null;
 
   constructor(
     protocol: AnyProtocol,
-    { options, violations, unreached, history, forgeries, metrics, trace, downAtEnd }: Outcome,
+    {
+      options,
+      violations,
+      unreached,
+      history,
+      forgeries,
+      metrics,
+      trace,
+      downAtEnd,
+      exception,
+      printCount,
+    }: Outcome,
   ) {
     this.protocol = protocol;
     this.options = options;
@@ -61,6 +77,18 @@ export class Run<State = unknown> {
     this.metrics = metrics;
     this.#downAtEnd = downAtEnd;
     this.#trace = trace;
+    this.#exception = exception ?? null;
+    this.#printCount = printCount ?? 0;
+  }
+
+  /** The exception that ended the run, or null. Such a run comes from `runOf` or from `onException: "stop"`. */
+  get exception(): RunException | null {
+    return this.#exception;
+  }
+
+  /** The number of lines that the run printed in a cell or during a check. */
+  get printCount(): number {
+    return this.#printCount;
   }
 
   /** All nodes and clients. */

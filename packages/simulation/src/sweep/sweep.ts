@@ -1,3 +1,4 @@
+import { noExceptions } from "../engine/exception.ts";
 import type { SimulateOptions } from "../engine/options.ts";
 import { type Meter, simulate } from "../engine/simulate.ts";
 import type { Protocol, Tagged } from "../protocol/protocol.ts";
@@ -50,7 +51,8 @@ export function sweep<State, Message extends Tagged, Timer extends string>(
   for (let done = 0; done < count; done++) {
     const seed = from + done;
     const run = simulate(protocol, { trace: false, ...options, ...vary?.(seed), seed }, meter);
-    summary = addRun(summary, reportOf(run, seed, measure?.(run) ?? {}));
+    const measures = run.exception === null ? measure?.(run) : {}; // half a run would distort them
+    summary = addRun(summary, reportOf(run, seed, measures ?? {}));
     if (done % reportEvery === reportEvery - 1 && onProgress?.(done + 1, summary) === true) break;
   }
   return summary;
@@ -67,6 +69,7 @@ export function reportOf<State>(
   const checked = [always, eventually, onStep, monitors].flatMap((properties) =>
     Object.keys(properties ?? {}),
   );
+  if (run.options.onException === "stop") checked.push(noExceptions);
   const { events, sent, delivered, lost } = run.metrics;
   return {
     seed,

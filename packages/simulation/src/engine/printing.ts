@@ -1,0 +1,48 @@
+/** Tells a console in which event it is called. Handlers get no console from the kernel, so this state is global. */
+import type { NodeId } from "../protocol/protocol.ts";
+import type { World } from "./world.ts";
+
+export const printLevels = ["log", "info", "warn", "error"] as const;
+export type PrintLevel = (typeof printLevels)[number];
+
+/** The event in which a line was printed. */
+export type PrintPlace = { readonly event: number; readonly node: NodeId; readonly timeMs: number };
+
+/** Receives prints instead of the console. `text` is a function, because most lines are never shown. */
+export type PrintListener = (level: PrintLevel, text: () => string, place: PrintPlace | null) => void;
+
+let running: World | null = null;
+let listener: PrintListener | null = null;
+
+/** Sets the run that is processing events, and returns the previous one. */
+export function setRunning(world: World | null): World | null {
+  const previous = running;
+  running = world;
+  return previous;
+}
+
+/** Passes all reported prints to a listener while `work` runs. */
+export function listenToPrints<Value>(next: PrintListener, work: () => Value): Value {
+  const previous = listener;
+  listener = next;
+  try {
+    return work();
+  } finally {
+    listener = previous;
+  }
+}
+
+/**
+ * A console calls this before it prints. Returns "captured" if a listener took the line, and otherwise its event, or
+ * null outside of runs.
+ */
+export function reportPrint(level: PrintLevel, text: () => string): PrintPlace | "captured" | null {
+  const place = running && placeIn(running);
+  if (running) running.printCount++;
+  if (listener === null) return place;
+  listener(level, text, place);
+  return "captured";
+}
+
+const placeIn = ({ step: { entity, event }, now }: World): PrintPlace | null =>
+  entity && { event, node: entity.name, timeMs: now / 1_000 };

@@ -1,0 +1,61 @@
+import { type RunException, textOfError } from "../engine/exception.ts";
+import { rememberStoppedRun, stoppedRun } from "../engine/stopped-runs.ts";
+import { capturePrints } from "./prints.ts";
+import { replay } from "./replay.ts";
+import type { Run } from "./run.ts";
+
+/**
+ * The run that an error ended, up to the event whose handler threw it; null if no handler did. The run's `exception`
+ * names the seed, the node and its state. You can show, replay and shrink the run like one with any other violation.
+ *
+ * @example
+ * const _empty: number[][] = [];
+ * const _faulty = defineProtocol({ name: "faulty", init: () => [_empty[0]!.length], onMessage: {}, onTimer: {} });
+ * let _stopped = null;
+ * try {
+ *   simulate(_faulty, { nodes: 2, model: systemModel({ timing: asynchronous() }) });
+ * } catch (error) {
+ *   _stopped = runOf(error);
+ * }
+ * _stopped?.exception?.handler;
+ */
+export function runOf(error: unknown): Run | null {
+  const run = stoppedRun(error);
+  if (run === null || run.options.trace) return run;
+  const traced = capturePrints(() => replay(run)).value;
+  if (traced.exception === null) return null; // a handler is not pure
+  rememberStoppedRun(error, traced);
+  return traced;
+}
+
+/** Whether both runs end with the same error in the same handler. Numbers and nodes in its message may differ. */
+export function isSameException(a: Run, b: Run): boolean {
+  const names = new Set([...a.names, ...b.names]);
+  const kindOf = ({ handler, text }: RunException) =>
+    `${handler} ${text.replaceAll(/[\w-]+/g, (word) => (names.has(word) || /\d/.test(word) ? "_" : word))}`;
+  return a.exception !== null && b.exception !== null && kindOf(a.exception) === kindOf(b.exception);
+}
+
+/** An exception as a sentence, with its seed, time, node and handler. */
+export const describeException = ({ seed, timeMs, node, handler, text }: RunException): string =>
+  `With seed ${seed}, at ${timeMs} ms, ${handler} at node ${node} throws ${text}${/[.?]$/.test(text) ? "" : "."}`;
+
+/** An error as plain data. Its text and its stack depend on the JavaScript engine. */
+export type Thrown = {
+  readonly text: string;
+  readonly stack: string;
+  /** Missing if the error was thrown outside of a run. */
+  readonly during?: Omit<RunException, "error" | "text">;
+};
+
+/** Describes a caught error. `run` is the run that shows it, which may be a shrunk one. */
+export function thrownOf(caught: unknown, run: Run | null = stoppedRun(caught)): Thrown {
+  if (!run?.exception) return { text: textOfError(caught), stack: stackOf(caught) };
+  const { error, text, ...during } = run.exception;
+  return { text, stack: stackOf(error), during };
+}
+
+function stackOf(error: unknown): string {
+  const stack = (error as { stack?: unknown } | null | undefined)?.stack;
+  return typeof stack === "string" ? stack : "";
+}

@@ -1,0 +1,102 @@
+/** Collects the lines that handlers print. Runs do not store them: the one run that is shown is repeated instead. */
+import {
+  listenToPrints,
+  type PrintLevel,
+  printLevels,
+  type PrintListener,
+  type PrintPlace,
+  reportPrint,
+} from "../engine/printing.ts";
+import { textOfError } from "../engine/exception.ts";
+import { groupDigits } from "../values/group-digits.ts";
+import { replay } from "./replay.ts";
+import type { Run } from "./run.ts";
+
+/** A printed line, with its event if it has one. */
+export type Print = { readonly level: PrintLevel; readonly text: string } & Partial<PrintPlace>;
+
+/** Printed lines in order, and the number of lines that were left out. */
+export type Prints = { readonly lines: readonly Print[]; readonly omitted: number };
+
+const most = { lines: 200, charactersPerLine: 1_000 };
+
+/**
+ * The prints of a run that was simulated in a cell or in `capturePrints`. If there are more than 200, it returns the
+ * last ones up to the first violation, or else up to the end.
+ */
+export function printsOf(run: Run): Prints {
+  const total = run.printCount;
+  if (total === 0) return { lines: [], omitted: 0 };
+  const repeat = (listener: PrintListener) => capture(listener, () => replay(run, { onException: "stop" }));
+  const focus = run.violations[0]?.event ?? Infinity;
+  // Counting first is much cheaper than turning the values of every line into text.
+  let upToFocus = 0;
+  if (total > most.lines) {
+    let seen = 0;
+    repeat((_level, _text, place) => {
+      seen++;
+      if (place !== null && place.event <= focus) upToFocus = seen;
+    });
+  }
+  let toSkip = upToFocus - most.lines;
+  const lines: Print[] = [];
+  repeat((level, text, place) => {
+    if (toSkip-- <= 0 && lines.length < most.lines) lines.push({ level, text: shortened(text()), ...place });
+  });
+  return { lines, omitted: Math.max(0, total - lines.length) };
+}
+
+/** Silences the console while `work` runs, and returns the first 200 lines that were printed outside of runs. */
+export function capturePrints<Value>(work: () => Value): { readonly value: Value; readonly prints: Prints } {
+  const lines: Print[] = [];
+  let omitted = 0;
+  const value = capture((level, text, place) => {
+    if (place !== null) return;
+    if (lines.length < most.lines) lines.push({ level, text: shortened(text()) });
+    else omitted++;
+  }, work);
+  return { value, prints: { lines, omitted } };
+}
+
+/** Prints as text for a terminal, each with its virtual time and its node. */
+export function describePrints({ lines, omitted }: Prints): string {
+  const rows = lines.map(({ level, text, node, timeMs }) => {
+    const place = timeMs === undefined ? "" : `${timeMs.toFixed(3).padStart(9)} ms  ${node}  `;
+    return `${place}${level === "warn" || level === "error" ? `${level}: ` : ""}${text}`;
+  });
+  if (omitted > 0) rows.push(`(${groupDigits(omitted)} more ${omitted === 1 ? "line" : "lines"})`);
+  return rows.join("\n");
+}
+
+const shortened = (text: string): string =>
+  text.length > most.charactersPerLine ? `${text.slice(0, most.charactersPerLine)}…` : text;
+
+/** The console of a cell reports its prints itself. The host's console, if there is one, is made to do so meanwhile. */
+function capture<Value>(listener: PrintListener, work: () => Value): Value {
+  const { console = {} } = globalThis as { console?: Record<string, unknown> };
+  const originals = ([...printLevels, "debug"] as const).map((method) => [method, console[method]] as const);
+  for (const [method] of originals)
+    Reflect.set(console, method, (...values: unknown[]) => {
+      reportPrint(method === "debug" ? "log" : method, () => values.map(textOf).join(" "));
+    });
+  try {
+    return listenToPrints(listener, work);
+  } finally {
+    for (const [method, original] of originals) Reflect.set(console, method, original);
+  }
+}
+
+function textOf(value: unknown): string {
+  if (typeof value !== "object" || value instanceof Error) return textOfError(value);
+  try {
+    return JSON.stringify(value, (_, part: unknown) => {
+      if (part instanceof Set || part instanceof Map) return [...(part as Iterable<unknown>)];
+      // JSON would hide the values that a search for a bug is most often about.
+      return part === undefined || typeof part === "bigint" || Number.isNaN(part)
+        ? `<${textOfError(part)}>`
+        : part;
+    });
+  } catch {
+    return textOfError(value);
+  }
+}
