@@ -20,6 +20,10 @@ export {
 } from "@lightcone/simulation";
 export { type Cone, coneOf, type Members } from "./cone.ts";
 export { comparison, type Comparison } from "./comparison.ts";
+export type { EventAddress, OpenQuestion, RunAddress } from "@lightcone/simulation/parts";
+export { changeOf, fieldsIn, type StateField } from "./debug/fields.ts";
+export { indexIn, type OpenedRun, readOpenedRun } from "./debug/open.ts";
+export { requestIn, requestsOf } from "./debug/requests.ts";
 export { type FaultCode, faultCode } from "./fork/code.ts";
 export {
   delayOf,

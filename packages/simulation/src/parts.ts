@@ -38,5 +38,13 @@ export {
   whole,
   zeroOrMore,
 } from "./values/ranges.ts";
-export { type Origin, originOf, withOrigin } from "./runs/origin.ts";
+export {
+  type EventAddress,
+  type OpenQuestion,
+  type RunAddress,
+  type Origin,
+  originOf,
+  withOrigin,
+} from "./runs/origin.ts";
 export { failurePictureOf } from "./trace/picture-of.ts";
+export { valueAt } from "./values/value-at.ts";

@@ -40,13 +40,13 @@ type Answer = { readonly type: string; readonly data: unknown };
  * up. If the share of failing seeds crosses one half several times, it finds one of the crossings.
  */
 export async function findPointOfNoReturn(
-  { violations, faults = [] }: Execution,
+  { violations, faults = [], skipped = 0 }: Execution,
   changes: Omit<ForkQuestion, "kind">,
   ask: (question: SeedsQuestion) => Promise<Answer>,
 ): Promise<PointOfNoReturn | Refusal> {
   const { property, event } = violations.reduce((first, next) => (next.event < first.event ? next : first));
   const search = (hasLaterFaults: boolean) =>
-    bisect(event + 1, async (events) =>
+    bisect(skipped + event + 1, async (events) =>
       readShare(await ask({ ...changes, kind: "seeds", property, events, hasLaterFaults })),
     );
   const found = await search(true);
@@ -100,7 +100,8 @@ export function pointSentence(execution: Execution, point: PointOfNoReturn): str
     return `This run has no point of no return. ${reason}`;
   }
   const { event, before, after } = point;
-  const isLast = execution.violations.some((one) => one.property === point.property && one.event === event);
+  const index = event - (execution.skipped ?? 0);
+  const isLast = execution.violations.some((one) => one.property === point.property && one.event === index);
   const where = isLast
     ? `Nothing is decided until event ${event + 1}, where the property breaks`
     : `The point of no return is event ${event + 1}`;
@@ -108,15 +109,15 @@ export function pointSentence(execution: Execution, point: PointOfNoReturn): str
     withAllFaults === null
       ? ""
       : ` These counts leave out later faults: with all faults, ${counted(withAllFaults)} fail from the start.`;
-  return `${where}${happening(execution, event)}. Before this event, ${breaks(before)}; after it, ${counted(after)}.${faults}`;
+  return `${where}${happening(execution, index)}. Before this event, ${breaks(before)}; after it, ${counted(after)}.${faults}`;
 }
 
 const counted = ({ failed, of }: Share) => `${failed} of ${of}`;
 
-/** What happened in an event; nothing if the picture ends before it. */
+/** What happened in an event; nothing if the picture leaves it out. */
 function happening(execution: Execution, event: number): string {
   const step = execution.events[event];
-  if (step === undefined) return "";
+  if (step === undefined || event < (execution.carried ?? 0)) return "";
   const actions = list([cause(execution, step), ...sends(execution, event)]);
   return `: at ${duration(step.at)}, ${nodeName(execution, step.node)} ${actions}`;
 }

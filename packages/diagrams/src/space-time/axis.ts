@@ -37,7 +37,7 @@ export function axisOf(execution: Execution, frame: Frame, stretch: Stretch): Ax
 
 function moreOf(execution: Execution, frame: Frame): Axis["more"] {
   if (!isCut(execution)) return null;
-  const left = execution.total - execution.events.length;
+  const left = execution.total - (execution.skipped ?? 0) - execution.events.length;
   return {
     text: `${left} more ${left === 1 ? "event is" : "events are"} not drawn`,
     at: noteAt(execution, frame, 1),

@@ -160,7 +160,9 @@ function momentsOf(execution: Execution): Float64Array {
   const moments = new Float64Array(events.length + 3);
   for (let i = 0; i < events.length; i++) moments[i] = events[i]!.at;
   moments[events.length] = end;
-  moments[events.length + 1] = gst !== null && gst <= end ? gst : end;
+  const start = execution.skipped === undefined ? 0 : (events[0]?.at ?? 0);
+  moments[events.length + 1] = gst !== null && gst >= start && gst <= end ? gst : end;
+  moments[events.length + 2] = start;
   moments.sort();
   let count = 0;
   for (const moment of moments) if (count === 0 || moment !== moments[count - 1]) moments[count++] = moment;
@@ -174,8 +176,8 @@ export function endOf(execution: Execution): number {
 }
 
 /** Whether the run had more events than the execution contains. */
-export function isCut({ total, events }: Execution): boolean {
-  return total > events.length;
+export function isCut({ total, events, skipped = 0 }: Execution): boolean {
+  return total > skipped + events.length;
 }
 
 export function place(frame: Frame, along: number, across: number): Point {

@@ -1,4 +1,5 @@
 import type { Execution } from "@lightcone/simulation";
+import { stepFilter } from "../debug/step-filter.ts";
 import { once } from "../once.ts";
 import { messageType } from "../words/message.ts";
 import type { Orientation } from "./drawing.ts";
@@ -6,11 +7,15 @@ import { type Frame, frameFor } from "./frame.ts";
 import { type Spots, spotsOf } from "./spots.ts";
 import { type Timetable, timetableOf } from "./timetable.ts";
 
-/** The nodes and message types that a reader has hidden. */
+/** What a reader has hidden. */
 export type Hidden = {
   readonly nodes: ReadonlySet<number>;
   /** Names of message types, as in `messageTypes`. */
   readonly types: ReadonlySet<string>;
+  /** Whether the steps that change no state are hidden. */
+  readonly idleSteps?: boolean;
+  /** The id of a client's request. Everything that is not on its path is hidden. */
+  readonly allButRequest?: string | null;
 };
 
 export type LayoutOptions = {
@@ -51,6 +56,7 @@ export function layOut(execution: Execution, { hidden, ...options }: LayoutOptio
   const types = messageTypes(execution);
   const isHidden = types.names.map((name) => hidden?.types.has(name) ?? false);
   const { events, envelopes, timers } = execution;
+  const kept = stepFilter(execution, hidden?.idleSteps ?? false, hidden?.allButRequest ?? null);
   const node = (place: number) => frame.rows[place] !== -1;
   const isOfShownType = (index: number) => !isHidden[types.of(envelopes[index]!.message)];
   return {
@@ -63,12 +69,17 @@ export function layOut(execution: Execution, { hidden, ...options }: LayoutOptio
       node,
       envelope: (index) => {
         const { from, to } = envelopes[index]!;
-        return node(from) && node(to) && isOfShownType(index);
+        return node(from) && node(to) && isOfShownType(index) && kept.envelope(index);
       },
-      timer: (index) => node(timers[index]!.node),
+      timer: (index) =>
+        node(timers[index]!.node) && kept.event(timers[index]!.firedBy ?? timers[index]!.setBy),
       event: (index) => {
         const event = events[index]!;
-        return node(event.node) && (event.envelope === undefined || isOfShownType(event.envelope));
+        return (
+          node(event.node) &&
+          kept.event(index) &&
+          (event.envelope === undefined || isOfShownType(event.envelope))
+        );
       },
     },
   };

@@ -13,6 +13,8 @@ import { broken, cause, sends, timersSet } from "./step-words.ts";
 export function sentence(execution: Execution, event: number): string {
   const step = execution.events[event];
   if (step === undefined) return "";
+  if (event < (execution.carried ?? 0))
+    return `The picture begins at ${duration(step.at)}. It leaves out the earlier events of node ${nodeName(execution, step.node)}.`;
   const actions = [cause(execution, step), ...sends(execution, event), ...timersSet(execution, event)];
   const what = `At ${duration(step.at)}, node ${nodeName(execution, step.node)} ${list(actions)}.`;
   const violations = broken(execution, event).map((property) => `It broke the property “${property}”.`);

@@ -18,7 +18,8 @@ export function cause(execution: Execution, { kind, at, timer, setBy, envelope }
     case "pause":
       return "paused";
     case "timer": {
-      const setAt = setBy === undefined ? undefined : execution.events[setBy]?.at;
+      const setAt =
+        setBy === undefined || setBy < (execution.carried ?? 0) ? undefined : execution.events[setBy]?.at;
       return `saw its timer ${timerName(timer)} fire${setAt === undefined ? "" : ` (set at ${duration(setAt)})`}`;
     }
     case "message": {

@@ -14,7 +14,9 @@ const close = 10;
  * a limit of its author. Virtual time stops at the last event if nothing is left to do.
  */
 export function stoppedSentence(execution: Execution): string | null {
-  const { events, total, endedAt } = execution;
+  const { events, total, endedAt, skipped, carried = 0 } = execution;
+  if (skipped !== undefined)
+    return `The picture shows events ${groupDigits(skipped + carried + 1)} to ${groupDigits(skipped + events.length)} of ${groupDigits(total)}.`;
   const isWhole = total === events.length;
   const isOutOfEvents = total === unlessTold.events;
   const isOutOfTime = isWhole && endedAt === unlessTold.micros && isUnfinished(execution);

@@ -25,3 +25,23 @@ export function withOrigin<Result extends object>(result: Result, origin: Origin
   if (origin !== undefined) origins.set(result, { ...origins.get(result), ...origin });
   return result;
 }
+
+/** Names one of the runs behind a result. Without fields, it is the run that the result shows. */
+export type RunAddress = {
+  /** The id of a finding in a judgment. */
+  readonly finding?: string;
+  readonly seed?: number;
+  /** The property whose violation matters, if the run has several. */
+  readonly property?: string;
+  /** The run as it was found, or made as small as possible. */
+  readonly size?: "original" | "shrunk";
+};
+
+/** Names an event of a run: by its number, as the end of a client's operation, or as the nearest change of a field. */
+export type EventAddress =
+  | { readonly event: number }
+  | { readonly client: string; readonly request: string }
+  | { readonly node: number; readonly path: readonly string[]; readonly from: number; readonly way: 1 | -1 };
+
+/** Asks for the picture of a run around an event, by default its failure. */
+export type OpenQuestion = { readonly kind: "open"; readonly of?: RunAddress; readonly at?: EventAddress };

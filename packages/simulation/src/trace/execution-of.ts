@@ -1,4 +1,5 @@
 import { canonicalText } from "../values/canonical.ts";
+import { requireRanges, whole } from "../values/ranges.ts";
 import { microseconds } from "../protocol/delay.ts";
 import type {
   Execution,
@@ -10,11 +11,19 @@ import type {
 } from "./execution.ts";
 import type { Run } from "../runs/run.ts";
 import { describeModel } from "../model/system-model.ts";
+import { envelopesIn, type Excerpt, excerptFrom } from "./excerpt.ts";
 import { faultsUpTo } from "./execution-faults.ts";
 import { fates, none, type Trace } from "./trace.ts";
 
-/** How much of a run to include: the number of events, and the number of characters in distinct states and messages. */
-export type ExecutionLimits = { readonly limit?: number; readonly size?: number };
+/** How much of a run to include. */
+export type ExecutionLimits = {
+  /** The number of events. */
+  readonly limit?: number;
+  /** The number of characters in distinct states and messages. */
+  readonly size?: number;
+  /** The first event. Default 0. */
+  readonly from?: number;
+};
 
 /**
  * Converts a run to plain data, for diagrams and storage. It includes the first events, at least one, with their
@@ -24,15 +33,30 @@ export type ExecutionLimits = { readonly limit?: number; readonly size?: number 
  * const _options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 300 } };
  * executionOf(simulate(ping(), _options)).events.map(({ node, kind }) => ({ node, kind }));
  */
-export function executionOf(run: Run, { limit = 2_000, size = Infinity }: ExecutionLimits = {}): Execution {
+export function executionOf(
+  run: Run,
+  { limit = 2_000, size = Infinity, from = 0 }: ExecutionLimits = {},
+): Execution {
   const { trace, options, metrics } = run;
   const states = new Interned();
   const messages = new Interned();
-  const count = countWithin(trace, limit, size, states, messages);
+  requireRanges("executionOf", { from: [from, whole(0, Math.max(0, trace.length - 1))] });
+  const excerpt = excerptFrom(trace, from);
+  const { carried, place, since } = excerpt;
+  const count = countWithin(trace, { from, limit, size }, states, messages);
+  const envelopes = new Map(envelopesIn(trace, excerpt, count).map((envelope, index) => [envelope, index]));
   const isCut = count < trace.length;
   const endedAt = isCut ? trace.events.at.at(count - 1) : metrics.endedAt;
-  const faults = faultsUpTo(run, count, endedAt);
-  const violations = run.violations.filter(({ event }) => event < count);
+  const faults = faultsUpTo(run, count, endedAt)
+    .filter(({ event }) => event >= from)
+    .map((fault) => ({
+      ...fault,
+      event: place(fault.event),
+      envelope: envelopes.get(fault.envelope ?? none) ?? null,
+    }));
+  const violations = run.violations
+    .filter(({ event }) => event >= from && event < count)
+    .map((violation) => ({ ...violation, event: place(violation.event) }));
   const missingAssumptions = violations.length > 0 ? run.missingAssumptions : [];
   return {
     protocol: run.protocol.name,
@@ -42,80 +66,97 @@ export function executionOf(run: Run, { limit = 2_000, size = Infinity }: Execut
       options.model.timing.kind === "partiallySynchronous" ? microseconds(options.model.timing.gstMs) : null,
     nodes: run.names,
     clients: options.clients.length,
-    events: eventsUpTo(trace, count, run.names.length, states),
-    envelopes: envelopesUpTo(trace, count, endedAt, messages),
-    timers: timersUpTo(trace, count),
-    cuts: cutsUpTo(trace, run.names, endedAt),
+    events: eventsUpTo(trace, excerpt, count, envelopes, states),
+    envelopes: envelopesUpTo(trace, excerpt, envelopes, count, endedAt, messages),
+    timers: timersUpTo(trace, excerpt, count),
+    cuts: cutsUpTo(trace, run.names, endedAt).filter(({ until }) => until === null || until >= since),
     violations,
     ...(missingAssumptions.length > 0 ? { missingAssumptions } : {}),
     ...(faults.length > 0 ? { faults } : {}),
     states: states.values,
     messages: messages.values,
     endedAt,
+    ...(from > 0 ? { skipped: from - carried.length, carried: carried.length } : {}),
     total: trace.length,
     fingerprint: run.fingerprint,
   };
 }
 
-/** The number of events within the limits. States may grow with every event, so the sizes are added up one by one. */
+/** The first event beyond the limits. States may grow with every event, so the sizes are added up one by one. */
 function countWithin(
   { length, events, envelopes }: Trace,
-  limit: number,
-  size: number,
+  { from, limit, size }: Required<ExecutionLimits>,
   states: Interned,
   messages: Interned,
 ): number {
-  const most = Math.min(limit, length);
+  const most = Math.min(from + limit, length);
   let envelope = 0;
-  for (let i = 0; i < most; i++) {
+  while (envelope < envelopes.length && envelopes.sentBy.at(envelope) < from) envelope++;
+  for (let i = from; i < most; i++) {
     const before = [states.values.length, messages.values.length] as const;
     states.place(events.state[i]);
     for (; envelope < envelopes.length && envelopes.sentBy.at(envelope) <= i; envelope++)
       messages.place(envelopes.message[envelope]);
-    if (i === 0 || states.size + messages.size <= size) continue;
-    [states.values.length, messages.values.length] = before; // the values of this event, which may be large, are left out again
+    if (i === from || states.size + messages.size <= size) continue;
+    // The values of this event, which may be large, are left out again.
+    states.truncate(before[0]);
+    messages.truncate(before[1]);
     return i;
   }
   return most;
 }
 
-function eventsUpTo(trace: Trace, count: number, nodes: number, states: Interned): ExecutionEvent[] {
-  const latest = new Int32Array(nodes).fill(none);
-  return Array.from({ length: count }, (_, i) => {
-    const node = trace.events.node.at(i);
-    const event = eventAt(trace, i, latest[node]!, states);
-    latest[node] = i;
-    return event;
-  });
-}
+/** For each included envelope of the trace, its index in the execution. */
+type Places = ReadonlyMap<number, number>;
 
-/** Converts one event. `previous` is the event before it at the same node. */
-function eventAt(trace: Trace, i: number, previous: number, states: Interned): ExecutionEvent {
+function eventsUpTo(
+  trace: Trace,
+  { from, carried, since, place }: Excerpt,
+  count: number,
+  envelopes: Places,
+  states: Interned,
+): ExecutionEvent[] {
   const { events, timers } = trace;
-  const kind = trace.happening(i);
-  const record = events.record.at(i);
-  return {
-    kind,
-    at: events.at.at(i),
-    node: events.node.at(i),
-    ...(kind === "message" ? { envelope: record } : {}),
-    ...(kind === "timer" ? { timer: timers.name[record]!, setBy: timers.setBy.at(record) } : {}),
-    ...(kind === "sync" ? { wroteBy: record } : {}),
-    before: previous === none ? null : states.place(events.state[previous]),
-    after: states.place(events.state[i]),
+  const latest: number[] = [];
+  const change = (i: number) => {
+    const node = events.node.at(i);
+    return { before: latest[node] ?? null, after: (latest[node] = states.place(events.state[i])) };
   };
+  const list = carried.map((i): ExecutionEvent => {
+    const kind = trace.happening(i);
+    return {
+      kind: kind === "crash" || kind === "pause" ? kind : "start",
+      at: since,
+      node: events.node.at(i),
+      ...change(i),
+    };
+  });
+  for (let i = from; i < count; i++) {
+    const kind = trace.happening(i);
+    const record = events.record.at(i);
+    list.push({
+      kind,
+      at: events.at.at(i),
+      node: events.node.at(i),
+      ...(kind === "message" ? { envelope: envelopes.get(record)! } : {}),
+      ...(kind === "timer" ? { timer: timers.name[record]!, setBy: place(timers.setBy.at(record)) } : {}),
+      ...(kind === "sync" ? { wroteBy: place(record) } : {}),
+      ...change(i),
+    });
+  }
+  return list;
 }
 
 function envelopesUpTo(
   { envelopes }: Trace,
+  { place }: Excerpt,
+  included: Places,
   count: number,
   endedAt: number,
   messages: Interned,
 ): ExecutionEnvelope[] {
   const list: ExecutionEnvelope[] = [];
-  for (let i = 0; i < envelopes.length; i++) {
-    const sentBy = envelopes.sentBy.at(i);
-    if (sentBy >= count) break;
+  for (const i of included.keys()) {
     const arrivesAt = envelopes.arrivesAt.at(i);
     const delivery = envelopes.deliveredBy.at(i);
     const fate = fates[envelopes.fate.at(i)]!;
@@ -125,12 +166,12 @@ function envelopesUpTo(
       from: envelopes.from.at(i),
       to: envelopes.to.at(i),
       message: messages.place(envelopes.message[i]),
-      sentBy,
+      sentBy: place(envelopes.sentBy.at(i)),
       sentAt: envelopes.sentAt.at(i),
       nth: envelopes.index.at(i) + 1,
       isCopy: envelopes.copy.at(i) === 1,
       arrivesAt: arrivesAt === Infinity ? null : arrivesAt,
-      deliveredBy: fate === "delivered" && isSettled ? delivery : null,
+      deliveredBy: fate === "delivered" && isSettled ? place(delivery) : null,
       fate: isSettled ? fate : "pending",
     });
   }
@@ -148,19 +189,20 @@ const cutsUpTo = ({ cuts }: Trace, names: readonly string[], endedAt: number): E
       until: until > endedAt ? null : until,
     }));
 
-function timersUpTo({ timers }: Trace, count: number): ExecutionTimer[] {
+function timersUpTo({ timers }: Trace, { from, place }: Excerpt, count: number): ExecutionTimer[] {
   const list: ExecutionTimer[] = [];
   for (let i = 0; i < timers.length; i++) {
     const setBy = timers.setBy.at(i);
     if (setBy >= count) break;
     const firedBy = timers.firedBy.at(i);
+    if (setBy < from && firedBy < from) continue;
     list.push({
       node: timers.node.at(i),
       name: timers.name[i]!,
-      setBy,
+      setBy: place(setBy),
       setAt: timers.setAt.at(i),
       dueAt: timers.dueAt.at(i),
-      firedBy: firedBy !== none && firedBy < count ? firedBy : null,
+      firedBy: firedBy !== none && firedBy < count ? place(firedBy) : null,
     });
   }
   return list;
@@ -181,6 +223,12 @@ class Interned {
     const place = this.places.get(text) ?? this.add(value as Value, text);
     this.seen.set(value, place);
     return place;
+  }
+
+  truncate(length: number): void {
+    this.values.length = length;
+    for (const known of [this.seen, this.places as Map<unknown, number>])
+      for (const [key, place] of known) if (place >= length) known.delete(key);
   }
 
   private add(value: Value, text: string): number {

@@ -126,6 +126,10 @@ export type Execution = {
   readonly faults?: readonly ExecutionFault[];
   /** Virtual time at which the run ended (microseconds). */
   readonly endedAt: number;
+  /** Only in an excerpt that leaves out the beginning of its run: add this to an event's index to get its number in the run. */
+  readonly skipped?: number;
+  /** In such an excerpt, the number of first events that did not happen but stand for the past of one node each. */
+  readonly carried?: number;
   /** The number of events in the run. It is larger than `events.length` if the execution was truncated. */
   readonly total: number;
   /** The same in Node and in every browser for the same protocol, options and seed. 16 hexadecimal digits. */

@@ -63,6 +63,8 @@ const head = {
     listOf(record({ words: isText, at: isInteger, event: isInteger, envelope: orNull(isInteger) })),
   ),
   endedAt: isInteger,
+  skipped: orAbsent(isInteger),
+  carried: orAbsent(isInteger),
   total: isInteger,
   fingerprint: isText,
 };

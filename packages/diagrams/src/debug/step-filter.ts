@@ -1,0 +1,21 @@
+import { type Execution, linksOf } from "@lightcone/simulation";
+import { requestPath } from "./requests.ts";
+
+type Filter = {
+  readonly event: (event: number) => boolean;
+  readonly envelope: (envelope: number) => boolean;
+};
+
+/** Keeps the path of a request, if the execution has it, and with `hidesIdle` only the steps that change or violate something. */
+export function stepFilter(execution: Execution, hidesIdle: boolean, request: string | null): Filter {
+  const { events, envelopes } = execution;
+  const path = request === null ? null : requestPath(execution, request);
+  const isIdle = (index: number) => {
+    const { kind, before, after } = events[index]!;
+    return before === after && routine.has(kind) && linksOf(execution).violations[index]!.length === 0;
+  };
+  const event = (index: number) => (path?.has(index) ?? true) && !(hidesIdle && isIdle(index));
+  return { event, envelope: (index) => event(envelopes[index]!.deliveredBy ?? envelopes[index]!.sentBy) };
+}
+
+const routine: ReadonlySet<string> = new Set(["message", "timer", "sync"]);
