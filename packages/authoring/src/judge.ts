@@ -2,6 +2,7 @@ import { readChart } from "@lightcone/diagrams";
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import type { CellError, CellResult } from "@lightcone/runtime";
 import { inputId } from "@lightcone/notebook";
+import { lostCaptions } from "./lost-captions.ts";
 import { adviceOnImport, isOurs } from "./modules/advice.ts";
 import type { Problem } from "./problem.ts";
 import type { TypeProblem } from "./type-check.ts";
@@ -86,7 +87,7 @@ export function judgeResults(
     const error = errors.get(cell.id) ?? null;
     const expected = cell.expectThrows;
     if (error === null) {
-      if (expected === null) return chartProblems(lesson, cell, outputs.get(cell.id) ?? []);
+      if (expected === null) return pictureProblems(lesson, cell, outputs.get(cell.id) ?? []);
       const message = `the fence declares that the cell throws "${expected}", but the cell throws nothing`;
       return [
         inCell(lesson, cell, start, { message, hint: "Remove `expect-throws`, or restore the failure." }),
@@ -102,6 +103,11 @@ export function judgeResults(
     return [inCell(lesson, cell, start, { message, hint })];
   });
 }
+
+const pictureProblems = (lesson: LessonIR, cell: LessonCell, outputs: CellResult["outputs"]): Problem[] => [
+  ...chartProblems(lesson, cell, outputs),
+  ...lostCaptions(cell.source, outputs).map(({ place, ...words }) => inCell(lesson, cell, place, words)),
+];
 
 /** The page would show these mistakes to readers instead of a chart. */
 const chartProblems = (lesson: LessonIR, cell: LessonCell, outputs: CellResult["outputs"]): Problem[] =>

@@ -133,6 +133,7 @@ export {
 export { compare, identities, indistinguishable, type RunComparison } from "./runs/compare.ts";
 export { runOf } from "./runs/exceptions.ts";
 export { type Edit, fork, input, type MessageName, swap } from "./runs/fork.ts";
+export { type Caption, type CaptionEvent, guided } from "./runs/guided.ts";
 export { type Difference, optionsOf, replay, selfCheck } from "./runs/replay.ts";
 export { toChromeTrace } from "./exports/chrome-trace.ts";
 export { historyFromJson, historyToJson } from "./exports/history.ts";

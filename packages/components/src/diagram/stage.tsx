@@ -10,6 +10,7 @@ import {
   type Layout,
 } from "@lightcone/diagrams/executions";
 import { memo, type CSSProperties, type ReactNode, type Ref } from "react";
+import { StepMarks } from "./guide/step-marks.tsx";
 import { longest } from "./measures.ts";
 import { nodeOf } from "./nodes.tsx";
 
@@ -65,6 +66,7 @@ export function Stage({
           {picture ?? <Picture {...{ drawing, cone, differences, isPassing }} />}
         </div>
         {children}
+        {picture === undefined && <StepMarks layout={layout} />}
       </div>
     </div>
   );

@@ -9,6 +9,7 @@ import { words } from "../words.ts";
 import { AskRunContext } from "./context.ts";
 import { EventTable } from "./event-table.tsx";
 import { NoReturn } from "./fork/point-of-no-return.tsx";
+import { Guide } from "./guide/guide.tsx";
 import { layoutFor, most } from "./measures.ts";
 import { View, type ViewKind } from "./shown/views.tsx";
 import { Stage } from "./stage.tsx";
@@ -27,6 +28,7 @@ export function StillPictures({ data }: StillProps) {
   );
   return (
     <div className="lc-still">
+      <Guide layout={layouts[0]!} event={null} onGo={null} />
       <div className="lc-stage">
         <div className="lc-views">
           {layouts.map((layout) => (

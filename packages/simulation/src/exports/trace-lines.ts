@@ -1,6 +1,7 @@
 import type {
   EventKind,
   Execution,
+  ExecutionCaption,
   ExecutionCut,
   ExecutionEnvelope,
   ExecutionEvent,
@@ -52,6 +53,7 @@ export const readHeader = record<Header>({
   faults: orAbsent(
     listOf(record<ExecutionFault>({ words: text, at: integer, event: count, envelope: orNull(count) })),
   ),
+  captions: orAbsent(listOf(record<ExecutionCaption>({ text, event: orNull(count), error: orAbsent(text) }))),
   endedAt: integer,
   total: count,
   fingerprint: text,

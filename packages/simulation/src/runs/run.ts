@@ -5,6 +5,7 @@ import type { Verdicts, Violation } from "../engine/properties.ts";
 import { missingAssumptions } from "../protocol/assumptions.ts";
 import type { NodeView } from "../protocol/property-types.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
+import type { ExecutionCaption } from "../trace/execution.ts";
 import { fingerprint } from "../trace/fingerprint.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import { none, type Trace } from "../trace/trace.ts";
@@ -51,6 +52,7 @@ export class Run<State = unknown> {
   readonly #trace: Trace | null;
   readonly #exception: RunException | null;
   readonly #printCount: number;
+  #captions: readonly ExecutionCaption[] = [];
   #fingerprint: string | null = null;
 
   constructor(
@@ -89,6 +91,19 @@ export class Run<State = unknown> {
   /** The number of lines that the run printed in a cell or during a check. */
   get printCount(): number {
     return this.#printCount;
+  }
+
+  /** The captions that `guided` has attached. */
+  get captions(): readonly ExecutionCaption[] {
+    return this.#captions;
+  }
+
+  /** A copy with captions on given events. `guided` finds the events by conditions. */
+  withCaptions(captions: readonly ExecutionCaption[]): Run<State> {
+    const downAtEnd = this.#downAtEnd && { downAtEnd: this.#downAtEnd };
+    const copy = new Run<State>(this.protocol, { ...this, ...downAtEnd, trace: this.#trace });
+    copy.#captions = captions;
+    return copy;
   }
 
   /** All nodes and clients. */

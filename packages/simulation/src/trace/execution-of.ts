@@ -58,6 +58,7 @@ export function executionOf(
     .filter(({ event }) => event >= from && event < count)
     .map((violation) => ({ ...violation, event: place(violation.event) }));
   const missingAssumptions = violations.length > 0 ? run.missingAssumptions : [];
+  const captions = run.captions.map((one) => ((one.event ?? 0) < count ? one : { ...one, event: null }));
   return {
     protocol: run.protocol.name,
     seed: options.seed,
@@ -73,6 +74,7 @@ export function executionOf(
     violations,
     ...(missingAssumptions.length > 0 ? { missingAssumptions } : {}),
     ...(faults.length > 0 ? { faults } : {}),
+    ...(captions.length > 0 ? { captions } : {}),
     states: states.values,
     messages: messages.values,
     endedAt,

@@ -101,6 +101,15 @@ export type ExecutionViolation = {
   readonly event: number;
 };
 
+/** A caption of a guided run. */
+export type ExecutionCaption = {
+  readonly text: string;
+  /** Null if the caption found no event. */
+  readonly event: number | null;
+  /** The last error that its functions threw, if it found no event. */
+  readonly error?: string;
+};
+
 /** A run as plain data, which can be drawn, saved and sent. */
 export type Execution = {
   readonly protocol: string;
@@ -124,6 +133,7 @@ export type Execution = {
   readonly missingAssumptions?: readonly string[];
   /** In the order of their times; missing if none struck. The model's own random losses and delays are not included. */
   readonly faults?: readonly ExecutionFault[];
+  readonly captions?: readonly ExecutionCaption[];
   /** Virtual time at which the run ended (microseconds). */
   readonly endedAt: number;
   /** Only in an excerpt that leaves out the beginning of its run: add this to an event's index to get its number in the run. */

@@ -62,6 +62,7 @@ const head = {
   faults: orAbsent(
     listOf(record({ words: isText, at: isInteger, event: isInteger, envelope: orNull(isInteger) })),
   ),
+  captions: orAbsent(listOf(record({ text: isText, event: orNull(isInteger), error: orAbsent(isText) }))),
   endedAt: isInteger,
   skipped: orAbsent(isInteger),
   carried: orAbsent(isInteger),
@@ -126,6 +127,7 @@ function refersToWhatExists({
   cuts,
   violations,
   faults = [],
+  captions = [],
 }: Execution): boolean {
   const within = (list: readonly unknown[]) => (place: number | null | undefined) =>
     place == null || (place >= 0 && place < list.length);
@@ -155,6 +157,7 @@ function refersToWhatExists({
     ) &&
     cuts.every(({ from, to }) => [...from, ...to].every(isNode)) &&
     timers.every((t) => isNode(t.node) && isEvent(t.setBy) && isEvent(t.firedBy)) &&
+    captions.every((c) => isEvent(c.event)) &&
     violations.every((v) => isEvent(v.event)) &&
     faults.every((f) => isEvent(f.event) && isEnvelope(f.envelope))
   );

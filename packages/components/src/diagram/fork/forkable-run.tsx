@@ -1,6 +1,7 @@
 import { type Execution, noDifferences, type Orientation } from "@lightcone/diagrams/executions";
 import { useContext, useEffect, useRef, useState } from "react";
 import { AskRunContext } from "../context.ts";
+import { DiagramGuide } from "../guide/diagram-guide.tsx";
 import { FaultControls } from "./fault-controls.tsx";
 import { ForkNotes } from "./fork-notes.tsx";
 import { ForkedRun } from "./forked-run.tsx";
@@ -41,6 +42,7 @@ export function ForkableRun({ execution, orientation, focused, hovered, clicked 
     <>
       <SearchingViewer
         changes={noChanges}
+        captions={<DiagramGuide />}
         execution={execution}
         orientation={orientation}
         focused={focused}

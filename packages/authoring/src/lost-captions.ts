@@ -1,0 +1,29 @@
+import type { CellResult } from "@lightcone/runtime";
+import { readExecution } from "@lightcone/simulation";
+
+/** The captions of a cell's pictures that find no event, each with its place in the cell's source. */
+export function lostCaptions(source: string, outputs: CellResult["outputs"]) {
+  const captions = outputs.flatMap((output) => {
+    if (output.kind !== "shown" || output.shown.type !== "execution") return [];
+    const { data } = output.shown;
+    const own = "captions" in Object(data) ? (readExecution(data)?.captions ?? []) : [];
+    return own.map((caption, place) => ({ ...caption, number: place + 1 }));
+  });
+  if (captions.length === 0) return [];
+  // If the cell spells out each caption once, their order identifies even those with a computed text.
+  const first = source.search(/\bguided\s*[(<]/);
+  const all = [...source.matchAll(/\btext\s*[:(]/g)].map(({ index }) => index);
+  const keys = [all, all.filter((index) => index > first)].find(({ length }) => length === captions.length);
+  return captions.flatMap(({ text, event, error, number }, place) => {
+    if (event !== null) return [];
+    const quoted = text === "" ? -1 : source.indexOf(text);
+    const isUnique = quoted >= 0 && quoted === source.lastIndexOf(text);
+    const lines = source.slice(0, isUnique ? quoted : (keys?.[place] ?? Math.max(0, first))).split("\n");
+    return {
+      place: { line: lines.length, column: lines.at(-1)!.length + 1 },
+      message: `caption ${number} finds no event${text === "" ? "" : `: ${JSON.stringify(text)}`}`,
+      details: error === undefined ? [] : [`It threw ${error}`],
+      hint: "Correct its `when`, or move it: a caption searches only after the event of the previous one.",
+    };
+  });
+}
