@@ -1,6 +1,5 @@
 /** A chart in words: its numbers, a description of the picture, and a table. */
-import { groupDigits } from "@lightcone/simulation/parts";
-import { grouped } from "../shown/numbers.ts";
+import { groupDigits, grouped } from "../shown/numbers.ts";
 import { type Chart, type ChartAxis, type ChartPoint, isDrawn } from "./chart.ts";
 
 /** A number with at most this many significant digits, except that integers keep all. */

@@ -1,4 +1,5 @@
-import { groupDigits } from "@lightcone/simulation/parts";
+/** Digits with commas between their thousands. The function of the kernel would bring the kernel into every page. */
+export const groupDigits = (digits: string): string => digits.replaceAll(/\B(?=(\d{3})+$)/g, ",");
 
 /** A number for readers: integers in groups of three digits, others with at least three significant digits. */
 export function grouped(value: number): string {

@@ -1,5 +1,5 @@
 import type { Execution } from "@lightcone/simulation";
-import { groupDigits } from "@lightcone/simulation/parts";
+import { grouped } from "../shown/numbers.ts";
 import { duration } from "./duration.ts";
 
 /** The limits of `simulate` if it gets no `until`. A limit that the author of a run chose needs no explanation. */
@@ -21,16 +21,16 @@ export function stoppedSentence(execution: Execution): string | null {
   const isOutOfEvents = total === unlessTold.events;
   const isOutOfTime = isWhole && endedAt === unlessTold.micros && isUnfinished(execution);
   const isStuck = total >= many && endedAt / events.length < close;
-  const stopped = `The run was stopped after ${groupDigits(total)} events`;
+  const stopped = `The run was stopped after ${grouped(total)} events`;
   const where = isWhole ? `, at ${duration(endedAt)}` : "";
   if (isStuck)
-    return `${isOutOfEvents ? `${stopped}${where}.` : `There are ${groupDigits(events.length)} events in ${duration(endedAt)}.`} Some timers or messages take almost no time, so time hardly advances. Give them a longer delay, for example \`afterMs: 100\`.`;
+    return `${isOutOfEvents ? `${stopped}${where}.` : `There are ${grouped(events.length)} events in ${duration(endedAt)}.`} Some timers or messages take almost no time, so time hardly advances. Give them a longer delay, for example \`afterMs: 100\`.`;
   if (isOutOfEvents)
     return `${stopped}${where}, but it had not ended. For a shorter run, add \`until: { timeMs: 1_000 }\` to the options of \`simulate\`.`;
   if (isOutOfTime)
     return `The run was stopped at ${duration(endedAt)}, but it had not ended. For a longer or shorter run, add \`until: { timeMs: 20_000 }\` to the options of \`simulate\`.`;
   if (!isWhole)
-    return `The picture shows only the first ${groupDigits(events.length)} of ${groupDigits(total)} events. To see all of them, keep less in the states, or add \`until: { timeMs: 1_000 }\` to the options of \`simulate\`.`;
+    return `The picture shows only the first ${grouped(events.length)} of ${grouped(total)} events. To see all of them, keep less in the states, or add \`until: { timeMs: 1_000 }\` to the options of \`simulate\`.`;
   return null;
 }
 
