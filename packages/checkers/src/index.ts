@@ -41,6 +41,7 @@ export {
 } from "./specifications/specification.ts";
 
 // Shrinking of failing runs, named anomalies, and mutants that test a suite of checks.
+export { type Cause, causesOf } from "./causes/causes.ts";
 export { anomaliesIn } from "./shrink/anomalies/anomalies.ts";
 export { type Anomaly, type AnomalyName } from "./shrink/anomalies/anomaly.ts";
 export { lostUpdate } from "./shrink/anomalies/lost-update.ts";

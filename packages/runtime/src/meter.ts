@@ -39,6 +39,7 @@ export function openBudget(limit: number, onProgress: Progress): Budget {
       }
       onProgress(events, status);
     },
+    left: () => limit - events,
     spent: () => events,
     exhaustion: () => first,
     close() {

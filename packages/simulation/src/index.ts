@@ -122,6 +122,7 @@ export { storyOf } from "./trace/story.ts";
 export { type Sight } from "./trace/view.ts";
 export type * from "./views/state-view.ts";
 export { Mistake } from "./values/mistake.ts";
+export { harshFaults, type HarshKind, type HarshOptions } from "./faults/harsh.ts";
 export { chaosThenCalm, type PlanOptions, randomFaults } from "./faults/random-plan.ts";
 export {
   type Inbox,

@@ -1,4 +1,5 @@
-import { Mistake, type Run } from "@lightcone/simulation";
+import { Mistake, replay, type Run } from "@lightcone/simulation";
+import { isSameException } from "@lightcone/simulation/parts";
 
 /** Why a run fails, so that the search can recognize smaller runs that fail in the same way. */
 export type Failure = {
@@ -7,11 +8,27 @@ export type Failure = {
   readonly isIn: (run: Run) => boolean;
   /** The number of events up to the failure; null if the run does not show it. */
   readonly eventsIn: (run: Run) => number | null;
+  /**
+   * Whether the failure is that something did not happen. A correct protocol would fail too with too little time, work or
+   * nodes, so these must stay.
+   */
+  readonly isAbsence?: boolean;
 };
 
 /** The failure of a run: its first violation, or whatever the predicate detects. */
 export function failureOf<State>(run: Run<State>, predicate: ((run: Run<State>) => boolean) | null): Failure {
-  return predicate ? failureBy(predicate as (run: Run) => boolean) : firstViolationOf(run);
+  if (!predicate) return firstViolationOf(run);
+  const failure = failureBy(predicate as (run: Run) => boolean);
+  return { ...failure, isAbsence: failsAtOnce(run, failure) };
+}
+
+/** A predicate such as "too few replies" is already true before anything has happened. */
+function failsAtOnce(run: Run, failure: Failure): boolean {
+  try {
+    return failure.isIn(replay(run, { until: { timeMs: run.options.untilMs, events: 1 } }));
+  } catch {
+    return false; // the predicate needs a longer run
+  }
 }
 
 /**
@@ -24,11 +41,12 @@ function firstViolationOf(run: Run): Failure {
     throw new Mistake(
       "shrink was given a run that violates no property: give a run that does, or a predicate that says what is wrong with it.",
     );
+  const isException = run.exception !== null && run.violations.length === 1;
   const violation = ({ violations }: Run) =>
     violations[0]?.property === property ? violations[0] : undefined;
   return {
     property,
-    isIn: (other) => violation(other) !== undefined,
+    isIn: (other) => violation(other) !== undefined && (!isException || isSameException(run, other)),
     eventsIn: (other) => (violation(other)?.event ?? other.metrics.events - 1) + 1,
   };
 }

@@ -19,6 +19,9 @@ export type Bounds = {
   readonly meter: Meter | null;
 };
 
+/** The budget must also cover the predicate's own work, and whatever the caller does with the result. */
+const spareReplays = 4;
+
 /** Holds the smallest failing run so far, and replays other options to find a smaller one. */
 export class Search {
   current: Run;
@@ -33,13 +36,16 @@ export class Search {
   tried = 0;
   kept = 0;
   isOver = false;
+  /** Whether the search ended because the host's budget would not cover another replay. */
+  isOutOfBudget = false;
   private readonly failure: Failure;
   private readonly bounds: Bounds;
 
   constructor(run: Run, failure: Failure, bounds: Bounds) {
     this.current = run;
     this.size = sizeOf(run);
-    this.mostEvents = run.metrics.events;
+    // A run that keeps its duration can have more events with fewer faults.
+    this.mostEvents = failure.isAbsence ? Math.min(3 * run.metrics.events, run.options.maxEvents) : run.metrics.events;
     this.failure = failure;
     this.bounds = bounds;
   }
@@ -78,6 +84,10 @@ export class Search {
   /** The run of these options if it fails in the same way, otherwise null. */
   failing(options: SimulateOptions): Run | null {
     if (this.isOver) return null;
+    if ((this.bounds.meter?.left?.() ?? Infinity) <= spareReplays * this.mostEvents) {
+      this.isOver = this.isOutOfBudget = true;
+      return null;
+    }
     this.tried++;
     const run = (this.latest = this.run(options));
     const fails = run !== null && this.failure.isIn(run);
@@ -90,6 +100,7 @@ export class Search {
    * smallest one if it still fails.
    */
   private endingEarly(run: Run, options: SimulateOptions): Run {
+    if (this.failure.isAbsence) return run;
     const events = this.failure.eventsIn(run) ?? this.current.metrics.events;
     if (events >= run.metrics.events) return run;
     return this.failing({ ...options, until: { ...options.until, events } }) ?? run;

@@ -1,18 +1,10 @@
-import { type Meter, Mistake, optionsOf, type Run } from "@lightcone/simulation";
+import { type Meter, Mistake, optionsOf, replay, type Run } from "@lightcone/simulation";
 import { refuseUnknownKeys, requireNumber } from "@lightcone/simulation/parts";
 import { anomaliesIn } from "./anomalies/anomalies.ts";
 import type { Anomaly, AnomalyName } from "./anomalies/anomaly.ts";
 import { splitBrain } from "./anomalies/split-brain.ts";
 import { type Failure, failureOf } from "./failure.ts";
-import { earlierTimes } from "./reductions/earlier.ts";
-import { earlierEnd, roughEnd } from "./reductions/end.ts";
-import { fewerFaults, weakerFaults } from "./reductions/faults.ts";
-import { lessChance } from "./reductions/less-chance.ts";
-import { nameMessages } from "./reductions/named-messages.ts";
-import { fewerNodes, plainNames } from "./reductions/nodes.ts";
-import { smallSeed } from "./reductions/seed.ts";
-import { fewerVersions } from "./reductions/versions.ts";
-import { lessWork } from "./reductions/workload.ts";
+import { reduce } from "./reduce.ts";
 import { removedFrom } from "./removed.ts";
 import { Search } from "./search.ts";
 import { type Size, sizeOf } from "./size.ts";
@@ -37,7 +29,7 @@ export type ShrinkProgress = { readonly tried: number; readonly kept: number; re
 /** The smallest failing run that was found, and statistics of the search. */
 export type Shrunk<State> = {
   readonly run: Run<State>;
-  /** Whether no further reduction is possible; false if the limit or `onProgress` ended the search. */
+  /** Whether no further reduction is possible; false if the limit, `onProgress` or the cell's budget ended the search. */
   readonly complete: boolean;
   /** The number of runs that were tried, and how many of them were kept because they failed and were smaller. */
   readonly tried: number;
@@ -52,21 +44,6 @@ export type Shrunk<State> = {
   readonly story: string;
 };
 
-/** In this order, because later reductions need fewer replays once earlier ones have removed most of the run. */
-const reductions: readonly ((search: Search) => void)[] = [
-  lessChance,
-  fewerFaults,
-  fewerVersions,
-  fewerNodes,
-  lessWork,
-  weakerFaults,
-  earlierEnd,
-  smallSeed,
-  earlierTimes,
-  plainNames,
-  nameMessages,
-];
-
 /**
  * Finds the smallest run that fails in the same way. It reduces chance, nodes, faults, clients and their operations,
  * times and length by replaying runs (delta debugging: Zeller & Hildebrandt, IEEE TSE 28(2), 2002), until no single
@@ -75,6 +52,9 @@ const reductions: readonly ((search: Search) => void)[] = [
  * A run fails in the same way if the property that the given run violates first is again violated first, or if the
  * predicate returns true. The predicate must be a pure function of the run. Every smaller run is legal under the model
  * of the given one. Shrinking the result again changes nothing, unless the limit was hit.
+ *
+ * A predicate that is true after the first event, such as "too few replies", describes missing progress. Then only faults
+ * are removed, and never their repairs. If the cell's budget ends, the result is the smallest run so far.
  *
  * Throws a `Mistake` if the run does not fail, or does not fail again when it is replayed.
  *
@@ -102,12 +82,7 @@ export function shrink<State>(
     meter,
   });
   search.current = replayed(run, failure, search);
-  roughEnd(search);
-  reduceUntilStable(search);
-  while (search.mostEvents > search.size.events && !search.isOver) {
-    search.mostEvents = search.size.events; // the same value as if the result were shrunk again, which must change nothing
-    reduceUntilStable(search);
-  }
+  reduce(search, failure.isAbsence ? "only faults" : "everything");
   const smallest = search.current as Run<State>;
   const anomaly = (claims && splitBrainIn(smallest, claims)) ?? anomaliesIn(smallest.history)[0] ?? null;
   return {
@@ -119,14 +94,18 @@ export function shrink<State>(
     after: search.size,
     removed: removedFrom(run, smallest),
     anomaly: anomaly?.name ?? null,
-    story: failureStory(smallest, failure.property, anomaly),
+    story: failureStory(smallest, failure.property, anomaly) + (search.isOutOfBudget ? outOfBudget : ""),
   };
 }
+
+const outOfBudget =
+  "\nThe cell's budget of events ended the search, so a smaller run may exist. You can raise the budget under More → “Title, seed and budget”.";
 
 /** Replays the run with a trace. */
 function replayed(run: Run, failure: Failure, search: Search): Run {
   const again = search.failing(optionsOf(run));
   if (again) return again;
+  if (search.isOutOfBudget && failure.isIn(run)) return run.options.trace ? run : replay(run);
   if (!failure.isIn(run))
     throw new Mistake(
       "shrink was given a run for which the predicate is false: give a run that fails, or another predicate.",
@@ -134,15 +113,6 @@ function replayed(run: Run, failure: Failure, search: Search): Run {
   throw new Mistake(
     "shrink replayed the run and it did not fail again: a handler is not pure, or the predicate is not. selfCheck(run) tells where two runs differ.",
   );
-}
-
-function reduceUntilStable(search: Search): void {
-  let idle = 0;
-  for (let i = 0; idle < reductions.length && !search.isOver; i++) {
-    const { kept } = search;
-    reductions[i % reductions.length]!(search);
-    idle = search.kept === kept ? idle + 1 : 0;
-  }
 }
 
 function splitBrainIn<State>(run: Run<State>, claims: (state: State) => boolean): Anomaly | null {

@@ -70,6 +70,7 @@ function chanceOf({ timing, links, clocks, storage }: SystemModel): number {
     links.loss,
     links.duplication,
     links.corruption,
+    links.stragglers,
     timing.kind === "partiallySynchronous" && timing.gstMs > 0,
     timing.kind !== "asynchronous" && timing.phiMs > 0,
     clocks.kind !== "none" && clocks.kind !== "perfect",

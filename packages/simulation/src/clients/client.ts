@@ -1,6 +1,7 @@
 import { defineProtocol } from "../protocol/define-protocol.ts";
 import { effects, type Outcome } from "../protocol/effects.ts";
 import type { AnyProtocol, Context, NodeId } from "../protocol/protocol.ts";
+import { follow, isRedirect, type Route } from "./redirect.ts";
 import type { OperationSource, Workload } from "./workload.ts";
 
 /** The messages between clients and nodes. The id identifies a request, and a retry has the same id. */
@@ -12,10 +13,11 @@ export type Reply = {
   readonly result: unknown;
 };
 
-type Pending = { readonly operation: unknown; readonly tries: number };
+type Pending = { readonly operation: unknown; readonly tries: number; readonly route?: Route };
 type State = {
   readonly begun: number; //                                       number of operations invoked so far
   readonly pending: Readonly<Record<string, Pending>>; //          operations that have not ended, by id
+  readonly leader?: NodeId; //                                     the latest node to answer, once the client was redirected
 };
 
 const { send, setTimer, cancelTimer, choose, invoke, complete } = effects<
@@ -36,8 +38,8 @@ export function builtInClient(workload: Workload, clients: readonly NodeId[]): A
     return cluster[(first + tries) % cluster.length]!;
   };
 
-  const ask = (id: string, { operation, tries }: Pending, context: Context) => [
-    send(nodeFor(tries, context), { type: "Request", id, operation }),
+  const ask = (id: string, { operation, tries, route }: Pending, context: Context) => [
+    send(route?.to ?? nodeFor(tries, context), { type: "Request", id, operation }),
     setTimer("patience", { afterMs: timeoutMs }, id),
   ];
 
@@ -61,8 +63,11 @@ export function builtInClient(workload: Workload, clients: readonly NodeId[]): A
       patience(state, context) {
         const pending = state.pending[context.key];
         if (!pending) return [state];
-        if (pending.tries >= retries) return end(state, context.key, "info", null);
-        const again = { ...pending, tries: pending.tries + 1 };
+        if (pending.tries >= retries) {
+          const { leader: _, ...withoutLeader } = state;
+          return end(withoutLeader, context.key, "info", null);
+        }
+        const again = { operation: pending.operation, tries: pending.tries + 1 };
         return [
           { ...state, pending: { ...state.pending, [context.key]: again } },
           ...ask(context.key, again, context),
@@ -75,10 +80,10 @@ export function builtInClient(workload: Workload, clients: readonly NodeId[]): A
         const begun = state.begun + 1;
         const id = `${context.self}-${begun}`;
         const operation = made(mix[which]!.operation, begun, context.self);
-        const pending = { operation, tries: 0 };
+        const pending = { operation, tries: 0, ...(state.leader && { route: { to: state.leader, hops: 0 } }) };
         const next = isOpen && begun < operations ? [setTimer("next", pace)] : [];
         return [
-          { begun, pending: { ...state.pending, [id]: pending } },
+          { ...state, begun, pending: { ...state.pending, [id]: pending } },
           invoke(id, operation),
           ...ask(id, pending, context),
           ...next,
@@ -88,8 +93,19 @@ export function builtInClient(workload: Workload, clients: readonly NodeId[]): A
 
     onMessage: {
       Request: (state) => [state], // clients receive no requests
-      Reply(state, { id, outcome, result }) {
-        return state.pending[id] ? end(state, id, outcome, result) : [state]; // a second reply, caused by a retry
+      Reply(state, reply, context) {
+        const { id, outcome, result } = reply;
+        const pending = state.pending[id];
+        if (!pending) return [state]; // a second reply, caused by a retry
+        if (!isRedirect(reply))
+          return end(pending.route || state.leader ? { ...state, leader: context.from } : state, id, outcome, result);
+        const asked = pending.route ?? { to: nodeFor(pending.tries, context), hops: 0 };
+        const route = follow(asked, reply, context.from, context.cluster);
+        if (!route) return [state];
+        return [
+          { ...state, pending: { ...state.pending, [id]: { ...pending, route } } },
+          send(route.to, { type: "Request", id, operation: pending.operation }),
+        ];
       },
     },
   }) as unknown as AnyProtocol;

@@ -3,6 +3,7 @@ import { effects } from "../protocol/effects.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
 import type { Reply, Request } from "./client.ts";
+import { follow, isRedirect, type Route } from "./redirect.ts";
 import { cleverClients, type Workload } from "./workload.ts";
 
 /** One request of a script. */
@@ -68,6 +69,13 @@ export function scripted(lines: readonly ScriptLine[], options: ScriptOptions = 
   return cleverClients({ clients: [...new Set(lines.map(({ client }) => client))], protocol });
 }
 
+/** The requests without an answer. An id occurs once for each try, and a request that was redirected also has a route. */
+type Waiting = readonly (string | (Route & { readonly id: string }))[];
+
+const triesOf = (waiting: Waiting, id: string) => waiting.filter((other) => other === id).length;
+const withoutRoute = (waiting: Waiting, id: string) => waiting.filter((other) => typeof other === "string" || other.id !== id);
+const without = (waiting: Waiting, id: string) => withoutRoute(waiting, id).filter((other) => other !== id);
+
 function clientOf({ lines, patienceMs, retries, inTurn }: Script): AnyProtocol {
   // With `inTurn`, each client numbers its own requests, as in `closedLoop`. Otherwise the script's lines are numbered.
   const turns = new Map<NodeId, number>();
@@ -82,8 +90,10 @@ function clientOf({ lines, patienceMs, retries, inTurn }: Script): AnyProtocol {
     setTimer("patience", { afterMs: patienceMs }, id),
   ];
 
-  /** The state: the ids of requests without an answer. An id occurs once for each time that the request was sent. */
-  return defineProtocol<readonly string[], Request | Reply, "next" | "patience">({
+  const nodeFor = (id: string, tries: number, cluster: readonly NodeId[]) =>
+    cluster[(cluster.indexOf(lineOf.get(id)!.at) + tries) % cluster.length]!;
+
+  return defineProtocol<Waiting, Request | Reply, "next" | "patience">({
     name: "client",
 
     init: ({ self }) => [
@@ -100,23 +110,25 @@ function clientOf({ lines, patienceMs, retries, inTurn }: Script): AnyProtocol {
         return [[...waiting, id], invoke(id, operation), ...ask(at, id)];
       },
       patience(waiting, { key: id, cluster }) {
-        const sent = waiting.filter((other) => other === id).length;
-        if (sent > retries) return [waiting.filter((other) => other !== id), complete(id, "info", null)];
-        const first = cluster.indexOf(lineOf.get(id)!.at);
-        return [[...waiting, id], ...ask(cluster[(first + sent) % cluster.length]!, id)];
+        const tries = triesOf(waiting, id);
+        if (tries > retries) return [without(waiting, id), complete(id, "info", null)];
+        return [[...withoutRoute(waiting, id), id], ...ask(nodeFor(id, tries, cluster), id)];
       },
     },
 
     onMessage: {
       Request: (waiting) => [waiting], // clients receive no requests
-      Reply: (waiting, { id, outcome, result }) =>
-        waiting.includes(id)
-          ? [
-              waiting.filter((other) => other !== id),
-              complete(id, outcome, result),
-              cancelTimer("patience", id),
-            ]
-          : [waiting],
+      Reply(waiting, reply, { from, cluster }) {
+        const { id, outcome, result } = reply;
+        if (!waiting.includes(id)) return [waiting];
+        if (!isRedirect(reply)) return [without(waiting, id), complete(id, outcome, result), cancelTimer("patience", id)];
+        const earlier = waiting.filter((other) => typeof other !== "string").find((other) => other.id === id);
+        const asked = earlier ?? { to: nodeFor(id, triesOf(waiting, id) - 1, cluster), hops: 0 };
+        const route = follow(asked, reply, from, cluster);
+        if (!route) return [waiting];
+        const { operation } = lineOf.get(id)!;
+        return [[...withoutRoute(waiting, id), { ...route, id }], send(route.to, { type: "Request", id, operation })];
+      },
     },
   }) as unknown as AnyProtocol;
 }

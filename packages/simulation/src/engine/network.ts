@@ -1,7 +1,7 @@
 import { draw, type Stream, stream } from "../chance/random.ts";
 import { type Fault, isMessageFault, type MessageFault } from "../faults/fault.ts";
 import type { SystemModel } from "../model/system-model.ts";
-import { microseconds } from "../protocol/delay.ts";
+import { between, microseconds } from "../protocol/delay.ts";
 import type { NodeId } from "../protocol/protocol.ts";
 import { canonicalText } from "../values/canonical.ts";
 import { Mistake } from "../values/mistake.ts";
@@ -34,6 +34,7 @@ type Link = {
   readonly loss: Stream;
   readonly duplication: Stream;
   readonly faults: ReadonlyMap<number, MessageFault> | undefined;
+  stragglers: Stream | null;
   sent: number;
   lastArrival: number;
   freeAt: number;
@@ -52,6 +53,7 @@ export class Network {
   private readonly faults = new Map<string, Map<number, MessageFault>>();
   /** False if links only delay messages. */
   private readonly hasLinkRules: boolean;
+  private readonly calmAt: number;
 
   constructor(model: SystemModel, names: readonly NodeId[], seed: number, faults: readonly Fault[]) {
     this.model = model;
@@ -64,10 +66,11 @@ export class Network {
       const link = linkName(fault.from, fault.to);
       this.faults.set(link, (this.faults.get(link) ?? new Map()).set(fault.nth, fault));
     }
-    const { loss, duplication, corruption, fifo, bandwidth } = model.links;
+    const { loss, duplication, corruption, fifo, bandwidth, stragglers, calmAtMs } = model.links;
+    this.calmAt = calmAtMs === undefined ? Infinity : microseconds(calmAtMs);
     const losesBeforeGst = model.timing.kind === "partiallySynchronous" && model.timing.beforeGst === "lost";
     this.hasLinkRules = Boolean(
-      loss || duplication || corruption || fifo || bandwidth || losesBeforeGst || this.faults.size > 0,
+      loss || duplication || corruption || fifo || bandwidth || stragglers || losesBeforeGst || this.faults.size > 0,
     );
   }
 
@@ -94,6 +97,7 @@ export class Network {
       loss: this.chance(from, to, "loss"),
       duplication: this.chance(from, to, "duplication"),
       faults: this.faults.size === 0 ? undefined : this.faults.get(linkName(from, to)),
+      stragglers: null,
       sent: 0,
       lastArrival: 0,
       freeAt: 0,
@@ -101,20 +105,21 @@ export class Network {
   }
 
   /** The random draws of one link for one purpose. They depend only on names, so adding a node changes no other link. */
-  private chance(from: NodeId, to: NodeId, purpose: "delay" | "loss" | "duplication" | "corruption"): Stream {
+  private chance(from: NodeId, to: NodeId, purpose: "delay" | "loss" | "duplication" | "corruption" | "stragglers"): Stream {
     return stream(this.seed, "link", from, to, purpose);
   }
 
   /** Applies the message's fault, if there is one, and the link's bandwidth, duplication, corruption and loss. */
   private applyLinkRules(route: Route, link: Link, now: number): void {
-    const { loss, duplication, corruption, checksum } = this.model.links;
+    const { loss, duplication, corruption, checksum, stragglers } = this.model.links;
+    const isCalm = now >= this.calmAt;
     const { from, to } = link;
     const { index } = route;
     const fault = link.faults?.get(index + 1);
     if (fault?.kind === "delay") route.arrivesAt = this.delayed(fault, now);
     if (this.queueForBandwidth(route, link, now)) return;
     const duplicates =
-      (duplication && draw(link.duplication, 2 * index) < duplication) || fault?.kind === "duplicate";
+      (!isCalm && duplication && draw(link.duplication, 2 * index) < duplication) || fault?.kind === "duplicate";
     if (duplicates) {
       const later = fault?.kind === "duplicate" ? microseconds(fault.againAfterMs) : route.arrivesAt - now;
       route.copyArrivesAt = Math.min(
@@ -128,10 +133,27 @@ export class Network {
       if (route.isCorrupted && !checksum)
         route.message = corrupted(route.message, draw(chance, 2 * index + 1));
     }
+    if (stragglers && !isCalm && !fault) this.holdBack(route, link, now);
     const early = this.losesBeforeGst(now) ? 0.5 : 0;
-    const chanceOfLoss = Math.max(loss ?? 0, early);
+    const chanceOfLoss = Math.max(isCalm ? 0 : (loss ?? 0), early);
     if (fault?.kind === "drop" || (chanceOfLoss && draw(link.loss, index) < chanceOfLoss))
       route.arrivesAt = lost;
+  }
+
+  /** Delays stragglers. A message and its copy are delayed independently, and the later one counts as the copy. */
+  private holdBack(route: Route, link: Link, now: number): void {
+    const { share, betweenMs } = this.model.links.stragglers!;
+    const chance = (link.stragglers ??= this.chance(link.from, link.to, "stragglers"));
+    const held = (arrivesAt: number, index: number) => {
+      const drawn = draw(chance, index);
+      if (arrivesAt === lost || drawn >= share) return arrivesAt;
+      const extra = between(microseconds(betweenMs[0]), microseconds(betweenMs[1]), drawn / share);
+      return Math.max(arrivesAt, Math.min(arrivesAt + extra, this.arrival.latest(now)));
+    };
+    const first = held(route.arrivesAt, 2 * route.index);
+    const second = held(route.copyArrivesAt, 2 * route.index + 1);
+    route.arrivesAt = Math.min(first, second);
+    route.copyArrivesAt = Math.max(first, second);
   }
 
   /** On a FIFO link, no message arrives before an earlier one or its second copy. */

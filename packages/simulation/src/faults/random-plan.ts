@@ -30,7 +30,18 @@ export type PlanOptions = {
   readonly withinMs: number;
 };
 
-type Draws = { share(): number; below(count: number): number; time(): number };
+export type Draws = { share(): number; below(count: number): number; time(): number };
+
+export function drawsOf(seed: number, purpose: string, withinMs: number): Draws {
+  const chance = stream(seed, purpose);
+  let index = 0;
+  const share = () => draw(chance, index++);
+  return {
+    share,
+    below: (bound) => Math.floor(share() * bound),
+    time: () => Math.floor(share() * withinMs * 1000) / 1000,
+  };
+}
 
 /**
  * Draws random faults that are legal under the model. At most f nodes crash, omit messages or have damaged disks, and a
@@ -48,14 +59,7 @@ type Draws = { share(): number; below(count: number): number; time(): number };
 export function randomFaults(options: PlanOptions): Fault[] {
   const { model, seed, count, withinMs } = options;
   const nodes = nameNodes(options.nodes, "randomFaults");
-  const chance = stream(seed, "faults");
-  let index = 0;
-  const share = () => draw(chance, index++);
-  const draws: Draws = {
-    share,
-    below: (bound) => Math.floor(share() * bound),
-    time: () => Math.floor(share() * withinMs * 1000) / 1000,
-  };
+  const draws = drawsOf(seed, "faults", withinMs);
   const f = model.failures.kind === "none" ? 0 : Math.min(model.failures.f, nodes.length);
   const faulty = shuffled(nodes, draws).slice(0, f);
   const makers = makersUnder(model, faulty.length > 0);
@@ -147,7 +151,7 @@ function someLink({ nodes, draws }: Scene): [NodeId, NodeId] {
   return [nodes[from]!, nodes[(from + 1 + draws.below(Math.max(1, nodes.length - 1))) % nodes.length]!];
 }
 
-function shuffled<Item>(items: readonly Item[], draws: Draws): Item[] {
+export function shuffled<Item>(items: readonly Item[], draws: Draws): Item[] {
   const order = [...items];
   for (let i = order.length - 1; i > 0; i--) {
     const j = draws.below(i + 1);

@@ -1,5 +1,6 @@
 import { checkLatency, describeLatency, type Latency } from "../chance/latency.ts";
 import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { requireRanges, share } from "../values/ranges.ts";
 
 /** How links can affect messages, apart from the bound on their delay, which belongs to the timing model. */
 export type Links = {
@@ -18,6 +19,10 @@ export type Links = {
   readonly fifo: boolean;
   /** The link's speed and the size of its queue. Messages that do not fit are dropped. Null: unlimited. */
   readonly bandwidth: { readonly bytesPerMs: number; readonly queueBytes: number } | null;
+  /** This share of all messages and copies takes additional time, as far as the timing model allows. */
+  readonly stragglers?: { readonly share: number; readonly betweenMs: readonly [number, number] };
+  /** In a simulation, messages that are sent from this time on are not lost, duplicated or held back by chance. */
+  readonly calmAtMs?: number;
 };
 
 const benign: Links = {
@@ -58,7 +63,7 @@ export const lossy = ({ probability }: { probability: number }): Links => links(
 export function links(options: Partial<Links>): Links {
   refuseUnknownKeys(
     options,
-    ["latency", "loss", "duplication", "corruption", "checksum", "fifo", "bandwidth"],
+    ["latency", "loss", "duplication", "corruption", "checksum", "fifo", "bandwidth", "stragglers", "calmAtMs"],
     "links",
   );
   for (const key of ["loss", "duplication", "corruption"] as const) {
@@ -72,8 +77,15 @@ export function links(options: Partial<Links>): Links {
     requireNumber(options.bandwidth.bytesPerMs, "links({ bandwidth: { bytesPerMs } })", 0.001);
     requireNumber(options.bandwidth.queueBytes, "links({ bandwidth: { queueBytes } })", 1);
   }
+  if (options.stragglers) checkStragglers(options.stragglers);
+  if (options.calmAtMs !== undefined) requireNumber(options.calmAtMs, "links({ calmAtMs })", 0);
   const overflow = options.bandwidth ? { loss: 0 } : {}; // messages that do not fit into the queue are lost
   return { ...benign, ...overflow, ...options };
+}
+
+function checkStragglers(stragglers: NonNullable<Links["stragglers"]>): void {
+  requireRanges("links", { "stragglers: { share }": [stragglers.share, share] });
+  checkLatency({ kind: "uniform", betweenMs: stragglers.betweenMs }, "links({ stragglers })");
 }
 
 /** Describes the links in words. Empty for reliable links. */
@@ -83,6 +95,8 @@ export function describeLinks(links: Links): string {
     links.loss ? `loss ${links.loss}` : "",
     links.duplication ? `duplication ${links.duplication}` : "",
     links.corruption ? `corruption ${links.corruption}${links.checksum ? "" : " without checksum"}` : "",
+    links.stragglers ? `stragglers ${links.stragglers.share}` : "",
+    links.calmAtMs === undefined ? "" : `calm from ${links.calmAtMs} ms`,
     links.fifo ? "FIFO" : "",
     links.bandwidth ? `${links.bandwidth.bytesPerMs} bytes/ms` : "",
   ]

@@ -48,6 +48,11 @@ export type Effects<Message, Timer extends string> = {
   reply(id: string, result: unknown): Effect<Message, Timer>;
   /** Tells a client that its request did not happen and never will. */
   refuse(id: string, error: unknown): Effect<Message, Timer>;
+  /**
+   * Tells a client "not the leader". The standard clients keep the operation open and ask `leader`, or the next node if it
+   * is null. Other clients receive a refusal with the result `{ redirectTo: leader }`.
+   */
+  redirect(id: string, leader?: NodeId | null): Effect<Message, Timer>;
   /** For clients: starts an operation and adds it to the history. */
   invoke(id: string, operation: unknown): Effect<Message, Timer>;
   /** For clients: ends an operation. */
@@ -79,6 +84,7 @@ export function effects<Message, Timer extends string = never>(): Effects<Messag
     sync: () => ({ type: "sync" }),
     reply: (id, result) => ({ type: "reply", id, result }),
     refuse: (id, error) => ({ type: "refuse", id, error }),
+    redirect: (id, leader = null) => ({ type: "refuse", id, error: { redirectTo: leader } }),
     invoke: (id, operation) => ({ type: "invoke", id, operation }),
     complete: (id, outcome, result) => ({ type: "complete", id, outcome, result }),
   };

@@ -10,15 +10,18 @@ export function lessChance(search: Search): void {
   for (const ms of usualDelays(search.current)) {
     const calmModel = [(each: SystemModel) => withLatency(each, ms), ...chanceRemovals].reduce(
       (each, change) => change(each),
-      model,
+      withoutStragglers(model),
     );
     if (search.offer({ ...search.options, model: calmModel })) return;
   }
+  if (model.links.stragglers) search.offer({ ...search.options, model: withoutStragglers(model) });
   for (const change of chanceRemovals)
     search.offer({ ...search.options, model: change(search.current.options.model) });
   for (const ms of usualDelays(search.current))
     if (search.offer({ ...search.options, model: withLatency(search.current.options.model, ms) })) return;
 }
+
+export const withoutStragglers = ({ links: { stragglers: _, ...links }, ...others }: SystemModel): SystemModel => ({ ...others, links });
 
 const withLatency = (model: SystemModel, ms: number): SystemModel => ({
   ...model,

@@ -1,7 +1,7 @@
 import { constant, type Fault, type Run, type SystemModel } from "@lightcone/simulation";
 import { minimize } from "../minimize.ts";
 import type { Search } from "../search.ts";
-import { usualDelays } from "./less-chance.ts";
+import { usualDelays, withoutStragglers } from "./less-chance.ts";
 
 /**
  * Runs with more messages than `most` keep their random network, and so do runs that need more than `fewEnough` named
@@ -17,9 +17,9 @@ const fewEnough = 4;
  */
 export function nameMessages(search: Search): void {
   const { trace, options } = search.current;
-  const { latency, loss, duplication } = options.model.links;
+  const { latency, loss, duplication, stragglers } = options.model.links;
   const isRegular = latency?.kind === "constant";
-  if (trace.envelopes.length > most || (isRegular && !loss && !duplication)) return;
+  if (trace.envelopes.length > most || (isRegular && !loss && !duplication && !stragglers)) return;
   for (const ms of isRegular ? [latency.ms] : usualDelays(search.current)) {
     const model = withoutChance(search.current.options.model, ms);
     const { faults } = search.current.options;
@@ -38,7 +38,7 @@ export function nameMessages(search: Search): void {
 const withoutChance = (model: SystemModel, ms: number): SystemModel => ({
   ...model,
   links: {
-    ...model.links,
+    ...withoutStragglers(model).links,
     latency: constant({ ms }),
     loss: model.links.loss && 0,
     duplication: model.links.duplication && 0,

@@ -1,0 +1,98 @@
+import { causalPast, type Execution } from "@lightcone/simulation";
+import { listed, ms } from "../shrink/story/words.ts";
+import { changesOf } from "./changes.ts";
+import { eventWords } from "./event-words.ts";
+
+/** An event that led to a failure: its index in the execution, and a sentence. */
+export type Cause = { readonly event: number; readonly text: string };
+
+const most = 8;
+
+/**
+ * Selects at most eight events that led to a failure, in the order of time. They are the failing event (by default the first
+ * violation) with the messages that triggered it, the matching change at another node, recent faults, and the latest
+ * changes of the nodes involved. Handlers are opaque, so the selection is a heuristic, and other events may matter too.
+ *
+ * @example
+ * const _options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 300 } };
+ * causesOf(executionOf(simulate(ping(), _options))).map(({ text }) => text);
+ */
+export function causesOf(
+  execution: Execution,
+  failing: number = execution.violations[0]?.event ?? execution.events.length - 1,
+): Cause[] {
+  const { events } = execution;
+  if (events[failing] === undefined) return [];
+  const chain = triggersOf(execution, failing, 4);
+  const rival = rivalOf(execution, failing);
+  const direct = [...chain, ...(rival === null ? [] : triggersOf(execution, rival, 2))];
+  const past = new Set([...causalPast(execution, failing), ...(rival === null ? [] : causalPast(execution, rival))]);
+  const outages = new Map<number, number>();
+  for (let i = 0; i <= failing; i++) {
+    const { kind, node } = events[i]!;
+    if (kind === "crash" || kind === "restart" || (kind === "pause" && past.has(i))) outages.set(node, i);
+  }
+  const faults = [...outages.values()].sort((a, b) => b - a).slice(0, 2);
+  const cuts = latestCut(execution, failing);
+  const chosen = [...new Set([...direct, ...faults, ...earlierChanges(execution, direct)])]
+    .slice(0, most - cuts.length)
+    .map((event) => ({ event, text: `At ${ms(events[event]!.at)} ${eventWords(execution, event)}.` }));
+  return [...cuts, ...chosen].sort((a, b) => a.event - b.event);
+}
+
+/** An event, the event that sent its message, and so on. A disk write stands for the step that asked for it. */
+function triggersOf({ events, envelopes }: Execution, last: number, count: number): number[] {
+  const chain: number[] = [];
+  for (let i: number | undefined = last; i !== undefined && events[i] && chain.length < count; ) {
+    const { kind, envelope, wroteBy }: Execution["events"][number] = events[i]!;
+    if (kind !== "sync" || i === last) chain.push(i);
+    i = envelope === undefined ? wroteBy : envelopes[envelope]!.sentBy;
+  }
+  return chain;
+}
+
+const isServer = ({ events, nodes, clients }: Execution, event: number): boolean =>
+  events[event]!.node < nodes.length - clients;
+
+/** The latest event of another node that is most like this one, such as the election of the other leader. */
+function rivalOf(execution: Execution, event: number): number | null {
+  if (!isServer(execution, event)) return null;
+  const own = new Map(changesOf(execution, event).map(({ path, after }) => [path, after]));
+  let best: { event: number | null; score: number } = { event: null, score: 0 };
+  for (let i = event - 1; i >= 0 && own.size > 0; i--) {
+    if (execution.events[i]!.node === execution.events[event]!.node || !isServer(execution, i)) continue;
+    const shared = changesOf(execution, i).filter(({ path }) => own.has(path));
+    const score = shared.length + 2 * shared.filter(({ path, after }) => own.get(path) === after).length;
+    if (score > best.score) best = { event: i, score };
+  }
+  return best.event;
+}
+
+/** The latest changes of the servers before these events, the nearest first. */
+function earlierChanges(execution: Execution, direct: readonly number[]): number[] {
+  const lists = direct.filter((event) => isServer(execution, event)).map((event) => notableChanges(execution, event));
+  return [1, 2, 3].flatMap((back) => lists.flatMap((list) => list.at(-back) ?? []));
+}
+
+/** The earlier changes of an event's node, without bookkeeping: a single value that changes again and again. */
+function notableChanges(execution: Execution, event: number): number[] {
+  const { events } = execution;
+  const steps = events
+    .slice(0, event)
+    .flatMap(({ node }, i) => (node === events[event]!.node ? [{ i, changes: changesOf(execution, i) }] : []));
+  const alone = new Map<string, number>();
+  for (const { changes } of steps)
+    if (changes.length === 1) alone.set(changes[0]!.path, (alone.get(changes[0]!.path) ?? 0) + 1);
+  const changing = steps.filter(({ changes }) => changes.length > 0);
+  const notable = changing.filter(({ changes }) => changes.some(({ path }) => (alone.get(path) ?? 0) < 6));
+  return (notable.length > 0 ? notable : changing).map(({ i }) => i);
+}
+
+function latestCut({ cuts, events, nodes }: Execution, failing: number): Cause[] {
+  const cut = cuts.findLast(({ since }) => since <= events[failing]!.at);
+  if (!cut) return [];
+  const [from, to] = [cut.from, cut.to].map((places) => listed(places.map((place) => nodes[place]!)));
+  const what = cut.both ? `separates ${from} from ${to}` : `blocks messages from ${from} to ${to}`;
+  const text = `At ${ms(cut.since)} a partition ${what}${cut.until === null ? "" : `, until ${ms(cut.until)}`}.`;
+  return [{ event: events.findIndex(({ at }) => at >= cut.since), text }];
+}

@@ -1,0 +1,56 @@
+import type { Execution, Value } from "@lightcone/simulation";
+import { messageWords, ms } from "../shrink/story/words.ts";
+import { type Change, changesOf } from "./changes.ts";
+
+const mostChanges = 3;
+/** A message that took at least this long, in microseconds, is told with the time of its sending. */
+const late = 50_000;
+
+/** An event and the changes that it made, in one line. The bookkeeping of clients is left out. */
+export function eventWords(execution: Execution, event: number): string {
+  const isClient = execution.events[event]!.node >= execution.nodes.length - execution.clients;
+  const changes = isClient ? [] : changesOf(execution, event).sort((a, b) => rankOf(a) - rankOf(b));
+  const told = changes.slice(0, mostChanges).map(changeWords);
+  if (changes.length > mostChanges) told.push(`and ${changes.length - mostChanges} more`);
+  return happening(execution, event) + (told.length > 0 ? `: ${told.join(", ")}` : sending(execution, event));
+}
+
+function happening({ events, envelopes, messages, nodes }: Execution, event: number): string {
+  const { kind, node, timer, envelope, at } = events[event]!;
+  if (kind === "timer") return `${nodes[node]}'s timer "${timer}" fires`;
+  if (kind !== "message") return `${nodes[node]} ${verbs[kind]}`;
+  const { from, message, sentAt, isCopy } = envelopes[envelope!]!;
+  const what = `${isCopy ? "a duplicate of " : ""}${shortened(messageWords(messages[message]!), 110)}`;
+  return `${nodes[node]} receives ${what} from ${nodes[from]}${at - sentAt >= late ? ` (sent at ${ms(sentAt)})` : ""}`;
+}
+
+const verbs = {
+  start: "starts",
+  crash: "crashes",
+  restart: "restarts after a crash",
+  pause: "pauses",
+  sync: "finishes a write to its disk",
+};
+
+function sending({ envelopes, messages, nodes }: Execution, event: number): string {
+  const sent = envelopes.filter(({ sentBy, isCopy }) => sentBy === event && !isCopy);
+  if (sent.length !== 1) return "";
+  const { message, to, fate } = sent[0]!;
+  const { type } = messages[message] as { readonly type: string };
+  const end = fate === "lost" ? ", but it is lost" : fate === "to-crashed" ? ", which is down" : "";
+  return `; it sends ${type} to ${nodes[to]}${end}`;
+}
+
+/** Changes of whole fields, such as a role or a term, come before changes within a field. */
+const rankOf = ({ path, after }: Change): number => (/[.[]/.test(path) ? 1 : 0) + (typeof after === "object" && after ? 2 : 0);
+
+function changeWords({ path, before, after }: Change): string {
+  if (after === undefined) return `${path} is removed`;
+  return before === undefined ? `${path} = ${brief(after)}` : `${path} ${brief(before)} → ${brief(after)}`;
+}
+
+const brief = (value: Value): string => shortened(JSON.stringify(value), 44);
+
+/** Keeps both ends, because values often grow at their end. */
+const shortened = (text: string, length: number): string =>
+  text.length <= length ? text : `${text.slice(0, length / 2)}…${text.slice(1 - length / 2)}`;

@@ -1,0 +1,28 @@
+import type { Execution } from "@lightcone/simulation";
+import { describePrints } from "@lightcone/simulation/parts";
+import { causesOf } from "../causes/causes.ts";
+import type { Finding, Judgment } from "./judgment.ts";
+
+/**
+ * A judgment as text for a terminal: one line for each check, and for a failure its seed, its causes and its prints.
+ *
+ * @example
+ * judgmentText(judge({ "two halves overlap": () => "They have no node in common." }));
+ */
+export const judgmentText = ({ findings }: Pick<Judgment, "findings">): string => findings.flatMap(linesOf).join("\n");
+
+function linesOf({ check, passes, skipped, says, seed, shows, prints }: Finding): string[] {
+  if (skipped) return [`- ${check} (not run)`];
+  if (passes) return [`✓ ${check}`];
+  const execution = shows?.type === "execution" ? (shows.data as Execution) : null;
+  const causes = shows?.causes ?? (execution?.violations.length ? causesOf(execution) : []);
+  const details = [
+    ...(says?.split("\n") ?? []),
+    ...section("Events that led to it:", causes.map(({ text }) => text)),
+    ...section("Prints:", prints ? describePrints(prints).split("\n") : []),
+  ];
+  return [`✗ ${check}${seed === undefined ? "" : ` (seed ${seed})`}`, ...indented(details)];
+}
+
+const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+const section = (title: string, lines: readonly string[]): string[] => (lines.length > 0 ? [title, ...indented(lines)] : []);

@@ -1,0 +1,65 @@
+import type { Fault, HarshKind, HistoryEvent, NodeId, Run, SimulateOptions, SystemModel, Workload } from "@lightcone/simulation";
+import type { AnySpecification } from "../../specifications/specification.ts";
+import type { Failure } from "../finding.ts";
+import type { SeedChoice } from "../seed-choice.ts";
+import type { Invariant } from "./invariants.ts";
+
+/** How a service is run and judged. A scenario can replace each field, and adds its invariants to the common ones. */
+export type ServiceSetting<State> = {
+  /** The history must be linearizable for this object. Null if other checks judge the history. */
+  readonly specification?: AnySpecification | null;
+  /** Default 3. */
+  readonly nodes?: SimulateOptions["nodes"] | ((seed: number) => SimulateOptions["nodes"]);
+  /** The operations of three clients that retry every 200 ms and follow redirects. Most specifications have a default. */
+  readonly mix?: Workload["mix"];
+  /** Other clients, or null for none. */
+  readonly workload?: Workload | null;
+  /** Default: messages take 1 to 10 ms, a write to disk takes up to 1 ms, and all harsh faults are allowed. */
+  readonly model?: SystemModel;
+  /** The nodes that harsh faults may crash or pause. Default: all. */
+  readonly targets?: readonly NodeId[];
+  /** When the faults end. Default: 3,000 with harsh faults, otherwise the end of the last fault. */
+  readonly calmAtMs?: number;
+  /** After the faults, no client may wait this long for a successful operation. Default 2,000. */
+  readonly recoverMs?: number;
+  /** Default: `calmAtMs` plus one and a half times `recoverMs`. */
+  readonly untilMs?: number;
+  /** False if clients may wait forever, for example because a majority stays down. */
+  readonly progress?: boolean;
+  /** Each name is a sentence that should always be true. */
+  readonly invariants?: Readonly<Record<string, Invariant<State>>>;
+  /** Options that differ by seed. `preview` runs the seed with some changes, so that faults can react to what happens. */
+  readonly vary?: (seed: number, preview: (changes?: Variation) => Run<State>) => Variation;
+  /** Says what must never be in a history, whatever the faults. It is asked before the specification. */
+  readonly wrongHistory?: (history: readonly HistoryEvent[]) => string | Failure | null;
+  /** Says what else is wrong with a whole run. It may rely on the scenario's faults, so such a run is not shrunk. */
+  readonly wrong?: (run: Run<State>) => string | Failure | null;
+};
+
+/** The options of one seed. Its faults are added to the scenario's. */
+export type Variation = Partial<SimulateOptions> & { readonly calmAtMs?: number };
+
+/** A named situation that a service must handle. */
+export type Scenario<State> = ServiceSetting<State> & {
+  /** Default: the scenario's key. */
+  readonly sentence?: string;
+  readonly faults?: readonly Fault[];
+  /** The number of seeds. Default 1. */
+  readonly seeds?: number;
+  /** Harsh faults in addition to `faults`. Default: none. */
+  readonly harsh?: readonly HarshKind[];
+};
+
+/** The options of `testService`. */
+export type ServiceOptions<State> = ServiceSetting<State> &
+  SeedChoice & {
+    /** They run first, in order. */
+    readonly scenarios?: Readonly<Record<string, Scenario<State>>>;
+    /** The number of seeds with harsh faults. Default 100. */
+    readonly seeds?: number;
+    /** The kinds of faults for these seeds. Default: all that the model allows. */
+    readonly harsh?: readonly HarshKind[];
+  };
+
+/** A scenario together with the common setting. Without `harsh`, it has all kinds of harsh faults. */
+export type FullScenario = Scenario<unknown> & { readonly id: string; readonly sentence: string; readonly seeds: number };

@@ -1,0 +1,101 @@
+import { type Meter, Mistake, type Run } from "@lightcone/simulation";
+import { describeException, groupDigits } from "@lightcone/simulation/parts";
+import { checkLinearizability } from "../../linearizability/check-linearizability.ts";
+import { dirtyRead } from "../../shrink/anomalies/reads.ts";
+import { leastFailing } from "../../shrink/minimize.ts";
+import { ms } from "../../shrink/story/words.ts";
+import { Failure } from "../finding.ts";
+import type { FullScenario } from "./options.ts";
+import { stallIn } from "./progress.ts";
+import type { Trial } from "./trial.ts";
+
+/** What is wrong with a run. */
+export type Problem = {
+  /** Something bad happened, something good did not, or the verdict is only about this very run. */
+  readonly kind: "safety" | "progress" | "other";
+  readonly reason: string;
+  readonly says: string;
+  /** The event at which it shows. Needs a trace. */
+  readonly event?: () => number;
+};
+
+/** A scenario, and the latest sentence of each invariant. */
+export type Rules = { readonly scenario: FullScenario; readonly said: ReadonlyMap<string, string>; readonly meter: Meter | null };
+
+export const problemIn = (run: Run, trial: Trial, rules: Rules): Problem | null =>
+  unsafeIn(run, rules) ?? floodIn(run, trial) ?? noProgressIn(run, trial, rules) ?? reported("other", rules.scenario.wrong?.(run));
+
+export const unsafeIn = (run: Run, rules: Rules): Problem | null =>
+  violationIn(run, rules) ?? wrongHistoryIn(run, rules) ?? illegalHistoryIn(run, rules);
+
+export function noProgressIn(run: Run, trial: Trial, { scenario }: Rules): Problem | null {
+  const stall = scenario.progress === false ? null : stallIn(run, trial);
+  return stall && { kind: "progress", reason: "no progress", says: stall.says, event: () => lastAttempt(run, stall) };
+}
+
+function violationIn({ violations, exception }: Run, { said }: Rules): Problem | null {
+  if (violations.length === 0) return null;
+  const { property, event } = violations[0]!;
+  const words =
+    exception && violations.length === 1
+      ? { reason: "throws", says: describeException(exception) }
+      : { reason: property, says: `“${property}” is violated. ${said.get(property) ?? ""}`.trim() };
+  return { kind: "safety", ...words, event: () => event };
+}
+
+function wrongHistoryIn(run: Run, { scenario: { wrongHistory } }: Rules): Problem | null {
+  const problem = reported("safety", wrongHistory?.(run.history));
+  if (!problem) return null;
+  const isWrong = (count: number) => reported("safety", wrongHistory!(run.history.slice(0, count)))?.reason === problem.reason;
+  if (isWrong(0)) return { ...problem, kind: "other" };
+  return { ...problem, event: () => latestEvent(run, run.history[leastFailing(1, run.history.length, isWrong) - 1]!) };
+}
+
+function illegalHistoryIn(run: Run, { scenario: { specification }, meter }: Rules): Problem | null {
+  if (!specification) return null;
+  const verdict = checkLinearizability(specification, run.history, {}, meter);
+  if (verdict.kind === "ok") return null;
+  if (verdict.kind === "unknown") {
+    const says = `The history is too hard to check: the search stopped at ${verdict.limit.value} ${verdict.limit.name}. Use fewer clients, or more retries, so that fewer operations overlap.`;
+    return { kind: "other", reason: "undecided", says };
+  }
+  const { why, blocking } = verdict.evidence;
+  const dirty = dirtyRead(run.history);
+  return {
+    kind: "safety",
+    reason: "not linearizable",
+    says: `The history is not linearizable. ${dirty ? `This is a dirty read: ${dirty.sentence}.` : why}`,
+    event: () => latestEvent(run, { client: blocking.client, at: blocking.returnedAt ?? Infinity }),
+  };
+}
+
+function floodIn({ metrics }: Run, { options: { until } }: Trial): Problem | null {
+  if (metrics.events < until.events) return null;
+  const says = `The run reached its limit of ${groupDigits(until.events)} events after ${ms(metrics.endedAt)} of ${until.timeMs} ms. Look for messages that trigger each other without end, or for a very short timer.`;
+  return { kind: "other", reason: "too many events", says };
+}
+
+function reported(kind: Problem["kind"], result: unknown): Problem | null {
+  if (result === null || result === undefined) return null;
+  if (typeof result === "string") return { kind, reason: result, says: result };
+  if (result instanceof Failure) return { kind, reason: result.reason ?? result.says, says: result.says };
+  throw new Mistake(`wrong or wrongHistory returned ${typeof result}: return a sentence that says what is wrong, or null.`);
+}
+
+type Moment = { readonly client: string; readonly at: number };
+
+function latestEvent({ trace: { events }, names }: Run, { client, at }: Moment): number {
+  const place = names.indexOf(client);
+  let event = events.length - 1;
+  while (event > 0 && (events.node.at(event) !== place || events.at.at(event) > at)) event--;
+  return event;
+}
+
+/** The delivery of the client's last message, which shows what the service does with it, or else the client's last step. */
+function lastAttempt(run: Run, moment: Moment): number {
+  const { envelopes } = run.trace;
+  const last = latestEvent(run, moment);
+  for (let i = envelopes.length - 1; i >= 0; i--)
+    if (envelopes.sentBy.at(i) === last) return Math.max(last, envelopes.deliveredBy.at(i));
+  return last;
+}

@@ -1,0 +1,89 @@
+import { type Meter, type Run, simulate, type SimulateOptions } from "@lightcone/simulation";
+import type { AnyProtocol } from "@lightcone/simulation/parts";
+import { counted } from "../../shrink/story/words.ts";
+import { Failure, Passed } from "../finding.ts";
+import { propertyCode } from "../property-code.ts";
+import { remember, type SeedChoice, seedsOf } from "../seed-choice.ts";
+import { checkInvariant, monitorOf } from "./invariants.ts";
+import type { FullScenario } from "./options.ts";
+import { noProgressIn, type Problem, problemIn, type Rules, unsafeIn } from "./problem.ts";
+import { impurityIn } from "./purity.ts";
+import { smallest } from "./smallest.ts";
+import { type Trial, trialOf } from "./trial.ts";
+
+/** Tries the seeds of a scenario until one fails. */
+export function runScenario(given: AnyProtocol, scenario: FullScenario, choice: SeedChoice, meter: Meter | null): Failure | Passed {
+  const said = new Map<string, string>();
+  const protocol = watched(given, scenario, said);
+  const rules: Rules = { scenario, said, meter };
+  const origin = originOfScenario(protocol, rules);
+  const seeds = seedsOf(scenario.id, scenario.seeds, choice);
+  let hasShownProgress = scenario.progress === false;
+  for (const [done, seed] of seeds.entries()) {
+    choice.onProgress?.({ check: scenario.sentence, seed, done, of: seeds.length });
+    const status = `${scenario.sentence}: run ${done + 1} of ${seeds.length}`;
+    const play = player(protocol, meter ? { spend: (events) => meter.spend(events, status) } : undefined);
+    const trial = trialOf(scenario, seed, play);
+    // With a trace, the kernel checks more steps for changed arguments.
+    const isThorough = seed === (choice.seed ?? 1);
+    const run = play({ ...trial.options, trace: isThorough || scenario.wrong !== undefined });
+    const found = problemIn(run, trial, rules);
+    const impurity = (found || isThorough) && !run.exception ? impurityIn(given, trial.options, meter) : null;
+    hasShownProgress ||= showsProgress(run, trial);
+    if (!found && !impurity) continue;
+    if (choice.memory) remember(choice.memory, scenario.id, seed);
+    const original = run.options.trace ? run : play({ ...trial.options, trace: true });
+    const again = original === run ? found : problemIn(original, trial, rules);
+    const problem = (original.exception ? again : (impurity ?? again)) ?? unrepeatable;
+    const small = smallest(original, problem, trial, rules);
+    const { says, reason, event } = small.problem;
+    return new Failure(says, { reason, shows: small.run }, propertyCode(protocol, reason), {
+      origin: { ...origin, run: small.run, original },
+      seed,
+      event: event?.(),
+    });
+  }
+  if (!hasShownProgress) return new Failure(untested, { reason: "no progress" });
+  return new Passed(choice.seed === undefined ? `In ${counted(seeds.length, "run")}.` : `With seed ${choice.seed}.`, origin);
+}
+
+const untested =
+  "No operation succeeded after the faults, so no run shows that the service recovers. If the clients had already finished, give them more operations or retries.";
+
+const unrepeatable: Problem = {
+  kind: "other",
+  reason: "impure",
+  says: "The same seed failed once and passed once. Keep everything that changes in the state of a node, or inside an invariant.",
+};
+
+const showsProgress = ({ history, options }: Run, { calmAtMs }: Trial): boolean =>
+  options.clients.length === 0 || history.some(({ kind, at }) => kind === "ok" && at >= 1000 * calmAtMs);
+
+const player = (protocol: AnyProtocol, meter?: Meter) => (options: SimulateOptions): Run => simulate(protocol as never, options, meter);
+
+/** Adds the invariants. The protocol's own deadlines are left out, because they do not know when the faults end. */
+function watched(protocol: AnyProtocol, { invariants = {} }: FullScenario, said: Map<string, string>): AnyProtocol {
+  const { eventually: _, sometimes: __, monitors: own, ...others } = protocol;
+  const monitors = Object.entries(invariants).map(([name, invariant]) => {
+    checkInvariant(name, invariant);
+    return [name, monitorOf(name, invariant, (says) => said.set(name, says))] as const;
+  });
+  return { ...others, monitors: { ...own, ...Object.fromEntries(monitors) } };
+}
+
+/** Lets a debugger run a seed again and judge a changed run. The cell's meter is closed by then. */
+function originOfScenario(protocol: AnyProtocol, rules: Rules) {
+  return {
+    rerun(seed: number, meter?: Meter): Run {
+      const play = player(protocol, meter);
+      return play({ ...trialOf(rules.scenario, seed, play).options, trace: true });
+    },
+    wrong(run: Run): string | null {
+      const later = { ...rules, said: new Map(rules.said), meter: null };
+      const trial = trialOf(rules.scenario, run.options.seed, player(protocol));
+      const isWhole = run.options.maxEvents >= trial.options.until.events;
+      const problem = isWhole ? problemIn(run, trial, later) : (unsafeIn(run, later) ?? noProgressIn(run, trial, later));
+      return problem?.says ?? null;
+    },
+  };
+}

@@ -1,0 +1,56 @@
+import { earlierTimes } from "./reductions/earlier.ts";
+import { earlierEnd, roughEnd } from "./reductions/end.ts";
+import { fewerFaults, weakerFaults } from "./reductions/faults.ts";
+import { lessChance } from "./reductions/less-chance.ts";
+import { nameMessages } from "./reductions/named-messages.ts";
+import { fewerNodes, plainNames } from "./reductions/nodes.ts";
+import { smallSeed } from "./reductions/seed.ts";
+import { fewerVersions } from "./reductions/versions.ts";
+import { lessWork } from "./reductions/workload.ts";
+import { calmerLinks, fewerDisruptions } from "./reductions/disruptions.ts";
+import type { Search } from "./search.ts";
+
+type Reduction = (search: Search) => void;
+
+/** In this order, because later reductions need fewer replays once earlier ones have removed most of the run. */
+const all: readonly Reduction[] = [
+  lessChance,
+  fewerFaults,
+  fewerVersions,
+  fewerNodes,
+  lessWork,
+  weakerFaults,
+  earlierEnd,
+  smallSeed,
+  earlierTimes,
+  plainNames,
+  nameMessages,
+];
+
+const reductionsOf = {
+  everything: all,
+  // Nodes may have roles, and a service may need a certain number of them.
+  "not the nodes": [fewerDisruptions, ...all.filter((each) => ![fewerNodes, fewerVersions, plainNames, smallSeed].includes(each))],
+  "only faults": [calmerLinks, fewerDisruptions],
+} satisfies Record<string, readonly Reduction[]>;
+
+/** Makes the run of a search smaller until no reduction helps or the search is over. */
+export function reduce(search: Search, scope: keyof typeof reductionsOf): void {
+  const reductions = reductionsOf[scope];
+  if (scope === "only faults") return reduceUntilStable(search, reductions);
+  roughEnd(search);
+  reduceUntilStable(search, reductions);
+  while (search.mostEvents > search.size.events && !search.isOver) {
+    search.mostEvents = search.size.events; // the same value as if the result were shrunk again, which must change nothing
+    reduceUntilStable(search, reductions);
+  }
+}
+
+function reduceUntilStable(search: Search, reductions: readonly Reduction[]): void {
+  let idle = 0;
+  for (let i = 0; idle < reductions.length && !search.isOver; i++) {
+    const { kept } = search;
+    reductions[i % reductions.length]!(search);
+    idle = search.kept === kept ? idle + 1 : 0;
+  }
+}
