@@ -121,5 +121,6 @@ const meteredMachines = (
 const meteredJudge = ({ judging, verbs }: Judge, meter: Meter, divide: Divide): Module =>
   judging({
     ...meteredSimulation(verbs, meter, divide),
+    meter,
     shrink: (run, predicate, options) => verbs.shrink(run, predicate, options, meter),
   });

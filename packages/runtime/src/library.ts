@@ -5,10 +5,11 @@ import type { Shown } from "./result.ts";
  * Counts simulated events. `spend` throws if the budget is used up, and the host can report progress. `status`
  * describes the progress of computations that count other things, such as "412,000 states, depth 9".
  */
-export type Meter = { spend(events: number, status?: string): void;
+export type Meter = {
+  spend(events: number, status?: string): void;
   /** The events that may still be spent. A search uses it to end in time with what it has found. */
   left?(): number;
- };
+};
 
 export type Exports = Readonly<Record<string, unknown>>;
 

@@ -26,7 +26,10 @@ export function causesOf(
   const chain = triggersOf(execution, failing, 4);
   const rival = rivalOf(execution, failing);
   const direct = [...chain, ...(rival === null ? [] : triggersOf(execution, rival, 2))];
-  const past = new Set([...causalPast(execution, failing), ...(rival === null ? [] : causalPast(execution, rival))]);
+  const past = new Set([
+    ...causalPast(execution, failing),
+    ...(rival === null ? [] : causalPast(execution, rival)),
+  ]);
   const outages = new Map<number, number>();
   for (let i = 0; i <= failing; i++) {
     const { kind, node } = events[i]!;
@@ -43,7 +46,7 @@ export function causesOf(
 /** An event, the event that sent its message, and so on. A disk write stands for the step that asked for it. */
 function triggersOf({ events, envelopes }: Execution, last: number, count: number): number[] {
   const chain: number[] = [];
-  for (let i: number | undefined = last; i !== undefined && events[i] && chain.length < count; ) {
+  for (let i: number | undefined = last; i !== undefined && events[i] && chain.length < count;) {
     const { kind, envelope, wroteBy }: Execution["events"][number] = events[i]!;
     if (kind !== "sync" || i === last) chain.push(i);
     i = envelope === undefined ? wroteBy : envelopes[envelope]!.sentBy;
@@ -70,7 +73,9 @@ function rivalOf(execution: Execution, event: number): number | null {
 
 /** The latest changes of the servers before these events, the nearest first. */
 function earlierChanges(execution: Execution, direct: readonly number[]): number[] {
-  const lists = direct.filter((event) => isServer(execution, event)).map((event) => notableChanges(execution, event));
+  const lists = direct
+    .filter((event) => isServer(execution, event))
+    .map((event) => notableChanges(execution, event));
   return [1, 2, 3].flatMap((back) => lists.flatMap((list) => list.at(-back) ?? []));
 }
 
@@ -79,7 +84,9 @@ function notableChanges(execution: Execution, event: number): number[] {
   const { events } = execution;
   const steps = events
     .slice(0, event)
-    .flatMap(({ node }, i) => (node === events[event]!.node ? [{ i, changes: changesOf(execution, i) }] : []));
+    .flatMap(({ node }, i) =>
+      node === events[event]!.node ? [{ i, changes: changesOf(execution, i) }] : [],
+    );
   const alone = new Map<string, number>();
   for (const { changes } of steps)
     if (changes.length === 1) alone.set(changes[0]!.path, (alone.get(changes[0]!.path) ?? 0) + 1);

@@ -18,7 +18,9 @@ function differences(path: string, before: Part, after: Part, depth: number): Ch
   if (depth > 0 && (areLists || (isRecord(before) && isRecord(after)))) {
     const [old, now] = [before as Record<string, Value>, after as Record<string, Value>];
     const pathTo = (key: string) => (areLists ? `${path}[${key}]` : path === "" ? key : `${path}.${key}`);
-    return Object.keys({ ...old, ...now }).flatMap((key) => differences(pathTo(key), old[key], now[key], depth - 1));
+    return Object.keys({ ...old, ...now }).flatMap((key) =>
+      differences(pathTo(key), old[key], now[key], depth - 1),
+    );
   }
   const isEqual = before !== undefined && after !== undefined && areEqual(before, after);
   return isEqual ? [] : [{ path: path || "state", before, after }];

@@ -42,7 +42,8 @@ function sending({ envelopes, messages, nodes }: Execution, event: number): stri
 }
 
 /** Changes of whole fields, such as a role or a term, come before changes within a field. */
-const rankOf = ({ path, after }: Change): number => (/[.[]/.test(path) ? 1 : 0) + (typeof after === "object" && after ? 2 : 0);
+const rankOf = ({ path, after }: Change): number =>
+  (/[.[]/.test(path) ? 1 : 0) + (typeof after === "object" && after ? 2 : 0);
 
 function changeWords({ path, before, after }: Change): string {
   if (after === undefined) return `${path} is removed`;

@@ -1,9 +1,10 @@
-import { executionOf, type HistoryEvent, Mistake, Run } from "@lightcone/simulation";
+import { type HistoryEvent, Mistake, Run } from "@lightcone/simulation";
+import { describeException, failurePictureOf, type Origin, originOf } from "@lightcone/simulation/parts";
 import type { Exploration } from "../explore/exploration.ts";
 import { exploredIn } from "../explore/explored.ts";
 import type { Verdict } from "../linearizability/verdict.ts";
 import type { shrink as shrinkRun } from "../shrink/shrink.ts";
-import type { Finding, Shown } from "./judgment.ts";
+import type { Finding, Judgment, Shown } from "./judgment.ts";
 import { propertyCode } from "./property-code.ts";
 
 /** A failure that a test reports. Call `fails` to create one. */
@@ -15,12 +16,15 @@ export class Failure {
   readonly shows: Run | readonly HistoryEvent[] | null;
   /** Whether another run fails in the same way. Null compares the first violated property. */
   readonly isSame: ((run: Run) => boolean) | null;
+  readonly source: Source;
 
   constructor(
     says: string,
     { reason = null, shows = null, isSame = null }: FailureDetails = {},
     code: string | null = reason,
+    source: Source = {},
   ) {
+    this.source = source;
     this.says = says;
     this.reason = reason;
     this.code = code;
@@ -28,6 +32,9 @@ export class Failure {
     this.isSame = isSame;
   }
 }
+
+/** Where a failure was found. If the origin has a `run`, that run is already shrunk and fails at `event`. */
+type Source = { readonly origin?: Origin; readonly seed?: number; readonly event?: number | undefined };
 
 export type FailureDetails = {
   /**
@@ -50,6 +57,7 @@ export type Outcome =
   | string
   | Failure
   | Passed
+  | Judgment
   | Pick<Run, "violations" | "metrics" | "fingerprint">
   | Exploration<unknown>
   | { readonly history: readonly HistoryEvent[]; readonly verdict: Verdict };
@@ -57,12 +65,14 @@ export type Outcome =
 /** The result of a check that passes and reports how much it tried. */
 export class Passed {
   readonly says: string;
-  constructor(says: string) {
+  readonly origin: Origin;
+  constructor(says: string, origin: Origin = {}) {
+    this.origin = origin;
     this.says = says;
   }
 }
 
-type Words = Omit<Finding, "id" | "check">;
+export type Words = Omit<Finding, "id" | "check"> & { readonly origin?: Origin | undefined };
 
 const passed = (says: string | null = null): Words => ({
   passes: true,
@@ -89,9 +99,11 @@ export function wordsOf(outcome: unknown, shrink: typeof shrinkRun): Words {
   if (outcome === true) return passed();
   if (outcome === false) return failed("This does not hold.", null);
   if (typeof outcome === "string") return failed(outcome, null);
-  if (outcome instanceof Passed) return passed(outcome.says);
+  if (outcome instanceof Passed) return { ...passed(outcome.says), origin: outcome.origin };
   if (outcome instanceof Failure) return wordsOfFailure(outcome, shrink);
   if (outcome instanceof Run) return wordsOfRun(outcome as Run, shrink);
+  if (isRecord(outcome) && outcome["format"] === "lightcone-judgment")
+    return wordsOfJudgment(outcome as Judgment);
   if (isRecord(outcome) && "verdict" in outcome && "checked" in outcome)
     return wordsOfExploration(outcome as unknown as Exploration<unknown>);
   if (isRecord(outcome) && "verdict" in outcome && "history" in outcome)
@@ -104,26 +116,51 @@ export function wordsOf(outcome: unknown, shrink: typeof shrinkRun): Words {
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === "object" && value !== null;
 
-function wordsOfFailure({ says, reason, code, shows, isSame }: Failure, shrink: typeof shrinkRun): Words {
+function wordsOfFailure(
+  { says, reason, code, shows, isSame, source }: Failure,
+  shrink: typeof shrinkRun,
+): Words {
   if (shows === null) return failed(says, reason, null, code);
   if (!(shows instanceof Run)) return failed(says, reason, pictureOf(shows, null), code);
-  const isShrinkable = isSame !== null || shows.violations.length > 0;
-  if (!isShrinkable) return failed(says, reason, { ...drawn(shows), story: null }, code);
-  const { run, story } = shrink(shows, isSame, { limit: replays });
-  const shown = { ...drawn(run), story };
+  const { origin, seed, event } = source;
+  const isShrinkable = !origin?.run && (isSame !== null || shows.violations.length > 0);
+  const { run, story } = isShrinkable
+    ? shrink(shows, isSame, { limit: replays })
+    : { run: shows, story: null };
+  const at = event ?? (isShrinkable ? undefined : 0);
+  const shown: Shown = {
+    type: "execution",
+    data: failurePictureOf(run, at),
+    story,
+    ...(event !== undefined && { event }),
+  };
   const violated = run.violations[0]?.property;
-  return reason !== null || violated === undefined
-    ? failed(says, reason, shown, code)
-    : failed(says, violated, shown, propertyCode(run.protocol, violated));
+  return {
+    ...(reason !== null || violated === undefined
+      ? failed(says, reason, shown, code)
+      : failed(says, violated, shown, propertyCode(run.protocol, violated))),
+    ...(seed !== undefined && { seed }),
+    origin: { original: shows, ...(isSame && { isSame }), ...origin, run },
+  };
 }
 
 function wordsOfRun(run: Run, shrink: typeof shrinkRun): Words {
-  const property = run.violations[0]?.property;
-  if (property === undefined) return passed();
-  return wordsOfFailure(new Failure(`“${property}” is violated.`, { shows: run }), shrink);
+  const { violations, exception } = run;
+  if (violations.length === 0) return passed();
+  const says =
+    exception && violations.length === 1
+      ? describeException(exception)
+      : `“${violations[0]!.property}” is violated.`;
+  return wordsOfFailure(new Failure(says, { shows: run }), shrink);
 }
 
-const drawn = (run: Run) => ({ type: "execution", data: executionOf(run) }) as const;
+/** A whole test, such as `testService`, as one check. */
+function wordsOfJudgment({ findings }: Judgment): Words {
+  const finding = findings.find(({ passes }) => !passes);
+  if (!finding) return { ...passed(), origin: originOf(findings.at(-1)) };
+  const { id: _, check, ...words } = finding;
+  return { ...words, says: `In “${check}”: ${words.says}`, origin: originOf(finding) };
+}
 
 function wordsOfExploration(exploration: Exploration<unknown>): Words {
   const { verdict, checked, unreached } = exploration;

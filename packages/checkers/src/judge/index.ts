@@ -1,5 +1,27 @@
 /** The entry point for the tests of exercises. It decides whether an answer is right and returns the evidence. */
-export { type Check, type Checks, fails, judge, judging, overSeeds, type Verbs, verbs } from "./judge.ts";
+export {
+  type Check,
+  type Checks,
+  fails,
+  judge,
+  type JudgeOptions,
+  judging,
+  overSeeds,
+  serviceChecks,
+  testService,
+  type Verbs,
+  verbs,
+} from "./judge.ts";
 export { type Failure, type FailureDetails, type Outcome, type Passed } from "./finding.ts";
 export { type Finding, type Judgment, type Shown } from "./judgment.ts";
 export { type SeedRange } from "./over-seeds.ts";
+export { judgmentText } from "./judgment-text.ts";
+export { type Invariant, type NodeChange } from "./scenarios/invariants.ts";
+export {
+  type Scenario,
+  type ServiceOptions,
+  type ServiceSetting,
+  type Variation,
+} from "./scenarios/options.ts";
+export { serviceModel } from "./scenarios/trial.ts";
+export { type FailingSeeds, type SeedChoice, type SeedMemory, type SeedProgress } from "./seed-choice.ts";

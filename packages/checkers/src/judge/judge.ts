@@ -1,9 +1,30 @@
-import { merge, Mistake, simulate, summaryFromJson, summaryToJson, sweep } from "@lightcone/simulation";
-import { canonicalText, Digest } from "@lightcone/simulation/parts";
+import {
+  merge,
+  type Meter,
+  Mistake,
+  type Protocol,
+  simulate,
+  summaryFromJson,
+  summaryToJson,
+  sweep,
+} from "@lightcone/simulation";
+import {
+  type AnyProtocol,
+  canonicalText,
+  checkProtocol,
+  Digest,
+  refuseUnknownKeys,
+  type Tagged,
+} from "@lightcone/simulation/parts";
 import { shrink } from "../shrink/shrink.ts";
-import { Failure, type FailureDetails, type Outcome, wordsOf } from "./finding.ts";
+import { Failure, type FailureDetails, type Outcome } from "./finding.ts";
 import type { Finding, Judgment } from "./judgment.ts";
 import { overSeedsWith } from "./over-seeds.ts";
+import { runCheck } from "./run-check.ts";
+import type { ServiceOptions } from "./scenarios/options.ts";
+import { readScenarios } from "./scenarios/read-scenarios.ts";
+import { runScenario } from "./scenarios/run-scenario.ts";
+import { checkSeedChoice, type SeedChoice, seedChoiceKeys, type SeedMemory } from "./seed-choice.ts";
 
 /**
  * The checks of a test. The key of a check is either a sentence that should be true of the answer, or an id, in which
@@ -12,7 +33,18 @@ import { overSeedsWith } from "./over-seeds.ts";
  */
 export type Checks = Readonly<Record<string, (() => Outcome) | Check>>;
 
-export type Check = { readonly sentence: string; readonly check: () => Outcome };
+export type Check = {
+  readonly sentence: string;
+  readonly check: () => Outcome;
+  /** The same check with the seeds that `judge` was asked for. The checks of a service have it. */
+  readonly withSeeds?: (choice: SeedChoice, id: string) => Outcome;
+};
+
+/** The options of `judge`. The choice of seeds applies to `serviceChecks`. */
+export type JudgeOptions = SeedChoice & {
+  /** Skips the checks after the first one that fails. Default false. */
+  readonly stopAtFailure?: boolean;
+};
 
 /**
  * The library functions that judging calls. A host can pass its own versions, which count events and divide the work.
@@ -21,6 +53,9 @@ export type Verbs = {
   readonly simulate: typeof simulate;
   readonly sweep: typeof sweep;
   readonly shrink: typeof shrink;
+  /** Counts the events of service tests, and remembers their failing seeds. */
+  readonly meter?: Meter;
+  readonly memory?: SeedMemory | undefined;
 };
 
 /** Creates the functions for writing tests from the library functions of a host. */
@@ -36,27 +71,7 @@ export const judging = (verbs: Verbs) => ({
    *   "4 nodes need 3": () => majorityOf(4) === 3 || "Two halves do not overlap.",
    * });
    */
-  judge(checks: Checks): Judgment {
-    let unnamed = 0;
-    const findings = Object.entries(checks).map(([name, given]): Finding => {
-      const [id, check, ask] =
-        typeof given === "function"
-          ? [`check ${(unnamed += 1)}`, name, given]
-          : [name, given.sentence, given.check];
-      return { id, check, ...asked(ask, verbs.shrink) };
-    });
-    if (findings.length === 0)
-      throw new Mistake('judge was given no checks: give { "a sentence that should be true": () => ... }.');
-    const failing = findings.filter(({ passes }) => !passes);
-    return {
-      format: "lightcone-judgment",
-      passes: failing.length === 0,
-      findings,
-      signature: failing.length === 0 ? "" : signatureOf(failing),
-      verdict: digestOf(findings.map(({ id, passes, code }) => [id, passes, code])),
-      fingerprint: digestOf(findings.map(({ id: _, code: __, ...shown }) => shown)),
-    };
-  },
+  judge: (checks: Checks, options: JudgeOptions = {}): Judgment => runChecks(checks, options, verbs),
 
   /**
    * Runs a range of seeds. It fails with the first seed whose run is wrong, or if a `sometimes` was never reached.
@@ -69,6 +84,45 @@ export const judging = (verbs: Verbs) => ({
    * });
    */
   overSeeds: overSeedsWith(verbs),
+
+  /**
+   * Tests a service: first in named scenarios, then under harsh faults. Each run must keep the invariants and the
+   * protocol's safety properties, have a linearizable history, and serve its clients once the faults end. The test tries
+   * earlier failing seeds first, stops at the first failure and shrinks it.
+   *
+   * @example
+   * const { reply } = effects();
+   * const countsRetries = defineProtocol<number, never, never>({
+   *   name: "counter",
+   *   init: () => [0],
+   *   onMessage: {},
+   *   onTimer: {},
+   *   onRequest(sum, { id, operation }) {
+   *     const next = (operation as { f: string }).f === "add" ? sum + 1 : sum;
+   *     return [next, reply(id, next)];
+   *   },
+   * });
+   * testService(countsRetries, { specification: counter, nodes: 1, harsh: ["loss"] });
+   */
+  testService: <State, Message extends Tagged, Timer extends string>(
+    protocol: Protocol<State, Message, Timer>,
+    options: ServiceOptions<NoInfer<State>>,
+  ): Judgment =>
+    runChecks(checksOfService(protocol as never, options as never, verbs), { stopAtFailure: true }, verbs),
+
+  /**
+   * The checks of `testService`, one for each scenario, so that a test can put other checks beside them.
+   *
+   * @example
+   * import { abd } from "lightcone/protocols/abd";
+   *
+   * const scenarios = { "one node is down": { faults: [crash("A", { atMs: 100 })] } };
+   * judge(serviceChecks(abd(), { specification: register, scenarios, seeds: 0 }));
+   */
+  serviceChecks: <State, Message extends Tagged, Timer extends string>(
+    protocol: Protocol<State, Message, Timer>,
+    options: ServiceOptions<NoInfer<State>>,
+  ): Readonly<Record<string, Check>> => checksOfService(protocol as never, options as never, verbs),
 });
 
 /**
@@ -86,17 +140,56 @@ export const fails = (says: string, details: FailureDetails = {}): Failure => ne
 /** The plain library functions, and those that a host needs to divide a sweep. */
 export const verbs = { simulate, sweep, shrink, merge, summaryToJson, summaryFromJson };
 
-export const { judge, overSeeds } = judging(verbs);
+export const { judge, overSeeds, serviceChecks, testService } = judging(verbs);
 
-function asked(ask: () => Outcome, shrinkRun: Verbs["shrink"]) {
-  try {
-    return wordsOf(ask(), shrinkRun);
-  } catch (thrown) {
-    const isMistake = thrown instanceof Mistake;
-    const says = isMistake ? thrown.message : `It throws ${String(thrown)}.`;
-    const reason = isMistake ? "mistake" : "throws";
-    return { passes: false, says, reason, code: reason, shows: null };
-  }
+function checksOfService(
+  protocol: AnyProtocol,
+  options: ServiceOptions<unknown>,
+  { meter, memory }: Verbs,
+): Record<string, Check> {
+  checkProtocol(protocol);
+  const checks = readScenarios(options).map((scenario) => {
+    const withSeeds = (choice: SeedChoice, id: string) => {
+      const given = Object.fromEntries(Object.entries(choice).filter(([, value]) => value !== undefined));
+      return runScenario(protocol, { ...scenario, id }, { memory, ...options, ...given }, meter ?? null);
+    };
+    return [
+      scenario.id,
+      { sentence: scenario.sentence, check: () => withSeeds({}, scenario.id), withSeeds },
+    ] as const;
+  });
+  return Object.fromEntries(checks);
+}
+
+const notRun = { passes: false, says: null, reason: null, code: null, shows: null, skipped: true } as const;
+
+function runChecks(checks: Checks, options: JudgeOptions, host: Verbs): Judgment {
+  refuseUnknownKeys(options, ["stopAtFailure", ...seedChoiceKeys], "judge");
+  checkSeedChoice(options, "judge");
+  let unnamed = 0;
+  const failing: Finding[] = [];
+  const findings = Object.entries(checks).map(([name, given]): Finding => {
+    const [id, { sentence, check, withSeeds }]: [string, Check] =
+      typeof given === "function"
+        ? [`check ${(unnamed += 1)}`, { sentence: name, check: given }]
+        : [name, given];
+    if (options.stopAtFailure && failing.length > 0) return { id, check: sentence, ...notRun };
+    const finding = runCheck(id, sentence, withSeeds ? () => withSeeds(options, id) : check, host.shrink);
+    if (!finding.passes) failing.push(finding);
+    return finding;
+  });
+  if (findings.length === 0)
+    throw new Mistake('judge was given no checks: give { "a sentence that should be true": () => ... }.');
+  return {
+    format: "lightcone-judgment",
+    passes: failing.length === 0,
+    findings,
+    signature: failing.length === 0 ? "" : signatureOf(failing),
+    verdict: digestOf(findings.map(({ id, passes, code }) => [id, passes, code])),
+    fingerprint: digestOf(
+      findings.map(({ check, passes, says, reason, shows }) => ({ check, passes, says, reason, shows })),
+    ),
+  };
 }
 
 /** The failing checks with their reasons, as one string. */

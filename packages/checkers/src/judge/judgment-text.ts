@@ -9,20 +9,29 @@ import type { Finding, Judgment } from "./judgment.ts";
  * @example
  * judgmentText(judge({ "two halves overlap": () => "They have no node in common." }));
  */
-export const judgmentText = ({ findings }: Pick<Judgment, "findings">): string => findings.flatMap(linesOf).join("\n");
+export const judgmentText = ({ findings }: Pick<Judgment, "findings">): string =>
+  findings.flatMap(linesOf).join("\n");
 
 function linesOf({ check, passes, skipped, says, seed, shows, prints }: Finding): string[] {
   if (skipped) return [`- ${check} (not run)`];
   if (passes) return [`✓ ${check}`];
-  const execution = shows?.type === "execution" ? (shows.data as Execution) : null;
-  const causes = shows?.causes ?? (execution?.violations.length ? causesOf(execution) : []);
+  const causes = shows?.type === "execution" ? causesIn(shows.data as Execution, shows.event) : [];
   const details = [
     ...(says?.split("\n") ?? []),
-    ...section("Events that led to it:", causes.map(({ text }) => text)),
+    ...section(
+      "Events that led to it:",
+      causes.map(({ text }) => text),
+    ),
     ...section("Prints:", prints ? describePrints(prints).split("\n") : []),
   ];
   return [`✗ ${check}${seed === undefined ? "" : ` (seed ${seed})`}`, ...indented(details)];
 }
 
+function causesIn(execution: Execution, event: number | undefined) {
+  if (event !== undefined) return causesOf(execution, event - (execution.skipped ?? 0));
+  return execution.violations.length > 0 ? causesOf(execution) : [];
+}
+
 const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
-const section = (title: string, lines: readonly string[]): string[] => (lines.length > 0 ? [title, ...indented(lines)] : []);
+const section = (title: string, lines: readonly string[]): string[] =>
+  lines.length > 0 ? [title, ...indented(lines)] : [];

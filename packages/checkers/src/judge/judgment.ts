@@ -1,4 +1,5 @@
 /** The result of an exercise's test as plain data. */
+import type { Prints, Thrown } from "@lightcone/simulation/parts";
 
 /** The evidence that an answer is wrong: data that the page can draw, and a story in words. */
 export type Shown = {
@@ -6,6 +7,8 @@ export type Shown = {
   readonly data: unknown;
   /** One line per step; null if the picture is enough. */
   readonly story: string | null;
+  /** The number of the run's event at which a service fails. */
+  readonly event?: number;
 };
 
 /** The result of one check. */
@@ -35,6 +38,13 @@ export type Finding = {
   readonly code: string | null;
   /** The smallest failing execution or history that was found. */
   readonly shows: Shown | null;
+  /** The seed that failed, before shrinking. */
+  readonly seed?: number;
+  /** The check did not run, because an earlier one failed. It does not count as passed. */
+  readonly skipped?: true;
+  /** The prints of the failing run, or else those of the check. */
+  readonly prints?: Prints;
+  readonly thrown?: Thrown;
 };
 
 export type Judgment = {

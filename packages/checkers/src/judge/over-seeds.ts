@@ -1,8 +1,9 @@
 import {
+  merge,
   Mistake,
   type Protocol,
   type Run,
-  type simulate as simulateOne,
+  simulate as simulateOne,
   type SimulateOptions,
   type Summary,
   type sweep as sweepMany,
@@ -13,9 +14,12 @@ import {
   requireRanges,
   type Tagged,
   whole,
+  type Origin,
+  withOrigin,
 } from "@lightcone/simulation/parts";
 import { Failure, Passed } from "./finding.ts";
 import { propertyCode, type WithProperties } from "./property-code.ts";
+import { anySeed } from "./seed-choice.ts";
 
 /** The executions that a check examines, and what counts as wrong. */
 export type SeedRange<State> = {
@@ -30,11 +34,11 @@ export type SeedRange<State> = {
    * because it may run in another worker.
    */
   readonly wrong?: (run: Run<State>) => string | Failure | null;
+  /** Ends at the first wrong run instead of counting them. Default false. */
+  readonly stopAtFailure?: boolean;
 };
 
 type Verbs = { readonly simulate: typeof simulateOne; readonly sweep: typeof sweepMany };
-
-const anySeed = whole(-Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
 
 /** The name of the measure that collects the seeds of wrong runs. */
 const wrongSeeds = "the seeds of wrong executions";
@@ -50,16 +54,31 @@ export const overSeedsWith =
     options: Omit<SimulateOptions, "seed">,
     range: SeedRange<State>,
   ): Failure | Passed => {
-    refuseUnknownKeys(range, ["from", "count", "vary", "wrong"], "overSeeds");
-    const { from = 1, count, vary, wrong } = range;
+    refuseUnknownKeys(range, ["from", "count", "vary", "wrong", "stopAtFailure"], "overSeeds");
+    const { from = 1, count, vary, wrong, stopAtFailure = false } = range;
     requireNumber(count, "overSeeds({ count })", 1);
     requireRanges("overSeeds", { from: [from, anySeed], count: [count, whole(1)] });
     const measure = wrong && ((run: Run<State>) => seedIf(wrong(run) !== null, run.options.seed));
     const seeds = { from, count, ...(vary && { vary }), ...(measure && { measure }) };
-    const summary = sweep(protocol, options, seeds);
-    const found = wrong ? wrongOf(summary) : violatedOf(summary);
-    if (found === null) return reachedAll(protocol, summary, count);
-    const run = simulate(protocol, { ...options, ...vary?.(found.seed), seed: found.seed });
+    const optionsFor = (seed: number) => ({ ...options, ...vary?.(seed), seed });
+    const origin: Origin = {
+      rerun: (seed, meter) =>
+        simulateOne(protocol, { ...optionsFor(seed), trace: true, onException: "stop" }, meter),
+      ...(wrong && { wrong: (run) => sentenceOf(wrong(run as Run<State>)) }),
+    };
+    const find = wrong ? wrongOf : violatedOf;
+    let summary: Summary;
+    try {
+      summary = sweep(protocol, options, { ...seeds, count: stopAtFailure ? 1 : count });
+      for (let done = 1; stopAtFailure && done < count && find(summary) === null; done++)
+        summary = merge(summary, sweep(protocol, options, { ...seeds, from: from + done, count: 1 }));
+    } catch (error) {
+      throw error instanceof Error ? withOrigin(error, origin) : error;
+    }
+    const found = find(summary);
+    if (found === null)
+      return unreachedIn(protocol, summary, count) ?? new Passed(`In all ${count} executions.`, origin);
+    const run = simulate(protocol, optionsFor(found.seed));
     const failure = wrong ? wrong(run) : (run.violations[0]?.property ?? null);
     if (failure === null)
       throw new Mistake(
@@ -68,13 +87,20 @@ export const overSeedsWith =
     const reason = reasonOf(failure);
     const description =
       failure instanceof Failure ? failure.says : wrong ? failure : `“${failure}” is violated`;
-    const says = `In ${found.hits} of ${count} executions: ${description}.`;
+    const where = stopAtFailure ? `With seed ${found.seed}` : `In ${found.hits} of ${count} executions`;
+    const says = `${where}: ${description}.`;
     const isSame = wrong ? (other: Run) => reasonOf(wrong(other as Run<State>)) === reason : null;
-    return new Failure(says, { reason, shows: run as Run, isSame }, propertyCode(protocol, reason));
+    return new Failure(says, { reason, shows: run as Run, isSame }, propertyCode(protocol, reason), {
+      origin,
+      seed: found.seed,
+    });
   };
 
 const reasonOf = <T extends string | null>(failure: T | Failure): T | string =>
   failure instanceof Failure ? (failure.reason ?? failure.says) : failure;
+
+const sentenceOf = (failure: string | Failure | null) =>
+  failure instanceof Failure ? failure.says : failure;
 
 const seedIf = (isWrong: boolean, seed: number): Readonly<Record<string, readonly number[]>> => ({
   [wrongSeeds]: isWrong ? [seed] : [],
@@ -95,14 +121,14 @@ function violatedOf({ failed }: Summary): Found {
   return first ?? null;
 }
 
-function reachedAll(
+function unreachedIn(
   { sometimes = {} }: WithProperties,
   { reached }: Summary,
   count: number,
-): Failure | Passed {
+): Failure | null {
   // In the protocol's order. A summary sorts its properties by name, which changes when they are reworded.
   const never = Object.keys(sometimes).find((name) => reached[name]?.hits === 0);
-  if (never === undefined) return new Passed(`In all ${count} executions.`);
+  if (never === undefined) return null;
   const says = `In none of ${count} executions: “${never}”.`;
   return new Failure(says, { reason: `never ${never}` }, propertyCode({ sometimes }, never));
 }

@@ -8,7 +8,12 @@ export type FailingSeeds = Readonly<Record<string, readonly number[]>>;
 export type SeedMemory = { read(): FailingSeeds; write(seeds: FailingSeeds): void };
 
 /** A check is about to try `seed`, and has finished `done` of its seeds. */
-export type SeedProgress = { readonly check: string; readonly seed: number; readonly done: number; readonly of: number };
+export type SeedProgress = {
+  readonly check: string;
+  readonly seed: number;
+  readonly done: number;
+  readonly of: number;
+};
 
 /** Which seeds the checks of a service try. */
 export type SeedChoice = {
@@ -36,7 +41,11 @@ export function checkSeedChoice({ seed = 1, seedFactor = 1, first = [] }: SeedCh
 const seedsIn = (seeds: FailingSeeds, id: string) => (Object.hasOwn(seeds, id) ? seeds[id]! : []);
 
 /** The seeds of a check, in the order in which it tries them. */
-export function seedsOf(id: string, count: number, { seed, first = [], seedFactor = 1, memory }: SeedChoice): number[] {
+export function seedsOf(
+  id: string,
+  count: number,
+  { seed, first = [], seedFactor = 1, memory }: SeedChoice,
+): number[] {
   if (seed !== undefined) return [seed];
   const given = Array.isArray(first) ? (first as number[]) : seedsIn(first as FailingSeeds, id);
   const usual = Array.from({ length: Math.ceil(count * seedFactor) }, (_, i) => i + 1);

@@ -30,7 +30,10 @@ const all: readonly Reduction[] = [
 const reductionsOf = {
   everything: all,
   // Nodes may have roles, and a service may need a certain number of them.
-  "not the nodes": [fewerDisruptions, ...all.filter((each) => ![fewerNodes, fewerVersions, plainNames, smallSeed].includes(each))],
+  "not the nodes": [
+    fewerDisruptions,
+    ...all.filter((each) => ![fewerNodes, fewerVersions, plainNames, smallSeed].includes(each)),
+  ],
   "only faults": [calmerLinks, fewerDisruptions],
 } satisfies Record<string, readonly Reduction[]>;
 

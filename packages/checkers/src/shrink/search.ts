@@ -20,7 +20,7 @@ export type Bounds = {
 };
 
 /** The budget must also cover the predicate's own work, and whatever the caller does with the result. */
-const spareReplays = 4;
+const spareReplays = 2;
 
 /** Holds the smallest failing run so far, and replays other options to find a smaller one. */
 export class Search {
@@ -45,7 +45,9 @@ export class Search {
     this.current = run;
     this.size = sizeOf(run);
     // A run that keeps its duration can have more events with fewer faults.
-    this.mostEvents = failure.isAbsence ? Math.min(3 * run.metrics.events, run.options.maxEvents) : run.metrics.events;
+    this.mostEvents = failure.isAbsence
+      ? Math.min(3 * run.metrics.events, run.options.maxEvents)
+      : run.metrics.events;
     this.failure = failure;
     this.bounds = bounds;
   }

@@ -31,6 +31,8 @@ export type Shrunk<State> = {
   readonly run: Run<State>;
   /** Whether no further reduction is possible; false if the limit, `onProgress` or the cell's budget ended the search. */
   readonly complete: boolean;
+  /** Present if the cell's budget ended the search. */
+  readonly isOutOfBudget?: true;
   /** The number of runs that were tried, and how many of them were kept because they failed and were smaller. */
   readonly tried: number;
   readonly kept: number;
@@ -88,6 +90,7 @@ export function shrink<State>(
   return {
     run: smallest,
     complete: !search.isOver,
+    ...(search.isOutOfBudget && { isOutOfBudget: true }),
     tried: search.tried,
     kept: search.kept,
     before: sizeOf(run),

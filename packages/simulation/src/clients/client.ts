@@ -80,7 +80,11 @@ export function builtInClient(workload: Workload, clients: readonly NodeId[]): A
         const begun = state.begun + 1;
         const id = `${context.self}-${begun}`;
         const operation = made(mix[which]!.operation, begun, context.self);
-        const pending = { operation, tries: 0, ...(state.leader && { route: { to: state.leader, hops: 0 } }) };
+        const pending = {
+          operation,
+          tries: 0,
+          ...(state.leader && { route: { to: state.leader, hops: 0 } }),
+        };
         const next = isOpen && begun < operations ? [setTimer("next", pace)] : [];
         return [
           { ...state, begun, pending: { ...state.pending, [id]: pending } },
@@ -98,7 +102,12 @@ export function builtInClient(workload: Workload, clients: readonly NodeId[]): A
         const pending = state.pending[id];
         if (!pending) return [state]; // a second reply, caused by a retry
         if (!isRedirect(reply))
-          return end(pending.route || state.leader ? { ...state, leader: context.from } : state, id, outcome, result);
+          return end(
+            pending.route || state.leader ? { ...state, leader: context.from } : state,
+            id,
+            outcome,
+            result,
+          );
         const asked = pending.route ?? { to: nodeFor(pending.tries, context), hops: 0 };
         const route = follow(asked, reply, context.from, context.cluster);
         if (!route) return [state];

@@ -13,7 +13,12 @@ export const isRedirect = ({ outcome, result }: Reply): boolean =>
  * Where a client asks next. Null if it keeps waiting: a late or duplicated redirect must not multiply the request, and
  * nodes that point at each other must not keep the client busy.
  */
-export function follow(route: Route, { result }: Reply, from: NodeId, cluster: readonly NodeId[]): Route | null {
+export function follow(
+  route: Route,
+  { result }: Reply,
+  from: NodeId,
+  cluster: readonly NodeId[],
+): Route | null {
   if (from !== route.to || route.hops >= cluster.length - 1) return null;
   const { redirectTo } = result as { readonly redirectTo: NodeId };
   const isUseful = redirectTo !== from && cluster.includes(redirectTo);

@@ -73,7 +73,8 @@ export function scripted(lines: readonly ScriptLine[], options: ScriptOptions = 
 type Waiting = readonly (string | (Route & { readonly id: string }))[];
 
 const triesOf = (waiting: Waiting, id: string) => waiting.filter((other) => other === id).length;
-const withoutRoute = (waiting: Waiting, id: string) => waiting.filter((other) => typeof other === "string" || other.id !== id);
+const withoutRoute = (waiting: Waiting, id: string) =>
+  waiting.filter((other) => typeof other === "string" || other.id !== id);
 const without = (waiting: Waiting, id: string) => withoutRoute(waiting, id).filter((other) => other !== id);
 
 function clientOf({ lines, patienceMs, retries, inTurn }: Script): AnyProtocol {
@@ -121,13 +122,17 @@ function clientOf({ lines, patienceMs, retries, inTurn }: Script): AnyProtocol {
       Reply(waiting, reply, { from, cluster }) {
         const { id, outcome, result } = reply;
         if (!waiting.includes(id)) return [waiting];
-        if (!isRedirect(reply)) return [without(waiting, id), complete(id, outcome, result), cancelTimer("patience", id)];
+        if (!isRedirect(reply))
+          return [without(waiting, id), complete(id, outcome, result), cancelTimer("patience", id)];
         const earlier = waiting.filter((other) => typeof other !== "string").find((other) => other.id === id);
         const asked = earlier ?? { to: nodeFor(id, triesOf(waiting, id) - 1, cluster), hops: 0 };
         const route = follow(asked, reply, from, cluster);
         if (!route) return [waiting];
         const { operation } = lineOf.get(id)!;
-        return [[...withoutRoute(waiting, id), { ...route, id }], send(route.to, { type: "Request", id, operation })];
+        return [
+          [...withoutRoute(waiting, id), { ...route, id }],
+          send(route.to, { type: "Request", id, operation }),
+        ];
       },
     },
   }) as unknown as AnyProtocol;

@@ -70,7 +70,14 @@ export class Network {
     this.calmAt = calmAtMs === undefined ? Infinity : microseconds(calmAtMs);
     const losesBeforeGst = model.timing.kind === "partiallySynchronous" && model.timing.beforeGst === "lost";
     this.hasLinkRules = Boolean(
-      loss || duplication || corruption || fifo || bandwidth || stragglers || losesBeforeGst || this.faults.size > 0,
+      loss ||
+      duplication ||
+      corruption ||
+      fifo ||
+      bandwidth ||
+      stragglers ||
+      losesBeforeGst ||
+      this.faults.size > 0,
     );
   }
 
@@ -105,7 +112,11 @@ export class Network {
   }
 
   /** The random draws of one link for one purpose. They depend only on names, so adding a node changes no other link. */
-  private chance(from: NodeId, to: NodeId, purpose: "delay" | "loss" | "duplication" | "corruption" | "stragglers"): Stream {
+  private chance(
+    from: NodeId,
+    to: NodeId,
+    purpose: "delay" | "loss" | "duplication" | "corruption" | "stragglers",
+  ): Stream {
     return stream(this.seed, "link", from, to, purpose);
   }
 
@@ -119,7 +130,8 @@ export class Network {
     if (fault?.kind === "delay") route.arrivesAt = this.delayed(fault, now);
     if (this.queueForBandwidth(route, link, now)) return;
     const duplicates =
-      (!isCalm && duplication && draw(link.duplication, 2 * index) < duplication) || fault?.kind === "duplicate";
+      (!isCalm && duplication && draw(link.duplication, 2 * index) < duplication) ||
+      fault?.kind === "duplicate";
     if (duplicates) {
       const later = fault?.kind === "duplicate" ? microseconds(fault.againAfterMs) : route.arrivesAt - now;
       route.copyArrivesAt = Math.min(

@@ -8,10 +8,11 @@ import { Simulation } from "./simulation.ts";
  * Counts the events of a run for its host, which may throw to end the run. `status` describes the progress of other
  * computations, such as "412,000 states, depth 9".
  */
-export type Meter = { spend(events: number, status?: string): void;
+export type Meter = {
+  spend(events: number, status?: string): void;
   /** The events that may still be spent. A search uses it to end in time with what it has found. */
   left?(): number;
- };
+};
 
 /** The number of events between two calls of the meter. */
 const stride = 64;

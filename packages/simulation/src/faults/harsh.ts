@@ -76,7 +76,8 @@ export function harshFaults(options: HarshOptions): { model: SystemModel; faults
   return { model: { ...model, links: network }, faults };
 }
 
-const downAtOnce = ({ failures }: SystemModel): number => (failures.kind === "crashRecovery" ? failures.f : 0);
+const downAtOnce = ({ failures }: SystemModel): number =>
+  failures.kind === "crashRecovery" ? failures.f : 0;
 
 function readKinds(given: HarshOptions["kinds"], model: SystemModel, targets: number): readonly HarshKind[] {
   const [isAsynchronous, isLossy] = [model.timing.kind === "asynchronous", model.links.loss !== null];
@@ -93,9 +94,11 @@ function readKinds(given: HarshOptions["kinds"], model: SystemModel, targets: nu
   };
   const all = Object.keys(needs) as HarshKind[];
   if (given === undefined) return all.filter((kind) => needs[kind][0]);
-  if (!Array.isArray(given)) throw new Mistake(`Give the harsh faults as a list, such as ["loss", "crashes"].`);
+  if (!Array.isArray(given))
+    throw new Mistake(`Give the harsh faults as a list, such as ["loss", "crashes"].`);
   for (const kind of given as readonly HarshKind[]) {
-    if (!all.includes(kind)) throw new Mistake(`There is no harsh fault "${kind}": choose from ${all.join(", ")}.`);
+    if (!all.includes(kind))
+      throw new Mistake(`There is no harsh fault "${kind}": choose from ${all.join(", ")}.`);
     if (!needs[kind][0]) throw new Mistake(`The harsh fault "${kind}" needs a model with ${needs[kind][1]}.`);
   }
   return given;
@@ -139,7 +142,11 @@ const pauses = (scene: Scene): Fault[] =>
   );
 
 const crashes = (scene: Scene): Outage[] =>
-  moments(scene, 200, 900).map((fromMs) => ({ node: someTarget(scene), fromMs, toMs: fromMs + scene.between(50, 700) }));
+  moments(scene, 200, 900).map((fromMs) => ({
+    node: someTarget(scene),
+    fromMs,
+    toMs: fromMs + scene.between(50, 700),
+  }));
 
 const quickRestarts = (scene: Scene): Outage[] =>
   moments(scene, 5, scene.between(80, 400)).map((fromMs) => ({

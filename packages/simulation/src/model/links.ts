@@ -63,7 +63,17 @@ export const lossy = ({ probability }: { probability: number }): Links => links(
 export function links(options: Partial<Links>): Links {
   refuseUnknownKeys(
     options,
-    ["latency", "loss", "duplication", "corruption", "checksum", "fifo", "bandwidth", "stragglers", "calmAtMs"],
+    [
+      "latency",
+      "loss",
+      "duplication",
+      "corruption",
+      "checksum",
+      "fifo",
+      "bandwidth",
+      "stragglers",
+      "calmAtMs",
+    ],
     "links",
   );
   for (const key of ["loss", "duplication", "corruption"] as const) {

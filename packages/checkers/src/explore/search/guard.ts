@@ -51,9 +51,13 @@ export class Guard {
     const { limits } = watch;
     if (found.visited.size > limits.states) return counted(limits.states, "state");
     if (found.generated < this.due) return null;
-    watch.meter?.spend(found.generated - this.measuredAt, progressInWords(found.visited.size, depth));
+    const unpaid = found.generated - this.measuredAt;
+    // With nothing left, the meter throws, so that a cell cannot start one search after another.
+    const paid = Math.min(unpaid, watch.meter?.left?.() || Infinity);
+    watch.meter?.spend(paid, progressInWords(found.visited.size, depth));
+    if (watch.meter?.left?.() === 0) return "the cell's budget of events";
     const { bytes } = this;
-    const perState = Math.max(1, bytes - this.measured) / (found.generated - this.measuredAt);
+    const perState = Math.max(1, bytes - this.measured) / unpaid;
     this.measured = bytes;
     this.measuredAt = found.generated;
     // Measure again before memory can grow by much more: states may become larger and larger.

@@ -18,7 +18,11 @@ export type NodeChange<State> = {
  */
 export type Invariant<State> = () => (change: NodeChange<State>) => string | boolean | null | undefined;
 
-type Memory = { readonly observe: ReturnType<Invariant<unknown>>; nodes: readonly NodeView<unknown>[]; holds: boolean };
+type Memory = {
+  readonly observe: ReturnType<Invariant<unknown>>;
+  nodes: readonly NodeView<unknown>[];
+  holds: boolean;
+};
 
 /** Turns an invariant into a monitor, so that replays and forks check it too. `report` receives the observer's sentence. */
 export const monitorOf = (
@@ -34,10 +38,13 @@ export const monitorOf = (
       const before = memory.nodes[place];
       if (before === nodes[place]) continue;
       const { id, up, state } = nodes[place]!;
-      const result = memory.observe({ node: id, before: before?.state ?? null, after: state, up, event, nodes }) ?? true;
+      const result =
+        memory.observe({ node: id, before: before?.state ?? null, after: state, up, event, nodes }) ?? true;
       if (result === true) continue;
       if (result !== false && typeof result !== "string")
-        throw new Mistake(`The invariant "${name}" returned ${typeof result}: return a sentence if it is violated, otherwise null.`);
+        throw new Mistake(
+          `The invariant "${name}" returned ${typeof result}: return a sentence if it is violated, otherwise null.`,
+        );
       memory.holds = false;
       report(result || "");
     }

@@ -1,4 +1,13 @@
-import type { Fault, HarshKind, HistoryEvent, NodeId, Run, SimulateOptions, SystemModel, Workload } from "@lightcone/simulation";
+import type {
+  Fault,
+  HarshKind,
+  HistoryEvent,
+  NodeId,
+  Run,
+  SimulateOptions,
+  SystemModel,
+  Workload,
+} from "@lightcone/simulation";
 import type { AnySpecification } from "../../specifications/specification.ts";
 import type { Failure } from "../finding.ts";
 import type { SeedChoice } from "../seed-choice.ts";
@@ -62,4 +71,8 @@ export type ServiceOptions<State> = ServiceSetting<State> &
   };
 
 /** A scenario together with the common setting. Without `harsh`, it has all kinds of harsh faults. */
-export type FullScenario = Scenario<unknown> & { readonly id: string; readonly sentence: string; readonly seeds: number };
+export type FullScenario = Scenario<unknown> & {
+  readonly id: string;
+  readonly sentence: string;
+  readonly seeds: number;
+};

@@ -20,17 +20,31 @@ export type Problem = {
 };
 
 /** A scenario, and the latest sentence of each invariant. */
-export type Rules = { readonly scenario: FullScenario; readonly said: ReadonlyMap<string, string>; readonly meter: Meter | null };
+export type Rules = {
+  readonly scenario: FullScenario;
+  readonly said: ReadonlyMap<string, string>;
+  readonly meter: Meter | null;
+};
 
 export const problemIn = (run: Run, trial: Trial, rules: Rules): Problem | null =>
-  unsafeIn(run, rules) ?? floodIn(run, trial) ?? noProgressIn(run, trial, rules) ?? reported("other", rules.scenario.wrong?.(run));
+  unsafeIn(run, rules) ??
+  floodIn(run, trial) ??
+  noProgressIn(run, trial, rules) ??
+  reported("other", rules.scenario.wrong?.(run));
 
 export const unsafeIn = (run: Run, rules: Rules): Problem | null =>
   violationIn(run, rules) ?? wrongHistoryIn(run, rules) ?? illegalHistoryIn(run, rules);
 
 export function noProgressIn(run: Run, trial: Trial, { scenario }: Rules): Problem | null {
   const stall = scenario.progress === false ? null : stallIn(run, trial);
-  return stall && { kind: "progress", reason: "no progress", says: stall.says, event: () => lastAttempt(run, stall) };
+  return (
+    stall && {
+      kind: "progress",
+      reason: "no progress",
+      says: stall.says,
+      event: () => lastAttempt(run, stall),
+    }
+  );
 }
 
 function violationIn({ violations, exception }: Run, { said }: Rules): Problem | null {
@@ -46,9 +60,13 @@ function violationIn({ violations, exception }: Run, { said }: Rules): Problem |
 function wrongHistoryIn(run: Run, { scenario: { wrongHistory } }: Rules): Problem | null {
   const problem = reported("safety", wrongHistory?.(run.history));
   if (!problem) return null;
-  const isWrong = (count: number) => reported("safety", wrongHistory!(run.history.slice(0, count)))?.reason === problem.reason;
+  const isWrong = (count: number) =>
+    reported("safety", wrongHistory!(run.history.slice(0, count)))?.reason === problem.reason;
   if (isWrong(0)) return { ...problem, kind: "other" };
-  return { ...problem, event: () => latestEvent(run, run.history[leastFailing(1, run.history.length, isWrong) - 1]!) };
+  return {
+    ...problem,
+    event: () => latestEvent(run, run.history[leastFailing(1, run.history.length, isWrong) - 1]!),
+  };
 }
 
 function illegalHistoryIn(run: Run, { scenario: { specification }, meter }: Rules): Problem | null {
@@ -79,7 +97,9 @@ function reported(kind: Problem["kind"], result: unknown): Problem | null {
   if (result === null || result === undefined) return null;
   if (typeof result === "string") return { kind, reason: result, says: result };
   if (result instanceof Failure) return { kind, reason: result.reason ?? result.says, says: result.says };
-  throw new Mistake(`wrong or wrongHistory returned ${typeof result}: return a sentence that says what is wrong, or null.`);
+  throw new Mistake(
+    `wrong or wrongHistory returned ${typeof result}: return a sentence that says what is wrong, or null.`,
+  );
 }
 
 type Moment = { readonly client: string; readonly at: number };

@@ -7,12 +7,18 @@ import type { Trial } from "./trial.ts";
 type Wait = { readonly first: HistoryEvent; until: number; unsuccessful: number };
 
 /** The first client that went without a successful operation for `recoverMs` after the faults; null if there is none. */
-export function stallIn(run: Run, { calmAtMs, recoverMs }: Trial): { says: string; client: string; at: number } | null {
+export function stallIn(
+  run: Run,
+  { calmAtMs, recoverMs }: Trial,
+): { says: string; client: string; at: number } | null {
   const deadlineOf = ({ first }: Wait) => Math.max(first.at, 1000 * calmAtMs) + 1000 * recoverMs;
   const wait = waitsIn(run).find((each) => each.until >= deadlineOf(each));
   if (!wait) return null;
   const { client, operation, at } = wait.first;
-  const outcome = wait.unsuccessful === 0 ? "still has no answer" : `has had no success in ${counted(wait.unsuccessful, "operation")}`;
+  const outcome =
+    wait.unsuccessful === 0
+      ? "still has no answer"
+      : `has had no success in ${counted(wait.unsuccessful, "operation")}`;
   const calm = calmAtMs > 0 ? ` No new fault happens after ${calmAtMs} ms.` : "";
   const says = `No progress: ${client} asks for ${operationWords(operation)} at ${ms(at)}, and at ${ms(deadlineOf(wait))} it ${outcome}.${calm}`;
   return { says, client, at: deadlineOf(wait) };

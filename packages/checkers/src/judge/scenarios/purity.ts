@@ -4,18 +4,33 @@ import { areEqual } from "../../history/equality.ts";
 import type { Problem } from "./problem.ts";
 
 type Handler = (...parameters: unknown[]) => unknown;
-type Call = { readonly name: string; readonly node: string; readonly result: unknown; readonly repeat: () => unknown };
+type Call = {
+  readonly name: string;
+  readonly node: string;
+  readonly result: unknown;
+  readonly repeat: () => unknown;
+};
 
 /**
  * Finds a handler that depends on more than its arguments, such as a variable that all nodes share. It repeats the calls of
- * a run backward, where such a variable has other values, and then calls `init` first, in case that resets the variable.
+ * a run backward, where such a variable has other values, and then once more, after `init` may have reset it.
  */
-export function impurityIn(protocol: AnyProtocol, options: SimulateOptions, meter: Meter | null): Problem | null {
+export function impurityIn(
+  protocol: AnyProtocol,
+  options: SimulateOptions,
+  meter: Meter | null,
+): Problem | null {
   const calls: Call[] = [];
   const hasClocks = options.model.clocks.kind !== "none";
   const { workload } = options;
-  const clients = workload?.client && { workload: { ...workload, client: recording(workload.client, calls, hasClocks) } };
-  const run = simulate(recording(protocol, calls, hasClocks) as never, { ...options, ...clients, trace: false }, meter ?? undefined);
+  const clients = workload?.client && {
+    workload: { ...workload, client: recording(workload.client, calls, hasClocks) },
+  };
+  const run = simulate(
+    recording(protocol, calls, hasClocks) as never,
+    { ...options, ...clients, trace: false },
+    meter ?? undefined,
+  );
   if (run.exception) return null;
   const backward = calls.toReversed();
   const call = backward.find(differs) ?? backward.find(differs);
@@ -34,16 +49,25 @@ function differs({ repeat, result }: Call): boolean {
 
 /** The same handlers without properties. They add each of their calls to the list. */
 function recording(protocol: AnyProtocol, calls: Call[], hasClocks: boolean): AnyProtocol {
-  const recorded = (name: string, handler: Handler): Handler => (...parameters) => {
-    const context = parameters.at(-1) as Context;
-    const stopped = hasClocks ? { ...context, clock: context.clock, interval: context.interval } : context;
-    const result = handler(...parameters);
-    calls.push({ name, node: context.self, result, repeat: () => handler(...parameters.with(-1, stopped)) });
-    return result;
-  };
+  const recorded =
+    (name: string, handler: Handler): Handler =>
+    (...parameters) => {
+      const context = parameters.at(-1) as Context;
+      const stopped = hasClocks ? { ...context, clock: context.clock, interval: context.interval } : context;
+      const result = handler(...parameters);
+      calls.push({
+        name,
+        node: context.self,
+        result,
+        repeat: () => handler(...parameters.with(-1, stopped)),
+      });
+      return result;
+    };
   const all = (prefix: string, handlers: object) =>
     Object.fromEntries(
-      Object.entries(handlers).flatMap(([name, handler]) => (handler ? [[name, recorded(prefix + name, handler as Handler)]] : [])),
+      Object.entries(handlers).flatMap(([name, handler]) =>
+        handler ? [[name, recorded(prefix + name, handler as Handler)]] : [],
+      ),
     );
   const { name, durable, init, onRequest, onRestart, onMessage, onTimer, onChoice } = protocol;
   return {

@@ -1,5 +1,5 @@
-import { type Meter, type Run, simulate, type SimulateOptions } from "@lightcone/simulation";
-import type { AnyProtocol } from "@lightcone/simulation/parts";
+import { type Meter, replay, type Run, simulate, type SimulateOptions } from "@lightcone/simulation";
+import type { AnyProtocol, Origin } from "@lightcone/simulation/parts";
 import { counted } from "../../shrink/story/words.ts";
 import { Failure, Passed } from "../finding.ts";
 import { propertyCode } from "../property-code.ts";
@@ -12,7 +12,12 @@ import { smallest } from "./smallest.ts";
 import { type Trial, trialOf } from "./trial.ts";
 
 /** Tries the seeds of a scenario until one fails. */
-export function runScenario(given: AnyProtocol, scenario: FullScenario, choice: SeedChoice, meter: Meter | null): Failure | Passed {
+export function runScenario(
+  given: AnyProtocol,
+  scenario: FullScenario,
+  choice: SeedChoice,
+  meter: Meter | null,
+): Failure | Passed {
   const said = new Map<string, string>();
   const protocol = watched(given, scenario, said);
   const rules: Rules = { scenario, said, meter };
@@ -44,7 +49,10 @@ export function runScenario(given: AnyProtocol, scenario: FullScenario, choice: 
     });
   }
   if (!hasShownProgress) return new Failure(untested, { reason: "no progress" });
-  return new Passed(choice.seed === undefined ? `In ${counted(seeds.length, "run")}.` : `With seed ${choice.seed}.`, origin);
+  return new Passed(
+    choice.seed === undefined ? `In ${counted(seeds.length, "run")}.` : `With seed ${choice.seed}.`,
+    origin,
+  );
 }
 
 const untested =
@@ -59,10 +67,17 @@ const unrepeatable: Problem = {
 const showsProgress = ({ history, options }: Run, { calmAtMs }: Trial): boolean =>
   options.clients.length === 0 || history.some(({ kind, at }) => kind === "ok" && at >= 1000 * calmAtMs);
 
-const player = (protocol: AnyProtocol, meter?: Meter) => (options: SimulateOptions): Run => simulate(protocol as never, options, meter);
+const player =
+  (protocol: AnyProtocol, meter?: Meter) =>
+  (options: SimulateOptions): Run =>
+    simulate(protocol as never, options, meter);
 
 /** Adds the invariants. The protocol's own deadlines are left out, because they do not know when the faults end. */
-function watched(protocol: AnyProtocol, { invariants = {} }: FullScenario, said: Map<string, string>): AnyProtocol {
+function watched(
+  protocol: AnyProtocol,
+  { invariants = {} }: FullScenario,
+  said: Map<string, string>,
+): AnyProtocol {
   const { eventually: _, sometimes: __, monitors: own, ...others } = protocol;
   const monitors = Object.entries(invariants).map(([name, invariant]) => {
     checkInvariant(name, invariant);
@@ -72,18 +87,22 @@ function watched(protocol: AnyProtocol, { invariants = {} }: FullScenario, said:
 }
 
 /** Lets a debugger run a seed again and judge a changed run. The cell's meter is closed by then. */
-function originOfScenario(protocol: AnyProtocol, rules: Rules) {
+function originOfScenario(protocol: AnyProtocol, rules: Rules): Origin {
+  const later = { ...rules, meter: null };
+  const find = (run: Run) => {
+    const trial = trialOf(rules.scenario, run.options.seed, player(protocol));
+    if (run.violations.length > 0) replay(run); // the sentences of invariants are about the latest run
+    const isShrunk = run.options.maxEvents < trial.options.until.events;
+    return isShrunk
+      ? (unsafeIn(run, later) ?? noProgressIn(run, trial, later))
+      : problemIn(run, trial, later);
+  };
   return {
-    rerun(seed: number, meter?: Meter): Run {
+    rerun(seed, meter) {
       const play = player(protocol, meter);
       return play({ ...trialOf(rules.scenario, seed, play).options, trace: true });
     },
-    wrong(run: Run): string | null {
-      const later = { ...rules, said: new Map(rules.said), meter: null };
-      const trial = trialOf(rules.scenario, run.options.seed, player(protocol));
-      const isWhole = run.options.maxEvents >= trial.options.until.events;
-      const problem = isWhole ? problemIn(run, trial, later) : (unsafeIn(run, later) ?? noProgressIn(run, trial, later));
-      return problem?.says ?? null;
-    },
+    wrong: (run) => find(run)?.says ?? null,
+    eventOf: (run) => find(run)?.event?.() ?? run.metrics.events - 1,
   };
 }

@@ -10,17 +10,26 @@ import type { Trial } from "./trial.ts";
 const most = { replays: 400, events: 120_000 };
 
 /** Shrinks a failing run so that it fails for the same reason, and describes the problem of the smaller run. */
-export function smallest(run: Run, problem: Problem, trial: Trial, rules: Rules): { run: Run; problem: Problem } {
+export function smallest(
+  run: Run,
+  problem: Problem,
+  trial: Trial,
+  rules: Rules,
+): { run: Run; problem: Problem } {
   if (problem.kind === "other") return { run, problem };
   const isAbsence = problem.kind === "progress";
-  const find = (other: Run) => unsafeIn(other, rules) ?? (isAbsence ? noProgressIn(other, trial, rules) : null);
+  const find = (other: Run) =>
+    unsafeIn(other, rules) ?? (isAbsence ? noProgressIn(other, trial, rules) : null);
   // A scenario may promise progress only after exactly its faults.
-  const isFair = (other: Run) => !isAbsence || trial.scripted.every((fault) => other.options.faults.includes(fault));
+  const isFair = (other: Run) =>
+    !isAbsence || trial.scripted.every((fault) => other.options.faults.includes(fault));
   const failure: Failure = {
     property: null,
     isAbsence,
     isIn: (other) =>
-      isFair(other) && find(other)?.reason === problem.reason && (problem.reason !== "throws" || isSameException(run, other)),
+      isFair(other) &&
+      find(other)?.reason === problem.reason &&
+      (problem.reason !== "throws" || isSameException(run, other)),
     eventsIn: (other) => (find(other)?.event?.() ?? other.metrics.events - 1) + 1,
   };
   let spent = 0;
@@ -31,7 +40,11 @@ export function smallest(run: Run, problem: Problem, trial: Trial, rules: Rules)
     },
     left: () => rules.meter?.left?.() ?? Infinity,
   };
-  const search = new Search(run, failure, { limit: most.replays, shouldStop: () => spent > most.events, meter });
+  const search = new Search(run, failure, {
+    limit: most.replays,
+    shouldStop: () => spent > most.events,
+    meter,
+  });
   reduce(search, isAbsence ? "only faults" : "not the nodes");
   const small = replay(search.current); // the sentences of invariants are about the latest run
   const found = find(small);

@@ -10,14 +10,27 @@ type Source = (n: number, client: string) => object;
 
 /** No two operations have the same value, so a result shows which of them took effect. */
 const unique = (n: number, client: string): number => 10 * n + Number(client.slice(1));
-const bare = (f: string): Source => () => ({ f });
-const valued = (f: string): Source => (n, client) => ({ f, value: unique(n, client) });
+const bare =
+  (f: string): Source =>
+  () => ({ f });
+const valued =
+  (f: string): Source =>
+  (n, client) => ({ f, value: unique(n, client) });
 const keyOf = (n: number) => (n % 3 === 0 ? "y" : "x");
-const keyed = (f: string): Source => (n, client) => ({ f, key: keyOf(n), value: `${unique(n, client)};` });
+const keyed =
+  (f: string): Source =>
+  (n, client) => ({ f, key: keyOf(n), value: `${unique(n, client)};` });
 
 const sources = new Map<unknown, readonly Source[]>([
   [register, [bare("read"), valued("write")]],
-  [casRegister, [bare("read"), valued("write"), (n, client) => ({ f: "cas", from: unique(n - 1, client), to: unique(n, client) })]],
+  [
+    casRegister,
+    [
+      bare("read"),
+      valued("write"),
+      (n, client) => ({ f: "cas", from: unique(n - 1, client), to: unique(n, client) }),
+    ],
+  ],
   [keyValue, [(n) => ({ f: "get", key: keyOf(n) }), keyed("put"), keyed("append")]],
   [counter, [bare("read"), () => ({ f: "add", value: 1 })]],
   [set, [bare("read"), valued("add")]],
@@ -32,6 +45,15 @@ const endless = 1_000_000;
 export function standardClients({ specification, mix: given }: FullScenario): Workload {
   const mix = given ?? sources.get(specification)?.map((operation) => ({ operation }));
   if (!mix)
-    throw new Mistake('testService does not know the operations of this service: give mix: [{ operation: { f: "read" } }, ...].');
-  return closedLoop({ clients: 3, operations: endless, mix, think: { betweenMs: [10, 300] }, timeoutMs: 200, retries: endless });
+    throw new Mistake(
+      'testService does not know the operations of this service: give mix: [{ operation: { f: "read" } }, ...].',
+    );
+  return closedLoop({
+    clients: 3,
+    operations: endless,
+    mix,
+    think: { betweenMs: [10, 300] },
+    timeoutMs: 200,
+    retries: endless,
+  });
 }

@@ -1,5 +1,16 @@
 import {
-  asynchronous, crashRecovery, durable, type Fault, harshFaults, links, perfectClocks, type Run, type SimulateOptions, type SystemModel, systemModel, uniform,
+  asynchronous,
+  crashRecovery,
+  durable,
+  type Fault,
+  harshFaults,
+  links,
+  perfectClocks,
+  type Run,
+  type SimulateOptions,
+  type SystemModel,
+  systemModel,
+  uniform,
 } from "@lightcone/simulation";
 import { nameNodes } from "@lightcone/simulation/parts";
 import type { FullScenario, Variation } from "./options.ts";
@@ -7,7 +18,9 @@ import { standardClients } from "./standard-clients.ts";
 
 /** One seed of a scenario. */
 export type Trial = {
-  readonly options: SimulateOptions & { readonly until: { readonly timeMs: number; readonly events: number } };
+  readonly options: SimulateOptions & {
+    readonly until: { readonly timeMs: number; readonly events: number };
+  };
   /** The faults that the scenario itself names. */
   readonly scripted: readonly Fault[];
   readonly calmAtMs: number;
@@ -26,20 +39,35 @@ export const serviceModel = (nodes: number): SystemModel =>
     storage: durable({ write: { betweenMs: [0.2, 1] } }),
   });
 
-export function trialOf(scenario: FullScenario, seed: number, simulate: (options: SimulateOptions) => Run): Trial {
+export function trialOf(
+  scenario: FullScenario,
+  seed: number,
+  simulate: (options: SimulateOptions) => Run,
+): Trial {
   const preview = (changes: Variation = {}) => simulate(varied(scenario, seed, changes).options);
   return varied(scenario, seed, scenario.vary?.(seed, preview) ?? {});
 }
 
-function varied(scenario: FullScenario, seed: number, { calmAtMs: ownCalmAtMs, ...changes }: Variation): Trial {
+function varied(
+  scenario: FullScenario,
+  seed: number,
+  { calmAtMs: ownCalmAtMs, ...changes }: Variation,
+): Trial {
   const { nodes: usualNodes = 3, harsh: kinds, targets, recoverMs = 2_000 } = scenario;
-  const nodes = nameNodes(changes.nodes ?? (typeof usualNodes === "function" ? usualNodes(seed) : usualNodes), "testService");
+  const nodes = nameNodes(
+    changes.nodes ?? (typeof usualNodes === "function" ? usualNodes(seed) : usualNodes),
+    "testService",
+  );
   const model = changes.model ?? scenario.model ?? serviceModel(nodes.length);
   const scripted = [...(scenario.faults ?? []), ...(changes.faults ?? [])];
   const isHarsh = kinds?.length !== 0;
-  const calmAtMs = ownCalmAtMs ?? scenario.calmAtMs ?? Math.max(isHarsh ? usualCalmAtMs : 0, ...scripted.map(endOf));
-  const harsh = isHarsh ? harshFaults({ seed, nodes, model, calmAtMs, kinds, targets }) : { model, faults: [] };
-  const workload = changes.workload ?? (scenario.workload === undefined ? standardClients(scenario) : scenario.workload);
+  const calmAtMs =
+    ownCalmAtMs ?? scenario.calmAtMs ?? Math.max(isHarsh ? usualCalmAtMs : 0, ...scripted.map(endOf));
+  const harsh = isHarsh
+    ? harshFaults({ seed, nodes, model, calmAtMs, kinds, targets })
+    : { model, faults: [] };
+  const workload =
+    changes.workload ?? (scenario.workload === undefined ? standardClients(scenario) : scenario.workload);
   const timeMs = changes.until?.timeMs ?? scenario.untilMs ?? calmAtMs + 1.5 * recoverMs;
   const events = changes.until?.events ?? Math.max(100_000, Math.ceil(10 * timeMs));
   const options: Trial["options"] = {
@@ -57,4 +85,5 @@ function varied(scenario: FullScenario, seed: number, { calmAtMs: ownCalmAtMs, .
 
 /** A fault without a fixed time is expected within the usual period of faults. */
 const endOf = (fault: Fault): number =>
-  ("on" in fault && "atMs" in fault.on ? fault.on.atMs : usualCalmAtMs) + ("forMs" in fault ? (fault.forMs ?? 0) : 0);
+  ("on" in fault && "atMs" in fault.on ? fault.on.atMs : usualCalmAtMs) +
+  ("forMs" in fault ? (fault.forMs ?? 0) : 0);

@@ -21,7 +21,10 @@ export function lessChance(search: Search): void {
     if (search.offer({ ...search.options, model: withLatency(search.current.options.model, ms) })) return;
 }
 
-export const withoutStragglers = ({ links: { stragglers: _, ...links }, ...others }: SystemModel): SystemModel => ({ ...others, links });
+export const withoutStragglers = ({
+  links: { stragglers: _, ...links },
+  ...others
+}: SystemModel): SystemModel => ({ ...others, links });
 
 const withLatency = (model: SystemModel, ms: number): SystemModel => ({
   ...model,

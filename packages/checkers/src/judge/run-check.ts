@@ -1,0 +1,47 @@
+import { Mistake, type Run, runOf } from "@lightcone/simulation";
+import {
+  capturePrints,
+  isSameException,
+  originOf,
+  printsOf,
+  thrownOf,
+  withOrigin,
+} from "@lightcone/simulation/parts";
+import type { shrink as shrinkRun } from "../shrink/shrink.ts";
+import { Failure, type Outcome, type Words, wordsOf } from "./finding.ts";
+import type { Finding } from "./judgment.ts";
+
+/** Runs one check. If it fails, the finding has the prints and the exception of the run that it shows. */
+export function runCheck(id: string, check: string, ask: () => Outcome, shrink: typeof shrinkRun): Finding {
+  const captured = capturePrints(() => {
+    try {
+      return wordsOf(ask(), shrink);
+    } catch (error) {
+      return wordsOfError(error, shrink);
+    }
+  });
+  const { origin, ...words } = captured.value;
+  if (words.passes) return withOrigin({ id, check, ...words }, origin);
+  const run = origin?.run;
+  const prints = run?.printCount ? printsOf(run) : captured.prints;
+  const details = {
+    ...(prints.lines.length > 0 && { prints }),
+    ...(run?.exception && { thrown: thrownOf(run.exception.error, run) }),
+  };
+  return withOrigin({ id, check, ...words, ...details }, origin);
+}
+
+function wordsOfError(error: unknown, shrink: typeof shrinkRun): Words {
+  const [says, reason] =
+    error instanceof Mistake ? [error.message, "mistake"] : [`It throws ${String(error)}.`, "throws"];
+  const bare = { ...wordsOf(new Failure(says, { reason }), shrink), thrown: thrownOf(error) };
+  const run = runOf(error);
+  if (run === null) return bare;
+  const isSame = run.violations.length > 1 ? (other: Run) => isSameException(run, other) : null;
+  const source = { seed: run.options.seed, origin: originOf(error) ?? {} };
+  try {
+    return wordsOf(new Failure(says, { reason, shows: run, isSame }, reason, source), shrink);
+  } catch {
+    return bare; // a handler is not pure, so the run cannot be repeated
+  }
+}
