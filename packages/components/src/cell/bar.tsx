@@ -9,10 +9,11 @@ import type { CellResult } from "../result.ts";
 import { isEdited, setAside } from "../saved-work/cell-work.ts";
 import type { PanelOf } from "../saved-work/panel.tsx";
 import { words } from "../words.ts";
+import { WorkbenchButton } from "../workbench/opener.tsx";
 import type { CellActions } from "./cell-keys.ts";
 import type { CellMenuProps } from "./cell-menu.tsx";
 import { RunButton } from "./run-button.tsx";
-import { WithLinks } from "./with-links.tsx";
+import { Status } from "./status.tsx";
 
 export type BarProps = {
   readonly id: string;
@@ -20,33 +21,38 @@ export type BarProps = {
   readonly recorded: CellResult | null;
   readonly actions: CellActions;
   readonly downloads: ReturnType<typeof useDownloads>;
+  /** The workbench has its own Run button and status, and its editor is always open. */
+  readonly isInWorkbench: boolean;
   readonly onPanel: (panel: PanelOf) => void;
 };
 
 /** The buttons of a cell, its menu, and its state in words. */
 export function Bar(props: BarProps) {
-  const { id, name, recorded, actions } = props;
-  const { session, about, state } = useNotebook(id);
+  const { id, name, recorded, actions, isInWorkbench } = props;
+  const { session, state } = useNotebook(id);
   const [note, setNote] = useState<ReactNode>(null);
   const isAlive = useIsHydrated();
   const cell = state.cells[id]!;
   const edited = isEdited(cell);
   const aside = setAside(cell);
-  const { kind, text } = about.statusOf(state, id, recorded);
   return (
     <>
       <div className="lc-bar">
-        <RunButton actions={actions} />
-        <button
-          type="button"
-          className="lc-button"
-          disabled={!isAlive}
-          onClick={actions.edit}
-          onPointerEnter={prefetchEditor}
-          onFocus={prefetchEditor}
-        >
-          Edit
-        </button>
+        {!isInWorkbench && (
+          <>
+            <RunButton actions={actions} />
+            <button
+              type="button"
+              className="lc-button"
+              disabled={!isAlive}
+              onClick={actions.edit}
+              onPointerEnter={prefetchEditor}
+              onFocus={prefetchEditor}
+            >
+              Edit
+            </button>
+          </>
+        )}
         <button
           type="button"
           className="lc-button lc-reset"
@@ -59,9 +65,8 @@ export function Bar(props: BarProps) {
         <MenuButton text={words.menu} label={words.menuOf(name)} onNear={prefetchMenu}>
           {(menu) => <LoadedMenu {...props} menu={menu} onNote={setNote} />}
         </MenuButton>
-        <span className={`lc-status lc-status-${kind}`} data-status={kind} data-turn={cell.turn}>
-          <WithLinks text={text} />
-        </span>
+        {actions.expand !== null && <WorkbenchButton onOpen={actions.expand} />}
+        {!isInWorkbench && <Status id={id} recorded={recorded} />}
       </div>
       {note}
     </>

@@ -9,6 +9,8 @@ export type CellActions = {
   readonly stop: (() => void) | null;
   readonly next: () => void;
   readonly edit: () => void;
+  /** Opens the workbench; null if the page has none. */
+  readonly expand: (() => void) | null;
   /** Null if the reader has not edited the cell. */
   readonly reset: (() => void) | null;
   readonly compare: (() => void) | null;
@@ -18,7 +20,10 @@ export type CellActions = {
  * Handles keys that work everywhere in a cell, including its editor: they are handled before the focused element gets
  * them.
  */
-export function onCellKeyCapture(event: KeyboardEvent, { run, runAll, stop, next }: CellActions): void {
+export function onCellKeyCapture(
+  event: KeyboardEvent,
+  { run, runAll, stop, next }: Pick<CellActions, "run" | "runAll" | "stop" | "next">,
+): void {
   const withCommand = event.ctrlKey || event.metaKey;
   if (event.nativeEvent.isComposing || event.altKey) return;
   if (event.key === "Enter" && withCommand) handle(event, event.shiftKey ? runAll : run);
@@ -31,10 +36,10 @@ export function onCellKeyCapture(event: KeyboardEvent, { run, runAll, stop, next
 }
 
 /** Handles single letters, except while the reader types: the focused element gets them first. */
-export function onCellKey(event: KeyboardEvent, { edit, reset, compare }: CellActions): void {
+export function onCellKey(event: KeyboardEvent, { edit, expand, reset, compare }: CellActions): void {
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
   if (isTyping(event.target) || !areSingleKeysOn()) return;
-  const action = { e: edit, r: reset, d: compare }[event.key];
+  const action = { e: edit, w: expand, r: reset, d: compare }[event.key];
   if (action != null) handle(event, action);
 }
 

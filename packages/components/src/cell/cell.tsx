@@ -1,20 +1,17 @@
 "use client";
-import { Fragment, useRef, useState, type ReactNode } from "react";
+import { useRef, useState, type ReactNode } from "react";
 import { prefetchDrawing } from "../diagram/drawing-code.ts";
 import { cellAnchor } from "../notebook/anchors.ts";
 import { useNotebook } from "../notebook/context.ts";
-import { useDownloads } from "../notebook/use-downloads.ts";
 import type { CellResult } from "../result.ts";
 import { isEdited } from "../saved-work/cell-work.ts";
-import type { PanelOf } from "../saved-work/panel.tsx";
-import type { Text } from "../saved-work/versions.ts";
-import { goToCell } from "../shortcuts/shortcuts.tsx";
 import { words } from "../words.ts";
-import { Bar } from "./bar.tsx";
-import { onCellKey, onCellKeyCapture, type CellActions } from "./cell-keys.ts";
+import { useWorkbenchDialog } from "../workbench/opener.tsx";
+import { onCellKey, onCellKeyCapture } from "./cell-keys.ts";
 import { CellOutput } from "./cell-output.tsx";
+import { CellTools, useCellTools } from "./cell-tools.tsx";
 import { Code } from "./code.tsx";
-import { CellPanel, Notices, UsedAnswers } from "./notices.tsx";
+import { Announcement } from "./status.tsx";
 
 export type CellProps = {
   readonly id: string;
@@ -26,64 +23,29 @@ export type CellProps = {
   readonly isFolded?: boolean;
   /** The inputs that change the output. They stay above it and in view while the reader scrolls through it. */
   readonly children?: ReactNode;
+  /** Opens the workbench of the exercise that this cell answers, in place of the cell's own. */
+  readonly onExpand?: (() => void) | null;
 };
 
 /** A cell of the lesson: its code, a bar with buttons, its inputs and its output. */
-export function Cell({ id, recorded, highlighted, isFolded, children }: CellProps) {
-  const { session, about, state } = useNotebook(id);
+export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }: CellProps) {
+  const { session, state } = useNotebook(id);
   const cell = state.cells[id];
   if (cell === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no cell “${id}”.`);
 
   const written = session.lesson.cells.find((candidate) => candidate.id === id);
   const title = written?.title ?? null;
   const section = useRef<HTMLElement>(null);
-  const [panel, setPanel] = useState<PanelOf | null>(null);
-  const downloads = useDownloads();
-  const isRunning = cell.run.phase === "running";
-  const focus = (selector: string) => section.current?.querySelector<HTMLElement>(selector)?.focus();
-  const choose = (text: Text) => session.savedWork.choose(id, text);
+  const workbench = useWorkbenchDialog();
+  const tools = useCellTools(id, section, onExpand ?? workbench.open);
+  const { actions, name, focus } = tools;
   const prefetch = () => prefetchDrawing(cell.source);
-  const actions: CellActions = {
-    run: () => session.run(id),
-    runAll: session.runAll,
-    stop: isRunning ? session.stop : null,
-    next: () => goToCell(1, section.current),
-    edit() {
-      if (cell.editing) focus(".lc-editor textarea, .lc-editor [role=textbox]");
-      else session.open(id);
-    },
-    reset: isEdited(cell) ? () => choose({ source: cell.original, original: cell.original }) : null,
-    compare: isEdited(cell) ? () => setPanel({ kind: "compare" }) : null,
-  };
 
   const program = (
     <>
-      <Code id={id} name={title ?? id} highlighted={highlighted} onLeave={() => focus(".lc-run")} />
-      <Bar id={id} name={title ?? id} {...{ recorded, actions, downloads }} onPanel={setPanel} />
-      <UsedAnswers id={id} />
-      <Notices
-        work={cell}
-        remarks={state.needs?.[id]?.remarks ?? []}
-        downloadTrouble={downloads.trouble}
-        onChoose={(text) => {
-          choose(text);
-          focus(".lc-menu-button"); // the notice disappears with the button that had the focus
-        }}
-        onPanel={setPanel}
-      />
-      {panel !== null && (
-        <CellPanel
-          panel={panel}
-          work={cell}
-          onChoose={choose}
-          onDiscard={(version) => session.savedWork.discard(id, version)}
-          onPanel={setPanel}
-          onClose={() => {
-            setPanel(null);
-            focus(".lc-menu-button");
-          }}
-        />
-      )}
+      <Code id={id} name={name} highlighted={highlighted} onLeave={() => focus(".lc-run")} />
+      <CellTools {...tools} recorded={recorded} isInWorkbench={false} />
+      {workbench.hasFailed && <p role="alert">{words.notLoaded}</p>}
     </>
   );
   const output = (
@@ -92,7 +54,7 @@ export function Cell({ id, recorded, highlighted, isFolded, children }: CellProp
         <div
           className="lc-controls"
           role="group"
-          aria-label={words.inputsOf(title ?? id)}
+          aria-label={words.inputsOf(name)}
           onPointerEnter={session.prepare}
           onFocus={session.prepare}
         >
@@ -103,34 +65,42 @@ export function Cell({ id, recorded, highlighted, isFolded, children }: CellProp
     </div>
   );
   return (
-    <section
-      ref={section}
-      className="lc-cell"
-      id={cellAnchor(id)}
-      aria-label={`Cell: ${title ?? id}`}
-      aria-busy={isRunning}
-      onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
-      onKeyDown={(event) => onCellKey(event, actions)}
-      onPointerEnter={prefetch}
-      onFocus={prefetch}
-    >
-      {title !== null && <p className="lc-title">{title}</p>}
-      {(isFolded ?? written?.isFolded) ? (
-        <>
-          {output}
-          <Folded isNeeded={cell.editing || isEdited(cell)}>{program}</Folded>
-        </>
-      ) : (
-        <>
-          {program}
-          {output}
-        </>
+    <>
+      <section
+        ref={section}
+        className="lc-cell"
+        id={cellAnchor(id)}
+        aria-label={`Cell: ${name}`}
+        aria-busy={cell.run.phase === "running"}
+        onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
+        onKeyDown={(event) => onCellKey(event, actions)}
+        onPointerEnter={prefetch}
+        onFocus={prefetch}
+      >
+        {title !== null && <p className="lc-title">{title}</p>}
+        {(isFolded ?? written?.isFolded) ? (
+          <>
+            {workbench.Dialog === null && output}
+            <Folded isNeeded={cell.editing || isEdited(cell)}>{program}</Folded>
+          </>
+        ) : (
+          <>
+            {program}
+            {workbench.Dialog === null && output}
+          </>
+        )}
+        <Announcement id={id} />
+      </section>
+      {workbench.Dialog !== null && (
+        <workbench.Dialog
+          cell={id}
+          name={name}
+          recorded={recorded}
+          result={output}
+          onClose={workbench.close}
+        />
       )}
-      <p role="status" className="lc-unseen">
-        {/* A screen reader repeats the same words only if they are a new node. */}
-        <Fragment key={cell.turn}>{about.announcement(state, id)}</Fragment>
-      </p>
-    </section>
+    </>
   );
 }
 

@@ -1,10 +1,12 @@
-import { useMemo, useState, type ClipboardEvent } from "react";
-import type { Mark } from "../editor/editor.ts";
+import { useMemo, useRef, useState, type ClipboardEvent } from "react";
+import type { Mark, WantedPlace } from "../editor/editor.ts";
 import { useNotebook } from "../notebook/context.ts";
 import { isEdited } from "../saved-work/cell-work.ts";
 import { useLoaded } from "../use-loaded.ts";
 import { words } from "../words.ts";
+import { useIsCovered } from "../workbench/covered.ts";
 import { marksOf } from "./marks.ts";
+import { showInListing, useLineLinks } from "./show-line.ts";
 
 export type CodeProps = {
   readonly id: string;
@@ -17,14 +19,24 @@ export type CodeProps = {
 
 /** The code of a cell, in an editor once the reader opens one, with marks on the lines where runs failed. */
 export function Code({ id, name, highlighted, onLeave }: CodeProps) {
-  const { session, project, state } = useNotebook(id);
+  const { session, state } = useNotebook(id);
   const cell = state.cells[id]!;
-  const { source } = cell;
+  const root = useRef<HTMLDivElement>(null);
+  const isCovered = useIsCovered();
+  const [source, setSource] = useState(cell.source);
+  if (!isCovered && source !== cell.source) setSource(cell.source);
+  const [wanted, setWanted] = useState<WantedPlace | null>(null);
+  useLineLinks((linked, place) => {
+    if (linked !== id || isCovered) return setWanted(null);
+    root.current!.closest("details")?.setAttribute("open", "");
+    if (session.store.get().cells[id]!.editing) setWanted(place);
+    else showInListing(root.current!, place.line);
+  });
   const [isEditorReady, setEditorReady] = useState(false);
-  const slot = useLoaded(cell.editing, () => import("./editor-slot.tsx"));
+  const slot = useLoaded(cell.editing && (isEditorReady || !isCovered), () => import("./editor-slot.tsx"));
   const marks = useMemo(() => marksOf(state.cells, id), [state.cells, id]);
   return (
-    <div className="lc-code">
+    <div className="lc-code" ref={root}>
       {!isEditorReady && (
         <Listing source={source} highlighted={isEdited(cell) ? null : highlighted} marks={marks} />
       )}
@@ -32,13 +44,7 @@ export function Code({ id, name, highlighted, onLeave }: CodeProps) {
       {slot !== null && slot !== "failed" && (
         <slot.EditorSlot
           cell={id}
-          source={source}
-          label={`Code of ${name}`}
-          marks={marks}
-          project={project}
-          onChange={(changed) => session.savedWork.type(id, changed)}
-          onBlur={session.savedWork.save}
-          onLeave={onLeave}
+          {...{ name, source, wanted, onLeave }}
           onReady={() => setEditorReady(true)}
         />
       )}
@@ -55,7 +61,8 @@ type ListingProps = {
 /** The code without an editor. Edited code and code with marks is colored in the browser, with all of its lines. */
 function Listing({ source, highlighted, marks }: ListingProps) {
   const lines = useLoaded(highlighted === null || marks.length > 0, () => import("./code-lines.tsx"));
-  if (lines !== null && lines !== "failed") return <lines.CodeLines source={source} marks={marks} />;
+  if (lines !== null && lines !== "failed")
+    return <lines.CodeLines source={source} marks={marks} mayScroll={highlighted === null} />;
   if (highlighted !== null)
     return (
       <div

@@ -1,22 +1,36 @@
-import { useEffect, useEffectEvent, useId, useRef, useState } from "react";
+import { useEffect, useEffectEvent, useId, useMemo, useRef, useState } from "react";
 import { loadEditor } from "../editor/choose-editor.ts";
-import type { Editor, Mark, Project } from "../editor/editor.ts";
+import type { Editor, WantedPlace } from "../editor/editor.ts";
+import { useNotebook } from "../notebook/context.ts";
+import { useIsPrinting } from "../use-printing.ts";
+import { CodeLines } from "./code-lines.tsx";
+import { marksOf } from "./marks.ts";
 
 export type EditorSlotProps = {
   readonly cell: string;
+  readonly name: string;
   readonly source: string;
-  readonly label: string;
-  readonly marks: readonly Mark[];
-  readonly project: Project;
-  readonly onChange: (source: string) => void;
-  readonly onBlur: () => void;
+  /** The editor shows this place whenever it is a new object. */
+  readonly wanted: WantedPlace | null;
+  /** Whether the editor fills a pane of the workbench. */
+  readonly fillsPane?: boolean;
   readonly onLeave: () => void;
-  /** The editor is ready. */
-  readonly onReady: () => void;
+  readonly onReady?: () => void;
 };
 
-/** Loads and mounts an editor, and keeps it up to date. */
-export function EditorSlot({ cell, source, label, marks, project, onReady, ...handlers }: EditorSlotProps) {
+/** Loads and mounts an editor, and keeps it up to date. Paper gets a listing, because an editor draws only the lines in view. */
+export function EditorSlot({
+  cell,
+  name,
+  source,
+  wanted,
+  fillsPane = false,
+  onLeave,
+  onReady,
+}: EditorSlotProps) {
+  const { session, project, state } = useNotebook(cell);
+  const marks = useMemo(() => marksOf(state.cells, cell), [state.cells, cell]);
+  const isPrinting = useIsPrinting();
   const host = useRef<HTMLDivElement>(null);
   const hint = useId();
   const [editor, setEditor] = useState<Editor | null>(null);
@@ -28,10 +42,13 @@ export function EditorSlot({ cell, source, label, marks, project, onReady, ...ha
     const mounted = await kind.mount(element, {
       cell,
       source,
-      label,
+      label: `Code of ${name}`,
       describedBy: hint,
       project,
-      ...handlers,
+      fillsPane,
+      onChange: (changed) => project.edit(cell, changed),
+      onBlur: session.savedWork.save,
+      onLeave,
     });
     setWords(kind.leaving);
     return mounted;
@@ -56,18 +73,20 @@ export function EditorSlot({ cell, source, label, marks, project, onReady, ...ha
   }, [project]);
 
   const showEditor = useEffectEvent(() => {
-    if (isFocusNear(host.current!)) editor!.focus();
-    onReady();
+    if (wanted === null && isAwaited(host.current!, fillsPane)) editor!.focus();
+    onReady?.();
   });
   useEffect(() => {
     if (editor !== null) showEditor();
   }, [editor]);
   useEffect(() => editor?.setValue(source), [editor, source]);
   useEffect(() => editor?.mark(marks), [editor, marks]);
+  useEffect(() => editor?.reveal(wanted), [editor, wanted]);
 
   return (
     <>
       <div className="lc-editor" ref={host} data-ready={editor !== null} />
+      {isPrinting && editor !== null && <CodeLines source={source} marks={marks} />}
       <p className="lc-editor-hint" id={hint}>
         {words}
       </p>
@@ -76,7 +95,10 @@ export function EditorSlot({ cell, source, label, marks, project, onReady, ...ha
 }
 
 /** Whether the reader still waits for the editor and has not moved on. */
-function isFocusNear(element: HTMLElement): boolean {
+function isAwaited(element: HTMLElement, fillsPane: boolean): boolean {
   const { activeElement, body } = document;
+  // A workbench opens with the focus on its main button. On a touch screen, the keyboard would hide half of it.
+  if (fillsPane)
+    return activeElement?.matches("dialog .lc-run") === true && !matchMedia("(pointer: coarse)").matches;
   return activeElement === body || element.closest(".lc-cell")?.contains(activeElement) === true;
 }

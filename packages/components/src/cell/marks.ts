@@ -14,9 +14,13 @@ export function marksOf(cells: Readonly<Record<string, CellState>>, id: string):
     if (ran !== undefined && ran.source !== cells[id]?.source) return [];
     return [{ line: error.line, column: error.column, message: error.message }];
   });
+  if (marks.length === 0) return none;
   // Several cells may report the same error.
   return marks.filter(
     (mark, place) =>
       marks.findIndex(({ line, message }) => line === mark.line && message === mark.message) === place,
   );
 }
+
+/** Always the same list, so that code without marks is not drawn again. */
+const none: readonly Mark[] = [];

@@ -1,8 +1,10 @@
 import { useIsHydrated } from "../hydration.ts";
 import type { CellActions } from "./cell-keys.ts";
 
+type RunButtonProps = { readonly actions: Pick<CellActions, "run" | "stop">; readonly label?: string };
+
 /** One button for Run and Stop, so that it keeps the focus. */
-export function RunButton({ actions: { run, stop } }: { readonly actions: CellActions }) {
+export function RunButton({ actions: { run, stop }, label = "Run" }: RunButtonProps) {
   return (
     <button
       type="button"
@@ -14,7 +16,7 @@ export function RunButton({ actions: { run, stop } }: { readonly actions: CellAc
         else if (event.detail < 2) stop(); // the second click of a double click on Run must not stop it
       }}
     >
-      {stop === null ? "Run" : "Stop"}
+      {stop === null ? label : "Stop"}
     </button>
   );
 }

@@ -1,8 +1,8 @@
 import type { Handler } from "@lightcone/diagrams/executions";
+import { placeAt, type Place } from "../editor/editor.ts";
 import { tokens } from "../highlight/tokens.ts";
 
-/** Line and column start at 1. */
-export type Place = { readonly line: number; readonly column: number };
+type Named = Place & { readonly name: string };
 
 /**
  * Finds a handler in a cell's source: `["onMessage", "Ack"]` is the key `Ack` in the record at the key `onMessage`.
@@ -10,16 +10,39 @@ export type Place = { readonly line: number; readonly column: number };
  * the one that the cell runs.
  */
 export function placeOfHandler(source: string, handler: Handler): Place | null {
-  const [record = "", name] = handler;
-  const code = withoutText(source);
-  if (name === undefined) return placeAt(source, keysIn(code, record).at(-1));
-  for (const key of keysIn(code, record).toReversed()) {
-    const body = bodyAfter(code, key + record.length);
-    const found =
-      body === null ? undefined : keysIn(body.text, name).find((at) => depthAt(body.text, at) === 0);
-    if (body !== null && found !== undefined) return placeAt(source, body.start + found);
-  }
-  return null;
+  const found = handlersIn(withoutText(source)).findLast(({ name }) => name === handler.join("."));
+  return found === undefined ? null : placeAt(source, found.at);
+}
+
+/** The names that a source defines in lines without indentation. */
+export const definitionsIn = (source: string): Named[] =>
+  source.split("\n").flatMap((text, at) => {
+    const [, keyword, name] =
+      /^((?:export )?(?:const|let|function|class|type|interface) +)([\w$]+)/.exec(text) ?? [];
+    return name === undefined ? [] : [{ name, line: at + 1, column: keyword!.length + 1 }];
+  });
+
+/** The names that a source mentions, apart from fields after a dot. */
+export const namesIn = (source: string): Set<string> =>
+  new Set(withoutText(source).match(/(?<![\w$"']|[^.]\.)[\w$]+/g));
+
+/** The definitions and the handlers of a source, in their order. */
+export function outlineOf(source: string): Named[] {
+  const handlers = handlersIn(withoutText(source)).map(({ name, at }) => ({ name, ...placeAt(source, at) }));
+  return [...definitionsIn(source), ...handlers].sort((a, b) => a.line - b.line);
+}
+
+/** All handlers, with names such as `init` and `onMessage.Ack`, and their offsets. */
+function handlersIn(code: string): Key[] {
+  return keysIn(code).flatMap((key) => {
+    if (["init", "onRestart", "onRequest"].includes(key.name)) return isInRecord(code, key.at) ? [key] : [];
+    const start = ["onMessage", "onTimer"].includes(key.name) ? recordAt(code, key) : null;
+    if (start === null) return [];
+    return keysIn(outermost(code, start)).map(({ name, at }) => ({
+      name: `${key.name}.${name}`,
+      at: start + at,
+    }));
+  });
 }
 
 /** The source without comments and without strings that look like code. Every other character keeps its place. */
@@ -32,37 +55,39 @@ function withoutText(source: string): string {
     .join("");
 }
 
-/** The places where a name is a key: `name(`, `name:`, `"name":`, or `name` alone in a record. */
-function keysIn(code: string, name: string): number[] {
-  const literal = name.replaceAll(/[^\w]/g, "\\$&");
-  const key = new RegExp(`(?<![\\w$.])["']?(${literal})["']?(?=\\s*[(:,}])`, "gd");
-  return [...code.matchAll(key)].map((match) => match.indices![1]![0]);
+type Key = { readonly name: string; readonly at: number };
+
+/** The words that look like keys of a record: `name(`, `name:`, `"name":`, or `name` alone. */
+const keysIn = (code: string): Key[] =>
+  [...code.matchAll(/(?:^|[{,])\s*["']?([\w$-]+)["']?(?=\s*[(:,}])/dg)].map((match) => ({
+    name: match[1]!,
+    at: match.indices![1]![0],
+  }));
+
+/** The offset of the brace that opens the value of a key, which may be in a variable; null if the value is not a record. */
+function recordAt(code: string, { name, at }: Key): number | null {
+  const [written = "", value = name] = /^\w+["']?\s*:\s*(\{|\w+)/.exec(code.slice(at)) ?? [];
+  if (value === "{") return at + written.length - 1;
+  const variable = new RegExp(`\\bconst ${value}\\b[^=]*=\\s*\\{`).exec(code);
+  return variable && variable.index + variable[0].length - 1;
 }
 
-/** The text between the braces of a record that is the value of a key; null if the value is not such a record. */
-function bodyAfter(code: string, end: number): { readonly text: string; readonly start: number } | null {
-  const open = /^["']?\s*:\s*\{/.exec(code.slice(end));
-  if (open === null) return null;
-  const start = end + open[0].length;
-  let depth = 1;
-  for (let at = start; at < code.length; at++) {
+/** The record that starts at an offset, with spaces in place of everything in further brackets. */
+function outermost(code: string, start: number): string {
+  let text = "{";
+  for (let at = start + 1, depth = 1; at < code.length && depth > 0; at++) {
+    text += depth === 1 ? code[at] : " ";
     depth += step(code[at]!);
-    if (depth === 0) return { text: code.slice(start, at + 1), start };
   }
-  return { text: code.slice(start), start };
+  return text;
 }
 
-function depthAt(code: string, at: number): number {
-  let depth = 0;
-  for (let i = 0; i < at; i++) depth += step(code[i]!);
-  return depth;
+/** Whether the nearest bracket around an offset is a brace, and not that of a call or an array. */
+function isInRecord(code: string, offset: number): boolean {
+  let [at, depth] = [offset, 0];
+  while (at > 0 && depth <= 0) depth += step(code[--at]!);
+  return code[at] === "{";
 }
 
 const step = (character: string): number =>
   "{([".includes(character) ? 1 : "})]".includes(character) ? -1 : 0;
-
-function placeAt(source: string, at: number | undefined): Place | null {
-  if (at === undefined) return null;
-  const before = source.slice(0, at).split("\n");
-  return { line: before.length, column: before.at(-1)!.length + 1 };
-}

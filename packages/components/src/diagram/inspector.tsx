@@ -55,7 +55,12 @@ export function Inspector({ execution, event, orientation }: InspectorProps) {
     </div>
   );
   // Only a part of a tall picture is visible, so its card is at the bottom of the window, outside any container.
-  return isTall ? createPortal(view, document.querySelector("main") ?? document.body) : view;
+  return isTall
+    ? createPortal(
+        view,
+        document.querySelector("dialog[open]") ?? document.querySelector("main") ?? document.body,
+      )
+    : view;
 }
 
 function Row({

@@ -1,50 +1,55 @@
 import type { Handler } from "@lightcone/diagrams/executions";
-import { cellAnchor } from "../notebook/anchors.ts";
+import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { offsetOf, type Place } from "../editor/editor.ts";
 import type { CellSource } from "../result.ts";
-import { placeOfHandler } from "./handler-place.ts";
+import { definitionsIn, namesIn, placeOfHandler } from "./handler-place.ts";
 
 /** Returns a function that shows the code of a handler; null if no cell of the page has it. */
 export type Jump = (handler: Handler) => (() => void) | null;
 
-/**
- * Finds handlers in the cell that shows the picture, or else in the nearest cell before it. Later cells cannot have
- * been part of the run.
- */
+type PlaceInCell = Place & { readonly cell: string };
+
+/** Links handlers to the current code of the cells. `own` is the cell that shows the picture. */
 export function jumpAmong(
   cells: () => readonly CellSource[],
   own: string,
   show: (cell: string, line: number) => void,
 ): Jump {
   return (handler) => {
-    const all = cells();
-    const before = all.slice(0, all.findIndex(({ id }) => id === own) + 1).reverse();
-    for (const { id, source } of before) {
-      const place = placeOfHandler(source, handler);
-      if (place !== null) return () => show(id, place.line);
-    }
-    return null;
+    const found = findHandler(cells(), own, handler);
+    return found && (() => show(found.cell, found.line));
   };
 }
 
-/** How long the line stays marked, in milliseconds. */
-const markedMs = 2_400;
-
-/** Scrolls to a line of a cell's code, marks it for a while and moves the focus there. */
-export function showLine(cell: string, line: number): void {
-  const code = document.getElementById(cellAnchor(cell))?.querySelector<HTMLElement>(".lc-code");
-  if (code == null) return;
-  code.closest("details")?.setAttribute("open", "");
-  const mark = document.createElement("span");
-  mark.className = "lc-line-mark lc-line-shown";
-  mark.style.setProperty("--line", String(line));
-  const written = code.querySelectorAll<HTMLElement>(".line")[line - 1];
-  if (written !== undefined) {
-    written.closest("details")?.setAttribute("open", ""); // folded imports
-    mark.style.insetBlockStart = `${written.getBoundingClientRect().top - code.getBoundingClientRect().top}px`;
-    mark.style.height = `${written.offsetHeight}px`;
+/** Finds a handler in the cell `own`, or else in the cells that it uses. If the protocol only names a function, it finds the function. */
+export function findHandler(cells: readonly CellSource[], own: string, handler: Handler): PlaceInCell | null {
+  const used = cellsUsedBy(cells, exerciseOfTest(own) ?? own);
+  for (const cell of used) {
+    const place = placeOfHandler(cell.source, handler);
+    if (place === null) continue;
+    const name = namedFunction.exec(cell.source.slice(offsetOf(cell.source, place)))?.[1];
+    const [definition] = [cell, ...used].flatMap(({ id, source }) =>
+      definitionsIn(source).flatMap((each) =>
+        each.name === name ? [{ cell: id, line: each.line, column: each.column }] : [],
+      ),
+    );
+    return definition ?? { cell: cell.id, ...place };
   }
-  code.prepend(mark);
-  code.querySelector<HTMLElement>("pre, textarea")?.focus({ preventScroll: true });
-  mark.scrollIntoView({ block: "center" });
-  setTimeout(() => mark.remove(), markedMs);
+  return null;
+}
+
+/** The function in `Ack: onAck`, in `Ack: drafting(onAck)` and in `onRequest` alone. */
+const namedFunction = /^(?:[\w$-]+["']?\s*:\s*(?:drafting\()?)?([\w$]+)\)?\s*[,}]/;
+
+/** A cell and all cells whose names it uses, the nearest first. Other cells may have protocols that are not part of its run. */
+function cellsUsedBy(cells: readonly CellSource[], own: string): CellSource[] {
+  const defined = cells.map((cell) => ({ cell, definitions: definitionsIn(cell.source) })).reverse();
+  const used = new Set(cells.filter(({ id }) => id === own));
+  for (const { source } of used) {
+    const names = namesIn(source);
+    for (const { name } of definitionsIn(source)) names.delete(name);
+    for (const { cell, definitions } of defined)
+      if (definitions.some(({ name }) => names.has(name))) used.add(cell);
+  }
+  return [...used];
 }

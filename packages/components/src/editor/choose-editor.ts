@@ -3,11 +3,15 @@ import type { EditorKind } from "./editor.ts";
 /** Only Chromium reports these. The memory is in gigabytes. */
 type Device = { readonly connection?: { readonly saveData?: boolean }; readonly deviceMemory?: number };
 
-/** Whether to use the light editor: Monaco does not support touch screens, weighs 2.5 MB, and runs a compiler. */
-export function prefersLightEditor(): boolean {
+/** Whether the device may load Monaco with its compiler, which weigh 2.5 MB. */
+export function canAffordCompiler(): boolean {
   const { connection, deviceMemory = 8 } = navigator as Device;
-  return connection?.saveData === true || deviceMemory <= 2 || matchMedia("(pointer: coarse)").matches;
+  return connection?.saveData !== true && deviceMemory > 2;
 }
+
+/** Whether to use the light editor. Monaco does not support touch screens. */
+export const prefersLightEditor = (): boolean =>
+  !canAffordCompiler() || matchMedia("(pointer: coarse)").matches;
 
 const light = async (): Promise<EditorKind> => (await import("./light/light-editor.ts")).lightEditor;
 const monaco = async (): Promise<EditorKind> => (await import("./monaco/monaco-editor.ts")).monacoEditor;

@@ -7,12 +7,20 @@ export type Mark = { readonly line: number; readonly column: number | null; read
 /** A place in a text. Line and column start at 1. */
 export type Place = { readonly line: number; readonly column: number };
 
+/** A place that an editor should show. Without the focus, the cursor stays where it is. */
+export type WantedPlace = Place & { readonly takesFocus: boolean };
+
+/** An error of the compiler, with its number. */
+export type TypeProblem = Place & { readonly code: number; readonly message: string };
+
 /** An editor on the page. */
 export type Editor = {
   /** Replaces the text without calling `onChange`. */
   setValue(source: string): void;
   /** Replaces all marks. */
   mark(marks: readonly Mark[]): void;
+  /** Scrolls to a line and highlights it until the next edit. Null removes the highlight. */
+  reveal(place: WantedPlace | null): void;
   focus(): void;
   dispose(): void;
 };
@@ -26,8 +34,10 @@ export type Project = {
   cells(): readonly (CellSource & { readonly original?: string | undefined })[];
   /** Calls back after every change; returns a function that ends this. */
   subscribe(listener: () => void): () => void;
-  /** Opens the editor of a cell and scrolls to it. */
-  openCell(cell: string): void;
+  /** Opens the editor of a cell at a place. */
+  openCell(cell: string, place: Place): void;
+  /** Changes the code of a cell, as if the reader had typed it. */
+  edit(cell: string, source: string): void;
   /** Shows source code of a package or of TypeScript, read only. */
   showSource(path: string, line: number, text: string): void;
 };
@@ -40,6 +50,9 @@ export type EditorOptions = {
   /** The id of the element that explains how to leave the editor by keyboard. */
   readonly describedBy: string;
   readonly project: Project;
+  /** Whether the editor has the height of its element, and not that of its text. */
+  readonly fillsPane?: boolean;
+  /** Only the light editor calls this. Monaco can change several cells at once, and so calls `project.edit`. */
   onChange(source: string): void;
   onBlur(): void;
   /** The reader pressed Escape and nothing in the editor used it. */
@@ -63,3 +76,12 @@ const mostLetters = 140;
 /** The length of a marked line, in characters: the message is shown after it. */
 export const columnsOf = (source: string, { line }: Mark): number =>
   source.split("\n")[line - 1]?.length ?? 0;
+
+/** The index of a place in a text. */
+export const offsetOf = (source: string, { line, column }: Place): number =>
+  source.split("\n", line - 1).reduce((sum, { length }) => sum + length + 1, column - 1);
+
+export function placeAt(source: string, offset: number): Place {
+  const before = source.slice(0, offset).split("\n");
+  return { line: before.length, column: before.at(-1)!.length + 1 };
+}

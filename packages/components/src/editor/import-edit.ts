@@ -60,3 +60,10 @@ export function importEdit(source: string, { name, isType, module }: Importing):
     ? { start: end, length: 0, text: line }
     : { start: end, length: 0, text: `\n${line.trimEnd()}` };
 }
+
+/** A source that also imports these names. */
+export const withImports = (source: string, names: readonly Importing[]): string =>
+  names.reduce((before, name) => {
+    const { start, length, text } = importEdit(before, name);
+    return before.slice(0, start) + text + before.slice(start + length);
+  }, source);

@@ -9,6 +9,7 @@ import { useNotebook } from "../notebook/context.ts";
 import { useIsHydrated } from "../hydration.ts";
 import { useLoaded } from "../use-loaded.ts";
 import { words as loadingWords } from "../words.ts";
+import { useWorkbenchDialog } from "../workbench/opener.tsx";
 import { Html } from "./html.tsx";
 import { words } from "./words.ts";
 
@@ -30,6 +31,7 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
   const [hints, setHints] = useState(0);
   const [isSolutionOpen, setSolutionOpen] = useState(false);
   const [isReceiptOpen, setReceiptOpen] = useState(false);
+  const workbench = useWorkbenchDialog();
   const done = state.done[id];
   const own = passedAnswer(state, id);
   const test = state.cells[testId(id)]!;
@@ -39,23 +41,15 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
   const isChangedSince = own !== null && own !== answer;
   const isChecking = test.run.phase === "running";
   const all = exercise.hintsHtml.length;
-  return (
-    <section className="lc-exercise" id={exerciseAnchor(id)} aria-labelledby={titleId}>
-      <header className="lc-exercise-head">
-        <p id={titleId}>
-          <span className="lc-kind">{words.exercise}</span> {exercise.title}
-        </p>
-        {/* Always in the page, so that nothing moves when the reader solves the exercise. */}
-        <p className="lc-solved" data-solved={done !== undefined}>
-          {done !== undefined && <>✓ {isChangedSince ? words.solvedEarlier : words.solved}</>}
-        </p>
-      </header>
-      <div className="lc-task">{children}</div>
-      <Cell id={id} recorded={null} highlighted={highlighted} />
+  const task = <div className="lc-task">{children}</div>;
+  const help = (
+    <>
+      {" "}
       <div className="lc-exercise-bar">
         <button
           type="button"
           className="lc-button lc-check"
+          hidden={workbench.Dialog !== null}
           disabled={!isAlive}
           onClick={(event) => {
             if (!isChecking) session.check(id);
@@ -129,20 +123,70 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
         <>
           {isReceiptOpen && done !== undefined && <views.ReceiptForm exercise={id} receipt={done.receipt} />}
           {isSolutionOpen && <views.Solution mine={answer} solution={exercise.solution} />}
-          <views.VerdictView exercise={exercise} run={test.run} answer={answer} />
-          {test.run.phase === "ended" && <views.IgnoredChanges exercise={id} />}
         </>
       )}
-      {exercise.gradedNote && <p className="lc-remark">{exercise.gradedNote}</p>}
-      {exercise.usedBy.length > 0 && (
-        <p className="lc-remark">
-          {own === null
-            ? words.cellsUseReference
-            : isChangedSince
-              ? words.cellsUseEarlier
-              : words.cellsUseOwn}
-        </p>
+    </>
+  );
+  const verdict = views !== null && views !== "failed" && (
+    <>
+      {" "}
+      <views.VerdictView exercise={exercise} run={test.run} answer={answer} />
+      {test.run.phase === "ended" && <views.IgnoredChanges exercise={id} />}
+    </>
+  );
+  return (
+    <>
+      <section className="lc-exercise" id={exerciseAnchor(id)} aria-labelledby={titleId}>
+        <header className="lc-exercise-head">
+          <p id={titleId}>
+            <span className="lc-kind">{words.exercise}</span> {exercise.title}
+          </p>
+          {/* Always in the page, so that nothing moves when the reader solves the exercise. */}
+          <p className="lc-solved" data-solved={done !== undefined}>
+            {done !== undefined && <>✓ {isChangedSince ? words.solvedEarlier : words.solved}</>}
+          </p>
+        </header>
+        {workbench.Dialog === null && task}
+        <Cell id={id} recorded={null} highlighted={highlighted} onExpand={workbench.open} />
+        {workbench.hasFailed && <p role="alert">{loadingWords.notLoaded}</p>}
+        {workbench.Dialog === null && (
+          <>
+            {help}
+            {verdict}
+          </>
+        )}
+        {exercise.gradedNote && <p className="lc-remark">{exercise.gradedNote}</p>}
+        {exercise.usedBy.length > 0 && (
+          <p className="lc-remark">
+            {own === null
+              ? words.cellsUseReference
+              : isChangedSince
+                ? words.cellsUseEarlier
+                : words.cellsUseOwn}
+          </p>
+        )}
+      </section>
+      {workbench.Dialog !== null && (
+        <workbench.Dialog
+          cell={id}
+          name={exercise.title}
+          task={
+            <>
+              {task}
+              {help}
+            </>
+          }
+          result={
+            test.run.phase === "none" || views === "failed" ? (
+              <p className="lc-remark">{views === "failed" ? loadingWords.notLoaded : words.notChecked}</p>
+            ) : (
+              verdict
+            )
+          }
+          check={{ label: words.check, run: () => session.check(id), stop: isChecking ? session.stop : null }}
+          onClose={workbench.close}
+        />
       )}
-    </section>
+    </>
   );
 }

@@ -7,6 +7,7 @@ export const words = {
   testChanged: "The test has changed since you solved this exercise. Check your answer again.",
   restore: "Restore the code that passed",
   check: "Check",
+  notChecked: "Press Check to see here which checks your code passes.",
   stop: "Stop",
   hint: (next: number, all: number) => `Hint (${next} of ${all})`,
   hints: "Hints",

@@ -1,3 +1,4 @@
+import { showLine } from "../cell/show-line.ts";
 import { openEntryPoints, type EntryPoints } from "../entry-points/entry-points.ts";
 import type { Project } from "../editor/editor.ts";
 import { once } from "../once.ts";
@@ -5,7 +6,6 @@ import { deletesUnusedStorage } from "../saved-work/copies.ts";
 import { pageLife } from "../saved-work/page-life.ts";
 import { inBrowser, inMemory } from "../saved-work/places.ts";
 import { createSourceView, type SourceView } from "../sources/source-view.tsx";
-import { cellAnchor } from "./anchors.ts";
 import type { NotebookParts } from "./context.ts";
 import { sourcesSeenBy } from "./environment.ts";
 import type { Lesson, Urls } from "./lesson.ts";
@@ -61,12 +61,11 @@ export function projectOf(session: Session, entryPoints: EntryPoints, sources: S
     entryPoints,
     cells,
     subscribe: store.subscribe,
-    openCell(cell) {
-      // The new editor takes the focus only if nothing else has it.
-      if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+    openCell(cell, { line, column }) {
       open(cell);
-      document.getElementById(cellAnchor(cell))?.scrollIntoView({ block: "center" });
+      showLine(cell, line, column);
     },
+    edit: (cell, source) => session.savedWork.type(cell, source),
     showSource(path, line, text) {
       const files = async () => ({ [path]: text, ...(await entryPoints.sourcesOf(cells())) });
       sources.open({ files, begin: () => ({ path, line }) });

@@ -1,15 +1,17 @@
 import type { CodeBlock } from "@lightcone/lessons/notebook";
-import { Fragment, useRef, useState } from "react";
+import { useRef, useState } from "react";
 import { onCellKey, onCellKeyCapture, type CellActions } from "../cell/cell-keys.ts";
 import { CellOutput } from "../cell/cell-output.tsx";
 import { Code } from "../cell/code.tsx";
 import { RunButton } from "../cell/run-button.tsx";
-import { WithLinks } from "../cell/with-links.tsx";
+import { Announcement, Status } from "../cell/status.tsx";
 import { prefetchDrawing } from "../diagram/drawing-code.ts";
 import { prefetchEditor } from "../editor/prefetch-editor.ts";
 import { cellAnchor } from "../notebook/anchors.ts";
 import { useNotebook } from "../notebook/context.ts";
 import { goToCell } from "../shortcuts/shortcuts.tsx";
+import { words } from "../words.ts";
+import { useWorkbenchDialog, WorkbenchButton } from "../workbench/opener.tsx";
 import type { BlockProps } from "./block-props.ts";
 import { CellSettings } from "./cell-settings.tsx";
 import { compare, currentResult, fingerprintOf } from "./comparison.ts";
@@ -18,7 +20,7 @@ import { useWorkbench } from "./workbench.ts";
 
 /** A code cell of a notebook. It has the parts of a lesson's cell, but no code of a lesson to go back to. */
 export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
-  const { session, project, sources, about, state } = useNotebook();
+  const { session, project, sources, state } = useNotebook();
   const { draft, shareCell } = useWorkbench();
   const { id, source, title } = block;
   const name = title ?? id;
@@ -26,6 +28,7 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
   const section = useRef<HTMLElement>(null);
   const [hasSettings, setSettings] = useState(false);
   const focus = (selector: string) => section.current?.querySelector<HTMLElement>(selector)?.focus();
+  const workbench = useWorkbenchDialog();
   const isRunning = cell.run.phase === "running";
   const actions: CellActions = {
     run: () => session.run(id),
@@ -33,6 +36,7 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
     stop: isRunning ? session.stop : null,
     next: () => goToCell(1, section.current),
     edit: () => (cell.editing ? focus(".lc-editor textarea, .lc-editor [role=textbox]") : session.open(id)),
+    expand: shareCell === null ? null : workbench.open,
     reset: null,
     compare: null,
   };
@@ -40,76 +44,83 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
     const { importedSources } = await import("../sources/imported-sources.ts");
     sources.open(importedSources(project.entryPoints, [{ id, source }], project.cells()));
   };
-  const status = about.statusOf(state, id, null);
   const inputs = Object.values(state.inputs).filter((input) => input.cell === id);
+  const output = (
+    <div className="lc-result">
+      {inputs.length > 0 && (
+        <div className="lc-controls" role="group" aria-label={`Inputs of ${name}`}>
+          {inputs.map((input) => (
+            <InputControl key={input.name} input={input} />
+          ))}
+        </div>
+      )}
+      <Fingerprint id={id} />
+      <CellOutput id={id} recorded={null} />
+    </div>
+  );
   return (
-    <section
-      ref={section}
-      className="lc-cell"
-      tabIndex={-1}
-      id={cellAnchor(id)}
-      aria-label={`Cell: ${name}`}
-      aria-busy={isRunning}
-      onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
-      onKeyDown={(event) => onCellKey(event, actions)}
-      onFocus={() => prefetchDrawing(source)}
-    >
-      <p className="lc-title">{name}</p>
-      <Code id={id} name={name} highlighted="" onLeave={() => focus(".lc-run")} />
-      <div className="lc-bar">
-        <RunButton actions={actions} />
-        <button
-          type="button"
-          className="lc-button"
-          onClick={actions.edit}
-          onPointerEnter={prefetchEditor}
-          onFocus={prefetchEditor}
-        >
-          Edit
-        </button>
-        {shareCell !== null &&
-          menu([
-            { label: "Title, seed and budget", onChoose: () => setSettings(true) },
-            { label: "Link to this cell", onChoose: () => shareCell(id) },
-            { label: "Show the imported sources", onChoose: () => void showSources() },
-          ])}
-        <span
-          className={`lc-status lc-status-${status.kind}`}
-          data-status={status.kind}
-          data-turn={cell.turn}
-        >
-          <WithLinks text={status.text} />
-        </span>
-      </div>
-      {hasSettings && (
-        <CellSettings
-          block={block}
-          onClose={(changes) => {
-            if (changes !== null) draft.update(entry, { ...block, ...changes });
-            setSettings(false);
-            focus(".lc-menu-button");
-            // The output belongs to the old seed and budget.
-            const isOther =
-              changes !== null && (changes.seed !== block.seed || changes.budget !== block.budget);
-            if (isOther && cell.run.phase !== "none") actions.run();
-          }}
+    <>
+      <section
+        ref={section}
+        className="lc-cell"
+        tabIndex={-1}
+        id={cellAnchor(id)}
+        aria-label={`Cell: ${name}`}
+        aria-busy={isRunning}
+        onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
+        onKeyDown={(event) => onCellKey(event, actions)}
+        onFocus={() => prefetchDrawing(source)}
+      >
+        <p className="lc-title">{name}</p>
+        <Code id={id} name={name} highlighted="" onLeave={() => focus(".lc-run")} />
+        <div className="lc-bar">
+          <RunButton actions={actions} />
+          <button
+            type="button"
+            className="lc-button"
+            onClick={actions.edit}
+            onPointerEnter={prefetchEditor}
+            onFocus={prefetchEditor}
+          >
+            Edit
+          </button>
+          {shareCell !== null &&
+            menu([
+              { label: "Title, seed and budget", onChoose: () => setSettings(true) },
+              { label: "Link to this cell", onChoose: () => shareCell(id) },
+              { label: "Show the imported sources", onChoose: () => void showSources() },
+            ])}
+          {actions.expand !== null && <WorkbenchButton onOpen={actions.expand} />}
+          <Status id={id} recorded={null} />
+        </div>
+        {workbench.hasFailed && <p role="alert">{words.notLoaded}</p>}
+        {hasSettings && (
+          <CellSettings
+            block={block}
+            onClose={(changes) => {
+              if (changes !== null) draft.update(entry, { ...block, ...changes });
+              setSettings(false);
+              focus(".lc-menu-button");
+              // The output belongs to the old seed and budget.
+              const isOther =
+                changes !== null && (changes.seed !== block.seed || changes.budget !== block.budget);
+              if (isOther && cell.run.phase !== "none") actions.run();
+            }}
+          />
+        )}
+        {workbench.Dialog === null && output}
+        <Announcement id={id} />
+      </section>
+      {workbench.Dialog !== null && (
+        <workbench.Dialog
+          cell={id}
+          name={name}
+          hasOriginals={false}
+          result={output}
+          onClose={workbench.close}
         />
       )}
-      <div className="lc-result">
-        {inputs.length > 0 && (
-          <div className="lc-controls" role="group" aria-label={`Inputs of ${name}`}>
-            {inputs.map((input) => (
-              <InputControl key={input.name} input={input} />
-            ))}
-          </div>
-        )}
-        <Fingerprint id={id} />
-        <CellOutput id={id} recorded={null} />
-      </div>
-      <p role="status" className="lc-unseen">
-        <Fragment key={cell.turn}>{about.announcement(state, id)}</Fragment>
-      </p>
-    </section>
+    </>
   );
 }
 

@@ -77,7 +77,7 @@ function scrollToAnchors(): () => void {
   const follow = (event: MouseEvent) => {
     const href = event.target instanceof Element ? event.target.closest("a")?.getAttribute("href") : null;
     const place = href?.startsWith("#") ? document.getElementById(href.slice(1)) : null;
-    if (place === null) return;
+    if (place === null || event.defaultPrevented) return;
     event.preventDefault();
     place.scrollIntoView();
     (place.matches(".lc-cell") ? place.querySelector("button") : place)?.focus({ preventScroll: true });

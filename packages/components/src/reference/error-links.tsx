@@ -1,11 +1,20 @@
 import { Fragment } from "react";
+import { ImportOffer } from "../editor/import-offer.tsx";
 import { useNotebook } from "../notebook/context.ts";
 import type { CellError } from "../result.ts";
 import { useLoaded } from "../use-loaded.ts";
 import { linksInError } from "./names.ts";
 
+/** Help with the names in an error: a missing import, and links to the reference. */
+export const ErrorLinks = ({ error }: { readonly error: CellError }) => (
+  <>
+    <ImportOffer cell={error.cell} message={error.message} />
+    <ReferenceLinks error={error} />
+  </>
+);
+
 /** Links to the functions and options that an error names. They only add to the message, so nothing appears if they cannot be loaded. */
-export function ErrorLinks({ error }: { readonly error: CellError }) {
+function ReferenceLinks({ error }: { readonly error: CellError }) {
   const { project } = useNotebook();
   const reference = useLoaded(true, async () => (await project.entryPoints.reference?.()) ?? null);
   if (reference === null || reference === "failed") return null;

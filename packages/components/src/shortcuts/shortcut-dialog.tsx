@@ -99,6 +99,7 @@ export const shortcutGroups = (platform: string): readonly ShortcutGroup[] => {
       title: "In a cell, except while typing",
       shortcuts: [
         { keys: ["e"], does: "Edit the code" },
+        { keys: ["w"], does: "Open the cell in the workbench" },
         { keys: ["d"], does: "Compare your code with the lesson’s" },
         { keys: ["r"], does: "Reset to the lesson’s code" },
       ],
@@ -113,6 +114,14 @@ export const shortcutGroups = (platform: string): readonly ShortcutGroup[] => {
         },
         { keys: [isMac ? "⌥ F12" : "Alt F12"], does: "Peek at the definition" },
         { keys: ["Ctrl Space"], does: "Complete a name and add its import" },
+        {
+          keys: [isMac ? "⌥ Enter" : "Alt Enter"],
+          does: "Fix an underlined name, for example by importing it",
+        },
+        { keys: ["F2"], does: "Rename in all cells" },
+        { keys: ["F8"], does: "Go to the next error" },
+        { keys: ["Ctrl G"], does: "Go to a line" },
+        { keys: [`${command} F`], does: "Find and replace" },
         { keys: [format], does: "Format the code" },
       ],
     },

@@ -18,9 +18,10 @@ import {
   type MouseEvent,
   type ReactNode,
 } from "react";
+import { showLine } from "../../cell/show-line.ts";
 import { ShownByContext } from "../context.ts";
 import { Inspector } from "../inspector.tsx";
-import { jumpAmong, showLine } from "../jump.ts";
+import { jumpAmong } from "../jump.ts";
 import { most } from "../measures.ts";
 import { neighbor, wayOfKey } from "../navigation.ts";
 import { OnSelectContext, WantedEventContext } from "../selection.ts";

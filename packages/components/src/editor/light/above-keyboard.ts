@@ -9,6 +9,20 @@ const leastKeyboardHeight = 100;
 /** The space between the caret's line and the edge of the visible part (CSS pixels). */
 const gap = 8;
 
+export const isKeyboardOpen = (view: VisualViewport): boolean =>
+  view.height * view.scale < innerHeight - leastKeyboardHeight;
+
+/** Scrolls to the caret when the keyboard makes the editor's pane smaller. Returns a function that ends this. */
+export function keepCaretInPane(area: HTMLTextAreaElement, copy: HTMLElement, pane: HTMLElement): () => void {
+  const observer = new ResizeObserver(() => {
+    const caret = document.activeElement === area ? placeOfLetter(copy, area.selectionStart) : null;
+    if (caret !== null)
+      pane.scrollTop += Math.max(0, caret.bottom + gap - pane.getBoundingClientRect().bottom);
+  });
+  observer.observe(pane);
+  return () => observer.disconnect();
+}
+
 /**
  * Holds the cell's bar above the keyboard, and the caret above the bar. `copy` has the same text and layout as `area`.
  * Returns a function that ends this.
@@ -20,18 +34,17 @@ export function keepAboveKeyboard(area: HTMLTextAreaElement, copy: HTMLElement):
   if (!code || !bar || !view) return () => {};
   const ended = new AbortController();
   const listening = { signal: ended.signal };
-  const isKeyboardOpen = () => view.height * view.scale < innerHeight - leastKeyboardHeight;
   const isBarFloating = () => bar.getBoundingClientRect().top < code.getBoundingClientRect().bottom - 1;
 
   const placeBar = () => {
-    const covered = isKeyboardOpen() ? innerHeight - view.offsetTop - view.height : 0;
+    const covered = isKeyboardOpen(view) ? innerHeight - view.offsetTop - view.height : 0;
     bar.style.setProperty("--covered", `${Math.max(0, covered)}px`);
-    document.documentElement.toggleAttribute("data-keyboard", isKeyboardOpen());
+    document.documentElement.toggleAttribute("data-keyboard", isKeyboardOpen(view));
   };
 
   const revealCaret = () => {
     if (document.activeElement !== area || area.selectionStart !== area.selectionEnd) return;
-    if (!isKeyboardOpen() && !isBarFloating()) return; // the browser does this itself
+    if (!isKeyboardOpen(view) && !isBarFloating()) return; // the browser does this itself
     const caret = placeOfLetter(copy, area.selectionStart);
     if (caret === null) return;
     const below = caret.bottom + gap - (view.offsetTop + view.height - bar.offsetHeight);
@@ -43,7 +56,7 @@ export function keepAboveKeyboard(area: HTMLTextAreaElement, copy: HTMLElement):
   /** The result of a run and the menu may be under the keyboard, or far below a floating bar. */
   const revealResult = ({ target }: Event) => {
     if ((target as Element).closest(".lc-run, .lc-menu-button") === null) return;
-    if (!isKeyboardOpen() && !isBarFloating()) return;
+    if (!isKeyboardOpen(view) && !isBarFloating()) return;
     const top = code.getBoundingClientRect().bottom - (view.offsetTop + view.height / 3);
     area.blur(); // closes the keyboard: Safari does not move the focus to a button
     if (top > 0) scrollBy({ top, behavior: "instant" });

@@ -1,6 +1,6 @@
-import { tokens } from "../../highlight/tokens.ts";
-import { columnsOf, inlineText, type Editor, type EditorKind, type Mark } from "../editor.ts";
-import { keepAboveKeyboard } from "./above-keyboard.ts";
+import { columnsOf, inlineText, offsetOf, type Editor, type EditorKind, type Mark } from "../editor.ts";
+import { keepAboveKeyboard, keepCaretInPane } from "./above-keyboard.ts";
+import { coloredCopy, span } from "./colored-copy.ts";
 
 /**
  * A text area over a colored copy of its text. The keyboards, selection handles and magnifier of touch screens need a
@@ -9,7 +9,10 @@ import { keepAboveKeyboard } from "./above-keyboard.ts";
 export const lightEditor: EditorKind = {
   leaving: "Tab or Escape leaves the editor.",
 
-  async mount(element, { source, label, describedBy, onChange, onBlur, onLeave }): Promise<Editor> {
+  async mount(
+    element,
+    { source, label, describedBy, fillsPane, onChange, onBlur, onLeave },
+  ): Promise<Editor> {
     const area = document.createElement("textarea");
     Object.assign(area, {
       value: source,
@@ -36,11 +39,11 @@ export const lightEditor: EditorKind = {
     frame.append(lines, copy, area);
     element.append(frame);
 
+    const color = coloredCopy(copy);
+    let revealed: HTMLElement | undefined;
     const draw = () => {
-      // With this extra line break, the copy is as high as the text area.
-      copy.replaceChildren(
-        ...tokens(`${area.value}\n`).map(({ kind, text }) => span(`lc-token-${kind}`, text)),
-      );
+      revealed?.classList.remove("lc-line-shown");
+      color(area.value);
     };
     const scroll = () => void (copy.scrollLeft = area.scrollLeft);
     area.addEventListener("input", () => {
@@ -59,7 +62,7 @@ export const lightEditor: EditorKind = {
         indent(event, area);
     });
     draw();
-    const endWatching = keepAboveKeyboard(area, copy);
+    const endWatching = fillsPane ? keepCaretInPane(area, copy, element) : keepAboveKeyboard(area, copy);
 
     return {
       setValue(text) {
@@ -68,6 +71,18 @@ export const lightEditor: EditorKind = {
         draw();
       },
       mark: (marks) => lines.replaceChildren(...marks.map((mark) => markElement(mark, area.value))),
+      reveal(place) {
+        revealed?.classList.remove("lc-line-shown");
+        if (place === null) return;
+        revealed = copy.children[place.line - 1] as HTMLElement | undefined;
+        revealed?.classList.add("lc-line-shown");
+        if (place.takesFocus) {
+          area.selectionEnd = area.selectionStart = offsetOf(area.value, place);
+          area.focus({ preventScroll: true });
+        }
+        if (fillsPane) element.scrollTop = (revealed?.offsetTop ?? 0) - element.clientHeight / 5;
+        else revealed?.scrollIntoView({ block: "center", behavior: "instant" });
+      },
       focus: () => area.focus(),
       dispose() {
         endWatching();
@@ -85,13 +100,6 @@ function indent(event: KeyboardEvent, area: HTMLTextAreaElement): void {
   // Only `insertText` keeps the browser's undo history. If the browser refuses it, the reader gets a plain line
   // break.
   if (document.execCommand("insertText", false, `\n${indentation}`)) event.preventDefault();
-}
-
-function span(className: string, text: string): HTMLElement {
-  const element = document.createElement("span");
-  element.className = className;
-  element.textContent = text;
-  return element;
 }
 
 /** A mark after an invisible copy of the lines before it, which puts it at its line even if some of them wrap. */

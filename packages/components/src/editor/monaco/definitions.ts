@@ -7,23 +7,11 @@ type Entry = {
   readonly textSpan: { readonly start: number; readonly length: number };
 };
 
-let isProvided = false;
-
 /**
- * Registers "Go to definition", once for all editors. Monaco's own version would create a text from a cell's module,
- * and that text would not follow later changes of the cell. Its renaming and its list of references do the same, so
- * they are off.
+ * Registers "Go to definition". Monaco's own version would create a text from a cell's module,
+ * and that text would not follow later changes of the cell.
  */
 export function provideDefinitions(): void {
-  if (isProvided) return;
-  isProvided = true;
-  const { typescriptDefaults } = typescript;
-  typescriptDefaults.setModeConfiguration({
-    ...typescriptDefaults.modeConfiguration,
-    definitions: false,
-    references: false,
-    rename: false,
-  });
   monaco.languages.registerDefinitionProvider("typescript", { provideDefinition });
   monaco.editor.registerEditorOpener({ openCodeEditor });
 }
@@ -88,16 +76,7 @@ function openCodeEditor(
     project.showSource(uri.path.slice(1), line, text);
     return true;
   }
-  const shown = monaco.editor
-    .getEditors()
-    .find((editor) => editor.getModel()?.uri.toString() === uri.toString());
-  if (shown === undefined) target.project.openCell(target.cell, { line, column });
-  else {
-    shown.setPosition({ lineNumber: line, column });
-    shown.revealLineInCenterIfOutsideViewport(line);
-    shown.focus();
-    shown.getDomNode()?.scrollIntoView({ block: "nearest" });
-  }
+  target.project.of.openCell(target.cell, { line, column });
   return true;
 }
 

@@ -4,6 +4,10 @@ import { monaco } from "./load-monaco.ts";
 const colors: Readonly<Record<string, string>> = {
   "editor.background": "--code-paper",
   "editor.foreground": "--code-ink",
+  "editorLineNumber.foreground": "--code-comment",
+  "editorLineNumber.dimmedForeground": "--code-comment",
+  "editorLineNumber.activeForeground": "--code-ink",
+  "editorIndentGuide.background1": "--rule",
   "editorCursor.foreground": "--accent",
   "editorLink.activeForeground": "--accent",
   focusBorder: "--accent",

@@ -13,17 +13,11 @@ type QuickInfo = {
 type Definition = { readonly fileName: string; readonly name: string };
 type Hover = Promise<monaco.languages.Hover | null>;
 
-let isProvided = false;
-
 /**
- * Registers the hovers, once for all editors. Monaco's own version would show the code of an `@example` as running text. The link has
+ * Registers the hovers. Monaco's own version would show the code of an `@example` as running text. The link has
  * its own provider, so that the type never waits for the network.
  */
 export function provideHovers(): void {
-  if (isProvided) return;
-  isProvided = true;
-  const { typescriptDefaults } = typescript;
-  typescriptDefaults.setModeConfiguration({ ...typescriptDefaults.modeConfiguration, hovers: false });
   // The provider that is registered last is shown first.
   monaco.languages.registerHoverProvider("typescript", { provideHover: linkAt });
   monaco.languages.registerHoverProvider("typescript", { provideHover: typeAt });

@@ -6,7 +6,7 @@ import "monaco-editor/features/register.all";
 import "monaco-editor/languages/definitions/typescript/register";
 import { language } from "monaco-editor/languages/definitions/typescript/typescript";
 import * as typescript from "monaco-editor/languages/features/typescript/register";
-import { compilerOptions } from "./virtual-files.ts";
+import { compilerOptions, missingAnnotations } from "./virtual-files.ts";
 
 export { monaco, typescript };
 
@@ -27,7 +27,19 @@ globalThis.MonacoEnvironment = {
 
 const { typescriptDefaults } = typescript;
 typescriptDefaults.setCompilerOptions(compilerOptions as typescript.CompilerOptions);
-typescriptDefaults.setDiagnosticsOptions({ onlyVisible: true, noSuggestionDiagnostics: true });
+typescriptDefaults.setDiagnosticsOptions({
+  onlyVisible: true,
+  noSuggestionDiagnostics: true,
+  diagnosticCodesToIgnore: missingAnnotations,
+});
+// Monaco's own versions of these do not know that a cell's module is only a copy of the cell.
+typescriptDefaults.setModeConfiguration({
+  ...typescriptDefaults.modeConfiguration,
+  definitions: false,
+  references: false,
+  rename: false,
+  hovers: false,
+});
 
 // The page colors called functions and literals, which Monaco's grammar does not distinguish.
 const { common, ...others } = language.tokenizer;

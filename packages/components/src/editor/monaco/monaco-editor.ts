@@ -3,8 +3,25 @@ import { provideAutoImport } from "./auto-import.ts";
 import { provideDefinitions } from "./definitions.ts";
 import { followTheme } from "./follow-theme.ts";
 import { provideHovers } from "./hovers.ts";
+import { provideImportFixes } from "./import-fixes.ts";
 import { monaco } from "./load-monaco.ts";
-import { openProject } from "./virtual-project.ts";
+import { provideRename } from "./rename.ts";
+import { follow, openProject, warnOfTypes } from "./virtual-project.ts";
+
+provideDefinitions();
+provideHovers();
+provideAutoImport();
+provideImportFixes();
+provideRename();
+// Ctrl+. stops a run, so Quick Fix needs a key of its own.
+monaco.editor.addKeybindingRule({
+  keybinding: monaco.KeyMod.Alt | monaco.KeyCode.Enter,
+  command: "editor.action.quickFix",
+  when: "textInputFocus",
+});
+
+/** The cursor, the scroll position and the folded parts of each text, for its next editor. */
+const views = new WeakMap<monaco.editor.ITextModel, monaco.editor.ICodeEditorViewState | null>();
 
 const isMac = /mac|iphone|ipad/i.test(navigator.platform);
 
@@ -17,6 +34,9 @@ const nothingIsOpen = [
   "editorHoverVisible",
   "markersNavigationVisible",
   "inSnippetMode",
+  "codeActionMenuVisible",
+  "referenceSearchVisible",
+  "messageVisible",
   "editorHasMultipleSelections",
 ]
   .map((key) => `!${key}`)
@@ -26,39 +46,40 @@ const nothingIsOpen = [
 export const monacoEditor: EditorKind = {
   leaving: `Escape leaves the editor; so does ${isMac ? "⌃⇧M" : "Ctrl+M"} and then Tab.`,
 
-  async mount(
-    element,
-    { cell, source, label, describedBy, project, onChange, onBlur, onLeave },
-  ): Promise<Editor> {
+  async mount(element, { cell, label, describedBy, project, fillsPane, onBlur, onLeave }): Promise<Editor> {
     followTheme(element);
-    provideDefinitions();
-    provideHovers();
-    provideAutoImport();
     const virtual = openProject(project);
     const model = virtual.modelOf(cell)!;
-    if (model.getValue() !== source) model.setValue(source);
-    model.setEOL(monaco.editor.EndOfLineSequence.LF);
+    await virtual.update().catch(warnOfTypes); // until then, every import would be underlined
     model.updateOptions({
       tabSize: 2,
       bracketColorizationOptions: { enabled: false, independentColorPoolPerBracketType: false },
     });
-    const editor = monaco.editor.create(element, { ...appearance(element), model, ariaLabel: label });
+    const editor = monaco.editor.create(element, {
+      ...appearance(element),
+      ...(fillsPane && forLongCode),
+      model,
+      ariaLabel: label,
+    });
     element.querySelector("[role=textbox], textarea")?.setAttribute("aria-describedby", describedBy);
     const marks = editor.createDecorationsCollection();
-    let isTold = false;
+    const revealed = editor.createDecorationsCollection();
 
-    fitHeight(editor, element);
-    let place = virtual.takePlace(cell);
-    if (place !== null) editor.setPosition({ lineNumber: place.line, column: place.column });
+    if (!fillsPane) fitHeight(editor, element);
+    editor.restoreViewState(views.get(model) ?? null);
     // After a paste of several lines, the cursor is often far to the right, and the start of all lines out of view.
     editor.onDidPaste(({ range }) => {
       if (range.endLineNumber > range.startLineNumber) setTimeout(() => editor.setScrollLeft(0));
     });
-    model.onDidChangeContent(() => {
-      if (!isTold) onChange(model.getValue());
+    editor.onDidChangeModelContent(() => revealed.clear());
+    editor.onDidBlurEditorText(() => {
+      views.set(model, editor.saveViewState());
+      onBlur();
     });
-    editor.onDidBlurEditorText(onBlur);
-    editor.addAction({
+    // Screen readers ignore everything outside a modal dialog, including Monaco's announcements.
+    const announcements = document.querySelectorAll(".monaco-aria-container");
+    editor.onDidFocusEditorText(() => element.closest("dialog")?.append(...announcements));
+    const leaving = editor.addAction({
       id: "lightcone.leave",
       label: "Leave the editor",
       keybindings: [monaco.KeyCode.Escape],
@@ -67,27 +88,30 @@ export const monacoEditor: EditorKind = {
     });
 
     return {
-      setValue(text) {
-        if (text === model.getValue()) return;
-        isTold = true;
-        editor.pushUndoStop();
-        model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null);
-        editor.pushUndoStop();
-        isTold = false;
-      },
+      setValue: (text) => follow(model, text),
       mark(found) {
         marks.set(found.flatMap((mark) => [lineDecoration(mark), messageDecoration(mark, model)]));
         monaco.editor.setModelMarkers(model, "run", found.map(marker));
       },
-      focus() {
-        editor.focus();
-        // The editor replaces the listing in the next rendering, and moves then.
-        if (place !== null) requestAnimationFrame(() => setTimeout(showCursor, 0, editor));
-        place = null;
+      reveal(place) {
+        if (place === null) return revealed.clear();
+        const range = model.validateRange(
+          new monaco.Range(place.line, place.column, place.line, place.column),
+        );
+        revealed.set([{ range, options: { isWholeLine: true, className: "lc-line-shown" } }]);
+        if (place.takesFocus) {
+          editor.setSelection(range);
+          editor.focus();
+        }
+        if (fillsPane) editor.revealRangeNearTop(range, monaco.editor.ScrollType.Immediate);
+        // A new editor replaces the listing in the next rendering, and moves then.
+        else requestAnimationFrame(() => setTimeout(showCursor, 0, editor));
       },
+      focus: () => editor.focus(),
       dispose() {
+        document.body.append(...announcements);
+        leaving.dispose();
         editor.dispose();
-        model.dispose();
         virtual.close();
       },
     };
@@ -97,17 +121,15 @@ export const monacoEditor: EditorKind = {
 /** Code in the editor looks as it did on the page: same font, size, line height and margins. */
 function appearance(element: HTMLElement): monaco.editor.IStandaloneEditorConstructionOptions {
   const style = getComputedStyle(element);
-  const [inset = 0, lead = 0] = ["--code-inset", "--code-lead"].map((name) =>
-    parseFloat(style.getPropertyValue(name)),
-  );
+  const lead = parseFloat(style.getPropertyValue("--code-lead"));
   return {
     theme: "lightcone",
     fontFamily: style.fontFamily,
     fontSize: parseFloat(style.fontSize),
     lineHeight: parseFloat(style.lineHeight),
     padding: { top: lead, bottom: lead },
-    lineDecorationsWidth: inset,
-    lineNumbers: "off",
+    lineDecorationsWidth: "1ch",
+    lineNumbersMinChars: 4,
     glyphMargin: false,
     folding: false,
     minimap: { enabled: false },
@@ -127,6 +149,19 @@ function appearance(element: HTMLElement): monaco.editor.IStandaloneEditorConstr
     automaticLayout: true,
   };
 }
+
+/** In the workbench, the editor helps the reader to find the way through hundreds of lines. */
+const forLongCode: monaco.editor.IEditorOptions = {
+  wordWrap: "on",
+  wrappingIndent: "deepIndent",
+  folding: true,
+  lineDecorationsWidth: 0,
+  stickyScroll: { enabled: true, maxLineCount: 3, defaultModel: "indentationModel" },
+  guides: { indentation: true },
+  occurrencesHighlight: "singleFile",
+  overviewRulerLanes: 2,
+  scrollBeyondLastLine: true,
+};
 
 /** The editor is as high as its text, up to this number of lines; then it scrolls. */
 const mostLines = 30;
@@ -148,7 +183,7 @@ function showCursor(editor: monaco.editor.IStandaloneCodeEditor): void {
   if (line === undefined || element === null) return;
   editor.revealLineInCenter(line, monaco.editor.ScrollType.Immediate);
   const inEditor = editor.getTopForLineNumber(line) - editor.getScrollTop();
-  scrollBy({ top: element.getBoundingClientRect().top + inEditor - innerHeight / 2 });
+  scrollBy({ top: element.getBoundingClientRect().top + inEditor - innerHeight / 2, behavior: "instant" });
 }
 
 const lineDecoration = ({ line }: Mark): monaco.editor.IModelDeltaDecoration => ({

@@ -16,18 +16,27 @@ export function virtualFiles(cells: readonly CellSource[]): Record<string, strin
 }
 
 /**
- * The compiler options of the editor. They match those of `course check`, so that code that passes there shows no
- * error here. Enums are numbers, because Monaco's declarations lack some of them.
+ * The compiler options of the editor. They accept all that `lightcone check` accepts, and the newer methods
+ * that browsers have. Enums are numbers, because Monaco's declarations lack some of them.
  */
 export const compilerOptions = {
   target: 99, //           ESNext
-  lib: ["lib.es2023.d.ts"],
+  lib: ["lib.esnext.d.ts"],
   types: [],
   module: 99, //           ESNext
   moduleResolution: 100, // Bundler
   moduleDetection: 3, //   Force: a cell is a module, whether it imports something or not
   allowImportingTsExtensions: true,
   strict: true,
+  useUnknownInCatchVariables: false,
   noEmit: true,
   skipLibCheck: true,
 };
+
+/**
+ * The codes of errors that only ask for a type annotation ("implicitly has type any"). Such code is correct, so the editor
+ * accepts it. Turning off `noImplicitAny` would not do: `const list = []` would then be a list that can hold nothing.
+ */
+export const missingAnnotations = [
+  2683, 7005, 7006, 7008, 7010, 7011, 7015, 7017, 7018, 7019, 7022, 7023, 7024, 7031, 7034, 7053, 7057,
+];

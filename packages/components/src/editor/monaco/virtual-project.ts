@@ -1,40 +1,40 @@
 import { projectNeeds } from "@lightcone/notebook/module-names";
 import { isEntryPointFile } from "../../sources/imported-sources.ts";
-import type { Place, Project } from "../editor.ts";
+import type { Project } from "../editor.ts";
 import { monaco, typescript } from "./load-monaco.ts";
 import { folderOf, virtualFiles } from "./virtual-files.ts";
 
 /** The files of a lesson that its editors need: all cells with their current code, and the sources of the packages. */
 export type VirtualProject = {
   readonly of: Project;
-  /** The text of a cell; null if there is no such cell. It follows the cell while no editor shows it. */
+  /** The text of a cell; null if there is no such cell. The text and the cell follow each other. */
   modelOf(cell: string): monaco.editor.ITextModel | null;
   /** The current module of a cell, which other cells import. Calling this updates the language service at once. */
   currentModule(cell: string): string | undefined;
-  /** Returns the place for the cursor of a newly opened editor, and forgets it. Null if there is none. */
-  takePlace(cell: string): Place | null;
-  /** Opens the editor of a cell at a place. */
-  openCell(cell: string, place: Place): void;
+  /** Brings all files up to date. Rejects if the sources of the packages cannot be loaded. */
+  update(): Promise<void>;
+  /** The language service, once it has the current text of this file and of all others. */
+  currentService(uri: monaco.Uri): Promise<typescript.TypeScriptWorker>;
   close(): void;
 };
 
 const pauseMs = 300;
 const open = new Map<Project, { readonly project: VirtualProject; editors: number }>();
 
-/** Opens the project of a lesson, or shares the open one. It is removed when its last editor closes it. */
+/**
+ * Opens the project of a lesson, or shares the open one. It outlives its editors, so that they find their undo history again,
+ * and is removed when another project opens.
+ */
 export function openProject(of: Project): VirtualProject {
+  for (const [other, { project, editors }] of open) {
+    if (other === of || editors > 0) continue;
+    open.delete(other);
+    project.close();
+  }
   const entry = open.get(of) ?? { project: create(of), editors: 0 };
   entry.editors += 1;
   open.set(of, entry);
-  return {
-    ...entry.project,
-    close() {
-      entry.editors -= 1;
-      if (entry.editors > 0) return;
-      open.delete(of);
-      entry.project.close();
-    },
-  };
+  return { ...entry.project, close: () => void (entry.editors -= 1) };
 }
 
 /** The open project and the cell that a text belongs to; null if there is none. */
@@ -53,7 +53,7 @@ function create(of: Project): VirtualProject {
   const { slug, cells, subscribe } = of;
   const folder = folderOf(slug);
   const libraries = new Map<string, { readonly text: string; dispose(): void }>();
-  const places = new Map<string, Place>();
+  const models = new Map<string, monaco.editor.ITextModel>();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const put = (path: string, text: string) => {
@@ -61,51 +61,73 @@ function create(of: Project): VirtualProject {
     const { dispose } = typescript.typescriptDefaults.addExtraLib(text, `${folder}/${path}`);
     libraries.set(path, { text, dispose });
   };
-  const uriOf = (cell: string) => monaco.Uri.parse(`${folder}/${cell}.ts`);
   const update = () => {
-    void addEntryPoints(of);
+    clearTimeout(timer);
     Object.entries(virtualFiles(cells())).forEach(([path, text]) => put(path, text));
     for (const { id, source } of cells()) {
-      const model = monaco.editor.getModel(uriOf(id));
-      if (model !== null && !model.isAttachedToEditor() && model.getValue() !== source)
-        model.setValue(source);
+      const model = models.get(id);
+      if (model !== undefined) follow(model, source);
     }
+    return addEntryPoints(of);
   };
   const unsubscribe = subscribe(() => {
     clearTimeout(timer);
-    timer = setTimeout(update, pauseMs);
+    timer = setTimeout(() => void update().catch(warnOfTypes), pauseMs);
   });
-  update();
+  const createModel = (cell: string, source: string) => {
+    const uri = monaco.Uri.parse(`${folder}/${cell}.ts`);
+    monaco.editor.getModel(uri)?.dispose(); // it belongs to an earlier version of the lesson
+    const model = monaco.editor.createModel(source, "typescript", uri);
+    model.setEOL(monaco.editor.EndOfLineSequence.LF);
+    // Renaming also changes cells that have no editor.
+    model.onDidChangeContent(() => following === model || of.edit(cell, model.getValue()));
+    models.set(cell, model);
+    return model;
+  };
   return {
     of,
+    update,
     modelOf(cell) {
-      const uri = uriOf(cell);
       const source = cells().find(({ id }) => id === cell)?.source;
-      if (source === undefined) return null;
-      return monaco.editor.getModel(uri) ?? monaco.editor.createModel(source, "typescript", uri);
+      return source === undefined ? null : (models.get(cell) ?? createModel(cell, source));
     },
     currentModule(cell) {
-      clearTimeout(timer);
-      update();
+      update().catch(warnOfTypes);
       return libraries.get(`modules/${cell}.ts`)?.text;
     },
-    takePlace(cell) {
-      const place = places.get(cell) ?? null;
-      places.delete(cell);
-      return place;
-    },
-    openCell(cell, place) {
-      places.set(cell, place);
-      of.openCell(cell);
+    async currentService(uri) {
+      await update();
+      const service = await (await typescript.getTypeScriptWorker())(uri);
+      // Monaco sends the files too, but does not say when they have arrived.
+      await (service as Service).updateExtraLibs(typescript.typescriptDefaults.getExtraLibs());
+      return service;
     },
     close() {
       unsubscribe();
       clearTimeout(timer);
-      for (const library of libraries.values()) library.dispose();
-      for (const { id } of cells()) monaco.editor.getModel(uriOf(id))?.dispose();
+      for (const part of [...libraries.values(), ...models.values()]) part.dispose();
     },
   };
 }
+
+type Service = typescript.TypeScriptWorker & { updateExtraLibs(files: object): Promise<void> };
+
+/** The text that `follow` is changing at this moment. */
+let following: monaco.editor.ITextModel | null = null;
+
+/** Gives a text the source of its cell, as one step that the reader can undo. This does not count as an edit. */
+export function follow(model: monaco.editor.ITextModel, source: string): void {
+  if (model.isDisposed() || model.getValue() === source.replaceAll(/\r\n?/g, "\n")) return;
+  following = model;
+  model.pushStackElement();
+  model.pushEditOperations([], [{ range: model.getFullModelRange(), text: source }], () => null);
+  model.pushStackElement();
+  following = null;
+}
+
+/** Without the sources of packages, cells can still be edited. */
+export const warnOfTypes = (cause: unknown): void =>
+  console.warn("The types of the course's packages could not be loaded.", cause);
 
 /** Adds a file to the virtual disk, once: all lessons share the sources of packages. */
 function addFile(path: string, text: string): void {
@@ -114,22 +136,18 @@ function addFile(path: string, text: string): void {
   typescript.typescriptDefaults.addExtraLib(text, path);
 }
 
-/** Adds the sources of the packages that cells mention. Without them, cells can still be edited. */
+/** Adds the sources of the packages that cells mention. */
 async function addEntryPoints({ entryPoints, cells }: Project): Promise<void> {
-  try {
-    const [provided, sources] = await Promise.all([entryPoints.provided(), entryPoints.sourcesOf(cells())]);
-    addFile("file:///provided.d.ts", provided);
-    for (const [path, text] of Object.entries(sources)) {
-      if (path.startsWith(projectNeeds)) continue;
-      // Monaco reads every file as TypeScript.
-      if (path.endsWith(".json")) addFile(`file:///${path}.ts`, `export default ${text}`);
-      else addFile(`file:///${path}`, text);
-      const entryPoint = /^node_modules\/@(.+)\/index\.ts$/.exec(path)?.[1];
-      // Cells may also write its other name.
-      if (entryPoint !== undefined && isEntryPointFile(path))
-        addFile(`file:///node_modules/${entryPoint}/index.ts`, `export * from "@${entryPoint}";\n`);
-    }
-  } catch (cause) {
-    console.warn("The types of the course's packages could not be loaded.", cause);
+  const [provided, sources] = await Promise.all([entryPoints.provided(), entryPoints.sourcesOf(cells())]);
+  addFile("file:///provided.d.ts", provided);
+  for (const [path, text] of Object.entries(sources)) {
+    if (path.startsWith(projectNeeds)) continue;
+    // Monaco reads every file as TypeScript.
+    if (path.endsWith(".json")) addFile(`file:///${path}.ts`, `export default ${text}`);
+    else addFile(`file:///${path}`, text);
+    const entryPoint = /^node_modules\/@(.+)\/index\.ts$/.exec(path)?.[1];
+    // Cells may also write its other name.
+    if (entryPoint !== undefined && isEntryPointFile(path))
+      addFile(`file:///node_modules/${entryPoint}/index.ts`, `export * from "@${entryPoint}";\n`);
   }
 }

@@ -1,0 +1,30 @@
+import { publicName } from "@lightcone/notebook/module-names";
+import type { Exported } from "../entry-points/entry-points.ts";
+import type { CellSource } from "../result.ts";
+import { importedNames } from "./import-edit.ts";
+
+/** A name that a cell could import. A lower rank means that the reader is more likely to mean it. */
+export type Importable = Exported & { readonly module: string; readonly rank: number };
+
+type Exports = Readonly<Record<string, readonly Exported[]>>;
+
+/** The name of a module, written like those that the cells already import. */
+export const writtenName = (module: string, cells: readonly CellSource[]): string =>
+  cells.some(({ source }) => /["']@lightcone\//.test(source)) ? module : publicName(module);
+
+/** The names that a source has not imported yet. Modules that the cells use rank first, then whole packages. */
+export function importables(exported: Exports, cells: readonly CellSource[], source: string): Importable[] {
+  const has = importedNames(source);
+  return Object.entries(exported).flatMap(([name, names]) => {
+    const isUsed = cells.some((cell) => cell.source.includes(`${publicName(name)}"`));
+    const [module, rank] = [writtenName(name, cells), isUsed ? 0 : name.split("/").length];
+    return names.filter((each) => !has.has(each.name)).map((each) => ({ ...each, module, rank }));
+  });
+}
+
+/** The most likely imports for an unknown name. There are several only if they are equally likely. */
+export function importsFor(name: string, all: readonly Importable[]): Importable[] {
+  const named = all.filter((each) => each.name === name);
+  const best = Math.min(...named.map(({ rank }) => rank));
+  return named.filter(({ rank }) => rank === best);
+}

@@ -1,0 +1,75 @@
+import { inputNameOf, notebook } from "@lightcone/notebook";
+import type { CellSource } from "../../result.ts";
+import { offsetOf, placeAt, type Place } from "../editor.ts";
+import { virtualFiles } from "./virtual-files.ts";
+
+/** A use of a name, as the language service reports it. `{ name }` needs a prefix or a suffix to keep its meaning. */
+export type RenameLocation = {
+  readonly fileName: string;
+  readonly textSpan: { readonly start: number; readonly length: number };
+  readonly prefixText?: string;
+  readonly suffixText?: string;
+};
+
+type Renaming = {
+  readonly folder: string;
+  readonly cells: readonly CellSource[];
+  readonly find: (file: string, offset: number) => Promise<readonly RenameLocation[] | undefined>;
+};
+
+type RenameEdit = Place & { readonly cell: string; readonly length: number; readonly text: string };
+
+/** The edits in all cells that rename the name at a place, or a sentence that says why it cannot be renamed. */
+export async function renameEdits(
+  { folder, cells, find }: Renaming,
+  at: Place & { readonly cell: string },
+  newName: string,
+): Promise<RenameEdit[] | string> {
+  if (!/^#?[\p{ID_Start}$_][\p{ID_Continue}$]*$/u.test(newName))
+    return `“${newName}” is not a name. Use letters, digits and _, and start with a letter.`;
+  const fileOf = (id: string) => `${folder}/modules/${id}.ts`;
+  const { source } = cells.find(({ id }) => id === at.cell)!;
+  const found = [...((await find(fileOf(at.cell), offsetOf(source, at))) ?? [])];
+  const own = found.find(({ fileName }) => fileName === fileOf(at.cell))?.textSpan;
+  if (own === undefined) return "Put the cursor on a name to rename it.";
+
+  // Other cells see a shared name through an alias, which the language service treats as a name of its own.
+  const name = source.slice(own.start, own.start + own.length);
+  const shared = notebook(cells).cells.flatMap((cell) =>
+    cell.shares.map((declared) => ({ cell, ...declared })),
+  );
+  const definition = shared.find((each) => each.name === name);
+  if (definition !== undefined) {
+    const ends = [
+      [fileOf(definition.cell.id), offsetOf(definition.cell.source, definition)],
+      [`${folder}/globals.ts`, virtualFiles(cells)["globals.ts"]!.indexOf(` ${name} = `) + 1],
+    ] as const;
+    if (
+      ends.some(([file, offset]) =>
+        found.some(({ fileName, textSpan }) => fileName === file && textSpan.start === offset),
+      )
+    ) {
+      const rival = shared.find((each) => each.name === newName && each !== definition);
+      if (rival !== undefined)
+        return `Cell “${rival.cell.id}” already defines “${newName}”. Choose another name.`;
+      if (inputNameOf(definition.cell.id) !== null)
+        return `“${name}” is the name of an input, which the code cannot change.`;
+      for (const [file, offset] of ends) found.push(...((await find(file, offset)) ?? []));
+    }
+  }
+  if (found.some(({ fileName }) => !fileName.startsWith(`${folder}/`)))
+    return `“${name}” is defined by a library, so it cannot be renamed.`;
+
+  return cells.flatMap((cell) => {
+    const inCell = found.filter(
+      ({ fileName, textSpan }) => fileName === fileOf(cell.id) && textSpan.start < cell.source.length,
+    );
+    const distinct = new Map(inCell.map((location) => [location.textSpan.start, location]));
+    return [...distinct.values()].map(({ textSpan, prefixText = "", suffixText = "" }) => ({
+      cell: cell.id,
+      ...placeAt(cell.source, textSpan.start),
+      length: textSpan.length,
+      text: `${prefixText}${newName}${suffixText}`,
+    }));
+  });
+}

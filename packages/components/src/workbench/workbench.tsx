@@ -1,0 +1,136 @@
+"use client";
+import { handlerOf, type Execution } from "@lightcone/diagrams/executions";
+import { useCallback, useEffect, useMemo, useRef, useState, type MouseEvent, type ReactNode } from "react";
+import { onCellKeyCapture } from "../cell/cell-keys.ts";
+import { RunButton } from "../cell/run-button.tsx";
+import { useLineLinks } from "../cell/show-line.ts";
+import { findHandler } from "../diagram/jump.ts";
+import { OnSelectContext } from "../diagram/selection.ts";
+import type { WantedPlace } from "../editor/editor.ts";
+import { cellAnchor } from "../notebook/anchors.ts";
+import { useNotebook } from "../notebook/context.ts";
+import "../styles/workbench.css";
+import "../styles/workbench-panes.css";
+import { CodePane } from "./code-pane.tsx";
+import { Divider } from "./divider.tsx";
+import { fitAboveKeyboard } from "./fit-above-keyboard.ts";
+import { SavedWorkBar } from "./saved-work-bar.tsx";
+import { StatePaneContext } from "./state-pane.tsx";
+import { usePanes } from "./use-panes.tsx";
+
+export type WorkbenchProps = {
+  /** The cell whose code produces the result. The editor starts with it. */
+  readonly cell: string;
+  readonly title: ReactNode;
+  /** More controls for the top line. */
+  readonly tools?: ReactNode;
+  readonly task?: ReactNode;
+  /** The task comes to the front whenever this changes. */
+  readonly taskKey?: string | number;
+  readonly result: ReactNode;
+  /** The main button, which Ctrl+Enter also presses. `stop` is null while nothing runs. */
+  readonly action: { readonly label: string; readonly run: () => void; readonly stop: (() => void) | null };
+  /** Whether cells have a lesson's code to compare with and to go back to; true by default. */
+  readonly hasOriginals?: boolean;
+};
+
+/** Code, result and state side by side, or as tabs in a narrow window. It fills its parent, inside a notebook. */
+export function Workbench({
+  cell,
+  title,
+  tools,
+  task,
+  taskKey,
+  result,
+  action,
+  hasOriginals = true,
+}: WorkbenchProps) {
+  const { session, project, state } = useNotebook(null);
+  const root = useRef<HTMLDivElement>(null);
+  const { tabs, pane, side, show } = usePanes(task !== undefined);
+  const [code, setCode] = useState<{ cell: string; wanted: WantedPlace | null }>({ cell, wanted: null });
+  const edited = code.cell in state.cells ? code.cell : cell; // another tab may delete a cell
+  const [element, setElement] = useState<HTMLElement | null>(null);
+  const [pictures, setPictures] = useState<readonly string[]>([]);
+  const statePane = useMemo(() => ({ element, pictures, setPictures }), [element, pictures]);
+  const [shownTask, setShownTask] = useState(taskKey);
+  if (shownTask !== taskKey) {
+    setShownTask(taskKey);
+    show("task");
+  }
+  useEffect(() => fitAboveKeyboard(root.current!), []);
+
+  const showCode = (id: string, wanted: WantedPlace | null = null) => {
+    if (!project.cells().some((each) => each.id === id) || !(id in state.cells)) return;
+    setCode({ cell: id, wanted });
+    show("code");
+  };
+  useLineLinks(showCode);
+  const followCellLink = (event: MouseEvent) => {
+    const href = (event.target as Element).closest("a")?.getAttribute("href");
+    const linked = session.lesson.cells.find(({ id }) => href === `#${cellAnchor(id)}`);
+    if (linked === undefined || event.defaultPrevented) return;
+    event.preventDefault();
+    showCode(linked.id);
+  };
+  const revealHandler = useCallback(
+    (execution: Execution, event: number) => {
+      // A new result may select an event by itself, and must not move the code under the reader's hands.
+      if (document.activeElement?.closest(".lc-editor")) return;
+      const handler = handlerOf(execution, event);
+      const found = handler && findHandler(project.cells(), cell, handler);
+      setCode((now) => ({ cell: found?.cell ?? now.cell, wanted: found && { ...found, takesFocus: false } }));
+    },
+    [project, cell],
+  );
+  const run = () => {
+    show("result");
+    action.run();
+  };
+  const actions = { run, runAll: run, stop: action.stop, next: () => {} };
+
+  return (
+    <div
+      ref={root}
+      className="lc-workbench"
+      onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
+      onClick={followCellLink}
+    >
+      <div className="lc-workbench-head">
+        <div className="lc-workbench-title">{title}</div>
+        <RunButton actions={actions} label={action.label} />
+        {tools}
+      </div>
+      <div className="lc-panes" data-side={side} data-has-state={pictures.length > 0}>
+        {tabs}
+        <div {...pane("code")}>
+          <CodePane
+            cell={edited}
+            wanted={code.wanted}
+            onCell={showCode}
+            onLeave={() => root.current!.querySelector<HTMLElement>(".lc-run")!.focus()}
+          />
+          {hasOriginals && <SavedWorkBar key={edited} cell={edited} />}
+        </div>
+        <Divider name="code" label="Width of the code" orientation="vertical" usual={48} />
+        {task !== undefined && (
+          <div key={taskKey} {...pane("task")}>
+            {task}
+          </div>
+        )}
+        <div {...pane("result")}>
+          <OnSelectContext value={revealHandler}>
+            <StatePaneContext value={statePane}>{result}</StatePaneContext>
+          </OnSelectContext>
+        </div>
+        <Divider name="result" label="Height of the result" orientation="horizontal" usual={60} />
+        <div {...pane("state")}>
+          <div className="lc-space-time" ref={setElement} />
+          <p className="lc-remark lc-state-hint">
+            Select an event in a picture to see its handler, its messages and the state of every node.
+          </p>
+        </div>
+      </div>
+    </div>
+  );
+}
