@@ -19,6 +19,7 @@ import {
   type ReactNode,
 } from "react";
 import { showLine } from "../../cell/show-line.ts";
+import { StatePane } from "../../workbench/state-pane.tsx";
 import { ShownByContext } from "../context.ts";
 import { Inspector } from "../inspector.tsx";
 import { jumpAmong } from "../jump.ts";
@@ -207,28 +208,31 @@ export function Viewer({
             <SaveAs execution={execution} />
           </TimeBar>
         </div>
-        <div className="lc-viewer-state">
-          <World layout={layout} event={moment?.event ?? null} />
-          {moment !== null && (
-            <MomentPanel
-              name={momentName}
-              layout={layout}
-              cursor={moment}
-              message={cursor.message}
-              cone={kept === null ? null : kept === lit ? cone : coneOf(execution, kept)}
-              jump={jump}
-              onGo={goTo}
-              onMessage={cursor.read}
-              onCone={() => setKeepsCone(!keepsCone)}
-              onClose={() => {
-                player.pause();
-                cursor.clear();
-              }}
-            >
-              {moment.event !== null && faultControls?.(moment.event)}
-            </MomentPanel>
-          )}
-        </div>
+        <StatePane selection={moment?.event ?? null}>
+          {" "}
+          <div className="lc-viewer-state">
+            <World layout={layout} event={moment?.event ?? null} />
+            {moment !== null && (
+              <MomentPanel
+                name={momentName}
+                layout={layout}
+                cursor={moment}
+                message={cursor.message}
+                cone={kept === null ? null : kept === lit ? cone : coneOf(execution, kept)}
+                jump={jump}
+                onGo={goTo}
+                onMessage={cursor.read}
+                onCone={() => setKeepsCone(!keepsCone)}
+                onClose={() => {
+                  player.pause();
+                  cursor.clear();
+                }}
+              >
+                {moment.event !== null && faultControls?.(moment.event)}
+              </MomentPanel>
+            )}
+          </div>
+        </StatePane>
         <div className="lc-viewer-notes">
           {" "}
           <Stopped execution={execution} />
