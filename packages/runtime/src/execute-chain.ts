@@ -100,7 +100,11 @@ function runOnce(
     works += 1;
     return divider(work);
   };
-  const current: Meter = { spend: (events, status) => meter.spend(events, status) };
+  const current: Meter = {
+    spend: (events, status) => meter.spend(events, status),
+    left: () => meter.left?.() ?? budget.limit - budget.spent(),
+    failingSeeds: () => request.failingSeeds ?? [],
+  };
   const entryPoints = () => (host.warmRealm ?? host.standing ?? host.library).doors(current, divide);
   let hasThrown = false;
   const error = run(request, host, entryPoints, {

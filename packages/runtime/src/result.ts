@@ -54,6 +54,8 @@ export type RunRequest = {
   readonly seed: number;
   /** The number of events that the whole chain may spend. */
   readonly budget: number;
+  /** The seeds that failed in earlier runs of this cell. They can change which failure a test finds, but not whether it passes. */
+  readonly failingSeeds?: readonly number[] | undefined;
   /** Missing if the run is for the outputs. */
   readonly ask?: Ask | undefined;
 };

@@ -48,7 +48,11 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
   let meter: Meter = { spend() {} };
   let divide: Divide = (work) => work.compute(0, work.count);
   const entryPoints = library.doors(
-    { spend: (events, ...status) => meter.spend(events, ...status) },
+    {
+      spend: (events, ...status) => meter.spend(events, ...status),
+      left: () => meter.left?.() ?? Infinity,
+      failingSeeds: () => meter.failingSeeds?.() ?? [],
+    },
     (work) => divide(work),
   );
   freezeDeeply([entryPoints], prepared.intrinsics);

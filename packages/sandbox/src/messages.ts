@@ -140,6 +140,7 @@ const request = z.object({
   chain: z.array(cell).check(z.minLength(1)),
   seed: z.number(),
   budget: count,
+  failingSeeds: z.optional(z.array(z.number())),
   ask: z.optional(ask),
 }) satisfies z.ZodMiniType<RunRequest>;
 

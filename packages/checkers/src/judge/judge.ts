@@ -24,7 +24,7 @@ import { runCheck } from "./run-check.ts";
 import type { ServiceOptions } from "./scenarios/options.ts";
 import { readScenarios } from "./scenarios/read-scenarios.ts";
 import { runScenario } from "./scenarios/run-scenario.ts";
-import { checkSeedChoice, type SeedChoice, seedChoiceKeys, type SeedMemory } from "./seed-choice.ts";
+import { checkSeedChoice, type SeedChoice, seedChoiceKeys } from "./seed-choice.ts";
 
 /**
  * The checks of a test. The key of a check is either a sentence that should be true of the answer, or an id, in which
@@ -53,9 +53,8 @@ export type Verbs = {
   readonly simulate: typeof simulate;
   readonly sweep: typeof sweep;
   readonly shrink: typeof shrink;
-  /** Counts the events of service tests, and remembers their failing seeds. */
+  /** Counts the events of service tests, and knows their earlier failing seeds. */
   readonly meter?: Meter;
-  readonly memory?: SeedMemory | undefined;
 };
 
 /** Creates the functions for writing tests from the library functions of a host. */
@@ -145,13 +144,13 @@ export const { judge, overSeeds, serviceChecks, testService } = judging(verbs);
 function checksOfService(
   protocol: AnyProtocol,
   options: ServiceOptions<unknown>,
-  { meter, memory }: Verbs,
+  { meter }: Verbs,
 ): Record<string, Check> {
   checkProtocol(protocol);
   const checks = readScenarios(options).map((scenario) => {
     const withSeeds = (choice: SeedChoice, id: string) => {
       const given = Object.fromEntries(Object.entries(choice).filter(([, value]) => value !== undefined));
-      return runScenario(protocol, { ...scenario, id }, { memory, ...options, ...given }, meter ?? null);
+      return runScenario(protocol, { ...scenario, id }, { ...options, ...given }, meter ?? null);
     };
     return [
       scenario.id,

@@ -40,16 +40,24 @@ export function checkSeedChoice({ seed = 1, seedFactor = 1, first = [] }: SeedCh
 
 const seedsIn = (seeds: FailingSeeds, id: string) => (Object.hasOwn(seeds, id) ? seeds[id]! : []);
 
-/** The seeds of a check, in the order in which it tries them. */
+/** The seeds of a check, in the order in which it tries them. Those of the host only change the order, so all hosts agree on a pass. */
 export function seedsOf(
   id: string,
   count: number,
   { seed, first = [], seedFactor = 1, memory }: SeedChoice,
+  ofHost: readonly number[],
 ): number[] {
   if (seed !== undefined) return [seed];
   const given = Array.isArray(first) ? (first as number[]) : seedsIn(first as FailingSeeds, id);
   const usual = Array.from({ length: Math.ceil(count * seedFactor) }, (_, i) => i + 1);
-  return [...new Set([...given, ...seedsIn(memory?.read() ?? {}, id), ...usual])];
+  return [
+    ...new Set([
+      ...given,
+      ...seedsIn(memory?.read() ?? {}, id),
+      ...ofHost.filter((each) => usual.includes(each)),
+      ...usual,
+    ]),
+  ];
 }
 
 const mostRemembered = 8;

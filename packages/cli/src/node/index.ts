@@ -2,3 +2,4 @@
 export { exploreOverCores, type ExploreOverCores } from "./explore-over-cores.ts";
 export type { ExplorationExport } from "./load-exploration.ts";
 export { sweepOverCores, type OverCores, type SweepExport } from "./sweep-over-cores.ts";
+export { seedFile } from "./seed-file.ts";

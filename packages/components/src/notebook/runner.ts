@@ -5,6 +5,7 @@ import type { CellError, CellResult, CellSource, RunRequest, Shown } from "../re
 import { chainFor, chainShown, type Notebook } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy } from "./environment.ts";
 import type { explained } from "./explain-error.ts";
+import { rememberFailingSeeds } from "./failing-seeds.ts";
 import { gatherProgress } from "./progress.ts";
 import type { Store } from "./store.ts";
 
@@ -49,6 +50,7 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
   let live: Sandbox | null = null;
   let current = new AbortController();
   let queue: Promise<void> = Promise.resolve();
+  const seeds = rememberFailingSeeds();
   let waiting = 0; // number of tasks in the queue, including the current run
 
   /** Loads the same code for all cells of a lesson, so that the worker waiting for the next run already has it. */
@@ -98,11 +100,13 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
     }
     const progress = gatherProgress((news) => store.dispatch({ type: "progressed", cell: cell.id, ...news }));
     const [, sandbox, entryPoints] = loaded;
-    const request = { chain: chain.cells, seed: cell.seed, budget: cell.budget };
+    const request = { chain: chain.cells, seed: cell.seed, ...seeds.forRun(cell.id), budget: cell.budget };
     const result = await (superseded === null ? sandbox.run : sandbox.rerun)(request, progress, entryPoints);
     progress.end();
     const ended = isExplained(result) ? await explain(result, chain.cells, now, loaded[0]) : result;
-    if (!isSilenced()) end(ended, chain.cells);
+    if (isSilenced()) return;
+    seeds.learn(cell.id, result);
+    end(ended, chain.cells);
   }
 
   async function answer(cell: LessonCell, ask: Ask, stopped: AbortSignal): Promise<Shown> {
@@ -117,7 +121,7 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
     const chain = cells.some(({ id }) => id === cell.id) ? chainShown(notebook, cells, store, cell.id) : null;
     if (chain === null) return unanswered("The cells that produced this picture cannot run any more.");
     const { outputs, error } = await run(
-      { chain, seed: cell.seed, budget: cell.budget, ask },
+      { chain, seed: cell.seed, ...seeds.forQuestion(cell.id), budget: cell.budget, ask },
       {},
       entryPoints,
     );

@@ -3,7 +3,8 @@ import type { Answer, Part } from "./work.ts";
 
 /**
  * Lets all helpers of a pool do the first work without an answer together. After each round, every member gets the
- * messages of all. If there is only one helper, or the team gives up, the cell's worker must do the work.
+ * messages of all. If there is only one helper, or the team gives up, the cell's worker must do the work. It also
+ * does if the budget ends, so that a partial result does not depend on the size of the team.
  */
 export async function byTeam(pool: WorkerPool, answers: readonly Answer[]): Promise<Answer> {
   const { size } = pool;
@@ -15,8 +16,7 @@ export async function byTeam(pool: WorkerPool, answers: readonly Answer[]): Prom
         team.map(async (helper, member) => (await helper.play?.({ member, size, messages })) ?? failed),
       );
       const end = replies.find((reply): reply is Part => "kind" in reply);
-      if (end?.kind === "failed") return "here";
-      if (end !== undefined) return { texts: [end.kind === "done" ? end.text : ""], events: end.events };
+      if (end !== undefined) return end.kind === "done" ? { texts: [end.text], events: end.events } : "here";
       messages = replies as Int32Array[];
     }
   } finally {

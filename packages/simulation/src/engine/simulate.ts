@@ -12,6 +12,8 @@ export type Meter = {
   spend(events: number, status?: string): void;
   /** The events that may still be spent. A search uses it to end in time with what it has found. */
   left?(): number;
+  /** The seeds that failed in earlier runs of the same cell. A test of a service tries them first. */
+  failingSeeds?(): readonly number[];
 };
 
 /** The number of events between two calls of the meter. */

@@ -70,8 +70,9 @@ export function shareExploration(
         spent += events;
         meter?.spend(events, status);
       };
-      const exploration = exploreSpace(read({ spend }).task);
-      meter?.spend(Math.max(0, exploration.generated - spent)); // a team, too, counts up to the last state
+      const left = () => meter?.left?.() ?? Infinity;
+      const exploration = exploreSpace(read({ spend, left }).task);
+      meter?.spend(Math.min(Math.max(0, exploration.generated - spent), left())); // a team, too, counts up to the last state
       return withExplored(exploration, explored);
     },
   };

@@ -22,7 +22,7 @@ export function runScenario(
   const protocol = watched(given, scenario, said);
   const rules: Rules = { scenario, said, meter };
   const origin = originOfScenario(protocol, rules);
-  const seeds = seedsOf(scenario.id, scenario.seeds, choice);
+  const seeds = seedsOf(scenario.id, scenario.seeds, choice, meter?.failingSeeds?.() ?? []);
   let hasShownProgress = scenario.progress === false;
   for (const [done, seed] of seeds.entries()) {
     choice.onProgress?.({ check: scenario.sentence, seed, done, of: seeds.length });

@@ -1,0 +1,36 @@
+import type { CellResult, RunRequest } from "../result.ts";
+
+type Seeds = Pick<RunRequest, "failingSeeds">;
+
+const mostRemembered = 8;
+
+/** Remembers the seeds with which the tests of each cell have failed, so that its next run tries them first. */
+export function rememberFailingSeeds() {
+  const cells = new Map<string, { readonly used: Seeds; readonly next: Seeds }>();
+  const forRun = (cell: string): Seeds => cells.get(cell)?.next ?? {};
+  return {
+    forRun,
+    /** A question repeats the latest run, which must find the same failure again. */
+    forQuestion: (cell: string): Seeds => cells.get(cell)?.used ?? {},
+    learn(cell: string, result: CellResult): void {
+      const used = forRun(cell);
+      const failingSeeds = [...new Set([...seedsIn(result), ...(used.failingSeeds ?? [])])].slice(
+        0,
+        mostRemembered,
+      );
+      if (failingSeeds.length > 0) cells.set(cell, { used, next: { failingSeeds } });
+    },
+  };
+}
+
+/** A result comes from the sandbox, so it may have any shape. */
+const seedsIn = ({ outputs }: CellResult): number[] =>
+  outputs.flatMap((output) => {
+    if (output.kind !== "shown" || output.shown.type !== "judgment") return [];
+    const { findings } = (output.shown.data ?? {}) as {
+      readonly findings?: ({ readonly seed?: number } | null)[];
+    };
+    return Array.isArray(findings)
+      ? findings.map((finding) => finding?.seed ?? NaN).filter(Number.isSafeInteger)
+      : [];
+  });
