@@ -1,11 +1,16 @@
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defineConfig, mergeConfig } from "vitest/config";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
+const { resolve } = createRequire(here("../simulation/package.json"));
 const isDeep = Boolean(process.env["LIGHTCONE_DEEP"]);
 
 /** The test configuration of every project. */
 const shared = defineConfig({
+  // As in the command: Immer's default build reads `process.env`, and cells have no `process`.
+  resolve: { alias: { immer: join(dirname(resolve("immer/package.json")), "dist/immer.production.mjs") } },
   test: {
     // Any folder, because a test file that the pattern missed would never run.
     include: ["**/*.test.{ts,tsx}"],

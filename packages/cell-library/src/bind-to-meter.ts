@@ -9,6 +9,8 @@ import type * as judge from "@lightcone/checkers/judge";
 import type * as transactions from "@lightcone/checkers/transactions";
 import type * as simulation from "@lightcone/simulation";
 import type { Meter } from "@lightcone/simulation";
+import { withoutPrints } from "@lightcone/simulation/parts";
+import { withFailedSweeps } from "./run-events.ts";
 
 export type Module = Readonly<Record<string, unknown>>;
 
@@ -24,7 +26,8 @@ export type Divide = <Result>(work: {
 
 /** The exports of a module that replace its own, because they use the meter. */
 export function bindToMeter(name: string, module: Module, meter: Meter, divide: Divide): Module {
-  if (name === "@lightcone/simulation") return meteredSimulation(module as Simulation, meter, divide);
+  if (name === "@lightcone/simulation")
+    return withFailedSweeps(meteredSimulation(module as Simulation, meter, divide), meter);
   if (name === "@lightcone/checkers") return meteredCheckers(module as Checkers, meter, divide);
   if (name === "@lightcone/checkers/impossibility") return meteredMachines(module as Machines, meter);
   if (name === "@lightcone/checkers/judge") return meteredJudge(module as Judge, meter, divide);
@@ -94,7 +97,7 @@ const meteredCheckers = (
   checkLinearizability: (specification, history, options) =>
     checkLinearizability(specification, history, options, meter),
   classify: (history, options) => classify(history, options, meter),
-  shrink: (run, predicate, options) => shrink(run, predicate, options, meter),
+  shrink: (run, predicate, options) => withoutPrints(() => shrink(run, predicate, options, meter)),
   bySweep: (options, range) => bySweep(options, range, meter),
   byExploration: (options) => byExploration(options, meter),
 });

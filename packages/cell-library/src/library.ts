@@ -6,6 +6,7 @@ import type { Meter } from "@lightcone/simulation";
 import { answer } from "./answer.ts";
 import { bindToMeter, type Divide, type Module } from "./bind-to-meter.ts";
 import { present } from "./present.ts";
+import { runEvents } from "./run-events.ts";
 
 /** The entry points of a package that cells may import. Its claims and its package.json are not among them. */
 const entryPointsOf = ({
@@ -25,6 +26,7 @@ export const names: readonly string[] = [
   ...entryPointsOf(checkers),
   ...entryPointsOf(protocols),
   ...entryPointsOf(matrix),
+  "@lightcone/simulation/draft",
 ];
 
 /** The loaded modules, by name. */
@@ -41,6 +43,7 @@ export const libraryOf = (loaded: Loaded) => ({
     ),
   present,
   answer,
+  runEvents,
 });
 
 const loaded: Record<string, Module> = {};

@@ -8,6 +8,7 @@ import {
   summaryToJson,
 } from "@lightcone/simulation";
 import { isChart, presentChart } from "./present-chart.ts";
+import { type Describer, withCallers } from "./run-events.ts";
 
 type Shown = { readonly type: string; readonly data: unknown };
 
@@ -19,10 +20,11 @@ const short = 300;
 const limits = { limit: 100_000, size: 2_000_000 };
 
 /** The data for the picture of a value; null if the page cannot draw it. */
-export function present(value: unknown): Shown | null {
+export function present(value: unknown, describer?: Describer): Shown | null {
   if (value instanceof Run) return { type: "execution", data: presentRun(value) };
   if (!isRecord(value)) return null;
-  if (value["format"] === "lightcone-judgment") return { type: "judgment", data: value };
+  if (value["format"] === "lightcone-judgment")
+    return { type: "judgment", data: withCallers(value, describer) };
   if (isExecution(value)) return { type: "execution", data: value };
   if (isExecution(value["execution"])) return { type: "execution", data: value["execution"] };
   if (isExploration(value)) return { type: "exploration", data: value };

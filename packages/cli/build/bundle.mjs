@@ -20,8 +20,12 @@ export async function bundle(dist, hash, options) {
   const { metafile } = await build({
     entryPoints: { ...inside, ...Object.fromEntries(points.map(({ name, source }) => [name, source])) },
     external: ["esbuild", "tinypool", "react", "react-dom", "typescript"], // they look for their own files
-    // Of the two builds of this package, only the one for browsers consists of ES modules. Both do the same.
-    alias: { yaml: join(dirname(resolve("yaml/package.json")), "browser/index.js") },
+    alias: {
+      // Of the two builds of this package, only the one for browsers consists of ES modules. Both do the same.
+      yaml: join(dirname(resolve("yaml/package.json")), "browser/index.js"),
+      // The default build reads `process.env` at every change of an array, and cells have no `process`.
+      immer: join(dirname(resolve("immer/package.json")), "dist/immer.production.mjs"),
+    },
     define: { BUILD_HASH: JSON.stringify(hash) },
     absWorkingDir: root,
     outdir: join(dist, "lib"),

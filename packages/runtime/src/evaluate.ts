@@ -1,18 +1,21 @@
+import { callersOf, positionOf } from "./callers.ts";
 import { functionIn, linesBefore } from "./compile.ts";
+import { consoleOf, printTo } from "./console.ts";
 import { failureOf, isOverflow, overBudget, type Failure } from "./failure.ts";
 import { freezeDeeply, isObject } from "./freeze.ts";
+import { inspect } from "./inspect/inspect.ts";
 import type { Exports, Script } from "./library.ts";
 import { link } from "./link.ts";
 import type { Marks } from "./locate/marks.ts";
 import type { Budget } from "./meter.ts";
-import { openOutputs, type Outputs } from "./outputs.ts";
+import type { Outputs } from "./outputs.ts";
 import type { Prepared } from "./prepare.ts";
 import { descriptorOf, valuesOf } from "./pristine.ts";
 import { prelude, type Prelude } from "./realm/prelude.ts";
 import type { Realm } from "./realm/realm.ts";
 import type { CellError } from "./result.ts";
 import { openScripts } from "./scripts.ts";
-import { frameOf, type Frame } from "./stack.ts";
+import { frameOf, framesIn, framesOf, type Frame } from "./stack.ts";
 import type { WarmRealm } from "./warm-realm.ts";
 import type { Transpiled } from "./transpile.ts";
 
@@ -41,12 +44,14 @@ export function evaluate(cells: readonly Prepared[], context: Context): CellErro
   const { warmRealm } = context;
   const prepared = warmRealm?.prepared ?? prelude(context.realm, context.seed);
   let isRestored = false; // without an error, `evaluateIn` leaves a restored realm
+  printTo(context.outputs.print);
   try {
     if (warmRealm === null) freezeDeeply([context.entryPoints], prepared.intrinsics);
     const error = evaluateIn(prepared, cells, context);
     isRestored = error === null;
     return error;
   } finally {
+    printTo(null);
     if (warmRealm === null) prepared.remove();
     else if (!isRestored) prepared.restore(); // reading an error may have run the cell's code again
   }
@@ -88,15 +93,25 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
   const fail = (failure: Failure, frame: Frame | null, place: number): CellError => {
     const cell = cells[frame?.cell ?? place] ?? cells[place]!;
     const { line, column } = positionOf(frame, above, cell.transpiled);
-    return { ...failure, cell: cell.transpiled.id, line, column: isOverflow(failure) ? null : column };
+    const earlier = place < cells.length - 1 && { failedCell: cells[place]!.transpiled.id };
+    return {
+      ...failure,
+      cell: cell.transpiled.id,
+      line,
+      column: isOverflow(failure) ? null : column,
+      ...earlier,
+    };
   };
   const failAt = (failure: Failure, error: unknown, place: number): CellError => {
     context.onThrow();
-    return fail(
-      failure,
-      marks === null ? frameOf(error, place, isOverflow(failure)) : marks.frameOf(error),
-      place,
-    );
+    const frame = marks === null ? frameOf(error, place, isOverflow(failure)) : marks.frameOf(error);
+    const located = fail(failure, frame, place);
+    if (failure.kind === "budget") return located;
+    const frames =
+      frame === null || isOverflow(failure) ? [] : [frame, ...(marks?.openCalls() ?? framesOf(error))];
+    const callers = callersOf(frames, above, cells);
+    const during = marks === null ? outputs.explain(error) : null;
+    return { ...located, ...(callers.length > 1 && { callers }), ...(during && { during }) };
   };
 
   for (const [place, cell] of cells.entries()) {
@@ -110,7 +125,12 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
       continue;
     }
     const before = { events: budget.spent(), works: works() };
-    const scope = scopeOf(transpiled, [imported, defined, provided(isLast ? outputs : silent())]);
+    if (isLast) outputs.begin({ inspect, callersIn: (stack) => callersOf(framesIn(stack), above, cells) });
+    const provided = new Map<string, unknown>([
+      ["console", consoleOf(isLast ? null : transpiled.id)],
+      ["show", isLast ? outputs.show : () => {}],
+    ]);
+    const scope = scopeOf(transpiled, [imported, defined, provided]);
     marks?.scope.forEach((value, name) => scope.set(name, value));
     const code = () => marks?.mark(transpiled.code, place, above) ?? transpiled.code;
     const body = attempt(() => functionOf(realm, [...scope.keys()], code(), place));
@@ -153,19 +173,6 @@ function attempt<Value>(run: () => Value): Outcome<Value> {
   }
 }
 
-/** Discards the outputs of all cells before the last. */
-function silent(): Outputs {
-  const outputs = openOutputs({ present: () => null }, () => {});
-  outputs.close();
-  return outputs;
-}
-
-const provided = ({ console, show }: Outputs): ReadonlyMap<string, unknown> =>
-  new Map<string, unknown>([
-    ["console", console],
-    ["show", show],
-  ]);
-
 /** The value of each name that the cell imports or uses. If several sources have a name, the first one counts. */
 function scopeOf(
   { cell }: Transpiled,
@@ -178,13 +185,4 @@ function scopeOf(
     if (source !== undefined) scope.set(name, source.get(name));
   }
   return scope;
-}
-
-/** The position of a frame in the source of its cell; null if it is after the end of the source. */
-function positionOf(frame: Frame | null, above: number, { source, placeOf }: Transpiled) {
-  if (frame === null || frame.line - above > source.split("\n").length) return { line: null, column: null };
-  // If a class at the very beginning throws an error in its head, V8 reports a line before the code.
-  if (frame.line <= above) return { line: 1, column: null };
-  const line = frame.line - above;
-  return frame.column === null ? { line, column: null } : placeOf(line, frame.column);
 }

@@ -65,7 +65,10 @@ export function runChain(
     const again = runOnce(request, quiet, answers, (_, work) => work.compute(0, work.count), openMarks());
     const found = again.hasThrown && again.result.error?.kind === error.kind ? again.result.error : null;
     const { cell, line, column } = found ?? { cell: error.cell, line: null, column: null };
-    return { ...result, error: { ...error, cell, line, column } };
+    return {
+      ...result,
+      error: { ...error, cell, line, column, ...(found?.callers && { callers: found.callers }) },
+    };
   } catch {
     return result; // the cell has broken built-in objects for good
   }

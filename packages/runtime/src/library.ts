@@ -1,5 +1,5 @@
 import type { Divide } from "./division/work.ts";
-import type { Shown } from "./result.ts";
+import type { Caller, EventPlace, FailedEvent, Level, Prints, Shown } from "./result.ts";
 
 /**
  * Counts simulated events. `spend` throws if the budget is used up, and the host can report progress. `status`
@@ -42,10 +42,33 @@ export type Library = {
    */
   doors(meter: Meter, divide: Divide): Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   /** Describes a value given to `show`, so that it can be drawn; null if the library does not know the value. */
-  present(value: unknown): Shown | null;
+  present(value: unknown, describer?: Describer): Shown | null;
+  readonly runEvents?: RunEvents;
   /**
    * Answers a question about such a value; null if the question does not apply. The meter has a new budget, as large as
    * that of the whole chain. An error becomes the answer `{ type: "refused", data: { message } }`.
    */
   answer?(value: unknown, question: unknown, meter: Meter): Shown | null;
+};
+
+/** Describes stacks and values for the library, in the way that the runtime does. */
+export type Describer = { callersIn(stack: string): readonly Caller[]; inspect(value: unknown): string };
+
+/** Connects prints and exceptions with the events of simulated runs. A run is identified by its `trace`. */
+export type RunEvents = {
+  /** Called before every print. Returns its event, null outside of runs, or "captured" if the line must not appear. */
+  reportPrint(
+    level: Level,
+    text: () => string,
+  ): (EventPlace & { readonly seed: number; readonly trace: object | null }) | "captured" | null;
+  /** Null unless the value is a run that has printed. `repeat` runs it again for its most important lines. */
+  printsOf(value: unknown): { readonly trace: object; readonly count: number; repeat(): Prints } | null;
+  /** The event in which an error was thrown, and values that explain it; null if no handler threw it. */
+  exceptionOf(
+    error: unknown,
+    describer: Describer,
+  ): {
+    readonly during: FailedEvent;
+    readonly pictures: readonly { readonly value: unknown; readonly caption: string }[];
+  } | null;
 };

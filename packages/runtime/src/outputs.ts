@@ -1,18 +1,22 @@
+import type { Printer } from "./console.ts";
 import { inspect } from "./inspect/inspect.ts";
 import { cut } from "./inspect/text.ts";
-import type { Library } from "./library.ts";
+import type { Describer, Library } from "./library.ts";
+import { openPrintedRuns } from "./printed-runs.ts";
 import { append } from "./pristine.ts";
 import { tableOf } from "./table.ts";
-import type { Output, Shown } from "./result.ts";
+import type { FailedEvent, Output, Shown } from "./result.ts";
 
 /** The maximum output of a cell: console lines, characters, shown values and pictures. The rest is only counted. */
 const caps = { lines: 500, characters: 50_000, shown: 100, pictures: 20 };
 
-type Level = Extract<Output, { kind: "console" }>["level"];
-
 /** The outputs of a cell, and the functions in its scope that produce them. */
 export type Outputs = {
-  readonly console: Readonly<Record<Level | "table", (...values: readonly unknown[]) => void>>;
+  readonly print: Printer;
+  /** Starts the outputs. Those of the cells before the last one are discarded. */
+  begin(describer: Describer): void;
+  /** If a handler threw the error, outputs the pictures that explain it and returns its event. */
+  explain(error: unknown): FailedEvent | null;
   show(value: unknown, caption?: unknown): void;
   /** Outputs the value of the last expression, unless it is undefined. */
   value(value: unknown): void;
@@ -27,11 +31,14 @@ export type Asking = { readonly shown: number; answer(value: unknown): Shown | n
 
 /** Collects outputs within the limits and calls `emit` with each. Outputs over the limit cost almost nothing. */
 export function openOutputs(
-  library: Pick<Library, "present">,
+  library: Pick<Library, "present" | "runEvents">,
   emit: (output: Output) => void,
   asking: Asking | null = null,
 ): Outputs {
   const outputs: Output[] = [];
+  const { runEvents } = library;
+  const printedRuns = openPrintedRuns(runEvents);
+  let describer: Describer | undefined;
   let isOpen = true;
   let lines = 0;
   let characters = 0;
@@ -45,48 +52,56 @@ export function openOutputs(
     emit(output);
   };
   const hasRoom = (isLine: boolean) => {
-    if (!isOpen) return false;
+    if (!isOpen || describer === undefined) return false;
     const isFull = isLine ? lines >= caps.lines || characters >= caps.characters : shown >= caps.shown;
     if (isFull) omitted += 1;
     return !isFull;
   };
-  const print =
-    (level: Level) =>
-    (...values: readonly unknown[]) => {
-      if (!hasRoom(true)) return;
-      const { kept, left } = cut(lineOf(values), caps.characters - characters);
-      lines += 1;
-      characters += kept.length;
-      put({ kind: "console", level, text: left === 0 ? kept : `${kept}…` });
-    };
-  const picture = (value: unknown, caption: string | null, known: Shown) => {
-    if (pictures >= caps.pictures) return void (omitted += 1);
+  const print: Printer = (method, values, from) => {
+    const level = method === "table" ? "log" : method;
+    const place = runEvents?.reportPrint(level, () => lineOf(values)) ?? null;
+    if (place === "captured") return;
+    if (method === "table" && place === null && from === null) return show(tableOf(values[0]) ?? values[0]);
+    if (!hasRoom(true)) return;
+    const { kept, left } = cut(lineOf(values), caps.characters - characters);
+    lines += 1;
+    characters += kept.length;
+    const text = left === 0 ? kept : `${kept}…`;
+    const line = { kind: "console", level, text, ...(from !== null && { from }) } as const;
+    if (place === null) return put(line);
+    const { trace, ...at } = place;
+    put({ ...line, at: { ...at, run: printedRuns.add(trace, at.event) } });
+  };
+  const picture = (value: unknown, caption: string | null, known: Shown, isOfError: boolean) => {
+    if (pictures >= caps.pictures && !isOfError) return void (omitted += 1);
     const place = pictures++;
-    if (asking === null) return put({ kind: "shown", caption, shown: known });
+    if (asking === null) {
+      const prints = orNull(() => printedRuns.fieldsOf(value));
+      return put({ kind: "shown", caption, shown: known, ...prints, ...(isOfError && { isOfError }) });
+    }
     const answer = place === asking.shown ? asking.answer(value) : null;
     if (answer !== null) put({ kind: "shown", caption, shown: answer });
   };
-  const describe = (value: unknown, caption: string | null) => {
-    const known = present(library, value);
-    if (known !== null) picture(value, caption, known);
-    else put({ kind: "value", text: caption === null ? inspect(value) : `${caption}: ${inspect(value)}` });
+  const describe = (value: unknown, caption: string | null, isOfError = false) => {
+    const known = orNull(() => library.present(value, describer));
+    if (known !== null) picture(value, caption, known, isOfError);
+    else if (!isOfError)
+      put({ kind: "value", text: caption === null ? inspect(value) : `${caption}: ${inspect(value)}` });
+  };
+  const show = (value: unknown, caption?: unknown) => {
+    if (!hasRoom(false)) return;
+    shown += 1;
+    describe(value, caption === undefined ? null : cut(wordsOf(caption), 1000).kept);
   };
   return {
-    console: {
-      log: print("log"),
-      info: print("info"),
-      warn: print("warn"),
-      error: print("error"),
-      table(value) {
-        if (!hasRoom(false)) return;
-        shown += 1;
-        describe(tableOf(value) ?? value, null);
-      },
-    },
-    show(value, caption) {
-      if (!hasRoom(false)) return;
-      shown += 1;
-      describe(value, caption === undefined ? null : cut(wordsOf(caption), 1000).kept);
+    print,
+    show,
+    begin: (given) => void (describer = given),
+    explain(error) {
+      const exception = orNull(() => describer && runEvents?.exceptionOf(error, describer));
+      if (!exception) return null;
+      for (const { value, caption } of exception.pictures) describe(value, caption, true);
+      return exception.during;
     },
     value(value) {
       if (value !== undefined) describe(value, null);
@@ -113,9 +128,9 @@ function lineOf(values: readonly unknown[]): string {
 }
 
 /** If the library throws while it looks at a value, the value counts as unknown. */
-function present(library: Pick<Library, "present">, value: unknown) {
+function orNull<Value>(look: () => Value): Value | null {
   try {
-    return library.present(value);
+    return look();
   } catch {
     return null;
   }

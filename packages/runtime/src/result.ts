@@ -11,8 +11,29 @@ export type CellSource = {
 /** A value that the library knows how to draw. The runtime does not look inside. */
 export type Shown = { readonly type: string; readonly data: unknown };
 
+export type Level = "log" | "info" | "warn" | "error";
+
+/** An event of a simulated run. */
+export type EventPlace = { readonly event: number; readonly node: string; readonly timeMs: number };
+
+/** Lines that a run printed, and the number of those that were left out. */
+export type Prints = {
+  readonly lines: readonly ({ readonly level: Level; readonly text: string } & {
+    readonly [Field in keyof EventPlace]?: EventPlace[Field] | undefined;
+  })[];
+  readonly omitted: number;
+};
+
 export type Output =
-  | { readonly kind: "console"; readonly level: "log" | "info" | "warn" | "error"; readonly text: string }
+  | {
+      readonly kind: "console";
+      readonly level: Level;
+      readonly text: string;
+      /** The event that printed it. `run` numbers the cell's runs that printed; it is null if the run has no trace. */
+      readonly at?: (EventPlace & { readonly seed: number; readonly run: number | null }) | undefined;
+      /** The cell that contains the call, if that is another one. */
+      readonly from?: string | undefined;
+    }
   /** The number of console lines, values and pictures that were omitted because of the limits. */
   | { readonly kind: "omitted"; readonly lines: number }
   /**
@@ -21,7 +42,28 @@ export type Output =
    */
   | { readonly kind: "value"; readonly text: string }
   /** A value that the library can draw, with the caption given to `show`. */
-  | { readonly kind: "shown"; readonly caption: string | null; readonly shown: Shown };
+  | {
+      readonly kind: "shown";
+      readonly caption: string | null;
+      readonly shown: Shown;
+      /** The number by which console lines refer to this run. */
+      readonly run?: number | undefined;
+      /** Prints of this run that are not among the console lines. */
+      readonly prints?: Prints | undefined;
+      /** Whether the runtime added the picture to explain the cell's error. */
+      readonly isOfError?: boolean | undefined;
+    };
+
+/** A line that was running when an error was thrown, with its code. */
+export type Caller = { readonly cell: string; readonly line: number; readonly code: string };
+
+/** The event in which a handler threw. The node's previous state and the message are in JavaScript notation. */
+export type FailedEvent = EventPlace & {
+  readonly seed: number;
+  readonly handler: string;
+  readonly state: string;
+  readonly message: string | null;
+};
 
 /** An error and its position: line and column count from 1, in the source of the named cell. */
 export type CellError = {
@@ -33,6 +75,11 @@ export type CellError = {
   readonly message: string;
   /** What the learner can do about it, or null. */
   readonly hint: string | null;
+  /** The line of the error and its callers, innermost first. Missing if there is only one line. */
+  readonly callers?: readonly Caller[] | undefined;
+  readonly during?: FailedEvent | undefined;
+  /** The earlier cell of the chain that failed while it ran. The last cell has then not run. */
+  readonly failedCell?: string | undefined;
 };
 
 export type CellResult = {

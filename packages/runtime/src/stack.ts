@@ -26,6 +26,19 @@ export function innermost(stack: string): Frame | null {
   return null;
 }
 
+/** All frames in the code of cells, innermost first. */
+export const framesIn = (stack: string): Frame[] =>
+  stack.split("\n", 200).flatMap((line) => innermost(line) ?? []);
+
+/** The frames of an error; none if reading its stack throws. */
+export function framesOf(error: unknown): Frame[] {
+  try {
+    return framesIn((error as { stack: string }).stack);
+  } catch {
+    return [];
+  }
+}
+
 /**
  * The innermost frame in the code of a cell that occurs again, or null. In a recursion, this is a call. The innermost
  * frame itself is a call or the head of the function, depending on what the engine has optimized.

@@ -112,11 +112,27 @@ const place = z.nullable(z.int().check(z.positive()));
 
 const shown = z.object({ type: z.string(), data: z.unknown() }) satisfies z.ZodMiniType<Shown>;
 
+const line = { level: z.enum(["log", "info", "warn", "error"]), text: z.string() };
+const event = z.object({ event: count, node: z.string(), timeMs: z.number() });
+const prints = z.object({ lines: z.readonly(z.array(z.extend(z.partial(event), line))), omitted: count });
+
 const output = z.discriminatedUnion("kind", [
-  z.object({ kind: z.literal("console"), level: z.enum(["log", "info", "warn", "error"]), text: z.string() }),
+  z.object({
+    kind: z.literal("console"),
+    ...line,
+    at: z.optional(z.extend(event, { seed: z.number(), run: z.nullable(count) })),
+    from: z.optional(z.string()),
+  }),
   z.object({ kind: z.literal("omitted"), lines: count }),
   z.object({ kind: z.literal("value"), text: z.string() }),
-  z.object({ kind: z.literal("shown"), caption: z.nullable(z.string()), shown }),
+  z.object({
+    kind: z.literal("shown"),
+    caption: z.nullable(z.string()),
+    shown,
+    run: z.optional(count),
+    prints: z.optional(prints),
+    isOfError: z.optional(z.boolean()),
+  }),
 ]) satisfies z.ZodMiniType<Output>;
 
 const error = z.object({
@@ -126,6 +142,16 @@ const error = z.object({
   column: place,
   message: z.string(),
   hint: z.nullable(z.string()),
+  callers: z.optional(z.readonly(z.array(z.object({ cell: z.string(), line: count, code: z.string() })))),
+  during: z.optional(
+    z.extend(event, {
+      seed: z.number(),
+      handler: z.string(),
+      state: z.string(),
+      message: z.nullable(z.string()),
+    }),
+  ),
+  failedCell: z.optional(z.string()),
 }) satisfies z.ZodMiniType<CellError>;
 
 const cell = z.object({

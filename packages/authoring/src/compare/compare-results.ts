@@ -1,6 +1,7 @@
 /** Compares a recorded result with the current one. Every field is a result unless this file says otherwise. */
 import type { CellResult } from "@lightcone/runtime";
 import { isRecord } from "@lightcone/simulation/parts";
+import { withoutChangedPrints } from "./earlier-prints.ts";
 import { readPrinted } from "./printed-value.ts";
 import { isReworded, isRewritten, type Vocabulary } from "./wording.ts";
 
@@ -47,7 +48,10 @@ const withoutNumbers = (text: string) => text.replace(/\d[\d.,]*/g, "0");
 
 /** `own` is the vocabulary of the code that the cell runs. */
 export function compareResults(recorded: unknown, result: CellResult, own: Vocabulary): Difference {
-  return compare(recorded, JSON.parse(JSON.stringify(result)), true);
+  const current = JSON.parse(JSON.stringify(result)) as CellResult;
+  const whole = compare(recorded, current, true);
+  const rest = whole === "result" ? withoutChangedPrints(recorded, current) : null;
+  return rest === null ? whole : worst([compare(...rest, true), "presentation"]);
 
   function compare(before: unknown, now: unknown, inLibrary: boolean): Difference {
     if (before === now) return "none";

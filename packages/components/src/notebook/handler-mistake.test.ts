@@ -22,7 +22,7 @@ const tickets = defineProtocol({
 test.each([
   ['Ask of "tickets (new)" at node B returned number: a handler returns [state, ...effects].', "program:7"],
   ['init of "tickets (new)" at node A returned an empty array: a handler returns ...', "program:4"],
-  ['The state that Ask of "tickets (new)" at node A returned.votes is a Set: ...', "program:7"],
+  ['In the state that Ask of "tickets (new)" at node A returned, state.votes is a Set: ...', "program:7"],
   ['setTimer("tick") in init of "tickets (new)" at node A.betweenMs is [3, 2]: ...', "program:4"],
   ['The protocol "tickets (new)" has no onMessage.Answer: add it, or use one of Ask.', "program:6"],
   ['Ask sent a message to "C", which is not a node of this run: the nodes are A, B.', "program:7"],

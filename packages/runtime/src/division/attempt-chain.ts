@@ -1,3 +1,4 @@
+import { consoleCalls } from "../console.ts";
 import { type Host, runChain, type Stage } from "../execute-chain.ts";
 import type { CellResult, RunRequest } from "../result.ts";
 import type { Answer, Pending, Work } from "./work.ts";
@@ -43,11 +44,12 @@ type Leave = (left: Omit<Pending, "work" | "count">) => void;
 function beginWhole<Result>(stage: Stage, work: Work<Result>, handOver: number, leave: Leave): Result {
   const { budget, suspend, spendFrom } = stage;
   const before = budget.spent();
+  const calls = consoleCalls();
   spendFrom({
     spend(more, status) {
       budget.spend(more, status);
       const events = budget.spent() - before;
-      if (events < handOver) return;
+      if (events < handOver || consoleCalls() !== calls) return;
       leave({ done: 0, text: "", events, isForTeam: true });
       throw suspend();
     },
@@ -67,11 +69,12 @@ function begin<Result>(
   leave: Leave,
 ): Result {
   const before = budget.spent();
+  const calls = consoleCalls();
   let result = work.compute(0, 1);
   let done = 1;
   while (done < work.count) {
     const events = budget.spent() - before;
-    if (events >= handOver) {
+    if (events >= handOver && consoleCalls() === calls) {
       leave({ done, text: work.write(result), events });
       throw suspend();
     }

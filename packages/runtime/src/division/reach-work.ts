@@ -1,3 +1,4 @@
+import { consoleCalls } from "../console.ts";
 import { type Host, runChain, type Stage } from "../execute-chain.ts";
 import { type Budget, openBudget } from "../meter.ts";
 import { prelude } from "../realm/prelude.ts";
@@ -54,13 +55,16 @@ const { isView } = ArrayBuffer;
 
 function helpWith<Result>(work: Work<Result>, { budget, spendFrom }: Stage, host: Host): Helping {
   const left = budget.limit - budget.spent();
+  let calls = 0;
   const open = (): Budget => {
+    calls = consoleCalls();
     const own = openBudget(left, (events, status) => host.onProgress?.(events, status));
     spendFrom(own);
     return own;
   };
   const ended = (own: Budget, text: string | null): Part => {
     own.close();
+    if (consoleCalls() !== calls) return { kind: "failed" }; // the cell's own worker does the work again, and prints
     if (own.exhaustion() !== null) return { kind: "exhausted", events: left + 1 };
     return text === null ? { kind: "failed" } : { kind: "done", text, events: own.spent() };
   };

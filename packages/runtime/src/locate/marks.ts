@@ -18,6 +18,8 @@ export type Marks = {
   mark(code: string, place: number, above: number): string;
   /** The innermost position in a cell at which an error arose, as an engine would report it for the unmarked code. */
   frameOf(error: unknown): Frame | null;
+  /** The calls that have not returned, innermost first. After an error, these are its callers. */
+  openCalls(): Frame[];
 };
 
 /** The first cell begins after this many lines, so that a line in a text that a cell evaluates is in no cell. */
@@ -41,19 +43,19 @@ type Marked = {
 
 export function openMarks(): Marks {
   const cells: Marked[] = [];
-  const calls: { readonly cell: number; readonly at: number }[] = [];
+  const calls: { readonly cell: number; readonly at: number; readonly owner: number }[] = [];
   let nextLine = firstLine;
-  // A call that throws never leaves, so the innermost call is still current when the error arrives.
-  let current = -1;
+  // A call that throws never leaves, so the innermost call is still open when the error arrives.
+  const open: number[] = [];
+  let depth = 0;
   let count = 0;
   const entering = (call: number): number => {
     if ((count += 1) > mostMarks) throw new RangeError("The search for the position takes too long.");
-    const outer = current;
-    current = call;
-    return outer;
+    open[depth] = call;
+    return depth++;
   };
   const leaving = (outer: number, value: unknown): unknown => {
-    current = outer;
+    depth = outer;
     return value;
   };
 
@@ -64,8 +66,11 @@ export function openMarks(): Marks {
     ]),
     mark(code, place, above) {
       const additions = sitesOf(code)
-        .flatMap(({ start, end, at }) => [
-          { offset: start, text: ` ${leave}(${enter}(${calls.push({ cell: cells.length, at }) - 1}),` },
+        .flatMap(({ start, end, at, owner }) => [
+          {
+            offset: start,
+            text: ` ${leave}(${enter}(${calls.push({ cell: cells.length, at, owner }) - 1}),`,
+          },
           { offset: end, text: ")" },
         ])
         .sort((a, b) => a.offset - b.offset);
@@ -73,8 +78,19 @@ export function openMarks(): Marks {
       const padding = nextLine;
       cells.push({ place, code, above, padding, additions, text });
       nextLine += code.split("\n").length;
-      current = -1;
+      depth = 0;
       return "\n".repeat(padding) + text;
+    },
+    openCalls() {
+      const all = open
+        .slice(0, depth)
+        .map((call) => calls[call]!)
+        .reverse();
+      // A call is open while its arguments are evaluated, so only the innermost one in each function is a caller.
+      return all
+        .filter(({ cell, owner }, i) => cell !== all[i - 1]?.cell || owner !== all[i - 1]?.owner)
+        .slice(0, 100)
+        .map(({ cell, at }) => frameAt(cells[cell]!, at));
     },
     frameOf(error) {
       try {
@@ -82,7 +98,7 @@ export function openMarks(): Marks {
         if (count > mostMarks || typeof line !== "number") return null;
         // The kernel wraps the error of a handler that changes its state.
         const created = createdIn(cells, error) ?? createdIn(cells, cause);
-        const call = calls[current];
+        const call = calls[open[depth - 1] ?? -1];
         return created ?? (call === undefined ? null : frameAt(cells[call.cell]!, call.at));
       } catch {
         return null; // reading an error may run code of the cell

@@ -1,12 +1,14 @@
 import { parse } from "acorn";
 import { absentGlobals } from "../realm/absent.ts";
 
-/** An expression that may run code of the library. All three numbers are offsets in the code. */
+/** An expression that may run code of the library. All numbers are offsets in the code. */
 export type Site = {
   readonly start: number;
   readonly end: number;
   /** The position that V8 and Firefox report for it: the name after the last dot, or else its start. */
   readonly at: number;
+  /** The start of the function that contains it; -1 at the top level. */
+  readonly owner: number;
 };
 
 type Node = { readonly type: string; readonly start: number; readonly end: number } & Record<string, unknown>;
@@ -17,14 +19,16 @@ type Node = { readonly type: string; readonly start: number; readonly end: numbe
  */
 export function sitesOf(code: string): Site[] {
   const sites: Site[] = [];
-  const visit = (node: Node, role: string, isLink: boolean) => {
-    if (!isLink && isSite(node, role)) sites.push({ start: node.start, end: node.end, at: reportedAt(node) });
+  const visit = (node: Node, role: string, isLink: boolean, owner = -1) => {
+    if (!isLink && isSite(node, role))
+      sites.push({ start: node.start, end: node.end, at: reportedAt(node), owner });
     for (const [key, value] of Object.entries(node)) {
       // The links of `a?.b.c()` stay together, because `?.` skips them all. In `new a.b.C()`, a call would end the name.
       const begins = node.type === "ChainExpression" || (node.type === "NewExpression" && key === "callee");
       const continues = begins || (isLink && ["object", "callee", "tag"].includes(key));
       const name = node["operator"] === "delete" ? "delete" : `${node.type}.${key}`;
-      for (const child of [value].flat().filter(isNode)) visit(child, name, continues);
+      for (const child of [value].flat().filter(isNode))
+        visit(child, name, continues, node.type.includes("Function") ? node.start : owner);
     }
   };
   visit(

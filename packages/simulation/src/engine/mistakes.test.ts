@@ -210,7 +210,7 @@ const mistakes: [string, () => unknown, string][] = [
   [
     "a state that is not plain data",
     () => withInit({ votes: new Set() }),
-    'The state that init of "notes" at node A returned.votes is a Set: states and messages must be plain data (records, arrays, strings, finite numbers, booleans, null), so that a run can be compared and replayed.',
+    'In the state that init of "notes" at node A returned, state.votes is a Set: states and messages must be plain data (records, arrays, strings, finite numbers, booleans, null), so that a run can be compared and replayed. Use an array, with includes.',
   ],
   [
     "a partition without groups",

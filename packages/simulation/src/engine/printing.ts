@@ -1,5 +1,6 @@
 /** Tells a console in which event it is called. Handlers get no console from the kernel, so this state is global. */
 import type { NodeId } from "../protocol/protocol.ts";
+import type { Trace } from "../trace/trace.ts";
 import type { World } from "./world.ts";
 
 export const printLevels = ["log", "info", "warn", "error"] as const;
@@ -32,14 +33,22 @@ export function listenToPrints<Value>(next: PrintListener, work: () => Value): V
   }
 }
 
+/** Keeps the reported prints of `work` off the console. A listener still gets them. */
+export const withoutPrints = <Value>(work: () => Value): Value =>
+  listenToPrints(listener ?? (() => {}), work);
+
+/** An event with its run, which the trace identifies. */
+type PlaceInRun = PrintPlace & { readonly seed: number; readonly trace: Trace | null };
+
 /**
  * A console calls this before it prints. Returns "captured" if a listener took the line, and otherwise its event, or
  * null outside of runs.
  */
-export function reportPrint(level: PrintLevel, text: () => string): PrintPlace | "captured" | null {
+export function reportPrint(level: PrintLevel, text: () => string): PlaceInRun | "captured" | null {
   const place = running && placeIn(running);
   if (running) running.printCount++;
-  if (listener === null) return place;
+  if (listener === null)
+    return running && place && { ...place, seed: running.options.seed, trace: running.trace };
   listener(level, text, place);
   return "captured";
 }

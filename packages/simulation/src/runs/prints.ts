@@ -73,7 +73,7 @@ const shortened = (text: string): string =>
 
 /** The console of a cell reports its prints itself. The host's console, if there is one, is made to do so meanwhile. */
 function capture<Value>(listener: PrintListener, work: () => Value): Value {
-  const { console = {} } = globalThis as { console?: Record<string, unknown> };
+  const { console = {} } = globalThis as unknown as { console?: Record<string, unknown> };
   const originals = ([...printLevels, "debug"] as const).map((method) => [method, console[method]] as const);
   for (const [method] of originals)
     Reflect.set(console, method, (...values: unknown[]) => {

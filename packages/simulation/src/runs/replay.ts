@@ -1,4 +1,5 @@
 import type { SimulateOptions } from "../engine/options.ts";
+import { withoutPrints } from "../engine/printing.ts";
 import { type Meter, simulate } from "../engine/simulate.ts";
 import type { Protocol } from "../protocol/protocol.ts";
 import { storyOf } from "../trace/story.ts";
@@ -20,16 +21,18 @@ export function optionsOf({ options }: Run): SimulateOptions {
   };
 }
 
-/** Repeats a run: the same protocol, options and seed give the same run. */
+/** Repeats a run: the same protocol, options and seed give the same run. A cell prints its lines only if it shows the new run. */
 export const replay = <State>(
   run: Run<State>,
   changes: Partial<SimulateOptions> = {},
   meter?: Meter,
 ): Run<State> =>
-  simulate(
-    run.protocol as unknown as Protocol<State, { type: string }, string>,
-    { ...optionsOf(run), ...changes },
-    meter,
+  withoutPrints(() =>
+    simulate(
+      run.protocol as unknown as Protocol<State, { type: string }, string>,
+      { ...optionsOf(run), ...changes },
+      meter,
+    ),
   );
 
 /** The first difference between two runs that should be equal: the event, its description in each run, and advice. */

@@ -23,7 +23,12 @@ const deepest = 200;
  * `earlier` must be a checked value, such as the previous state. Parts that it has in the same place are skipped too.
  */
 export function freezeValue(value: unknown, what: () => string, earlier: unknown = null): void {
-  if (!freezePlain(value, earlier)) throw new Mistake(explain(value, what()));
+  if (freezePlain(value, earlier)) return;
+  const subject = what();
+  const rest = explain(value, "");
+  // A path can follow a name, but not a phrase such as "The state that init returned".
+  const noun = /^[.[]/.test(rest) ? /^The (\w+) /.exec(subject)?.[1] : undefined;
+  throw new Mistake(noun === undefined ? subject + rest : `In t${subject.slice(1)}, ${noun}${rest}`);
 }
 
 /**
@@ -97,7 +102,12 @@ export function flawOfArray(array: readonly unknown[]): string | null {
 }
 
 const notPlain = (path: string, what: string): string =>
-  `${path} is ${what}: states and messages must be plain data (records, arrays, strings, finite numbers, booleans, null), so that a run can be compared and replayed.`;
+  `${path} is ${what}: states and messages must be plain data (records, arrays, strings, finite numbers, booleans, null), so that a run can be compared and replayed.${replacements.get(what) ?? ""}`;
+
+const replacements = new Map([
+  ["a Set", " Use an array, with includes."],
+  ["a Map", " Use a record, such as { A: 1 }."],
+]);
 
 const nameOf = (value: object): string => {
   const name: unknown = value.constructor?.name;

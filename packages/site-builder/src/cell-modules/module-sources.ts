@@ -11,6 +11,9 @@ import { ts } from "./compiler.ts";
 
 const { resolve: locate } = createRequire(import.meta.url);
 
+/** Third-party packages that appear in no exported type, so the editor does not need them. */
+const wrapped = ["immer"];
+
 export type ModuleSources = {
   /** Texts by path under the root of the virtual disk. */
   readonly files: Record<string, string>;
@@ -75,7 +78,8 @@ async function addSource(file: string, files: Record<string, string>, needs: Set
       if (!existsSync(next)) throw new Error(`${path} imports "${specifier}", which does not exist.`);
       await addSource(next, files, needs);
     } else if (specifier.startsWith("@lightcone/")) needs.add(specifier);
-    else throw new Error(`${path} imports "${specifier}": modules for cells cannot use third-party code.`);
+    else if (!wrapped.includes(specifier))
+      throw new Error(`${path} imports "${specifier}": modules for cells cannot use third-party code.`);
   }
 }
 

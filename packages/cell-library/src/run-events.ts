@@ -1,0 +1,105 @@
+/** Connects the prints and the exceptions of a cell with the events of its runs. */
+import {
+  emptySummary,
+  merge,
+  type Meter,
+  Run,
+  runOf,
+  simulate,
+  type Summary,
+  sweep,
+} from "@lightcone/simulation";
+import {
+  isRecord,
+  printsOf,
+  reportPrint,
+  type Thrown,
+  thrownOf,
+  withOrigin,
+  withoutPrints,
+} from "@lightcone/simulation/parts";
+
+/** The runtime's functions that describe a stack and a value. */
+export type Describer = { callersIn(stack: string): unknown; inspect(value: unknown): string };
+
+const eventOf = ({ state, message, ...event }: NonNullable<Thrown["during"]>, { inspect }: Describer) => ({
+  ...event,
+  state: inspect(state),
+  message: message === null ? null : inspect(message),
+});
+
+/** The sweep that threw last, with a function that repeats it and counts exceptions instead. */
+let failedSweep: { readonly error: unknown; readonly count: number; repeat(): Summary } | null = null;
+
+export const runEvents = {
+  reportPrint,
+  printsOf(value: unknown) {
+    if (!(value instanceof Run) || value.printCount === 0) return null;
+    return { trace: value.trace, count: value.printCount, repeat: () => printsOf(value as Run) };
+  },
+  exceptionOf(error: unknown, describer: Describer) {
+    const { during } = thrownOf(error);
+    if (during === undefined) return null;
+    const run = runOf(error);
+    const pictures: { value: unknown; caption: string }[] = [];
+    if (run !== null) pictures.push({ value: run, caption: `Seed ${during.seed}, up to the exception` });
+    if (failedSweep !== null && failedSweep.error === error) {
+      const summary = failedSweep.repeat();
+      const caption =
+        summary.runs < failedSweep.count ? "The first seeds of the sweep" : "All seeds of the sweep";
+      if (summary.runs > 0) pictures.push({ value: summary, caption });
+    }
+    return { during: eventOf(during, describer), pictures };
+  },
+};
+
+/** Replaces the `sweep` of a module with one that still throws, but lets the cell show the results of the other seeds. */
+export function withFailedSweeps(module: { readonly sweep: typeof sweep }, meter: Meter): typeof module {
+  return {
+    ...module,
+    sweep(protocol, options, range) {
+      try {
+        return module.sweep(protocol, options, range);
+      } catch (error) {
+        const stopping = { ...options, onException: "stop" } as const;
+        const rerun = (seed: number, own?: Meter) =>
+          simulate(protocol, { ...stopping, ...range.vary?.(seed), seed, trace: true }, own) as Run;
+        const one = (index: number) =>
+          sweep(protocol, stopping, { ...range, from: range.from + index, count: 1 }, meter);
+        const repeat = () =>
+          withOrigin(
+            withoutPrints(() => mergeWhilePossible(range.count, one)),
+            { rerun },
+          );
+        failedSweep = { error, count: range.count, repeat };
+        throw error;
+      }
+    },
+  };
+}
+
+function mergeWhilePossible(count: number, summaryAt: (index: number) => Summary): Summary {
+  let summary = { ...emptySummary };
+  try {
+    for (let index = 0; index < count; index++) summary = merge(summary, summaryAt(index));
+  } catch {
+    // The budget is used up, or a measure throws too. The seeds so far are still worth showing.
+  }
+  return summary;
+}
+
+/** A judgment whose exceptions have lines of cells instead of the engine's stacks. */
+export function withCallers(
+  judgment: Readonly<Record<string, unknown>>,
+  describer: Describer | undefined,
+): unknown {
+  const { findings } = judgment;
+  if (!Array.isArray(findings) || describer === undefined) return judgment;
+  const located = (finding: unknown) => {
+    if (!isRecord(finding) || !isRecord(finding["thrown"])) return finding;
+    const { stack, during } = finding["thrown"] as Thrown;
+    const callers = describer.callersIn(stack);
+    return { ...finding, thrown: { callers, ...(during && { during: eventOf(during, describer) }) } };
+  };
+  return { ...judgment, findings: findings.map(located) };
+}
