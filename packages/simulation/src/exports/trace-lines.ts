@@ -55,6 +55,8 @@ export const readHeader = record<Header>({
   ),
   captions: orAbsent(listOf(record<ExecutionCaption>({ text, event: orNull(count), error: orAbsent(text) }))),
   endedAt: integer,
+  skipped: orAbsent(count),
+  carried: orAbsent(count),
   total: count,
   fingerprint: text,
   lines: record<Counts>({

@@ -1,0 +1,68 @@
+/** Finds the run that a question of the page is about. */
+import type { shrink } from "@lightcone/checkers";
+import { type Meter, Mistake, Run } from "@lightcone/simulation";
+import { groupDigits, type Origin, originOf, type RunAddress } from "@lightcone/simulation/parts";
+
+/** `shrink` of the checkers; undefined if the worker has not loaded them. */
+export type Shrink = typeof shrink | undefined;
+
+export type FoundRun = {
+  readonly run: Run;
+  readonly origin: Origin;
+  /** What shrinking has achieved. */
+  readonly note: string | null;
+};
+
+/** The run behind a shown value. Throws a `Mistake` if there is none. */
+export function findRun(value: unknown, address: RunAddress, meter: Meter, shrink: Shrink): FoundRun {
+  const { seed, size } = address;
+  const origin = originIn(value, address);
+  const rerun = seed === undefined ? undefined : origin.rerun?.(seed, meter);
+  const run =
+    rerun ?? (size === "original" || seed !== undefined ? origin.original : undefined) ?? origin.run;
+  if (run === undefined || (seed !== undefined && rerun === undefined && run.options.seed !== seed))
+    throw new Mistake(
+      "This result has no run that can be repeated. Show the result of simulate or sweep itself.",
+    );
+  if (size !== "shrunk") return { run, origin, note: null };
+  return { origin, ...shrunk(run, sameFailure(run, origin, address), meter, shrink) };
+}
+
+function originIn(value: unknown, { finding }: RunAddress): Origin {
+  if (value instanceof Run) return { run: value as Run };
+  const { findings, summary, history } = value as {
+    findings?: { id: string }[];
+    summary?: object;
+    history?: object;
+  };
+  const result = finding === undefined ? value : findings?.find(({ id }) => id === finding);
+  return originOf(result) ?? originOf(summary) ?? originOf(history) ?? {};
+}
+
+/** Null keeps the first violation, as `shrink` does by itself. */
+function sameFailure(run: Run, { holds, isSame }: Origin, { property }: RunAddress) {
+  if (property === undefined) return isSame ?? null;
+  if (holds !== undefined && Object.hasOwn(holds, property))
+    return (other: Run) => other.exception === null && !holds[property]!(other);
+  const violates = (other: Run) => other.violations.some((one) => one.property === property);
+  return run.violations[0]?.property === property || !violates(run) ? null : violates;
+}
+
+/** Shrinking takes hundreds of runs, so it has a budget of its own: some seconds. */
+const shrinkingEvents = 1_500_000;
+
+function shrunk(run: Run, isSame: ((run: Run) => boolean) | null, meter: Meter, shrink: Shrink) {
+  if (shrink === undefined) throw new Mistake("The code for shrinking is not loaded. Reload the page.");
+  let spent = 0;
+  const own: Meter = {
+    spend(events) {
+      spent += events;
+      meter.spend(0); // tells the host that the worker is alive
+    },
+  };
+  const { run: small, complete } = shrink(run, isSame, { onProgress: () => spent > shrinkingEvents }, own);
+  const [before, after] = [run, small].map(({ metrics }) => groupDigits(metrics.events));
+  const result =
+    before === after ? "No shorter failing run was found." : `Shrunk from ${before} to ${after} events.`;
+  return { run: small, note: complete ? result : `${result} The search ended at its limit.` };
+}

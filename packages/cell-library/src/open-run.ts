@@ -1,0 +1,101 @@
+/** Draws a run around one of its events, for the debugger. */
+import { Mistake, type Run, type Value } from "@lightcone/simulation";
+import {
+  canonicalText,
+  describeException,
+  type EventAddress,
+  type OpenQuestion,
+  type Origin,
+  valueAt,
+} from "@lightcone/simulation/parts";
+import type { FoundRun } from "./find-run.ts";
+import { presentRun } from "./present.ts";
+
+/** The data of the answer to an `OpenQuestion`. */
+export function openRun({ run, origin, note }: FoundRun, { of, at }: OpenQuestion) {
+  const failure = failureIn(run, origin, of?.property);
+  const event = at === undefined ? (failure?.event ?? 0) : eventAt(run, at);
+  return { execution: presentRun(run, event), event, failure, note };
+}
+
+/** What is wrong with a run, and at which event; null if nothing is. The given property comes before all others. */
+export function failureIn(run: Run, { wrong, eventOf, holds = {} }: Origin, property?: string) {
+  const last = run.trace.length - 1;
+  if (wrong !== undefined) {
+    const says = wrong(run);
+    return says === null ? null : { says, event: eventOf?.(run) ?? run.violations[0]?.event ?? last };
+  }
+  const failed = run.exception === null ? Object.keys(holds).filter((name) => !holds[name]!(run)) : [];
+  const all = [
+    ...run.violations,
+    ...failed.map((name) => ({ property: name, event: endOfHistory(run, holds[name]!) ?? last })),
+  ];
+  const found = all.find((one) => one.property === property) ?? all[0];
+  if (found === undefined) return null;
+  const { event } = found;
+  return {
+    event,
+    says:
+      run.exception?.event === event
+        ? describeException(run.exception)
+        : `Violation: “${found.property}” is false.`,
+  };
+}
+
+/** The event after which a property of the history fails, by bisection; null if it fails for another reason. */
+function endOfHistory(run: Run, holds: (run: Run) => boolean): number | null {
+  const holdsFor = (length: number) => holds(run.withHistory(run.history.slice(0, length)));
+  let [low, high] = [0, run.history.length];
+  try {
+    if (!holdsFor(0)) return null;
+    while (high - low > 1) {
+      const middle = (low + high) >> 1;
+      if (holdsFor(middle)) low = middle;
+      else high = middle;
+    }
+  } catch {
+    return null; // the property needs the whole history
+  }
+  const { client, at } = run.history[low]!;
+  return stepOf(run, client, at);
+}
+
+function eventAt(run: Run, address: EventAddress): number {
+  if ("event" in address) return Math.max(0, Math.min(address.event, run.trace.length - 1));
+  if ("path" in address) return changeIn(run, address);
+  const end = run.history.findLast(({ client, id }) => client === address.client && id === address.request);
+  if (end === undefined) throw new Mistake("The run no longer has this operation. Choose another one.");
+  return stepOf(run, end.client, end.at);
+}
+
+/** The first event of a client at this time. */
+function stepOf({ trace, names }: Run, client: string, time: number): number {
+  const { at, node } = trace.events;
+  let event = 0;
+  while (
+    event < trace.length - 1 &&
+    (at.at(event) < time || (at.at(event) === time && names[node.at(event)] !== client))
+  )
+    event++;
+  return event;
+}
+
+function changeIn(
+  { trace }: Run,
+  { node, path, from, way }: Extract<EventAddress, { way: unknown }>,
+): number {
+  let before: Value | undefined;
+  let found: number | null = null;
+  for (let event = 0; event < (way === 1 ? trace.length : Math.min(from, trace.length)); event++) {
+    if (trace.events.node.at(event) !== node) continue;
+    const after = valueAt(trace.events.state[event] as Value, path);
+    if ((way === -1 || event > from) && differ(before, after)) found = event;
+    if (way === 1 && found !== null) break;
+    before = after;
+  }
+  if (found === null) throw new Mistake(`No ${way === 1 ? "later" : "earlier"} event changes this field.`);
+  return found;
+}
+
+const differ = (a: Value | undefined, b: Value | undefined): boolean =>
+  a !== b && (a === undefined || b === undefined || canonicalText(a) !== canonicalText(b));

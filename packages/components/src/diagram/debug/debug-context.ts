@@ -1,0 +1,29 @@
+import type { EventAddress, RunFailure } from "@lightcone/diagrams/executions";
+import { createContext, type ReactNode } from "react";
+
+/** How a picture opens that the reader wants to debug. Events have their numbers in the whole run. */
+export type Opening = {
+  /** The event to select. */
+  readonly event: number;
+  readonly failure: RunFailure | null;
+  /** The id of a request to follow. */
+  readonly request?: string | undefined;
+  /** Whether a check has already tried to shrink the run. */
+  readonly isEvidence?: boolean;
+};
+
+export const OpeningContext = createContext<Opening | null>(null);
+
+/** What the viewer of the run with this fingerprint can do beyond its picture. */
+export type Debugging = {
+  readonly fingerprint: string;
+  readonly opening: Opening | null;
+  /** Draws another part of a long run; null if only the picture exists. */
+  readonly open: ((at: EventAddress) => void) | null;
+  /** Buttons that replace the run, such as "Shrink". */
+  readonly actions: ReactNode;
+  /** The progress or the result of `open` and the actions. */
+  readonly status: string;
+};
+
+export const DebuggingContext = createContext<Debugging | null>(null);

@@ -1,0 +1,84 @@
+import {
+  type OpenQuestion,
+  type OpenedRun,
+  readOpenedRun,
+  type Refusal,
+} from "@lightcone/diagrams/executions";
+import { useContext, useEffect, useEffectEvent, useRef, useState } from "react";
+import { AskRunContext } from "../context.ts";
+import { SpaceTime } from "../space-time.tsx";
+import { type Opening, OpeningContext } from "./debug-context.ts";
+import { InnerRun } from "./inner-run.tsx";
+import { useIsRunning } from "./use-is-running.ts";
+
+/** One of the runs behind a result, and its title on the page. */
+export type RunRequest = Omit<OpenQuestion, "kind"> & { readonly title: string };
+
+type RequestedRunProps = {
+  readonly request: RunRequest;
+  /** The result. When a new one replaces it, the same request opens the run of the new code. */
+  readonly result: unknown;
+  readonly onClose: () => void;
+};
+
+type Answered = Pick<RequestedRunProps, "request" | "result"> & {
+  readonly answer: (OpenedRun & Opening) | Refusal;
+};
+
+/** Opens a run behind a result, such as one seed of a sweep. */
+export function RequestedRun({ request, result, onClose }: RequestedRunProps) {
+  const ask = useContext(AskRunContext);
+  const isRunning = useIsRunning();
+  const [last, setLast] = useState<Answered | null>(null);
+  const { title, of = {}, at } = request;
+  const load = useEffectEvent(async () => ({
+    ...readOpenedRun(await ask!({ kind: "open", of, ...(at && { at }) })),
+    request: at && "request" in at ? at.request : undefined,
+  }));
+  useEffect(() => {
+    if (isRunning) return;
+    let isWanted = true;
+    void load().then((answer) => isWanted && setLast({ request, result, answer }));
+    return () => void (isWanted = false);
+  }, [request, result, isRunning]);
+  const answer = last?.request === request && last.result === result ? last.answer : null;
+
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // Only a reader who has just asked for the run is taken there, not one who is editing.
+    const { current } = section;
+    if (answer !== null && current!.parentElement!.contains(document.activeElement))
+      current!.scrollIntoView({ block: "start" });
+  }, [answer]);
+  const close = () => {
+    section.current!.parentElement!.querySelector<HTMLElement>("button, select")?.focus();
+    onClose();
+  };
+  return (
+    <section ref={section} className="lc-requested-run" aria-label={title}>
+      <div className="lc-debug-row">
+        <p role="status">
+          <b>{title}.</b> {answer === null ? "Opening the run…" : outcome(answer, of.seed)}
+        </p>
+        <button type="button" className="lc-button" onClick={close}>
+          Close the run
+        </button>
+      </div>
+      {answer?.kind === "opened" && (
+        <InnerRun of={of}>
+          <OpeningContext value={answer}>
+            <SpaceTime execution={answer.execution} />
+          </OpeningContext>
+        </InnerRun>
+      )}
+    </section>
+  );
+}
+
+function outcome(answer: OpenedRun | Refusal, seed: number | undefined): string {
+  if (answer.kind === "refused") return answer.message;
+  if (seed === undefined) return "";
+  return answer.failure === null
+    ? "Nothing fails in this run."
+    : "This run fails. It stays open when you run changed code.";
+}

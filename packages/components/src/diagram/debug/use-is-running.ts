@@ -1,0 +1,13 @@
+import { useContext, useSyncExternalStore } from "react";
+import { NotebookContext } from "../../notebook/context.ts";
+import { ShownByContext } from "../context.ts";
+
+/** Whether the cell of this picture is running. Its pictures cannot be asked until it has ended. */
+export function useIsRunning(): boolean {
+  const store = useContext(NotebookContext)?.session.store;
+  const cell = useContext(ShownByContext)?.cell ?? "";
+  const isRunning = () => store?.get().cells[cell]?.run.phase === "running";
+  return useSyncExternalStore(store?.subscribe ?? never, isRunning, isRunning);
+}
+
+const never = () => () => {};

@@ -1,0 +1,56 @@
+import { causesOf, type Execution, firstFailure, indexIn } from "@lightcone/diagrams/executions";
+import { useMemo, useState } from "react";
+import type { Debugging } from "../debug/debug-context.ts";
+
+export type FailureBarProps = {
+  readonly execution: Execution;
+  readonly debugging?: Debugging | null;
+  readonly selected?: number | null;
+  /** Missing in the served page, where the button only reserves its space. */
+  readonly onGo?: (event: number) => void;
+};
+
+/** Says what is wrong with a run, and leads there. The causes appear once the reader has asked for the violation. */
+export function FailureBar({ execution, debugging, selected, onGo }: FailureBarProps) {
+  const [wasAsked, setAsked] = useState(false);
+  const opening = debugging?.opening ?? null;
+  const failure = opening?.failure ?? firstFailure(execution);
+  const event = failure && indexIn(execution, failure.event);
+  const isOpen = wasAsked || opening !== null;
+  const causes = useMemo(
+    () => (isOpen && event !== null ? causesOf(execution, event) : []),
+    [isOpen, execution, event],
+  );
+  if (failure === null) return null;
+  const go = () => {
+    setAsked(true);
+    if (event === null) debugging?.open?.({ event: failure.event });
+    else onGo!(event);
+  };
+  return (
+    <div className="lc-failure-bar">
+      <div className="lc-debug-row">
+        {!opening?.isEvidence && <p>{failure.says}</p>}
+        <button type="button" className="lc-button" disabled={onGo === undefined} onClick={go}>
+          Go to the violation
+        </button>
+        {isOpen && debugging?.actions}
+      </div>
+      {causes.length > 0 && (
+        <ol className="lc-causes" aria-label="Events that led to the violation">
+          {causes.map((cause, place) => (
+            <li key={place}>
+              <button
+                type="button"
+                aria-current={cause.event === selected}
+                onClick={() => onGo!(cause.event)}
+              >
+                {cause.text}
+              </button>
+            </li>
+          ))}
+        </ol>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,32 @@
+import type { Execution } from "@lightcone/diagrams/executions";
+import type { Debugging } from "../debug/debug-context.ts";
+
+type OtherPartsProps = { readonly execution: Execution; readonly open: Debugging["open"] };
+
+/** Leads to the parts of a long run that its picture leaves out. */
+export function OtherParts({
+  execution: { skipped = 0, carried = 0, events, total },
+  open,
+}: OtherPartsProps) {
+  const [earlier, later] = [skipped + carried - 1, skipped + events.length];
+  if (open === null || (earlier < 0 && later >= total)) return null;
+  const button = (event: number, text: string) => {
+    const exists = event >= 0 && event < total;
+    return (
+      <button
+        type="button"
+        className="lc-button"
+        aria-disabled={!exists}
+        onClick={() => exists && open({ event })}
+      >
+        {text}
+      </button>
+    );
+  };
+  return (
+    <div className="lc-debug-row">
+      {button(earlier, "Show earlier events")}
+      {button(later, "Show later events")}
+    </div>
+  );
+}
