@@ -7,10 +7,14 @@ import {
   type Meter,
   Mistake,
   Run,
+  runOf,
   type SystemModel,
 } from "@lightcone/simulation";
 import { continued, type Prefix, violates } from "@lightcone/simulation/continuation";
-import { present } from "./present.ts";
+import type { OpenQuestion, RunAddress } from "@lightcone/simulation/parts";
+import { findRun, type FoundRun, type Shrink } from "./find-run.ts";
+import { failureIn, openRun } from "./open-run.ts";
+import { present, presentRun } from "./present.ts";
 
 /** The assumptions of the model that the reader can drop, to see why they matter. */
 const assumptions = ["nodes stay up", "messages arrive", "messages arrive once"] as const;
@@ -23,23 +27,55 @@ type Changes = {
 };
 
 /** `fork` asks for the changed run. `seeds` asks how many seeds violate a property after a prefix of the changed run. */
-type Question = Changes & ({ readonly kind: "fork" } | SeedsQuestion);
+type Question = Changes & About & ({ readonly kind: "fork" } | SeedsQuestion);
 type SeedsQuestion = Prefix & { readonly kind: "seeds"; readonly property: string };
+
+/** The run behind the value, and `skipped` of the picture that asks. */
+type About = { readonly of?: RunAddress; readonly skipped?: number };
 
 type Answer = { readonly type: string; readonly data: unknown };
 
-/** Answers a question about a value that `present` draws as an execution. Null for other values and other questions. */
-export function answer(value: unknown, question: unknown, meter: Meter): Answer | null {
-  if (!isQuestion(question)) return null;
-  if (!(value instanceof Run)) return present(value)?.type === "execution" ? refusal(noRun) : null;
+/** Answers a question about a shown run, or about a run behind a shown result. Null for other values and other questions. */
+export function answer(value: unknown, question: unknown, meter: Meter, shrink?: Shrink): Answer | null {
+  if (!isOpenQuestion(question) && !isQuestion(question)) return null;
+  if (!(value instanceof Run) && question.of === undefined)
+    return present(value)?.type === "execution" ? refusal(noRun) : null;
+  try {
+    const found = findRun(value, question.of ?? {}, meter, shrink);
+    return question.kind === "open"
+      ? { type: "opened", data: openRun(found, question) }
+      : afterChanges(found, question, meter);
+  } catch (cause) {
+    if (!(cause instanceof Mistake)) throw cause;
+    return refusal(cause.message);
+  }
+}
+
+const isOpenQuestion = (question: unknown): question is OpenQuestion =>
+  (question as OpenQuestion | null)?.kind === "open";
+
+/** A change that makes a handler throw gives the run up to the exception. */
+function untilException(simulation: () => Run): Run {
+  try {
+    return simulation();
+  } catch (error) {
+    const run = runOf(error);
+    if (run === null) throw error;
+    return run;
+  }
+}
+
+function afterChanges(found: FoundRun, question: Question, meter: Meter): Answer {
+  const { run } = found;
   const problem = problemIn(question);
   if (problem !== null) return refusal(problem);
   try {
-    const model = weakened(value.options.model, question.without, value.nodes.length);
-    let end: Run = value;
-    for (const { at, edit } of question.edits) end = fork(end, { at, edits: [edit], model }, meter);
+    const model = weakened(run.options.model, question.without, run.nodes.length);
+    let end = run;
+    for (const { at, edit } of question.edits)
+      end = untilException(() => fork(end, { at, edits: [edit], model }, meter));
     return question.kind === "fork"
-      ? { type: "fork", data: differences(value, end) }
+      ? { type: "fork", data: differences(found, end, question) }
       : { type: "seeds", data: failingSeeds(end, question, meter) };
   } catch (cause) {
     if (!(cause instanceof Mistake)) throw cause;
@@ -55,15 +91,22 @@ const refusal = (message: string, assumption: Assumption | null = null): Answer 
   data: { message, assumption },
 });
 
-function differences(run: Run, end: Run): unknown {
+function differences({ run, origin }: FoundRun, end: Run, { edits, of, skipped = 0 }: Question): unknown {
   const { common, onlyInA, onlyInB, changed, indistinguishableTo } = compare(run, end);
   const [before, after] = [run.options.model, end.options.model];
+  const failure = failureIn(end, origin, of?.property);
+  const execution = presentRun(end, failure?.event ?? edits.at(-1)?.at);
+  const inOriginal = (event: number) => event - skipped;
+  const inFork = (event: number) => event - (execution.skipped ?? 0);
+  // Otherwise the violations in the two pictures tell the whole verdict.
+  const needsVerdict = of !== undefined || execution.violations.length < end.violations.length;
   return {
-    execution: present(end)!.data,
-    common,
-    gone: onlyInA,
-    added: onlyInB,
-    changed: { before: changed.map(({ a }) => a), after: changed.map(({ b }) => b) },
+    execution,
+    ...(needsVerdict && { verdict: failure?.says ?? "Nothing fails in your run." }),
+    common: inOriginal(common),
+    gone: onlyInA.map(inOriginal),
+    added: onlyInB.map(inFork),
+    changed: { before: changed.map(({ a }) => inOriginal(a)), after: changed.map(({ b }) => inFork(b)) },
     indistinguishableTo,
     weakening: {
       failures: after.failures === before.failures ? null : after.failures,

@@ -11,6 +11,7 @@ import type * as simulation from "@lightcone/simulation";
 import type { Meter } from "@lightcone/simulation";
 import { withoutPrints } from "@lightcone/simulation/parts";
 import { withFailedSweeps } from "./run-events.ts";
+import { withOrigins } from "./with-origins.ts";
 
 export type Module = Readonly<Record<string, unknown>>;
 
@@ -27,7 +28,7 @@ export type Divide = <Result>(work: {
 /** The exports of a module that replace its own, because they use the meter. */
 export function bindToMeter(name: string, module: Module, meter: Meter, divide: Divide): Module {
   if (name === "@lightcone/simulation")
-    return withFailedSweeps(meteredSimulation(module as Simulation, meter, divide), meter);
+    return withFailedSweeps(withOrigins(meteredSimulation(module as Simulation, meter, divide)), meter);
   if (name === "@lightcone/checkers") return meteredCheckers(module as Checkers, meter, divide);
   if (name === "@lightcone/checkers/impossibility") return meteredMachines(module as Machines, meter);
   if (name === "@lightcone/checkers/judge") return meteredJudge(module as Judge, meter, divide);

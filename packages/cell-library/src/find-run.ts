@@ -25,23 +25,40 @@ export function findRun(value: unknown, address: RunAddress, meter: Meter, shrin
       "This result has no run that can be repeated. Show the result of simulate or sweep itself.",
     );
   if (size !== "shrunk") return { run, origin, note: null };
-  return { origin, ...shrunk(run, sameFailure(run, origin, address), meter, shrink) };
+  // A check has already shrunk the seed at which it stopped, and knows best what must be kept.
+  if (origin.run !== undefined && origin.original?.fingerprint === run.fingerprint)
+    return { run: origin.run, origin, note: null };
+  const isSame = sameFailure(run, origin, address);
+  if (isSame === null && run.violations.length === 0)
+    throw new Mistake("A check shrinks only the first failure that it finds. Fix that one first.");
+  return { origin, ...shrunk(run, isSame, meter, shrink) };
 }
 
 function originIn(value: unknown, { finding }: RunAddress): Origin {
   if (value instanceof Run) return { run: value as Run };
-  const { findings, summary, history } = value as {
-    findings?: { id: string }[];
-    summary?: object;
-    history?: object;
-  };
-  const result = finding === undefined ? value : findings?.find(({ id }) => id === finding);
-  return originOf(result) ?? originOf(summary) ?? originOf(history) ?? {};
+  const { findings, summary, history, shows } = (value ?? {}) as Result;
+  if (finding !== undefined)
+    return originIn(
+      findings?.find(({ id }) => id === finding),
+      {},
+    );
+  return originOf(value) ?? originOf(summary ?? history ?? shows?.data?.history) ?? {};
 }
+
+/** The fields by which a judgment, a finding and other shown values lead to something with an origin. */
+type Result = Readonly<
+  Partial<{
+    id: string;
+    findings: Result[];
+    summary: object;
+    history: object;
+    shows: { data?: Result } | null;
+  }>
+>;
 
 /** Null keeps the first violation, as `shrink` does by itself. */
 function sameFailure(run: Run, { holds, isSame }: Origin, { property }: RunAddress) {
-  if (property === undefined) return isSame ?? null;
+  if (property === undefined) return isSame?.(run) ? isSame : null;
   if (holds !== undefined && Object.hasOwn(holds, property))
     return (other: Run) => other.exception === null && !holds[property]!(other);
   const violates = (other: Run) => other.violations.some((one) => one.property === property);

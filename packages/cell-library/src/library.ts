@@ -5,6 +5,7 @@ import protocols from "@lightcone/protocols/package.json" with { type: "json" };
 import type { Meter } from "@lightcone/simulation";
 import { answer } from "./answer.ts";
 import { bindToMeter, type Divide, type Module } from "./bind-to-meter.ts";
+import type { Shrink } from "./find-run.ts";
 import { present } from "./present.ts";
 import { runEvents } from "./run-events.ts";
 
@@ -42,8 +43,9 @@ export const libraryOf = (loaded: Loaded) => ({
         .map((name) => [name, { ...loaded[name], ...bindToMeter(name, loaded[name]!, meter, divide) }]),
     ),
   present,
-  answer,
   runEvents,
+  answer: (value: unknown, question: unknown, meter: Meter) =>
+    answer(value, question, meter, loaded["@lightcone/checkers"]?.["shrink"] as Shrink),
 });
 
 const loaded: Record<string, Module> = {};

@@ -1,5 +1,5 @@
 /** Draws a run around one of its events, for the debugger. */
-import { Mistake, type Run, type Value } from "@lightcone/simulation";
+import { Mistake, Run, type Value } from "@lightcone/simulation";
 import {
   canonicalText,
   describeException,
@@ -44,12 +44,14 @@ export function failureIn(run: Run, { wrong, eventOf, holds = {} }: Origin, prop
 
 /** The event after which a property of the history fails, by bisection; null if it fails for another reason. */
 function endOfHistory(run: Run, holds: (run: Run) => boolean): number | null {
-  const holdsFor = (length: number) => holds(run.withHistory(run.history.slice(0, length)));
+  const holdsFor = (length: number) =>
+    holds(new Run(run.protocol, { ...run, trace: run.trace, history: run.history.slice(0, length) }));
   let [low, high] = [0, run.history.length];
   try {
     if (!holdsFor(0)) return null;
-    while (high - low > 1) {
-      const middle = (low + high) >> 1;
+    // Growing steps back from the end find a late change, if the property changes several times.
+    for (let step = 1; high - low > 1; step *= 2) {
+      const middle = Math.max(high - step, (low + high) >> 1);
       if (holdsFor(middle)) low = middle;
       else high = middle;
     }

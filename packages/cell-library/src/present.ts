@@ -7,6 +7,7 @@ import {
   type Summary,
   summaryToJson,
 } from "@lightcone/simulation";
+import { failurePictureOf, originOf } from "@lightcone/simulation/parts";
 import { isChart, presentChart } from "./present-chart.ts";
 import { type Describer, withCallers } from "./run-events.ts";
 
@@ -36,14 +37,19 @@ export function present(value: unknown, describer?: Describer): Shown | null {
   if (isVerdictOnTransactions(value)) return presentTransactions(value, []);
   if (isVerdictOnTransactions(value["verdict"]))
     return presentTransactions(value["verdict"], value["history"]);
-  if (isHistory(value)) return { type: "history", data: { history: value, verdict: null } };
-  if (isHistory(value["history"])) return { type: "history", data: { verdict: null, ...value } };
+  if (isHistory(value))
+    return { type: "history", data: { history: value, verdict: null, ...runMark(value) } };
+  if (isHistory(value["history"]))
+    return { type: "history", data: { verdict: null, ...value, ...runMark(value["history"]) } };
   if (isChart(value)) return { type: "chart", data: presentChart(value) };
   return null;
 }
 
-const presentRun = (run: Run): unknown =>
-  run.trace.length <= short ? executionOf(run) : packExecution(executionOf(run, limits));
+/** The picture of a run. It includes the event `at`: by default the first violation, if there is one. */
+export const presentRun = (run: Run, at = run.violations[0]?.event ?? 0) =>
+  run.trace.length <= short ? executionOf(run) : packExecution(failurePictureOf(run, at, limits));
+
+const runMark = (history: unknown) => originOf(history) && { hasRun: true };
 
 /** A verdict contains the transactions of its anomalies. Only a short history also becomes a table. */
 const presentTransactions = (verdict: unknown, history: unknown): Shown => ({

@@ -1,4 +1,5 @@
 /** What most pages need to show executions. */
+export { causesOf } from "@lightcone/checkers/causes";
 export type {
   EventKind,
   Execution,
@@ -22,7 +23,7 @@ export { type Cone, coneOf, type Members } from "./cone.ts";
 export { comparison, type Comparison } from "./comparison.ts";
 export type { EventAddress, OpenQuestion, RunAddress } from "@lightcone/simulation/parts";
 export { changeOf, fieldsIn, type StateField } from "./debug/fields.ts";
-export { indexIn, type OpenedRun, readOpenedRun } from "./debug/open.ts";
+export { firstFailure, type RunFailure, indexIn, type OpenedRun, readOpenedRun } from "./debug/open.ts";
 export { requestIn, requestsOf } from "./debug/requests.ts";
 export { type FaultCode, faultCode } from "./fork/code.ts";
 export {

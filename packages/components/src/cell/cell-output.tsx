@@ -8,6 +8,7 @@ import { useNotebook } from "../notebook/context.ts";
 import type { CellState } from "../notebook/lesson-state.ts";
 import type { CellResult, Output } from "../result.ts";
 import { Failure } from "./failure.tsx";
+import { LargerBudget } from "./larger-budget.tsx";
 import { Outputs } from "./outputs.tsx";
 
 export type CellOutputProps = { readonly id: string; readonly recorded: CellResult | null };
@@ -37,6 +38,7 @@ export function CellOutput({ id, recorded }: CellOutputProps) {
           </AskPictureContext>
         </ShownByContext>
         {error !== null && <Failure error={error} cell={id} />}
+        <LargerBudget cell={id} />
       </PredictFirst>
     </div>
   );

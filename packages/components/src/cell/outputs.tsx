@@ -69,7 +69,11 @@ function Picture({ shown, caption, number }: PictureProps) {
     type === "table" ||
     type === "chart"
   )
-    return <ShownView kind={type} data={data} {...captioned} />;
+    return (
+      <PictureWithRun number={number}>
+        <ShownView kind={type} data={data} {...captioned} />
+      </PictureWithRun>
+    );
   return <p className="lc-omitted">{words.cannotDraw}</p>;
 }
 

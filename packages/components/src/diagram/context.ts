@@ -1,4 +1,4 @@
-import type { ForkQuestion, SeedsQuestion } from "@lightcone/diagrams/executions";
+import type { ForkQuestion, OpenQuestion, RunAddress, SeedsQuestion } from "@lightcone/diagrams/executions";
 import type { PictureFaults } from "@lightcone/lessons/notebook";
 import { createContext } from "react";
 import type { CellSource, Shown } from "../result.ts";
@@ -16,7 +16,9 @@ export const ShownByContext = createContext<{
  * Asks the run of a picture what would have happened after some changes or with other seeds. Never rejects: the answer says what went
  * wrong.
  */
-export type AskRun = (question: ForkQuestion | SeedsQuestion) => Promise<Shown>;
+export type AskRun = (
+  question: (ForkQuestion | SeedsQuestion | OpenQuestion) & { readonly of?: RunAddress },
+) => Promise<Shown>;
 
 /** Connects a picture with its run; null if only the picture exists. */
 export const AskRunContext = createContext<AskRun | null>(null);
@@ -34,3 +36,6 @@ export const KeptFaultsContext = createContext<{
   get(cell: string, picture: number): PictureFaults | undefined;
   set(cell: string, picture: number, faults: PictureFaults | null): void;
 } | null>(null);
+
+/** Whether the picture shows a run that the cell's code does not name, such as one seed of a sweep. */
+export const IsInnerRunContext = createContext(false);

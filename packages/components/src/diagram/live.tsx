@@ -3,7 +3,7 @@ import { readExecution, type Orientation } from "@lightcone/diagrams/executions"
 import { useMemo } from "react";
 import { words } from "../words.ts";
 import { EventTable } from "./event-table.tsx";
-import { ForkableRun } from "./fork/forkable-run.tsx";
+import { DebuggedRun } from "./debug/debugged-run.tsx";
 
 export type LivePicturesProps = {
   /** The shown data. It comes from the sandbox or a file, so it is checked before it is drawn. */
@@ -16,7 +16,7 @@ export type LivePicturesProps = {
 
 export function LivePictures({ data, ...rest }: LivePicturesProps) {
   const execution = useExecution(data);
-  return execution === null ? <p>{words.cannotDraw}</p> : <ForkableRun execution={execution} {...rest} />;
+  return execution === null ? <p>{words.cannotDraw}</p> : <DebuggedRun execution={execution} {...rest} />;
 }
 
 export function LiveTable({ data }: { readonly data: unknown }) {

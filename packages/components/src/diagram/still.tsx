@@ -13,6 +13,7 @@ import { Guide } from "./guide/guide.tsx";
 import { layoutFor, most } from "./measures.ts";
 import { View, type ViewKind } from "./shown/views.tsx";
 import { Stage } from "./stage.tsx";
+import { FailureBar } from "./viewer/failure-bar.tsx";
 import { Faults, MissingAssumptions, Stopped } from "./viewer/faults.tsx";
 import { TimeBar } from "./viewer/time-bar.tsx";
 import { firstDrawn } from "./viewer/use-viewport.ts";
@@ -48,6 +49,7 @@ export function StillPictures({ data }: StillProps) {
           </button>
         ))}
       </TimeBar>
+      <FailureBar execution={execution} />
       <Stopped execution={execution} />
       <MissingAssumptions execution={execution} />
       <Faults execution={execution} onGo={null} />

@@ -110,8 +110,10 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
   }
 
   async function answer(cell: LessonCell, ask: Ask, stopped: AbortSignal): Promise<Shown> {
+    const last = store.get().cells[cell.id]?.run;
+    const ran = last?.phase === "ended" ? last.chain : [];
     const loaded = await Promise.race([
-      load(sourcesAsWritten(cells, store.get())).catch(() => null),
+      load([...sourcesAsWritten(cells, store.get()), ...ran, ...importsFor(ask)]).catch(() => null),
       whenAborted(stopped),
     ]);
     if (stopped.aborted) return unanswered(interrupted);
@@ -199,6 +201,12 @@ const explain: (...about: Parameters<typeof explained>) => Promise<CellResult> =
     (module) => module.explained(...about),
     () => about[0],
   );
+
+/** Shrinking needs the checkers, even if no cell imports them. */
+const importsFor = ({ question }: Ask): CellSource[] =>
+  (question as { of?: { size?: string } } | null)?.of?.size === "shrunk"
+    ? [{ id: "shrink", source: 'import { shrink } from "@lightcone/checkers";' }]
+    : [];
 
 /** The answer to show if the question could not be answered. */
 export const unanswered = (message: string): Shown => ({

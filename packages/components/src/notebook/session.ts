@@ -35,6 +35,8 @@ export type Session = {
   setInput(input: string, value: InputValue | null): void;
   /** Answers a question about a picture of a cell. */
   ask(cell: string, ask: Ask): Promise<Shown>;
+  /** Changes the number of events that a cell may simulate. A lesson forgets it when it closes. */
+  setBudget(cell: string, budget: number): void;
   stop(): void;
   /** Loads the saved work and starts to save. Returns a function that ends the session. */
   attach(): () => void;
@@ -45,7 +47,7 @@ export type SessionParts = RunnerParts & Omit<SavedWorkParts, "onTrouble" | "for
 export function createSession(given: Lesson, parts: SessionParts): Session {
   const { exercises = [] } = given;
   const { later = afterPause } = parts;
-  const lesson = { ...given, cells: withAnswers(given.cells, exercises) };
+  const lesson = { ...given, cells: [...withAnswers(given.cells, exercises)] };
   const store = createStore(initialState(lesson.cells, lesson.inputs, referencesOf(exercises)));
   const runner = createRunner(lesson.cells, store, parts);
   const savedWork = createSavedWork(lesson.slug, store, {
@@ -169,6 +171,10 @@ export function createSession(given: Lesson, parts: SessionParts): Session {
       savedWork.setInput(inputId(input), value);
       autoRun.wake();
       if (store.get().ancestors === null) void link().then(autoRun.wake);
+    },
+    setBudget(cell, budget) {
+      const place = lesson.cells.findIndex(({ id }) => id === cell);
+      lesson.cells[place] = { ...lesson.cells[place]!, budget };
     },
     ask: (cell, ask) => runner.ask(cell, ask),
     stop() {

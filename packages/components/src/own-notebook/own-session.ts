@@ -122,6 +122,8 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Ses
       });
       autoRun.wake();
     },
+    setBudget: (cell, budget) =>
+      change((block) => (block.kind === "code" && block.id === cell ? { ...block, budget } : null)),
     ask: runner.ask,
     stop() {
       asked += 1;

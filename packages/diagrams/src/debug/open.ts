@@ -1,6 +1,18 @@
 import { type Execution, readExecution } from "@lightcone/simulation";
 import { readForkAnswer, type Refusal } from "../fork/fork.ts";
 import { isInteger, isText, orNull, record } from "../shown/shape.ts";
+import { brief } from "../words/visible.ts";
+
+/** What is wrong with a run, and the number of the event that shows it. */
+export type RunFailure = { readonly says: string; readonly event: number };
+
+/** The first violation in an execution; null if it has none. */
+export function firstFailure({ violations, skipped = 0 }: Execution): RunFailure | null {
+  const [first] = [...violations].sort((a, b) => a.event - b.event);
+  return first === undefined
+    ? null
+    : { says: `Violation: “${brief(first.property, 120)}” is false.`, event: skipped + first.event };
+}
 
 /** A run that the sandbox has opened. */
 export type OpenedRun = {
@@ -9,12 +21,16 @@ export type OpenedRun = {
   /** The event to select, by its number in the run. */
   readonly event: number;
   /** What is wrong with the run; null if nothing is. */
-  readonly wrong: string | null;
+  readonly failure: RunFailure | null;
   /** What shrinking has achieved; null if the run was not shrunk. */
   readonly note: string | null;
 };
 
-const isOpened = record({ event: isInteger, wrong: orNull(isText), note: orNull(isText) });
+const isOpened = record({
+  event: isInteger,
+  failure: orNull(record({ says: isText, event: isInteger })),
+  note: orNull(isText),
+});
 
 /** Reads the answer to an `OpenQuestion`. An invalid answer becomes a refusal with an error message. */
 export function readOpenedRun({

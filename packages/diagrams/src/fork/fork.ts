@@ -35,6 +35,8 @@ export type Fork = {
   /** The nodes that cannot distinguish the two runs. */
   readonly indistinguishableTo: readonly string[];
   readonly weakening: Weakening;
+  /** Whether the changed run fails, in a sentence, if its picture alone cannot tell. */
+  readonly verdict?: string;
 };
 
 /** How the model of a fork differs from the original's, because the reader gave up assumptions. */
@@ -57,6 +59,7 @@ export type Refusal = {
 
 const events = listOf(isInteger);
 const isForked = record({
+  verdict: orAbsent(isText),
   common: isInteger,
   gone: events,
   added: events,
@@ -89,10 +92,11 @@ export function readForkAnswer({
   }
   const execution = type === "fork" && isForked(data) ? readExecution((data as Raw).execution) : null;
   if (execution === null) return { kind: "refused", message: noAnswer, assumption: null };
-  const { common, gone, added, changed, indistinguishableTo, weakening } = data as Raw;
+  const { common, gone, added, changed, indistinguishableTo, weakening, verdict } = data as Raw;
   return {
     kind: "fork",
     execution,
+    ...(verdict !== undefined && { verdict }),
     common,
     inOriginal: differences({ gone, changed: changed.before }),
     inFork: differences({ added, changed: changed.after }),
@@ -110,6 +114,7 @@ type Raw = {
   readonly added: readonly number[];
   readonly changed: { readonly before: readonly number[]; readonly after: readonly number[] };
   readonly indistinguishableTo: readonly string[];
+  readonly verdict?: string;
   readonly weakening?: Weakening;
 };
 

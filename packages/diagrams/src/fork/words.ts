@@ -10,7 +10,7 @@ export function forkSentence(original: Execution, fork: Fork): string {
   const { execution, common, inFork, inOriginal, indistinguishableTo } = fork;
   const [gone, changed] = [countOf(inOriginal, "gone"), countOf(inFork, "changed")];
   const added = countOf(inFork, "added");
-  if (gone + changed + added === 0 && common === execution.events.length)
+  if (gone + changed + added === 0 && common + (original.skipped ?? 0) === execution.total)
     return "Nothing differs: both runs have the same events.";
   const last = original.events[common - 1];
   const since = last === undefined ? "" : `Up to ${duration(last.at)} both runs are the same. Then `;
@@ -25,7 +25,8 @@ export function forkSentence(original: Execution, fork: Fork): string {
 }
 
 /** Says which properties a fork newly violates or satisfies. Empty if there are none. */
-export function verdictSentences(original: Execution, { execution }: Fork): string[] {
+export function verdictSentences(original: Execution, { execution, verdict }: Fork): string[] {
+  if (verdict !== undefined) return [brief(verdict, 600)];
   const [before, after] = [original, execution].map(
     ({ violations }) => new Set(violations.map(({ property }) => property)),
   ) as [Set<string>, Set<string>];

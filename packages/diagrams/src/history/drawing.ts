@@ -31,7 +31,7 @@ export type HistoryLane = {
 };
 
 /** What happened to an operation. `open`: it never returned, and may not have taken effect. */
-export type OperationFate = "placed" | "blocking" | "open" | "unplaced";
+export type OperationFate = "placed" | "blocking" | "open" | "unplaced" | "failed";
 
 export type OperationBar = {
   readonly operation: Operation;

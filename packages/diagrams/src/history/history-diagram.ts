@@ -74,7 +74,7 @@ export function historyDiagram(
   return {
     width: tenth(frame.right + EDGE.right),
     height: tenth(noted + (note === null ? 0 : LINE) + 12),
-    summary: summaryOf(history, verdict),
+    summary: summaryOf(history, verdict, describe),
     lanes: lanesOf(frame, rows, names),
     bars,
     effects,

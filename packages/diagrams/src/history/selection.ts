@@ -1,5 +1,6 @@
 import { type Operation, operationsOf, type Verdict } from "@lightcone/checkers";
 import type { HistoryEvent } from "@lightcone/simulation";
+import { byInvocation, dirtySource, failedIn } from "./failed.ts";
 
 /** The operations to draw, and the events that they cover. */
 export type Selection = {
@@ -12,7 +13,8 @@ export type Selection = {
 
 /**
  * Selects at most `most` operations. For a linearizable history these are the first ones. Otherwise they are those
- * nearest to the response that nothing explains, on the part of the object that shows the violation.
+ * nearest to the response that nothing explains, on the part of the object that shows the violation. Failed
+ * operations get the room that is left, and one whose value was read is always selected.
  */
 export function selectionOf(
   history: readonly HistoryEvent[],
@@ -25,15 +27,26 @@ export function selectionOf(
   const end = evidence?.blocking.returned ?? history.length - 1;
   const isWhole = evidence === null || evidence.part === null;
   const part = isWhole ? null : partOf(evidence.blocking);
-  const own = all.filter((operation) => operation.invoked <= end && (isWhole || partOf(operation) === part));
-  const operations = evidence === null ? own.slice(0, most) : nearest(own, end, most);
-  const last = operations.length < own.length && evidence === null ? lastPlace(operations) : end;
+  const isOwn = (operation: Operation) => operation.invoked <= end && (isWhole || partOf(operation) === part);
+  const pick = (from: readonly Operation[], count: number) =>
+    evidence === null ? from.slice(0, count) : nearest(from, end, count);
+  const failed = failedIn(history);
+  const dirty = most > 1 ? dirtySource(all, failed, verdict) : undefined;
+  const own = all.filter(isOwn);
+  const first = dirty === undefined ? pick(own, most) : [dirty, ...pick(own, most - 1)];
+  const others = failed.filter((operation) => operation !== dirty && isOwn(operation));
+  const operations = [...first, ...pick(others, most - first.length)].sort(byInvocation);
+  const last = first.length < own.length && evidence === null ? lastPlace(operations) : end;
   const places = new Set(
     operations
       .flatMap(({ invoked, returned }) => [invoked, returned ?? -1])
       .filter((place) => place >= 0 && place <= last),
   );
-  return { operations, places: [...places].sort((a, b) => a - b), left: all.length - operations.length };
+  return {
+    operations,
+    places: [...places].sort((a, b) => a - b),
+    left: all.length + failed.length - operations.length,
+  };
 }
 
 /**
@@ -45,7 +58,7 @@ function nearest(operations: readonly Operation[], end: number, most: number): r
   const running = operations.filter(isRunning).reverse();
   const done = operations.filter((each) => !isRunning(each)).sort((a, b) => b.returned! - a.returned!);
   const kept = running.slice(0, Math.max(Math.floor(most / 2), most - done.length));
-  return [...kept, ...done.slice(0, most - kept.length)].sort((a, b) => a.invoked - b.invoked);
+  return [...kept, ...done.slice(0, most - kept.length)].sort(byInvocation);
 }
 
 /** The last event to draw. Events after it would belong to operations that are not drawn. */

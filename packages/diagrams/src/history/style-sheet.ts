@@ -7,6 +7,8 @@ export const historyStyleSheet = `
 .lc-history .lc-fate-open .lc-outline { stroke-dasharray: 3 3; }
 .lc-history .lc-fate-open .lc-bar, .lc-history .lc-fate-unplaced .lc-bar { opacity: 0.1; }
 .lc-history .lc-fate-unplaced .lc-outline { opacity: 0.5; }
+.lc-history .lc-fate-failed .lc-bar { opacity: 0; }
+.lc-history .lc-fate-failed .lc-outline { stroke-dasharray: 1 2; }
 .lc-history .lc-fate-blocking .lc-bar { fill: var(--lc-trouble); }
 .lc-history .lc-fate-blocking .lc-outline { stroke: var(--lc-trouble); stroke-width: 2; }
 .lc-history .lc-fate-blocking .lc-label, .lc-history .lc-why { fill: var(--lc-trouble); font-weight: 600; }

@@ -5,6 +5,7 @@ import { inspect } from "../words/inspect.ts";
 import { brief } from "../words/visible.ts";
 import type { OperationFate } from "./drawing.ts";
 import { effectsOf } from "./effects.ts";
+import { byInvocation, dirtySource, failedIn, hasFailed } from "./failed.ts";
 
 /** Describes an operation in a few characters, like a specification's `describe`. */
 export type Describe = (operation: Value, result: Value | undefined) => string;
@@ -24,10 +25,22 @@ export function tell(
   history: readonly HistoryEvent[],
   verdict: Verdict | null,
   describe: Describe,
-  operations: readonly Operation[] = operationsOf(history),
+  operations: readonly Operation[] = [...operationsOf(history), ...failedIn(history)].sort(byInvocation),
 ): readonly Told[] {
   const effects = new Map(effectsOf(verdict).map((effect) => [effect.placement.operation.index, effect]));
   return operations.map((operation) => {
+    if (hasFailed(operation)) {
+      const failed = {
+        operation,
+        text: `✗ ${callText(operation, describe)}`,
+        fate: "failed",
+        effect: null,
+      } as const;
+      return {
+        ...failed,
+        sentence: sentenceOf({ ...failed, text: callText(operation, describe) }, 0, verdict),
+      };
+    }
     const { returned, result } = operation;
     const text = brief(describe(operation.operation, returned === null ? undefined : result), 80);
     const found = effects.get(operation.index);
@@ -38,6 +51,9 @@ export function tell(
     return { ...described, sentence: sentenceOf(described, effects.size, verdict) };
   });
 }
+
+const callText = ({ operation }: Operation, describe: Describe) =>
+  brief(describe(operation, undefined).replace(/ → \?$/, ""), 80);
 
 function sentenceOf(
   { operation, text, fate, effect }: Omit<Told, "sentence">,
@@ -54,6 +70,7 @@ function sentenceOf(
     return `${what} ${brief(verdict.evidence.why, 400)}`;
   if (effect !== null)
     return `${what} It took effect as number ${effect.order} of ${count} and left ${effect.state}.`;
+  if (fate === "failed") return `${what} It failed, so it must have no effect.`;
   if (fate === "open") return `${what} It need not have taken effect.`;
   return verdict?.kind === "illegal" ? `${what} It comes after the part that can be explained.` : what;
 }
@@ -93,15 +110,25 @@ const unplaced: Readonly<Record<OperationFate, string>> = {
   blocking: "nowhere",
   open: "perhaps never",
   unplaced: "",
+  failed: "must not: it failed",
 };
 
-export function summaryOf(history: readonly HistoryEvent[], verdict: Verdict | null): string {
-  const operations = operationsOf(history);
+export function summaryOf(
+  history: readonly HistoryEvent[],
+  verdict: Verdict | null,
+  describe: Describe,
+): string {
+  const [operations, failed] = [operationsOf(history), failedIn(history)];
   const count = (number: number, what: string) => `${number} ${what}${number === 1 ? "" : "s"}`;
-  const clients = new Set(operations.map(({ client }) => client)).size;
-  const beginning = `History of ${count(operations.length, "operation")} by ${count(clients, "client")}`;
+  const clients = new Set(history.map(({ client }) => client)).size;
+  const beginning = `History of ${count(operations.length + failed.length, "operation")} by ${count(clients, "client")}${failed.length === 0 ? "" : ` (${failed.length} failed, marked ✗)`}`;
   if (verdict === null) return `${beginning}.`;
   if (verdict.kind === "ok") return `${beginning}: linearizable, one order is shown.`;
   if (verdict.kind === "unknown") return `${beginning}: ${brief(verdict.why, 200)}`;
-  return `${beginning}: not linearizable. ${brief(verdict.evidence.why, 400)}`;
+  const dirty = dirtySource(operations, failed, verdict);
+  const cause =
+    dirty === undefined
+      ? ""
+      : ` It returns the value of ${brief(dirty.client, 24)}'s ${callText(dirty, describe)}, which failed: this suggests a dirty read.`;
+  return `${beginning}: not linearizable. ${brief(verdict.evidence.why, 400)}${cause}`;
 }

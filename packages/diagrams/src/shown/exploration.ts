@@ -119,21 +119,21 @@ export function tellExploration(exploration: ShownExploration): ExplorationTold 
   };
 }
 
-const marks = { ok: "Holds.", illegal: "Broken.", unknown: "Not decided." } as const;
+const marks = { ok: "Holds.", illegal: "Violation:", unknown: "Not decided." } as const;
 
 function headline(verdict: ShownExploration["verdict"], complete: boolean): string {
   switch (verdict.kind) {
     case "ok":
       return complete
-        ? "Every state within the bounds was seen, and no property is broken."
-        : "No property is broken in any state that was seen, but not all states were seen.";
+        ? "Every state within the bounds was seen, and no property is violated."
+        : "No property is violated in any state that was seen, but not all states were seen.";
     case "unknown":
       if (complete) return `Every state within the bounds was seen, but ${brief(verdict.limit, 240)}.`;
-      return `Not decided: the search ended at its limit (${brief(verdict.limit, 120)}).`;
+      return `The search ended at its limit (${brief(verdict.limit, 120)}).`;
     case "illegal": {
       const { property, steps } = verdict.counterexample;
       const count = Math.max(steps.length - 1, 0);
-      return `“${brief(property, 120)}” is broken after ${grouped(count)} ${count === 1 ? "step" : "steps"}.`;
+      return `“${brief(property, 120)}” is false after ${grouped(count)} ${count === 1 ? "step" : "steps"}.`;
     }
   }
 }

@@ -3,7 +3,12 @@ import type { HistoryEvent } from "@lightcone/simulation";
 import { among, isInteger, isText, isValue, listOf, oneOf, orNull, record } from "./shape.ts";
 
 /** A history and its verdict, which is null if no check was requested. */
-export type ShownHistory = { readonly history: readonly HistoryEvent[]; readonly verdict: Verdict | null };
+export type ShownHistory = {
+  readonly history: readonly HistoryEvent[];
+  readonly verdict: Verdict | null;
+  /** Whether the cell that shows the history can open its run. */
+  readonly hasRun?: boolean;
+};
 
 /** Checks an event of a history. */
 export const event = record({

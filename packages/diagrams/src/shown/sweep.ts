@@ -73,6 +73,11 @@ export type SweepShare = {
   readonly kind: "broken" | "reached";
   readonly hits: number;
   readonly runs: number;
+  /** What happened, such as "false in 3 of 100 runs". */
+  readonly outcome: string;
+  /** The whole name, and the first seed with a hit. */
+  readonly property: string;
+  readonly firstSeed: number | null;
   readonly figure: SweepFigure;
   readonly sentence: string;
 };
@@ -106,17 +111,41 @@ const quantiles = [0.5, 0.9, 0.99] as const;
 export function sweepReport({ summary, published }: Sweep): SweepReport {
   const { runs, failed, reached, measures } = summary;
   const shares = [
-    ...Object.entries(failed).map(([name, tally]) => shareOf("broken", name, tally, published)),
+    ...Object.entries(failed)
+      .sort(([, a], [, b]) => b.hits - a.hits)
+      .map(([name, tally]) => shareOf("broken", name, tally, published)),
     ...Object.entries(reached).map(([name, tally]) => shareOf("reached", name, tally, published)),
   ];
   return {
     runs,
-    headline: `${grouped(runs)} ${runs === 1 ? "run" : "runs"}.`,
+    headline: headlineOf(runs, shares),
     shares,
     measures: Object.entries(measures)
       .filter(([, { count }]) => count > 0)
       .map(([name, distribution]) => measureOf(name, distribution, published)),
   };
+}
+
+const counted = (runs: number) => `${grouped(runs)} ${runs === 1 ? "run" : "runs"}`;
+
+function headlineOf(runs: number, shares: readonly SweepShare[]): string {
+  const checked = shares.filter(({ kind }) => kind === "broken");
+  const [worst, ...others] = checked.filter(({ hits }) => hits > 0);
+  if (worst === undefined)
+    return checked.length === 0 ? `${counted(runs)}.` : `No violation in ${counted(runs)}.`;
+  const more =
+    others.length === 0
+      ? ""
+      : others.length === 1
+        ? " One more property fails."
+        : ` ${others.length} more properties fail.`;
+  return `Violation: “${worst.name}” is ${worst.outcome}.${more}`;
+}
+
+function outcomeOf(kind: SweepShare["kind"], hits: number, runs: number): string {
+  if (kind === "broken" && hits === 0)
+    return `true in ${runs === 1 ? "the only run" : `all ${counted(runs)}`}`;
+  return `${kind === "broken" ? "false" : "reached"} in ${grouped(hits)} of ${counted(runs)}`;
 }
 
 function shareOf(
@@ -129,13 +158,16 @@ function shareOf(
   const value = runs === 0 ? 0 : hits / runs;
   const between = `${percent(value)} (95 % confidence: ${percent(low)} to ${percent(high)})`;
   const first = firstSeed === null ? "" : `, first with seed ${firstSeed}`;
-  const what = kind === "broken" ? "was broken" : "was reached";
+  const what = kind === "broken" ? "was false" : "was reached";
   const known = published.filter((each) => each.of === name && each.statistic === "share");
   return {
     name: brief(name, 120),
     kind,
     hits,
     runs,
+    outcome: outcomeOf(kind, hits, runs),
+    property: name,
+    firstSeed,
     figure: { statistic: "share", value, low, high, text: percent(value), published: known },
     sentence: `“${brief(name, 120)}” ${what} in ${grouped(hits)} of ${grouped(runs)} runs: ${between}${first}.`,
   };

@@ -12,7 +12,7 @@ import { textWidth } from "./type-size.ts";
  */
 export function stabilizationOf(execution: Execution, frame: Frame, stretch: Stretch): Stabilization | null {
   const { gst } = execution;
-  if (gst === null) return null;
+  if (gst === null || (execution.skipped !== undefined && gst < (execution.events[0]?.at ?? 0))) return null;
   const isLate = gst > endOf(execution);
   const along = isLate ? frame.end : position(frame.scale, gst);
   const [near, far] = across(frame);

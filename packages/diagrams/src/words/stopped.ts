@@ -16,7 +16,7 @@ const close = 10;
 export function stoppedSentence(execution: Execution): string | null {
   const { events, total, endedAt, skipped, carried = 0 } = execution;
   if (skipped !== undefined)
-    return `The picture shows events ${groupDigits(skipped + carried + 1)} to ${groupDigits(skipped + events.length)} of ${groupDigits(total)}.`;
+    return `The picture shows events ${grouped(skipped + carried + 1)} to ${grouped(skipped + events.length)} of ${grouped(total)}.`;
   const isWhole = total === events.length;
   const isOutOfEvents = total === unlessTold.events;
   const isOutOfTime = isWhole && endedAt === unlessTold.micros && isUnfinished(execution);

@@ -12,6 +12,10 @@ export type Origin = {
   readonly rerun?: (seed: number, meter?: Meter) => Run;
   /** Says in a sentence what is wrong with a run; null if nothing is. By default, only violations count. */
   readonly wrong?: (run: Run) => string | null;
+  /** The event at which a wrong run fails. By default its first violation, or else its last event. */
+  readonly eventOf?: (run: Run) => number;
+  /** The properties of whole runs that a sweep has checked. */
+  readonly holds?: Readonly<Record<string, (run: Run) => boolean>>;
   /** Whether a smaller run fails in the same way as `original`. */
   readonly isSame?: (run: Run) => boolean;
 };

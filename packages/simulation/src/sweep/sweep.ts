@@ -3,6 +3,7 @@ import type { SimulateOptions } from "../engine/options.ts";
 import { type Meter, simulate } from "../engine/simulate.ts";
 import type { Protocol, Tagged } from "../protocol/protocol.ts";
 import type { Run } from "../runs/run.ts";
+import { Mistake } from "../values/mistake.ts";
 import { orInfinity, requireRanges, whole } from "../values/ranges.ts";
 import { addRun, emptySummary, type RunReport, type Summary } from "./summary.ts";
 
@@ -21,6 +22,11 @@ export type SweepRange<State> = {
    * lost.
    */
   readonly measure?: (run: Run<State>) => Readonly<Record<string, number | readonly number[]>>;
+  /**
+   * Properties of a whole run, by their sentences, such as the linearizability of its history. They are counted under
+   * `failed`, like the protocol's own properties. Must be pure.
+   */
+  readonly holds?: Readonly<Record<string, (run: Run<State>) => boolean>>;
   /** Called after every 16 runs with the number of finished runs. Returning true ends the sweep. */
   readonly onProgress?: (done: number, summary: Summary) => boolean | void;
 };
@@ -43,7 +49,7 @@ const endedByProgress = orInfinity(counts, "if onProgress ends the sweep");
 export function sweep<State, Message extends Tagged, Timer extends string>(
   protocol: Protocol<State, Message, Timer>,
   options: Omit<SimulateOptions, "seed">,
-  { from, count, vary, measure, onProgress }: SweepRange<State>,
+  { from, count, vary, measure, holds, onProgress }: SweepRange<State>,
   meter?: Meter,
 ): Summary {
   requireRanges("sweep", { count: [count, onProgress ? endedByProgress : counts] });
@@ -52,10 +58,28 @@ export function sweep<State, Message extends Tagged, Timer extends string>(
     const seed = from + done;
     const run = simulate(protocol, { trace: false, ...options, ...vary?.(seed), seed }, meter);
     const measures = run.exception === null ? measure?.(run) : {}; // half a run would distort them
-    summary = addRun(summary, reportOf(run, seed, measures ?? {}));
+    const report = reportOf(run, seed, measures ?? {});
+    summary = addRun(summary, holds && run.exception === null ? withVerdicts(report, run, holds) : report);
     if (done % reportEvery === reportEvery - 1 && onProgress?.(done + 1, summary) === true) break;
   }
   return summary;
+}
+
+function withVerdicts<State>(
+  report: RunReport,
+  run: Run<State>,
+  holds: NonNullable<SweepRange<State>["holds"]>,
+): RunReport {
+  const verdicts = Object.entries(holds).map(([name, property]) => {
+    const result: unknown = typeof property === "function" ? property(run) : null;
+    if (typeof result === "boolean") return [name, !result || report.failed[name] === true] as const;
+    throw new Mistake(
+      `sweep({ holds }): "${name}" must be a function that returns true or false. For a verdict, return verdict.kind === "ok".`,
+    );
+  });
+  if (verdicts.length === 0)
+    throw new Mistake('sweep({ holds }) names no property: give { "a sentence": (run) => true or false }.');
+  return { ...report, failed: { ...report.failed, ...Object.fromEntries(verdicts) } };
 }
 
 /** The results of one run for a summary: its metrics, its properties by name, and the measurements. */

@@ -58,7 +58,10 @@ export function executionOf(
     .filter(({ event }) => event >= from && event < count)
     .map((violation) => ({ ...violation, event: place(violation.event) }));
   const missingAssumptions = violations.length > 0 ? run.missingAssumptions : [];
-  const captions = run.captions.map((one) => ((one.event ?? 0) < count ? one : { ...one, event: null }));
+  const captions = run.captions.map((one) => ({
+    ...one,
+    event: one.event !== null && one.event >= from && one.event < count ? place(one.event) : null,
+  }));
   return {
     protocol: run.protocol.name,
     seed: options.seed,

@@ -1,4 +1,4 @@
-import type { EventAddress, RunFailure } from "@lightcone/diagrams/executions";
+import type { EventAddress, Execution, RunFailure } from "@lightcone/diagrams/executions";
 import { createContext, type ReactNode } from "react";
 
 /** How a picture opens that the reader wants to debug. Events have their numbers in the whole run. */
@@ -14,9 +14,9 @@ export type Opening = {
 
 export const OpeningContext = createContext<Opening | null>(null);
 
-/** What the viewer of the run with this fingerprint can do beyond its picture. */
+/** What the viewer of this execution can do beyond its picture. */
 export type Debugging = {
-  readonly fingerprint: string;
+  readonly execution: Execution;
   readonly opening: Opening | null;
   /** Draws another part of a long run; null if only the picture exists. */
   readonly open: ((at: EventAddress) => void) | null;

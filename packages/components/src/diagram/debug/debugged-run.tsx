@@ -51,18 +51,17 @@ export function DebuggedRun({ execution: given, ...picture }: ForkableRunProps) 
     </button>
   );
   const execution = opened?.execution ?? given;
-  const { fingerprint, skipped } = execution;
   return (
     <DebuggingContext
       value={{
-        fingerprint,
+        execution,
         opening: opened ?? first,
         open: ask && ((at) => void open(of, at)),
         actions,
         status,
       }}
     >
-      <InnerRun of={of} skipped={skipped}>
+      <InnerRun of={of} skipped={execution.skipped}>
         <ForkableRun execution={execution} {...picture} />
       </InnerRun>
     </DebuggingContext>

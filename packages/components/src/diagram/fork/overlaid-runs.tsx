@@ -13,7 +13,8 @@ import { nodeOf } from "../nodes.tsx";
 import { Stage } from "../stage.tsx";
 import { IconButton } from "../viewer/icon-button.tsx";
 import { useViewport } from "../viewer/use-viewport.ts";
-import { Dense, zoomKeys } from "../viewer/viewer.tsx";
+import { Dense } from "../viewer/dense.tsx";
+import { zoomKeys } from "../viewer/stage-input.ts";
 
 /** A run, and its name within a sentence. */
 export type NamedRun = { readonly name: string; readonly execution: Execution };

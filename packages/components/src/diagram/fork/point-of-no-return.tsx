@@ -3,6 +3,7 @@ import {
   findPointOfNoReturn,
   type ForkEdit,
   forkQuestion,
+  indexIn,
   pointSentence,
 } from "@lightcone/diagrams/executions";
 import { useContext, useEffect, useRef, useState } from "react";
@@ -13,7 +14,7 @@ import { Viewer, type ViewerProps } from "../viewer/viewer.tsx";
 type Changes = { readonly edits: readonly ForkEdit[]; readonly without: readonly string[] };
 
 type Search = {
-  /** The fingerprint of the run. */
+  /** Identifies the run and its drawn part. */
   readonly of: string;
   readonly isRunning: boolean;
   readonly text: string;
@@ -28,7 +29,7 @@ export type SearchingViewerProps = Omit<ViewerProps, "landmark" | "children"> & 
 /** A viewer that, if its run violates a property, searches for the point of no return on request. */
 export function SearchingViewer({ changes, ...viewer }: SearchingViewerProps) {
   const { execution } = viewer;
-  const of = execution.fingerprint;
+  const of = `${execution.fingerprint} ${execution.skipped}`;
   const ask = useContext(AskRunContext);
   const [last, setSearch] = useState<Search | null>(null);
   const { isRunning = false, text = "", landmark = null } = last?.of === of ? last : {};
@@ -55,8 +56,8 @@ export function SearchingViewer({ changes, ...viewer }: SearchingViewerProps) {
     if (request !== latest.current) return;
     if (point.kind === "refused")
       return setSearch({ ...idle, text: `The search has no result. ${point.message}` });
-    const isDrawn = point.kind === "found" && point.event < execution.events.length;
-    const found = isDrawn ? { event: point.event, label: "point of no return" } : null;
+    const event = point.kind === "found" ? indexIn(execution, point.event) : null;
+    const found = event === null ? null : { event, label: "point of no return" };
     setSearch({ ...idle, text: pointSentence(execution, point), landmark: found });
   };
   const goThere = () => setSearch({ of, isRunning, text, landmark: { ...landmark! } });

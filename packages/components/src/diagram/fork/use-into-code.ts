@@ -1,7 +1,7 @@
 import { type FaultCode, faultCode } from "@lightcone/diagrams/executions";
 import { useContext, useRef, useSyncExternalStore } from "react";
 import { NotebookContext } from "../../notebook/context.ts";
-import { PictureIndexContext, ShownByContext } from "../context.ts";
+import { IsInnerRunContext, PictureIndexContext, ShownByContext } from "../context.ts";
 import { perPicture } from "./per-picture.ts";
 import type { Forking } from "./use-fork.ts";
 
@@ -30,6 +30,7 @@ export function useIntoCode({ fork, edits, without, discard, restore }: Forking,
   const cell = useContext(ShownByContext)?.cell;
   const picture = useContext(PictureIndexContext);
   const { own: note, set: tell } = useNote();
+  const isInner = useContext(IsInnerRunContext);
   const isWorking = useRef(false);
   const applies = () =>
     note?.source === undefined || note.source === session?.store.get().cells[cell ?? ""]?.source;
@@ -40,6 +41,8 @@ export function useIntoCode({ fork, edits, without, discard, restore }: Forking,
     const code = faultCode(edits, fork.weakening);
     if (code === null) return tell({ text: "The page cannot write these faults as code. Add them again." });
     const offer = (why: string) => tell({ text: `${why} ${byHand}`, code: standalone(code) });
+    if (isInner)
+      return offer("The cell has no line for this run, so first write one with simulate or shrink.");
     if (session === undefined || cell === undefined) return offer("This picture belongs to no cell.");
     tell({ text: "Writing the code…" });
     const writer = await import("./into-code.ts").catch(() => null);

@@ -19,16 +19,6 @@ export function ExplorationView({ exploration, isLive }: ExplorationViewProps) {
         <b>{mark}</b> {headline}
       </p>
       <p className="lc-checked">{checked}</p>
-      <dl className="lc-facts">
-        {facts.map(({ name, value, note }) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>
-              {value} <small>{note}</small>
-            </dd>
-          </div>
-        ))}
-      </dl>
       {gaps.length > 0 && (
         <ul className="lc-gaps">
           {gaps.map((gap) => (
@@ -37,6 +27,19 @@ export function ExplorationView({ exploration, isLive }: ExplorationViewProps) {
         </ul>
       )}
       {verdict.kind === "illegal" && <Story counterexample={verdict.counterexample} />}
+      <details className="lc-story">
+        <summary>Statistics of the search</summary>{" "}
+        <dl className="lc-facts">
+          {facts.map(({ name, value, note }) => (
+            <div key={name}>
+              <dt>{name}</dt>
+              <dd>
+                {value} <small>{note}</small>
+              </dd>
+            </div>
+          ))}
+        </dl>
+      </details>
       {isLive && <SaveData name="exploration" data={exploration} />}
     </div>
   );

@@ -6,6 +6,9 @@ import {
   standaloneHistorySvg,
   type ShownHistory,
 } from "@lightcone/diagrams";
+import { type MouseEvent, useContext, useState } from "react";
+import { AskRunContext } from "../context.ts";
+import { RequestedRun, type RunRequest } from "../debug/requested-run.tsx";
 import { nodeOf } from "../nodes.tsx";
 import { PagedTable } from "../paged-table.tsx";
 import { SaveData } from "./save-data.tsx";
@@ -16,18 +19,65 @@ export type HistoryViewProps = ShownHistory & { readonly isLive: boolean };
  * A history of clients' operations and its verdict: the moments at which the operations took effect, or why there are
  * none.
  */
-export function HistoryView({ history, verdict, isLive }: HistoryViewProps) {
+export function HistoryView({ history, verdict, hasRun, isLive }: HistoryViewProps) {
   const drawing = historyDiagram(history, verdict, { width: 720, explains: false });
   const { columns, rows } = historyTable(history, verdict, describeCall);
-  const title = { ok: "Holds.", illegal: "Broken.", unknown: "Not decided." };
+  const title = { ok: "Holds.", illegal: "Violation.", unknown: "Not decided." };
+  const canOpen = useContext(AskRunContext) !== null && hasRun === true;
+  const [request, setRequest] = useState<(RunRequest & { readonly index: string }) | null>(null);
+  const follow = (index: string | undefined) => {
+    const operation = drawing.bars.find((bar) => String(bar.operation.index) === index)?.operation;
+    if (!canOpen || operation === undefined) return;
+    const { client, id } = operation;
+    setRequest({ index: index!, title: `Operation ${id} in the run`, at: { client, request: id } });
+  };
+  const onClick = ({ target }: MouseEvent) =>
+    follow((target as Element).closest<SVGElement>("[data-operation]")?.dataset["operation"]);
   return (
     <div className={`lc-verdict lc-verdict-${verdict?.kind ?? "none"}`}>
       <p className="lc-headline">
         {verdict !== null && <b>{title[verdict.kind]}</b>} {drawing.summary}
       </p>
-      <div className="lc-history-view" tabIndex={0} role="group" aria-label="Diagram of the history">
+      <div
+        className="lc-history-view"
+        tabIndex={0}
+        role="group"
+        aria-label="Diagram of the history"
+        data-opens={canOpen}
+        onClick={onClick}
+      >
         {nodeOf(historySvg(drawing))}
       </div>
+      {canOpen && (
+        <div className="lc-debug-row">
+          {verdict?.kind === "illegal" && (
+            <button
+              type="button"
+              className="lc-button"
+              disabled={!isLive}
+              onClick={() => follow(String(verdict.evidence.blocking.index))}
+            >
+              Open the run at the violation
+            </button>
+          )}
+          <select
+            aria-label="Follow an operation through the run"
+            disabled={!isLive}
+            value={request?.index ?? ""}
+            onChange={({ target }) => (target.value === "" ? setRequest(null) : follow(target.value))}
+          >
+            <option value="">Follow an operation…</option>
+            {drawing.bars.map(({ operation: { index, id, operation } }) => (
+              <option key={index} value={index}>
+                {id}: {describeCall(operation, undefined)}
+              </option>
+            ))}
+          </select>
+        </div>
+      )}
+      {canOpen && request !== null && (
+        <RequestedRun request={request} result={history} onClose={() => setRequest(null)} />
+      )}
       {isLive && (
         <SaveData
           name="history"

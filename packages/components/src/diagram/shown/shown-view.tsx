@@ -4,6 +4,7 @@ import { StillView } from "#still";
 import { memo, useId, useState, type ReactNode } from "react";
 import { useWasServed } from "../../hydration.ts";
 import { words } from "../../words.ts";
+import { AskRunContext } from "../context.ts";
 import { views, useLive } from "../drawing-code.ts";
 import { SpaceTime } from "../space-time.tsx";
 import type { ViewKind } from "./views.tsx";
@@ -27,7 +28,11 @@ export const ShownView = memo(function ShownView({ kind, data, caption }: ShownV
       {caption !== undefined && <figcaption id={captionId}>{caption}</figcaption>}
       {isLive ? <live.View kind={kind} data={data} isLive /> : <StillView kind={kind} data={data} />}
       {live === "failed" && !wasServed && <p>{words.drawingNotLoaded}</p>}
-      {run !== null && <SpaceTime execution={run} caption="A run that violates the property" />}
+      {run !== null && (
+        <AskRunContext value={null}>
+          <SpaceTime execution={run} caption="A run that violates the property" />
+        </AskRunContext>
+      )}
     </figure>
   );
 });

@@ -12,18 +12,29 @@ import {
   type SweepMeasure,
   type SweepShare,
 } from "@lightcone/diagrams";
+import { useContext } from "react";
+import { AskRunContext } from "../context.ts";
+import { RequestedRun, type RunRequest } from "../debug/requested-run.tsx";
+import { perPicture } from "../fork/per-picture.ts";
 import { Plot } from "./plot.tsx";
 import { SaveData } from "./save-data.tsx";
 
 export type SweepViewProps = { readonly sweep: Sweep; readonly isLive: boolean };
 
+/** The open seed outlives a run of the cell, so that the reader sees what an edit does to it. */
+const useRequest = perPicture<RunRequest>();
+
 /** The results of many runs: how often they violated properties, and the distributions of measures. */
 export function SweepView({ sweep, isLive }: SweepViewProps) {
   const { headline, shares, measures } = sweepReport(sweep);
+  const { own: request, set: open } = useRequest();
   return (
     <div className="lc-sweep">
       <p className="lc-headline">{headline}</p>
-      {shares.length > 0 && <Shares shares={shares} />}
+      {shares.length > 0 && <Shares shares={shares} onOpen={isLive ? open : null} />}
+      {isLive && request !== undefined && (
+        <RequestedRun request={request} result={sweep} onClose={() => open(undefined)} />
+      )}
       {measures.map((measure) => (
         <Measure key={measure.name} measure={measure} />
       ))}
@@ -41,7 +52,36 @@ export function SweepView({ sweep, isLive }: SweepViewProps) {
   );
 }
 
-function Shares({ shares }: { readonly shares: readonly SweepShare[] }) {
+/** Null in the served page. */
+type OnOpen = { readonly onOpen: ((request: RunRequest) => void) | null };
+
+function Outcome({
+  share: { kind, outcome, name, property, firstSeed: seed },
+  onOpen,
+}: OnOpen & { readonly share: SweepShare }) {
+  const canRun = useContext(AskRunContext) !== null;
+  if (kind === "reached" || seed === null) return outcome;
+  return (
+    <>
+      <span className="lc-fails">{outcome}</span>
+      {canRun ? (
+        <button
+          type="button"
+          className="lc-button"
+          aria-label={`Open seed ${seed}, in which “${name}” is false`}
+          disabled={onOpen === null}
+          onClick={() => onOpen!({ title: `Seed ${seed}`, of: { seed, property } })}
+        >
+          Open seed {seed}
+        </button>
+      ) : (
+        `, first with seed ${seed}`
+      )}
+    </>
+  );
+}
+
+function Shares({ shares, onOpen }: OnOpen & { readonly shares: readonly SweepShare[] }) {
   const hasPublished = shares.some(({ figure }) => figure.published.length > 0);
   return (
     <div className="lc-table" role="group" aria-label="Properties" tabIndex={0}>
@@ -49,7 +89,7 @@ function Shares({ shares }: { readonly shares: readonly SweepShare[] }) {
         <thead>
           <tr>
             <th scope="col">Property</th>
-            <th scope="col">Runs</th>
+            <th scope="col">Result</th>
             <th scope="col">Share, 95 % interval</th>
             {hasPublished && <th scope="col">Published</th>}
           </tr>
@@ -57,11 +97,9 @@ function Shares({ shares }: { readonly shares: readonly SweepShare[] }) {
         <tbody>
           {shares.map((share) => (
             <tr key={`${share.kind} ${share.name}`}>
-              <th scope="row">
-                {share.name} <small>{share.kind}</small>
-              </th>
+              <th scope="row">{share.name}</th>
               <td>
-                {share.hits.toLocaleString("en-US")} of {share.runs.toLocaleString("en-US")}
+                <Outcome share={share} onOpen={onOpen} />
               </td>
               <td>
                 <ShareMark share={share} />
@@ -158,7 +196,7 @@ export function ShareMark({ share: { figure, kind, hits } }: { readonly share: S
         ))}
         <i className="lc-estimate" style={{ insetInlineStart: at(value, 0) }} />
       </span>
-      {text}
+      {text} {kind === "broken" ? "fail" : "reach it"}
       <small>
         {percent(low ?? 0)} to {percent(high ?? 1)}
       </small>

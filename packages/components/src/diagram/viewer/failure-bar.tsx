@@ -18,7 +18,10 @@ export function FailureBar({ execution, debugging, selected, onGo }: FailureBarP
   const event = failure && indexIn(execution, failure.event);
   const isOpen = wasAsked || opening !== null;
   const causes = useMemo(
-    () => (isOpen && event !== null ? causesOf(execution, event) : []),
+    () =>
+      isOpen && event !== null
+        ? causesOf(execution, event).filter((cause) => cause.event >= (execution.carried ?? 0))
+        : [],
     [isOpen, execution, event],
   );
   if (failure === null) return null;

@@ -1,5 +1,6 @@
 import { messageTypes, type Execution, type Hidden } from "@lightcone/diagrams/executions";
 import { useRef, type KeyboardEvent, type ReactNode } from "react";
+import { RequestChoice } from "./follow-request.tsx";
 
 export type FilterProps = {
   readonly execution: Execution;
@@ -7,11 +8,12 @@ export type FilterProps = {
   readonly onHide: (hidden: Hidden) => void;
 };
 
-/** Chooses the visible nodes and message types. */
+/** Chooses the visible nodes, message types and steps. */
 export function Filter({ execution, hidden, onHide }: FilterProps) {
   const details = useRef<HTMLDetailsElement>(null);
   const types = messageTypes(execution).names;
-  const count = hidden.nodes.size + hidden.types.size;
+  const { idleSteps = false, allButRequest = null } = hidden;
+  const count = hidden.nodes.size + hidden.types.size + Number(idleSteps);
   const close = (event: KeyboardEvent) => {
     if (event.key !== "Escape" || !details.current!.open) return;
     event.stopPropagation();
@@ -40,10 +42,26 @@ export function Filter({ execution, hidden, onHide }: FilterProps) {
             }))}
           />
         )}
+        <fieldset>
+          <legend>Steps</legend>
+          <label>
+            <input
+              type="checkbox"
+              checked={idleSteps}
+              onChange={() => onHide({ ...hidden, idleSteps: !idleSteps })}
+            />{" "}
+            Hide steps that change nothing
+          </label>
+          <RequestChoice
+            execution={execution}
+            followed={allButRequest}
+            onFollow={(request) => onHide({ ...hidden, allButRequest: request })}
+          />
+        </fieldset>
         <button
           type="button"
           className="lc-button"
-          aria-disabled={count === 0} // `disabled` would remove the focus
+          aria-disabled={count === 0 && allButRequest === null} // `disabled` would remove the focus
           onClick={() => onHide({ nodes: new Set(), types: new Set() })}
         >
           Show all

@@ -26,12 +26,23 @@ export type MomentPanelProps = {
   readonly onMessage: (envelope: number | null) => void;
   readonly onCone: () => void;
   readonly onClose: () => void;
+  /** More ways to find events from this one. */
+  readonly searches: ReactNode;
   /** The changes that the reader can make to the run here. */
   readonly children?: ReactNode;
 };
 
 /** Everything at the time cursor: the last event and its messages. */
-export function MomentPanel({ name, layout, cursor, message, cone, children, ...on }: MomentPanelProps) {
+export function MomentPanel({
+  name,
+  layout,
+  cursor,
+  message,
+  cone,
+  searches,
+  children,
+  ...on
+}: MomentPanelProps) {
   const { execution } = layout;
   const { event } = cursor;
   const panel = useGrowingHeight();
@@ -51,6 +62,7 @@ export function MomentPanel({ name, layout, cursor, message, cone, children, ...
             <input type="checkbox" checked={cone !== null} onChange={on.onCone} /> Light cone
             {cone !== null && `: ${coneText(cone)}`}
           </label>
+          {searches}
         </p>
       )}
       {(messages.length > 0 || picked !== null) && (

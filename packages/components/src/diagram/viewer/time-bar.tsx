@@ -105,12 +105,12 @@ const sliderKeys: Readonly<Record<string, readonly [way: 1 | -1, steps: number]>
 };
 
 /** A moment in words, such as "153 ms, event 12 of 40". */
-export function momentText({ events }: Execution, moment: Moment | null): string {
+export function momentText({ skipped = 0, total }: Execution, moment: Moment | null): string {
   if (moment === null) return "no time selected";
   const when = duration(Math.round(moment.micros));
   return moment.event === null
     ? `${when}, before the first event`
-    : `${when}, event ${moment.event + 1} of ${events.length}`;
+    : `${when}, event ${skipped + moment.event + 1} of ${total}`;
 }
 
 /** An overview of the whole run over the slider. */

@@ -5,41 +5,38 @@ import {
   sentence,
   type Execution,
   type Orientation,
-  type Drawing,
 } from "@lightcone/diagrams/executions";
-import {
-  useContext,
-  useEffect,
-  useEffectEvent,
-  useMemo,
-  useRef,
-  useState,
-  type KeyboardEvent,
-  type MouseEvent,
-  type ReactNode,
-} from "react";
+import { useContext, useEffect, useEffectEvent, useMemo, useRef, useState, type ReactNode } from "react";
 import { showLine } from "../../cell/show-line.ts";
 import { StatePane } from "../../workbench/state-pane.tsx";
 import { ShownByContext } from "../context.ts";
+import { DebuggingContext, OpeningContext } from "../debug/debug-context.ts";
 import { Inspector } from "../inspector.tsx";
 import { jumpAmong } from "../jump.ts";
 import { most } from "../measures.ts";
-import { neighbor, wayOfKey } from "../navigation.ts";
-import { OnSelectContext, WantedEventContext } from "../selection.ts";
+import { OnSelectContext } from "../selection.ts";
 import { Stage } from "../stage.tsx";
+import { Dense } from "./dense.tsx";
 import { Faults, MissingAssumptions, Stopped } from "./faults.tsx";
+import { FailureBar } from "./failure-bar.tsx";
+import { FieldChanges } from "./field-changes.tsx";
 import { Filter } from "./filter.tsx";
+import { FollowButton, Followed } from "./follow-request.tsx";
 import { type Landmark, LandmarkMark } from "./landmark.tsx";
 import { momentAfter, placeOf, type Moment } from "./moment.ts";
 import { MomentPanel } from "./moment-panel.tsx";
+import { OtherParts } from "./other-parts.tsx";
 import { Overlay } from "./overlay.tsx";
 import { SaveAs } from "./save-as.tsx";
+import { stageInput } from "./stage-input.ts";
 import { TimeBar } from "./time-bar.tsx";
 import { useCursor } from "./use-cursor.ts";
 import { useGestures } from "./use-gestures.ts";
+import { useInSight } from "./use-in-sight.ts";
 import { usePlayer } from "./use-player.ts";
-import { elementAt, envelopeAt, eventAt, usePointing } from "./use-pointing.ts";
+import { usePointing } from "./use-pointing.ts";
 import { useViewport } from "./use-viewport.ts";
+import { useVisits } from "./use-visits.ts";
 import { ViewerContext } from "./viewer-context.ts";
 import { World } from "./world.tsx";
 
@@ -60,9 +57,7 @@ export type ViewerProps = {
   readonly landmark?: Landmark | null;
   /** The accessible name of the panel at the time cursor. */
   readonly momentName?: string;
-  /** Takes the place of the diagram. Like all parts of a viewer, it can call `useViewer`. */
-  readonly picture?: ReactNode;
-  /** Appears above the picture. */
+  /** Appears above the picture. Like all parts of a viewer, it can call `useViewer`. */
   readonly captions?: ReactNode;
   /** More buttons in the time bar. */
   readonly tools?: ReactNode;
@@ -85,7 +80,6 @@ export function Viewer({
   faultControls,
   landmark = null,
   momentName = "Selected moment",
-  picture = null,
   captions,
   tools,
   children,
@@ -111,17 +105,24 @@ export function Viewer({
     player.pause();
     go(momentAfter(layout, event), message);
   };
-  const visit = useEffectEvent((event: number) => goTo(event));
-  useEffect(() => {
-    if (landmark !== null) visit(landmark.event);
-  }, [landmark]);
-  const wanted = useContext(WantedEventContext);
-  const visitWanted = useEffectEvent(() => {
-    if (wanted?.fingerprint !== execution.fingerprint || wanted.event >= execution.events.length) return;
-    goTo(wanted.event);
-    stage.current!.scrollIntoView({ block: "nearest" });
-  });
-  useEffect(() => visitWanted(), [wanted]);
+  const root = useRef<HTMLDivElement>(null);
+  const bringIntoSight = useInSight(root);
+  const show = (event: number) => {
+    goTo(event);
+    setTold(sentence(execution, event));
+    bringIntoSight("cursor");
+  };
+  const follow = (request: string | null) => viewport.hide({ ...view.hidden, allButRequest: request });
+  const following = { execution, followed: view.hidden.allButRequest ?? null, onFollow: follow };
+  const around = useContext(DebuggingContext);
+  const debugging = around?.execution === execution ? around : null; // a changed run has none
+  const open = debugging?.open ?? null;
+  useVisits(execution, landmark, debugging, { goTo, show, follow });
+  // In a lesson the picture comes first, and stays in its place when a slider causes a violation.
+  const isDebugged = useContext(OpeningContext) !== null;
+  const failureBar = (
+    <FailureBar {...{ execution, debugging }} selected={moment?.event ?? null} onGo={show} />
+  );
   const onSelect = useContext(OnSelectContext);
   const selected = player.isPlaying ? null : (moment?.event ?? null);
   const report = useEffectEvent((event: number) => onSelect?.(execution, event));
@@ -134,48 +135,17 @@ export function Viewer({
   const lit = pointing.chosen ?? kept;
   const cone = useMemo(() => (lit === null ? null : coneOf(execution, lit)), [execution, lit]);
 
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (event.key === "Escape") return pointing.clear();
-    const zoom = zoomKeys[event.key];
-    const from = eventAt(event.target);
-    const way = wayOfKey(event.key, orientation);
-    if (zoom === "all") viewport.fit();
-    else if (zoom !== undefined) viewport.zoomBy(zoom, from ?? undefined);
-    else if (from !== null && (event.key === "Enter" || event.key === " ")) goTo(from);
-    else if (from !== null && way !== null) {
-      pointing.forgetPointer();
-      const to = neighbor(layout, from, way);
-      if (to !== null) pointing.focus(to);
-      if (to !== null) viewport.reveal(layout.spots.along[to]!);
-    } else return;
-    event.preventDefault(); // otherwise the page would scroll too
-  };
-  const onClick = ({ target }: MouseEvent) => {
-    const event = eventAt(target);
-    const envelope = envelopeAt(target);
-    if (event !== null) {
-      elementAt(target, "event")!.focus({ preventScroll: true });
-      goTo(event);
-    } else if (envelope !== null) {
-      const { sentBy, deliveredBy } = execution.envelopes[envelope]!;
-      goTo(deliveredBy ?? sentBy, envelope);
-    }
-  };
+  const input = stageInput(viewport, pointing, (event, envelope) => {
+    goTo(event, envelope);
+    if (moment === null && orientation === "horizontal") bringIntoSight("panel");
+  });
   return (
     <ViewerContext value={{ layout, moment, player, go, goTo }}>
-      <div className="lc-viewer">
+      <div ref={root} className="lc-viewer">
         <div className="lc-viewer-picture">
+          {isDebugged && failureBar}
           {captions}
-          {picture}
-          <div
-            ref={stage}
-            hidden={picture !== null}
-            className="lc-stage"
-            {...pointing.handlers}
-            onClick={onClick}
-            onKeyDown={onKeyDown}
-          >
+          <div ref={stage} className="lc-stage" {...pointing.handlers} {...input}>
             <div className="lc-views">
               <Stage {...{ layout, drawing, cone, differences, isPassing, scroller }}>
                 {landmark !== null && <LandmarkMark layout={layout} {...landmark} />}
@@ -207,9 +177,14 @@ export function Viewer({
             <Filter execution={execution} hidden={view.hidden} onHide={viewport.hide} />
             <SaveAs execution={execution} />
           </TimeBar>
+          {!isDebugged && failureBar}
+          <Followed {...following} />
+          <OtherParts execution={execution} open={open} />
+          <p aria-live="polite" className="lc-debug-status">
+            {debugging?.status}
+          </p>
         </div>
         <StatePane selection={moment?.event ?? null}>
-          {" "}
           <div className="lc-viewer-state">
             <World layout={layout} event={moment?.event ?? null} />
             {moment !== null && (
@@ -221,6 +196,14 @@ export function Viewer({
                 cone={kept === null ? null : kept === lit ? cone : coneOf(execution, kept)}
                 jump={jump}
                 onGo={goTo}
+                searches={
+                  moment.event !== null && (
+                    <>
+                      <FollowButton event={moment.event} {...following} />
+                      <FieldChanges event={moment.event} open={open} />
+                    </>
+                  )
+                }
                 onMessage={cursor.read}
                 onCone={() => setKeepsCone(!keepsCone)}
                 onClose={() => {
@@ -234,7 +217,6 @@ export function Viewer({
           </div>
         </StatePane>
         <div className="lc-viewer-notes">
-          {" "}
           <Stopped execution={execution} />
           <MissingAssumptions execution={execution} />
           <Faults execution={execution} onGo={goTo} />
@@ -247,29 +229,3 @@ export function Viewer({
     </ViewerContext>
   );
 }
-
-/** Zoom factors by key; "all" shows the whole run. */
-export const zoomKeys: Readonly<Record<string, number | "all">> = {
-  "+": 1.6,
-  "=": 1.6,
-  "-": 1 / 1.6,
-  "0": "all",
-};
-
-export type DenseProps = {
-  readonly dense: NonNullable<Drawing["dense"]>;
-  readonly onZoom: () => void;
-};
-
-/** Explains the bars that replace events and messages of a crowded drawing, and offers to zoom in. */
-export const Dense = ({ dense: { events, envelopes }, onZoom }: DenseProps) => (
-  <p className="lc-dense">
-    Bars show {counted(events, "event")} and {counted(envelopes, "message")}.{" "}
-    <button type="button" className="lc-button" onClick={onZoom}>
-      Zoom in
-    </button>
-  </p>
-);
-
-const counted = (count: number, what: string) =>
-  `${count.toLocaleString("en-US")} ${what}${count === 1 ? "" : "s"}`;
