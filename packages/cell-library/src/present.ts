@@ -10,6 +10,7 @@ import {
 import { failurePictureOf, originOf } from "@lightcone/simulation/parts";
 import { isChart, presentChart } from "./present-chart.ts";
 import { type Describer, withCallers } from "./run-events.ts";
+import { isFigure, presentFigure } from "./present-figure.ts";
 
 type Shown = { readonly type: string; readonly data: unknown };
 
@@ -41,6 +42,7 @@ export function present(value: unknown, describer?: Describer): Shown | null {
     return { type: "history", data: { history: value, verdict: null, ...runMark(value) } };
   if (isHistory(value["history"]))
     return { type: "history", data: { verdict: null, ...value, ...runMark(value["history"]) } };
+  if (isFigure(value)) return { type: "figure", data: presentFigure(value) };
   if (isChart(value)) return { type: "chart", data: presentChart(value) };
   return null;
 }

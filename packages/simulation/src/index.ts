@@ -120,6 +120,8 @@ export { packExecution, type PackedExecution } from "./trace/packed/packed-execu
 export { readExecution } from "./trace/read-execution.ts";
 export { storyOf } from "./trace/story.ts";
 export { type Sight } from "./trace/view.ts";
+export type { Appearance } from "./views/appearance.ts";
+export type { DrawnMessage, MessageTest, PictureOptions } from "./views/picture-options.ts";
 export type * from "./views/state-view.ts";
 export { Mistake } from "./values/mistake.ts";
 export { harshFaults, type HarshKind, type HarshOptions } from "./faults/harsh.ts";

@@ -24,6 +24,8 @@ export { type AnyProtocol, type Tagged } from "./protocol/protocol.ts";
 export { nameNodes } from "./protocol/node-names.ts";
 export { signaturesIn } from "./protocol/signature.ts";
 export { canonicalText, Digest, flawOfArray, freezeValue, freezeValue as seal } from "./values/canonical.ts";
+export { readView } from "./views/read-view.ts";
+export { withAppearance } from "./views/with-appearance.ts";
 export { groupDigits } from "./values/group-digits.ts";
 export { clockless } from "./engine/contexts.ts";
 export { isRecord } from "./values/is-record.ts";

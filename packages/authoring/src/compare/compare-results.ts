@@ -76,6 +76,7 @@ export function compareResults(recorded: unknown, result: CellResult, own: Vocab
     const isChart = key === "data" && parent["type"] === "chart";
     const difference = compare(before, now, !data.has(key) && !isChart);
     if (difference !== "result") return difference;
+    if (key === "appearance" && "fingerprint" in parent) return "presentation";
     // The fingerprint of a judgment is a hash of its sentences, and its signature repeats its findings.
     if (remarks.has(key) || ("findings" in parent && ["fingerprint", "signature"].includes(key)))
       return "presentation";

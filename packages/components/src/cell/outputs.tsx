@@ -67,6 +67,7 @@ function Picture({ shown, caption, number }: PictureProps) {
     type === "report" ||
     type === "sweep" ||
     type === "table" ||
+    type === "figure" ||
     type === "chart"
   )
     return (

@@ -28,9 +28,11 @@ function seek({ execution: { events }, shows }: Layout, node: number, begin: num
 
 /** The event nearest in time on the next visible node that has any; the earlier one if two are equally near. */
 function besides(layout: Layout, from: number, node: number, step: 1 | -1): number | null {
-  const { events, nodes } = layout.execution;
+  const { events } = layout.execution;
+  const { rows } = layout.frame;
   const distance = (event: number) => Math.abs(events[event]!.at - events[from]!.at);
-  for (let other = node + step; other >= 0 && other < nodes.length; other += step) {
+  for (let row = rows[node]! + step; row >= 0 && row < rows.length; row += step) {
+    const other = rows.indexOf(row);
     let nearest: number | null = null;
     for (let event = 0; event < events.length; event++)
       if (

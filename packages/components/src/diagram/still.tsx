@@ -3,7 +3,7 @@
  * `still.browser.tsx` replaces this file (see `imports` in package.json), so that finished drawings need no drawing
  * code.
  */
-import { draw, readExecution } from "@lightcone/diagrams/executions";
+import { draw, legendOf, readExecution } from "@lightcone/diagrams/executions";
 import { useContext } from "react";
 import { words } from "../words.ts";
 import { AskRunContext } from "./context.ts";
@@ -11,12 +11,14 @@ import { EventTable } from "./event-table.tsx";
 import { NoReturn } from "./fork/point-of-no-return.tsx";
 import { Guide } from "./guide/guide.tsx";
 import { layoutFor, most } from "./measures.ts";
+import { nodeOf } from "./nodes.tsx";
 import { View, type ViewKind } from "./shown/views.tsx";
 import { Stage } from "./stage.tsx";
 import { FailureBar } from "./viewer/failure-bar.tsx";
 import { Faults, MissingAssumptions, Stopped } from "./viewer/faults.tsx";
 import { TimeBar } from "./viewer/time-bar.tsx";
 import { firstDrawn } from "./viewer/use-viewport.ts";
+import { World } from "./viewer/world.tsx";
 
 export type StillProps = { readonly data: unknown };
 
@@ -42,6 +44,7 @@ export function StillPictures({ data }: StillProps) {
           ))}
         </div>
       </div>
+      {nodeOf(legendOf(execution))}
       <TimeBar layout={layouts[0]!} cursor={null} controls={null}>
         {["Filter", "Save"].map((word) => (
           <button key={word} type="button" className="lc-button" disabled>
@@ -50,6 +53,7 @@ export function StillPictures({ data }: StillProps) {
         ))}
       </TimeBar>
       <FailureBar execution={execution} />
+<World layout={layouts[0]!} event={null} />
       <Stopped execution={execution} />
       <MissingAssumptions execution={execution} />
       <Faults execution={execution} onGo={null} />

@@ -3,20 +3,25 @@ import { cutSentence } from "../words/cut.ts";
 import type { CutMark, Stretch } from "./drawing.ts";
 import { type Frame, place, tenth } from "./frame.ts";
 import type { Layout } from "./layout.ts";
+import { messagePathsOf } from "./message-paths.ts";
+import { lines } from "./path.ts";
 import { position } from "./scale.ts";
 
 /** The thickness of a band, across the lanes. */
 const THICK = 10;
 
 /** The partitions between shown nodes that are in force within a stretch of time. */
-export function cutsOf({ execution, frame }: Layout, stretch: Stretch): CutMark[] {
+export function cutsOf(layout: Layout, stretch: Stretch, envelopes: readonly number[] = []): CutMark[] {
+  const { execution, frame } = layout;
   return execution.cuts.flatMap(({ since, until }, cut): CutMark[] => {
     const from = Math.max(position(frame.scale, since), frame.start, stretch.from);
     const to = Math.min(position(frame.scale, until ?? Infinity), frame.end, stretch.to);
     const places = wallsOf(execution, frame, cut);
     if (from > to || places.length === 0) return [];
     const bands = places.map((across) => band(frame, across, from, to));
-    return [{ cut, bands, title: cutSentence(execution, cut) }];
+    const passing = envelopes.filter((envelope) => !isSevered(execution, cut, envelope));
+    const openings = openingsIn(layout, places, { from, to }, passing);
+    return [{ cut, bands, openings, title: cutSentence(execution, cut) }];
   });
 }
 
@@ -40,4 +45,23 @@ function band(frame: Frame, across: number, from: number, to: number) {
   const at = place(frame, from, across - THICK / 2);
   const end = place(frame, to, across + THICK / 2);
   return { at, width: tenth(end.x - at.x), height: tenth(end.y - at.y) };
+}
+
+/** Whether a partition cuts the link of a message. */
+function isSevered({ cuts, envelopes }: Execution, cut: number, envelope: number): boolean {
+  const [{ from, to, both }, link] = [cuts[cut]!, envelopes[envelope]!];
+  const blocks = (sender: number, receiver: number) => from.includes(sender) && to.includes(receiver);
+  return blocks(link.from, link.to) || (both && blocks(link.to, link.from));
+}
+
+/** The pieces of these messages' lines that lie within the bands. */
+function openingsIn(layout: Layout, walls: readonly number[], { from, to }: Stretch, envelopes: readonly number[]): string {
+  const segments = messagePathsOf(layout, envelopes).flatMap(({ points }) => points.slice(1).map((b, i) => [points[i]!, b] as const));
+  const pieces = segments.flatMap(([a, b]) => {
+    const alongAt = (across: number) => a.along + ((b.along - a.along) * (across - a.across)) / (b.across - a.across);
+    return walls
+      .filter((wall) => (a.across - wall) * (b.across - wall) < 0 && alongAt(wall) >= from && alongAt(wall) <= to)
+      .map((wall) => lines([wall - THICK / 2, wall + THICK / 2].map((edge) => place(layout.frame, alongAt(edge), edge))));
+  });
+  return pieces.join(" ");
 }

@@ -1,4 +1,5 @@
 import type { EventKind, Fate } from "@lightcone/simulation";
+import type { Standing } from "../state/standing.ts";
 
 /**
  * A space-time diagram with all positions computed. It can be written as SVG or drawn over. Positions are in pixels,
@@ -14,6 +15,7 @@ export type Drawing = {
   /** One sentence that describes the whole picture. */
   readonly summary: string;
   readonly lanes: readonly Lane[];
+  readonly roles: readonly RoleMark[];
   readonly axis: Axis;
   readonly stabilization: Stabilization | null;
   readonly cuts: readonly CutMark[];
@@ -51,6 +53,9 @@ export type Lane = {
   readonly nameAt: Point;
   readonly pieces: readonly { readonly from: Point; readonly to: Point; readonly folded: boolean }[];
 };
+
+/** The stretch of a line in which its node has one role and term, and the event with which it began. */
+export type RoleMark = { readonly event: number; readonly standing: Standing; readonly from: Point; readonly to: Point };
 
 export type Axis = {
   readonly unit: string;
@@ -94,6 +99,8 @@ export type Stabilization = {
 export type CutMark = {
   readonly cut: number;
   readonly bands: readonly { readonly at: Point; readonly width: number; readonly height: number }[];
+  /** A path of the gaps in the bands, through which messages pass on links that the partition does not cut. */
+  readonly openings: string;
   readonly title: string;
 };
 
@@ -140,7 +147,7 @@ export type EventMark = {
 };
 
 export type Label = {
-  readonly kind: "message" | "timer" | "crash" | "violation" | "cut";
+  readonly kind: "message" | "timer" | "crash" | "violation" | "cut" | "role";
   readonly event: number | null;
   readonly envelope: number | null;
   readonly text: string;

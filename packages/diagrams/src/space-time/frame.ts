@@ -1,6 +1,7 @@
 import { type Execution, linksOf } from "@lightcone/simulation";
 import { nodeName } from "../words/message.ts";
 import type { Orientation, Point } from "./drawing.ts";
+import { laneOrder } from "./lane-order.ts";
 import { timeScale, type TimeScale, zoomed } from "./scale.ts";
 import { TICK_SPACING, ticks } from "./ticks.ts";
 import { timetableOf } from "./timetable.ts";
@@ -53,7 +54,8 @@ export function frameFor(
   { orientation, width, zoom = 1, hidden = new Set() }: FrameOptions,
 ): Frame {
   let shown = 0;
-  const rows = execution.nodes.map((_, node) => (hidden.has(node) ? -1 : shown++));
+  const rows = execution.nodes.map(() => -1);
+  for (const node of laneOrder(execution)) if (!hidden.has(node)) rows[node] = shown++;
   const unzoomed =
     orientation === "horizontal"
       ? horizontal(execution, rows, shown, width)

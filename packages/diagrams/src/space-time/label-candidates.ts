@@ -1,12 +1,13 @@
 import type { Execution } from "@lightcone/simulation";
 import { cutLabels } from "../words/cut.ts";
 import { broken, timerName } from "../words/step-words.ts";
-import type { Label, Point } from "./drawing.ts";
+import type { Label, Point, RoleMark } from "./drawing.ts";
 import { place } from "./frame.ts";
 import type { Layout } from "./layout.ts";
 import { labelTexts } from "./label-texts.ts";
+import { direction, distance, moved } from "./path.ts";
 import type { Rail } from "./timers.ts";
-import { shortened } from "./type-size.ts";
+import { shortened, textWidth } from "./type-size.ts";
 
 /** A label that may be placed in the drawing. */
 export type LabelCandidate = {
@@ -19,20 +20,12 @@ export type LabelCandidate = {
   readonly places: readonly (readonly Point[])[];
   /** Labels with a smaller rank are placed first. */
   readonly rank: number;
+  /** One label of each group is placed before the less important labels, even if it must cross lines. */
+  readonly group?: string;
 };
 
-/** The importance of labels: first failures, then the first message of each type, then the rest in time order. */
-const RANK = {
-  violation: 0,
-  crash: 1,
-  cut: 1,
-  failed: 2,
-  first: 3,
-  message: 4,
-  repeated: 5,
-
-  timer: 6,
-};
+/** The importance of labels. One label of each group has the rank `required`. Equal ranks are placed in time order. */
+export const RANK = { violation: 0, crash: 1, cut: 1, required: 2, leader: 3, failed: 4, role: 5, message: 6, repeated: 7, timer: 8 };
 
 /** The cost of crossing a line. Labels stay legible because of their halo, but they interrupt the line. */
 export const COST = { arrow: 1, lane: 0.5, stabilization: 0.5, cut: 0.5, rail: 0.2 };
@@ -40,15 +33,15 @@ export const COST = { arrow: 1, lane: 0.5, stabilization: 0.5, cut: 0.5, rail: 0
 /** The maximum cost of a label. A more expensive one is left out. */
 export function maxCost(rank: number): number {
   if (rank === RANK.violation) return 8;
-  if (rank === RANK.crash) return 4;
-  return rank <= RANK.first ? 2 : rank === RANK.message ? 0.9 : 0.5;
+  if (rank === RANK.crash || rank === RANK.leader) return 4;
+  return rank <= RANK.role ? 2 : rank === RANK.message ? 0.9 : 0.5;
 }
 
 /**
  * The widths (pixels) to which a violated property is shortened if there is no room for all of it. The event's sentence
  * contains the full text.
  */
-const PROPERTY_WIDTHS = [260, 190, 120];
+const PROPERTY_WIDTHS = [210, 140, 70];
 
 /** The name of a partition is beside its band. */
 export function cutCandidates(
@@ -66,25 +59,28 @@ export function cutCandidates(
 }
 
 export function messageCandidates(
-  { execution, types: { of } }: Layout,
+  { execution, types: { of, names } }: Layout,
   envelopes: readonly number[],
   lines: readonly (readonly Point[])[],
 ): LabelCandidate[] {
   const labels = labelTexts(execution, envelopes);
-  const types = new Set<number>();
+  const named = new Set(execution.appearance?.mustLabel);
   let previous = { sentBy: -1, message: -1 };
   return envelopes.flatMap((envelope, i): LabelCandidate[] => {
     const { message, sentBy, fate } = execution.envelopes[envelope]!;
-    const type = of(message);
-    const isFirst = !types.has(type);
     const isRepeated = previous.sentBy === sentBy && previous.message === message; // the rest of a broadcast
-    types.add(type);
     previous = { sentBy, message };
     const usual = isRepeated ? RANK.repeated : RANK.message;
-    const rank = isFirst ? RANK.first : fate === "delivered" ? usual : RANK.failed;
+    const rank = fate === "delivered" ? usual : RANK.failed;
     const { texts, messages } = labels[i]!;
     const places = messages.map((other) => lines[other]!);
-    return texts.length === 0 ? [] : [{ kind: "message", event: null, envelope, texts, places, rank }];
+    if (texts.length === 0) return [];
+    const candidate = { kind: "message", event: null, envelope, texts, places } as const;
+    if (messages.some((other) => named.has(envelopes[other]!)))
+      return [{ ...candidate, rank: RANK.required, group: `named ${envelope}` }];
+    // An author's labels can divide a type: TCP's data and its acknowledgments are both of type ACK.
+    const firstWord = /^\p{L}*/u.exec(execution.appearance?.labels?.[message] ?? names[of(message)]!)![0];
+    return [{ ...candidate, rank, group: `${of(message)} ${firstWord}` }];
   });
 }
 
@@ -101,8 +97,9 @@ export function eventCandidates(
     for (const property of broken(execution, event)) {
       if (named.has(property)) continue;
       named.add(property);
-      const shorter = PROPERTY_WIDTHS.map((width) => shortened(`× ${property}`, width, "label"));
-      const texts = [`Broken: ${property}`, `× ${property}`, ...shorter];
+      const shorter = PROPERTY_WIDTHS.map((width) => shortened(property, width, "label"));
+      const claims = [property, ...shorter].map((text) => `“${text}” is false`);
+      const texts = [`Violation: ${claims[0]}`, ...claims, "Violation"];
       candidates.push({ ...common, kind: "violation", texts, rank: RANK.violation });
     }
     if (kind === "crash") candidates.push({ ...common, kind: "crash", texts: ["crash"], rank: RANK.crash });
@@ -128,5 +125,21 @@ export function timerCandidates(
     const mark = place(frame, spots.along[fired]!, spots.across[fired]!);
     const places = [...lines.slice(i, i + 1), [mark]];
     return [{ kind: "timer", event: fired, envelope: null, texts, places, rank: RANK.timer }];
+  });
+}
+
+/** A role is named beside its ribbon, as near to the beginning as possible. */
+export function roleCandidates(roles: readonly RoleMark[]): LabelCandidate[] {
+  return roles.map(({ event, from, to, standing: { text, short, isLeading } }) => {
+    const way = direction(from, to);
+    const step = way.x === 0 ? 30 : textWidth(text, "label") + 16;
+    const length = distance(from, to);
+    const pieces = Array.from({ length: Math.min(4, Math.max(1, Math.floor(length / step))) }, (_, i) =>
+      [i * step, Math.min((i + 1) * step, length)].map((along) => moved(from, way, along)),
+    );
+    const places = isLeading ? [...pieces, [from]] : pieces;
+    // Beside a vertical line, a long text would reach the next node.
+    const texts = way.x === 0 || length < step / 2 ? [short] : [text, short];
+    return { kind: "role", event, envelope: null, texts, places, rank: isLeading ? RANK.leader : RANK.role };
   });
 }

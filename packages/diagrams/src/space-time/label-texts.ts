@@ -1,5 +1,6 @@
 import type { Execution } from "@lightcone/simulation";
 import { messageLabels } from "../words/message.ts";
+import { brief } from "../words/visible.ts";
 
 /** The label of a message, followed by shorter ones in case there is no room, and the messages that it names. */
 export type LabelText = {
@@ -13,11 +14,15 @@ export type LabelText = {
  * the others have none.
  */
 export function labelTexts(
-  { envelopes, messages }: Execution,
+  { envelopes, messages, appearance }: Execution,
   drawn: readonly number[],
 ): readonly LabelText[] {
   const labels = tellingLabels(
-    drawn.map((index) => messageLabels(messages[envelopes[index]!.message] ?? null)),
+    drawn.map((index) => {
+      const { message } = envelopes[index]!;
+      const worded = appearance?.labels?.[message];
+      return worded == null ? messageLabels(messages[message] ?? null) : wordedLabels(worded);
+    }),
   );
   const together = new Map<string, number[]>();
   const groups = drawn.map((index, place) => {
@@ -34,6 +39,12 @@ export function labelTexts(
     if (group[0] !== place) return { texts: [], messages: [] };
     return { texts: sharedLabels(group.map((other) => labels[other]!)), messages: group };
   });
+}
+
+/** An author's label, and as its short form the words before the first number or parenthesis. */
+function wordedLabels(label: string): readonly string[] {
+  const name = label.split(/\(| \d/, 1)[0]!.trim() || label;
+  return [...new Set([brief(label, 40), brief(name, 24)])];
 }
 
 /** The labels for several messages of one type: `ACK(1001, …) to ACK(3001, …)`, `3 × ACK`. */

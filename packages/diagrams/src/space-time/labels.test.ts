@@ -65,7 +65,7 @@ describe("labels", () => {
     const { labels, arrows } = spaceTime(election, { orientation: "vertical", width: 320 });
     const shown = labels.map(({ text }) => text);
     expect(labels.length).toBeLessThan(arrows.length);
-    expect(shown).toContain("× no two leaders in one term at once");
+    expect(shown).toContain("“no two leaders in one term at once” is false");
     expect(shown).toContain("crash");
     expect(shown.some((text) => text.startsWith("RequestVote("))).toBe(true);
     expect(shown.some((text) => text.startsWith("RequestVoteReply"))).toBe(true);
@@ -76,12 +76,12 @@ describe("labels", () => {
       spaceTime(election, { orientation: "horizontal", width }).labels.find(
         ({ kind }) => kind === "violation",
       )?.text;
-    expect(violation(760)).toBe("Broken: no two leaders in one term at once");
+    expect(violation(760)).toBe("Violation: “no two leaders in one term at once” is false");
     const long = { ...election, violations: [{ property: "x".repeat(500), event: 19 }] };
     const [label] = spaceTime(long, { orientation: "vertical", width: 320 }).labels.filter(
       ({ kind }) => kind === "violation",
     );
-    expect(label?.text).toMatch(/^× x+…$/);
+    expect(label?.text).toMatch(/^“x+…” is false$/);
   });
 
   it("are read from left to right, along their arrow or horizontally", () => {

@@ -7,6 +7,7 @@ import {
   cutCandidates,
   eventCandidates,
   messageCandidates,
+  roleCandidates,
   timerCandidates,
 } from "./label-candidates.ts";
 import { lanesOf } from "./lanes.ts";
@@ -14,6 +15,7 @@ import type { Layout } from "./layout.ts";
 import { messagePathsOf } from "./message-paths.ts";
 import { type Obstacles, obstacles } from "./obstacles.ts";
 import { type Bounds, placeLabels } from "./place-labels.ts";
+import { rolesOf } from "./roles.ts";
 import { box } from "./shapes.ts";
 import { DOT } from "./spots.ts";
 import { stabilizationOf } from "./stabilization.ts";
@@ -93,6 +95,7 @@ function labelsOf(layout: Layout, section: Stretch): Label[] {
     ...cutCandidates(execution, walls),
     ...eventCandidates(execution, seen.events, spots),
     ...messageCandidates(layout, seen.envelopes, ways),
+    ...roleCandidates(rolesOf(layout, section)),
     ...timerCandidates(layout, rails, railLines),
   ].filter(({ places }) => isOwn(places[0]!));
   return placeLabels(candidates, around, boundsOf(frame, section));

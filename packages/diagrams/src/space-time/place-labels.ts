@@ -1,6 +1,6 @@
 import type { Label, Point } from "./drawing.ts";
 import { tenth } from "./frame.ts";
-import { type LabelCandidate, maxCost } from "./label-candidates.ts";
+import { type LabelCandidate, maxCost, RANK } from "./label-candidates.ts";
 import { between, type Obstacles, pairs } from "./obstacles.ts";
 import { direction, distance, moved } from "./path.ts";
 import { box, type Shape } from "./shapes.ts";
@@ -45,24 +45,50 @@ export function placeLabels(
   around: Obstacles,
   bounds: Bounds,
 ): Label[] {
-  const inOrder = candidates
-    .map((candidate, index) => ({ candidate, index }))
-    .sort((a, b) => a.candidate.rank - b.candidate.rank || a.index - b.index);
-  const placed = inOrder.flatMap(({ candidate, index }) => {
-    const label = placeOne(candidate, around, bounds);
-    return label === null ? [] : [{ label, index }];
-  });
-  return placed.sort((a, b) => a.index - b.index).map(({ label }) => label);
+  const placed = new Map<LabelCandidate, Label>();
+  const tryTo = (candidate: LabelCandidate, most: number, changes: Partial<LabelCandidate> = {}): boolean => {
+    const label = placed.get(candidate) ?? placeOne({ ...candidate, ...changes }, around, bounds, most);
+    if (label !== null) placed.set(candidate, label);
+    return label !== null;
+  };
+  const inOrder = [...candidates].sort((a, b) => a.rank - b.rank);
+  for (const candidate of inOrder) if (candidate.rank < RANK.required) tryTo(candidate, maxCost(candidate.rank));
+  for (const group of groupsOf(candidates)) {
+    const first = group[0]!;
+    // A message that the author names keeps its whole label if at all possible.
+    const versions = first.rank === RANK.required ? [{ texts: first.texts.slice(0, 1) }, {}] : [{}];
+    versions.some(
+      (changes) =>
+        [maxCost(RANK.required), CROWDED].some((most) => group.some((one) => tryTo(one, most, changes))) ||
+        group.some((one) => tryTo(one, 4 * CROWDED, { ...changes, places: pointsAlong(one) })),
+    );
+  }
+  for (const candidate of inOrder) if (candidate.rank > RANK.required) tryTo(candidate, maxCost(candidate.rank));
+  return candidates.flatMap((candidate) => placed.get(candidate) ?? []);
 }
 
-function placeOne(candidate: LabelCandidate, around: Obstacles, bounds: Bounds): Label | null {
+/** The cost that a required label may have if it finds no quiet place. */
+const CROWDED = 6;
+
+/** The groups, starting with the messages that the author names and then those that have the least choice. */
+function groupsOf(candidates: readonly LabelCandidate[]): LabelCandidate[][] {
+  const groups = new Map<string, LabelCandidate[]>();
+  for (const one of candidates) if (one.group !== undefined) groups.set(one.group, [...(groups.get(one.group) ?? []), one]);
+  const choices = (group: readonly LabelCandidate[]) => (group[0]!.rank === RANK.required ? 0 : group.length);
+  return [...groups.values()].sort((a, b) => choices(a) - choices(b));
+}
+
+/** Points on a line that has no room beside it. */
+const pointsAlong = ({ places }: LabelCandidate): Point[][] => SHARES.map((share) => [between(...longest(places[0]!), share)]);
+
+function placeOne(candidate: LabelCandidate, around: Obstacles, bounds: Bounds, most: number): Label | null {
   for (const text of candidate.texts) {
     const width = textWidth(text, "label") * (candidate.kind === "violation" ? BOLD : 1);
     let best: { position: LabelPosition; shape: Shape; cost: number } | null = null;
     for (const position of positionsFor(candidate, width, bounds)) {
       const shape = box(position.middle, width + 2, LINE_HEIGHT, position.direction);
       if (!isWithin(shape, bounds)) continue;
-      const cost: number = around.costOf(shape, Math.min(maxCost(candidate.rank), best?.cost ?? Infinity));
+      const cost: number = around.costOf(shape, Math.min(most, best?.cost ?? Infinity));
       if (cost < (best?.cost ?? Infinity)) best = { position, shape, cost };
       if (cost === 0) break;
     }
@@ -94,6 +120,7 @@ function positionsFor({ places, kind }: LabelCandidate, width: number, bounds: B
   return places.flatMap((points) => {
     const [first] = points;
     if (first === undefined) return [];
+    if (points.length > 1 && kind === "role") return positionsBesideRibbon(longest(points), width);
     if (points.length > 1) return positionsBeside(longest(points), width);
     // A violation's ring points to its label even from a distance. A distant label of another kind would seem to belong
     // elsewhere.
@@ -121,6 +148,15 @@ function positionsAround(
     .flatMap((dy) => [0, aside, -aside].map((dx) => ({ x: inside(x + dx), y: y + dy })));
   const inRow = [aside, -aside].map((dx) => ({ x: x + dx, y }));
   return [...offRow, ...inRow].map((middle) => ({ middle, direction: LEVEL }));
+}
+
+/** Positions on both sides of a node's line, clear of its marks. */
+function positionsBesideRibbon([from, to]: readonly [Point, Point], width: number): LabelPosition[] {
+  const { x, y } = between(from, to, 0.5);
+  return [1, -1].map((side) => ({
+    middle: from.x === to.x ? { x: x + side * (width / 2 + 8), y } : { x, y: y + side * 14 },
+    direction: LEVEL,
+  }));
 }
 
 const LEVEL: Point = { x: 1, y: 0 };

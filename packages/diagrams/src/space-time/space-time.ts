@@ -11,6 +11,7 @@ import { labelsIn } from "./labels.ts";
 import { lanesOf } from "./lanes.ts";
 import { type Layout, layOut, type LayoutOptions } from "./layout.ts";
 import { messagePathsOf } from "./message-paths.ts";
+import { rolesOf } from "./roles.ts";
 import { eventMarks } from "./spots.ts";
 import { stabilizationOf } from "./stabilization.ts";
 import { timersOf } from "./timers.ts";
@@ -54,7 +55,8 @@ export function draw(
     axis: axisOf(execution, frame, window),
     stabilization: stabilizationOf(execution, frame, window),
     lanes: lanesOf(layout, window),
-    cuts: cutsOf(layout, window),
+    roles: rolesOf(layout, window),
+    cuts: cutsOf(layout, window, isDense ? [] : seen.envelopes),
     ...(isDense ? denseMarks(layout, window, seen) : singleMarks(layout, window, seen)),
   };
 }

@@ -14,7 +14,7 @@ function properties(palette: Palette): string {
 
 const nodeRules = Array.from(
   { length: NODE_COLORS },
-  (_, i) => `.lc-node-${i} { --lc-node: var(--lc-node-${i}); }`,
+  (_, i) => `.lc-node-${i} { --lc-node: var(--lc-node-${i}); } .lc-tone-${i} { --lc-tone: var(--lc-node-${i}); }`,
 );
 
 /**
@@ -39,6 +39,9 @@ ${nodeRules.join("\n")}
 .lc-diagram .lc-fold path { stroke-linecap: butt; }
 .lc-edge { stroke: var(--lc-quiet); stroke-width: 6.6; opacity: 0.7; }
 .lc-torn { stroke: var(--lc-paper); stroke-width: 5; }
+.lc-diagram .lc-ribbon { stroke: var(--lc-tone); stroke-width: 8; stroke-linecap: butt; opacity: 0.16; }
+.lc-diagram .lc-ribbon.lc-leads { stroke-width: 15; opacity: 0.32; }
+.lc-opening { stroke: var(--lc-paper); stroke-width: 9; }
 .lc-band { fill: var(--lc-wall); }
 .lc-diagram .lc-density path { stroke: var(--lc-node); stroke-width: 2.2; stroke-linecap: butt; }
 :is(.lc-level-0, .lc-level-1, .lc-level-2, .lc-level-3) { stroke: none; }
@@ -70,11 +73,13 @@ ${nodeRules.join("\n")}
 .lc-diagram .lc-timer-label, .lc-gst .lc-label { fill: var(--lc-quiet); }
 .lc-diagram :is(.lc-crash-label, .lc-cut-label) { fill: var(--lc-trouble); }
 .lc-diagram .lc-violation-label { fill: var(--lc-trouble); font-weight: 600; }
+.lc-diagram .lc-role-label { fill: var(--lc-ink); font-size: 10px; font-weight: 600; }
 .lc-diagram .lc-anchor-end { text-anchor: end; }
 .lc-event { cursor: pointer; outline: none; }
 .lc-diagram .lc-glyph { fill: var(--lc-node); stroke: var(--lc-paper); stroke-width: 1.5; }
 .lc-diagram .lc-event-start .lc-glyph { fill: var(--lc-paper); stroke: var(--lc-node); stroke-width: 2; }
 .lc-diagram .lc-event-crash .lc-glyph { fill: none; stroke: var(--lc-trouble); stroke-width: 2.6; }
+.lc-diagram .lc-event-pause .lc-glyph { stroke: var(--lc-node); stroke-width: 2.4; }
 .lc-violation { fill: none; stroke: var(--lc-trouble); stroke-width: 2; stroke-dasharray: 4 2.3; }
 .lc-ring { fill: none; stroke: none; stroke-width: 2; }
 .lc-event:hover .lc-ring { stroke: var(--lc-quiet); }

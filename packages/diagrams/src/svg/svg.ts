@@ -1,7 +1,7 @@
 import type { Cone } from "../cone.ts";
 import { type Differences, noDifferences } from "../fork/fork.ts";
 import { once } from "../once.ts";
-import type { Axis, CutMark, Drawing, Fold, Label, Point, Stabilization } from "../space-time/drawing.ts";
+import type { Axis, CutMark, Drawing, Fold, Label, Point, RoleMark, Stabilization } from "../space-time/drawing.ts";
 import { arrowClass, eventClass } from "./cone.ts";
 import { type Attributes, element, type SvgElement } from "./element.ts";
 import { laneElement } from "./lanes.ts";
@@ -59,6 +59,7 @@ function picture(
       element("g", { class: "lc-time", ...decoration }, [
         ...(stabilization?.shade == null ? [] : [shadeElement(stabilization.shade)]),
         ...axisElements(axis),
+        ...drawing.roles.map(roleElement),
       ]),
       element(
         "g",
@@ -128,12 +129,18 @@ function stabilizationElement({ line, text, textAt, anchor, title }: Stabilizati
   ]);
 }
 
-function cutElement({ cut, bands, title }: CutMark): SvgElement {
+function roleElement({ from, to, standing: { text, tone, isLeading } }: RoleMark): SvgElement {
+  const ribbon = lineElement(from, to, `lc-ribbon ${tone}${isLeading ? " lc-leads" : ""}`);
+  return { ...ribbon, children: [element("title", {}, [text])] };
+}
+
+function cutElement({ cut, bands, openings, title }: CutMark): SvgElement {
   return element("g", { class: "lc-cut", "data-cut": cut }, [
     element("title", {}, [title]),
     ...bands.map(({ at, width, height }) =>
       element("rect", { class: "lc-band", x: at.x, y: at.y, width, height }),
     ),
+    ...(openings === "" ? [] : [element("path", { class: "lc-opening", d: openings })]),
   ]);
 }
 

@@ -25,7 +25,7 @@ describe("the sentence of an event", () => {
     expect(sentence(election, 20)).toBe(
       "At 266 ms, node S2 received RequestVoteReply(term: 1, granted: true) from S5 (sent at 232 ms, 34 ms under way). " +
         'Its state changed: role from "candidate" to "leader" and votes from ["S2", "S3"] to ["S2", "S3", "S5"]. ' +
-        "It broke the property “no two leaders in one term at once”.",
+        "Violation: “no two leaders in one term at once” is false.",
     );
     expect(sentence(election, 5)).toContain('term from 0 to 1, votedFor from null to "S1" and 1 more field.');
   });

@@ -17,7 +17,7 @@ export function sentence(execution: Execution, event: number): string {
     return `The picture begins at ${duration(step.at)}. It leaves out the earlier events of node ${nodeName(execution, step.node)}.`;
   const actions = [cause(execution, step), ...sends(execution, event), ...timersSet(execution, event)];
   const what = `At ${duration(step.at)}, node ${nodeName(execution, step.node)} ${list(actions)}.`;
-  const violations = broken(execution, event).map((property) => `It broke the property “${property}”.`);
+  const violations = broken(execution, event).map((property) => `Violation: “${property}” is false.`);
   return [what, stateText(execution, event), ...violations].filter((part) => part !== "").join(" ");
 }
 

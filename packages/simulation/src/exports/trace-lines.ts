@@ -25,6 +25,7 @@ import {
   type Shape,
   text,
 } from "../values/shape.ts";
+import { readAppearance } from "../views/appearance.ts";
 
 /** The lists of an execution, and the name of a line of each. The other fields are in the header. */
 export const lineNames = {
@@ -59,6 +60,7 @@ export const readHeader = record<Header>({
   carried: orAbsent(count),
   total: count,
   fingerprint: text,
+  appearance: orAbsent(readAppearance),
   lines: record<Counts>({
     states: count,
     messages: count,

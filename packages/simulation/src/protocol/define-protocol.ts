@@ -3,7 +3,7 @@ import type { AnyProtocol, Protocol, Tagged } from "./protocol.ts";
 
 const functions = ["init", "onRequest", "durable", "onRestart", "view", "label"] as const;
 const records = ["onMessage", "onTimer", "onChoice", "always", "sometimes", "onStep", "assumes"] as const;
-const parts = ["name", ...functions, ...records, "eventually", "monitors"];
+const parts = ["name", ...functions, ...records, "eventually", "monitors", "picture"];
 const required: readonly string[] = ["init", "onMessage", "onTimer"];
 
 /**

@@ -1,4 +1,5 @@
 import type { TimeInterval } from "../model/clocks.ts";
+import type { PictureOptions } from "../views/picture-options.ts";
 import type { StateView, ViewContext } from "../views/state-view.ts";
 import type { Effect } from "./effects.ts";
 import type { Properties } from "./property-types.ts";
@@ -75,6 +76,8 @@ export type Protocol<State, Message extends Tagged, Timer extends string> = Prop
   view?(state: State, context: ViewContext): StateView;
   /** Words the label of a message between two nodes in pictures. Undefined keeps the usual label. */
   label?(message: Message): string | undefined;
+  /** What the pictures of its runs and counterexamples emphasize. */
+  readonly picture?: PictureOptions;
 };
 
 type AnyStep = Step<unknown, unknown, string>;
@@ -93,4 +96,5 @@ export type AnyProtocol = Properties<never> & {
   onRestart?(durable: never, context: Context): AnyStep;
   view?(state: never, context: ViewContext): StateView;
   label?(message: never): string | undefined;
+  readonly picture?: PictureOptions;
 };

@@ -2,6 +2,7 @@ import { defineProtocol } from "./define-protocol.ts";
 import { effects } from "./effects.ts";
 import type { Context, NodeId, Protocol } from "./protocol.ts";
 import type { Properties } from "./property-types.ts";
+import type { StateView, ViewContext } from "../views/state-view.ts";
 
 /** What a node received in one round: at most one message from each sender. */
 export type Inbox<Content> = readonly { readonly from: NodeId; readonly content: Content }[];
@@ -23,6 +24,8 @@ export type RoundAlgorithm<Inner, Content> = {
   receive(state: Inner, inbox: Inbox<Content>, round: number, context: Context): Inner;
   /** The number of rounds. */
   readonly rounds: number;
+  /** Describes how a node's state looks, like the `view` of a protocol. */
+  view?(state: RoundState<Inner, Content>, context: ViewContext): StateView;
 } & Properties<RoundState<Inner, Content>>;
 
 /** The state of a node in a protocol that `inRounds` has made. `inner` is the algorithm's own state. */

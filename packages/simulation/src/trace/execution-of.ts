@@ -14,6 +14,7 @@ import { describeModel } from "../model/system-model.ts";
 import { envelopesIn, type Excerpt, excerptFrom } from "./excerpt.ts";
 import { faultsUpTo } from "./execution-faults.ts";
 import { fates, none, type Trace } from "./trace.ts";
+import { withAppearance } from "../views/with-appearance.ts";
 
 /** How much of a run to include. */
 export type ExecutionLimits = {
@@ -62,7 +63,7 @@ export function executionOf(
     ...one,
     event: one.event !== null && one.event >= from && one.event < count ? place(one.event) : null,
   }));
-  return {
+  const execution = {
     protocol: run.protocol.name,
     seed: options.seed,
     model: describeModel(options.model),
@@ -85,6 +86,14 @@ export function executionOf(
     total: trace.length,
     fingerprint: run.fingerprint,
   };
+  return withAppearance(execution, run.protocol, programsOf(run));
+}
+
+/** For each node and client, the protocols that it runs from crash to crash. */
+function programsOf({ protocol, options: { nodes, byzantine, versions } }: Run) {
+  return nodes.map((node) =>
+    Object.hasOwn(byzantine, node) ? [byzantine[node]!] : Object.hasOwn(versions, node) ? versions[node]! : [protocol],
+  );
 }
 
 /** The first event beyond the limits. States may grow with every event, so the sizes are added up one by one. */

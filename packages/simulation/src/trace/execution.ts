@@ -2,6 +2,7 @@
  * An execution as plain data, which diagrams draw, recordings store and ports transfer. Equal states and messages are
  * stored only once: an event refers to its states by their index in `states`.
  */
+import type { Appearance } from "../views/appearance.ts";
 
 /** Plain data: any value that JSON can represent. */
 export type Value = null | boolean | number | string | readonly Value[] | { readonly [key: string]: Value };
@@ -144,4 +145,6 @@ export type Execution = {
   readonly total: number;
   /** The same in Node and in every browser for the same protocol, options and seed. 16 hexadecimal digits. */
   readonly fingerprint: string;
+  /** How states and messages look, if the protocol describes it. It is not part of the fingerprint. */
+  readonly appearance?: Appearance;
 };

@@ -1,6 +1,7 @@
 import type { Execution } from "./execution.ts";
 import type { PackedExecution } from "./packed/packed-execution.ts";
 import { unpackExecution } from "./packed/unpack-execution.ts";
+import { isAppearance } from "../views/appearance.ts";
 
 type Check = (value: unknown) => boolean;
 
@@ -173,5 +174,7 @@ export function readExecution(data: unknown): Execution | null {
     : isShaped(data)
       ? (data as Execution)
       : null;
-  return execution !== null && refersToWhatExists(execution) ? execution : null;
+  if (execution === null || !refersToWhatExists(execution)) return null;
+  const { appearance = {}, events } = execution;
+  return isAppearance(appearance, events.length) ? execution : null;
 }

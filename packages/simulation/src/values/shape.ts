@@ -7,17 +7,17 @@ import { Mistake, nearest } from "./mistake.ts";
  */
 export type Shape<T> = (value: unknown, where: string) => T;
 
-const refuse = (value: unknown, where: string, wanted: string): never => {
+export const refuse = (value: unknown, where: string, wanted: string): never => {
   throw new Mistake(`${where} is ${value === undefined ? "missing" : shortened(value)}: give ${wanted}.`);
 };
 
 /** The value as JSON, shortened to fit into a sentence. */
 function shortened(value: unknown): string {
-  const text = JSON.stringify(value) ?? String(value);
+  const text = (typeof value === "object" || typeof value === "string" ? JSON.stringify(value) : undefined) ?? String(value);
   return text.length > 60 ? `${text.slice(0, 60)}...` : text;
 }
 
-const check =
+export const check =
   <T>(holds: (value: unknown) => boolean, wanted: string): Shape<T> =>
   (value, where) =>
     holds(value) ? (value as T) : refuse(value, where, wanted);
@@ -72,7 +72,7 @@ export const listOf =
   <T>(shape: Shape<T>): Shape<readonly T[]> =>
   (value, where) =>
     Array.isArray(value)
-      ? value.map((part, i) => shape(part, `${where}[${i}]`))
+      ? Array.from(value, (part, i) => shape(part, `${where}[${i}]`))
       : refuse(value, where, "a list");
 
 /** An object with these keys and no others. */

@@ -5,6 +5,7 @@ import {
   readShownHistory,
   readShownTransactions,
   readSweep,
+  shownFigure,
   summaryOf,
 } from "@lightcone/diagrams";
 import { readShownReport, reportView } from "@lightcone/diagrams/reports";
@@ -18,7 +19,7 @@ import { SweepView } from "./sweep-view.tsx";
 import { isTable, TableView } from "./table-view.tsx";
 import { TransactionsView } from "./transactions-view.tsx";
 
-export type ViewKind = "exploration" | "history" | "transactions" | "report" | "sweep" | "table" | "chart";
+export type ViewKind = "exploration" | "history" | "transactions" | "report" | "sweep" | "table" | "chart" | "figure";
 
 export type ViewProps = {
   readonly kind: ViewKind;
@@ -63,6 +64,10 @@ function viewOf(kind: ViewKind, data: unknown, isLive: boolean): ReactNode {
   if (kind === "report") {
     const report = readShownReport(data);
     return report && nodeOf(reportView(report));
+  }
+  if (kind === "figure") {
+    const figure = shownFigure(data);
+    return figure && nodeOf(figure);
   }
   if (kind === "table") return isTable(data) ? <TableView {...data} /> : null;
   if (kind === "chart") {

@@ -1,5 +1,5 @@
 import {
-  coneOf,
+  coneOf, legendOf,
   type Differences,
   draw,
   sentence,
@@ -39,6 +39,7 @@ import { useViewport } from "./use-viewport.ts";
 import { useVisits } from "./use-visits.ts";
 import { ViewerContext } from "./viewer-context.ts";
 import { World } from "./world.tsx";
+import { nodeOf } from "../nodes.tsx";
 
 export type ViewerProps = {
   readonly execution: Execution;
@@ -158,7 +159,8 @@ export function Viewer({
                 <Inspector execution={execution} event={pointing.chosen} orientation={orientation} />
               )}
           </div>
-          <TimeBar
+          {picture === undefined && nodeOf(legendOf(execution))}
+<TimeBar
             layout={layout}
             cursor={moment}
             controls={{

@@ -1,73 +1,31 @@
-import {
-  latestBy,
-  nodeClass,
-  worldAfter,
-  type Layout,
-  type NodeNow,
-  type Value,
-} from "@lightcone/diagrams/executions";
-import { memo } from "react";
+import { latestBy, statePicture, type Layout, type Value } from "@lightcone/diagrams/executions";
+import { memo, useState } from "react";
+import { nodeOf } from "../nodes.tsx";
 
 export type WorldProps = { readonly layout: Layout; readonly event: number | null };
 
-/** The state of every node at a moment, side by side. Changes by the last event are marked. */
+/** The state of every node after an event, with its changes marked; without an event, at the violation or the end. */
 export const World = memo(function World({ layout, event }: WorldProps) {
-  const { execution, shows } = layout;
-  const latest = event === null ? [] : latestBy(layout, event);
-  const stateOf = (node: number): Value | undefined => {
-    const last = latest[node] ?? null;
-    return last === null ? undefined : execution.states[execution.events[last]!.after];
-  };
+  const picture = statePicture(layout, event);
   return (
-    // This class gives nodes the colors of the drawing.
-    <div className="lc-diagram lc-world" role="group" aria-label="States of the nodes" tabIndex={0}>
-      {worldAfter(execution, event ?? -1, latest)
-        .filter(({ node }) => shows.node(node))
-        .map((node) => (
-          <Node key={node.node} node={node} state={stateOf(node.node)} />
-        ))}
-    </div>
+    <>
+      {picture !== null && nodeOf(picture)}
+      {event !== null && <FullStates layout={layout} event={event} />}
+    </>
   );
 });
 
-function Node({ node, state }: { readonly node: NodeNow; readonly state: Value | undefined }) {
-  const { name, condition, acts, fields } = node;
+/** A view leaves things out, and a bug may be among them. */
+function FullStates({ layout, event }: WorldProps & { readonly event: number }) {
+  const [isOpen, setOpen] = useState(false);
+  const { nodes, states, events } = layout.execution;
+  const textOf = (last: number | null, node: number) =>
+    last === null || !layout.shows.node(node) ? [] : `${nodes[node]}: ${allOf(states[events[last]!.after])}`;
   return (
-    <div className={`lc-node-now ${nodeClass(node.node)}${acts ? " lc-acts" : ""}`}>
-      <p>
-        <b>{name}</b>
-        {condition !== "up" && <span> {condition}</span>}
-      </p>
-      <dl>
-        {fields.map((field) => (
-          <FieldNow key={field.name} field={field} isMarked={acts && field.isChanged} />
-        ))}
-      </dl>
-      {fields.some(({ after }) => after?.endsWith("…")) && (
-        <details>
-          <summary>Full state</summary>
-          <pre tabIndex={0}>{allOf(state)}</pre>
-        </details>
-      )}
-    </div>
-  );
-}
-
-type FieldNowProps = { readonly field: NodeNow["fields"][number]; readonly isMarked: boolean };
-
-function FieldNow({ field: { name, before, after }, isMarked }: FieldNowProps) {
-  return (
-    <div className={isMarked ? "lc-changed" : undefined}>
-      <dt>{name}</dt>
-      <dd>
-        {isMarked && before !== null && (
-          <>
-            <del>{before}</del>{" "}
-          </>
-        )}
-        {isMarked ? <ins>{after ?? "gone"}</ins> : after}
-      </dd>
-    </div>
+    <details className="lc-full-states" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>Full state</summary>
+      {isOpen && <pre tabIndex={0}>{latestBy(layout, event).flatMap(textOf).join("\n")}</pre>}
+    </details>
   );
 }
 

@@ -8,7 +8,7 @@ import {
   type Fate,
   type Value,
 } from "@lightcone/simulation";
-import { canonicalText, Digest } from "@lightcone/simulation/parts";
+import { canonicalText, Digest, withAppearance } from "@lightcone/simulation/parts";
 import type { TextOf } from "../../table/forms.ts";
 import type { Plan } from "../plan/plan.ts";
 
@@ -128,7 +128,8 @@ export class ExecutionWriter {
     };
     const digest = new Digest();
     digest.addText(canonicalText(whole));
-    return { ...whole, fingerprint: digest.toString() };
+    const programs = membership.participants.map(({ role, record }) => (role === "free" ? [] : [record]));
+    return withAppearance({ ...whole, fingerprint: digest.toString() }, protocol, programs);
   }
 
   private write(envelope: Omit<ExecutionEnvelope, "sentAt" | "arrivesAt" | "deliveredBy" | "fate">): number {

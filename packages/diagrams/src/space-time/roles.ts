@@ -1,0 +1,47 @@
+/** Roles and terms as ribbons along the lines of the nodes. */
+import { type Execution, linksOf } from "@lightcone/simulation";
+import { once } from "../once.ts";
+import type { Standing } from "../state/standing.ts";
+import { standingAt } from "../state/view-at.ts";
+import type { RoleMark, Stretch } from "./drawing.ts";
+import { endOf, place } from "./frame.ts";
+import { intervals, numbers } from "./intervals.ts";
+import type { Layout } from "./layout.ts";
+import { momentAt, position } from "./scale.ts";
+
+type Span = { readonly node: number; readonly event: number; readonly standing: Standing; readonly since: number; until: number };
+
+const spansOf = once((execution: Execution) => {
+  const spans: Span[] = [];
+  linksOf(execution).byNode.forEach((own, node) => {
+    let open = null as Span | null;
+    for (const event of own) {
+      const { at, kind, before, after } = execution.events[event]!;
+      if (open !== null && before === after && kind !== "crash") continue;
+      const standing = kind === "crash" ? null : standingAt(execution, event);
+      if (standing?.text === open?.standing.text) continue;
+      if (open !== null) open.until = at;
+      open = standing && { node, event, standing, since: at, until: endOf(execution) };
+      if (open !== null) spans.push(open);
+    }
+  });
+  return { spans, times: intervals(numbers(spans, ({ since }) => since), numbers(spans, ({ until }) => until)) };
+});
+
+/** More ribbons than this would be too short to see. */
+const MOST = 600;
+/** A role that begins with the last event is often the point of the picture, so ribbons extend a little beyond the end. */
+const BEYOND = 14;
+
+export function rolesOf({ execution, frame, shows }: Layout, stretch: Stretch): RoleMark[] {
+  const { spans, times } = spansOf(execution);
+  const seen = times.meeting(momentAt(frame.scale, stretch.from), momentAt(frame.scale, stretch.to));
+  return (seen.length > MOST ? [] : seen).flatMap((span) => {
+    const { node, event, standing, since, until } = spans[span]!;
+    const isLast = spans[span + 1]?.node !== node && until === endOf(execution);
+    const from = Math.max(position(frame.scale, since), frame.start, stretch.from);
+    const to = Math.min(position(frame.scale, until) + (isLast ? BEYOND : -1), stretch.to);
+    if (!shows.node(node) || to <= from) return [];
+    return { event, standing, from: place(frame, from, frame.lanes[node]!), to: place(frame, to, frame.lanes[node]!) };
+  });
+}

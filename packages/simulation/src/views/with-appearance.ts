@@ -1,0 +1,110 @@
+/** Calls the functions that describe a picture. If one fails, the picture says so and is drawn without it. */
+import type { AnyProtocol } from "../protocol/protocol.ts";
+import type { Execution } from "../trace/execution.ts";
+import { Mistake } from "../values/mistake.ts";
+import { text } from "../values/shape.ts";
+import type { Appearance } from "./appearance.ts";
+import { type DrawnMessage, type PictureOptions, readPictureOptions } from "./picture-options.ts";
+import { readView } from "./read-view.ts";
+import type { ViewPart } from "./state-view.ts";
+
+/** For each of the execution's nodes, the protocols that it runs from crash to crash. */
+type Programs = readonly (readonly AnyProtocol[])[];
+
+/**
+ * Adds `appearance` to a new execution. It is computed when it is first read, because sweeps and checkers make many
+ * executions that nobody draws.
+ */
+export function withAppearance(execution: Execution, protocol: AnyProtocol, programs: Programs): Execution {
+  if (!protocol.label && !protocol.picture && !hasViews(programs)) return execution;
+  let appearance: Appearance | undefined;
+  return Object.defineProperty(execution, "appearance", {
+    enumerable: true,
+    get: () => (appearance ??= appearanceOf(execution, protocol, programs)),
+  });
+}
+
+const hasViews = (programs: Programs) => programs.flat().some(({ view }) => view !== undefined);
+
+function appearanceOf(execution: Execution, protocol: AnyProtocol, programs: Programs): Appearance {
+  const mistakes: string[] = [];
+  const tried = <Result>(name: string, compute: () => Result): Result | undefined => {
+    try {
+      return compute();
+    } catch (cause) {
+      mistakes.push(`The picture is drawn without “${name}”. ${reasonOf(cause)}`);
+      return undefined;
+    }
+  };
+  const picture = tried("picture", () => readPictureOptions(protocol.picture ?? {}, "picture")) ?? {};
+  const { mustLabel, stateAtMs } = picture;
+  const views = hasViews(programs) && tried("view", () => viewsOf(execution, programs));
+  const labels = tried("label", () => labelsOf(execution, protocol, picture));
+  const named = mustLabel && tried("mustLabel", () => envelopesNamed(execution, mustLabel));
+  return {
+    ...(views && { views }),
+    ...(labels?.some((label) => label !== null) && { labels }),
+    ...(named && { mustLabel: named }),
+    ...(stateAtMs !== undefined && { stateAt: stateAtMs === null ? null : eventBy(execution, stateAtMs) }),
+    ...(mistakes.length > 0 && { mistakes }),
+  };
+}
+
+const reasonOf = (cause: unknown): string =>
+  cause instanceof Mistake ? cause.message : `It throws ${String(cause).slice(0, 300)}`;
+
+const eventBy = ({ events }: Execution, timeMs: number): number =>
+  Math.max(0, events.findLastIndex(({ at }) => at / 1_000 <= timeMs));
+
+/** The largest number of characters in the views of one picture. Its states have the same limit. */
+const MOST_CHARACTERS = 2_000_000;
+
+function viewsOf({ events, states, nodes, clients }: Execution, programs: Programs): Appearance["views"] {
+  const cluster = Object.freeze(nodes.slice(0, nodes.length - clients));
+  const parts: [string, ViewPart][] = [];
+  const places = new Map<string, number>();
+  let size = 0;
+  const placeOf = (part: [string, ViewPart | undefined]): number => {
+    const key = JSON.stringify(part);
+    if (!places.has(key)) {
+      places.set(key, parts.push(JSON.parse(key) as [string, ViewPart]) - 1);
+      size += key.length;
+    }
+    return places.get(key)!;
+  };
+  const changes: number[][] = [];
+  const latest = nodes.map(() => ({ restarts: 0, state: -1, view: "" }));
+  events.forEach(({ node, kind, after, at }, event) => {
+    const [own, versions = []] = [latest[node]!, programs[node]];
+    if (kind === "restart") own.restarts++;
+    else if (own.state === after) return;
+    own.state = after;
+    const program = versions[Math.min(own.restarts, versions.length - 1)];
+    try {
+      const given = program?.view ? program.view(states[after] as never, { self: nodes[node]!, cluster }) : {};
+      const view = Object.entries(readView(given, "view(state)")).map(placeOf);
+      if (own.view !== view.join()) changes.push([event, ...view]);
+      own.view = view.join();
+    } catch (cause) {
+      throw new Mistake(`Check it for the state of ${nodes[node]} at ${at / 1_000} ms. ${reasonOf(cause)}`);
+    }
+    if (size > MOST_CHARACTERS)
+      throw new Mistake("Its results are too large: return less, such as the end of a log, or show a shorter run.");
+  });
+  return { parts, changes };
+}
+
+function labelsOf({ messages }: Execution, protocol: AnyProtocol, picture: PictureOptions): (string | null)[] {
+  return (messages as readonly DrawnMessage[]).map((message) => {
+    const isOwn = Object.hasOwn(protocol.onMessage, message.type);
+    const label = picture.label?.(message) ?? (isOwn ? protocol.label?.(message as never) : undefined);
+    return label == null || label === "" ? null : text(label, `The label of ${message.type}`).slice(0, 100);
+  });
+}
+
+const envelopesNamed = ({ envelopes, messages, nodes }: Execution, tests: NonNullable<PictureOptions["mustLabel"]>): number[] =>
+  envelopes.flatMap(({ from, to, sentAt, message: place }, envelope) => {
+    const message = messages[place] as DrawnMessage;
+    const sent = { message, from: nodes[from]!, to: nodes[to]!, timeMs: sentAt / 1_000 };
+    return tests.some((test) => (typeof test === "string" ? test === message.type : test(sent))) ? [envelope] : [];
+  });
