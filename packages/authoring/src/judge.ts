@@ -109,12 +109,14 @@ const pictureProblems = (lesson: LessonIR, cell: LessonCell, outputs: CellResult
   ...lostCaptions(cell.source, outputs).map(({ place, ...words }) => inCell(lesson, cell, place, words)),
 ];
 
-/** The page would show these mistakes to readers instead of a chart. */
+/** The page would show these mistakes to readers instead of a chart or a figure. */
 const chartProblems = (lesson: LessonIR, cell: LessonCell, outputs: CellResult["outputs"]): Problem[] =>
   outputs.flatMap((output) => {
-    const chart = output.kind === "shown" && output.shown.type === "chart" && readChart(output.shown.data);
-    if (!chart || !("mistake" in chart)) return [];
-    return [inCell(lesson, cell, start, { message: chart.mistake, hint: "Correct the data of the chart." })];
+    if (output.kind !== "shown" || !["chart", "figure"].includes(output.shown.type)) return [];
+    const { type, data } = output.shown;
+    const { mistake } = (type === "chart" ? readChart(data) : data) as { readonly mistake?: string };
+    if (mistake === undefined) return [];
+    return [inCell(lesson, cell, start, { message: mistake, hint: `Correct the data of the ${type}.` })];
   });
 
 const isUndeclared = (lesson: LessonIR, id: string) =>

@@ -23,6 +23,19 @@ const limits = { limit: 100_000, size: 2_000_000 };
 
 /** The data for the picture of a value; null if the page cannot draw it. */
 export function present(value: unknown, describer?: Describer): Shown | null {
+  const shown = recognize(value, describer);
+  if (shown !== null && ["execution", "exploration", "judgment"].includes(shown.type)) callViews(shown.data);
+  return shown;
+}
+
+/** An execution calls its protocol's `view` when its `appearance` is first read. That must happen while the cell runs. */
+function callViews(data: unknown, depth = 5): void {
+  if (!isRecord(data) || depth === 0) return;
+  if (isExecution(data)) void data["appearance"];
+  else for (const part of Object.values(data)) callViews(part, depth - 1);
+}
+
+function recognize(value: unknown, describer?: Describer): Shown | null {
   if (value instanceof Run) return { type: "execution", data: presentRun(value) };
   if (!isRecord(value)) return null;
   if (value["format"] === "lightcone-judgment")

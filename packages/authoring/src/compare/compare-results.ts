@@ -73,8 +73,8 @@ export function compareResults(recorded: unknown, result: CellResult, own: Vocab
     const now = parent[key];
     if (before === now || costs.has(key) || (key === "events" && "outputs" in parent)) return "none";
     if (before === undefined) return "presentation";
-    const isChart = key === "data" && parent["type"] === "chart";
-    const difference = compare(before, now, !data.has(key) && !isChart);
+    const isAuthored = key === "data" && (parent["type"] === "chart" || parent["type"] === "figure");
+    const difference = compare(before, now, !data.has(key) && !isAuthored);
     if (difference !== "result") return difference;
     if (key === "appearance" && "fingerprint" in parent) return "presentation";
     // The fingerprint of a judgment is a hash of its sentences, and its signature repeats its findings.

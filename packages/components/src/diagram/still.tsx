@@ -53,7 +53,7 @@ export function StillPictures({ data }: StillProps) {
         ))}
       </TimeBar>
       <FailureBar execution={execution} />
-<World layout={layouts[0]!} event={null} />
+      <World layout={layouts[0]!} event={null} />
       <Stopped execution={execution} />
       <MissingAssumptions execution={execution} />
       <Faults execution={execution} onGo={null} />

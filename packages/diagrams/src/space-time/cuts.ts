@@ -55,13 +55,25 @@ function isSevered({ cuts, envelopes }: Execution, cut: number, envelope: number
 }
 
 /** The pieces of these messages' lines that lie within the bands. */
-function openingsIn(layout: Layout, walls: readonly number[], { from, to }: Stretch, envelopes: readonly number[]): string {
-  const segments = messagePathsOf(layout, envelopes).flatMap(({ points }) => points.slice(1).map((b, i) => [points[i]!, b] as const));
+function openingsIn(
+  layout: Layout,
+  walls: readonly number[],
+  { from, to }: Stretch,
+  envelopes: readonly number[],
+): string {
+  const segments = messagePathsOf(layout, envelopes).flatMap(({ points }) =>
+    points.slice(1).map((b, i) => [points[i]!, b] as const),
+  );
   const pieces = segments.flatMap(([a, b]) => {
-    const alongAt = (across: number) => a.along + ((b.along - a.along) * (across - a.across)) / (b.across - a.across);
+    const alongAt = (across: number) =>
+      a.along + ((b.along - a.along) * (across - a.across)) / (b.across - a.across);
     return walls
-      .filter((wall) => (a.across - wall) * (b.across - wall) < 0 && alongAt(wall) >= from && alongAt(wall) <= to)
-      .map((wall) => lines([wall - THICK / 2, wall + THICK / 2].map((edge) => place(layout.frame, alongAt(edge), edge))));
+      .filter(
+        (wall) => (a.across - wall) * (b.across - wall) < 0 && alongAt(wall) >= from && alongAt(wall) <= to,
+      )
+      .map((wall) =>
+        lines([wall - THICK / 2, wall + THICK / 2].map((edge) => place(layout.frame, alongAt(edge), edge))),
+      );
   });
   return pieces.join(" ");
 }

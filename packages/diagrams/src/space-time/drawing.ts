@@ -55,7 +55,12 @@ export type Lane = {
 };
 
 /** The stretch of a line in which its node has one role and term, and the event with which it began. */
-export type RoleMark = { readonly event: number; readonly standing: Standing; readonly from: Point; readonly to: Point };
+export type RoleMark = {
+  readonly event: number;
+  readonly standing: Standing;
+  readonly from: Point;
+  readonly to: Point;
+};
 
 export type Axis = {
   readonly unit: string;

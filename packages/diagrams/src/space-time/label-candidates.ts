@@ -25,7 +25,18 @@ export type LabelCandidate = {
 };
 
 /** The importance of labels. One label of each group has the rank `required`. Equal ranks are placed in time order. */
-export const RANK = { violation: 0, crash: 1, cut: 1, required: 2, leader: 3, failed: 4, role: 5, message: 6, repeated: 7, timer: 8 };
+export const RANK = {
+  violation: 0,
+  crash: 1,
+  cut: 1,
+  required: 2,
+  leader: 3,
+  failed: 4,
+  role: 5,
+  message: 6,
+  repeated: 7,
+  timer: 8,
+};
 
 /** The cost of crossing a line. Labels stay legible because of their halo, but they interrupt the line. */
 export const COST = { arrow: 1, lane: 0.5, stabilization: 0.5, cut: 0.5, rail: 0.2 };

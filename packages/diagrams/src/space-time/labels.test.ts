@@ -64,7 +64,7 @@ describe("labels", () => {
   it("are drawn in order of importance if there is little room: failures and the first message of each type come first", () => {
     const { labels, arrows } = spaceTime(election, { orientation: "vertical", width: 320 });
     const shown = labels.map(({ text }) => text);
-    expect(labels.length).toBeLessThan(arrows.length);
+    expect(labels.filter(({ kind }) => kind === "message").length).toBeLessThan(arrows.length);
     expect(shown).toContain("“no two leaders in one term at once” is false");
     expect(shown).toContain("crash");
     expect(shown.some((text) => text.startsWith("RequestVote("))).toBe(true);

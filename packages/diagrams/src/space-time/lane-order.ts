@@ -14,7 +14,11 @@ export const laneOrder = once(({ nodes, clients, cuts, envelopes }: Execution): 
   for (const { from: client, to: server, sentAt } of envelopes) {
     if (!free.has(client) || staysNear.get(client) === false) continue;
     const cut = cuts.find(({ since, until }) => since <= sentAt && sentAt < (until ?? Infinity));
-    if (cut) staysNear.set(client, [cut.from, cut.to].some((side) => side.every((node) => node > server)));
+    if (cut)
+      staysNear.set(
+        client,
+        [cut.from, cut.to].some((side) => side.every((node) => node > server)),
+      );
   }
   return [...all.filter((node) => staysNear.get(node)), ...all.filter((node) => !staysNear.get(node))];
 });

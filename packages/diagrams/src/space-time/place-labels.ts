@@ -52,7 +52,8 @@ export function placeLabels(
     return label !== null;
   };
   const inOrder = [...candidates].sort((a, b) => a.rank - b.rank);
-  for (const candidate of inOrder) if (candidate.rank < RANK.required) tryTo(candidate, maxCost(candidate.rank));
+  for (const candidate of inOrder)
+    if (candidate.rank < RANK.required) tryTo(candidate, maxCost(candidate.rank));
   for (const group of groupsOf(candidates)) {
     const first = group[0]!;
     // A message that the author names keeps its whole label if at all possible.
@@ -63,7 +64,8 @@ export function placeLabels(
         group.some((one) => tryTo(one, 4 * CROWDED, { ...changes, places: pointsAlong(one) })),
     );
   }
-  for (const candidate of inOrder) if (candidate.rank > RANK.required) tryTo(candidate, maxCost(candidate.rank));
+  for (const candidate of inOrder)
+    if (candidate.rank > RANK.required) tryTo(candidate, maxCost(candidate.rank));
   return candidates.flatMap((candidate) => placed.get(candidate) ?? []);
 }
 
@@ -73,13 +75,15 @@ const CROWDED = 6;
 /** The groups, starting with the messages that the author names and then those that have the least choice. */
 function groupsOf(candidates: readonly LabelCandidate[]): LabelCandidate[][] {
   const groups = new Map<string, LabelCandidate[]>();
-  for (const one of candidates) if (one.group !== undefined) groups.set(one.group, [...(groups.get(one.group) ?? []), one]);
+  for (const one of candidates)
+    if (one.group !== undefined) groups.set(one.group, [...(groups.get(one.group) ?? []), one]);
   const choices = (group: readonly LabelCandidate[]) => (group[0]!.rank === RANK.required ? 0 : group.length);
   return [...groups.values()].sort((a, b) => choices(a) - choices(b));
 }
 
 /** Points on a line that has no room beside it. */
-const pointsAlong = ({ places }: LabelCandidate): Point[][] => SHARES.map((share) => [between(...longest(places[0]!), share)]);
+const pointsAlong = ({ places }: LabelCandidate): Point[][] =>
+  SHARES.map((share) => [between(...longest(places[0]!), share)]);
 
 function placeOne(candidate: LabelCandidate, around: Obstacles, bounds: Bounds, most: number): Label | null {
   for (const text of candidate.texts) {

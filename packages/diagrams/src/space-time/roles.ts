@@ -9,7 +9,13 @@ import { intervals, numbers } from "./intervals.ts";
 import type { Layout } from "./layout.ts";
 import { momentAt, position } from "./scale.ts";
 
-type Span = { readonly node: number; readonly event: number; readonly standing: Standing; readonly since: number; until: number };
+type Span = {
+  readonly node: number;
+  readonly event: number;
+  readonly standing: Standing;
+  readonly since: number;
+  until: number;
+};
 
 const spansOf = once((execution: Execution) => {
   const spans: Span[] = [];
@@ -25,7 +31,13 @@ const spansOf = once((execution: Execution) => {
       if (open !== null) spans.push(open);
     }
   });
-  return { spans, times: intervals(numbers(spans, ({ since }) => since), numbers(spans, ({ until }) => until)) };
+  return {
+    spans,
+    times: intervals(
+      numbers(spans, ({ since }) => since),
+      numbers(spans, ({ until }) => until),
+    ),
+  };
 });
 
 /** More ribbons than this would be too short to see. */
@@ -42,6 +54,11 @@ export function rolesOf({ execution, frame, shows }: Layout, stretch: Stretch): 
     const from = Math.max(position(frame.scale, since), frame.start, stretch.from);
     const to = Math.min(position(frame.scale, until) + (isLast ? BEYOND : -1), stretch.to);
     if (!shows.node(node) || to <= from) return [];
-    return { event, standing, from: place(frame, from, frame.lanes[node]!), to: place(frame, to, frame.lanes[node]!) };
+    return {
+      event,
+      standing,
+      from: place(frame, from, frame.lanes[node]!),
+      to: place(frame, to, frame.lanes[node]!),
+    };
   });
 }

@@ -16,7 +16,8 @@ export function defaultView(state: Value): StateView {
   const standing = defaultStanding(state);
   const parts = Object.entries(state).flatMap(([key, value]): [string, ViewPart][] => {
     if (key === "currentTerm" && value === standing.term) return [];
-    if (key === "role" || key === "term") return [[key, typeof value === "number" && key === "term" ? value : plain(value)]];
+    if (key === "role" || key === "term")
+      return [[key, typeof value === "number" && key === "term" ? value : plain(value)]];
     if (!isRecord(value) || Object.values(value).every(isText)) return [[key, partOf(key, value)]];
     return Object.entries(value).map(([inner, part]) => [`${key}.${inner}`, partOf(inner, part)]);
   });
@@ -28,7 +29,9 @@ const isText = (value: Value): value is ViewText => value === null || typeof val
 function partOf(key: string, value: Value): ViewPart {
   if (isText(value)) return value;
   // The indices are those of the array: the state does not say whether its author counts from 1.
-  return isList(value) && ["log", "entries"].includes(key) ? { entries: value.map(entryOf), first: 0 } : plain(value);
+  return isList(value) && ["log", "entries"].includes(key)
+    ? { entries: value.map(entryOf), first: 0 }
+    : plain(value);
 }
 
 function entryOf(entry: Value): LogView["entries"][number] {
@@ -45,14 +48,19 @@ const MOST = { items: 40, characters: 400 };
 const wordsIn = (value: Value, depth = DEPTH): string =>
   isText(value) || depth === 0
     ? plain(value, 0)
-    : Object.values(value).slice(0, MOST.items).map((part) => wordsIn(part, depth - 1)).join(" ");
+    : Object.values(value)
+        .slice(0, MOST.items)
+        .map((part) => wordsIn(part, depth - 1))
+        .join(" ");
 
 /** A value with little punctuation: `A: 1, B: (2, 3)`. */
 function plain(value: Value, depth = DEPTH): string {
   if (isText(value)) return String(value ?? "–");
   if (depth === 0) return "…";
   const all = Object.entries(value);
-  const items = all.slice(0, MOST.items).map(([key, part]) => (isList(value) ? "" : `${key}: `) + plain(part, depth - 1));
+  const items = all
+    .slice(0, MOST.items)
+    .map(([key, part]) => (isList(value) ? "" : `${key}: `) + plain(part, depth - 1));
   const text = clip([...items, ...(all.length > MOST.items ? ["…"] : [])].join(", "), MOST.characters);
   return text === "" ? "–" : depth === DEPTH ? text : `(${text})`;
 }

@@ -18,19 +18,33 @@ export function intervalsFigure(intervals: readonly NamedInterval[]): Markup {
   const [least, most] = [Math.min(...moments), Math.max(...moments)];
   const share = (length: number) => (94 * length) / (most - least || 1);
   const x = (timeMs: number) => `${tenth(3 + share(timeMs - least))}%`;
-  const guides = (ends.length > 12 ? [] : ends).map((end) => element("line", { class: "lc-tick", x1: x(end), x2: x(end), y1: 0, y2: 34 }));
+  const guides = (ends.length > 12 ? [] : ends).map((end) =>
+    element("line", { class: "lc-tick", x1: x(end), x2: x(end), y1: 0, y2: 34 }),
+  );
   const names = [...new Set(intervals.map(({ name }) => name))];
   const lines = intervals.map(({ row, name, part, before }) => {
     const [from, to] = part.interval as [number, number];
     const bar = element("svg", { width: "100%", height: 34, "aria-hidden": "true" }, [
       ...guides,
-      element("rect", { class: "lc-extent", x: x(from), y: 9, width: `${Math.max(0.4, tenth(share(to - from)))}%`, height: 16, rx: 3 }),
-      ...(part.at === undefined ? [] : [element("circle", { class: "lc-instant", cx: x(part.at), cy: 17, r: 4 })]),
+      element("rect", {
+        class: "lc-extent",
+        x: x(from),
+        y: 9,
+        width: `${Math.max(0.4, tenth(share(to - from)))}%`,
+        height: 16,
+        rx: 3,
+      }),
+      ...(part.at === undefined
+        ? []
+        : [element("circle", { class: "lc-instant", cx: x(part.at), cy: 17, r: 4 })]),
     ]);
     const text = inWords(part);
     return {
       row: names.length === 1 ? row : { ...row, name: `${row.name} ${textOf(name, 30)}`.trim() },
-      cells: [html("td", "lc-time-line", bar), html("td", {}, before && inWords(before) === text ? text : html("ins", {}, text))],
+      cells: [
+        html("td", "lc-time-line", bar),
+        html("td", {}, before && inWords(before) === text ? text : html("ins", {}, text)),
+      ],
     };
   });
   return titled(names.length === 1 ? names[0]! : "time", [], tableOf([], lines));

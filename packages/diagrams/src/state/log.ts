@@ -2,7 +2,18 @@
 import type { LogView, ViewText } from "@lightcone/simulation";
 import { html, type Markup } from "../markup/markup.ts";
 import { list } from "../words/list.ts";
-import { classes, columnHead, disagreement, type Held, roomBeside, spoken, tableOf, textOf, titled, widthOf } from "./rows.ts";
+import {
+  classes,
+  columnHead,
+  disagreement,
+  type Held,
+  roomBeside,
+  spoken,
+  tableOf,
+  textOf,
+  titled,
+  widthOf,
+} from "./rows.ts";
 import { toneOf } from "./standing.ts";
 
 type Entry = { readonly text: ViewText; readonly term?: number | string | undefined };
@@ -24,37 +35,62 @@ function differAt(logs: Logs, index: number): boolean {
 }
 
 const isChanged = ({ part, before }: Held<LogView>, index: number) =>
-  !areEqual(entryAt(part, index), entryAt(before, index)) || isCommitted(part, index) !== isCommitted(before, index);
+  !areEqual(entryAt(part, index), entryAt(before, index)) ||
+  isCommitted(part, index) !== isCommitted(before, index);
 
 export function logFigure(name: string, logs: Logs, width: number): Markup {
   const inSnapshot = (log: LogView) => (firstOf(log) > 1 ? [firstOf(log) - 1] : []);
-  const known = logs.flatMap(({ part, before }) => [...indicesOf(part), ...indicesOf(before), ...inSnapshot(part)]);
+  const known = logs.flatMap(({ part, before }) => [
+    ...indicesOf(part),
+    ...indicesOf(before),
+    ...inSnapshot(part),
+  ]);
   const all = [...new Set(known)].sort((a, b) => a - b);
   if (all.length === 0) all.push(firstOf(logs[0]!.part));
   const conflict = all.find((index) => differAt(logs, index));
-  const shown = indicesToShow(logs, all, conflict, roomBeside(logs.map(({ row }) => row), width));
+  const shown = indicesToShow(
+    logs,
+    all,
+    conflict,
+    roomBeside(
+      logs.map(({ row }) => row),
+      width,
+    ),
+  );
   // Null stands for indices that are left out.
-  const columns = shown.flatMap((index, i) => (index === (shown[i - 1] ?? all[0]! - 1) + 1 ? [index] : [null, index]));
+  const columns = shown.flatMap((index, i) =>
+    index === (shown[i - 1] ?? all[0]! - 1) + 1 ? [index] : [null, index],
+  );
   if (shown.at(-1) !== all.at(-1)) columns.push(null);
   const differing = new Set(shown.filter((index) => differAt(logs, index)));
   const table = tableOf(
     columns.map((index) => columnHead(String(index ?? "…"), index !== null && differing.has(index))),
     logs.map((log) => ({
       row: log.row,
-      cells: columns.map((index) => html("td", {}, index !== null && boxAt(log, index, differing.has(index)))),
+      cells: columns.map((index) =>
+        html("td", {}, index !== null && boxAt(log, index, differing.has(index))),
+      ),
     })),
   );
   const key = [
     logs.some(({ part }) => part.committed !== undefined) && "filled: committed",
-    logs.some(({ part }) => shown.some((index) => typeof entryAt(part, index)?.term === "number")) && "small number: term",
+    logs.some(({ part }) => shown.some((index) => typeof entryAt(part, index)?.term === "number")) &&
+      "small number: term",
   ];
   const figure = titled(name, key, html("div", "lc-slots", table));
-  return conflict === undefined ? figure : { ...figure, children: [...figure.children, disagreement(conflictSentence(logs, conflict))] };
+  return conflict === undefined
+    ? figure
+    : { ...figure, children: [...figure.children, disagreement(conflictSentence(logs, conflict))] };
 }
 
 const LONGEST_TEXT = 14;
 
-function indicesToShow(logs: Logs, all: readonly number[], conflict: number | undefined, width: number): number[] {
+function indicesToShow(
+  logs: Logs,
+  all: readonly number[],
+  conflict: number | undefined,
+  width: number,
+): number[] {
   const present = new Set(all);
   const byImportance = [
     conflict,
@@ -67,7 +103,9 @@ function indicesToShow(logs: Logs, all: readonly number[], conflict: number | un
   const shown: number[] = [];
   let room = width - 20;
   for (const index of new Set(byImportance)) {
-    const texts = logs.map(({ part }) => entryAt(part, index)).map((entry) => textOf(entry?.text, LONGEST_TEXT) + textOf(entry?.term ?? "", 8));
+    const texts = logs
+      .map(({ part }) => entryAt(part, index))
+      .map((entry) => textOf(entry?.text, LONGEST_TEXT) + textOf(entry?.term ?? "", 8));
     room -= 20 + Math.max(14, ...texts.map(widthOf));
     if (room < 0 && shown.length > 0) break;
     shown.push(index);
@@ -79,13 +117,24 @@ function boxAt(log: Held<LogView>, index: number, differs: boolean): Markup {
   const [entry, old] = [entryAt(log.part, index), entryAt(log.before, index)];
   if (index < firstOf(log.part)) return html("span", "lc-slot lc-is-free", html("small", {}, "snapshot"));
   if (entry === null)
-    return html("span", classes("lc-slot lc-is-free", old !== null && "lc-is-new"), old && html("del", {}, textOf(old.text, LONGEST_TEXT)), spoken(old !== null && "removed"));
+    return html(
+      "span",
+      classes("lc-slot lc-is-free", old !== null && "lc-is-new"),
+      old && html("del", {}, textOf(old.text, LONGEST_TEXT)),
+      spoken(old !== null && "removed"),
+    );
   const [isFirm, isNew] = [isCommitted(log.part, index), isChanged(log, index)];
   const [text, whole] = [textOf(entry.text, LONGEST_TEXT), textOf(entry.text)];
   return html(
     "span",
     {
-      class: classes("lc-slot", toneOf(entry.term ?? 1), isFirm && "lc-is-firm", differs && "lc-clashes", isNew && "lc-is-new"),
+      class: classes(
+        "lc-slot",
+        toneOf(entry.term ?? 1),
+        isFirm && "lc-is-firm",
+        differs && "lc-clashes",
+        isNew && "lc-is-new",
+      ),
       ...(text !== whole && { title: whole }),
     },
     entry.term !== undefined && html("small", {}, `${textOf(entry.term, 8)} `),

@@ -28,7 +28,13 @@ function boxesOf({ part: { queue, window }, before }: Held<QueueView>): Child[] 
     start > 0 && `${start} more … `,
     ...boxes.slice(0, from - start),
     window !== undefined &&
-      html("span", classes("lc-in-window", hasMoved && "lc-has-moved"), spoken("window"), ...inside, spoken("end of window")),
+      html(
+        "span",
+        classes("lc-in-window", hasMoved && "lc-has-moved"),
+        spoken("window"),
+        ...inside,
+        spoken("end of window"),
+      ),
     ...boxes.slice(to - start),
     end < length && ` … ${length - end} more`,
     length === 0 && " empty",

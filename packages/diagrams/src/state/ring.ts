@@ -16,13 +16,20 @@ const RADIUS = 92;
 const MOST = { tokens: 48, keys: 300, owners: 12 };
 
 /** `nodes` gives an owner the color that it has in the diagram. */
-export function ringFigures(name: string, rings: readonly Held<RingView>[], nodes: readonly string[]): Markup[] {
+export function ringFigures(
+  name: string,
+  rings: readonly Held<RingView>[],
+  nodes: readonly string[],
+): Markup[] {
   const alike = new Map<string, Held<RingView>[]>();
   for (const held of rings) {
     const key = JSON.stringify(held.part);
     alike.set(key, [...(alike.get(key) ?? []), held]);
   }
-  const owners = new Set([...nodes, ...rings.flatMap(({ part }) => part.ring.map(({ owner }) => owner).sort())]);
+  const owners = new Set([
+    ...nodes,
+    ...rings.flatMap(({ part }) => part.ring.map(({ owner }) => owner).sort()),
+  ]);
   const colors = new Map([...owners].map((owner, place) => [owner, nodeClass(place)]));
   return [...alike].map(([key, group]) => {
     const { part } = group[0]!;
@@ -62,14 +69,23 @@ function drawn({ ring, keys = [], size = 1 }: RingView, colors: ReadonlyMap<stri
   });
   const placed = keys.slice(0, MOST.keys).map((key) => {
     const turn = key.at / size;
-    return { ...key, turn, owner: (tokens.find((token) => token.turn >= turn) ?? tokens[0])?.owner ?? "nobody" };
+    return {
+      ...key,
+      turn,
+      owner: (tokens.find((token) => token.turn >= turn) ?? tokens[0])?.owner ?? "nobody",
+    };
   });
   const label = labeler();
   const marks = [
     dot("lc-circle", { x: 0, y: 0 }, RADIUS),
-    ...[...owned].map(([owner, { path }]) => element("path", { class: `lc-arc ${colors.get(owner)}`, d: path })),
+    ...[...owned].map(([owner, { path }]) =>
+      element("path", { class: `lc-arc ${colors.get(owner)}`, d: path }),
+    ),
     ...(tokens.length > MOST.tokens ? [] : tokens).map(({ turn, owner }) =>
-      element("g", { class: `lc-owner ${colors.get(owner)}` }, [dot("lc-glyph", pointAt(turn, RADIUS), 6), ...label(textOf(owner, 7), turn, 10)]),
+      element("g", { class: `lc-owner ${colors.get(owner)}` }, [
+        dot("lc-glyph", pointAt(turn, RADIUS), 6),
+        ...label(textOf(owner, 7), turn, 10),
+      ]),
     ),
     ...placed.map(({ turn, owner, text, isMarked }) =>
       element("g", { class: classes("lc-ring-key", colors.get(owner), isMarked && "lc-is-marked") }, [
@@ -86,9 +102,20 @@ function drawn({ ring, keys = [], size = 1 }: RingView, colors: ReadonlyMap<stri
   const shares = [...colors]
     .filter(([owner]) => owned.has(owner))
     .slice(0, MOST.owners)
-    .map(([owner, color]) => html("span", color, html("b", {}, textOf(owner, 24)), ` ${Math.round(100 * owned.get(owner)!.share)}% `));
+    .map(([owner, color]) =>
+      html(
+        "span",
+        color,
+        html("b", {}, textOf(owner, 24)),
+        ` ${Math.round(100 * owned.get(owner)!.share)}% `,
+      ),
+    );
   return [
-    element("svg", { viewBox: "-150 -120 300 240", width: 300, height: 240, role: "img", "aria-label": summary }, marks),
+    element(
+      "svg",
+      { viewBox: "-150 -120 300 240", width: 300, height: 240, role: "img", "aria-label": summary },
+      marks,
+    ),
     html("p", "lc-arc-shares", ...shares, owned.size > MOST.owners && `and ${owned.size - MOST.owners} more`),
   ];
 }

@@ -31,7 +31,8 @@ export const roomBeside = (rows: readonly Row[], width: number): number =>
   width - 14 - Math.max(0, ...rows.map(({ name }) => widthOf(name)));
 
 /** The names whose conditions hold, as the value of `class`. */
-export const classes = (...names: readonly (string | false | undefined)[]): string => names.filter(Boolean).join(" ");
+export const classes = (...names: readonly (string | false | undefined)[]): string =>
+  names.filter(Boolean).join(" ");
 
 /** Words for screen readers, where others see a color or an outline. */
 export const spoken = (...words: readonly (string | false)[]): Child =>
@@ -40,7 +41,10 @@ export const spoken = (...words: readonly (string | false)[]): Child =>
 export const columnHead = (name: string, differs = false): Markup =>
   html("th", { scope: "col", ...(differs && { class: "lc-differs" }) }, differs ? `${name} ≠` : name);
 
-export function tableOf(head: readonly Markup[], lines: readonly { readonly row: Row; readonly cells: readonly Markup[] }[]): Markup {
+export function tableOf(
+  head: readonly Markup[],
+  lines: readonly { readonly row: Row; readonly cells: readonly Markup[] }[],
+): Markup {
   const hasNames = lines.some(({ row }) => row.name !== "");
   const body = lines.map(({ row: { node, name, before, condition }, cells }) =>
     html(
@@ -59,12 +63,21 @@ export function tableOf(head: readonly Markup[], lines: readonly { readonly row:
 }
 
 /** A figure with its name and a key to its marks below it. */
-export const titled = (name: string, key: readonly (string | false)[], ...content: readonly Child[]): Markup =>
+export const titled = (
+  name: string,
+  key: readonly (string | false)[],
+  ...content: readonly Child[]
+): Markup =>
   html(
     "div",
     "lc-state-part",
     ...content,
-    html("p", "lc-state-key", html("b", {}, textOf(name, 60)), ...key.map((text) => text !== false && ` · ${text}`)),
+    html(
+      "p",
+      "lc-state-key",
+      html("b", {}, textOf(name, 60)),
+      ...key.map((text) => text !== false && ` · ${text}`),
+    ),
   );
 
 export const disagreement = (sentence: string): Markup => html("p", "lc-state-key lc-differs", sentence);

@@ -8,10 +8,17 @@ import { figuresOf } from "./figures.ts";
 export function shownFigure(data: unknown): Markup | null {
   if (!isRecord(data)) return null;
   const { rows, mistake } = data;
-  if (typeof mistake === "string") return framed(html("p", "lc-view-mistake", `This figure cannot be drawn. ${brief(mistake, 600)}`));
+  if (typeof mistake === "string")
+    return framed(html("p", "lc-view-mistake", `This figure cannot be drawn. ${brief(mistake, 600)}`));
   if (!Array.isArray(rows) || !rows.every(isRecord)) return null;
   try {
-    const figures = figuresOf(rows.map(({ name, view }, node) => ({ node, name: brief(String(name), 40), view: readView(view, "figure") })));
+    const figures = figuresOf(
+      rows.map(({ name, view }, node) => ({
+        node,
+        name: brief(String(name), 40),
+        view: readView(view, "figure"),
+      })),
+    );
     return framed(figures.children.length > 0 ? figures : html("p", "lc-state-key", "This figure is empty."));
   } catch (cause) {
     if (cause instanceof Mistake) return shownFigure({ mistake: cause.message });

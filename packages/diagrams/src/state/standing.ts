@@ -31,6 +31,8 @@ export function standingOf({ role = null, term = null }: StateView): Standing | 
 /** The class for the color of a term. Consecutive numbers differ, and "ballot 3" has the color of 3. */
 export function toneOf(term: string | number | null | undefined): string {
   const text = String(term ?? 0).slice(0, 40);
-  const number = Number(/\d{1,9}/.exec(text)?.[0] ?? [...text].reduce((sum, letter) => sum + letter.codePointAt(0)!, 0));
+  const number = Number(
+    /\d{1,9}/.exec(text)?.[0] ?? [...text].reduce((sum, letter) => sum + letter.codePointAt(0)!, 0),
+  );
   return `lc-tone-${number === 0 ? NODE_COLORS - 1 : (number - 1) % (NODE_COLORS - 1)}`;
 }

@@ -34,7 +34,11 @@ type Moment = { readonly event: number; readonly title: string; readonly marksCh
 function momentOf({ events, violations }: Execution, event: number): Moment {
   const time = duration(events[event]!.at);
   const isViolation = violations.some((violation) => violation.event === event);
-  return { event, title: isViolation ? `State at the violation, ${time}` : `State at ${time}`, marksChanges: true };
+  return {
+    event,
+    title: isViolation ? `State at the violation, ${time}` : `State at ${time}`,
+    marksChanges: true,
+  };
 }
 
 /** A default view with more fields than this would distract from the diagram, so it waits for a selected event. */
@@ -47,7 +51,9 @@ function firstMoment({ execution, timetable }: Layout): Moment | null {
   if (stateAt !== undefined) return { ...momentOf(execution, stateAt), marksChanges: false };
   const [violation] = execution.violations;
   if (violation)
-    return views || Object.keys(viewAt(execution, violation.event)).length <= FEW_FIELDS ? momentOf(execution, violation.event) : null;
+    return views || Object.keys(viewAt(execution, violation.event)).length <= FEW_FIELDS
+      ? momentOf(execution, violation.event)
+      : null;
   const title = `State at ${isCut(execution) ? "" : "the end, "}${duration(endOf(execution))}`;
   return views ? { event: last, title, marksChanges: false } : null;
 }
@@ -62,7 +68,10 @@ function rowsAt(layout: Layout, { event, marksChanges }: Moment): Row[] {
     if (last === null) return [{ node, name, view: {}, condition: "not started" }];
     const [view, isDown] = [viewAt(execution, last), events[last]!.kind === "crash"];
     if (Object.keys(view).length === 0 && !isDown) return [];
-    const before = marksChanges && last === event && viewAt(execution, linksOf(execution).previous[last] ?? last);
-    return [{ node, name, view, ...(before && { before }), ...(isDown && { condition: "crashed" as const }) }];
+    const before =
+      marksChanges && last === event && viewAt(execution, linksOf(execution).previous[last] ?? last);
+    return [
+      { node, name, view, ...(before && { before }), ...(isDown && { condition: "crashed" as const }) },
+    ];
   });
 }

@@ -21,7 +21,10 @@ export type Placed = {
  * Items on a cycle have no root, and are left out.
  */
 export function placeTree(items: readonly Item[], most: number): Placed[] {
-  const children = new Map<string | null, Item[]>([[null, []], ...items.map(({ id }): [string, Item[]] => [id, []])]);
+  const children = new Map<string | null, Item[]>([
+    [null, []],
+    ...items.map(({ id }): [string, Item[]] => [id, []]),
+  ]);
   for (const item of items) (children.get(item.parent) ?? children.get(null)!).push(item);
   const below = ({ id }: Item) => children.get(id)!;
   const layers: Item[][] = [];
@@ -32,7 +35,11 @@ export function placeTree(items: readonly Item[], most: number): Placed[] {
     heights.set(item, tallest ? heights.get(tallest)! + 1 : 0);
   }
   const weightOf = (layer: readonly Item[], depth: number) =>
-    depth === 0 ? 3 : layer.some(({ matters }) => matters) ? 2 : Number(layer.some((item) => below(item).length !== 1));
+    depth === 0
+      ? 3
+      : layer.some(({ matters }) => matters)
+        ? 2
+        : Number(layer.some((item) => below(item).length !== 1));
   const depths = layers
     .map((layer, depth) => ({ depth, weight: weightOf(layer, depth) }))
     .sort((a, b) => b.weight - a.weight || b.depth - a.depth)
@@ -42,12 +49,17 @@ export function placeTree(items: readonly Item[], most: number): Placed[] {
 
   const placed: Placed[] = [];
   const freeLanes = depths.map(() => 0);
-  const open = children.get(null)!.map((item) => ({ item, depth: 0, parent: null as Placed | null })).reverse();
+  const open = children
+    .get(null)!
+    .map((item) => ({ item, depth: 0, parent: null as Placed | null }))
+    .reverse();
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const { item, depth, parent } = next;
     const level = depths.indexOf(depth);
     if (level !== -1) {
-      const ahead = freeLanes.filter((_, other) => other >= level && depths[other]! <= depth + heights.get(item)!);
+      const ahead = freeLanes.filter(
+        (_, other) => other >= level && depths[other]! <= depth + heights.get(item)!,
+      );
       const lane = Math.max(parent?.lane ?? 0, ...ahead);
       freeLanes[level] = lane + 1;
       placed.push({ id: item.id, level, lane, parent, skipped: depth - (depths[level - 1] ?? -1) - 1 });

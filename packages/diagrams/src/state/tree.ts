@@ -37,7 +37,8 @@ function merged(trees: readonly Held<TreeView>[]): Map<string, Block> {
     const find = (id: TreeView["head"]) => (id == null ? undefined : blocks.get(String(id)));
     find(part.head)?.heads.push(row.name || "head");
     const branch = new Set<Block>();
-    for (let block = find(part.head); block && !branch.has(block); block = find(block.parent)) branch.add(block);
+    for (let block = find(part.head); block && !branch.has(block); block = find(block.parent))
+      branch.add(block);
     for (const block of branch) block.chosen++;
   }
   return blocks;
@@ -49,11 +50,16 @@ const MOST = { lanes: 32, levelsDown: 10 };
 export function treeFigure(name: string, trees: readonly Held<TreeView>[], width: number): Markup {
   const blocks = merged(trees);
   const all = [...blocks.values()];
-  const items = all.map((block): Item => ({ ...block, matters: block.isMarked || block.isNew || block.heads.length > 0 }));
-  const wide = 2 * Math.ceil(all.reduce((most, { text }) => Math.max(most, textWidth(text, "label")), 24) / 2) + 12;
+  const items = all.map((block): Item => ({
+    ...block,
+    matters: block.isMarked || block.isNew || block.heads.length > 0,
+  }));
+  const wide =
+    2 * Math.ceil(all.reduce((most, { text }) => Math.max(most, textWidth(text, "label")), 24) / 2) + 12;
   const across = placeTree(items, Math.max(2, Math.floor(width / (wide + 26))));
   const down = placeTree(items, MOST.levelsDown);
-  const isDown = width < 600 && down.length > across.length && down.every(({ lane }) => (lane + 1) * (wide + 50) <= width);
+  const isDown =
+    width < 600 && down.length > across.length && down.every(({ lane }) => (lane + 1) * (wide + 50) <= width);
   const placed = (isDown ? down : across).filter(({ lane }) => lane < MOST.lanes);
   const heads = all.filter((block) => block.heads.length > 0);
   const choosers = heads.reduce((sum, block) => sum + block.heads.length, 0);
@@ -72,7 +78,9 @@ export function treeFigure(name: string, trees: readonly Held<TreeView>[], width
       : `M${a.x + wide / 2} ${a.y}C${x} ${a.y} ${x} ${b.y} ${b.x - wide / 2} ${b.y}`;
     const line = element("path", { class: classes("lc-branch", place.skipped > 0 && "lc-folded"), d });
     const at = isDown ? { x: b.x + 16, y: y + 4 } : { x, y: b.y - 5 };
-    return place.skipped === 0 ? [line] : [line, textElement(`+${place.skipped}`, at, { class: "lc-number" })];
+    return place.skipped === 0
+      ? [line]
+      : [line, textElement(`+${place.skipped}`, at, { class: "lc-number" })];
   });
   const boxes = placed.map((place) => {
     const { text, chosen, known, isMarked, isNew, heads: names } = blocks.get(place.id)!;
@@ -84,8 +92,14 @@ export function treeFigure(name: string, trees: readonly Held<TreeView>[], width
       isMarked && "lc-is-marked",
       isNew && "lc-is-new",
     );
-    const tag = shortened(names.length > 1 && names.length === trees.length ? "all" : names.join(" "), isDown ? 46 : wide + 12, "label");
-    const tagAt = isDown ? { x: x + wide / 2 + 4 + Math.round(textWidth(tag, "label") / 2), y: y + 4 } : { x, y: y + 26 };
+    const tag = shortened(
+      names.length > 1 && names.length === trees.length ? "all" : names.join(" "),
+      isDown ? 46 : wide + 12,
+      "label",
+    );
+    const tagAt = isDown
+      ? { x: x + wide / 2 + 4 + Math.round(textWidth(tag, "label") / 2), y: y + 4 }
+      : { x, y: y + 26 };
     return element("g", { class: look }, [
       element("rect", { x: x - wide / 2, y: y - HEIGHT / 2, width: wide, height: HEIGHT, rx: 4 }),
       textElement(text, { x, y: y + 4 }, { class: "lc-item-text" }),
@@ -96,7 +110,12 @@ export function treeFigure(name: string, trees: readonly Held<TreeView>[], width
     width: Math.max(0, ...placed.map((place) => middleOf(place).x)) + wide / 2 + (isDown ? 50 : 8),
     height: Math.max(0, ...placed.map((place) => middleOf(place).y)) + (isDown || choosers === 0 ? 16 : 32),
   };
-  const attributes = { ...size, viewBox: `0 0 ${size.width} ${size.height}`, role: "img", "aria-label": inWords(placed, blocks) };
+  const attributes = {
+    ...size,
+    viewBox: `0 0 ${size.width} ${size.height}`,
+    role: "img",
+    "aria-label": inWords(placed, blocks),
+  };
   const key = [
     all.length === 0 && "empty",
     choosers > 0 && (choosers > 1 ? "filled: on every node's branch" : "filled: the chosen branch"),
@@ -105,13 +124,19 @@ export function treeFigure(name: string, trees: readonly Held<TreeView>[], width
   ];
   const figure = titled(name, key, element("svg", attributes, [...edges, ...boxes]));
   if (tips.length < 2) return figure;
-  return { ...figure, children: [...figure.children, disagreement(`The nodes follow ${tips.length} different branches.`)] };
+  return {
+    ...figure,
+    children: [...figure.children, disagreement(`The nodes follow ${tips.length} different branches.`)],
+  };
 }
 
 function inWords(placed: readonly Placed[], blocks: ReadonlyMap<string, Block>): string {
   const sentences = placed.map(({ id, parent, skipped }) => {
     const { text, heads, isMarked } = blocks.get(id)!;
-    const place = parent === null ? "is a root" : `${skipped > 0 ? "descends from" : "follows"} ${blocks.get(parent.id)!.text}`;
+    const place =
+      parent === null
+        ? "is a root"
+        : `${skipped > 0 ? "descends from" : "follows"} ${blocks.get(parent.id)!.text}`;
     return `${text} ${place}${isMarked ? ", marked" : ""}${heads.length > 0 ? ` (${list(heads)})` : ""}.`;
   });
   return ["A tree.", ...sentences].join(" ");

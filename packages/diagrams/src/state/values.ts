@@ -2,18 +2,34 @@
 import type { DecisionView, VersionsView, ViewText } from "@lightcone/simulation";
 import { type Child, html, type Markup } from "../markup/markup.ts";
 import { isSame } from "../same.ts";
-import { classes, columnHead, type Held, roomBeside, type Row, spoken, tableOf, textOf, titled, widthOf } from "./rows.ts";
+import {
+  classes,
+  columnHead,
+  type Held,
+  roomBeside,
+  type Row,
+  spoken,
+  tableOf,
+  textOf,
+  titled,
+  widthOf,
+} from "./rows.ts";
 import { standingOf } from "./standing.ts";
 
 type Cell = { readonly text: string; readonly content: readonly Child[] };
-export type Column = { readonly name: string; readonly differs: boolean; readonly cells: ReadonlyMap<Row, Cell> };
+export type Column = {
+  readonly name: string;
+  readonly differs: boolean;
+  readonly cells: ReadonlyMap<Row, Cell>;
+};
 
 /** Splits columns into tables that fit the width, so that a long text never wraps in a narrow column. */
 export function tablesOf(columns: readonly Column[], rows: readonly Row[], width: number): Markup[] {
   const groups: Column[][] = [];
   let room = 0;
   for (const column of columns) {
-    const needed = 12 + Math.max(widthOf(column.name), ...[...column.cells.values()].map(({ text }) => widthOf(text)));
+    const needed =
+      12 + Math.max(widthOf(column.name), ...[...column.cells.values()].map(({ text }) => widthOf(text)));
     if (needed > room) {
       groups.push([]);
       room = roomBeside(rows, width);
@@ -26,7 +42,10 @@ export function tablesOf(columns: readonly Column[], rows: readonly Row[], width
       group.map(({ name, differs }) => columnHead(name, differs)),
       rows
         .filter((row) => group.some(({ cells }) => cells.has(row)))
-        .map((row) => ({ row, cells: group.map(({ cells }) => html("td", {}, ...(cells.get(row)?.content ?? []))) })),
+        .map((row) => ({
+          row,
+          cells: group.map(({ cells }) => html("td", {}, ...(cells.get(row)?.content ?? []))),
+        })),
     ),
   );
 }
@@ -35,7 +54,8 @@ export function tablesOf(columns: readonly Column[], rows: readonly Row[], width
 export function roleColumn(rows: readonly Row[]): Column {
   const cells = rows.flatMap((row): [Row, Cell][] => {
     const standing = standingOf(row.view);
-    if (row.condition) return [[row, { text: row.condition, content: [html("span", "lc-condition", row.condition)] }]];
+    if (row.condition)
+      return [[row, { text: row.condition, content: [html("span", "lc-condition", row.condition)] }]];
     if (standing === null) return [];
     const { text, tone, isLeading } = standing;
     const isNew = standingOf(row.before ?? row.view)?.text !== text;
@@ -47,12 +67,20 @@ export function roleColumn(rows: readonly Row[]): Column {
 
 export type Fact = ViewText | readonly ViewText[] | DecisionView;
 
-const isDecision = (fact: Fact | undefined): fact is DecisionView => typeof fact === "object" && fact !== null && "decided" in fact;
+const isDecision = (fact: Fact | undefined): fact is DecisionView =>
+  typeof fact === "object" && fact !== null && "decided" in fact;
 
 function factText(fact: Fact | undefined): string {
   if (isDecision(fact)) return textOf(fact.decided);
   if (typeof fact !== "object" || fact === null) return textOf(fact);
-  return textOf(fact.length === 0 ? null : fact.slice(0, 80).map((text) => textOf(text)).join(", "));
+  return textOf(
+    fact.length === 0
+      ? null
+      : fact
+          .slice(0, 80)
+          .map((text) => textOf(text))
+          .join(", "),
+  );
 }
 
 export function factColumn(name: string, held: readonly Held<Fact>[]): Column {
@@ -62,7 +90,9 @@ export function factColumn(name: string, held: readonly Held<Fact>[]): Column {
     const text = factText(part);
     const isDecided = isDecision(part) && part.decided !== null;
     const now = isDecided ? html("span", classes("lc-slot", differs && "lc-clashes"), text) : text;
-    const content = isSame(part, before) ? [now] : [html("del", {}, textOf(factText(before), 16)), " ", html("ins", {}, now)];
+    const content = isSame(part, before)
+      ? [now]
+      : [html("del", {}, textOf(factText(before), 16)), " ", html("ins", {}, now)];
     return [row, { text, content }];
   });
   return { name: textOf(name, 40), differs, cells: new Map(cells) };
@@ -82,7 +112,8 @@ function byKey(part: VersionsView | undefined): Map<string, Map<string, Version>
   return keys;
 }
 
-const identityOf = (versions: ReadonlyMap<string, Version> | undefined) => [...(versions?.keys() ?? [])].sort().join();
+const identityOf = (versions: ReadonlyMap<string, Version> | undefined) =>
+  [...(versions?.keys() ?? [])].sort().join();
 
 export function versionsFigure(name: string, held: readonly Held<VersionsView>[], width: number): Markup {
   const stores = held.map(({ row, part, before }) => ({ row, now: byKey(part), old: byKey(before) }));
@@ -98,17 +129,31 @@ export function versionsFigure(name: string, held: readonly Held<VersionsView>[]
     .map(({ key, differs }) => ({
       name: textOf(key, 30),
       differs,
-      cells: new Map(stores.map(({ row, now, old }) => [row, versionsCell(now.get(key), old.get(key), differs)])),
+      cells: new Map(
+        stores.map(({ row, now, old }) => [row, versionsCell(now.get(key), old.get(key), differs)]),
+      ),
     }));
   const key = [
     keys.length === 0 && "empty",
     keys.some(({ differs }) => differs) && "≠ the copies differ",
     keys.length > MOST.keys && `${MOST.keys} of ${keys.length} keys`,
   ];
-  return titled(name, key, ...tablesOf(columns, held.map(({ row }) => row), width));
+  return titled(
+    name,
+    key,
+    ...tablesOf(
+      columns,
+      held.map(({ row }) => row),
+      width,
+    ),
+  );
 }
 
-function versionsCell(now: ReadonlyMap<string, Version> | undefined, old: typeof now, differs: boolean): Cell {
+function versionsCell(
+  now: ReadonlyMap<string, Version> | undefined,
+  old: typeof now,
+  differs: boolean,
+): Cell {
   if (now === undefined) return { text: "–", content: [old ? html("ins", {}, "removed") : "–"] };
   const shown = [...now].slice(-MOST.versions);
   const boxes = shown.map(([identity, { value, version }]) =>
@@ -120,5 +165,8 @@ function versionsCell(now: ReadonlyMap<string, Version> | undefined, old: typeof
       spoken(!old?.has(identity) && "new"),
     ),
   );
-  return { text: shown.map(([identity]) => textOf(identity, 70)).join(""), content: [now.size > shown.length && "… ", ...boxes] };
+  return {
+    text: shown.map(([identity]) => textOf(identity, 70)).join(""),
+    content: [now.size > shown.length && "… ", ...boxes],
+  };
 }

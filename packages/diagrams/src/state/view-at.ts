@@ -7,7 +7,9 @@ import { type Standing, standingOf } from "./standing.ts";
 const storedViews = once(({ appearance, events, nodes }: Execution): readonly StateView[] | null => {
   if (appearance?.views === undefined) return null;
   const { parts, changes } = appearance.views;
-  const changed = new Map(changes.map(([event, ...own]) => [event, Object.fromEntries(own.map((part) => parts[part]!))]));
+  const changed = new Map(
+    changes.map(([event, ...own]) => [event, Object.fromEntries(own.map((part) => parts[part]!))]),
+  );
   const latest = nodes.map((): StateView => ({}));
   return events.map(({ node }, event) => (latest[node] = changed.get(event) ?? latest[node]!));
 });

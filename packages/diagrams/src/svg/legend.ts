@@ -20,7 +20,14 @@ export const legendOf = once(({ events }: Execution): Markup => {
   const items = (Object.keys(meanings) as EventKind[])
     .filter((kind) => present.has(kind))
     .map((kind) =>
-      html("span", {}, element("svg", { class: `lc-mark-${kind}`, viewBox: "-7 -7 14 14", width: 14, height: 14 }, [glyphs[kind]]), meanings[kind]),
+      html(
+        "span",
+        {},
+        element("svg", { class: `lc-mark-${kind}`, viewBox: "-7 -7 14 14", width: 14, height: 14 }, [
+          glyphs[kind],
+        ]),
+        meanings[kind],
+      ),
     );
   return html("p", { class: "lc-mark-key", "aria-hidden": "true" }, ...items);
 });

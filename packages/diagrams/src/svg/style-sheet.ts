@@ -14,7 +14,8 @@ function properties(palette: Palette): string {
 
 const nodeRules = Array.from(
   { length: NODE_COLORS },
-  (_, i) => `.lc-node-${i} { --lc-node: var(--lc-node-${i}); } .lc-tone-${i} { --lc-tone: var(--lc-node-${i}); }`,
+  (_, i) =>
+    `.lc-node-${i} { --lc-node: var(--lc-node-${i}); } .lc-tone-${i} { --lc-tone: var(--lc-node-${i}); }`,
 );
 
 /**

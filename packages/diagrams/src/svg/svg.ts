@@ -1,7 +1,16 @@
 import type { Cone } from "../cone.ts";
 import { type Differences, noDifferences } from "../fork/fork.ts";
 import { once } from "../once.ts";
-import type { Axis, CutMark, Drawing, Fold, Label, Point, RoleMark, Stabilization } from "../space-time/drawing.ts";
+import type {
+  Axis,
+  CutMark,
+  Drawing,
+  Fold,
+  Label,
+  Point,
+  RoleMark,
+  Stabilization,
+} from "../space-time/drawing.ts";
 import { arrowClass, eventClass } from "./cone.ts";
 import { type Attributes, element, type SvgElement } from "./element.ts";
 import { laneElement } from "./lanes.ts";

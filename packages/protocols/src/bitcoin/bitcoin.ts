@@ -34,6 +34,7 @@ import {
   type Transaction,
 } from "./state.ts";
 import { type Pay, payment } from "./wallet.ts";
+import { label, view } from "./view.ts";
 
 export const standardRules: Rules = {
   /** §5: of two chains with equal work, a node keeps the one it saw first. */
@@ -115,6 +116,8 @@ export function bitcoin(given: Partial<Options> = {}, rules: Rules = standardRul
 
   return defineProtocol<State, Message, Timer>({
     name: "Bitcoin",
+    view,
+    label,
     assumes: { ...intactData, ...atomicWrites },
 
     init: (context) => [firstState, ...mine(self, firstState, genesis, context)],

@@ -30,6 +30,7 @@ import {
   type Timer,
 } from "./state.ts";
 import { reconcile } from "./versions.ts";
+import { view } from "./view.ts";
 
 /** N, R and W have the values that most of Amazon's services used (§6). */
 export const standard: Options = {
@@ -90,6 +91,7 @@ export function dynamo(given: Partial<Options> = {}, rules: Rules = standardRule
 
   return defineProtocol<State, Message, Timer>({
     name: "Dynamo",
+    view: (state) => view(self, state),
     assumes: {
       ...benignFaults,
       ...noOmissions,

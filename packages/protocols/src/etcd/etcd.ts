@@ -41,6 +41,7 @@ import {
 } from "./server.ts";
 import { answerWatches, changesSince } from "./watches.ts";
 import { abandon, accept, answerWrites, hold, holdMs, isAppliedWrite } from "./writes.ts";
+import { storeView } from "./view.ts";
 
 export const standard: Partial<Options> = {
   machine,
@@ -171,6 +172,8 @@ export function etcd(
 
   return defineProtocol<Server, Message, Timer>({
     name: "etcd",
+    view: (server, context) => ({ ...core.view!(server, context), store: storeView(storeOf(server)) }),
+    label: core.label!,
     assumes: { ...core.assumes },
 
     init: (context) => begin(core.init(context)),

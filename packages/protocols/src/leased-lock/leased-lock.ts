@@ -20,6 +20,7 @@ import * as clients from "./client.ts";
 import * as servers from "./lock-server.ts";
 import { type Message, type Options, type Timer } from "./messages.ts";
 import * as storages from "./storage.ts";
+import { view } from "./view.ts";
 
 export type State = servers.Server | storages.Storage | clients.Client;
 
@@ -95,6 +96,7 @@ export const leasedLock = (given: Partial<Options> = {}) => {
 
   return defineProtocol<State, Message, Timer>({
     name: "leased lock",
+    view: (state) => view(state, options),
     assumes: {
       ...benignFaults,
       ...delayWithin(options.marginMs - options.actMs),

@@ -175,6 +175,11 @@ export function singleDecree(
   return defineProtocol<State, Message, Timer>({
     ...propertiesOf(Object.values(values)),
     name: "Paxos",
+    view: ({ promised, accepted, chosen }) => ({
+      term: promised === 0 ? null : `promised ${promised}`,
+      accepted: accepted && `${accepted.value} in ballot ${accepted.ballot}`,
+      chosen: { decided: chosen },
+    }),
     assumes: benignFaults,
 
     init: ({ self }) => [recovered({ promised: 0, accepted: null }), ...wait(self)],

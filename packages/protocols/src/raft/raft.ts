@@ -36,6 +36,7 @@ import {
   type Step,
 } from "./state.ts";
 import { register } from "./register.ts";
+import { label, view } from "./view.ts";
 
 export const standardRules: Rules = {
   isUpToDate,
@@ -116,6 +117,8 @@ export function raft(given: Partial<Options> = {}, rules: Rules = standardRules)
 
   return defineProtocol<State, Message, Timer>({
     name: "Raft",
+    view,
+    label,
     assumes: {
       ...benignFaults,
       ...(options.reads === "lease" && { ...driftWithin(options.rho), ...noJumps }),

@@ -25,6 +25,7 @@ import { isIntact, type Segment } from "./segment.ts";
 import { distance } from "./sequence.ts";
 import { isWaiting, retransmit } from "./send.ts";
 import { type Options, type Rules, type State, type Tcp, type Timer, userOf } from "./state.ts";
+import { label, view } from "./view.ts";
 
 const { setTimer } = effects<Segment, Timer>();
 
@@ -66,6 +67,8 @@ export function tcp(options: Partial<Options> = {}, rules: Rules = standard) {
 
   return defineProtocol<State, Segment, Timer>({
     name: "TCP",
+    view: (state) => view(it, state),
+    label,
     assumes: { ...benignFaults, ...noJumps, ...deliveryWithin(mslMs) },
     init: (context) => open(it, null, context),
     durable: ({ connection }) => connection,

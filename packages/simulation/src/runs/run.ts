@@ -4,13 +4,14 @@ import type { ReadOptions } from "../engine/options.ts";
 import type { Verdicts, Violation } from "../engine/properties.ts";
 import { missingAssumptions } from "../protocol/assumptions.ts";
 import type { NodeView } from "../protocol/property-types.ts";
-import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
+import type { AnyProtocol, NodeId, Protocol } from "../protocol/protocol.ts";
 import type { ExecutionCaption } from "../trace/execution.ts";
 import { fingerprint } from "../trace/fingerprint.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import { none, type Trace } from "../trace/trace.ts";
 import { type Sight, viewOf } from "../trace/view.ts";
 import { Mistake } from "../values/mistake.ts";
+import { type PictureOptions, readPictureOptions } from "../views/picture-options.ts";
 
 /** The totals of a run. Times are integer microseconds of virtual time. */
 export type Metrics = {
@@ -100,8 +101,20 @@ export class Run<State = unknown> {
 
   /** A copy with captions on given events. `guided` finds the events by conditions. */
   withCaptions(captions: readonly ExecutionCaption[]): Run<State> {
+    return this.#copy(this.protocol, captions);
+  }
+
+  /** The same run for a picture with another `view`, other labels, or the state of another moment. */
+  drawn({ view, ...picture }: PictureOptions & Pick<Protocol<State, never, never>, "view">): Run<State> {
+    const { protocol } = this;
+    const merged = { ...protocol.picture, ...readPictureOptions(picture, "drawn(options)") };
+    return this.#copy({ ...protocol, ...(view && { view }), picture: merged }, this.#captions);
+  }
+
+  #copy(protocol: AnyProtocol, captions: readonly ExecutionCaption[]): Run<State> {
     const downAtEnd = this.#downAtEnd && { downAtEnd: this.#downAtEnd };
-    const copy = new Run<State>(this.protocol, { ...this, ...downAtEnd, trace: this.#trace });
+    const hidden = { trace: this.#trace, exception: this.#exception, printCount: this.#printCount };
+    const copy = new Run<State>(protocol, { ...this, ...downAtEnd, ...hidden });
     copy.#captions = captions;
     return copy;
   }

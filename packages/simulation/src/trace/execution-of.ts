@@ -90,10 +90,15 @@ export function executionOf(
 }
 
 /** For each node and client, the protocols that it runs from crash to crash. */
-function programsOf({ protocol, options: { nodes, byzantine, versions } }: Run) {
-  return nodes.map((node) =>
-    Object.hasOwn(byzantine, node) ? [byzantine[node]!] : Object.hasOwn(versions, node) ? versions[node]! : [protocol],
+function programsOf({ protocol, options: { nodes, clients, byzantine, versions, workload } }: Run) {
+  const ofNodes = nodes.map((node) =>
+    Object.hasOwn(byzantine, node)
+      ? [byzantine[node]!]
+      : Object.hasOwn(versions, node)
+        ? versions[node]!
+        : [protocol],
   );
+  return [...ofNodes, ...clients.map(() => (workload?.client ? [workload.client] : []))];
 }
 
 /** The first event beyond the limits. States may grow with every event, so the sizes are added up one by one. */

@@ -13,7 +13,9 @@ export const refuse = (value: unknown, where: string, wanted: string): never => 
 
 /** The value as JSON, shortened to fit into a sentence. */
 function shortened(value: unknown): string {
-  const text = (typeof value === "object" || typeof value === "string" ? JSON.stringify(value) : undefined) ?? String(value);
+  const text =
+    (typeof value === "object" || typeof value === "string" ? JSON.stringify(value) : undefined) ??
+    String(value);
   return text.length > 60 ? `${text.slice(0, 60)}...` : text;
 }
 

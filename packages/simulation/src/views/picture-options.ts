@@ -25,7 +25,9 @@ export type PictureOptions = {
 export const readPictureOptions = record<PictureOptions>({
   label: orAbsent(check((value) => typeof value === "function", "a function")),
   mustLabel: orAbsent(
-    listOf(check((value) => ["string", "function"].includes(typeof value), "the type of a message, or a function")),
+    listOf(
+      check((value) => ["string", "function"].includes(typeof value), "the type of a message, or a function"),
+    ),
   ),
   stateAtMs: orAbsent(orNull(check((value) => typeof value === "number" && value >= 0, "a time, or null"))),
 });

@@ -1,9 +1,29 @@
 /** Checks and copies what a `view` returns. The page checks it again, because it comes from the reader's code. */
 import { isRecord } from "../values/is-record.ts";
 import { Mistake } from "../values/mistake.ts";
-import { check, flag, integer, listOf, orAbsent, orNull, record, refuse, type Shape, text } from "../values/shape.ts";
+import {
+  check,
+  flag,
+  integer,
+  listOf,
+  orAbsent,
+  orNull,
+  record,
+  refuse,
+  type Shape,
+  text,
+} from "../values/shape.ts";
 import type {
-  DecisionView, IntervalView, LogView, QueueView, RingView, StateView, TreeView, VersionsView, ViewPart, ViewText,
+  DecisionView,
+  IntervalView,
+  LogView,
+  QueueView,
+  RingView,
+  StateView,
+  TreeView,
+  VersionsView,
+  ViewPart,
+  ViewText,
 } from "./state-view.ts";
 
 const isName = (value: unknown) => typeof value === "string" || Number.isFinite(value);
@@ -14,7 +34,8 @@ const viewText = check<ViewText>(
   "a string, a finite number, a boolean or null",
 );
 const range = check<readonly number[]>(
-  (value) => Array.isArray(value) && value.length === 2 && value.every(Number.isFinite) && value[0] <= value[1],
+  (value) =>
+    Array.isArray(value) && value.length === 2 && value.every(Number.isFinite) && value[0] <= value[1],
   "two finite numbers [from, to], the smaller one first",
 );
 
@@ -48,7 +69,9 @@ const figures: Readonly<Record<string, Shape<ViewPart>>> = {
 function checkPositions({ ring, keys = [], size = 1 }: RingView, where: string): void {
   const outside = [...ring, ...keys].find(({ at }) => at < 0 || at > size);
   if (outside)
-    throw new Mistake(`${where} has the position ${outside.at}, which is not between 0 and ${size}: set size to the length of the ring.`);
+    throw new Mistake(
+      `${where} has the position ${outside.at}, which is not between 0 and ${size}: set size to the length of the ring.`,
+    );
 }
 
 /** Reads the field `key` of a view. */
@@ -60,7 +83,11 @@ export function readPart(key: string, value: unknown, where: string): ViewPart {
   const kinds = Object.keys(figures);
   const kind = kinds.find((field) => Object.hasOwn(value, field));
   if (kind === undefined)
-    return refuse(value, where, `a text, a list of texts, or an object with one of the fields ${kinds.join(", ")}`);
+    return refuse(
+      value,
+      where,
+      `a text, a list of texts, or an object with one of the fields ${kinds.join(", ")}`,
+    );
   const figure = figures[kind]!(value, where);
   if (kind === "ring") checkPositions(figure as RingView, where);
   return figure;

@@ -54,7 +54,10 @@ const reasonOf = (cause: unknown): string =>
   cause instanceof Mistake ? cause.message : `It throws ${String(cause).slice(0, 300)}`;
 
 const eventBy = ({ events }: Execution, timeMs: number): number =>
-  Math.max(0, events.findLastIndex(({ at }) => at / 1_000 <= timeMs));
+  Math.max(
+    0,
+    events.findLastIndex(({ at }) => at / 1_000 <= timeMs),
+  );
 
 /** The largest number of characters in the views of one picture. Its states have the same limit. */
 const MOST_CHARACTERS = 2_000_000;
@@ -81,7 +84,9 @@ function viewsOf({ events, states, nodes, clients }: Execution, programs: Progra
     own.state = after;
     const program = versions[Math.min(own.restarts, versions.length - 1)];
     try {
-      const given = program?.view ? program.view(states[after] as never, { self: nodes[node]!, cluster }) : {};
+      const given = program?.view
+        ? program.view(states[after] as never, { self: nodes[node]!, cluster })
+        : {};
       const view = Object.entries(readView(given, "view(state)")).map(placeOf);
       if (own.view !== view.join()) changes.push([event, ...view]);
       own.view = view.join();
@@ -89,12 +94,18 @@ function viewsOf({ events, states, nodes, clients }: Execution, programs: Progra
       throw new Mistake(`Check it for the state of ${nodes[node]} at ${at / 1_000} ms. ${reasonOf(cause)}`);
     }
     if (size > MOST_CHARACTERS)
-      throw new Mistake("Its results are too large: return less, such as the end of a log, or show a shorter run.");
+      throw new Mistake(
+        "Its results are too large: return less, such as the end of a log, or show a shorter run.",
+      );
   });
   return { parts, changes };
 }
 
-function labelsOf({ messages }: Execution, protocol: AnyProtocol, picture: PictureOptions): (string | null)[] {
+function labelsOf(
+  { messages }: Execution,
+  protocol: AnyProtocol,
+  picture: PictureOptions,
+): (string | null)[] {
   return (messages as readonly DrawnMessage[]).map((message) => {
     const isOwn = Object.hasOwn(protocol.onMessage, message.type);
     const label = picture.label?.(message) ?? (isOwn ? protocol.label?.(message as never) : undefined);
@@ -102,9 +113,14 @@ function labelsOf({ messages }: Execution, protocol: AnyProtocol, picture: Pictu
   });
 }
 
-const envelopesNamed = ({ envelopes, messages, nodes }: Execution, tests: NonNullable<PictureOptions["mustLabel"]>): number[] =>
+const envelopesNamed = (
+  { envelopes, messages, nodes }: Execution,
+  tests: NonNullable<PictureOptions["mustLabel"]>,
+): number[] =>
   envelopes.flatMap(({ from, to, sentAt, message: place }, envelope) => {
     const message = messages[place] as DrawnMessage;
     const sent = { message, from: nodes[from]!, to: nodes[to]!, timeMs: sentAt / 1_000 };
-    return tests.some((test) => (typeof test === "string" ? test === message.type : test(sent))) ? [envelope] : [];
+    return tests.some((test) => (typeof test === "string" ? test === message.type : test(sent)))
+      ? [envelope]
+      : [];
   });

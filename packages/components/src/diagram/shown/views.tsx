@@ -19,7 +19,15 @@ import { SweepView } from "./sweep-view.tsx";
 import { isTable, TableView } from "./table-view.tsx";
 import { TransactionsView } from "./transactions-view.tsx";
 
-export type ViewKind = "exploration" | "history" | "transactions" | "report" | "sweep" | "table" | "chart" | "figure";
+export type ViewKind =
+  | "exploration"
+  | "history"
+  | "transactions"
+  | "report"
+  | "sweep"
+  | "table"
+  | "chart"
+  | "figure";
 
 export type ViewProps = {
   readonly kind: ViewKind;

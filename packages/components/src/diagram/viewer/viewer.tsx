@@ -1,5 +1,6 @@
 import {
-  coneOf, legendOf,
+  coneOf,
+  legendOf,
   type Differences,
   draw,
   sentence,
@@ -159,8 +160,8 @@ export function Viewer({
                 <Inspector execution={execution} event={pointing.chosen} orientation={orientation} />
               )}
           </div>
-          {picture === undefined && nodeOf(legendOf(execution))}
-<TimeBar
+          {picture === null && nodeOf(legendOf(execution))}
+          <TimeBar
             layout={layout}
             cursor={moment}
             controls={{
