@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { Course, LessonProblem } from "./ir.ts";
 import { readJson } from "./json.ts";
+import { labName } from "./labs/names.ts";
 import { isKebabCase } from "./names.ts";
 import { remember } from "./places.ts";
 import { inFileOrder } from "./problem.ts";
@@ -32,12 +33,20 @@ const part = z.strictObject(
   { error: 'Write `{ "title": ..., "summary": ..., "lessons": [...] }`.' },
 );
 
+const lab = 'Write `"labs"`, a list of folders such as `["labs/raft"]`, named in lower-case words joined by hyphens.';
+const labFolders = z
+  .array(text(lab).refine((folder) => isKebabCase(labName(folder)), { error: lab }), { error: lab })
+  .refine((all) => new Set(all.map(labName)).size === all.length, { error: "Give each lab its own name." });
+const labsHint = 'Write `"labs"`, a list of names such as `["raft"]`.';
+const labs = z.array(text(labsHint), { error: labsHint }).optional();
+
 const path = z.strictObject(
   {
     title: text('Write `"title"`, the path\'s name.'),
     summary: text('Write `"summary"`, one sentence about its readers.'),
     minutes: z.int({ error: 'Write `"minutes"`, the most time that it may take to read.' }).positive(),
     lessons: list(text(slug), 'Write `"lessons"`, a list of slugs in the order of the course.'),
+    labs,
   },
   { error: 'Write `{ "title": ..., "summary": ..., "minutes": ..., "lessons": [...] }`.' },
 );
@@ -52,6 +61,7 @@ const week = z.strictObject(
     exercises: z
       .array(text(exercise).regex(/^[^/]+\/[^/]+$/, { error: exercise }), { error: exercise })
       .default([]),
+    labs,
     discussion: text('Write `"discussion"`, a question for the class.').optional(),
   },
   { error: 'Write `{ "title": ..., "lessons": [...], "exercises": [...] }`.' },
@@ -104,6 +114,7 @@ const schema = z.strictObject(
     opening: lesson.nullable().default(null),
     parts: list(part, 'Write `"parts"`, a list of at least one part.'),
     paths: z.array(path, { error: 'Write `"paths"`, a list of paths through the course.' }).default([]),
+    labs: labFolders.optional(),
     syllabus: syllabus.optional(),
     textbooks: list(textbook, 'Write `"textbooks"`, a list of at least one book or course.').optional(),
     id: text(id).refine(isKebabCase, { error: id }).optional(),

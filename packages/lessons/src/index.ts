@@ -21,3 +21,6 @@ export { readClaims, type ClaimsReading, type RecordedClaim } from "./recorded-c
 export { needProblems, pathProblems } from "./order.ts";
 export { toKebabCase } from "./names.ts";
 export { didYouMean } from "./nearest.ts";
+export { plantedBugs } from "./labs/bugs.ts";
+export { labNames } from "./labs/names.ts";
+export type { Lab, LabStage } from "./labs/types.ts";

@@ -180,7 +180,11 @@ export type Course = {
     /** The upper limit for the sum of its lessons' reading times. */
     readonly minutes: number;
     readonly lessons: readonly string[];
+    /** The names of labs that go with it. Their time does not count. */
+    readonly labs?: readonly string[] | undefined;
   }[];
+  /** The folders of the labs, such as `labs/raft`. */
+  readonly labs?: readonly string[] | undefined;
   /** A plan for a term, week by week. */
   readonly syllabus?: { readonly summary: string; readonly weeks: readonly Week[] } | undefined;
   /** Books and other courses, with the lessons that fit each of their chapters. */
@@ -193,6 +197,8 @@ export type Week = {
   readonly lessons: readonly string[];
   /** The homework. Each exercise is written as `SLUG/ID`. */
   readonly exercises: readonly string[];
+  /** The labs to work on, each as `NAME`, or as `NAME/STAGE` with the id of the stage to reach. */
+  readonly labs?: readonly string[] | undefined;
   /** A question for the class. */
   readonly discussion?: string | undefined;
 };

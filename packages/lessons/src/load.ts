@@ -11,6 +11,8 @@ import type { ExerciseFiles } from "./exercises/exercise-files.ts";
 import { textElements } from "./element-names.ts";
 import { firstLessons } from "./first-lessons.ts";
 import type { Course, LessonIR, LessonPicture, LessonProblem } from "./ir.ts";
+import { loadLab } from "./labs/read-lab.ts";
+import type { Lab } from "./labs/types.ts";
 import { missingLesson } from "./missing-lesson.ts";
 import { parseLesson, type LessonReading } from "./parse-lesson.ts";
 import { placeNeeds } from "./order.ts";
@@ -51,6 +53,8 @@ export type CourseReader = {
   course(): Promise<Loaded<Course>>;
   /** The lesson of an entry in `course.json`, with its exercises. */
   lesson(entry: CourseLesson): Promise<Loaded<LessonIR>>;
+  /** The lab in a folder that `course.json` lists. */
+  lab(path: string): Promise<Loaded<Lab>>;
   /** The bibliography, the glossary, the further reading and the recorded claims. A course may lack any of them. */
   references(): Promise<Loaded<References>>;
   /** `theme.json`, with its files. A course may lack it. */
@@ -86,6 +90,7 @@ export function openCourse(
   const folder = typeof place === "string" ? openFolder(place, shownAs) : place;
   const table = folder.nameOf("course.json");
   const lessons = new Map<string, Promise<Loaded<LessonIR>>>();
+  const labs = new Map<string, Promise<Loaded<Lab>>>();
   const bundles = new Map<string, Bundle>();
   let theme: Promise<Loaded<Theme>> | undefined;
   let course: Promise<Loaded<Course>> | undefined;
@@ -137,6 +142,11 @@ export function openCourse(
       const lesson = lessons.get(entry.slug) ?? loadLesson(entry);
       lessons.set(entry.slug, lesson);
       return lesson;
+    },
+    lab(path) {
+      const lab = labs.get(path) ?? loadLab(folder, path);
+      labs.set(path, lab);
+      return lab;
     },
     references: () => (references ??= readReferences(folder)),
     theme: () => (theme ??= readTheme(folder)),

@@ -109,10 +109,10 @@ export class Runner {
     this.options = options;
   }
 
-  async run(request: RunRequest, isAlone: boolean): Promise<CellResult> {
+  async run(request: RunRequest, isAlone: boolean, onStatus?: (status: string) => void): Promise<CellResult> {
     const { options } = this;
     const division = { ...options.division, ...(isAlone ? {} : { handOver: Infinity }) };
-    const result = await run(request, (this.threads ??= startThreads(options)), { ...options, division });
+    const result = await run(request, (this.threads ??= startThreads(options)), { ...options, division }, onStatus);
     if (hasBroken(result)) await this.end();
     return result;
   }
@@ -145,11 +145,15 @@ async function run(
   request: RunRequest,
   { thread, pool, size }: Threads,
   { library, stallSeconds, division = {} }: ExecuteOptions,
+  onStatus?: (status: string) => void,
 ): Promise<CellResult> {
   const patience = openPatience(stallSeconds);
   const workerPool: WorkerPool = {
     size,
-    attempt: (answers) => thread.attempt({ request, answers, handOver: division.handOver }, patience.renew),
+    attempt: (answers) => thread.attempt({ request, answers, handOver: division.handOver }, (status) => {
+patience.renew();
+if (status !== undefined) onStatus?.(status);
+}),
     acquire: (answers) => pool.acquire(library, request, answers, patience.renew),
   };
   const options = { budget: request.budget, eventsPerPart: division.eventsPerPart };

@@ -12,7 +12,7 @@ export type ToThread = {
 /** A message from a thread: the library is loaded, the run makes progress, or the run has ended. */
 export type FromThread =
   | { readonly type: "ready" }
-  | { readonly type: "progress" }
+  | { readonly type: "progress"; readonly status?: string | undefined }
   | { readonly type: "done"; readonly attempt: Attempt };
 
 /** A message to a helper: the parts of the work to compute, a round of its team, or null to end. */

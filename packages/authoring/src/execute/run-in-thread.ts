@@ -14,7 +14,7 @@ export type Thread = {
    * @throws {LibraryError} if the library does not load.
    * @throws {Error} if the thread ends before the chain.
    */
-  attempt(asked: ToThread, onProgress: () => void): Promise<Attempt>;
+  attempt(asked: ToThread, onProgress: (status?: string) => void): Promise<Attempt>;
   end(): Promise<unknown>;
 };
 
@@ -43,10 +43,10 @@ export function startThread(library: string): Thread {
   };
 }
 
-function answer(worker: Worker, asked: ToThread, onProgress: () => void): Promise<Attempt> {
+function answer(worker: Worker, asked: ToThread, onProgress: (status?: string) => void): Promise<Attempt> {
   return new Promise((resolve) => {
     const listen = (message: FromThread) => {
-      onProgress();
+      onProgress(message.type === "progress" ? message.status : undefined);
       if (message.type !== "done") return;
       worker.off("message", listen);
       resolve(message.attempt);

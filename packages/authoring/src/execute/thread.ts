@@ -15,7 +15,9 @@ process.on("unhandledRejection", (reason) => rejections.push(reason));
 /** Runs one chain in the same way as the worker of the page. */
 async function answer({ request, answers, handOver }: ToThread): Promise<void> {
   const host = await hostFor(request);
-  const onProgress = throttled(() => post({ type: "progress" }));
+  let status: string | undefined;
+  const report = throttled(() => post({ type: "progress", status }));
+  const onProgress = (_: number, now = status) => ((status = now), report());
   rejections = [];
   const attempt = attemptChain(request, { ...host, onProgress }, answers, handOver);
   // All promises are settled, and their rejections are reported, before the next turn of the event loop.

@@ -10,3 +10,4 @@ export {
   type Receipt2,
   type ReceiptLabel,
 } from "./receipt.ts";
+export { checkingOrder, failingSeeds, labAnswer, labOfSlug, labSlug, suppliedFiles, type LabTests, type SeedChoice } from "./lab.ts";

@@ -1,0 +1,59 @@
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import type { Judgment } from "@lightcone/checkers/judge";
+import type { Lab, LabStage } from "@lightcone/lessons";
+import type { SeedChoice } from "@lightcone/notebook/exercises";
+import { stageRequest } from "@lightcone/notebook/labs";
+import type { CellError } from "@lightcone/runtime";
+import { libraryFile } from "../course-files.ts";
+import { Runner } from "../execute/execute.ts";
+import { judgmentIn } from "../exercises/judgment.ts";
+import type { GradingContext } from "../grade/judge-receipts.ts";
+import { modulesOf } from "../modules/course-modules.ts";
+import { withModules } from "../modules/with-modules.ts";
+
+/** The result of the new checks of one stage. It has a judgment, or the error that prevented one. */
+export type StageResult = {
+  readonly stage: LabStage;
+  readonly passes: boolean;
+  readonly judgment: Judgment | null;
+  readonly error: CellError | null;
+  readonly seconds: number;
+};
+
+/** Judges answers to one lab on several cores. Calls wait for a free core in their order. */
+export type StageJudge = {
+  judge(answer: string, stage: LabStage, seeds: SeedChoice, onStatus?: (status: string) => void): Promise<StageResult>;
+  /** Ends all threads. The results of unfinished calls mean nothing. */
+  end(): Promise<unknown>;
+};
+
+/** Each thread may need a gigabyte. */
+const mostThreads = 4;
+
+export async function openStageJudge(lab: Lab, { course, locate, stallSeconds }: Omit<GradingContext, "cache">): Promise<StageJudge> {
+  const options = { library: locate(join(course.folder, libraryFile)), stallSeconds };
+  const modules = await modulesOf(course);
+  const runners = Array.from({ length: Math.min(availableParallelism(), mostThreads) }, () => new Runner(options));
+  const idle = [...runners];
+  const waiting: ((runner: Runner) => void)[] = [];
+  return {
+    async judge(answer, stage, seeds, onStatus) {
+      const request = stageRequest(lab.tests, stage.checks, answer, seeds);
+      if ("error" in request) return { stage, passes: false, judgment: null, error: request.error, seconds: 0 };
+      const runner = idle.pop() ?? (await new Promise<Runner>((resolve) => waiting.push(resolve)));
+      const begun = performance.now();
+      const result = await runner.run(withModules(request, modules), false, onStatus);
+      const next = waiting.shift();
+      if (next) next(runner);
+      else idle.push(runner);
+      const judgment = judgmentIn(result);
+      const seconds = (performance.now() - begun) / 1000;
+      return { stage, passes: judgment?.passes === true, judgment, error: result.error, seconds };
+    },
+    end() {
+      waiting.length = 0;
+      return Promise.all(runners.map((runner) => runner.end()));
+    },
+  };
+}

@@ -1,0 +1,6 @@
+import type { Course } from "../ir.ts";
+
+/** The name of the lab in a folder that `course.json` lists. */
+export const labName = (path: string): string => path.split("/").at(-1)!;
+
+export const labNames = ({ labs = [] }: Course): string[] => labs.map(labName);

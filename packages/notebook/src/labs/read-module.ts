@@ -1,0 +1,73 @@
+import { boundByStatements } from "../bindings.ts";
+import { parseCell, type Cell } from "../parse-cell.ts";
+import type { CellProblem } from "../rules.ts";
+import { problemOfError } from "../syntax-problem.ts";
+import { child, children, nameOf, parseProgram, positionOf, type Node } from "../syntax.ts";
+
+/** A TypeScript module in the form of a cell. */
+export type Module = {
+  /** The source without `export`, in the same lines and columns. A new last line defines `_exports`. */
+  readonly source: string;
+  readonly cell: Cell;
+  /** The names of the exported values. */
+  readonly exports: readonly string[];
+};
+
+/** Reads a module, or returns the reason why it cannot run as a cell. */
+export function readModule(text: string): Module | CellProblem {
+  let statements: readonly Node[];
+  try {
+    statements = children(parseProgram(text), "body");
+  } catch (error) {
+    return aboutFile(problemOfError(error, text));
+  }
+  const bindings = boundByStatements(statements.map((one) => child(one, "declaration") ?? one));
+  const values = new Set(bindings.filter(({ kind }) => kind !== "type").map(({ name }) => name));
+  const exported = new Map<string, string>();
+  let source = text;
+  for (const statement of statements.filter(({ type }) => type.startsWith("Export"))) {
+    const isOfTypes = statement["exportKind"] === "type";
+    if (child(statement, "source") !== null && !isOfTypes) return { ...positionOf(statement), ...reexport };
+    const declaration = child(statement, "declaration");
+    const isAnonymous =
+      statement.type === "ExportDefaultDeclaration" && child(declaration!, "id") === null;
+    const keywords = /^export(\s+default\b)?/.exec(text.slice(statement.start))![0];
+    const end = declaration === null ? statement.end : statement.start + keywords.length;
+    source = replaced(source, { start: statement.start, end }, isAnonymous ? ";let _default=" : ";");
+    if (isAnonymous) exported.set("default", "_default");
+    else if (!isOfTypes)
+      for (const [name, local] of namesIn(statement)) if (values.has(local)) exported.set(name, local);
+  }
+  const fields = [...exported].map(([name, local]) => `${JSON.stringify(name)}: ${local}`);
+  source += `\n;const _exports = { ${fields.join(", ")} };`;
+  const parsed = parseCell(source);
+  return parsed.ok ? { source, cell: parsed.cell, exports: [...exported.keys()] } : aboutFile(parsed.problem);
+}
+
+const reexport = {
+  message: "A file of a lab cannot use `export ... from`.",
+  hint: "Import the names first, and then export them.",
+};
+
+/** The exported and the local name of everything that a statement exports. */
+function namesIn(statement: Node): (readonly [string, string])[] {
+  const isDefault = statement.type === "ExportDefaultDeclaration";
+  const declared = boundByStatements(children(statement, "declaration"));
+  const listed = children(statement, "specifiers").filter((one) => one["exportKind"] !== "type");
+  return [
+    ...declared.map(({ name }) => [isDefault ? "default" : name, name] as const),
+    ...listed.map((one) => [nameOf(child(one, "exported")), nameOf(child(one, "local"))] as const),
+  ];
+}
+
+/** Replaces a part of a source and keeps its lines. If the new text fits into the part's first line, all offsets stay too. */
+export function replaced(source: string, { start, end }: { start: number; end: number }, text: string): string {
+  const blank = source.slice(start, end).replace(/[^\n\r]/g, " ");
+  return source.slice(0, start) + blank.replace(/^ */, (line) => text.padEnd(line.length)) + source.slice(end);
+}
+
+function aboutFile(problem: CellProblem): CellProblem {
+  if (problem.message === "A cell has no exports.")
+    return { ...problem, message: "This export names nothing that the file defines.", hint: "Write `export const NAME = ...`." };
+  return { ...problem, message: problem.message.replace(/\bcell\b(?! is not)/, "file") };
+}

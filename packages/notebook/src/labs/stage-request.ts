@@ -1,0 +1,48 @@
+import { forbiddenImport } from "../allowed-imports.ts";
+import { testId } from "../exercises/environment.ts";
+import { labAnswer, suppliedFiles, type LabTests, type SeedChoice } from "../exercises/lab.ts";
+import type { CellText } from "../private-names.ts";
+import type { CellProblem } from "../rules.ts";
+import { cellOf, exportsName, filesNeededBy, pathOf, type FileProblem } from "./link-files.ts";
+import { readModule, type Module } from "./read-module.ts";
+import { sharedVariable } from "./shared-variable.ts";
+
+/** A request for the runtime, or the error that prevents the run. */
+export type StageRequest =
+  | { readonly chain: readonly CellText[]; readonly seed: number; readonly budget: number }
+  | { readonly error: FileProblem & { readonly kind: "syntax" | "name" } };
+
+/** What to run to judge an answer by the file `checks` of one stage. The page, the command and `grade` all run this. */
+export function stageRequest(tests: LabTests, checks: string, answer: string, seeds: SeedChoice = {}): StageRequest {
+  const module = readModule(answer);
+  if ("message" in module) return { error: { ...module, kind: "syntax", cell: labAnswer } };
+  const problem = importProblem(tests, module) ?? missingExport(tests, module) ?? sharedVariable(module.source);
+  if (problem !== null) return { error: { ...problem, kind: "name", cell: labAnswer } };
+  const modules = filesNeededBy([labAnswer, checks], { ...tests.files, [labAnswer]: answer });
+  if ("message" in modules) return { error: { ...modules, kind: "name" } };
+  const source = `import { judge } from "lightcone/checkers/judge";
+judge(${exportsName(checks)}.checks(${exportsName(labAnswer)}), ${JSON.stringify({ stopAtFailure: true, ...seeds })});`;
+  return {
+    chain: [...[...modules].map(([path, each]) => cellOf(path, each)), { id: testId(labAnswer), source }],
+    seed: 1,
+    budget: Math.ceil(tests.budget * Math.max(1, seeds.seedFactor ?? 1)),
+  };
+}
+
+function importProblem(tests: LabTests, { source, cell }: Module): CellProblem | null {
+  const supplied = suppliedFiles(tests).map(([path]) => path);
+  const others = cell.imports.filter(({ module }) => !supplied.includes(pathOf(module, labAnswer)));
+  return forbiddenImport(source, others, [...tests.imports, ...supplied.map((path) => `./${path}`)]);
+}
+
+function missingExport(tests: LabTests, { exports, cell }: Module): CellProblem | null {
+  const name = tests.exports.find((needed) => !exports.includes(needed));
+  if (name === undefined) return null;
+  const declared = cell.declares.find((one) => one.name === name);
+  return {
+    line: declared?.line ?? 1,
+    column: declared?.column ?? 1,
+    message: `The checks need \`${name}\`, but the file does not export it.`,
+    hint: declared ? "Write `export` before its definition." : "Define and export it, as the starter does.",
+  };
+}
