@@ -3,6 +3,7 @@ import type { LessonCommand } from "./commands.ts";
 import { hasClaims } from "./course-files.ts";
 import type { OpenContext } from "./examine.ts";
 import type { Runner } from "./execute/execute.ts";
+import { examineLabs } from "./labs/examine-lab.ts";
 import { checkLesson, recordLesson, type Outcome } from "./lesson.ts";
 import { openCourseAt } from "./load.ts";
 import type { Locate } from "./locate.ts";
@@ -57,6 +58,11 @@ export async function checkOrRecord(
   const context = { root: folder, typeCheck, stallSeconds, locate, cache, again, quick, course: reader };
   let isSound = lessons.length === 0 || (await examineAll(lessons, context, isCheck, print));
   if (slug === null) {
+    if (isCheck && only !== "claims")
+      for await (const [path, problems] of examineLabs(course.value, context)) {
+        print(verdict(path, problems));
+        isSound &&= problems.length === 0;
+      }
     const between = isCheck && only !== "claims" ? await problemsBetween(reader) : [];
     if (between.length > 0) print(verdict("the course as a whole", between));
     const notes: string[] = [];

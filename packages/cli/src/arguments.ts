@@ -1,8 +1,9 @@
 /** Reads the arguments of `lightcone`. It imports little, so the help and the errors appear at once. */
 import { parseArgs } from "node:util";
 import type { Command, Reply } from "./commands.ts";
-import { help } from "./help.ts";
+import { help, labHelp } from "./help.ts";
 import { historyCommand, historyOptions, refusalAsJson } from "./histories/history-arguments.ts";
+import { labJson, readLab } from "./lab/lab-arguments.ts";
 import { readReproduce } from "./reproduce-arguments.ts";
 import { readBasePath } from "./site/base-path.ts";
 import { readMerge, readSweep } from "./sweep/sweep-arguments.ts";
@@ -23,7 +24,7 @@ const options = {
 const parse = (args: readonly string[]) => parseArgs({ args: [...args], options, allowPositionals: true });
 type Values = ReturnType<typeof parse>["values"];
 
-/** The options of each command. An empty name is a call without a command. `reproduce`, `sweep` and `merge` read their own. */
+/** The options of each command. An empty name is a call without a command. `lab`, `reproduce`, `sweep` and `merge` read their own. */
 const optionsOf: Readonly<Record<string, readonly string[]>> = {
   "": ["port"],
   new: [],
@@ -51,12 +52,15 @@ export function takeCourse(all: readonly string[]): { args: readonly string[]; c
 export function readCommand(all: readonly string[]): Command | Reply {
   const { args, chosen } = takeCourse(all);
   if (chosen === "") return { status: 2, text: "The name is missing: write --course NAME.\n" };
-  if (args.includes("--help") || args.includes("-h") || args[0] === "help") return { status: 0, text: help };
-  const isJson = args.includes("check-history") && args.includes("--json");
+  if (args.includes("--help") || args.includes("-h") || args[0] === "help")
+    return { status: 0, text: args[0] === "lab" ? labHelp : help };
+  const isLab = args[0] === "lab";
+  const isJson = (isLab || args.includes("check-history")) && args.includes("--json");
+  const asJson = isLab ? (error: string) => labJson({ error }) : refusalAsJson;
   const refusal = (mistake: string): Reply => ({
     status: 2,
     // An argument may be the name of any file, so it may contain control characters.
-    text: isJson ? refusalAsJson(mistake) : `${mistake.replace(/(?!\n)\p{Cc}/gu, "?")}\n\n${help}`,
+    text: isJson ? asJson(mistake) : `${mistake.replace(/(?!\n)\p{Cc}/gu, "?")}\n\n${isLab ? labHelp : help}`,
   });
   try {
     const command = read(args);
@@ -69,6 +73,7 @@ export function readCommand(all: readonly string[]): Command | Reply {
 /** A string is an error message, here and below. */
 function read(args: readonly string[]): Command | string {
   if (args[0] === "reproduce") return readReproduce(args.slice(1));
+  if (args[0] === "lab") return readLab(args.slice(1));
   if (args[0] === "sweep") return readSweep(args.slice(1), process.env);
   if (args[0] === "merge") return readMerge(args.slice(1));
   const { positionals, values } = parse(args);

@@ -6,11 +6,13 @@ import type {
   ReproduceCommand,
 } from "@lightcone/authoring/commands";
 import type { ExamineOptions } from "@lightcone/checkers/examine";
+import type { LabCommand } from "./lab/lab-arguments.ts";
 import type { Part } from "./sweep/seeds.ts";
 
 /** A command with its arguments. */
 export type Command =
   | LessonCommand
+  | LabCommand
   | HistoryCommand
   | MatrixCommand
   | ReceiptCommand

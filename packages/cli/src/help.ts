@@ -39,6 +39,24 @@ export const strongLevels = [
   "strong-snapshot-isolation",
 ];
 
+export const labHelp = `Labs. NAME is a lab of the course in this folder, or one that comes with Lightcone, such as store or raft.
+
+  lightcone lab new NAME FILE                  writes the starter into a new file
+  lightcone lab check NAME FILE                checks the stages in order, up to the first that fails
+  lightcone lab verify NAME                    for authors: judges the lab's solutions and planted bugs
+
+  --stage NUMBER        checks this stage, and then the earlier ones (check); begins at this stage, with the reference
+                        version of the one before (new); only this stage (verify)
+  --seed NUMBER         tries only the runs with this seed (check)
+  --watch               checks again whenever the file changes (check)
+  --json                prints only JSON (check)
+  --html OUT            writes a self-contained page with the verdicts and the failing run (check)
+  --only NAMES          solutions, stages, bugs, or the names of some of them, with commas (verify)
+  --seed-factor NUMBER  multiplies the number of seeds (verify)
+
+The exit status is 0 if the stages pass, 1 if one fails, and 2 if the arguments are wrong or the file is unreadable.
+`;
+
 export const help = `Writes, checks and publishes courses whose code runs in the page.
 
   lightcone                              shows the course on distributed systems that comes with Lightcone
@@ -47,7 +65,7 @@ export const help = `Writes, checks and publishes courses whose code runs in the
   lightcone new lesson NAME              adds a lesson to the course
   lightcone new exercise LESSON NAME     adds an exercise to a lesson
   lightcone dev                          shows the course while you write it
-  lightcone check                        checks all lessons
+  lightcone check                        checks all lessons and labs
   lightcone record                       runs all lessons, and records the outputs of their cells
   lightcone build                        writes the site of the course to the folder "out"
   lightcone start                        shows the site in that folder
@@ -62,15 +80,16 @@ export const help = `Writes, checks and publishes courses whose code runs in the
   --no-compress     leaves out the Brotli and gzip copies, for hosts that compress by themselves (build)
   --course NAME     only this course of a site with several courses
   --lesson SLUG     only this lesson (check and record)
-  --lessons         only the lessons (check and record)
+  --lessons         only the lessons and labs (check and record)
   --claims          only the claims (check and record)
   --claim MODEL     only the claims of this model, or one claim by its id (check and record)
   --again           computes everything, even if nothing has changed since it was recorded (check and record)
-  --quick           judges only the solution and one wrong answer of each exercise (check)
+  --quick           judges only the solution and one wrong answer of each exercise and lab (check)
 
 The exit status is 0 if everything is right, 1 if there are problems, and 2 if the arguments are wrong or a file is
 unreadable.
 
+${labHelp}
 Published results. The command computes them again and prints both values.
 
   lightcone reproduce                          all claims

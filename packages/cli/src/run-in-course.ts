@@ -22,6 +22,8 @@ export async function runInCourse(command: CourseCommand, here: InCourse): Promi
       return (await import("./new/new-lesson.ts")).newLesson(command, here);
     case "new-exercise":
       return (await import("./new/new-exercise.ts")).newExercise(command, here);
+    case "lab":
+      return (await import("./lab/run-lab.ts")).runLab(command, here);
     case "matrix":
       return (await import("@lightcone/authoring/matrix/matrix-command")).printMatrix(
         command,

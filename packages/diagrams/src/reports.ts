@@ -19,3 +19,4 @@ export {
 export { reportTitle, reportTotals, standaloneReportPage } from "./report/report-page.ts";
 export { reportGist, reportView, type ReportViewOptions } from "./report/report-view.ts";
 export { readShownReport } from "./shown/report.ts";
+export { standaloneChecksPage } from "./report/checks-page.ts";

@@ -33,9 +33,13 @@ const part = z.strictObject(
   { error: 'Write `{ "title": ..., "summary": ..., "lessons": [...] }`.' },
 );
 
-const lab = 'Write `"labs"`, a list of folders such as `["labs/raft"]`, named in lower-case words joined by hyphens.';
+const lab =
+  'Write `"labs"`, a list of folders such as `["labs/raft"]`, named in lower-case words joined by hyphens.';
 const labFolders = z
-  .array(text(lab).refine((folder) => isKebabCase(labName(folder)), { error: lab }), { error: lab })
+  .array(
+    text(lab).refine((folder) => isKebabCase(labName(folder)), { error: lab }),
+    { error: lab },
+  )
   .refine((all) => new Set(all.map(labName)).size === all.length, { error: "Give each lab its own name." });
 const labsHint = 'Write `"labs"`, a list of names such as `["raft"]`.';
 const labs = z.array(text(labsHint), { error: labsHint }).optional();

@@ -35,8 +35,12 @@ export function linkProblems(
 }
 
 /** Links to parts of other lessons that do not exist. A part may have moved to a lesson that was split off. */
-export function anchorProblems(course: Course, lessons: readonly LessonIR[]): LessonProblem[] {
-  return lessons.flatMap(({ file, links }) =>
+export function anchorProblems(
+  course: Course,
+  lessons: readonly LessonIR[],
+  linking: readonly Pick<LessonIR, "file" | "links">[] = lessons,
+): LessonProblem[] {
+  return linking.flatMap(({ file, links }) =>
     links.flatMap(({ slug, anchor, position }) => {
       const slugs = findSuccessors(course, slug).map((text) => text.slug);
       const targets = lessons.filter((lesson) => slugs.includes(lesson.slug));

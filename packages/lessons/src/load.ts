@@ -11,6 +11,7 @@ import type { ExerciseFiles } from "./exercises/exercise-files.ts";
 import { textElements } from "./element-names.ts";
 import { firstLessons } from "./first-lessons.ts";
 import type { Course, LessonIR, LessonPicture, LessonProblem } from "./ir.ts";
+import { labProblems } from "./labs/lab-problems.ts";
 import { loadLab } from "./labs/read-lab.ts";
 import type { Lab } from "./labs/types.ts";
 import { missingLesson } from "./missing-lesson.ts";
@@ -28,6 +29,7 @@ export { sitePages } from "./addresses.ts";
 export { loadCourseList, type CourseList } from "./course-list.ts";
 export { courseProblems, nameProblems } from "./course-problems.ts";
 export { decodeText, encodingOf } from "./decode-text.ts";
+export { labProblems };
 export { gap, passagesOf, type Passage } from "./passages.ts";
 export type { Loaded } from "./problem.ts";
 export type { References } from "./references.ts";
@@ -76,6 +78,7 @@ export type WholeCourse = {
   readonly course: Course;
   /** The text of the home page, then the lessons in their order. */
   readonly texts: readonly LessonIR[];
+  readonly labs: readonly Lab[];
   readonly references: References;
   readonly theme: Theme;
   readonly bundles: CourseReader["bundles"];
@@ -187,10 +190,13 @@ export async function loadWhole(reader: CourseReader, count = Infinity): Promise
   const course = firstLessons(table.value, count);
   const loaded = await Promise.all(textsOf(course).map(reader.lesson));
   const texts = loaded.flatMap((lesson) => (lesson.ok ? [lesson.value] : []));
+  const loadedLabs = await Promise.all((course.labs ?? []).map(reader.lab));
+  const labs = loadedLabs.flatMap((lab) => (lab.ok ? [lab.value] : []));
   const theme = await reader.theme();
   const problems = [
     ...(theme.ok ? [] : theme.problems),
-    ...loaded.flatMap((lesson) => (lesson.ok ? [] : lesson.problems)),
+    ...[...loaded, ...loadedLabs].flatMap((each) => (each.ok ? [] : each.problems)),
+    ...labProblems(table.value, labs, texts, reader.nameOf("course.json")),
     ...texts.flatMap((lesson) => nameProblems(lesson, table.value, references.value)),
     ...courseProblems(course, texts, references.value, reader.nameOf),
   ];
@@ -200,6 +206,13 @@ export async function loadWhole(reader: CourseReader, count = Infinity): Promise
     ? { ok: false, problems: [...distinct.values()] }
     : {
         ok: true,
-        value: { course, texts, references: references.value, theme: theme.value, bundles: reader.bundles },
+        value: {
+          course,
+          texts,
+          labs,
+          references: references.value,
+          theme: theme.value,
+          bundles: reader.bundles,
+        },
       };
 }

@@ -112,7 +112,12 @@ export class Runner {
   async run(request: RunRequest, isAlone: boolean, onStatus?: (status: string) => void): Promise<CellResult> {
     const { options } = this;
     const division = { ...options.division, ...(isAlone ? {} : { handOver: Infinity }) };
-    const result = await run(request, (this.threads ??= startThreads(options)), { ...options, division }, onStatus);
+    const result = await run(
+      request,
+      (this.threads ??= startThreads(options)),
+      { ...options, division },
+      onStatus,
+    );
     if (hasBroken(result)) await this.end();
     return result;
   }
@@ -150,10 +155,11 @@ async function run(
   const patience = openPatience(stallSeconds);
   const workerPool: WorkerPool = {
     size,
-    attempt: (answers) => thread.attempt({ request, answers, handOver: division.handOver }, (status) => {
-patience.renew();
-if (status !== undefined) onStatus?.(status);
-}),
+    attempt: (answers) =>
+      thread.attempt({ request, answers, handOver: division.handOver }, (status) => {
+        patience.renew();
+        if (status !== undefined) onStatus?.(status);
+      }),
     acquire: (answers) => pool.acquire(library, request, answers, patience.renew),
   };
   const options = { budget: request.budget, eventsPerPart: division.eventsPerPart };

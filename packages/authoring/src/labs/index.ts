@@ -1,3 +1,4 @@
 export { findLab } from "./find-lab.ts";
 export { openStageJudge, type StageResult } from "./stage-judge.ts";
 export { runTrials, trialsOf } from "./verify-lab.ts";
+export { LibraryError } from "../execute/run-in-thread.ts";

@@ -23,7 +23,12 @@ export type StageResult = {
 
 /** Judges answers to one lab on several cores. Calls wait for a free core in their order. */
 export type StageJudge = {
-  judge(answer: string, stage: LabStage, seeds: SeedChoice, onStatus?: (status: string) => void): Promise<StageResult>;
+  judge(
+    answer: string,
+    stage: LabStage,
+    seeds: SeedChoice,
+    onStatus?: (status: string) => void,
+  ): Promise<StageResult>;
   /** Ends all threads. The results of unfinished calls mean nothing. */
   end(): Promise<unknown>;
 };
@@ -31,16 +36,23 @@ export type StageJudge = {
 /** Each thread may need a gigabyte. */
 const mostThreads = 4;
 
-export async function openStageJudge(lab: Lab, { course, locate, stallSeconds }: Omit<GradingContext, "cache">): Promise<StageJudge> {
+export async function openStageJudge(
+  lab: Lab,
+  { course, locate, stallSeconds }: Omit<GradingContext, "cache">,
+): Promise<StageJudge> {
   const options = { library: locate(join(course.folder, libraryFile)), stallSeconds };
   const modules = await modulesOf(course);
-  const runners = Array.from({ length: Math.min(availableParallelism(), mostThreads) }, () => new Runner(options));
+  const runners = Array.from(
+    { length: Math.min(availableParallelism(), mostThreads) },
+    () => new Runner(options),
+  );
   const idle = [...runners];
   const waiting: ((runner: Runner) => void)[] = [];
   return {
     async judge(answer, stage, seeds, onStatus) {
       const request = stageRequest(lab.tests, stage.checks, answer, seeds);
-      if ("error" in request) return { stage, passes: false, judgment: null, error: request.error, seconds: 0 };
+      if ("error" in request)
+        return { stage, passes: false, judgment: null, error: request.error, seconds: 0 };
       const runner = idle.pop() ?? (await new Promise<Runner>((resolve) => waiting.push(resolve)));
       const begun = performance.now();
       const result = await runner.run(withModules(request, modules), false, onStatus);

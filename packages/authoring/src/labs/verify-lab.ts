@@ -28,15 +28,30 @@ export function trialsOf(lab: Lab): { readonly trials: Trial[]; readonly problem
   const trials: Trial[] = [
     ...solutions.map((solution): Trial => ({ ...solution, group: "solutions", passes: stages })),
     { name: "start", group: "stages", ...start, ...upTo(0) },
-    ...stages.slice(0, -1).map(({ number, reference }): Trial => ({ name: `stage-${number}`, group: "stages", file: solutions[0]!.file, text: reference, ...upTo(number) })),
-    ...bugs.filter((bug) => "stage" in bug).map(({ stage, says, ...bug }): Trial => ({ ...bug, group: "bugs", ...(says === null ? { passes: stages } : { says, ...upTo(stage.number - 1) }) })),
+    ...stages
+      .slice(0, -1)
+      .map(({ number, reference }): Trial => ({
+        name: `stage-${number}`,
+        group: "stages",
+        file: solutions[0]!.file,
+        text: reference,
+        ...upTo(number),
+      })),
+    ...bugs
+      .filter((bug) => "stage" in bug)
+      .map(({ stage, says, ...bug }): Trial => ({
+        ...bug,
+        group: "bugs",
+        ...(says === null ? { passes: stages.slice(0, stage.number) } : { says, ...upTo(stage.number - 1) }),
+      })),
   ];
   return { trials, problems: bugs.filter((bug) => "message" in bug) };
 }
 
 /** A cheap part of the trials: the reference solution on a few seeds, the starter, and the first bug at its own stage. */
 export function sampleOf(trials: readonly Trial[]): Trial[] {
-  const first = (group: Trial["group"]) => trials.filter((trial) => trial.group === group && trial.fails).slice(0, 1);
+  const first = (group: Trial["group"]) =>
+    trials.filter((trial) => trial.group === group && trial.fails).slice(0, 1);
   const wrong = [...first("stages"), ...first("bugs")].map((trial) => ({ ...trial, passes: [] }));
   return [{ ...trials[0]!, seeds: { seedFactor: 0.05 } }, ...wrong];
 }
@@ -55,7 +70,13 @@ export async function runTrials(
   const scripts = [...(await modulesOf(context.course)).scripts];
   const paths = (stages: readonly (LabStage | undefined)[]) => stages.map((stage) => stage?.checks);
   async function outcomeOf(trial: Trial): Promise<Outcome> {
-    const key = { ...trial, passes: paths(trial.passes), fails: paths([trial.fails]), tests: lab.tests, scripts };
+    const key = {
+      ...trial,
+      passes: paths(trial.passes),
+      fails: paths([trial.fails]),
+      tests: lab.tests,
+      scripts,
+    };
     const outcome = (context.cache?.get(key) as Outcome | undefined) ?? (await attempt(trial, judge));
     if (outcome.problem === null) context.cache?.set(key, outcome);
     return outcome;
@@ -90,10 +111,12 @@ async function attempt(trial: Trial, { judge }: StageJudge): Promise<Outcome> {
   const parts: string[] = [];
   if (fails !== undefined) {
     const result = await judge(text, fails, seeds);
-    if (result.passes) return unexpected(`passes stage ${fails.number}`, "It should fail there: add a check that catches it.");
+    if (result.passes)
+      return unexpected(`passes stage ${fails.number}`, "It should fail there: add a check that catches it.");
     const failure = `fails stage ${timed(result)}: ${explanationOf(result)}`;
     if (result.error !== null && says === "") return unexpected(failure, "It should run, and fail a check.");
-    if (!explanationOf(result).toLowerCase().includes(says.toLowerCase())) return unexpected(failure, `The explanation should contain "${says}".`);
+    if (!explanationOf(result).toLowerCase().includes(says.toLowerCase()))
+      return unexpected(failure, `The explanation should contain "${says}".`);
     parts.push(failure);
   }
   const passed: string[] = [];
@@ -102,7 +125,9 @@ async function attempt(trial: Trial, { judge }: StageJudge): Promise<Outcome> {
     if (!result.passes)
       return unexpected(
         `fails stage ${timed(result)}: ${explanationOf(result)}`,
-        trial.group === "bugs" ? "Move the bug to that stage, or move the check to a later one." : "It should pass: correct the solution or the check.",
+        trial.group === "bugs"
+          ? "Move the bug to that stage, or move the check to a later one."
+          : "It should pass: correct the solution or the check.",
       );
     passed.push(timed(result));
   }

@@ -1,5 +1,5 @@
 import { textsOf, type LessonIR } from "@lightcone/lessons";
-import { courseProblems, type CourseReader, type References } from "@lightcone/lessons/load";
+import { courseProblems, labProblems, type CourseReader, type References } from "@lightcone/lessons/load";
 import type { Problem } from "../problem.ts";
 
 /** The problems that belong to no single lesson: those that a build of the site finds, and works that nothing cites. */
@@ -10,10 +10,14 @@ export async function problemsBetween(reader: CourseReader): Promise<readonly Pr
   const loaded = await Promise.all(textsOf(course.value).map(reader.lesson));
   const texts = loaded.flatMap((lesson) => (lesson.ok ? [lesson.value] : []));
   const isComplete = texts.length === loaded.length; // an unreadable lesson may cite any work
+  const labs = (await Promise.all((course.value.labs ?? []).map(reader.lab))).flatMap((lab) =>
+    lab.ok ? [lab.value] : [],
+  );
   const theme = await reader.theme();
   return [
     ...(theme.ok ? [] : theme.problems),
     ...courseProblems(course.value, texts, references.value, reader.nameOf),
+    ...labProblems(course.value, labs, texts, reader.nameOf("course.json")),
     ...(isComplete ? uncitedWorks(texts, references.value, reader.nameOf) : []),
   ];
 }

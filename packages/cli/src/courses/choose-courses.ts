@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { findLesson } from "@lightcone/lessons";
+import { findLesson, labNames } from "@lightcone/lessons";
 import type { CourseList } from "@lightcone/lessons/load";
 import type { Command } from "../commands.ts";
 import { readReceipt } from "@lightcone/authoring/exercises/read-receipt";
@@ -18,6 +18,10 @@ export async function chooseCourses(
     return named.length > 0
       ? named
       : `The site has no course "${chosen}". Its courses are ${namesOf(courses)}.`;
+  }
+  if (command.name === "lab") {
+    const owners = courses.filter(({ course }) => labNames(course).includes(command.lab));
+    if (owners.length < 2) return [owners[0] ?? courses[0]!]; // the lab may come with Lightcone
   }
   const slug = "slug" in command ? command.slug : "lesson" in command ? command.lesson : null;
   const possible = courses.filter(({ course }) => slug === null || findLesson(course, slug) !== null);

@@ -16,13 +16,19 @@ export async function outputProblem(
   if (svg !== null && html !== null && resolve(cwd, svg) === resolve(cwd, html))
     return `--svg and --html both name ${svg}: give each of them a file of its own.`;
   for (const [option, name] of Object.entries({ svg, html })) {
-    const why = name === null ? null : await whyNot(resolve(cwd, name), inputs);
+    const why =
+      name === null ? null : await whyNotWritable(resolve(cwd, name), inputs, "it is a history to check");
     if (why !== null) return `--${option} cannot write ${name}: ${why}. Choose another file.`;
   }
   return null;
 }
 
-async function whyNot(path: string, inputs: readonly (string | null)[]): Promise<string | null> {
+/** Why a file cannot be written; `ifInput` if it is one of the inputs. */
+export async function whyNotWritable(
+  path: string,
+  inputs: readonly (string | null)[],
+  ifInput: string,
+): Promise<string | null> {
   const [existing, folder] = [await statsOf(path), await statsOf(dirname(path))];
   if (existing?.isDirectory()) return "it is a folder";
   if (!folder?.isDirectory()) return "its folder does not exist";
@@ -30,7 +36,7 @@ async function whyNot(path: string, inputs: readonly (string | null)[]): Promise
     for (const input of inputs) {
       const other = input === null ? fstatSync(0, { bigint: true }) : await statsOf(input);
       // The identity of the file also reveals links and other spellings of its name.
-      if (other?.dev === existing.dev && other.ino === existing.ino) return "it is a history to check";
+      if (other?.dev === existing.dev && other.ino === existing.ino) return ifInput;
     }
   return access(existing === null ? dirname(path) : path, constants.W_OK).then(() => null, explain);
 }

@@ -41,7 +41,17 @@ const urgency = (report: Report): number => ["✗", "!", "?", "✓"].indexOf(wor
  */
 export function standaloneReportPage(reports: readonly Report[]): string {
   const [only] = reports.length === 1 ? reports : [];
-  const title = escape(`Check of ${only ? brief(only.file, 200) : `${grouped(reports.length)} histories`}`);
+  const title = `Check of ${only ? brief(only.file, 200) : `${grouped(reports.length)} histories`}`;
+  return standalonePage(
+    title,
+    only ? renderHtml(reportView(only)) : listOf(reports),
+    "Lightcone's history checker",
+  );
+}
+
+/** An HTML file with the styles of all reports. `content` and `writer` are HTML. */
+export function standalonePage(heading: string, content: string, writer: string): string {
+  const title = escape(heading);
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -55,9 +65,9 @@ export function standaloneReportPage(reports: readonly Report[]): string {
 <body>
 <main>
 <h1>${title}</h1>
-${only ? renderHtml(reportView(only)) : listOf(reports)}
+${content}
 </main>
-<footer>Lightcone's history checker wrote this page. It has no scripts and loads nothing.</footer>
+<footer>${writer} wrote this page. It has no scripts and loads nothing.</footer>
 </body>
 </html>
 `;

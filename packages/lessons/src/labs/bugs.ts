@@ -28,24 +28,42 @@ export const plantedBugs = (lab: Lab): (PlantedBug | LessonProblem)[] =>
 
 const diffs = /^```diff *\n([^]*?)^```/gm;
 
-function readBug(section: string, { solutions }: Lab): Pick<PlantedBug, "text" | "says"> | Words {
-  const field = (name: string) => new RegExp(`^[-*] ${name}: *(.+)`, "m").exec(section.replace(diffs, ""))?.[1]!.trim();
+function readBug(section: string, lab: Lab): Pick<PlantedBug, "text" | "says"> | Words {
+  const versions = lab.stages.map(({ number, reference }) => ({ name: `stage-${number}`, text: reference }));
+  const solutions = [...lab.solutions, ...versions];
+  const field = (name: string) =>
+    new RegExp(`^[-*] ${name}: *(.+)`, "m").exec(section.replace(diffs, ""))?.[1]!.trim();
   const [says = null, base = "solution"] = [field("says"), field("in")];
   if (says === null && field("survives") === undefined)
-    return { message: "this bug has no expected explanation", hint: "Write `- says: ...` with words of the verdict, or `- survives: ...` with a reason." };
+    return {
+      message: "this bug has no expected explanation",
+      hint: "Write `- says: ...` with words of the verdict, or `- survives: ...` with a reason.",
+    };
   let text = solutions.find(({ name }) => name === base)?.text;
   if (text === undefined)
-    return { message: `there is no solution \`${base}\``, hint: `Name one of ${solutions.map(({ name }) => name).join(", ")}.` };
+    return {
+      message: `there is no solution \`${base}\``,
+      hint: `Name one of ${solutions.map(({ name }) => name).join(", ")}.`,
+    };
   const changes = [...section.matchAll(diffs)];
-  if (changes.length === 0) return { message: "this bug changes nothing", hint: "Write the change in a block of the language `diff`." };
+  if (changes.length === 0)
+    return {
+      message: "this bug changes nothing",
+      hint: "Write the change in a block of the language `diff`.",
+    };
   for (const [, diff] of changes) {
     const without = (sign: string) =>
-      diff!.split("\n").filter((line) => !line.startsWith(sign)).map((line) => line.replace(/^[-+]/, "")).join("\n").trim();
+      diff!
+        .split("\n")
+        .filter((line) => !line.startsWith(sign))
+        .map((line) => line.replace(/^[-+]/, ""))
+        .join("\n")
+        .trim();
     const [before, after] = [without("+"), without("-")];
     const parts: string[] = text.split(anyLayout(before));
     if (parts.length !== 2)
       return {
-        message: `${base}.ts contains \`${before.replace(/\s+/g, " ")}\` ${parts.length < 2 ? "nowhere" : "more than once"}`,
+        message: `\`${base}\` contains \`${before.replace(/\s+/g, " ")}\` ${parts.length < 2 ? "nowhere" : "more than once"}`,
         hint: "The removed and the unchanged lines of a change must together occur exactly once.",
       };
     text = parts.join(after);
@@ -57,7 +75,8 @@ function readBug(section: string, { solutions }: Lab): Pick<PlantedBug, "text" |
 function anyLayout(code: string): RegExp {
   const signs = [...code.replace(/\s+/g, "").replace(/,(?=[)\]}])/g, "")];
   const patterns = signs.map(
-    (sign, place) => (place > 0 && ")]}".includes(sign) ? "(?:,\\s*)?" : "") + sign.replace(/[$()*+.?[\\\]^{|}]/, "\\$&"),
+    (sign, place) =>
+      (place > 0 && ")]}".includes(sign) ? "(?:,\\s*)?" : "") + sign.replace(/[$()*+.?[\\\]^{|}]/, "\\$&"),
   );
   return new RegExp(patterns.join("\\s*"));
 }

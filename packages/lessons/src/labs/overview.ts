@@ -15,19 +15,33 @@ const schema = z.strictObject(
     summary: text("Write `summary: ...` with one sentence for the table of contents."),
     hours: positive("Write `hours: 4`, the time that a student needs.").nullable().default(null),
     lessons: list("Write `lessons: [slug, ...]`: the lessons to read first.").default([]),
-    imports: list("Write `imports: [lightcone/simulation, ...]`: the modules that an answer may import.").default(["lightcone/simulation", "lightcone/simulation/draft"]),
+    imports: list(
+      "Write `imports: [lightcone/simulation, ...]`: the modules that an answer may import.",
+    ).default(["lightcone/simulation", "lightcone/simulation/draft"]),
     graded: z.boolean({ error: "Write `graded: true`, or remove the line." }).default(false),
-    budget: positive("Write `budget: 20000000`, the number of events that one stage may use.").default(20_000_000),
+    budget: positive("Write `budget: 20000000`, the number of events that one stage may use.").default(
+      20_000_000,
+    ),
   },
   { error: form },
 );
 
 /** Reads `lab.md`: the settings in its front matter, and its text. */
-export function readOverview({ file, text }: ExerciseSource): Loaded<z.infer<typeof schema> & { readonly overview: ExerciseSource }> {
+export function readOverview({
+  file,
+  text,
+}: ExerciseSource): Loaded<z.infer<typeof schema> & { readonly overview: ExerciseSource }> {
   const [head, before = "", yaml = ""] = /^(\s*---[ \t]*\n)([^]*?)\n---[ \t]*(?=\n|$)/.exec(text) ?? [];
   if (head === undefined)
-    return { ok: false, problems: [{ file, line: 1, column: 1, message: "the lab has no front matter", hint: form }] };
-  const reading = readDocument(yaml, schema, { file, line: before.split("\n").length, name: "the front matter" });
+    return {
+      ok: false,
+      problems: [{ file, line: 1, column: 1, message: "the lab has no front matter", hint: form }],
+    };
+  const reading = readDocument(yaml, schema, {
+    file,
+    line: before.split("\n").length,
+    name: "the front matter",
+  });
   const overview = { file, text: head.replace(/./g, "") + text.slice(head.length) };
   return reading.ok ? { ok: true, value: { ...reading.value, overview } } : reading;
 }

@@ -18,12 +18,14 @@ type Files = Readonly<Record<string, string>>;
 export async function loadLab(course: CourseFolder, path: string): Promise<Loaded<Lab>> {
   const texts = await readTexts(course, path);
   if (!texts.ok) return texts;
-  const files = Object.entries(texts.value).map(([name, text]) => [name.slice(path.length + 1), text] as const);
+  const files = Object.entries(texts.value).map(
+    ([name, text]) => [name.slice(path.length + 1), text] as const,
+  );
   return readLab(labName(path), course.nameOf(`${path}/`), Object.fromEntries(files));
 }
 
 const heading = /^(\s*)# +(.+)/;
-const isAnswer = (path: string) => /^(start|solution|right-[^/]+)\.ts$/.test(path);
+const isAnswer = (path: string) => /^(start|solution|right-[^/]+|stages\/[^/]+\/reference)\.ts$/.test(path);
 
 export function readLab(name: string, folder: string, files: Files): Loaded<Lab> {
   const sourceOf = (path: string) => ({ file: folder + path, text: files[path] ?? "" });
@@ -59,7 +61,7 @@ export function readLab(name: string, folder: string, files: Files): Loaded<Lab>
         task: { file, text: text.replace(heading, "$1") },
         hints: hints.map((hint) => hint.trim()).filter((hint) => hint !== ""),
         checks: `${path}/checks.ts`,
-        reference: versions.value[place]!,
+        reference: files[`${path}/reference.ts`] ?? versions.value[place]!,
         bugs: sourceOf(`${path}/bugs.md`),
       };
     }),
@@ -82,8 +84,10 @@ function stageFolders(files: Files): StageFolder[] {
 /** Missing and misnamed files. */
 function layoutProblems(files: Files, stages: readonly StageFolder[]): LessonProblem[] {
   const problems: LessonProblem[] = [];
-  const report = (file: string, message: string, hint: string) => problems.push({ file, line: 1, column: 1, message, hint });
-  const need = (file: string, content: string) => file in files || report(file, "there is no such file", `Write it: it contains ${content}.`);
+  const report = (file: string, message: string, hint: string) =>
+    problems.push({ file, line: 1, column: 1, message, hint });
+  const need = (file: string, content: string) =>
+    file in files || report(file, "there is no such file", `Write it: it contains ${content}.`);
   if (Object.keys(files).length === 0) {
     report("lab.md", "there is no lab in this folder", "Correct `labs` in course.json.");
     return problems;
@@ -95,23 +99,35 @@ function layoutProblems(files: Files, stages: readonly StageFolder[]): LessonPro
   for (const [place, { path, id, order }] of stages.entries()) {
     const task = `${path}/stage.md`;
     if (!isKebabCase(id) || stages.findIndex((other) => other.id === id || other.order === order) < place)
-      report(task, "the folder of a stage needs its own number and its own name", "Name it like `stages/02-leader-election`.");
+      report(
+        task,
+        "the folder of a stage needs its own number and its own name",
+        "Name it like `stages/02-leader-election`.",
+      );
     need(task, "the title and the task of the stage");
     need(`${path}/checks.ts`, "the new checks of the stage");
-    if (task in files && !heading.test(files[task]!)) report(task, "this stage has no title", "Begin the file with `# Title`.");
+    if (task in files && !heading.test(files[task]!))
+      report(task, "this stage has no title", "Begin the file with `# Title`.");
     problems.push(...hintProblems(files[`${path}/hints.md`] ?? "", `${path}/hints.md`));
   }
   const texts = ["stage.md", "hints.md", "bugs.md"];
   for (const file of Object.keys(files)) {
     const name = /^stages\/[^/]+\/(.+\.mdx?)$/.exec(file)?.[1];
     if (name !== undefined && !texts.includes(name))
-      report(file, "the lab does not use this file", `${didYouMean(name, texts)}The texts of a stage are ${texts.join(", ")}.`);
+      report(
+        file,
+        "the lab does not use this file",
+        `${didYouMean(name, texts)}The texts of a stage are ${texts.join(", ")}.`,
+      );
   }
   return problems;
 }
 
 /** The exports of the starter, and the files that judging needs. The site publishes these files, so they cannot import a solution. */
-function readCode(files: Files, stages: readonly StageFolder[]): Pick<Lab["tests"], "exports" | "files"> | FileProblem {
+function readCode(
+  files: Files,
+  stages: readonly StageFolder[],
+): Pick<Lab["tests"], "exports" | "files"> | FileProblem {
   const start = readModule(files["start.ts"]!);
   if ("message" in start) return { ...start, cell: "start.ts" };
   const checks = stages.map(({ path }) => `${path}/checks.ts`);
@@ -121,6 +137,15 @@ function readCode(files: Files, stages: readonly StageFolder[]): Pick<Lab["tests
   if ("message" in modules) return modules;
   const empty = checks.find((path) => !modules.get(path)!.exports.includes("checks"));
   if (empty !== undefined)
-    return { cell: empty, line: 1, column: 1, message: "this file does not export `checks`", hint: "Write `export const checks = (answer) => ({ ... })`." };
-  return { exports: start.exports, files: Object.fromEntries(importable.filter(([path]) => modules.has(path))) };
+    return {
+      cell: empty,
+      line: 1,
+      column: 1,
+      message: "this file does not export `checks`",
+      hint: "Write `export const checks = (answer) => ({ ... })`.",
+    };
+  return {
+    exports: start.exports,
+    files: Object.fromEntries(importable.filter(([path]) => modules.has(path))),
+  };
 }

@@ -10,12 +10,16 @@ const hint =
 export function referenceVersions({ file, text }: ExerciseSource, stages: number): Loaded<string[]> {
   const versions = Array.from({ length: stages }, (): string[] => []);
   const open: Block[] = [];
-  const refuse = (line: number, message: string): Loaded<never> => ({ ok: false, problems: [{ file, line, column: 1, message, hint }] });
+  const refuse = (line: number, message: string): Loaded<never> => ({
+    ok: false,
+    problems: [{ file, line, column: 1, message, hint }],
+  });
   for (const [index, whole] of text.split("\n").entries()) {
     const line = index + 1;
     const [, code = whole, marker, number] = /^(.*?)\s*\/\/ @(stage|else|end)\b(.*)$/.exec(whole) ?? [];
     const from = marker === "stage" ? Number(number) : 1;
-    if (!Number.isInteger(from) || from < 1 || from > stages) return refuse(line, `the lab has no stage "${number?.trim()}"`);
+    if (!Number.isInteger(from) || from < 1 || from > stages)
+      return refuse(line, `the lab has no stage "${number?.trim()}"`);
     if (marker === "else" || marker === "end") {
       if (open.length === 0 || code !== "") return refuse(line, `this \`@${marker}\` belongs to no block`);
       if (marker === "end") open.pop();
@@ -24,7 +28,8 @@ export function referenceVersions({ file, text }: ExerciseSource, stages: number
     else {
       const shown = open.some(({ isElse }) => isElse) ? code.replace(/^(\s*)\/\/ ?/, "$1") : code;
       for (let stage = from; stage <= stages; stage += 1)
-        if (open.every((block) => (block.isElse ? stage < block.from : stage >= block.from))) versions[stage - 1]!.push(shown);
+        if (open.every((block) => (block.isElse ? stage < block.from : stage >= block.from)))
+          versions[stage - 1]!.push(shown);
     }
   }
   if (open.length > 0) return refuse(open.at(-1)!.line, "this block has no `// @end`");

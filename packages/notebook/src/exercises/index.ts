@@ -10,4 +10,14 @@ export {
   type Receipt2,
   type ReceiptLabel,
 } from "./receipt.ts";
-export { checkingOrder, failingSeeds, labAnswer, labOfSlug, labSlug, suppliedFiles, type LabTests, type SeedChoice } from "./lab.ts";
+export {
+  checkingOrder,
+  failingSeeds,
+  labAnswer,
+  labOfSlug,
+  labSlug,
+  suppliedFiles,
+  type LabTests,
+  type SeedChoice,
+} from "./lab.ts";
+export { answerInFile, mostAnswerBytes } from "./answer-file.ts";

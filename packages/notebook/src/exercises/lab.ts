@@ -47,5 +47,7 @@ type Seeded = {
 /** The seeds with which checks have failed, to try first next time. */
 export const failingSeeds = (findings: readonly Seeded[]): Record<string, number[]> =>
   Object.fromEntries(
-    findings.flatMap(({ id, passes, seed }) => (!passes && id && typeof seed === "number" ? [[id, [seed]]] : [])),
+    findings.flatMap(({ id, passes, seed }) =>
+      !passes && id && typeof seed === "number" ? [[id, [seed]]] : [],
+    ),
   );

@@ -33,15 +33,29 @@ export function filesNeededBy(
       const target = pathOf(statement.module, path);
       const at = { cell: path, line: statement.line, column: statement.column };
       if (!Object.hasOwn(files, target))
-        return { ...at, message: `There is no file ${target} to import.`, hint: "Correct the path. Files outside the lab, and its answers, cannot be imported." };
+        return {
+          ...at,
+          message: `There is no file ${target} to import.`,
+          hint: "Correct the path. Files outside the lab, and its answers, cannot be imported.",
+        };
       if ([...importers, path].includes(target))
-        return { ...at, message: `This file and ${target} import each other.`, hint: "Move the shared code into a third file." };
+        return {
+          ...at,
+          message: `This file and ${target} import each other.`,
+          hint: "Move the shared code into a third file.",
+        };
       const problem = add(target, [...importers, path]);
       if (problem !== null) return problem;
       const { exports } = modules.get(target)!;
-      const missing = valuesIn(statement).find(({ imported }) => imported !== "*" && !exports.includes(imported));
+      const missing = valuesIn(statement).find(
+        ({ imported }) => imported !== "*" && !exports.includes(imported),
+      );
       if (missing !== undefined)
-        return { ...at, message: `${target} does not export \`${missing.imported}\`.`, hint: `It exports ${exports.join(", ") || "no values"}.` };
+        return {
+          ...at,
+          message: `${target} does not export \`${missing.imported}\`.`,
+          hint: `It exports ${exports.join(", ") || "no values"}.`,
+        };
     }
     modules.set(path, module);
     return null;

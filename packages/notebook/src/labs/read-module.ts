@@ -29,8 +29,7 @@ export function readModule(text: string): Module | CellProblem {
     const isOfTypes = statement["exportKind"] === "type";
     if (child(statement, "source") !== null && !isOfTypes) return { ...positionOf(statement), ...reexport };
     const declaration = child(statement, "declaration");
-    const isAnonymous =
-      statement.type === "ExportDefaultDeclaration" && child(declaration!, "id") === null;
+    const isAnonymous = statement.type === "ExportDefaultDeclaration" && child(declaration!, "id") === null;
     const keywords = /^export(\s+default\b)?/.exec(text.slice(statement.start))![0];
     const end = declaration === null ? statement.end : statement.start + keywords.length;
     source = replaced(source, { start: statement.start, end }, isAnonymous ? ";let _default=" : ";");
@@ -61,13 +60,23 @@ function namesIn(statement: Node): (readonly [string, string])[] {
 }
 
 /** Replaces a part of a source and keeps its lines. If the new text fits into the part's first line, all offsets stay too. */
-export function replaced(source: string, { start, end }: { start: number; end: number }, text: string): string {
+export function replaced(
+  source: string,
+  { start, end }: { start: number; end: number },
+  text: string,
+): string {
   const blank = source.slice(start, end).replace(/[^\n\r]/g, " ");
-  return source.slice(0, start) + blank.replace(/^ */, (line) => text.padEnd(line.length)) + source.slice(end);
+  return (
+    source.slice(0, start) + blank.replace(/^ */, (line) => text.padEnd(line.length)) + source.slice(end)
+  );
 }
 
 function aboutFile(problem: CellProblem): CellProblem {
   if (problem.message === "A cell has no exports.")
-    return { ...problem, message: "This export names nothing that the file defines.", hint: "Write `export const NAME = ...`." };
+    return {
+      ...problem,
+      message: "This export names nothing that the file defines.",
+      hint: "Write `export const NAME = ...`.",
+    };
   return { ...problem, message: problem.message.replace(/\bcell\b(?! is not)/, "file") };
 }

@@ -29,7 +29,9 @@ export function sharedVariable(source: string): CellProblem | null {
     if (home === null && name !== "globalThis") continue; // probably a typo, which the run reports
     const outside = path.slice(path.findIndex(runsLater) + 1);
     if (outside.length === path.length) continue;
-    const definition = outside.map((node) => child(node, "callee")).find((callee) => nameOf(callee) === "defineProtocol");
+    const definition = outside
+      .map((node) => child(node, "callee"))
+      .find((callee) => nameOf(callee) === "defineProtocol");
     if (home !== scopeOf(name, "value", (definition && uses.get(definition)?.scope) || top)) continue;
     return {
       ...positionOf(path[0]),
@@ -46,7 +48,8 @@ type Path = readonly [Node, ...Node[]];
 function* pathsIn(node: Node, around: readonly Node[]): Generator<Path> {
   const path: Path = [node, ...around];
   yield path;
-  for (const property of Object.keys(node)) for (const one of children(node, property)) yield* pathsIn(one, path);
+  for (const property of Object.keys(node))
+    for (const one of children(node, property)) yield* pathsIn(one, path);
 }
 
 const methodOf = (call: Node) => nameOf(child(child(call, "callee") ?? call, "property"));
@@ -72,6 +75,7 @@ function isData(node: Node | null): boolean {
   if (node === null) return false;
   if (node.type.startsWith("TS")) return isData(child(node, "expression"));
   if (node.type === "NewExpression") return /^(Weak)?(Map|Set)$|Array$/.test(nameOf(child(node, "callee")));
-  if (node.type === "ObjectExpression") return children(node, "properties").every((one) => isData(child(one, "value")));
+  if (node.type === "ObjectExpression")
+    return children(node, "properties").every((one) => isData(child(one, "value")));
   return node.type === "ArrayExpression" || node.type === "Literal";
 }

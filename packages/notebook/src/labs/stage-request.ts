@@ -13,10 +13,16 @@ export type StageRequest =
   | { readonly error: FileProblem & { readonly kind: "syntax" | "name" } };
 
 /** What to run to judge an answer by the file `checks` of one stage. The page, the command and `grade` all run this. */
-export function stageRequest(tests: LabTests, checks: string, answer: string, seeds: SeedChoice = {}): StageRequest {
+export function stageRequest(
+  tests: LabTests,
+  checks: string,
+  answer: string,
+  seeds: SeedChoice = {},
+): StageRequest {
   const module = readModule(answer);
   if ("message" in module) return { error: { ...module, kind: "syntax", cell: labAnswer } };
-  const problem = importProblem(tests, module) ?? missingExport(tests, module) ?? sharedVariable(module.source);
+  const problem =
+    importProblem(tests, module) ?? missingExport(tests, module) ?? sharedVariable(module.source);
   if (problem !== null) return { error: { ...problem, kind: "name", cell: labAnswer } };
   const modules = filesNeededBy([labAnswer, checks], { ...tests.files, [labAnswer]: answer });
   if ("message" in modules) return { error: { ...modules, kind: "name" } };

@@ -1,0 +1,22 @@
+import type { Course } from "@lightcone/lessons";
+import type { GradingContext } from "../grade/judge-receipts.ts";
+import type { Problem } from "../problem.ts";
+import { runTrials, sampleOf, trialsOf } from "./verify-lab.ts";
+
+/** The problems that `check` finds in each lab of a course. With `quick`, it plants all bugs, but runs only a sample. */
+export async function* examineLabs(
+  { labs = [] }: Course,
+  context: GradingContext & { readonly quick: boolean },
+): AsyncGenerator<readonly [path: string, problems: readonly Problem[]]> {
+  for (const path of labs) {
+    const lab = await context.course.lab(path);
+    if (!lab.ok) yield [path, lab.problems];
+    else {
+      const { trials, problems } = trialsOf(lab.value);
+      yield [
+        path,
+        [...problems, ...(await runTrials(lab.value, context.quick ? sampleOf(trials) : trials, context))],
+      ];
+    }
+  }
+}

@@ -1,0 +1,34 @@
+import { findLab, LibraryError } from "@lightcone/authoring/labs";
+import { openCourseAt } from "@lightcone/authoring/load";
+import type { InCourse } from "../surroundings.ts";
+import { checkAnswer } from "./check-answer.ts";
+import { labJson, type LabCommand } from "./lab-arguments.ts";
+import { newAnswer } from "./new-answer.ts";
+import { verify } from "./verify.ts";
+
+/** Runs a command on a lab of the course or, if it has none of that name, on one that comes with Lightcone. */
+export async function runLab(command: LabCommand, here: InCourse): Promise<number> {
+  const { cwd, print, installation } = here;
+  const isJson = command.action === "check" && command.isJson;
+  const refuse = (error: string) => (print(isJson ? labJson({ error }) : `✗ ${error}\n`), 2);
+  const readers = [here.course, installation.course].map((folder) => openCourseAt(folder, { cwd }));
+  const found = await findLab(readers, command.lab);
+  if (typeof found === "string") return refuse(found);
+  const { stages } = found.lab;
+  const stage = stages.find(({ id, number }) => id === command.stage || number === Number(command.stage));
+  if (command.stage !== null && stage === undefined) {
+    const all = stages.map(({ id, number }) => `${number} (${id})`).join(", ");
+    return refuse(`The lab has no stage "${command.stage}". Its stages are ${all}.`);
+  }
+  const context = { ...here, ...found, stage, refuse };
+  try {
+    if (command.action === "new") return await newAnswer(command, context);
+    return await (command.action === "check" ? checkAnswer(command, context) : verify(command, context));
+  } catch (error) {
+    if (error instanceof LibraryError)
+      return refuse(`The library of the cells cannot be loaded: ${error.message}`);
+    const { syscall, message } = error as NodeJS.ErrnoException;
+    if (syscall === undefined) throw error;
+    return refuse(`${message}. Choose another file.`);
+  }
+}

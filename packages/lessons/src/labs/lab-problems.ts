@@ -1,0 +1,44 @@
+import remarkParse from "remark-parse";
+import { unified } from "unified";
+import type { Course, LessonIR, LessonProblem } from "../ir.ts";
+import { anchorProblems, linkProblems, readLinks } from "../links.ts";
+import { didYouMean } from "../nearest.ts";
+import { placeOf } from "../places.ts";
+import { labNames } from "./names.ts";
+import type { Lab } from "./types.ts";
+
+/** Labs that name or link to unknown lessons, and paths and weeks that name unknown labs. `labs` may lack unreadable ones. */
+export function labProblems(
+  course: Course,
+  labs: readonly Lab[],
+  lessons: readonly LessonIR[],
+  file: string,
+): LessonProblem[] {
+  const slugs = course.parts.flatMap((part) => part.lessons.map(({ slug }) => slug));
+  const texts = labs
+    .flatMap(({ overview, stages }) => [overview, ...stages.map(({ task }) => task)])
+    .map(({ file, text }) => ({ slug: "", file, links: readLinks(unified().use(remarkParse).parse(text)) }));
+  const needs = labs.flatMap((lab) =>
+    lab.lessons
+      .filter((slug) => !slugs.includes(slug))
+      .map((slug) => ({
+        ...{ file: lab.overview.file, line: 1, column: 1 },
+        message: `\`lessons\` has \`${slug}\`, which is not a lesson of the course`,
+        hint: `${didYouMean(slug, slugs)}Write a slug of course.json.`,
+      })),
+  );
+  const names = [
+    ...labNames(course),
+    ...labs.flatMap(({ name, stages }) => stages.map(({ id }) => `${name}/${id}`)),
+  ];
+  const isComplete = labs.length === labNames(course).length;
+  const listed = [...course.paths, ...(course.syllabus?.weeks ?? [])].flatMap((plan) =>
+    (plan.labs ?? []).flatMap((name, place) => {
+      if (names.includes(name) || !isComplete) return [];
+      const message = `"${plan.title}" has \`${name}\`, which is not a lab of the course or a stage of one`;
+      const hint = `${didYouMean(name, names)}Write the name of a lab's folder, or \`NAME/STAGE\`.`;
+      return [{ file, ...placeOf(plan, "labs", place), message, hint }];
+    }),
+  );
+  return [...needs, ...linkProblems(texts, slugs), ...anchorProblems(course, lessons, texts), ...listed];
+}
