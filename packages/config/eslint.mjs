@@ -115,14 +115,17 @@ export default defineConfig(
       ],
     },
   },
-  // The test of an exercise uses its definitions, but in another cell.
-  { files: ["**/exercises/*/*.ts"], rules: { "@typescript-eslint/no-unused-vars": "off" } },
+  // The test of an exercise uses its definitions, but in another cell. A starter has names for later use.
+  {
+    files: ["**/exercises/*/*.ts", "**/labs/*/start.ts"],
+    rules: { "@typescript-eslint/no-unused-vars": "off" },
+  },
   // Templates become files of a course, which imports the published package.
   { files: ["**/template/**/*.ts"], rules: boundaries(true, ["lightcone/**"]) },
   { files: shippedIn(() => true), rules: boundaries(false) },
-  // Exercises are cells, which use the public names. `lightcone check` checks these imports.
+  // Exercises and labs run as cells, which use the public names. `lightcone check` checks these imports.
   {
-    files: [[...shippedIn(({ name }) => name === "content"), "**/exercises/*/*.ts"]],
+    files: [[...shippedIn(({ name }) => name === "content"), "**/{exercises,labs}/*/**/*.ts"]],
     rules: boundaries(false, ["lightcone/**"]),
   },
   {

@@ -57,7 +57,7 @@ export default {
   // Released names stay as aliases.
   exclude: ["duplicates"],
   // Tests and commands read these files as data.
-  ignoreFiles: ["**/{fixtures,template}/**", "{content,apps/site-e2e/course}/**/exercises/**"],
+  ignoreFiles: ["**/{fixtures,template}/**", "{content,apps/site-e2e/course}/**/{exercises,labs}/**"],
   // All projects get their tools through this package.
   ignoreDependencies: ["fast-check", "nx", "tsx", "vitest"],
   ignoreBinaries: ["lint", "nx", "oxfmt", "tsx", "typecheck", "vitest"],

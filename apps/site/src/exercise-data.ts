@@ -33,6 +33,7 @@ export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): 
     budget,
     usedBy,
     position,
+    ...(exercise.imports && { imports: exercise.imports }),
     start: start.text,
     test: test.text,
     testWordings: recorded?.test?.wordings ?? [],

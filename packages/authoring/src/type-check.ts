@@ -79,7 +79,8 @@ const modulesOf = ({ cells }: Notebook, asides: readonly Aside[], folder: string
   ...asides.map(({ id, source }, place) => ({ id, source, path: posix.join(folder, `aside-${place}.ts`) })),
 ];
 
-const problemsOf = (
+/** The type errors of these modules of a program. */
+export const problemsOf = (
   { flattenDiagnosticMessageText }: typeof ts,
   program: ts.Program,
   modules: readonly Module[],

@@ -143,6 +143,7 @@ function readNew([first, ...names]: readonly string[]): Command | string {
   if (first === undefined)
     return "The name is missing: write new FOLDER, new lesson NAME or new exercise LESSON NAME.";
   if (first === "course" && names.length > 0) return { name: "add-course", title: names.join(" ") };
+  if (first === "lab" && names.length > 0) return { name: "new-lab", title: names.join(" ") };
   if (first === "lesson") {
     if (names.length === 0) return "The name is missing: write new lesson NAME.";
     return { name: "new-lesson", title: names.join(" ") };

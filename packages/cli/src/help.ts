@@ -64,6 +64,7 @@ export const help = `Writes, checks and publishes courses whose code runs in the
   lightcone new course NAME              adds a course to a site with several courses, or begins one here
   lightcone new lesson NAME              adds a lesson to the course
   lightcone new exercise LESSON NAME     adds an exercise to a lesson
+  lightcone new lab NAME                 adds a lab to the course
   lightcone dev                          shows the course while you write it
   lightcone check                        checks all lessons and labs
   lightcone record                       runs all lessons, and records the outputs of their cells

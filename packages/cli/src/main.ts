@@ -20,6 +20,8 @@ export async function main(args: readonly string[], given: Partial<Surroundings>
     return (await import("./histories/check-history.ts")).checkHistory(command, cwd, print);
   if (command.name === "sweep" || command.name === "merge")
     return (await import("./sweep/sweep-or-merge.ts")).sweepOrMerge(command, cwd, print);
+  if (command.name === "new-course" && command.folder === "lab" && findCourse(cwd) !== null)
+    return (print("The name is missing: write new lab NAME.\n"), 2);
   if (command.name === "new-course") return (await import("./new/new-course.ts")).newCourse(command, here);
   if (command.name === "add-course") return (await import("./new/add-course.ts")).addCourse(command, here);
 

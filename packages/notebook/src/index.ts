@@ -1,4 +1,5 @@
 export { parseCell, type Cell, type ParsedCell } from "./parse-cell.ts";
+export { forbiddenImport } from "./allowed-imports.ts";
 export type { Declaration } from "./declarations.ts";
 export type { Import, ImportedName } from "./imports.ts";
 export type { Kind, Meaning } from "./names.ts";

@@ -1,4 +1,4 @@
-import { notebook, type Import } from "@lightcone/notebook";
+import { forbiddenImport, notebook, type Import } from "@lightcone/notebook";
 import type { Library } from "./library.ts";
 import { link } from "./link.ts";
 import type { CellError, CellSource } from "./result.ts";
@@ -30,6 +30,8 @@ export function prepare(
     const result = transpile(source);
     if (!result.ok) return { error: result.error };
     const { imports } = result.transpiled.cell;
+    const forbidden = source.imports && forbiddenImport(source.source, imports, source.imports);
+    if (forbidden) return { error: { kind: "name", cell: source.id, ...forbidden } };
     const ownImports = imports.filter(({ module }) => Object.hasOwn(scripts, module));
     const others = imports.filter((statement) => !ownImports.includes(statement));
     const linked = link(source.id, others, entryPoints, names);

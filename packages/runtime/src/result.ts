@@ -6,6 +6,8 @@ export type CellSource = {
   readonly source: string;
   /** Names that it defines only for itself, because other cells use another definition. */
   readonly privateNames?: readonly string[] | undefined;
+  /** The only modules that it may import; missing if it may import all. */
+  readonly imports?: readonly string[] | undefined;
 };
 
 /** A value that the library knows how to draw. The runtime does not look inside. */

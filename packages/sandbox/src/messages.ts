@@ -157,6 +157,7 @@ const error = z.object({
 const cell = z.object({
   id: z.string(),
   source: z.string(),
+  imports: z.optional(z.array(z.string())),
   privateNames: z.optional(z.array(z.string())),
 }) satisfies z.ZodMiniType<CellSource>;
 

@@ -20,11 +20,16 @@ export function judgingNotebook(lesson: LessonIR, exercise: LessonExercise, answ
 
 /** The request to run in order to judge an answer. */
 export function judgeRequest(lesson: LessonIR, exercise: LessonExercise, answer: string): RunRequest {
-  const { seed, budget, id } = exercise;
+  const { seed, budget, id, imports } = exercise;
   const { cells, chainOf } = judgingNotebook(lesson, exercise, answer);
   const chain = judgingOrder(chainOf, id).map((each) => {
     const { source, privateNames } = cells.find((cell) => cell.id === each)!;
-    return { id: each, source, ...(privateNames.length > 0 && { privateNames }) };
+    return {
+      id: each,
+      source,
+      ...(privateNames.length > 0 && { privateNames }),
+      ...(each === id && imports && { imports }),
+    };
   });
   return { chain, seed, budget };
 }

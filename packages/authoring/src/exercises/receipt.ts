@@ -27,12 +27,13 @@ export async function checkReceipt(file: string, surroundings: Surroundings): Pr
     const context = { course: openCourseAt(course, { cwd }), stallSeconds, locate, cache: undefined };
     const judged = (await judgeReceipts([receipt], context))[0]!;
     if (typeof judged === "string") return refuse(judged);
-    const { lesson, exercise, changes } = judged;
-    const { isSame, text, details } = judged.verdict;
-    const lines = [...details, ...changes.sentences].map((line) => `  ${line}\n`);
-    const answer = `the answer to "${exercise.id}" of "${lesson.slug}"`;
-    print(`${isSame ? "✓" : "✗"} ${file}: ${answer} ${text}\n${lines.join("")}`);
-    return isSame ? 0 : 1;
+    for (const { lesson, exercise, changes, verdict } of judged) {
+      const { isSame, text, details } = verdict;
+      const lines = [...details, ...changes.sentences].map((line) => `  ${line}\n`);
+      const answer = `the answer to "${exercise.id}" of "${lesson.slug}"`;
+      print(`${isSame ? "✓" : "✗"} ${file}: ${answer} ${text}\n${lines.join("")}`);
+    }
+    return judged.every(({ verdict }) => verdict.isSame) ? 0 : 1;
   } catch (error) {
     if (error instanceof LibraryError)
       return refuse(`the library of the cells cannot be loaded: ${error.message}`);

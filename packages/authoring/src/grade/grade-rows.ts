@@ -26,7 +26,7 @@ export const columns = [
 /** A file with the result of judging it; an error message if it was not judged. */
 export type Graded = HandedIn & { readonly judged: JudgedReceipt | string };
 
-/** One row for each file, by student and exercise. `course` is the title of the course here. */
+/** One row for each file, or for each stage of a lab, by student and exercise. `course` is the title of the course here. */
 export function gradeRows(graded: readonly Graded[], course: string): Row[] {
   const all = graded
     .map((each) => ({ ...each, row: rowOf(each, course) }))
@@ -43,7 +43,7 @@ export function gradeRows(graded: readonly Graded[], course: string): Row[] {
     if (row.result !== "passes" || typeof receipt === "string" || typeof judged === "string") return row;
     const { student, lesson, exercise, file } = row;
     const noted = (note: string): Row => ({ ...row, reason: `${note} ${row.reason}`.trim() });
-    const original = receipt.student ? firstWith(file, "receipt", receipt) : undefined;
+    const original = receipt.student ? firstWith(file, "receipt", exercise, receipt) : undefined;
     // Two students may have the same name, so their folders count, too.
     const counted = firstWith(file, "student", student, ownerOf(file), lesson, exercise);
     if (counted !== undefined)

@@ -39,9 +39,10 @@ export async function grade({ path, out }: GradeCommand, surroundings: Surroundi
     const receipts = files.flatMap(({ receipt }) => (typeof receipt === "string" ? [] : [receipt]));
     const judged = await judgeReceipts(receipts, { ...surroundings, course: reader });
     const results = new Map(receipts.map((receipt, place) => [receipt, judged[place]!]));
-    const graded = files.map((file) => {
+    const graded = files.flatMap((file) => {
       const { receipt } = file;
-      return { ...file, judged: typeof receipt === "string" ? receipt : results.get(receipt)! };
+      const result = typeof receipt === "string" ? receipt : results.get(receipt)!;
+      return [result].flat().map((each) => ({ ...file, judged: each }));
     });
     const rows = gradeRows(graded, course.value.title);
     const table = csvOf([columns, ...rows.map((row) => columns.map((column) => row[column]))]);
@@ -65,7 +66,8 @@ function totals(rows: readonly Row[]): string {
   const counts = results
     .map((result) => [rows.filter((row) => row.result === result).length, result] as const)
     .filter(([count]) => count > 0);
-  return `${rows.length} receipts: ${counts.map(([count, result]) => `${count} "${result}"`).join(", ")}`;
+  const files = new Set(rows.map(({ file }) => file)).size;
+  return `${files === rows.length ? "" : `${rows.length} rows for `}${files} receipts: ${counts.map(([count, result]) => `${count} "${result}"`).join(", ")}`;
 }
 
 function statusOf(rows: readonly Row[]): number {

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { Receipt } from "@lightcone/notebook/exercises";
+import { labOfSlug, type Receipt } from "@lightcone/notebook/exercises";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { runContained } from "../contained/run-contained.ts";
 import { libraryFile } from "../course-files.ts";
@@ -10,9 +10,11 @@ import { judgeRequest } from "../exercises/judge-request.ts";
 import { packageVersions } from "../exercises/package-versions.ts";
 import { changesSince, type Changes } from "../exercises/receipt-changes.ts";
 import { finalVerdict, verdictOn, type ReceiptVerdict } from "../exercises/receipt-verdict.ts";
+import { findLab } from "../labs/find-lab.ts";
 import type { Locate } from "../locate.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 import { modulesOf } from "../modules/course-modules.ts";
+import { judgeLabs, type LabAnswer } from "./judge-labs.ts";
 
 export type GradingContext = {
   readonly course: CourseReader;
@@ -21,20 +23,32 @@ export type GradingContext = {
   readonly cache: ResultCache | undefined;
 };
 
-export type JudgedReceipt = FoundExercise & { readonly verdict: ReceiptVerdict; readonly changes: Changes };
+/** The verdict on an exercise, or on one stage of a lab. */
+export type JudgedReceipt = {
+  readonly lesson: Pick<FoundExercise["lesson"], "slug">;
+  readonly exercise: Pick<FoundExercise["exercise"], "id" | "solution">;
+  readonly verdict: ReceiptVerdict;
+  readonly changes: Pick<Changes, "isAnswerEdited" | "sentences">;
+};
 
 /**
  * Judges the answers of many receipts on all cores, and equal answers only once. The results are in the order of the receipts; an
- * error message replaces the result if the course does not have the exercise.
+ * error message replaces the result if the course does not have the exercise. A lab has a verdict for each stage.
  * @throws {LibraryError} if the library of the cells does not load.
  */
 export async function judgeReceipts(
   receipts: readonly Receipt[],
   { course, stallSeconds, locate, cache }: GradingContext,
-): Promise<(JudgedReceipt | string)[]> {
+): Promise<(JudgedReceipt[] | string)[]> {
   const exercises = new Map<string, Promise<FoundExercise | string>>();
-  const asked: (string | Asked)[] = [];
+  const asked: (string | Asked | LabAnswer)[] = [];
   for (const receipt of receipts) {
+    const lab = labOfSlug(receipt.lesson);
+    if (lab !== null) {
+      const found = await findLab([course], lab);
+      asked.push(typeof found === "string" ? found : { lab: found.lab, receipt });
+      continue;
+    }
     const name = JSON.stringify([receipt.lesson, receipt.exercise]);
     const finding = exercises.get(name) ?? findExercise(course, receipt.lesson, receipt.exercise);
     exercises.set(name, finding);
@@ -49,8 +63,17 @@ export async function judgeReceipts(
     modules: await modulesOf(course),
   };
   const known = asked.filter((each) => typeof each !== "string");
-  const judged = await judgeAll(known, options);
-  return asked.map((each) => (typeof each === "string" ? each : judged[known.indexOf(each)]!));
+  const ofExercises = await judgeAll(
+    known.filter((each) => "exercise" in each),
+    options,
+  );
+  const ofLabs = await judgeLabs(
+    known.filter((each) => "lab" in each),
+    options,
+  );
+  return asked.map((each) =>
+    typeof each === "string" ? each : "lab" in each ? ofLabs.shift()! : [ofExercises.shift()!],
+  );
 }
 
 type Asked = FoundExercise & { readonly receipt: Receipt };

@@ -1,6 +1,7 @@
 import type { Course } from "@lightcone/lessons";
 import type { GradingContext } from "../grade/judge-receipts.ts";
 import type { Problem } from "../problem.ts";
+import { labTypeProblems } from "./lab-types.ts";
 import { runTrials, sampleOf, trialsOf } from "./verify-lab.ts";
 
 /** The problems that `check` finds in each lab of a course. With `quick`, it plants all bugs, but runs only a sample. */
@@ -15,7 +16,11 @@ export async function* examineLabs(
       const { trials, problems } = trialsOf(lab.value);
       yield [
         path,
-        [...problems, ...(await runTrials(lab.value, context.quick ? sampleOf(trials) : trials, context))],
+        [
+          ...problems,
+          ...labTypeProblems(lab.value, context),
+          ...(await runTrials(lab.value, context.quick ? sampleOf(trials) : trials, context)),
+        ],
       ];
     }
   }

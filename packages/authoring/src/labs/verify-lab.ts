@@ -28,15 +28,13 @@ export function trialsOf(lab: Lab): { readonly trials: Trial[]; readonly problem
   const trials: Trial[] = [
     ...solutions.map((solution): Trial => ({ ...solution, group: "solutions", passes: stages })),
     { name: "start", group: "stages", ...start, ...upTo(0) },
-    ...stages
-      .slice(0, -1)
-      .map(({ number, reference }): Trial => ({
-        name: `stage-${number}`,
-        group: "stages",
-        file: solutions[0]!.file,
-        text: reference,
-        ...upTo(number),
-      })),
+    ...stages.slice(0, -1).map(({ number, reference }): Trial => ({
+      name: `stage-${number}`,
+      group: "stages",
+      file: solutions[0]!.file,
+      text: reference,
+      ...upTo(number),
+    })),
     ...bugs
       .filter((bug) => "stage" in bug)
       .map(({ stage, says, ...bug }): Trial => ({

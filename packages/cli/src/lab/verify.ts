@@ -1,4 +1,4 @@
-import { runTrials, trialsOf } from "@lightcone/authoring/labs";
+import { labTypeProblems, runTrials, trialsOf } from "@lightcone/authoring/labs";
 import { formatProblem } from "@lightcone/authoring/problem";
 import type { LabContext } from "./context.ts";
 import type { VerifyLab } from "./lab-arguments.ts";
@@ -7,6 +7,8 @@ import type { VerifyLab } from "./lab-arguments.ts";
 export async function verify({ only, seedFactor }: VerifyLab, context: LabContext): Promise<number> {
   const { lab, stage, print, refuse } = context;
   const { trials, problems } = trialsOf(lab);
+  const grading = { ...context, cache: context.cache ?? undefined };
+  if (only.length === 0 && stage === undefined) problems.push(...labTypeProblems(lab, grading));
   for (const problem of problems) print(`✗ ${formatProblem(problem)}\n`);
   const names = new Set(trials.flatMap(({ group, name }) => [group, name]));
   const unknown = only.find((name) => !names.has(name));
@@ -24,11 +26,8 @@ export async function verify({ only, seedFactor }: VerifyLab, context: LabContex
     }))
     .filter(({ passes, fails }) => passes.length > 0 || fails !== undefined);
   if (chosen.length === 0) return refuse("Nothing matches both --only and --stage.");
-  const found = await runTrials(
-    lab,
-    chosen,
-    { ...context, cache: context.cache ?? undefined },
-    ({ text, problem }) => print(problem === null ? `✓ ${text}\n` : `✗ ${formatProblem(problem)}\n`),
+  const found = await runTrials(lab, chosen, grading, ({ text, problem }) =>
+    print(problem === null ? `✓ ${text}\n` : `✗ ${formatProblem(problem)}\n`),
   );
   return problems.length + found.length === 0 ? 0 : 1;
 }

@@ -71,7 +71,8 @@ export function withLesson(text: string, lesson: Entry): string {
   return isSame(changed, expected) ? changed : `${formatJson(expected, 4)}\n`;
 }
 
-function isSame(text: string, expected: unknown): boolean {
+/** Whether a text is JSON with the expected value. */
+export function isSame(text: string, expected: unknown): boolean {
   try {
     return isDeepStrictEqual(JSON.parse(text), expected);
   } catch {

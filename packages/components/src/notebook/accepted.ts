@@ -4,14 +4,17 @@ import type { LessonState } from "./lesson-state.ts";
 
 /** What other cells need to know about an exercise, by its id. */
 export type References = Readonly<
-  Record<string, { readonly solution: string; readonly testHashes: readonly string[] }>
+  Record<
+    string,
+    { readonly solution: string; readonly testHashes: readonly string[] } & Pick<ExerciseData, "imports">
+  >
 >;
 
 export const referencesOf = (exercises: readonly ExerciseData[]): References =>
   Object.fromEntries(
-    exercises.map(({ id, solution, test, testWordings = [] }) => [
+    exercises.map(({ id, solution, imports, test, testWordings = [] }) => [
       id,
-      { solution, testHashes: [hashOf(test), ...testWordings] },
+      { solution, imports, testHashes: [hashOf(test), ...testWordings] },
     ]),
   );
 

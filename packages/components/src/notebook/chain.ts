@@ -33,7 +33,12 @@ function sourceIn({ cells: all }: Related, cells: readonly SeenSource[], id: str
   const privateNames = all.find((cell) => cell.id === id)?.privateNames ?? [];
   return cells
     .filter((cell) => cell.id === id)
-    .map(({ source }) => ({ id, source, ...(privateNames.length > 0 && { privateNames }) }));
+    .map(({ source, imports }) => ({
+      id,
+      source,
+      ...(imports && { imports }),
+      ...(privateNames.length > 0 && { privateNames }),
+    }));
 }
 
 /** The first error in how these cells fit together with all others. */

@@ -10,6 +10,8 @@ export type SeenSource = {
   readonly id: string;
   readonly source: string;
   readonly original?: string | undefined;
+  /** The only modules that an answer may import while it is checked. */
+  readonly imports?: readonly string[] | undefined;
 };
 
 /**
@@ -49,7 +51,9 @@ function judgedSources(cells: readonly SeenSource[], state: LessonState, exercis
   const answer = state.cells[exercise]!.source;
   const { source: test } = cells.find(({ id }) => exerciseOfTest(id) === exercise)!;
   const sources = sourcesAsWritten(cells, state).map(({ id, source }) =>
-    id === exercise ? { id, source: answer, original: source } : { id, source },
+    id === exercise
+      ? { id, source: answer, original: source, imports: state.references[id]?.imports }
+      : { id, source },
   );
   return withTest(sources, exercise, test);
 }

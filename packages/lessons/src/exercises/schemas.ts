@@ -15,6 +15,8 @@ const id = text(idHint).refine(isKebabCase, { error: idHint });
 
 const formerIdsHint = 'Write `formerIds={["..."]}`, the ids that the exercise had before it was renamed.';
 
+const importsHint = 'Write `imports={["lightcone/simulation"]}`, the modules that an answer may import.';
+
 export const exerciseSchema = z.strictObject({
   id,
   title: text('Write `title="..."`, a name in a few words.'),
@@ -25,6 +27,7 @@ export const exerciseSchema = z.strictObject({
   formerIds: z
     .array(text(formerIdsHint).refine(isKebabCase, { error: formerIdsHint }), { error: formerIdsHint })
     .default([]),
+  imports: z.array(text(importsHint), { error: importsHint }).optional(),
   graded: z.boolean({ error: "Write `graded` without a value, or remove it." }).default(false),
 });
 

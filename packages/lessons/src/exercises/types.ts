@@ -26,6 +26,8 @@ export type LessonExercise = {
   readonly seed: number;
   /** The number of simulated events that the answer and the test may use together. */
   readonly budget: number;
+  /** The only modules that an answer may import; missing if it may import all. */
+  readonly imports?: readonly string[] | undefined;
   readonly start: ExerciseSource;
   readonly test: ExerciseSource;
   /** Whether the site leaves out the solution. */

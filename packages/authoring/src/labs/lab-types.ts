@@ -1,0 +1,43 @@
+import { sep } from "node:path";
+import type { Lab } from "@lightcone/lessons";
+import { cachedTypes } from "../cache/cached-types.ts";
+import type { GradingContext } from "../grade/judge-receipts.ts";
+import { loadCompiler } from "../load-compiler.ts";
+import { entriesOf } from "../modules/module-files.ts";
+import type { Problem } from "../problem.ts";
+import { problemsOf } from "../type-check.ts";
+import { openProgram } from "../type-program.ts";
+
+/** The type errors of a lab's files and of its reference versions, which students would see in their editors. */
+export function labTypeProblems(lab: Lab, { course, cache }: GradingContext): readonly Problem[] {
+  const sources = [
+    lab.start,
+    ...lab.solutions,
+    ...lab.stages
+      .slice(0, -1)
+      .map(({ number, reference }) => ({
+        file: `${lab.folder}(version of stage ${number}).ts`,
+        text: reference,
+      })),
+    ...Object.entries(lab.tests.files).map(([path, text]) => ({ file: lab.folder + path, text })),
+  ];
+  const modules = sources.map(({ file, text }) => ({
+    id: file,
+    source: text,
+    path: course.pathOf(file).replaceAll(sep, "/"),
+  }));
+  const cached = cachedTypes<readonly Problem[]>(cache);
+  const known = cached.get(modules);
+  if (known !== undefined) return known;
+  const files = new Map(modules.map(({ path, source }) => [path, source]));
+  const compiled = openProgram({ roots: [...files.keys()], files, modules: entriesOf(course.folder) });
+  const problems = problemsOf(loadCompiler(), compiled.program, modules).map(
+    ({ cell, code, ...problem }) => ({
+      ...problem,
+      file: cell,
+      hint: `Correct this type error (${code}).`,
+    }),
+  );
+  cached.set(modules, problems, compiled);
+  return problems;
+}

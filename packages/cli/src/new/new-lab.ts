@@ -1,0 +1,53 @@
+import { existsSync } from "node:fs";
+import { cp, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { formatJson } from "@lightcone/authoring/format-json";
+import { openCourseAt } from "@lightcone/authoring/load";
+import { formatProblem } from "@lightcone/authoring/problem";
+import { labNames } from "@lightcone/lessons";
+import { nameFrom, needsLetters } from "./names.ts";
+import { isSame, type Surroundings } from "./new-lesson.ts";
+
+/** Adds a small, working lab to the course. The exit status is 1 if the course cannot be read, and 2 if the name is taken. */
+export async function newLab(
+  { title }: { readonly title: string },
+  { course: folder, cwd, print, installation }: Surroundings,
+): Promise<number> {
+  const refuse = (reason: string) => (print(`✗ ${reason}\n`), 2);
+  const reader = openCourseAt(folder, { cwd });
+  const course = await reader.course();
+  if (!course.ok) return (print(`${course.problems.map(formatProblem).join("\n\n")}\n`), 1);
+  const name = nameFrom(title);
+  if (name === "") return refuse(needsLetters(title));
+  if (labNames(course.value).includes(name))
+    return refuse(`The course already has a lab "${name}". Choose another name.`);
+  const [path, table] = [`labs/${name}`, reader.nameOf("course.json")];
+  if (existsSync(join(folder, path)))
+    return refuse(
+      `${reader.nameOf(path)} exists already. Add it to "labs" in ${table}, or choose another name.`,
+    );
+  const contents = withLab((await reader.text("course.json"))!, path);
+  await cp(join(installation.template, "lab"), join(folder, path), { recursive: true });
+  const overview = join(folder, path, "lab.md");
+  await writeFile(
+    overview,
+    (await readFile(overview, "utf8")).replace("TITLE", () => JSON.stringify(title)),
+  );
+  await writeFile(join(folder, "course.json"), contents);
+  print(
+    `Created ${reader.nameOf(path)}, and added it to ${table}.\nTo test its checks, write \`lightcone lab verify ${name}\`.\n`,
+  );
+  return 0;
+}
+
+/** Adds a lab to the text of `course.json`. The author's layout stays. */
+function withLab(text: string, path: string): string {
+  const table = JSON.parse(text) as { readonly labs?: readonly string[] };
+  const expected = { ...table, labs: [...(table.labs ?? []), path] };
+  const last = table.labs?.at(-1);
+  const changed =
+    last === undefined
+      ? text.replace(/\s*\}\s*$/, `,\n  "labs": ["${path}"]\n}\n`)
+      : text.replace(`"${last}"`, `$&, "${path}"`);
+  return isSame(changed, expected) ? changed : `${formatJson(expected, 4)}\n`;
+}

@@ -1,0 +1,28 @@
+import { defineProtocol, effects } from "lightcone/simulation";
+
+type Operation = { f: "read" } | { f: "add"; value: number };
+type State = { values: readonly number[] };
+
+const { reply, sync } = effects<never, never>();
+
+export const server = defineProtocol<State, never, never>({
+  name: "server",
+  init: () => ({ state: { values: [] } }),
+  onMessage: {},
+  onTimer: {},
+  onRequest(state, request) {
+    const operation = request.operation as Operation;
+    const values = operation.f === "add" ? [...new Set([...state.values, operation.value])] : state.values;
+    return {
+      state: { values },
+      effects: [
+        sync(), // @stage 2
+        reply(request.id, operation.f === "read" ? values : null),
+      ],
+    };
+  },
+  // @stage 2
+  durable: (state) => state,
+  onRestart: (saved) => ({ state: saved as State }),
+  // @end
+});
