@@ -62,6 +62,7 @@ test("the evidence of a check takes faults, and its seed runs after the check pa
 test("a property of the history opens at the response that violates it", () => {
   const forgetful = sim.defineProtocol({
     name: "forgetful",
+    onTimer: {},
     init: () => [0],
     onMessage: {},
     onRequest: (state, { id }) => [state, reply(id, null)],

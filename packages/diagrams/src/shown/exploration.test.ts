@@ -48,14 +48,14 @@ const broken = (more: object = {}): ShownExploration => ({
 describe("an exploration in words", () => {
   it("says what the verdict is worth", () => {
     const headline = (exploration: ShownExploration) => tellExploration(exploration).headline;
-    expect(headline(ok)).toBe("Every state within the bounds was seen, and no property is broken.");
+    expect(headline(ok)).toBe("Every state within the bounds was seen, and no property is violated.");
     expect(tellExploration({ ...ok, complete: false })).toMatchObject({
       mark: "Nothing found.",
       headline: expect.stringContaining("not all states were seen"),
     });
-    expect(headline(broken())).toBe("“mutual exclusion” is broken after 2 steps.");
+    expect(headline(broken())).toBe("“mutual exclusion” is false after 2 steps.");
     expect(headline({ ...ok, complete: false, verdict: { kind: "unknown", limit: "1,000 states" } })).toBe(
-      "Not decided: the search ended at its limit (1,000 states).",
+      "The search ended at its limit (1,000 states).",
     );
   });
 
@@ -141,7 +141,7 @@ describe("an exploration of the checkers", () => {
     const model = systemModel({ timing: asynchronous() });
     const exploration = explore(counting, { nodes: 2, model, bounds: {} });
     const read = readExploration(JSON.parse(JSON.stringify(exploration)))!;
-    expect(tellExploration(read).headline).toBe("“not both have counted” is broken after 2 steps.");
+    expect(tellExploration(read).headline).toBe("“not both have counted” is false after 2 steps.");
     const { counterexample } = read.verdict.kind === "illegal" ? read.verdict : { counterexample: null };
     expect(counterexample!.execution!.violations).toMatchObject([{ property: "not both have counted" }]);
     expect(tellSteps(counterexample!)).toHaveLength(3);

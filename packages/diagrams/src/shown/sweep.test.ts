@@ -26,7 +26,7 @@ describe("the report of a sweep", () => {
     const [broken, reached] = report.shares;
     expect(broken).toMatchObject({ kind: "broken", hits: 2, runs: 100, figure: { text: "2 %" } });
     expect(broken!.sentence).toBe(
-      "“one leader a term” was broken in 2 of 100 runs: 2 % (95 % confidence: 0.55 % to 7 %), first with seed 8.",
+      "“one leader a term” was false in 2 of 100 runs: 2 % (95 % confidence: 0.55 % to 7 %), first with seed 8.",
     );
     expect(reached).toMatchObject({ kind: "reached", hits: 100 });
   });

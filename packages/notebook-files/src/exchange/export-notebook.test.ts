@@ -104,7 +104,7 @@ describe("Markdown with results", () => {
     ["execution", greeting, "Space-time diagram of", 1],
     ["exploration", refuted, "| 1 | B receives Hello from A | greeted: 1 |", 1],
     ["history", history, "History of 1 operation by 1 client", 1],
-    ["sweep", swept, "was broken in 1 of 4 runs", 0],
+    ["sweep", swept, "was false in 1 of 4 runs", 0],
     [
       "chart",
       { chart: "line", x: { label: "Round" }, y: { label: "Size" }, points: [[1, 2]] },

@@ -22,7 +22,7 @@ describe("an exploration", () => {
 
   test("shows its counterexample as an execution, with its steps", () => {
     const html = served("exploration", refuted);
-    expect(textOf(html)).toContain("Broken. “nobody is greeted twice” is broken after 1 step.");
+    expect(textOf(html)).toContain("Violation: “nobody is greeted twice” is false after 1 step.");
     expect(textOf(html)).toMatch(/B receives Hello from A greeted: 0 1/);
     expect(html).toContain("A run that violates the property</figcaption>");
     expect(html.match(/<svg class="lc-diagram lc-(horizontal|vertical)/g)).toHaveLength(2);
@@ -72,7 +72,7 @@ describe("a sweep", () => {
   test("shows shares and figures with their intervals", () => {
     const text = textOf(html);
     expect(text).toContain("4 runs.");
-    expect(text).toContain("“nobody is greeted twice” was broken in 1 of 4 runs: 25 %");
+    expect(text).toContain("“nobody is greeted twice” was false in 1 of 4 runs: 25 %");
     expect(text).toMatch(/median 3 /);
     expect(text).toMatch(/mean 3.25 /);
   });
