@@ -34,14 +34,10 @@ export function findRun(value: unknown, address: RunAddress, meter: Meter, shrin
   return { origin, ...shrunk(run, isSame, meter, shrink) };
 }
 
-function originIn(value: unknown, { finding }: RunAddress): Origin {
+export function originIn(value: unknown, { finding }: RunAddress = {}): Origin {
   if (value instanceof Run) return { run: value as Run };
   const { findings, summary, history, shows } = (value ?? {}) as Result;
-  if (finding !== undefined)
-    return originIn(
-      findings?.find(({ id }) => id === finding),
-      {},
-    );
+  if (finding !== undefined) return originIn(findings?.find(({ id }) => id === finding));
   return originOf(value) ?? originOf(summary ?? history ?? shows?.data?.history) ?? {};
 }
 

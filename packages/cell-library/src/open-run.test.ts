@@ -71,7 +71,7 @@ test("a property of the history opens at the response that violates it", () => {
   const served = {
     nodes: 1,
     model,
-    workload: sim.workload({ clients: 1, operations: 8, timeoutMs: 5_000, mix: [{ operation }] }),
+    workload: sim.closedLoop({ clients: 1, operations: 8, timeoutMs: 5_000, mix: [{ operation }] }),
   };
   const holds = { linearizable: ({ history }) => checkLinearizability(register(), history).kind === "ok" };
   const summary = sweep(forgetful, served, { from: 1, count: 2, holds });

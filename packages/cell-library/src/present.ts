@@ -7,7 +7,8 @@ import {
   type Summary,
   summaryToJson,
 } from "@lightcone/simulation";
-import { failurePictureOf, originOf } from "@lightcone/simulation/parts";
+import { failurePictureOf } from "@lightcone/simulation/parts";
+import { originIn } from "./find-run.ts";
 import { isChart, presentChart } from "./present-chart.ts";
 import { type Describer, withCallers } from "./run-events.ts";
 import { isFigure, presentFigure } from "./present-figure.ts";
@@ -39,7 +40,7 @@ function recognize(value: unknown, describer?: Describer): Shown | null {
   if (value instanceof Run) return { type: "execution", data: presentRun(value) };
   if (!isRecord(value)) return null;
   if (value["format"] === "lightcone-judgment")
-    return { type: "judgment", data: withCallers(value, describer) };
+    return { type: "judgment", data: withCallers(withRunMarks(value), describer) };
   if (isExecution(value)) return { type: "execution", data: value };
   if (isExecution(value["execution"])) return { type: "execution", data: value["execution"] };
   if (isExploration(value)) return { type: "exploration", data: value };
@@ -64,7 +65,17 @@ function recognize(value: unknown, describer?: Describer): Shown | null {
 export const presentRun = (run: Run, at = run.violations[0]?.event ?? 0) =>
   run.trace.length <= short ? executionOf(run) : packExecution(failurePictureOf(run, at, limits));
 
-const runMark = (history: unknown) => originOf(history) && { hasRun: true };
+/** Tells the page that it can open the run behind a history or a finding. */
+const runMark = (result: unknown) => originIn(result).run && { hasRun: true };
+
+function withRunMarks(judgment: Fields): Fields {
+  const { findings } = judgment;
+  const marked = (finding: unknown) =>
+    isRecord(finding) && isRecord(finding["shows"])
+      ? { ...finding, shows: { ...finding["shows"], ...runMark(finding) } }
+      : finding;
+  return Array.isArray(findings) ? { ...judgment, findings: findings.map(marked) } : judgment;
+}
 
 /** A verdict contains the transactions of its anomalies. Only a short history also becomes a table. */
 const presentTransactions = (verdict: unknown, history: unknown): Shown => ({

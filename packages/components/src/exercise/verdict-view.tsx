@@ -1,6 +1,8 @@
-import { exerciseOfTest, feedbackOn } from "@lightcone/notebook/exercises";
+import { exerciseOfTest, feedbackOn, testId } from "@lightcone/notebook/exercises";
 import { useId } from "react";
-import { Outputs } from "../cell/outputs.tsx";
+import { EarlierSeed } from "../diagram/debug/earlier-seed.tsx";
+import { EvidencePicture } from "../diagram/debug/evidence.tsx";
+import { TestResult } from "../diagram/debug/test-result.tsx";
 import { SweepUnderWay } from "../diagram/shown/shown-view.tsx";
 import { judgmentIn, type Finding, type Judgment } from "../notebook/judgment.ts";
 import type { ExerciseData } from "../notebook/lesson.ts";
@@ -47,7 +49,12 @@ export function VerdictView({ exercise, run, answer }: Props) {
       {run.phase === "running" && run.work !== null && <SweepUnderWay texts={run.work.texts} />}
       {error?.hint && <p className="lc-remark">{error.hint}</p>}
       {isOld && <p className="lc-remark">{texts.old}</p>}
-      {judgment !== null && <Findings judgment={judgment} exercise={exercise} />}
+      {judgment !== null && (
+        <TestResult cell={testId(exercise.id)}>
+          <Findings judgment={judgment} exercise={exercise} />
+          <EarlierSeed findings={judgment.findings} result={run} />
+        </TestResult>
+      )}
     </div>
   );
 }
@@ -100,14 +107,15 @@ const FindingLine = ({ check, passes, says }: Finding) => (
   </li>
 );
 
-function Evidence({ finding: { check, shows } }: { readonly finding: Finding }) {
+function Evidence({ finding }: { readonly finding: Finding }) {
+  const { check, shows } = finding;
   const id = useId();
   if (shows === null) return null;
-  const { type, data, story } = shows;
+  const { story } = shows;
   return (
     <div className="lc-evidence" role="group" aria-labelledby={id}>
       <p id={id}>{texts.smallest(check)}</p>
-      <Outputs outputs={[{ kind: "shown", caption: null, shown: { type, data } }]} />
+      <EvidencePicture finding={finding} />
       {story !== null && (
         <details>
           <summary>{texts.story}</summary>

@@ -6,11 +6,16 @@ import type { LessonState } from "./lesson-state.ts";
 
 /** The result of one check of a test. */
 export type Finding = {
+  readonly id: string;
   readonly check: string;
   readonly passes: boolean;
   readonly says: string | null;
   readonly reason?: string;
-  readonly shows: (Shown & { readonly story: string | null }) | null;
+  readonly seed?: number;
+  readonly skipped?: true;
+  readonly shows:
+    | (Shown & { readonly story: string | null; readonly event?: number; readonly hasRun: boolean })
+    | null;
 };
 
 /** The results of a test of an answer. */
@@ -45,14 +50,26 @@ const isRecord = (value: unknown): value is Fields => typeof value === "object" 
 const textOr = <T>(value: unknown, fallback: T) => (typeof value === "string" ? value : fallback);
 
 function findingOf(value: unknown): Finding {
-  const { check, passes, says, reason, shows }: Fields = isRecord(value) ? value : {};
-  const { type, data, story }: Fields = isRecord(shows) ? shows : {};
+  const { id, seed, skipped, check, passes, says, reason, shows }: Fields = isRecord(value) ? value : {};
+  const { type, data, story, event, hasRun }: Fields = isRecord(shows) ? shows : {};
   return {
+    id: textOr(id, ""),
+    ...(typeof seed === "number" && { seed }),
+    ...(skipped === true && { skipped }),
     check: textOr(check, "?"),
     passes: passes === true,
     says: textOr(says, null),
     ...(typeof reason === "string" && { reason }),
-    shows: typeof type === "string" ? { type, data, story: textOr(story, null) } : null,
+    shows:
+      typeof type === "string"
+        ? {
+            type,
+            data,
+            story: textOr(story, null),
+            hasRun: hasRun === true,
+            ...(Number.isInteger(event) && { event: event as number }),
+          }
+        : null,
   };
 }
 

@@ -23,7 +23,7 @@ const execution = sim.executionOf(
   sim.simulate(backedUp, {
     nodes: 2,
     model: sim.systemModel({ timing: sim.synchronous({ deltaMs: 10 }) }),
-    workload: sim.workload({ clients: 1, operations: 3, mix: [{ operation: { f: "read" } }] }),
+    workload: sim.closedLoop({ clients: 1, operations: 3, mix: [{ operation: { f: "read" } }] }),
     until: { timeMs: 600 },
   }),
 );

@@ -107,7 +107,12 @@ export function tellExploration(exploration: ShownExploration): ExplorationTold 
     kind: verdict.kind,
     mark: verdict.kind === "ok" && !complete ? "Nothing found." : marks[verdict.kind],
     headline: headline(verdict, complete),
-    checked: visible(checked.split(/; (?:assumed but not guaranteed|not covered): /, 1)[0]!), // the gaps follow as a list
+    checked: visible(
+      checked.split(
+        /; (?:chance that two states were taken for one|assumed but not guaranteed|not covered): /,
+        1,
+      )[0]!,
+    ), // the rest is in the facts and the gaps
     facts,
     gaps: [
       ...unreached.map((name) => `Never reached: “${brief(name, 120)}”. That case has not been tested.`),

@@ -18,7 +18,7 @@ export function ExplorationView({ exploration, isLive }: ExplorationViewProps) {
       <p className="lc-headline">
         <b>{mark}</b> {headline}
       </p>
-      <p className="lc-checked">{checked}</p>
+      {kind !== "illegal" && <p className="lc-checked">{checked}</p>}
       {gaps.length > 0 && (
         <ul className="lc-gaps">
           {gaps.map((gap) => (
@@ -28,7 +28,8 @@ export function ExplorationView({ exploration, isLive }: ExplorationViewProps) {
       )}
       {verdict.kind === "illegal" && <Story counterexample={verdict.counterexample} />}
       <details className="lc-story">
-        <summary>Statistics of the search</summary>{" "}
+        <summary>Statistics of the search</summary>
+        {kind === "illegal" && <p className="lc-checked">{checked}</p>}{" "}
         <dl className="lc-facts">
           {facts.map(({ name, value, note }) => (
             <div key={name}>
