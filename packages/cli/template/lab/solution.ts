@@ -7,22 +7,20 @@ const { reply, sync } = effects<never, never>();
 
 export const server = defineProtocol<State, never, never>({
   name: "server",
-  init: () => ({ state: { values: [] } }),
+  init: () => [{ values: [] }],
   onMessage: {},
   onTimer: {},
   onRequest(state, request) {
     const operation = request.operation as Operation;
     const values = operation.f === "add" ? [...new Set([...state.values, operation.value])] : state.values;
-    return {
-      state: { values },
-      effects: [
-        sync(), // @stage 2
-        reply(request.id, operation.f === "read" ? values : null),
-      ],
-    };
+    return [
+      { values },
+      sync(), // @stage 2
+      reply(request.id, operation.f === "read" ? values : null),
+    ];
   },
   // @stage 2
   durable: (state) => state,
-  onRestart: (saved) => ({ state: saved as State }),
+  onRestart: (saved: State) => [saved],
   // @end
 });

@@ -7,8 +7,8 @@ const { reply, sync } = effects<never, never>();
 
 export const server = defineProtocol<State, never, never>({
   name: "server",
-  init: () => ({ state: {} }),
+  init: () => [{}],
   onMessage: {},
   onTimer: {},
-  onRequest: (state) => ({ state }),
+  onRequest: (state) => [state],
 });
