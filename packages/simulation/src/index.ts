@@ -79,6 +79,7 @@ export {
   unknownBounds,
 } from "./model/timing.ts";
 export { type Assumptions, type Conditions } from "./protocol/assumptions.ts";
+export { defineRole } from "./protocol/define-role.ts";
 export { defineProtocol } from "./protocol/define-protocol.ts";
 export { type Delay } from "./protocol/delay.ts";
 export { type Effect, type Effects, effects, type Outcome } from "./protocol/effects.ts";

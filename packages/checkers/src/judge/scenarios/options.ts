@@ -35,6 +35,8 @@ export type ServiceSetting<State> = {
   readonly untilMs?: number;
   /** False if clients may wait forever, for example because a majority stays down. */
   readonly progress?: boolean;
+  /** False keeps the faults and the clients of a failing run, and only ends it at the failure. */
+  readonly shrink?: boolean;
   /** Each name is a sentence that should always be true. */
   readonly invariants?: Readonly<Record<string, Invariant<State>>>;
   /** Options that differ by seed. `preview` runs the seed with some changes, so that faults can react to what happens. */

@@ -1,6 +1,7 @@
 import { type Meter, Mistake, type Run } from "@lightcone/simulation";
 import { describeException, groupDigits } from "@lightcone/simulation/parts";
 import { checkLinearizability } from "../../linearizability/check-linearizability.ts";
+import { appendAnomaly } from "../../shrink/anomalies/appends.ts";
 import { dirtyRead } from "../../shrink/anomalies/reads.ts";
 import { leastFailing } from "../../shrink/minimize.ts";
 import { ms } from "../../shrink/story/words.ts";
@@ -78,11 +79,12 @@ function illegalHistoryIn(run: Run, { scenario: { specification }, meter }: Rule
     return { kind: "other", reason: "undecided", says };
   }
   const { why, blocking } = verdict.evidence;
-  const dirty = dirtyRead(run.history);
+  const dirty = run.history.some(({ kind }) => kind === "fail") ? dirtyRead(run.history) : null;
+  const anomaly = dirty ? `This is a dirty read: ${dirty.sentence}.` : appendAnomaly(run.history, blocking);
   return {
     kind: "safety",
     reason: "not linearizable",
-    says: `The history is not linearizable. ${dirty ? `This is a dirty read: ${dirty.sentence}.` : why}`,
+    says: `The history is not linearizable. ${anomaly ?? why}`,
     event: () => latestEvent(run, { client: blocking.client, at: blocking.returnedAt ?? Infinity }),
   };
 }

@@ -26,9 +26,13 @@ export function impurityIn(
   const clients = workload?.client && {
     workload: { ...workload, client: recording(workload.client, calls, hasClocks) },
   };
+  const versions = Object.entries(options.versions ?? {}).map(
+    ([node, own]) =>
+      [node, [own].flat().map((each) => recording(each as AnyProtocol, calls, hasClocks))] as const,
+  );
   const run = simulate(
     recording(protocol, calls, hasClocks) as never,
-    { ...options, ...clients, trace: false },
+    { ...options, ...clients, versions: Object.fromEntries(versions), trace: false },
     meter ?? undefined,
   );
   if (run.exception) return null;

@@ -12,7 +12,7 @@ import type { FullScenario, ServiceOptions } from "./options.ts";
 
 const settingKeys = [
   ...["specification", "nodes", "mix", "workload", "model", "targets", "calmAtMs", "recoverMs", "untilMs"],
-  ...["progress", "invariants", "vary", "wrongHistory", "wrong", "seeds", "harsh"],
+  ...["progress", "shrink", "invariants", "vary", "wrongHistory", "wrong", "seeds", "harsh"],
 ];
 
 const harshId = "harsh-faults";

@@ -2,6 +2,7 @@ import { type Meter, replay, type Run } from "@lightcone/simulation";
 import { isSameException } from "@lightcone/simulation/parts";
 import type { Failure } from "../../shrink/failure.ts";
 import { reduce } from "../../shrink/reduce.ts";
+import { earlierEnd } from "../../shrink/reductions/end.ts";
 import { Search } from "../../shrink/search.ts";
 import { noProgressIn, type Problem, type Rules, unsafeIn } from "./problem.ts";
 import type { Trial } from "./trial.ts";
@@ -45,7 +46,8 @@ export function smallest(
     shouldStop: () => spent > most.events,
     meter,
   });
-  reduce(search, isAbsence ? "only faults" : "not the nodes");
+  if (rules.scenario.shrink !== false) reduce(search, isAbsence ? "only faults" : "not the nodes");
+  else if (!isAbsence) earlierEnd(search);
   const small = replay(search.current); // the sentences of invariants are about the latest run
   const found = find(small);
   return found?.reason === problem.reason ? { run: small, problem: found } : { run, problem };

@@ -1,0 +1,91 @@
+import { fails } from "lightcone/checkers/judge";
+import { crash, type Run } from "lightcone/simulation";
+import { clusterChecks, type Roles, rolesIn, settledMs } from "../../checks/cluster.ts";
+import { cut } from "../../checks/scripts.ts";
+import { type Answer, inWords, viewAt, wrongView } from "../../checks/views.ts";
+
+export function checks(answer: Answer) {
+  /** Ends the run at this time, and expects the servers that began in these roles. */
+  const expecting = (untilMs: number, first: keyof Roles, second: keyof Roles | null) => ({
+    untilMs,
+    seeds: 3,
+    wrong(run: Run) {
+      const [roles, view] = [rolesIn(answer, run), viewAt(answer, run, untilMs)];
+      const [primary, backup] = [roles[first], second && roles[second]];
+      if (view.primary === primary && view.backup === backup) return null;
+      return wrongView(
+        view,
+        untilMs,
+        `${primary} should be the primary and ${backup ?? "nobody"} the backup`,
+      );
+    },
+  });
+
+  function vacancy(run: Run) {
+    const view = viewAt(answer, run, settledMs);
+    return view.primary && view.backup ? null : wrongView(view, settledMs, "both roles should be filled");
+  }
+
+  function unrest(run: Run) {
+    const [early, late] = [viewAt(answer, run, settledMs), viewAt(answer, run, 3_000)];
+    if (late.number !== early.number)
+      return wrongView(late, 3_000, `it had no reason to leave ${inWords(early)}`);
+    const { sent } = run.metrics;
+    return sent > 2_000
+      ? fails(`The idle nodes send ${sent} messages in 3 seconds. The limit is 2,000.`, { reason: "flood" })
+      : null;
+  }
+
+  return clusterChecks(answer, {
+    "first-view": {
+      sentence: "there is a primary and a backup within a second",
+      untilMs: settledMs,
+      seeds: 3,
+      wrong: vacancy,
+    },
+    "stable-view": {
+      sentence: "the view stays the same if single pings are lost",
+      plan: ({ primary }, seed) => ({
+        faults: [cut([primary], ["V"], 1_480 + 20 * seed, 1_500 + 20 * seed)],
+      }),
+      untilMs: 3_000,
+      seeds: 5,
+      wrong: unrest,
+    },
+    "backup-dies": {
+      sentence: "the spare replaces a dead backup",
+      plan: ({ backup }) => ({ faults: [crash(backup, { atMs: 1_100 })] }),
+      ...expecting(2_100, "primary", "spare"),
+    },
+    "primary-dies": {
+      sentence: "the backup replaces a dead primary",
+      plan: ({ primary }) => ({ faults: [crash(primary, { atMs: 1_100 })] }),
+      ...expecting(2_100, "backup", "spare"),
+    },
+    "no-spare": {
+      sentence: "a dead spare does not become the backup",
+      plan: ({ backup, spare }) => ({
+        faults: [crash(spare, { atMs: 1_100 }), crash(backup, { atMs: 2_000 })],
+      }),
+      ...expecting(3_000, "primary", null),
+    },
+    "spare-returns": {
+      sentence: "a server that pings again fills a vacancy",
+      plan: ({ backup, spare }) => ({
+        faults: [cut([spare], ["V"], 1_100, 3_000), crash(backup, { atMs: 2_000 })],
+      }),
+      ...expecting(4_000, "primary", "spare"),
+    },
+    "no-successor": {
+      sentence: "a spare does not replace a dead primary",
+      plan: ({ primary, backup, spare }) => ({
+        faults: [
+          cut([spare], ["V"], 1_100, 3_000),
+          crash(primary, { atMs: 2_000 }),
+          crash(backup, { atMs: 2_000 }),
+        ],
+      }),
+      untilMs: 4_000,
+    },
+  });
+}

@@ -1,0 +1,88 @@
+import { crash } from "lightcone/simulation";
+import { clusterChecks, settledMs, travels } from "../../checks/cluster.ts";
+import { append, blocked, busy, clients, cut, get, losses, put, requests } from "../../checks/scripts.ts";
+import type { Answer } from "../../checks/views.ts";
+
+const nodes = ["A", "B", "V"];
+
+export const checks = (answer: Answer) =>
+  clusterChecks(answer, {
+    serves: {
+      sentence: "clients can put, append and get, whichever server they ask first",
+      nodes,
+      plan: ({ primary, backup }) => ({
+        workload: requests(
+          [1_010, primary, put("a;")],
+          [1_100, backup, append("b;")],
+          [1_400, primary, get()],
+          [1_500, backup, get("y")],
+        ),
+      }),
+    },
+    failover: {
+      sentence: "a write survives the crash of the primary",
+      nodes,
+      plan: ({ primary, backup }) => ({
+        workload: requests([1_010, primary, append("a;")], [1_400, backup, get()]),
+        faults: [crash(primary, { atMs: 1_300 })],
+      }),
+    },
+    "backup-first": {
+      sentence: "no client learns of a write before the backup has it",
+      nodes,
+      plan: ({ primary, backup }) => ({
+        workload: requests([1_020, primary, append("a;")], [1_100, primary, get()], [1_400, backup, get()]),
+        faults: [
+          cut([primary], [backup], 1_010),
+          blocked(["c1"], nodes, 1_100, 3_500),
+          crash(primary, { atMs: 1_300 }),
+        ],
+      }),
+    },
+    "lost-forward": {
+      sentence: "a write ends although messages between the servers are lost",
+      nodes,
+      plan: ({ primary, backup }) => ({
+        workload: requests([1_020, primary, append("a;")], [2_000, primary, get()]),
+        faults: [blocked([primary], [backup], 1_010, 1_200), blocked([backup], [primary], 1_200, 1_500)],
+      }),
+    },
+    alone: {
+      sentence: "the primary goes on alone if the backup crashes",
+      nodes,
+      plan: ({ primary, backup }) => ({
+        workload: requests([1_020, primary, append("a;")], [2_200, primary, get()]),
+        faults: [crash(backup, { atMs: 1_010 })],
+      }),
+    },
+    "retry-after-failover": {
+      sentence: "a retry at the next primary takes effect once",
+      nodes,
+      plan: ({ primary, backup }) => ({
+        workload: requests([1_020, primary, append("a;")], [3_000, backup, get()]),
+        faults: [blocked(nodes, ["c1"], 1_010, 1_200), crash(primary, { atMs: 1_200 })],
+      }),
+    },
+    "only-operations": {
+      sentence: "old values stay where they are",
+      nodes,
+      plan: ({ primary }) => ({
+        workload: requests([1_010, primary, put("a large file", "y")], [2_500, primary, append("a;")]),
+      }),
+      wrong: travels("a large file", 2_400),
+    },
+    "same-order": {
+      sentence: "three busy clients see one store despite losses and a failover",
+      nodes,
+      seeds: 20,
+      untilMs: 5_200,
+      plan: ({ primary }, seed) => ({
+        workload: busy(seed % 4 === 1 ? 30 : 150),
+        faults: [
+          cut(clients, nodes, 0, settledMs + 1),
+          ...losses(seed, ["A", "B"], 1_100, 2_000),
+          crash(primary, { atMs: 2_000 }),
+        ],
+      }),
+    },
+  });

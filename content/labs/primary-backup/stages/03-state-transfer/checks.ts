@@ -1,0 +1,78 @@
+import { crash } from "lightcone/simulation";
+import { clusterChecks, servers } from "../../checks/cluster.ts";
+import { append, blocked, busy, cut, get, losses, requests } from "../../checks/scripts.ts";
+import type { Answer } from "../../checks/views.ts";
+
+export const checks = (answer: Answer) =>
+  clusterChecks(answer, {
+    "two-failovers": {
+      sentence: "a write survives two failovers",
+      plan: ({ primary, backup, spare }) => ({
+        workload: requests([1_010, primary, append("a;")], [3_400, spare, get()]),
+        faults: [crash(primary, { atMs: 1_300 }), crash(backup, { atMs: 3_300 })],
+      }),
+    },
+    "sessions-move": {
+      sentence: "a retry after two failovers takes effect once",
+      plan: ({ primary, backup, spare }) => ({
+        workload: requests([1_020, primary, append("a;")], [5_500, spare, get()]),
+        faults: [
+          blocked(servers, ["c1"], 1_010, 3_400),
+          blocked(["c1"], servers, 1_100, 3_400),
+          crash(primary, { atMs: 1_300 }),
+          crash(backup, { atMs: 3_300 }),
+        ],
+      }),
+    },
+    "lost-transfer": {
+      sentence: "a transfer ends although its messages are lost for a while",
+      plan: ({ primary, backup, spare }) => ({
+        workload: requests(
+          [1_010, primary, append("a;")],
+          [2_500, primary, append("b;")],
+          [4_000, primary, get()],
+        ),
+        faults: [
+          crash(backup, { atMs: 1_300 }),
+          blocked([primary], [spare], 1_300, 2_400),
+          blocked([spare], [primary], 2_400, 2_800),
+        ],
+      }),
+    },
+    "not-ready": {
+      sentence: "a backup without the data does not take over",
+      progress: false,
+      plan: ({ primary, backup, spare }) => ({
+        workload: requests([1_020, primary, append("a;")], [2_700, spare, get()]),
+        faults: [
+          cut([primary], [spare], 1_010),
+          crash(backup, { atMs: 1_300 }),
+          crash(primary, { atMs: 2_600 }),
+        ],
+      }),
+    },
+    "dies-in-transfer": {
+      sentence: "the primary goes on if the backup dies during the transfer",
+      plan: ({ primary, backup, spare }) => ({
+        workload: requests([1_020, primary, append("a;")], [2_700, primary, append("b;")]),
+        faults: [
+          cut([primary], [spare], 1_300),
+          crash(backup, { atMs: 1_300 }),
+          crash(spare, { atMs: 2_600 }),
+        ],
+      }),
+    },
+    "busy-transfer": {
+      sentence: "three busy clients see one store despite losses and two crashes",
+      seeds: 20,
+      untilMs: 6_300,
+      workload: busy(200),
+      plan: ({ primary, backup }, seed) => ({
+        faults: [
+          ...losses(seed, servers, 1_200, 2_000),
+          crash(seed % 2 === 0 ? primary : backup, { atMs: 1_100 }),
+          crash(seed % 2 === 0 ? backup : primary, { atMs: 3_100 }),
+        ],
+      }),
+    },
+  });

@@ -1,0 +1,22 @@
+import type { Answer } from "../../checks/applications.ts";
+import { append, cas, get, put } from "../../checks/operations.ts";
+import { every, mixed, storeChecks } from "../../checks/store.ts";
+
+export const checks = (answer: Answer) =>
+  storeChecks(answer, {
+    "put-and-get": {
+      sentence: 'get returns the latest put of its key, or "" if there is none',
+      scripts: {
+        c1: every(5, put("x", "1"), get("x"), get("y"), put("y", "2"), get("x"), put("x", ""), get("x")),
+      },
+    },
+    append: {
+      sentence: "append returns the whole new value",
+      scripts: { c1: every(5, append("x", "a;"), append("x", "b;"), append("x", "b;"), get("x")) },
+    },
+    cas: {
+      sentence: "cas changes only the expected value",
+      scripts: { c1: every(5, cas("x", "", "1"), cas("x", "", "2"), get("x"), cas("x", "1", "3"), get("x")) },
+    },
+    "three-clients": { sentence: "three clients see one store", scripts: mixed, seeds: 10 },
+  });
