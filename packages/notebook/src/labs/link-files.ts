@@ -81,6 +81,12 @@ export function cellOf(path: string, { source, cell }: Module): CellText {
   return {
     id: path,
     source: `${linked} const ${exportsName(path)} = _exports;`,
-    privateNames: cell.declares.map(({ name }) => name),
+    privateNames: [
+      ...cell.declares.map(({ name }) => name),
+      ...cell.imports
+        .filter(isRelative)
+        .flatMap(valuesIn)
+        .map(({ local }) => local),
+    ],
   };
 }

@@ -1,0 +1,154 @@
+import { fails } from "lightcone/checkers/judge";
+import { uniform } from "lightcone/simulation";
+import { type Answer, type Cluster, read, write, writes } from "../../checks/cluster.ts";
+import type { Director } from "../../checks/director.ts";
+import { directed, networkFaults, onlyWrites, random } from "../../checks/scenarios.ts";
+import { messagesOf } from "../../checks/traffic.ts";
+
+/** Gives an old leader wrong entries and the others right ones. Then it meets the server that has not led yet. */
+function diverge(d: Director, [shared, wrong, right]: readonly [number, number, number]) {
+  d.perform(d.leader(), ...writes("x", shared));
+  const old = d.leader();
+  const { lastIndex: common, term } = d.cluster(old);
+  d.connect(d.except(old));
+  d.flood(old, writes("lost", wrong));
+  const second = d.leader(d.except(old));
+  const [third] = d.except(old, second);
+  d.flood(second, writes("y", right));
+  d.reach((cluster) => cluster(third).commitIndex >= Math.max(common + 1, cluster(second).lastIndex), 15_000);
+  d.connect([old, third]);
+  return { old, common, term, leader: d.leader([old, third]) };
+}
+
+/** A leader shares entries with one follower, loses them, and is elected again without hearing from that follower. */
+function reelect(d: Director, { holdsReplies }: { holdsReplies: boolean }) {
+  const a = d.leader();
+  const [b, c, ...voters] = d.except(a);
+  d.perform(a, write("x", 1));
+  d.connect([a, b]);
+  const release = holdsReplies ? d.hold(b, a, 12) : null;
+  d.flood(a, writes("lost", 12));
+  // A leader that appends one batch per heartbeat needs several of them for a long log.
+  if (!holdsReplies) for (const prefix of ["p", "q", "r", "s"]) d.flood(a, writes(prefix, 1));
+  d.connect([c, ...voters]);
+  d.perform(d.leader([c, ...voters]), write("x", 2));
+  d.connect(d.except(b));
+  d.catchUp(d.except(b));
+  const followers = [c, ...voters].filter((node) => d.cluster(node).role !== "leader").slice(0, 2);
+  d.elect(a, followers);
+  d.connect([a, followers[0]!]);
+  d.flood(a, writes("z", d.variant(1, 12)));
+  release?.();
+  d.wait(300);
+}
+
+export const checks = (answer: Answer) => ({
+  repair: directed(answer, {
+    sentence: "committed entries survive a change of leader, and conflicting entries are replaced",
+    nodes: [3],
+    seeds: 24,
+    script(d) {
+      const lengths = d.variant<[number, number, number]>(
+        [1, 0, 2],
+        [1, 6, 2],
+        [10, 3, 4],
+        [2, 8, 1],
+        [17, 2, 1],
+        [35, 6, 3],
+      );
+      const { leader } = diverge(d, lengths);
+      d.wait(150);
+      d.perform(leader, write("z", 1), read("x1"));
+      d.heal();
+      d.catchUp();
+    },
+  }),
+
+  "outdated-candidate": directed(answer, {
+    sentence: "a candidate with an outdated log gets no vote, and does not stop a better one",
+    nodes: [3],
+    seeds: 12,
+    script(d) {
+      const leader = d.leader();
+      const [behind, ahead] = d.except(leader);
+      d.perform(leader, write("x", 1));
+      d.connect([leader, ahead]);
+      d.perform(leader, write("x", 2));
+      d.wait(700);
+      d.connect([behind, d.variant(ahead, leader)]);
+      d.perform(d.leader([behind, d.variant(ahead, leader)]), write("y", 1));
+    },
+  }),
+
+  "figure-8": directed(answer, {
+    sentence: "an entry of an earlier term is not committed by counting its copies",
+    nodes: [5],
+    seeds: 12,
+    script(d) {
+      const a = d.leader();
+      const [b, c, voter, e] = d.except(a);
+      d.wait(150);
+      d.connect([a, b]);
+      d.flood(a, writes("x", d.variant(1, 20, 70)));
+      d.elect(e, [c, voter]);
+      d.connect();
+      d.flood(e, writes("y", 1));
+      d.elect(a, [b, c]);
+      const { commitIndex } = d.cluster(a);
+      d.seek((cluster) => cluster(a).commitIndex > commitIndex, 500);
+      d.connect([c, voter, e]);
+      d.perform(d.leader([c, voter, e]), write("z", 1));
+    },
+  }),
+
+  "second-term": directed(answer, {
+    sentence: "a leader that is elected again forgets what its followers had",
+    nodes: [5],
+    seeds: 8,
+    script: (d) => reelect(d, { holdsReplies: false }),
+  }),
+
+  "late-replies": directed(answer, {
+    sentence: "a leader ignores confirmations from its earlier term",
+    nodes: [5],
+    seeds: 8,
+    script: (d) => reelect(d, { holdsReplies: true }),
+  }),
+
+  "long-conflict": directed(answer, {
+    sentence: "a leader quickly finds the place where a log diverges",
+    nodes: [3],
+    seeds: 4,
+    links: { latency: uniform({ betweenMs: [19, 20] }) },
+    script(d) {
+      const { old, leader, common, term } = diverge(d, [1, d.variant(120, 0), 120]);
+      const sinceMs = d.nowMs;
+      const isRepaired = (cluster: Cluster) => {
+        const { log, snapshotIndex } = cluster(old);
+        return snapshotIndex > common || (log[common - snapshotIndex]?.term ?? 0) > term;
+      };
+      const task = `to repair the log of ${old} at index ${common + 1}`;
+      d.expect(
+        "slow repair",
+        isRepaired,
+        () => `The new leader ${leader} needed more than 2 seconds ${task}.`,
+        2_000,
+      );
+      d.verdict = (run) => {
+        const { length } = messagesOf(run).filter(
+          ({ from, to, atMs }) => from === leader && to === old && atMs >= sinceMs && atMs < d.nowMs - 20,
+        );
+        const says = `The new leader ${leader} needed ${length} messages ${task}. The limit is 60.`;
+        return length > 60 ? fails(says, { reason: "slow repair" }) : null;
+      };
+    },
+  }),
+
+  "random-leaders": random(answer, {
+    sentence: "logs stay safe under random partitions, and writes go on afterward",
+    nodes: [3, 5],
+    seeds: 60,
+    harsh: networkFaults,
+    mix: onlyWrites,
+  }),
+});

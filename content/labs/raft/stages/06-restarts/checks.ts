@@ -1,0 +1,84 @@
+import { type Answer, cas, read, write, writes } from "../../checks/cluster.ts";
+import { allFaults, directed, onlyWrites, random } from "../../checks/scenarios.ts";
+
+export const checks = (answer: Answer) => ({
+  "power-cut": directed(answer, {
+    sentence: "answered writes survive a power cut",
+    nodes: [3, 5, 1],
+    seeds: 6,
+    script(d) {
+      for (const key of ["x", "y"]) {
+        d.perform(d.leader(), write(key, 1), cas(key, 1, 2), write("z", key));
+        d.reboot(d.nodes);
+      }
+      d.perform(d.leader(), write("w", 1), read("x"), read("y"), read("z"));
+      d.catchUp();
+    },
+  }),
+
+  "durable-votes": directed(answer, {
+    sentence: "a vote is on disk before it counts",
+    nodes: [3],
+    seeds: 18,
+    script(d) {
+      const pair = ["A", "B"];
+      d.connect(pair);
+      d.reach((cluster) => cluster("A").votedFor === "B" || cluster("B").votedFor === "A");
+      const [voter, candidate] =
+        d.cluster("A").votedFor === "B" ? (["A", "B"] as const) : (["B", "A"] as const);
+      const moment = d.variant("voting", "winning", "counted");
+      if (moment !== "voting") d.reach((cluster) => cluster(candidate).role === "leader");
+      d.reboot([moment === "winning" ? candidate : voter]);
+      d.leader(pair);
+    },
+  }),
+
+  "durable-entries": directed(answer, {
+    sentence: "an entry is on disk before it counts",
+    nodes: [3],
+    seeds: 12,
+    script(d) {
+      const leader = d.leader();
+      const [follower, third] = d.except(leader);
+      d.crash(third);
+      d.perform(leader, write("x", 1));
+      const { lastIndex } = d.cluster(leader);
+      d.request("c1", leader, [write("y", 1)]);
+      const [node, fact] = d.variant<[string, "lastIndex" | "commitIndex"]>(
+        [follower, "lastIndex"],
+        [leader, "commitIndex"],
+        [leader, "lastIndex"],
+      );
+      d.reach((cluster) => cluster(node)[fact] > lastIndex);
+      d.reboot([node]);
+      d.results();
+    },
+  }),
+
+  "durable-repair": directed(answer, {
+    sentence: "an entry that replaces another is on disk before it counts",
+    nodes: [3],
+    seeds: 6,
+    script(d) {
+      const old = d.leader();
+      d.perform(old, write("x", 1));
+      d.connect(d.except(old));
+      d.flood(old, writes("lost", d.variant(1, 2, 4)));
+      const leader = d.leader(d.except(old));
+      d.connect([old, leader]);
+      d.request("c1", leader, [write("y", 1)]);
+      const { lastIndex } = d.cluster(leader);
+      d.reach((cluster) => cluster(leader).commitIndex > lastIndex);
+      d.reboot([old]);
+      d.results();
+    },
+  }),
+
+  "random-restarts": random(answer, {
+    sentence: "promises survive random restarts, and writes go on afterward",
+    nodes: [3, 3, 5],
+    seeds: 60,
+    harsh: allFaults,
+    mix: onlyWrites,
+  }),
+});

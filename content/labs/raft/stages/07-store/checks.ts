@@ -1,0 +1,106 @@
+import { type Answer, cas, read, write } from "../../checks/cluster.ts";
+import type { Director } from "../../checks/director.ts";
+import { allFaults, allOperations, directed, random } from "../../checks/scenarios.ts";
+
+/** A leader commits a request with one follower, and is cut off before that follower learns of the commit. */
+function commitInSecret(d: Director, operation: unknown) {
+  const old = d.leader();
+  const [heir] = d.except(old);
+  d.perform(old, write("x", 1));
+  d.catchUp();
+  const { lastIndex } = d.cluster(old);
+  d.connect([old, heir]);
+  d.request("c2", old, [operation]);
+  d.reach((cluster) => cluster(old).commitIndex > lastIndex);
+  d.stepBack();
+  d.connect(d.except(old));
+  return { old, heir };
+}
+
+export const checks = (answer: Answer) => ({
+  "replaced-leader": directed(answer, {
+    sentence: "a leader that has been replaced gives no stale results",
+    nodes: [3],
+    seeds: 16,
+    script(d) {
+      const old = d.leader();
+      d.perform(old, write("x", 1));
+      // Late replies must not convince the old leader that it still has a majority.
+      const release = d.hold(d.except(old)[0], old, 2);
+      d.wait(110);
+      d.connect(d.except(old));
+      d.perform(d.leader(d.except(old)), write("x", 2));
+      d.request("c2", old, [read("x")], 500);
+      d.request("c3", old, [cas("x", 2, 3)], 500);
+      d.wait(10);
+      release();
+      d.wait(300);
+    },
+  }),
+
+  "fresh-leader": directed(answer, {
+    sentence: "a new leader's first read sees every answered write",
+    nodes: [3],
+    seeds: 12,
+    script(d) {
+      const { heir } = commitInSecret(d, write("x", 2));
+      d.reach((cluster) => cluster(heir).role === "leader");
+      d.perform(heir, read("x"));
+    },
+  }),
+
+  "replaced-entry": directed(answer, {
+    sentence: "a request whose entry is replaced does not get another request's result",
+    nodes: [3],
+    seeds: 8,
+    script(d) {
+      const old = d.leader();
+      d.perform(old, write("x", 1));
+      d.connect(d.except(old));
+      d.request("c2", old, [write("y", 1)], 10_000);
+      d.request("c3", old, [write("z", 1)], 10_000);
+      d.perform(d.leader(d.except(old)), write("x", 2), write("x", 3));
+      d.heal();
+      d.catchUp();
+      d.wait(20);
+      d.perform(d.leader(), read("y"), read("z"));
+    },
+  }),
+
+  "retry-elsewhere": directed(answer, {
+    sentence: "a retry at the next leader is answered, and takes no second effect",
+    nodes: [3],
+    seeds: 8,
+    script(d) {
+      const { old, heir } = commitInSecret(d, cas("x", 1, 2));
+      d.block([old], ["c2"]);
+      d.results();
+      d.perform(heir, read("x"));
+    },
+  }),
+
+  "slow-commit": directed(answer, {
+    sentence: "a request that arrives again before it is committed takes effect once",
+    nodes: [3],
+    seeds: 6,
+    links: { duplication: 0.5 },
+    script(d) {
+      const leader = d.leader();
+      for (const client of ["c1", "c2"])
+        d.request(
+          client,
+          leader,
+          [null, 1, 2, 3, 4, 5].map((from, i) => cas(client, from, i + 1)),
+        );
+      d.results();
+    },
+  }),
+
+  "random-operations": random(answer, {
+    sentence: "the store is linearizable under all faults together",
+    nodes: [3, 3, 5],
+    seeds: 120,
+    harsh: allFaults,
+    mix: allOperations,
+  }),
+});
