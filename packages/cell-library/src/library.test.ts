@@ -66,9 +66,12 @@ const endless = {
 };
 
 describe("long work", () => {
-  it("an endless exploration reports progress, and ends at its line when its budget is used up", () => {
-    const { error, events, progress } = run(endless.explore, 50_000);
-    expect(error).toMatchObject({ kind: "budget", line: 2 });
+  it("an endless exploration reports progress, and returns what it has found when its budget is used up", () => {
+    const { error, outputs, events, progress } = run(endless.explore, 50_000);
+    expect(error).toBeNull();
+    expect(outputs).toMatchObject([
+      { shown: { data: { verdict: { kind: "unknown", limit: "the cell's budget of events" } } } },
+    ]);
     expect(events).toBe(50_000);
     expect(progress.length).toBeGreaterThan(2);
     expect(progress.toSorted((a, b) => a - b)).toEqual(progress);
@@ -86,11 +89,11 @@ describe("long work", () => {
       import { bySweep, shrink } from "@lightcone/checkers";
       const model = systemModel({ timing: asynchronous({ medianMs: 20 }) });
       const options = { nodes: 3, model, until: { timeMs: 900 } };`;
-    for (const tail of [
-      "shrink(simulate(ping({ timeoutMs: 30 }), { ...options, seed: 5 }));",
-      "bySweep(options, { count: 1000 })(ping({ timeoutMs: 100000 }));",
-    ])
-      expect([tail, run(`${head}\n${tail}`, 500).error]).toMatchObject([tail, { kind: "budget", line: 6 }]);
+    const shrinking = `const small = shrink(simulate(ping({ timeoutMs: 30 }), { ...options, seed: 5 }));
+      small.isOutOfBudget && !small.complete && small.after.events < small.before.events`;
+    expect(run(`${head}\n${shrinking}`, 500)).toMatchObject({ error: null, outputs: [{ text: "true" }] });
+    const sweeping = "bySweep(options, { count: 1000 })(ping({ timeoutMs: 100000 }));";
+    expect(run(`${head}\n${sweeping}`, 500).error).toMatchObject({ kind: "budget", line: 6 });
   });
 
   it("checking a history uses the budget for its configurations", () => {

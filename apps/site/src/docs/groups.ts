@@ -45,6 +45,7 @@ export const guideGroups = [
       "checking",
       "histories",
       "shrinking",
+      "testing-a-service",
       "mutants-and-trials",
       "exploration",
       "large-explorations",

@@ -1,6 +1,6 @@
 import { causalPast, type Execution } from "@lightcone/simulation";
 import { listed, ms } from "../shrink/story/words.ts";
-import { changesOf } from "./changes.ts";
+import { type Change, changesOf } from "./changes.ts";
 import { eventWords } from "./event-words.ts";
 
 /** An event that led to a failure: its index in the execution, and a sentence. */
@@ -90,9 +90,11 @@ function notableChanges(execution: Execution, event: number): number[] {
   const alone = new Map<string, number>();
   for (const { changes } of steps)
     if (changes.length === 1) alone.set(changes[0]!.path, (alone.get(changes[0]!.path) ?? 0) + 1);
+  const isRare = ({ path }: Change) => (alone.get(path) ?? 0) < 6;
   const changing = steps.filter(({ changes }) => changes.length > 0);
-  const notable = changing.filter(({ changes }) => changes.some(({ path }) => (alone.get(path) ?? 0) < 6));
-  return (notable.length > 0 ? notable : changing).map(({ i }) => i);
+  const notable = changing.filter(({ changes }) => changes.some(isRare));
+  const isItselfNotable = changesOf(execution, event).some(isRare);
+  return (notable.length > 0 || isItselfNotable ? notable : changing).map(({ i }) => i);
 }
 
 function latestCut({ cuts, events, nodes }: Execution, failing: number): Cause[] {

@@ -1,4 +1,4 @@
-/** The entry point for the tests of exercises. It decides whether an answer is right and returns the evidence. */
+/** The entry point for the tests of exercises and services. It decides whether an answer is right and returns the evidence. */
 export {
   type Check,
   type Checks,

@@ -90,7 +90,7 @@ export const judging = (verbs: Verbs) => ({
    * earlier failing seeds first, stops at the first failure and shrinks it.
    *
    * @example
-   * const { reply } = effects();
+   * const { reply } = effects<never>();
    * const countsRetries = defineProtocol<number, never, never>({
    *   name: "counter",
    *   init: () => [0],

@@ -5,12 +5,18 @@ import { tally } from "./fixtures/tally.ts";
 import { judge, overSeeds, serviceModel } from "./index.ts";
 
 const mix = [{ operation: { f: "add", value: 1 } }];
-const options = { nodes: 2, model: serviceModel(2), workload: closedLoop({ clients: 2, operations: 5, retries: 3, mix }) };
+const options = {
+  nodes: 2,
+  model: serviceModel(2),
+  workload: closedLoop({ clients: 2, operations: 5, retries: 3, mix }),
+};
 const faults = ["A", "B"].flatMap((node) => [crash(node, { atMs: 20 }), restart(node, { atMs: 30 })]);
 
 it("a check shows the smallest run in which a handler throws", () => {
   const fragile = { ...tally, onRestart: (disk) => disk.missing.field };
-  const [finding] = judge({ runs: () => overSeeds(fragile, { ...options, faults }, { from: 7, count: 3 }) }).findings;
+  const [finding] = judge({
+    runs: () => overSeeds(fragile, { ...options, faults }, { from: 7, count: 3 }),
+  }).findings;
   expect(finding).toMatchObject({ code: "throws", seed: 7, thrown: { during: { handler: "onRestart" } } });
   expect(finding.shows.data.events.map(({ kind }) => kind)).toEqual(["start", "crash", "restart"]);
 });
@@ -18,14 +24,23 @@ it("a check shows the smallest run in which a handler throws", () => {
 it("overSeeds can stop at the first wrong run", () => {
   const seen = new Set();
   const wrong = ({ options: { seed } }) => (seen.add(seed).size < 3 ? null : "it is wrong");
-  expect(overSeeds(tally, options, { count: 50, wrong, stopAtFailure: true }).says).toBe("With seed 3: it is wrong.");
+  expect(overSeeds(tally, options, { count: 50, wrong, stopAtFailure: true }).says).toBe(
+    "With seed 3: it is wrong.",
+  );
   expect([...seen]).toEqual([1, 2, 3]);
 });
 
 it("shrinking too few replies keeps the clients, the duration and the restart", () => {
-  const stuck = { ...tally, onRequest: (state, ...rest) => (state.hasRestarted ? [state] : tally.onRequest(state, ...rest)) };
+  const stuck = {
+    ...tally,
+    onRequest: (state, ...rest) => (state.hasRestarted ? [state] : tally.onRequest(state, ...rest)),
+  };
   const hasTooFew = ({ history }) => history.filter(({ kind }) => kind === "ok").length < 10;
   const { run } = shrink(simulate(stuck, { ...options, faults }), hasTooFew);
-  expect(run.options).toMatchObject({ faults: faults.slice(0, 2), workload: options.workload, untilMs: 10_000 });
+  expect(run.options).toMatchObject({
+    faults: faults.slice(0, 2),
+    workload: options.workload,
+    untilMs: 10_000,
+  });
   expect(hasTooFew(simulate(tally, { ...options, faults: run.options.faults }))).toBe(false);
 });

@@ -1,4 +1,4 @@
-/** The entry point `lightcone/node`: explorations and sweeps on all cores. */
+/** The entry point `lightcone/node`: explorations and sweeps on all cores, and a file of failing seeds. */
 export { exploreOverCores, type ExploreOverCores } from "./explore-over-cores.ts";
 export type { ExplorationExport } from "./load-exploration.ts";
 export { sweepOverCores, type OverCores, type SweepExport } from "./sweep-over-cores.ts";

@@ -14,10 +14,13 @@ it("a file of seeds begins empty, and keeps what is written", () => {
   expect(seedFile(path).read()).toEqual({ crash: [17] });
 });
 
-it.each(["utf8", "utf16le"] as const)("it may be saved as %s with a byte order mark, but must hold seeds", (encoding) => {
-  const path = join(folder, encoding);
-  writeFileSync(path, '\uFEFF{ "crash": [4] }\r\n', encoding);
-  expect(seedFile(path).read()).toEqual({ crash: [4] });
-  writeFileSync(path, '\uFEFF{ "name": "my-project" }', encoding);
-  expect(() => seedFile(path).read()).toThrow("is not a file of seeds");
-});
+it.each(["utf8", "utf16le"] as const)(
+  "it may be saved as %s with a byte order mark, but must hold seeds",
+  (encoding) => {
+    const path = join(folder, encoding);
+    writeFileSync(path, '\uFEFF{ "crash": [4] }\r\n', encoding);
+    expect(seedFile(path).read()).toEqual({ crash: [4] });
+    writeFileSync(path, '\uFEFF{ "name": "my-project" }', encoding);
+    expect(() => seedFile(path).read()).toThrow("is not a file of seeds");
+  },
+);

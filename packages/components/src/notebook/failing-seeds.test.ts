@@ -12,8 +12,11 @@ it("the next run gets the failing seeds, and a question gets those of the run th
   expect(seeds.forRun("other")).toEqual({});
 });
 
-it.each([null, { findings: 1 }, { findings: [null, { seed: "1" }] }])("the judgment %j has no seeds", (data) => {
-  const seeds = rememberFailingSeeds();
-  seeds.learn("test", judged(data));
-  expect(seeds.forRun("test")).toEqual({});
-});
+it.each([null, { findings: 1 }, { findings: [null, { seed: "1" }] }])(
+  "the judgment %j has no seeds",
+  (data) => {
+    const seeds = rememberFailingSeeds();
+    seeds.learn("test", judged(data));
+    expect(seeds.forRun("test")).toEqual({});
+  },
+);

@@ -61,6 +61,26 @@ export const checks = (answer: Answer) =>
         faults: [crash("V", { atMs: 1_100 })],
       }),
     },
+    "same-roles-again": {
+      sentence: "messages from an earlier view with the same two servers do no harm",
+      nodes: ["A", "B", "V"],
+      model: {
+        ...model,
+        links: links({
+          ...model.links,
+          duplication: 1,
+          stragglers: { share: 0.15, betweenMs: [1_000, 2_500] },
+          calmAtMs: 1_800,
+        }),
+      },
+      workload: busy(150),
+      plan: ({ primary, backup }) => ({
+        faults: [cut([backup], ["V"], 1_800, 2_600), crash(primary, { atMs: 4_600 })],
+      }),
+      untilMs: 6_000,
+      progress: false, // late pings may have swapped the roles, so the crash can be fatal
+      seeds: 5,
+    },
     "late-copies": {
       ...stormy,
       sentence: "late copies of messages do no harm while the views change",

@@ -28,18 +28,27 @@ describe("testService", () => {
   it("passes a correct service, also if a fault picks its node during the run", () => {
     const busiest = (nodes) => nodes.find(({ state }) => state.sum > 0).id;
     const scenarios = { "cut off": { faults: [isolate(busiest, { atMs: 900, forMs: 4_000 })] } };
-    expect(testService(tally, { ...usual, scenarios }).findings.map(({ says }) => says)).toEqual(["In 1 run.", "In 10 runs."]);
+    expect(testService(tally, { ...usual, scenarios }).findings.map(({ says }) => says)).toEqual([
+      "In 1 run.",
+      "In 10 runs.",
+    ]);
   });
 
   it("stops at a wrong history, and tells the restart that caused it", () => {
     const judgment = testService(forgetful, { ...usual, scenarios: { restarts: { harsh: ["restarts"] } } });
-    expect(judgment.findings).toMatchObject([{ reason: "not linearizable", seed: 1 }, { passes: false, skipped: true }]);
+    expect(judgment.findings).toMatchObject([
+      { reason: "not linearizable", seed: 1 },
+      { passes: false, skipped: true },
+    ]);
     expect(judgment.findings[0].shows.data.total).toBeLessThan(30);
     expect(judgmentText(judgment)).toContain("A restarts after a crash: sum 1 → 0");
   });
 
   it("shrinks missing progress to a run that a correct service passes", () => {
-    const stuck = { ...tally, onRequest: (state, ...rest) => (state.hasRestarted ? [state] : serve(state, ...rest)) };
+    const stuck = {
+      ...tally,
+      onRequest: (state, ...rest) => (state.hasRestarted ? [state] : serve(state, ...rest)),
+    };
     const { reason, run, wrong } = failureOf(stuck);
     expect(reason).toBe("no progress");
     expect(run.options.faults.map(({ kind }) => kind)).toEqual(["crash", "restart"]);
@@ -50,7 +59,8 @@ describe("testService", () => {
   it("gives each run of an invariant a new memory, and quotes its sentence about the shrunk run", () => {
     const grows = () => {
       let highest = 0;
-      return ({ node, after: { sum } }) => node !== "A" || sum === (highest = Math.max(highest, sum)) || `It was ${highest}.`;
+      return ({ node, after: { sum } }) =>
+        node !== "A" || sum === (highest = Math.max(highest, sum)) || `It was ${highest}.`;
     };
     expect(testService(tally, { ...usual, harsh: ["loss"], invariants: { grows } }).passes).toBe(true);
     expect(failureOf(forgetful, { invariants: { grows } }).says).toBe("“grows” is violated. It was 1.");
@@ -72,15 +82,33 @@ describe("testService", () => {
   it.each([
     ["does nothing", "no progress", { onRequest: (state) => [state] }],
     ["refuses everything", "no progress", { onRequest: (state, { id }) => [state, refuse(id, "no")] }],
-    ["shares a variable", "impure", { init: () => [(shared = 0)], onRequest: (state, { id, operation }) => [state, reply(id, (shared += operation.value ?? 0))] }],
-    ["stops the time", "too many events", { init: () => [0, setTimer("spin", { afterMs: 0 })], onTimer: { spin: () => [0, setTimer("spin", { afterMs: 0 })] } }],
+    [
+      "shares a variable",
+      "impure",
+      {
+        init: () => [(shared = 0)],
+        onRequest: (state, { id, operation }) => [state, reply(id, (shared += operation.value ?? 0))],
+      },
+    ],
+    [
+      "stops the time",
+      "too many events",
+      {
+        init: () => [0, setTimer("spin", { afterMs: 0 })],
+        onTimer: { spin: () => [0, setTimer("spin", { afterMs: 0 })] },
+      },
+    ],
   ])("fails a service that %s", (_, reason, handlers) => {
     const vary = () => ({ until: { events: 2_000 } });
     expect(failureOf({ ...tally, ...handlers }, { harsh: [], vary }).reason).toBe(reason);
   });
 
   it("does not pass an undecided history", () => {
-    vi.mocked(checkLinearizability).mockReturnValue({ kind: "unknown", limit: { name: "steps", value: 1 }, why: "" });
+    vi.mocked(checkLinearizability).mockReturnValue({
+      kind: "unknown",
+      limit: { name: "steps", value: 1 },
+      why: "",
+    });
     const { reason } = failureOf(tally);
     vi.mocked(checkLinearizability).mockRestore();
     expect(reason).toBe("undecided");
@@ -93,7 +121,9 @@ describe("testService", () => {
 
   it("lets a scenario do without progress", () => {
     const faults = [crash("A", { atMs: 100 })];
-    expect(failureOf(tally, { scenarios: { safe: { faults, progress: false }, live: { faults } } }).id).toBe("live");
+    expect(failureOf(tally, { scenarios: { safe: { faults, progress: false }, live: { faults } } }).id).toBe(
+      "live",
+    );
   });
 
   it.each([
