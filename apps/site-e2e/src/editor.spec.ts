@@ -141,8 +141,8 @@ test.describe("in the light editor", () => {
     await cell.write(
       'import { explore } from "@lightcone/checkers"; explore({ initial: [0], next: (state: number) => [{ label: "more", state: state + 1 }] });',
     );
-    await cell.run(/failed at line 1/);
-    await expect(cell.locator.locator(".lc-output")).toContainText("The budget of 20,000");
+    await cell.run();
+    await expect(cell.locator.locator(".lc-output")).toContainText("the cell's budget of events");
     await cell.write('String("alive");');
     await cell.run();
   });

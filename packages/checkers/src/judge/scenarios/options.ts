@@ -8,6 +8,7 @@ import type {
   SystemModel,
   Workload,
 } from "@lightcone/simulation";
+import type { Limit } from "../../linearizability/allowance.ts";
 import type { AnySpecification } from "../../specifications/specification.ts";
 import type { Failure } from "../finding.ts";
 import type { SeedChoice } from "../seed-choice.ts";
@@ -17,6 +18,8 @@ import type { Invariant } from "./invariants.ts";
 export type ServiceSetting<State> = {
   /** The history must be linearizable for this object. Null if other checks judge the history. */
   readonly specification?: AnySpecification | null;
+  /** When the check of a history gives up, as in `checkLinearizability`. The test then fails. */
+  readonly limit?: Limit;
   /** Default 3. */
   readonly nodes?: SimulateOptions["nodes"] | ((seed: number) => SimulateOptions["nodes"]);
   /** The operations of three clients that retry every 200 ms and follow redirects. Most specifications have a default. */

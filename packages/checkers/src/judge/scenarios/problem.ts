@@ -70,14 +70,15 @@ function wrongHistoryIn(run: Run, { scenario: { wrongHistory } }: Rules): Proble
   };
 }
 
-function illegalHistoryIn(run: Run, { scenario: { specification }, meter }: Rules): Problem | null {
+function illegalHistoryIn(
+  run: Run,
+  { scenario: { specification, limit = {} }, meter }: Rules,
+): Problem | null {
   if (!specification) return null;
-  const verdict = checkLinearizability(specification, run.history, {}, meter);
+  const verdict = checkLinearizability(specification, run.history, { limit }, meter);
   if (verdict.kind === "ok") return null;
-  if (verdict.kind === "unknown") {
-    const says = `The history is too hard to check: the search stopped at ${verdict.limit.value} ${verdict.limit.name}. Use fewer clients, or more retries, so that fewer operations overlap.`;
-    return { kind: "other", reason: "undecided", says };
-  }
+  if (verdict.kind === "unknown")
+    return { kind: "other", reason: "undecided", says: `The history could not be checked. ${verdict.why}` };
   const { why, blocking } = verdict.evidence;
   const dirty = run.history.some(({ kind }) => kind === "fail") ? dirtyRead(run.history) : null;
   const anomaly = dirty ? `This is a dirty read: ${dirty.sentence}.` : appendAnomaly(run.history, blocking);

@@ -12,7 +12,7 @@ import type { FullScenario, ServiceOptions } from "./options.ts";
 
 const settingKeys = [
   ...["specification", "nodes", "mix", "workload", "model", "targets", "calmAtMs", "recoverMs", "untilMs"],
-  ...["progress", "shrink", "invariants", "vary", "wrongHistory", "wrong", "seeds", "harsh"],
+  ...["limit", "progress", "shrink", "invariants", "vary", "wrongHistory", "wrong", "seeds", "harsh"],
 ];
 
 const harshId = "harsh-faults";

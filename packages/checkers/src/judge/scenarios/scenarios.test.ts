@@ -1,12 +1,9 @@
 import { closedLoop, crash, effects, isolate, optionsOf, simulate } from "@lightcone/simulation";
 import { originOf } from "@lightcone/simulation/parts";
-import { describe, expect, it, vi } from "vitest";
-import { checkLinearizability } from "../../linearizability/check-linearizability.ts";
+import { describe, expect, it } from "vitest";
 import { counter } from "../../specifications/counter.ts";
 import { tally } from "../fixtures/tally.ts";
 import { judge, judging, judgmentText, serviceChecks, testService, verbs } from "../index.ts";
-
-vi.mock("../../linearizability/check-linearizability.ts", { spy: true });
 
 const { reply, refuse, setTimer } = effects();
 const usual = { specification: counter, seeds: 10 };
@@ -104,14 +101,7 @@ describe("testService", () => {
   });
 
   it("does not pass an undecided history", () => {
-    vi.mocked(checkLinearizability).mockReturnValue({
-      kind: "unknown",
-      limit: { name: "steps", value: 1 },
-      why: "",
-    });
-    const { reason } = failureOf(tally);
-    vi.mocked(checkLinearizability).mockRestore();
-    expect(reason).toBe("undecided");
+    expect(failureOf(tally, { limit: { configurations: 1 } }).reason).toBe("undecided");
   });
 
   it("does not pass if the clients finish before the faults end", () => {
