@@ -1,0 +1,99 @@
+import type { Page } from "@playwright/test";
+import { expect, test } from "../course.ts";
+import { addCode, button } from "./notebook.ts";
+
+test.use({ isLight: true });
+
+/** A register whose fifth request is refused, but takes effect. It ticks, so that its runs are long. */
+const register = `import { asynchronous, closedLoop, crashStop, defineProtocol, effects, systemModel } from "lightcone/simulation";
+const { reply, refuse, send, setTimer } = effects();
+const tick = setTimer("tick", { afterMs: 40 });
+const store = (mostTicks) => defineProtocol({
+  name: "store",
+  init: () => [{ value: null, requests: 0, ticks: 0 }, tick],
+  onTimer: { tick: (s, { peers }) => [{ ...s, ticks: s.ticks + 1 }, tick, ...peers.map((to) => send(to, { type: "Beat" }))] },
+  onMessage: { Beat: (s) => [s] },
+  onRequest: (s, { id, operation: { f, value = s.value } }) =>
+    [{ ...s, value, requests: s.requests + 1 }, s.requests === 4 ? refuse(id) : reply(id, f === "read" ? value : null)],
+  always: { "few ticks": (nodes) => nodes.every(({ state }) => state.ticks < mostTicks) },
+});
+const options = {
+  nodes: 2,
+  model: systemModel({ timing: asynchronous(), failures: crashStop({ f: 1 }) }),
+  workload: closedLoop({ clients: 1, operations: 8, mix: [{ operation: (n) => (n % 2 ? { f: "write", value: n } : { f: "read" }) }] }),
+  until: { timeMs: 1_000 },
+};`;
+
+const runLast = (page: Page) => button(page, "Run").last().click();
+const panel = (page: Page) => page.getByRole("region", { name: "Selected moment", exact: true });
+
+async function start(page: Page, source: string) {
+  await addCode(page, register);
+  await addCode(page, source);
+  await runLast(page);
+}
+
+async function fix(page: Page, source: string) {
+  await button(page, "Edit").last().click();
+  await page.locator(".lc-light-input").last().fill(source.replace("store(9)", "store(99)"));
+  await runLast(page);
+}
+
+test.beforeEach(({ course }) => course.arrive("notebook/"));
+
+test("a sweep leads to a failing run, which shrinks and stays open after a fix", async ({ page }) => {
+  const source = `import { sweep } from "lightcone/simulation";\nsweep(store(9), options, { from: 3, count: 5 });`;
+  await start(page, source);
+  await button(page, /^Open seed 3/).click();
+  await expect(panel(page)).toContainText("ticks from 8 to 9");
+  await page.getByLabel("Find changes of a field").selectOption("A: ticks");
+  await button(page, "Last change").click();
+  await expect(panel(page)).toContainText("ticks from 7 to 8");
+  await button(page, "Shrink").click();
+  await expect(page.getByText(/Shrunk from \d+ to \d+ events/)).toBeVisible();
+  await fix(page, source);
+  await expect(page.getByRole("region", { name: "Seed 3" })).toContainText("Nothing fails in this run.");
+});
+
+test("a history names its dirty read and leads to the request @deep", async ({ page }) => {
+  await start(
+    page,
+    `import { simulate } from "lightcone/simulation";
+import { checkLinearizability, register } from "lightcone/checkers";
+const { history } = simulate(store(99), options);
+({ history, verdict: checkLinearizability(register(), history) });`,
+  );
+  await expect(page.locator(".lc-headline")).toContainText("c1's write(5), which failed");
+  await page.locator(".lc-fate-failed .lc-bar").click();
+  await expect(page.getByText("Only the path of request c1-5")).toBeVisible();
+  await expect(page.locator(".lc-stage [data-event]")).toHaveCount(3);
+});
+
+test("with a larger budget, a very long run opens at its violation @deep", async ({ page }) => {
+  await start(
+    page,
+    `import { simulate } from "lightcone/simulation";
+simulate(store(60_000), { ...options, until: { timeMs: 2_500_000, events: 300_000 } });`,
+  );
+  await button(page, "Run with a budget of 1,000,000 events").click();
+  await button(page, "Go to the violation").click();
+  await expect(panel(page)).toContainText("ticks from 59999 to 60000");
+  await page.getByLabel("Find changes of a field").focus();
+  await page.getByLabel("Find changes of a field").selectOption("A: value");
+  await button(page, "Last change").click();
+  await expect(panel(page)).toContainText("value from 5 to 7");
+});
+
+test("the evidence of a check takes a fault, and its seed runs again after a fix @deep", async ({ page }) => {
+  const source = `import { judge, overSeeds } from "lightcone/checkers/judge";
+judge({ "ticks stay few": () => overSeeds(store(9), options, { from: 3, count: 5 }) });`;
+  await start(page, source);
+  await expect(panel(page)).toContainText("ticks from 8 to 9");
+  await button(page, "Show the original run").click();
+  await expect(button(page, "Show the shrunk run")).toBeVisible();
+  await button(page, /^Crash [AB]/).click();
+  await expect(page.getByRole("region", { name: "Your changed run" })).toContainText("“few ticks” is false");
+  await fix(page, source);
+  await button(page, "Run that seed with this code").click();
+  await expect(page.getByRole("region", { name: "Seed 3" })).toContainText("Nothing fails in this run.");
+});
