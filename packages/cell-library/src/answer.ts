@@ -102,7 +102,13 @@ function differences({ run, origin }: FoundRun, end: Run, { edits, of, skipped =
   const needsVerdict = of !== undefined || execution.violations.length < end.violations.length;
   return {
     execution,
-    ...(needsVerdict && { verdict: failure?.says ?? "Nothing fails in your run." }),
+    ...(needsVerdict && {
+      verdict:
+        failure?.says ??
+        (origin.rerun
+          ? "Nothing fails in your run."
+          : "Your run violates no property of the protocol. Nothing else was checked."),
+    }),
     common: inOriginal(common),
     gone: onlyInA.map(inOriginal),
     added: onlyInB.map(inFork),

@@ -73,7 +73,7 @@ test("a property of the history opens at the response that violates it", () => {
     model,
     workload: sim.closedLoop({ clients: 1, operations: 8, timeoutMs: 5_000, mix: [{ operation }] }),
   };
-  const holds = { linearizable: ({ history }) => checkLinearizability(register(), history).kind === "ok" };
+  const holds = { linearizable: ({ history }) => checkLinearizability(register, history).kind === "ok" };
   const summary = sweep(forgetful, served, { from: 1, count: 2, holds });
   expect(summary.failed.linearizable).toEqual({ runs: 2, hits: 2, firstSeed: 1 });
   const { history } = simulate(forgetful, { ...served, seed: 1 });

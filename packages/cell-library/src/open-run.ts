@@ -19,7 +19,7 @@ export function openRun({ run, origin, note }: FoundRun, { of, at }: OpenQuestio
 }
 
 /** What is wrong with a run, and at which event; null if nothing is. The given property comes before all others. */
-export function failureIn(run: Run, { wrong, eventOf, holds = {} }: Origin, property?: string) {
+export function failureIn(run: Run, { wrong, eventOf, isSame, holds = {} }: Origin, property?: string) {
   const last = run.trace.length - 1;
   if (wrong !== undefined) {
     const says = wrong(run);
@@ -31,7 +31,8 @@ export function failureIn(run: Run, { wrong, eventOf, holds = {} }: Origin, prop
     ...failed.map((name) => ({ property: name, event: endOfHistory(run, holds[name]!) ?? last })),
   ];
   const found = all.find((one) => one.property === property) ?? all[0];
-  if (found === undefined) return null;
+  if (found === undefined)
+    return isSame?.(run) ? { event: last, says: "The check fails in this run." } : null;
   const { event } = found;
   return {
     event,

@@ -61,7 +61,7 @@ test("a history names its dirty read and leads to the request @deep", async ({ p
     `import { simulate } from "lightcone/simulation";
 import { checkLinearizability, register } from "lightcone/checkers";
 const { history } = simulate(store(99), options);
-({ history, verdict: checkLinearizability(register(), history) });`,
+({ history, verdict: checkLinearizability(register, history) });`,
   );
   await expect(page.locator(".lc-headline")).toContainText("c1's write(5), which failed");
   await page.locator(".lc-fate-failed .lc-bar").click();

@@ -72,7 +72,7 @@ test("a history draws and names the failed write that a read returns, however lo
       call("c2", `r${n}`, { f: "read" }, "ok", n === 99 ? 108 : null),
     ).flat(),
   ].map((event, at) => ({ ...event, at }));
-  const { summary, bars } = historyDiagram(history, checkLinearizability(register(), history));
+  const { summary, bars } = historyDiagram(history, checkLinearizability(register, history));
   expect(summary).toMatch(/101 operations by 2 clients \(1 failed.*c1's write\(108\), which failed/);
   expect(bars[0]).toMatchObject({ fate: "failed", label: "✗ write(108)" });
 });

@@ -10,6 +10,8 @@ export type Opening = {
   readonly request?: string | undefined;
   /** Whether a check has already tried to shrink the run. */
   readonly isEvidence?: boolean;
+  /** Whether only the page knows of the failure, so that the sandbox cannot shrink the run. */
+  readonly isFromHistory?: boolean;
 };
 
 export const OpeningContext = createContext<Opening | null>(null);

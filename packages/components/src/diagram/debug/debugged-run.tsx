@@ -36,12 +36,18 @@ export function DebuggedRun({ execution: given, ...picture }: ForkableRunProps) 
     });
     const answer = readOpenedRun(await ask!({ kind: "open", of: next ?? {}, ...(at && { at }) }));
     if (request !== latest.current) return;
-    if (answer.kind === "refused") hold({ ...state, status: answer.message });
-    else hold({ given, opened: answer, of: next, status: answer.note ?? "" });
+    if (answer.kind === "refused") return hold({ ...state, status: answer.message });
+    const known = answer.execution.fingerprint === given.fingerprint ? first?.failure : null;
+    hold({
+      given,
+      opened: { ...answer, failure: known ?? answer.failure },
+      of: next,
+      status: answer.note ?? "",
+    });
   }
 
   const other = first?.isEvidence ? others.original : others.shrunk;
-  const actions = ask !== null && (
+  const actions = ask !== null && !first?.isFromHistory && (
     <button
       type="button"
       className="lc-button"

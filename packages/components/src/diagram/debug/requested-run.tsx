@@ -18,6 +18,8 @@ type RequestedRunProps = {
   readonly request: RunRequest;
   /** The result. When a new one replaces it, the same request opens the run of the new code. */
   readonly result: unknown;
+  /** What is wrong with the requested operation of a history, if anything. */
+  readonly says?: string | undefined;
   readonly onClose: () => void;
 };
 
@@ -26,15 +28,18 @@ type Answered = Pick<RequestedRunProps, "request" | "result"> & {
 };
 
 /** Opens a run behind a result, such as one seed of a sweep. */
-export function RequestedRun({ request, result, onClose }: RequestedRunProps) {
+export function RequestedRun({ request, result, says, onClose }: RequestedRunProps) {
   const ask = useContext(AskRunContext);
   const isRunning = useIsRunning();
   const [last, setLast] = useState<Answered | null>(null);
   const { title, of = {}, at } = request;
-  const load = useEffectEvent(async () => ({
-    ...readOpenedRun(await ask!({ kind: "open", of, ...(at && { at }) })),
-    request: at && "request" in at ? at.request : undefined,
-  }));
+  const load = useEffectEvent(async (): Promise<Answered["answer"]> => {
+    const run = readOpenedRun(await ask!({ kind: "open", of, ...(at && { at }) }));
+    if (run.kind === "refused" || at === undefined || !("request" in at)) return run;
+    return says === undefined
+      ? { ...run, request: at.request }
+      : { ...run, failure: { says, event: run.event }, isFromHistory: true };
+  });
   useEffect(() => {
     if (isRunning) return;
     let isWanted = true;

@@ -76,7 +76,16 @@ export function HistoryView({ history, verdict, hasRun, isLive }: HistoryViewPro
         </div>
       )}
       {canOpen && request !== null && (
-        <RequestedRun request={request} result={history} onClose={() => setRequest(null)} />
+        <RequestedRun
+          request={request}
+          result={history}
+          says={
+            verdict?.kind === "illegal" && request.index === String(verdict.evidence.blocking.index)
+              ? verdict.evidence.why
+              : undefined
+          }
+          onClose={() => setRequest(null)}
+        />
       )}
       {isLive && (
         <SaveData

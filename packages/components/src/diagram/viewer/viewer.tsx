@@ -160,7 +160,7 @@ export function Viewer({
                 <Inspector execution={execution} event={pointing.chosen} orientation={orientation} />
               )}
           </div>
-          {picture === null && nodeOf(legendOf(execution))}
+          {nodeOf(legendOf(execution))}
           <TimeBar
             layout={layout}
             cursor={moment}
