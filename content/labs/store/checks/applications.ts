@@ -53,7 +53,7 @@ export function applications(layers: Layers, scripts: Scripts): Workload {
         waitForNext(node, { calls: {}, open: {} }),
       );
     },
-    onMessage: handlersOf("onMessage", ["client"]),
+    onMessage: { Reply: unexpectedReply, ...handlersOf("onMessage", ["client"]) },
     onChoice: handlersOf("onChoice", names),
     onTimer: {
       ...handlersOf("onTimer", names),
@@ -64,6 +64,12 @@ export function applications(layers: Layers, scripts: Scripts): Workload {
     },
   };
   return cleverClients({ clients: Object.keys(scripts), protocol });
+}
+
+function unexpectedReply(): never {
+  throw new Mistake(
+    'The client has no handler for "Reply". If the server used reply(...), let it use send(from, message) instead: in this lab, only the client and the lock reply.',
+  );
 }
 
 /** Both layers may use the same name for a timer or a choice. */

@@ -46,10 +46,10 @@ export function checks(answer: Answer) {
     "stable-view": {
       sentence: "the view stays the same if single pings are lost",
       plan: ({ primary }, seed) => ({
-        faults: [cut([primary], ["V"], 1_480 + 20 * seed, 1_500 + 20 * seed)],
+        faults: [cut([primary], ["V"], 1_480 + 20 * (seed % 5), 1_500 + 20 * (seed % 5))],
       }),
       untilMs: 3_000,
-      seeds: 5,
+      seeds: 20,
       wrong: unrest,
     },
     "backup-dies": {

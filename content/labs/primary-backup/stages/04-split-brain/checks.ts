@@ -15,7 +15,7 @@ const echoing = links({
 export const checks = (answer: Answer) =>
   clusterChecks(answer, {
     "stale-read": {
-      sentence: "a primary that is cut off returns no old value",
+      sentence: "a former primary returns no old value, during a partition or after it",
       plan: ({ primary, backup, spare }) => ({
         workload: requests([2_300, backup, append("a;")], [2_900, primary, get()], [4_100, primary, get()]),
         faults: [

@@ -34,7 +34,7 @@ export function runScenario(
     const run = play({ ...trial.options, trace: isThorough || scenario.wrong !== undefined });
     const found = problemIn(run, trial, rules);
     const impurity = (found || isThorough) && !run.exception ? impurityIn(given, trial.options, meter) : null;
-    hasShownProgress ||= showsProgress(run, trial);
+    hasShownProgress ||= showsProgress(run, trial) || (scenario.harsh?.length === 0 && isServed(run));
     if (!found && !impurity) continue;
     if (choice.memory) remember(choice.memory, scenario.id, seed);
     const original = run.options.trace ? run : play({ ...trial.options, trace: true });
@@ -48,7 +48,7 @@ export function runScenario(
       event: event?.(),
     });
   }
-  if (!hasShownProgress) return new Failure(untested, { reason: "no progress" });
+  if (!hasShownProgress) return new Failure(untested, { reason: "untested" });
   return new Passed(
     choice.seed === undefined ? `In ${counted(seeds.length, "run")}.` : `With seed ${choice.seed}.`,
     origin,
@@ -66,6 +66,10 @@ const unrepeatable: Problem = {
 
 const showsProgress = ({ history, options }: Run, { calmAtMs }: Trial): boolean =>
   options.clients.length === 0 || history.some(({ kind, at }) => kind === "ok" && at >= 1000 * calmAtMs);
+
+/** The script of a scenario may end before its faults do. */
+const isServed = ({ history }: Run): boolean =>
+  history.length > 0 && 2 * history.filter(({ kind }) => kind === "ok").length === history.length;
 
 const player =
   (protocol: AnyProtocol, meter?: Meter) =>

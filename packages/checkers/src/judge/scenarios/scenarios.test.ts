@@ -107,6 +107,8 @@ describe("testService", () => {
   it("does not pass if the clients finish before the faults end", () => {
     const workload = closedLoop({ clients: 1, operations: 1, mix: [{ operation: { f: "read" } }] });
     expect(failureOf(tally, { workload }).says).toContain("more operations or retries");
+    const scenarios = { "late crash": { faults: [crash("B", { atMs: 900 })] } };
+    expect(testService(tally, { ...usual, workload, scenarios, seeds: 0 }).passes).toBe(true);
   });
 
   it("lets a scenario do without progress", () => {
