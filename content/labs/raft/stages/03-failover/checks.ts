@@ -1,6 +1,7 @@
-import { type Answer, describeRoles } from "../../checks/cluster.ts";
+import { fails } from "lightcone/checkers/judge";
+import { type Answer, clusterOf, describeRoles, lastNodes } from "../../checks/cluster.ts";
 import { directed, networkFaults, random } from "../../checks/scenarios.ts";
-import { postponedElection, silentServer } from "../../checks/traffic.ts";
+import { messagesOf, postponedElection, silentServer } from "../../checks/traffic.ts";
 
 export const checks = (answer: Answer) => ({
   "new-leader": directed(answer, {
@@ -59,6 +60,32 @@ export const checks = (answer: Answer) => ({
       for (const node of d.nodes) d.pause(node, 700);
       d.wait(1_500);
       d.verdict = (run) => postponedElection(answer, run);
+    },
+  }),
+
+  "refused-leader": directed(answer, {
+    sentence: "a leader steps down when a reply comes from a higher term",
+    nodes: [3],
+    seeds: 4,
+    script(d) {
+      const old = d.leader();
+      d.connect(d.except(old));
+      const [follower] = d.except(old, d.leader(d.except(old)));
+      d.connect(d.except(old), [old, follower]);
+      const sinceMs = d.nowMs;
+      d.wait(500);
+      d.verdict = (run) => {
+        const cluster = clusterOf(answer, lastNodes(run));
+        const [own, other] = [cluster(old), cluster(follower)];
+        // A follower may drop outdated heartbeats without a reply.
+        const { length } = messagesOf(run).filter(
+          ({ from, to, atMs, arrivesAtMs }) =>
+            from === follower && to === old && atMs > sinceMs && arrivesAtMs < d.nowMs,
+        );
+        if (length < 3 || own.role !== "leader" || own.term >= other.term) return null;
+        const says = `${old} got ${length} messages from ${follower}, which is in term ${other.term}, but is still a leader in term ${own.term}.`;
+        return fails(says, { reason: "ignores a higher term" });
+      };
     },
   }),
 
