@@ -5,7 +5,7 @@ import { addCode, button } from "./notebook.ts";
 test.use({ isLight: true });
 
 /** A register whose fifth request is refused, but takes effect. It ticks, so that its runs are long. */
-const register = `import { asynchronous, closedLoop, crashStop, defineProtocol, effects, systemModel } from "lightcone/simulation";
+const register = `import { closedLoop, crashStop, defineProtocol, effects, synchronous, systemModel } from "lightcone/simulation";
 const { reply, refuse, send, setTimer } = effects();
 const tick = setTimer("tick", { afterMs: 40 });
 const store = (mostTicks) => defineProtocol({
@@ -19,7 +19,7 @@ const store = (mostTicks) => defineProtocol({
 });
 const options = {
   nodes: 2,
-  model: systemModel({ timing: asynchronous(), failures: crashStop({ f: 1 }) }),
+  model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 1 }) }),
   workload: closedLoop({ clients: 1, operations: 8, mix: [{ operation: (n) => (n % 2 ? { f: "write", value: n } : { f: "read" }) }] }),
   until: { timeMs: 1_000 },
 };`;

@@ -1,7 +1,7 @@
 import { exerciseOfTest, feedbackOn, testId } from "@lightcone/notebook/exercises";
-import { useId } from "react";
+import { type PropsWithChildren, useId, useState } from "react";
 import { EarlierSeed } from "../diagram/debug/earlier-seed.tsx";
-import { EvidencePicture } from "../diagram/debug/evidence.tsx";
+import { EvidencePicture, ShowEvidence } from "../diagram/debug/evidence.tsx";
 import { TestResult } from "../diagram/debug/test-result.tsx";
 import { SweepUnderWay } from "../diagram/shown/shown-view.tsx";
 import { judgmentIn, type Finding, type Judgment } from "../notebook/judgment.ts";
@@ -82,27 +82,34 @@ function Findings({ judgment, exercise }: { readonly judgment: Judgment; readonl
     ? undefined
     : (feedbackOn(signature, exercise.wrong) ??
       exercise.wrong.find(({ reason }) => reason === firstSignature(findings)));
-  const shown = findings.find((one) => !one.passes && one.shows !== null);
+  const [chosen, choose] = useState<string | null>(null);
+  const drawable = findings.filter((one) => !one.passes && one.shows !== null);
+  const shown = drawable.find(({ id }) => id === chosen) ?? drawable[0];
   return (
     <>
       {known !== undefined && <Html html={known.feedbackHtml} className="lc-feedback" />}
       <ul className="lc-findings">
         {findings.map((finding) => (
-          <FindingLine key={finding.check} {...finding} />
+          <FindingLine key={finding.check} {...finding}>
+            {drawable.length > 1 && drawable.includes(finding) && (
+              <ShowEvidence finding={finding} isShown={finding === shown} onShow={choose} />
+            )}
+          </FindingLine>
         ))}
       </ul>
-      {shown !== undefined && <Evidence finding={shown} />}
+      {shown !== undefined && <Evidence key={shown.id} finding={shown} />}
     </>
   );
 }
 
-const FindingLine = ({ check, passes, says }: Finding) => (
+const FindingLine = ({ check, passes, says, children }: PropsWithChildren<Finding>) => (
   <li data-passes={passes}>
     <span className="lc-finding-mark">{passes ? "✓" : "✗"}</span>
     <span className="lc-unseen">{passes ? "Passes:" : "Fails:"}</span>
     <div>
       {check}
       {says !== null && <small>{says}</small>}
+      {children}
     </div>
   </li>
 );

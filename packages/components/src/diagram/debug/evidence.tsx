@@ -31,6 +31,22 @@ export function EvidencePicture({ finding: { id, says, shows } }: { readonly fin
   );
 }
 
+type ShowEvidenceProps = {
+  readonly finding: Finding;
+  readonly isShown: boolean;
+  readonly onShow: (id: string) => void;
+};
+
+/** Chooses the picture of one among several failed checks. */
+export const ShowEvidence = ({ finding: { id, check }, isShown, onShow }: ShowEvidenceProps) => (
+  <div className="lc-debug-row">
+    <button type="button" className="lc-button" aria-disabled={isShown} onClick={() => onShow(id)}>
+      {isShown ? "Shown below" : "Show this failure"}
+      <span className="lc-unseen">: {check}</span>
+    </button>
+  </div>
+);
+
 /** The first violation of an execution, or else its last event. The picture checks the data. */
 function failingEventIn(data: unknown): number {
   const {

@@ -40,19 +40,22 @@ export function FailureBar({ execution, debugging, selected, onGo }: FailureBarP
         {isOpen && debugging?.actions}
       </div>
       {causes.length > 0 && (
-        <ol className="lc-causes" aria-label="Events that led to the violation">
-          {causes.map((cause, place) => (
-            <li key={place}>
-              <button
-                type="button"
-                aria-current={cause.event === selected}
-                onClick={() => onGo!(cause.event)}
-              >
-                {cause.text}
-              </button>
-            </li>
-          ))}
-        </ol>
+        <details className="lc-story lc-causes" open>
+          <summary>Events that led to it</summary>
+          <ol>
+            {causes.map((cause, place) => (
+              <li key={place}>
+                <button
+                  type="button"
+                  aria-current={cause.event === selected}
+                  onClick={() => onGo!(cause.event)}
+                >
+                  {cause.text}
+                </button>
+              </li>
+            ))}
+          </ol>
+        </details>
       )}
     </div>
   );

@@ -9,6 +9,7 @@ import { Filter } from "./filter.tsx";
 import { momentAfter, type Moment } from "./moment.ts";
 import { MomentPanel, type MomentPanelProps } from "./moment-panel.tsx";
 import { TimeBar, type Controls } from "./time-bar.tsx";
+import { World } from "./world.tsx";
 
 /** The served HTML without the comments that only React reads. */
 const markup = (node: React.ReactNode) => renderToString(node).replaceAll("<!-- -->", "");
@@ -103,15 +104,15 @@ describe("the panel of a moment", () => {
   test("shows the event, its message, and every node's state with the changes marked", () => {
     const html = panel(momentAfter(layout, 3));
     expect(textOf(html)).toContain("At 10 ms, node B received Hello from A");
-    expect(html).toMatch(/<dt>greeted<\/dt><dd><del>0<\/del> <ins>1<\/ins>/);
-    expect(html.match(/lc-node-now/g)).toHaveLength(3);
-    expect(html.match(/lc-acts/g)).toHaveLength(1);
+    const state = markup(<World layout={layout} event={3} />);
+    expect(state).toMatch(/<del[^>]*>0<\/del>.*<ins[^>]*>1<\/ins>/);
+    expect(textOf(state)).toMatch(/greeted.* A .* B .* C /);
   });
 
   test("describes a time between events, and one before the first event", () => {
     expect(textOf(panel({ micros: 15_000, event: 3 }))).toContain("Time: 15 ms. Last event: At 10 ms");
     expect(textOf(panel({ micros: 0, event: null }))).toContain("At 0 ms, nothing has happened yet.");
-    expect(textOf(panel({ micros: 0, event: null }))).toContain("not started");
+    expect(textOf(markup(<World layout={layout} event={0} />))).toContain("not started");
   });
 
   test("opens the selected message, even a lost one, and links to its sender", () => {

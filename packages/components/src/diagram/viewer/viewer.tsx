@@ -139,7 +139,7 @@ export function Viewer({
 
   const input = stageInput(viewport, pointing, (event, envelope) => {
     goTo(event, envelope);
-    if (moment === null && orientation === "horizontal") bringIntoSight("panel");
+    if (orientation === "horizontal") bringIntoSight("panel");
   });
   return (
     <ViewerContext value={{ layout, moment, player, go, goTo }}>
