@@ -90,7 +90,10 @@ test("the menu runs all cells, and the lesson can be downloaded", async ({ cours
   const arrive = await openSlowly(course, "lessons/first-run/");
   const downloading = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download the lesson as a project" }).click();
-  await page.getByRole("button", { name: /^More actions/ }).click();
+  await page
+    .getByRole("button", { name: /^More actions/ })
+    .first()
+    .click();
   await expect(page.locator(".lc-menu-items")).toHaveText("Loading…");
   arrive();
   await page.getByRole("menuitem", { name: "Run all cells" }).click();

@@ -72,8 +72,7 @@ function afterChanges(found: FoundRun, question: Question, meter: Meter): Answer
   try {
     const model = weakened(run.options.model, question.without, run.nodes.length);
     let end = run;
-    for (const { at, edit } of question.edits)
-      end = untilException(() => fork(end, { at, edits: [edit], model }, meter));
+    for (const step of stepsOf(question)) end = untilException(() => fork(end, { ...step, model }, meter));
     return question.kind === "fork"
       ? { type: "fork", data: differences(found, end, question) }
       : { type: "seeds", data: failingSeeds(end, question, meter) };
@@ -154,6 +153,12 @@ function failingSeeds(run: Run, { events, hasLaterFaults, property }: SeedsQuest
   );
 }
 
+/** The page has had all edits but the last one accepted before, so they share one run. */
+const stepsOf = ({ edits }: Changes) => [
+  ...(edits.length > 1 ? [{ at: 0, edits: edits.slice(0, -1).map(({ edit }) => edit) }] : []),
+  ...edits.slice(-1).map(({ at, edit }) => ({ at, edits: [edit] })),
+];
+
 /** The model without these assumptions. Everything else stays the same, including all random choices. */
 function weakened(model: SystemModel, without: readonly Assumption[], nodes: number): SystemModel {
   const { failures, links } = model;
@@ -190,7 +195,7 @@ function isQuestion(question: unknown): question is Question {
   return (kind === "fork" || isSeeds) && Array.isArray(edits) && Array.isArray(without);
 }
 
-/** The largest number of edits, because each one costs a whole run. */
+/** The largest number of edits that a picture lists and a link carries. */
 const mostEdits = 100;
 
 /** Checks the form of changes, which may come from a stranger's link. The kernel checks whether the model allows them. */
@@ -224,7 +229,13 @@ const exactly =
     Object.entries(fields).every(([key, check]) => check((value as Readonly<Record<string, unknown>>)[key]));
 
 const message = { from: isText, to: isText, nth: isCount };
-const on = exactly({ afterEvents: isCount });
+const on: Check = (value) => exactly({ afterEvents: isCount })(value) || exactly({ atMs: isTime })(value);
+const tuple =
+  (...checks: Check[]): Check =>
+  (value) =>
+    Array.isArray(value) &&
+    value.length === checks.length &&
+    checks.every((check, place) => check(value[place]));
 
 /** The faults that a picture offers. The page can write each of them as code. */
 const faults = [
@@ -235,6 +246,20 @@ const faults = [
   exactly({ kind: is("restart"), node: isText, on }),
   exactly({ kind: is("pause"), node: isText, on, forMs: isTime }),
   exactly({ kind: is("partition"), cut: exactly({ isolate: isText }), on, forMs: isTime }),
+  exactly({ kind: is("partition"), cut: exactly({ isolate: isText }), on, forMs: is(null) }),
+  exactly({
+    kind: is("partition"),
+    cut: exactly({ groups: tuple(tuple(isText), tuple(isText)) }),
+    on,
+    forMs: is(null),
+  }),
+  exactly({ kind: is("heal"), on }),
+  exactly({ kind: is("heal"), on, between: tuple(isText, isText) }),
+  exactly({
+    kind: is("request"),
+    line: exactly({ client: isText, atMs: isTime, at: isText, operation: (value) => value !== undefined }),
+  }),
+  exactly({ kind: is("until"), timeMs: isTime }),
 ];
 
 const isEntry = exactly({ at: isCount, edit: (edit) => faults.some((isFault) => isFault(edit)) });

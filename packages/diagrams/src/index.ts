@@ -1,5 +1,6 @@
 /**
- * Everything in this package, except the reports on history files in `./reports`. `./executions` is the smaller entry
+ * Everything in this package, except the reports on history files in `./reports` and the live cluster in `./cluster`.
+ * `./executions` is the smaller entry
  * point for pages that show only executions.
  */
 export * from "./executions.ts";

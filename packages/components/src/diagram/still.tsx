@@ -46,7 +46,7 @@ export function StillPictures({ data }: StillProps) {
       </div>
       {nodeOf(legendOf(execution))}
       <TimeBar layout={layouts[0]!} cursor={null} controls={null}>
-        {["Filter", "Save"].map((word) => (
+        {["Cluster", "Filter", "Save"].map((word) => (
           <button key={word} type="button" className="lc-button" disabled>
             {word}
           </button>

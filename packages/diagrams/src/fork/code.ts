@@ -16,11 +16,18 @@ type Call = readonly [name: string, ...values: string[]];
 
 /**
  * The code that gives a changed run. Edits may come from a stranger's link, so their values become literals and their
- * words become comments of one line. Null if an edit is not one of `onMessage` or `onNode`.
+ * words become comments of one line. Null if an edit is not one that a picture offers.
  */
 export function faultCode(edits: readonly ForkEdit[], weakening: Weakening): FaultCode | null {
   const faults: { readonly call: Call; readonly words: string }[] = [];
+  const requests = edits.flatMap(({ edit }) =>
+    edit.kind === "request" ? [`    ${literal(edit.line)},`] : [],
+  );
+  const ends = edits.flatMap(({ edit }) =>
+    edit.kind === "until" ? [`  until: ${fields({ timeMs: edit.timeMs })},`] : [],
+  );
   for (const edit of inForce(edits)) {
+    if (edit.edit.kind === "request" || edit.edit.kind === "until") continue;
     const call = callOf(edit);
     if (call === null) return null;
     faults.push({ call, words: brief(edit.words, 100) });
@@ -36,15 +43,21 @@ export function faultCode(edits: readonly ForkEdit[], weakening: Weakening): Fau
       return [
         `${local("replay")}(${run}, {`,
         ...modelLines(`${run}.options.model`, failures && code(failures), weakening),
-        "  faults: [",
-        `    ...${run}.options.faults,`,
-        ...faults.flatMap(({ call, words }) => [`    // ${words}`, `    ${code(call)},`]),
-        "  ],",
+        ...longerList(
+          "faults",
+          `${run}.options.faults`,
+          faults.flatMap(({ call, words }) => [`    // ${words}`, `    ${code(call)},`]),
+        ),
+        ...longerList("requests", `(${run}.options.requests ?? [])`, requests),
+        ...ends.slice(-1),
         "})",
       ].join("\n");
     },
   };
 }
+
+const longerList = (option: string, earlier: string, lines: readonly string[]) =>
+  lines.length === 0 ? [] : [`  ${option}: [`, `    ...${earlier},`, ...lines, "  ],"];
 
 /** A later fault on a message replaces an earlier one. */
 function inForce(edits: readonly ForkEdit[]): ForkEdit[] {
@@ -55,16 +68,19 @@ function inForce(edits: readonly ForkEdit[]): ForkEdit[] {
 }
 
 function callOf({ edit }: ForkEdit): Call | null {
-  const forMs = "forMs" in edit ? { forMs: edit.forMs } : {};
+  const forMs = "forMs" in edit && edit.forMs !== null ? { forMs: edit.forMs } : {};
   if (edit.kind === "drop" || edit.kind === "duplicate" || edit.kind === "delay")
     return [edit.kind, literal(edit.from), literal(edit.to), fields({ nth: edit.nth, ...forMs })];
-  if (!("on" in edit && "afterEvents" in edit.on)) return null;
-  const when = fields({ afterEvents: edit.on.afterEvents, ...forMs });
+  if (!("on" in edit) || "when" in edit.on) return null;
+  if (edit.kind === "heal")
+    return ["heal", fields({ ...(edit.between && { between: edit.between }), ...edit.on })];
+  const when = fields({ ...edit.on, ...forMs });
   if (edit.kind === "crash" || edit.kind === "restart" || edit.kind === "pause")
     return [edit.kind, literal(edit.node), when];
-  return edit.kind === "partition" && "isolate" in edit.cut
+  if (edit.kind !== "partition") return null;
+  return "isolate" in edit.cut
     ? ["isolate", literal(edit.cut.isolate), when]
-    : null;
+    : ["partition", fields(edit.cut), when];
 }
 
 const kindsOfFailures = ["crashRecovery", "omission", "authenticatedByzantine", "byzantine"];
@@ -88,9 +104,15 @@ function modelLines(model: string, failures: string | null, { loss, duplication 
   return changes.length === 0 ? [] : ["  model: {", `    ...${model},`, ...changes, "  },"];
 }
 
-const literal = (value: unknown): string => JSON.stringify(value);
+function literal(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(literal).join(", ")}]`;
+  return typeof value === "object" && value !== null ? fields({ ...value }) : JSON.stringify(value);
+}
+
+/** In brackets, even `__proto__` is an ordinary key. */
+const keyCode = (key: string) => (/^[a-z]\w*$/i.test(key) ? key : `[${literal(key)}]`);
 
 const fields = (values: Readonly<Record<string, unknown>>): string =>
   `{ ${Object.entries(values)
-    .map(([key, value]) => `${key}: ${literal(value)}`)
+    .map(([key, value]) => `${keyCode(key)}: ${literal(value)}`)
     .join(", ")} }`;

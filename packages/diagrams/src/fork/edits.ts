@@ -3,18 +3,25 @@ import {
   delay,
   drop,
   duplicate,
+  type Edit,
   type Execution,
   type Fault,
   isolate,
   linksOf,
   pause,
   restart,
+  type Value,
 } from "@lightcone/simulation";
 import { duration } from "../words/duration.ts";
+import { inspect } from "../words/inspect.ts";
 import { messageAt, nodeName } from "../words/message.ts";
 
 /** A change to what happens after the event `at`, with a description such as "B crashes at 153 ms". */
-export type ForkEdit = { readonly at: number; readonly edit: Fault; readonly words: string };
+export type ForkEdit = {
+  readonly at: number;
+  readonly edit: Exclude<Edit, { kind: "swap" | "input" }>;
+  readonly words: string;
+};
 
 /** What a reader can disturb at an event: the messages that it received or sent (as envelopes), and its node. */
 export type Disturbable = {
@@ -67,19 +74,36 @@ export const onNode = {
     nodeEdit(execution, event, (node, on) => isolate(node, { ...on, forMs }), `is cut off for ${forMs} ms`),
 };
 
-/** Describes a fault of `onMessage` or `onNode` without the times and messages of a particular run. */
-export function describeFault(fault: Fault): string {
+/** Describes an edit without the events and messages of a particular run. */
+export function describeFault(fault: ForkEdit["edit"]): string {
+  if (fault.kind === "until") return `the run goes on until ${duration(fault.timeMs * 1_000)}`;
+  if (fault.kind === "request") {
+    const { client, at, atMs, operation } = fault.line;
+    return `${client} sends ${inspect(operation as Value, 60)} to ${at} at ${duration(atMs * 1_000)}`;
+  }
   if ("nth" in fault) {
     const message = `message ${fault.nth} from ${fault.from} to ${fault.to}`;
     if (fault.kind === "delay") return `${message} takes ${fault.forMs} ms`;
     return `${message} ${fault.kind === "drop" ? "is lost" : "arrives twice"}`;
   }
-  const when = "on" in fault && "afterEvents" in fault.on ? ` after event ${fault.on.afterEvents}` : "";
+  const on = "on" in fault ? fault.on : null;
+  const when =
+    on === null || "when" in on
+      ? ""
+      : "atMs" in on
+        ? ` at ${duration(on.atMs * 1_000)}`
+        : ` after event ${on.afterEvents}`;
   if (fault.kind === "crash") return `${String(fault.node)} crashes${when}`;
   if (fault.kind === "restart") return `${String(fault.node)} comes back${when}`;
   if (fault.kind === "pause") return `${String(fault.node)} pauses for ${fault.forMs} ms${when}`;
   if (fault.kind === "partition" && "isolate" in fault.cut)
-    return `${String(fault.cut.isolate)} is cut off for ${fault.forMs} ms${when}`;
+    return `${String(fault.cut.isolate)} is cut off${fault.forMs === null ? "" : ` for ${fault.forMs} ms`}${when}`;
+  if (fault.kind === "partition" && "groups" in fault.cut)
+    return `the link between ${fault.cut.groups.join(" and ")} is cut${when}`;
+  if (fault.kind === "heal")
+    return fault.between
+      ? `the link between ${fault.between.join(" and ")} heals${when}`
+      : `all links heal${when}`;
   return `a fault strikes${when}`;
 }
 
@@ -100,16 +124,21 @@ function messageEdit(
   const { from, to, nth, message, sentBy } = execution.envelopes[envelope]!;
   const [sender, receiver] = [execution.nodes[from]!, execution.nodes[to]!];
   const named = `${messageAt(execution, message)} from ${nodeName(execution, from)} to ${nodeName(execution, to)}`;
-  return { at: sentBy, edit: fault(sender, receiver, { nth }), words: tell(named) };
+  return {
+    at: sentBy + (execution.skipped ?? 0),
+    edit: fault(sender, receiver, { nth }),
+    words: tell(named),
+  };
 }
 
 type OfNode = (node: string, on: { readonly afterEvents: number }) => Fault;
 
 function nodeEdit(execution: Execution, event: number, fault: OfNode, verb: string): ForkEdit {
   const { node, at } = execution.events[event]!;
+  const inRun = event + (execution.skipped ?? 0);
   return {
-    at: event,
-    edit: fault(execution.nodes[node]!, { afterEvents: event + 1 }),
+    at: inRun,
+    edit: fault(execution.nodes[node]!, { afterEvents: inRun + 1 }),
     words: `${nodeName(execution, node)} ${verb} at ${duration(at)}`,
   };
 }

@@ -7,15 +7,20 @@ import { between } from "./obstacles.ts";
 import { momentAt } from "./scale.ts";
 
 /** The last event at or before a position along time, even if it is hidden; null before the first event. */
-export function eventBy({ frame, timetable, execution }: Layout, along: number): number | null {
-  const micros = momentAt(frame.scale, along) + 1e-3; // positions are rounded, but moments are whole numbers
+export function eventBy(layout: Layout, along: number): number | null {
+  const micros = momentAt(layout.frame.scale, along) + 1e-3; // positions are rounded, but moments are whole numbers
+  return layout.timetable.order[rankAt(layout, micros)] ?? null;
+}
+
+/** The place in time order of the last event at or before a time; -1 before the first event. */
+export function rankAt({ timetable, execution }: Layout, micros: number): number {
   let [low, high] = [0, timetable.order.length];
   while (low < high) {
     const middle = (low + high) >> 1;
     if (execution.events[timetable.order[middle]!]!.at <= micros) low = middle + 1;
     else high = middle;
   }
-  return timetable.order[low - 1] ?? null;
+  return low - 1;
 }
 
 /** The next shown event in time order, or the previous one if `way` is -1; null if there is none. */

@@ -9,6 +9,7 @@ import {
   type Delay,
   effects,
   type NodeId,
+  type ScriptLine,
   type Workload,
 } from "@lightcone/simulation";
 import { digestOf } from "../digest.ts";
@@ -58,24 +59,27 @@ export function pbftClients({
   const idOf = (timestamp: number, { self }: Context) => `${self}-${timestamp}`;
   const patience = setTimer("patience", { afterMs: patienceMs });
   const ignore = (state: Asking) => [state] as const;
+  const idle: Asking = { view: 0, timestamp: 0, request: null, replies: {} };
+
+  function ask(state: Asking, asked: unknown, replica: NodeId, context: Context) {
+    const timestamp = state.timestamp + 1;
+    const request = context.sign({ timestamp, operation: asked });
+    return [
+      { ...state, timestamp, request, replies: {} },
+      invoke(idOf(timestamp, context), asked),
+      send(replica, { type: "Request", request }),
+      patience,
+    ] as const;
+  }
 
   const protocol = defineProtocol<Asking, Message, Timer>({
     name: "client",
 
-    init: () => [{ view: 0, timestamp: 0, request: null, replies: {} }, setTimer("next", think)],
+    init: () => [idle, setTimer("next", think)],
 
     onTimer: {
-      next(state, context) {
-        const timestamp = state.timestamp + 1;
-        const asked = operation(timestamp, context.self);
-        const request = context.sign({ timestamp, operation: asked });
-        return [
-          { ...state, timestamp, request, replies: {} },
-          invoke(idOf(timestamp, context), asked),
-          send(primaryOf(state.view, context), { type: "Request", request }),
-          patience,
-        ];
-      },
+      next: (state, context) =>
+        ask(state, operation(state.timestamp + 1, context.self), primaryOf(state.view, context), context),
       patience: (state, { cluster }) =>
         state.request === null
           ? [state]
@@ -109,5 +113,26 @@ export function pbftClients({
       Status: ignore,
     },
   });
-  return cleverClients({ clients, protocol });
+
+  /** A guest sends only the requests of its lines, and like every client only one at a time. */
+  const guests = (lines: readonly ScriptLine[]): typeof protocol => ({
+    ...protocol,
+    init: ({ self }) => [
+      idle,
+      ...lines.flatMap(({ client, atMs }, place) =>
+        client === self ? [setTimer("next", { afterMs: atMs }, String(place))] : [],
+      ),
+    ],
+    onTimer: {
+      ...protocol.onTimer,
+      next(state, context) {
+        const line = lines[Number.parseInt(context.key)];
+        if (line === undefined) return [state];
+        if (state.request !== null)
+          return [state, setTimer("next", { afterMs: patienceMs / 10 }, context.key)];
+        return ask(state, line.operation, line.at, context);
+      },
+    },
+  });
+  return { ...cleverClients({ clients, protocol }), guests };
 }

@@ -1,6 +1,7 @@
 import { checkDelay, type Delay } from "../protocol/delay.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import type { ScriptLine } from "./scripted.ts";
 
 /**
  * An operation, or a function that makes the nth operation (from 1) of a client:
@@ -34,6 +35,11 @@ export type Workload = {
    * built-in client.
    */
   readonly client: AnyProtocol | null;
+  /**
+   * Makes the protocol of the clients that send a run's `requests`, if the nodes do not understand the built-in client.
+   * The times of the lines count from the start of each client.
+   */
+  readonly guests?: (lines: readonly ScriptLine[]) => unknown;
 };
 
 type Needed = Pick<Workload, "clients" | "operations" | "mix">;
@@ -101,7 +107,7 @@ export function clientNames({ clients }: Workload, nodes: readonly NodeId[]): re
 export function checkWorkload(workload: Workload, nodes: readonly NodeId[]): void {
   refuseUnknownKeys(
     workload,
-    ["clients", "operations", "mix", "loop", "timeoutMs", "retries", "at", "client"],
+    ["clients", "operations", "mix", "loop", "timeoutMs", "retries", "at", "client", "guests"],
     "A workload",
   );
   const { clients, operations, mix, loop, timeoutMs, retries, at, client } = workload;

@@ -62,7 +62,9 @@ function perform(
       return setTimer(world, entity, effect, event, at, handler);
     case "cancelTimer": {
       const timer = entity.timers.get(timerKey(effect.timer, effect.key));
-      if (timer) timer.inForce = none;
+      if (!timer || timer.inForce === none) return;
+      world.trace?.canceledAt.set(timer.record, at);
+      timer.inForce = none;
       return;
     }
     case "reply":
@@ -100,9 +102,9 @@ function setTimer(
   timer.inForce = timer.set++;
   const onNodeClock = sampleDelay(delay, draw(timer.delays, timer.inForce));
   const dueAt = at + entity.clock.trueDuration(onNodeClock);
-  const record =
+  timer.record =
     world.trace?.timers.add(key === "" ? name : `${name} ${key}`, timer.inForce, event, dueAt) ?? none;
-  world.queue.push(dueAt, entity.place, timer.source, timer.inForce, kinds.timer, record, timer);
+  world.queue.push(dueAt, entity.place, timer.source, timer.inForce, kinds.timer, timer.record, timer);
 }
 
 const newTimer = (world: World, entity: Entity, name: string, key: string): TimerSlot => ({
@@ -111,6 +113,7 @@ const newTimer = (world: World, entity: Entity, name: string, key: string): Time
   source: world.entities.length + entity.timers.size,
   set: 0,
   inForce: none,
+  record: none,
   delays: stream(world.options.seed, "timer", entity.name, name, key),
   context: new FiringContext(entity.surroundings, key),
 });

@@ -1,4 +1,4 @@
-import { type LocalClock, localClock, type TimeInterval } from "../model/clocks.ts";
+import { type LocalClock, localClock, perfectClocks, type TimeInterval } from "../model/clocks.ts";
 import { neighborsUnder } from "../model/topology.ts";
 import { microseconds } from "../protocol/delay.ts";
 import type { Context, MessageContext, NodeId, RequestContext, TimerContext } from "../protocol/protocol.ts";
@@ -11,8 +11,9 @@ import type { ReadOptions } from "./options.ts";
  */
 export type NodeClock = LocalClock & { skew(byMs: number, now: number, isAllowed: boolean): void };
 
-export function nodeClock({ model, seed }: ReadOptions, name: NodeId): NodeClock {
-  const clock = localClock(model.clocks, seed, name);
+export function nodeClock({ model, seed, requests }: ReadOptions, name: NodeId): NodeClock {
+  const isGuest = requests?.some(({ client }) => client === name); // a fast clock would send a request too early
+  const clock = localClock(isGuest ? perfectClocks : model.clocks, seed, name);
   // A stepping clock loses such a jump at its next adjustment. Other clocks keep it forever.
   const every = model.clocks.kind === "stepping" ? microseconds(model.clocks.everyMs) : Infinity;
   const periodOf = (now: number) => Math.floor(now / every);

@@ -1,4 +1,5 @@
-import type { Cut } from "../faults/fault.ts";
+import type { Cut, Fault } from "../faults/fault.ts";
+import { microseconds } from "../protocol/delay.ts";
 import type { NodeId } from "../protocol/protocol.ts";
 
 /** A partition in force: the links that it blocks, and when it ends (Infinity: when it is healed). */
@@ -20,9 +21,14 @@ export class Cuts {
   /** Created for the first partition, because most runs have none. */
   private places: ReadonlyMap<NodeId, number> | null = null;
   private readonly names: readonly NodeId[];
+  /** The planned repairs of single links. A message that waits for its link must know when it can go on. */
+  private readonly repairs: { readonly links: readonly number[]; readonly at: number }[] = [];
 
-  constructor(names: readonly NodeId[]) {
+  constructor(names: readonly NodeId[], faults: readonly Fault[]) {
     this.names = names;
+    for (const fault of faults)
+      if (fault.kind === "heal" && fault.between && "atMs" in fault.on)
+        this.repairs.push({ links: this.bothWays(fault.between), at: microseconds(fault.on.atMs) });
   }
 
   get areOpen(): boolean {
@@ -53,11 +59,37 @@ export class Cuts {
     this.open = [];
   }
 
+  /** Ends the partitions that block this link, and continues them for their other links. */
+  healLink(ends: readonly [NodeId, NodeId], now: number): void {
+    const links = this.bothWays(ends);
+    const blocking = this.open.filter(
+      ({ stops, until }) => until > now && links.some((link) => stops.has(link)),
+    );
+    this.open = this.open.filter((cut) => !blocking.includes(cut));
+    for (const { row, until } of blocking) {
+      const { from, to, both } = this.records[row]!;
+      this.records[row]!.until = now;
+      const rest = [
+        { from: from.filter((name) => !ends.includes(name)), to },
+        { from: from.filter((name) => ends.includes(name)), to: to.filter((name) => !ends.includes(name)) },
+      ];
+      for (const cut of rest)
+        if (cut.from.length > 0 && cut.to.length > 0)
+          this.add(both ? { groups: [cut.from, cut.to] } : cut, now, until);
+    }
+  }
+
   /** When the link will work again, as far as is known; 0 if it works now. */
   cutUntil(link: number, now: number): number {
     if (this.open.length === 0) return 0;
     this.open = this.open.filter(({ until }) => until > now);
-    return Math.max(0, ...this.open.filter(({ stops }) => stops.has(link)).map(({ until }) => until));
+    let end = Math.max(0, ...this.open.filter(({ stops }) => stops.has(link)).map(({ until }) => until));
+    for (const { links, at } of this.repairs) if (at > now && at < end && links.includes(link)) end = at;
+    return end;
+  }
+
+  private bothWays([a, b]: readonly [NodeId, NodeId]): number[] {
+    return [this.link(a, b), this.link(b, a)];
   }
 
   private link(from: NodeId, to: NodeId): number {

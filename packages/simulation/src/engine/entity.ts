@@ -18,6 +18,8 @@ export type TimerSlot = {
   readonly source: number;
   set: number;
   inForce: number;
+  /** The row of its last setting in the trace. */
+  record: number;
   readonly delays: Stream;
   readonly context: TimerContext;
 };

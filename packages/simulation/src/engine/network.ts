@@ -59,7 +59,7 @@ export class Network {
     this.model = model;
     this.names = names;
     this.seed = seed;
-    this.cuts = new Cuts(names);
+    this.cuts = new Cuts(names, faults);
     this.arrival = arrivalUnder(model, seed);
     this.links = new Array<undefined>(names.length ** 2).fill(undefined);
     for (const fault of faults.filter(isMessageFault)) {

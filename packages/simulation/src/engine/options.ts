@@ -1,3 +1,5 @@
+import { guestNames } from "../clients/guests.ts";
+import type { ScriptLine } from "../clients/scripted.ts";
 import type { Workload } from "../clients/workload.ts";
 import { checkWorkload, clientNames } from "../clients/workload.ts";
 import type { Fault } from "../faults/fault.ts";
@@ -26,6 +28,8 @@ export type SimulateOptions = {
   readonly versions?: Readonly<Record<NodeId, unknown>>;
   /** The clients and their operations. Without it, there are no clients. */
   readonly workload?: Workload;
+  /** Requests in addition to the workload. Their clients join with their first request, so nothing before it changes. */
+  readonly requests?: readonly ScriptLine[];
   /** An integer. The same protocol, options and seed give the same run in every engine. Default 1. */
   readonly seed?: number;
   /** A run ends when no events are left, or at one of these limits. Default 10 s and 100,000 events. */
@@ -51,6 +55,7 @@ export type ReadOptions = {
   readonly byzantine: Readonly<Record<NodeId, AnyProtocol>>;
   readonly versions: Versions;
   readonly workload: Workload | null;
+  readonly requests?: readonly ScriptLine[];
   readonly seed: number;
   readonly untilMs: number;
   readonly maxEvents: number;
@@ -65,6 +70,7 @@ const known = [
   "byzantine",
   "versions",
   "workload",
+  "requests",
   "seed",
   "until",
   "trace",
@@ -93,7 +99,9 @@ export function readOptions(options: SimulateOptions): ReadOptions {
   checkByzantine(byzantine, model, nodes);
   const versions = readVersions(options.versions ?? {}, nodes, byzantine);
   if (workload) checkWorkload(workload, nodes);
-  const clients = workload ? clientNames(workload, nodes) : [];
+  const { requests } = options;
+  const regular = workload ? clientNames(workload, nodes) : [];
+  const clients = requests ? [...regular, ...guestNames(requests, nodes, regular)] : regular;
   checkFaults(faults, model, nodes, Object.keys(byzantine), clients);
   return {
     nodes,
@@ -103,6 +111,7 @@ export function readOptions(options: SimulateOptions): ReadOptions {
     byzantine,
     versions,
     workload,
+    ...(requests && { requests }),
     seed,
     untilMs: timeMs,
     maxEvents: events,

@@ -17,7 +17,7 @@ export function strike(world: World, fault: WorldFault, restart: (entity: Entity
     }
     case "heal":
       if (network.cuts.areOpen) world.recordFault(fault, none);
-      return network.cuts.heal(now);
+      return fault.between ? network.cuts.healLink(fault.between, now) : network.cuts.heal(now);
   }
   const name = adversary.pick(fault.node, world.views());
   const entity = name === null ? undefined : world.entities[world.places.get(name) ?? none];

@@ -1,6 +1,7 @@
 import { draw, stream } from "../chance/random.ts";
 import type { CutShort, WorldFault } from "../faults/fault.ts";
 import { builtInClient } from "../clients/client.ts";
+import { guestsOf } from "../clients/guests.ts";
 import { between, microseconds } from "../protocol/delay.ts";
 import type { EventView, NodeView } from "../protocol/property-types.ts";
 import type { AnyProtocol, NodeId, Tagged } from "../protocol/protocol.ts";
@@ -69,9 +70,11 @@ export class World {
       : correct;
     const ofNode = (name: NodeId) =>
       Object.hasOwn(byzantine, name) ? handlersOf(byzantine[name]!) : correct;
+    const guests = options.requests && guestsOf(options.requests, protocol, options.workload);
+    const ofClient = (name: NodeId) => (guests?.starts.has(name) ? handlersOf(guests.protocol) : client);
     this.phi = model.timing.kind === "asynchronous" ? 0 : microseconds(model.timing.phiMs);
     this.entities = names.map((name, place) =>
-      this.entity(name, place, names, place < nodes.length ? ofNode(name) : client),
+      this.entity(name, place, names, place < nodes.length ? ofNode(name) : ofClient(name)),
     );
     this.places = new Map(names.map((name, place) => [name, place]));
     this.network = new Network(model, names, seed, faults);
@@ -85,7 +88,8 @@ export class World {
     this.knownMessages = knownMessages(protocol, options.versions);
     this.checkedSteps = options.trace ? checkedSteps.traced : checkedSteps.untraced;
     this.trace = options.trace ? new Trace(names.length) : null;
-    for (const { place } of this.entities) this.queue.push(0, place, none, 0, kinds.start, none, null);
+    for (const { place, name } of this.entities)
+      this.queue.push(guests?.starts.get(name) ?? 0, place, none, 0, kinds.start, none, null);
     this.adversary.timed.forEach(({ at, fault }, i) => {
       // Node faults strike after the node has started, except omissions, which can affect its first messages.
       const first = "node" in fault && fault.kind !== "omit" ? Math.max(1, at) : at;

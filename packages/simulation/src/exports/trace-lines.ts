@@ -146,6 +146,7 @@ export function readersUnder({ nodes, lines }: Header): {
       setBy: event,
       setAt: integer,
       dueAt: integer,
+      canceledAt: orAbsent(integer),
       firedBy: orNull(event),
     }),
     cuts: record<ExecutionCut>({

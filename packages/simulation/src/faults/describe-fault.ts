@@ -22,7 +22,7 @@ export function describeStrike(fault: WorldFault | CutShort, node: string): stri
     case "partition":
       return `${cutInWords(fault.cut)}${lasting(fault.forMs)}`;
     case "heal":
-      return "all partitions end";
+      return fault.between ? `the link between ${fault.between.join(" and ")} heals` : "all partitions end";
   }
 }
 

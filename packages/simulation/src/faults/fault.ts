@@ -71,7 +71,7 @@ export type WorldFault =
       readonly outsideModel: boolean;
     }
   | { readonly kind: "partition"; readonly cut: Cut; readonly on: When; readonly forMs: number | null }
-  | { readonly kind: "heal"; readonly on: When };
+  | { readonly kind: "heal"; readonly on: When; readonly between?: readonly [NodeId, NodeId] };
 
 /** A node crashes within its step number `inStep` (from 1): only the first `keeping` effects of that step take place. */
 export type CutShort = {
@@ -221,8 +221,12 @@ export const isolate = (node: Target, on: When & Lasting): Fault => partition({ 
 export const clog = (from: NodeId, to: NodeId, on: When & Lasting): Fault =>
   partition({ from: [from], to: [to] }, on);
 
-/** Ends all partitions. */
-export const heal = (on: When): Fault => ({ kind: "heal", on });
+/** Ends all partitions. With `between`, it repairs only the link between two nodes, in both directions. */
+export const heal = ({ between, ...on }: When & { readonly between?: readonly [NodeId, NodeId] }): Fault => ({
+  kind: "heal",
+  on,
+  ...(between && { between }),
+});
 
 /**
  * One message is lost.

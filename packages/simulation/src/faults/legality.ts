@@ -154,8 +154,8 @@ function checkShape(fault: Fault, nodes: readonly NodeId[], clients: readonly No
       );
   };
   if (isMessageFault(fault)) {
-    isKnown(fault.from);
-    isKnown(fault.to);
+    isKnown(fault.from, [...nodes, ...clients]);
+    isKnown(fault.to, [...nodes, ...clients]);
     if (!Number.isInteger(fault.nth) || fault.nth < 1)
       throw new Mistake(`${nameOf(fault)}: count messages from 1.`);
     if (fault.kind === "delay") requireNumber(fault.forMs, `${nameOf(fault)}: forMs`, 0.001);
@@ -178,6 +178,11 @@ function checkShape(fault: Fault, nodes: readonly NodeId[], clients: readonly No
     throw new Mistake(`${nameOf(fault)} has no time: give atMs, afterEvents, or when: (nodes) => ...`);
   if ("forMs" in fault && fault.forMs !== null) requireNumber(fault.forMs, `${nameOf(fault)}: forMs`, 0);
   if ("node" in fault) isKnown(fault.node);
+  if (fault.kind === "heal" && fault.between) {
+    if (!Array.isArray(fault.between) || fault.between.length !== 2)
+      throw new Mistake('heal({ between }) names the two ends of a link: give between: ["A", "B"].');
+    for (const name of fault.between) isKnown(String(name), [...nodes, ...clients]);
+  }
   if (fault.kind === "partition") namesIn(fault.cut).forEach((name) => isKnown(name, [...nodes, ...clients]));
 }
 

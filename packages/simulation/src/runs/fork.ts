@@ -2,6 +2,7 @@ import { delay, type Fault, isMessageFault, isWorldFault, type MessageFault } fr
 import { nameOf } from "../faults/legality.ts";
 import type { Meter } from "../engine/simulate.ts";
 import type { SystemModel } from "../model/system-model.ts";
+import type { ScriptLine } from "../clients/scripted.ts";
 import type { Workload } from "../clients/workload.ts";
 import { none } from "../trace/trace.ts";
 import { Mistake } from "../values/mistake.ts";
@@ -11,9 +12,11 @@ import type { Run } from "./run.ts";
 /** One message, by its link and its number there (from 1). */
 export type MessageName = { readonly from: string; readonly to: string; readonly nth: number };
 
-/** A change to a run: a fault, two messages that swap their arrival times, or other operations of the clients. */
+/** A change to a run: a fault, two messages that swap their arrival times, other operations of the clients, one more request, or a later end. */
 export type Edit =
   | Fault
+  | { readonly kind: "request"; readonly line: ScriptLine }
+  | { readonly kind: "until"; readonly timeMs: number }
   | { readonly kind: "swap"; readonly first: MessageName; readonly second: MessageName }
   | { readonly kind: "input"; readonly workload: Workload };
 
@@ -44,18 +47,24 @@ export function fork<State>(
   }
   const now = trace.events.at.at(at);
   const faults = edits.flatMap((edit): Fault[] => {
-    if (edit.kind === "input") return [];
+    if (edit.kind === "input" || edit.kind === "request" || edit.kind === "until") return [];
     if (edit.kind === "swap") return swapped(run, edit.first, edit.second);
     return [edit];
   });
   for (const fault of faults) refusePast(run, fault, at, now);
   const workload = edits.findLast((edit) => edit.kind === "input")?.workload;
+  const requests = edits.flatMap((edit) => (edit.kind === "request" ? [edit.line] : []));
+  for (const { atMs } of requests) refuseEarlier("A request", atMs, now);
+  const timeMs = edits.findLast((edit) => edit.kind === "until")?.timeMs;
+  if (timeMs !== undefined) refuseEarlier("An end", timeMs, now);
   const named = (fault: Fault) =>
     isMessageFault(fault) ? JSON.stringify([fault.from, fault.to, fault.nth]) : null;
   const replaced = new Set(faults.map(named).filter((name) => name !== null));
   const kept = run.options.faults.filter((fault) => !replaced.has(named(fault) ?? ""));
   const changes = {
     faults: [...kept, ...faults],
+    ...(requests.length > 0 ? { requests: [...(run.options.requests ?? []), ...requests] } : {}),
+    ...(timeMs === undefined ? {} : { until: { timeMs } }),
     ...(model ? { model } : {}),
     ...(workload ? { workload } : {}),
   };
@@ -99,11 +108,12 @@ function envelopeOf(run: Run, { from, to, nth }: MessageName): number {
 
 function refusePast(run: Run, fault: Fault, at: number, now: number): void {
   if (isMessageFault(fault)) return refuseDelivered(run, fault, at);
-  const strikesAt = isWorldFault(fault) && "atMs" in fault.on ? fault.on.atMs * 1000 : Infinity;
-  if (strikesAt <= now)
-    throw new Mistake(
-      `${nameOf(fault)} at ${strikesAt / 1000} ms would change the past: the fork begins at ${now / 1000} ms.`,
-    );
+  if (isWorldFault(fault) && "atMs" in fault.on) refuseEarlier(nameOf(fault), fault.on.atMs, now);
+}
+
+function refuseEarlier(what: string, atMs: number, now: number): void {
+  if (atMs * 1000 <= now)
+    throw new Mistake(`${what} at ${atMs} ms would change the past: the fork begins at ${now / 1000} ms.`);
 }
 
 function refuseDelivered(run: Run, fault: MessageFault, at: number): void {

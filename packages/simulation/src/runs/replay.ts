@@ -15,6 +15,7 @@ export function optionsOf({ options }: Run): SimulateOptions {
     byzantine,
     versions,
     ...(workload ? { workload } : {}),
+    ...(options.requests && { requests: options.requests }),
     seed,
     until: { timeMs: untilMs, events: maxEvents },
     ...(options.onException && { onException: options.onException }),

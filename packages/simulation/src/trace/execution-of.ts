@@ -208,7 +208,11 @@ const cutsUpTo = ({ cuts }: Trace, names: readonly string[], endedAt: number): E
       until: until > endedAt ? null : until,
     }));
 
-function timersUpTo({ timers }: Trace, { from, place }: Excerpt, count: number): ExecutionTimer[] {
+function timersUpTo(
+  { timers, canceledAt }: Trace,
+  { from, place }: Excerpt,
+  count: number,
+): ExecutionTimer[] {
   const list: ExecutionTimer[] = [];
   for (let i = 0; i < timers.length; i++) {
     const setBy = timers.setBy.at(i);
@@ -222,6 +226,7 @@ function timersUpTo({ timers }: Trace, { from, place }: Excerpt, count: number):
       setAt: timers.setAt.at(i),
       dueAt: timers.dueAt.at(i),
       firedBy: firedBy !== none && firedBy < count ? place(firedBy) : null,
+      ...(canceledAt.has(i) && { canceledAt: canceledAt.get(i)! }),
     });
   }
   return list;

@@ -67,6 +67,8 @@ export type ExecutionTimer = {
   readonly dueAt: number;
   /** The event in which it fired; null if it was replaced, canceled, cleared by a crash, or is still pending. */
   readonly firedBy: number | null;
+  /** When a handler canceled it, if one did. */
+  readonly canceledAt?: number;
 };
 
 /**

@@ -113,6 +113,7 @@ const isShaped = record({
       setAt: isInteger,
       dueAt: isInteger,
       firedBy: orNull(isInteger),
+      canceledAt: orAbsent(isInteger),
     }),
   ),
 });

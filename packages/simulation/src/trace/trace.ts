@@ -30,6 +30,8 @@ export class Trace {
   cuts: readonly CutRecord[] = [];
   /** The faults on nodes and the network, in order. */
   readonly strikes: Strike[] = [];
+  /** When handlers canceled timers, by row. */
+  readonly canceledAt = new Map<number, number>();
   private readonly nodes: number;
   /** Each node's latest event before every `stride`th event. Computed when first needed. */
   private checkpoints: Int32Array[] | null = null;

@@ -26,7 +26,11 @@ export function ForkNotes({ forking, intoCode: { note, close }, ref, leaving }: 
           <>
             <p>
               <b>
-                {refused.isKept ? "The saved faults cannot be applied." : "The model does not allow this."}
+                {refused.isKept
+                  ? "The saved faults cannot be applied."
+                  : refused.assumption === null
+                    ? "This change cannot be made."
+                    : "The model does not allow this."}
               </b>{" "}
               {refused.message}
             </p>

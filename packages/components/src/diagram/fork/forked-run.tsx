@@ -5,7 +5,7 @@ import {
   type Orientation,
   verdictSentences,
 } from "@lightcone/diagrams/executions";
-import { useEffect, useRef, useState } from "react";
+import { type ReactNode, type Ref, useEffect, useRef, useState } from "react";
 import { EventTable } from "../event-table.tsx";
 import { FaultControls } from "./fault-controls.tsx";
 import { OverlayButton } from "./overlay-button.tsx";
@@ -17,14 +17,26 @@ export type ForkedRunProps = {
   readonly fork: Fork;
   readonly forking: Forking;
   readonly orientation: Orientation;
+  /** The event at which the time cursor starts. */
+  readonly clicked: number | null;
+  readonly tools: ReactNode;
   readonly onIntoCode: () => void;
   /** Returns an action that first moves the focus out of the changed run, which then disappears. */
   readonly leaving: (action: () => void) => () => void;
 };
 
 /** The changed run under the original: the changes, the differences, and its own picture. */
-export function ForkedRun({ original, fork, forking, orientation, onIntoCode, leaving }: ForkedRunProps) {
-  const { edits, isReplayed, pending, change, undo, discard } = forking;
+export function ForkedRun({
+  original,
+  fork,
+  forking,
+  orientation,
+  clicked,
+  tools,
+  onIntoCode,
+  leaving,
+}: ForkedRunProps) {
+  const { isReplayed, pending, change } = forking;
   const [isTableOpen, setTableOpen] = useState(false);
   const { execution, inFork } = fork;
   const head = useRef<HTMLDivElement>(null);
@@ -34,29 +46,7 @@ export function ForkedRun({ original, fork, forking, orientation, onIntoCode, le
   }, [fork, isReplayed]);
   return (
     <section className="lc-fork" aria-label="Your changed run">
-      <div className="lc-fork-head" ref={head}>
-        <p>
-          <b>Your run.</b> {edits.map(({ words }) => words).join("; ")}.
-        </p>
-        <span>
-          <button
-            type="button"
-            className="lc-button"
-            aria-disabled={pending !== null}
-            onClick={pending === null ? leaving(onIntoCode) : undefined}
-          >
-            Turn into code
-          </button>
-          {edits.length > 1 && (
-            <button type="button" className="lc-button" onClick={edits.length === 2 ? leaving(undo) : undo}>
-              Undo the last change
-            </button>
-          )}
-          <button type="button" className="lc-button" onClick={leaving(discard)}>
-            Discard your run
-          </button>
-        </span>
-      </div>
+      <ForkHead ref={head} {...{ fork, forking, onIntoCode, leaving }} />
       <p role="status">
         {forkSentence(original, fork)}{" "}
         {verdictSentences(original, fork).map((sentence) => (
@@ -70,12 +60,13 @@ export function ForkedRun({ original, fork, forking, orientation, onIntoCode, le
       </ul>
       <SearchingViewer
         changes={forking}
+        tools={tools}
         momentName="Selected moment of your run"
         execution={execution}
         orientation={orientation}
         focused={null}
         hovered={null}
-        clicked={null}
+        clicked={clicked}
         differences={inFork}
         faultControls={(event) => (
           <FaultControls
@@ -98,5 +89,46 @@ export function ForkedRun({ original, fork, forking, orientation, onIntoCode, le
         {isTableOpen && <EventTable execution={execution} isLive />}
       </details>
     </section>
+  );
+}
+
+type ForkHeadProps = Pick<ForkedRunProps, "fork" | "forking" | "onIntoCode" | "leaving"> & {
+  readonly ref?: Ref<HTMLDivElement>;
+};
+
+/** The reader's changes, and what can be done with them. */
+export function ForkHead({ fork, forking, onIntoCode, leaving, ref }: ForkHeadProps) {
+  const { edits, pending, undo, discard } = forking;
+  const { failures, loss, duplication } = fork.weakening;
+  const givenUp = [
+    failures && "nodes fail only as the model says",
+    loss && "messages arrive",
+    duplication && "messages arrive once",
+  ].filter(Boolean);
+  return (
+    <div className="lc-fork-head" ref={ref}>
+      <p>
+        <b>Your run.</b> {edits.map(({ words }) => words).join("; ")}.
+        {givenUp.length > 0 && ` It no longer assumes that ${givenUp.join(", or that ")}.`}
+      </p>
+      <span>
+        <button
+          type="button"
+          className="lc-button"
+          aria-disabled={pending !== null}
+          onClick={pending === null ? leaving(onIntoCode) : undefined}
+        >
+          Turn into code
+        </button>
+        {edits.length > 1 && (
+          <button type="button" className="lc-button" onClick={edits.length === 2 ? leaving(undo) : undo}>
+            Undo the last change
+          </button>
+        )}
+        <button type="button" className="lc-button" onClick={leaving(discard)}>
+          Discard your run
+        </button>
+      </span>
+    </div>
   );
 }

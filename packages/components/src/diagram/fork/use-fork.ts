@@ -1,9 +1,11 @@
 import {
   describeFault,
+  type Execution,
   type Fork,
   type ForkEdit,
   forkQuestion,
   readForkAnswer,
+  type Refusal,
 } from "@lightcone/diagrams/executions";
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import type { AskRun } from "../context.ts";
@@ -22,6 +24,8 @@ export type Forking = Changes & {
   readonly offered: Faults | null;
   /** Changes the original run, or with `isMore`, the changed run. */
   readonly change: (edit: ForkEdit, isMore: boolean) => void;
+  /** Replaces all changes, unless `objection` gives a reason against the new run. Resolves with nothing if it is superseded. */
+  readonly replace: (changes: Changes, objection: Objection) => Promise<Fork | Refusal | undefined>;
   /** Repeats the refused change without the assumption that forbids it. */
   readonly giveUpAssumption: () => void;
   /** Applies the offered faults to this run. */
@@ -40,6 +44,8 @@ export type Refused = {
 };
 
 type Changes = { readonly edits: readonly ForkEdit[]; readonly without: readonly string[] };
+
+type Objection = (changed: Execution) => string | null;
 
 /** Where changes come from: the reader, or faults that were kept for this run or for another one. */
 type Origin = "reader" | "this run" | "another run";
@@ -88,9 +94,9 @@ export function useFork(ask: AskRun | null, of: string): Forking {
     setState(unchanged);
     keep(null);
   };
-  const attempt = async ({ edits, without }: Changes, origin: Origin = "reader") => {
+  const attempt = async ({ edits, without }: Changes, origin: Origin = "reader", objection?: Objection) => {
     const edit = edits.at(-1);
-    if (ask === null || edit === undefined) return discard();
+    if (ask === null || edit === undefined) return void discard();
     const request = ++latest.current;
     const isReplayed = origin === "this run";
     setState((before) => ({ ...before, pending: edit, refused: null }));
@@ -99,16 +105,20 @@ export function useFork(ask: AskRun | null, of: string): Forking {
     // While all cells run, each of them interrupts the question.
     for (let tries = 0; isReplayed && tries < mostTries && request === latest.current; tries++)
       if (answer.kind === "refused" && answer.message.includes("interrupted")) answer = await answered();
-    if (request !== latest.current) return;
+    if (request !== latest.current) return undefined;
+    const reason = answer.kind === "fork" && objection?.(answer.execution);
+    if (reason) answer = { kind: "refused", message: reason, assumption: null };
     if (answer.kind === "refused") {
       const refused = { ...answer, isKept: origin !== "reader", attempt: { edits, without }, origin };
-      return setState((before) => ({ ...before, pending: null, refused }));
+      setState((before) => ({ ...before, pending: null, refused }));
+      return answer;
     }
     // The words of a fault name the times and messages of the run that it was added to.
     const told =
       origin === "another run" ? edits.map((one) => ({ ...one, words: describeFault(one.edit) })) : edits;
     setState({ edits: told, without, fork: answer, isReplayed, pending: null, refused: null });
     keep({ edits: told, without, of, fingerprint: answer.execution.fingerprint });
+    return answer;
   };
 
   const { edits, without, fork, pending, refused } = state;
@@ -125,6 +135,7 @@ export function useFork(ask: AskRun | null, of: string): Forking {
     ...state,
     offered: isSaved && isUntouched && faults !== undefined && faults.of !== of ? faults : null,
     change: (edit, isMore) => void attempt({ edits: isMore ? [...edits, edit] : [edit], without }),
+    replace: (changes, objection) => attempt(changes, "reader", objection),
     giveUpAssumption() {
       if (refused === null || refused.assumption === null) return;
       const { attempt: tried, assumption, origin } = refused;

@@ -15,7 +15,7 @@ export type PackedExecution = Omit<Execution, "states" | "messages" | "events" |
   readonly timerNames: readonly string[];
   readonly events: Columns<(typeof columnsOf.events)[number]>;
   readonly envelopes: Columns<(typeof columnsOf.envelopes)[number]>;
-  readonly timers: Columns<(typeof columnsOf.timers)[number]>;
+  readonly timers: Columns<(typeof columnsOf.timers)[number]> & { readonly canceledAt?: string };
 };
 
 /**
@@ -105,6 +105,9 @@ function packTimers(timers: readonly ExecutionTimer[], names: Names): PackedExec
     setAt: column(timers, ({ setAt }) => setAt),
     dueAt: column(timers, ({ dueAt }) => dueAt),
     firedBy: column(timers, ({ firedBy }) => nullable(firedBy)),
+    ...(timers.some((timer) => "canceledAt" in timer) && {
+      canceledAt: column(timers, ({ canceledAt = null }) => nullable(canceledAt)),
+    }),
   };
 }
 

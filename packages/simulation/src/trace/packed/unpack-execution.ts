@@ -12,7 +12,10 @@ export function unpackExecution(packed: PackedExecution): Execution | null {
   const tables = {
     events: eventColumns(packed.events),
     envelopes: columns(packed.envelopes, columnsOf.envelopes),
-    timers: columns(packed.timers, columnsOf.timers),
+    timers: columns(
+      packed.timers,
+      packed.timers?.canceledAt === undefined ? columnsOf.timers : [...columnsOf.timers, "canceledAt"],
+    ),
   };
   const [states, messages] = [packed.states, packed.messages].map(listIn);
   if (!tables.events || !tables.envelopes || !tables.timers || !states || !messages) return null;
@@ -122,7 +125,7 @@ function envelopesOf(
 }
 
 function timersOf(
-  columns: Numbers<(typeof columnsOf.timers)[number]>,
+  columns: Numbers<(typeof columnsOf.timers)[number]> & Partial<Numbers<"canceledAt">>,
   count: number,
   names: readonly string[],
 ): ExecutionTimer[] | null {
@@ -137,6 +140,7 @@ function timersOf(
       setAt: columns.setAt[i]!,
       dueAt: columns.dueAt[i]!,
       firedBy: nullable(columns.firedBy[i]!),
+      ...(columns.canceledAt?.[i] ? { canceledAt: columns.canceledAt[i]! - 1 } : {}),
     };
   }
   return timers;

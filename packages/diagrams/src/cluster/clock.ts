@@ -1,0 +1,43 @@
+import type { Layout } from "../space-time/layout.ts";
+import { endOf } from "../space-time/frame.ts";
+import { rankAt } from "../space-time/moment.ts";
+
+/** A time in microseconds, and the last event that has happened. Several events can have the same time. */
+export type Instant = { readonly micros: number; readonly event: number };
+
+/** The first and the last time of a run, which must have an event. */
+export const spanOf = ({ execution, timetable }: Layout) => ({
+  start: execution.events[timetable.order[0]!]!.at,
+  end: endOf(execution),
+});
+
+/** The instant after all events up to a time, which is moved into the run if necessary. */
+export function instantAt(layout: Layout, time: number): Instant {
+  const { start, end } = spanOf(layout);
+  const micros = Math.max(start, Math.min(end, time));
+  return { micros, event: layout.timetable.order[rankAt(layout, micros)]! };
+}
+
+export const instantAfter = ({ execution }: Layout, event: number): Instant => ({
+  micros: execution.events[event]!.at,
+  event,
+});
+
+/** At normal speed, a typical message travels this long, and no wait for an event is longer than that (seconds). */
+const [flightSeconds, longestWaitSeconds] = [0.9, 2.5];
+
+/** The normal speed in virtual microseconds per second, and the time up to which it applies. */
+export function paceAt(
+  layout: Layout,
+  micros: number,
+): { readonly perSecond: number; readonly until: number } {
+  const { execution, timetable } = layout;
+  const rank = rankAt(layout, micros);
+  const [since, until] = [rank, rank + 1].map((each) => execution.events[timetable.order[each] ?? -1]?.at);
+  const wait = (until ?? endOf(execution)) - (since ?? 0);
+  const usual = (timetable.typicalDelay || 1) / flightSeconds;
+  const hurried = wait / longestWaitSeconds;
+  return hurried > usual
+    ? { perSecond: hurried, until: until ?? Infinity }
+    : { perSecond: usual, until: Infinity };
+}
