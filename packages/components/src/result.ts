@@ -11,3 +11,4 @@ export type CellError = NonNullable<CellResult["error"]>;
 export type Output = CellResult["outputs"][number];
 export type WorkProgress = Parameters<NonNullable<NonNullable<Parameters<Sandbox["run"]>[1]>["onWork"]>>[0];
 export type Shown = Extract<Output, { kind: "shown" }>["shown"];
+export type Prints = NonNullable<Extract<Output, { kind: "shown" }>["prints"]>;

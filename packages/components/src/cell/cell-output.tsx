@@ -7,6 +7,8 @@ import { givenIn } from "../notebook/answers.ts";
 import { useNotebook } from "../notebook/context.ts";
 import type { CellState } from "../notebook/lesson-state.ts";
 import type { CellResult, Output } from "../result.ts";
+import { useLoaded } from "../use-loaded.ts";
+import { EventLinks } from "./event-links.tsx";
 import { Failure } from "./failure.tsx";
 import { LargerBudget } from "./larger-budget.tsx";
 import { Outputs } from "./outputs.tsx";
@@ -27,17 +29,31 @@ export function CellOutput({ id, recorded }: CellOutputProps) {
     (shown, question) => session.ask(id, { shown, question }),
     [session, id],
   );
+  const hasPictures = outputs.some(({ kind }) => kind === "shown");
+  const Hints = useLoaded(
+    run.phase === "ended",
+    async () => (await import("./language-help.tsx")).ChainHints,
+  );
+  const hints = typeof Hints === "function" && run.phase === "ended" && !isRecording && (
+    <Hints cell={id} chain={run.chain} result={run.result} />
+  );
   return (
     <div className="lc-output" ref={box} data-waiting={isRunning} data-old={old !== null}>
       {old !== null && <p className="lc-old-output">{old}</p>}
       <PredictFirst id={id}>
         {isRunning && run.work !== null && <SweepUnderWay texts={run.work.texts} />}
+        {/* The pictures of an exception explain it, so they come after it. */}
+        {error?.during !== undefined && <Failure error={error} cell={id} />}
+        {hasPictures && hints}
         <ShownByContext value={shownBy}>
           <AskPictureContext value={ask}>
-            <MemoOutputs outputs={outputs} />
+            <EventLinks result={outputs}>
+              <MemoOutputs outputs={outputs} />
+            </EventLinks>
           </AskPictureContext>
         </ShownByContext>
-        {error !== null && <Failure error={error} cell={id} />}
+        {error !== null && error.during === undefined && <Failure error={error} cell={id} />}
+        {!hasPictures && hints}
         <LargerBudget cell={id} />
       </PredictFirst>
     </div>

@@ -97,7 +97,7 @@ describe("the served page", () => {
 
   test("shows a recorded error with its place and a hint", () => {
     const html = served(failure("sum", { message: "b is not defined.", hint: "Define b." }));
-    expect(html).toMatch(/<b>Line 3: <\/b>b is not defined\..*Define b\./s);
+    expect(html).toMatch(/>Line 3<\/a>:.*?<\/b>b is not defined\..*Define b\./s);
   });
 
   test("names the cell that caused a failure and links to it", () => {

@@ -1,7 +1,8 @@
-import { cellAnchor } from "../notebook/anchors.ts";
 import { useNotebook } from "../notebook/context.ts";
+import { blockingCell } from "../notebook/words.ts";
 import type { CellError } from "../result.ts";
 import { useLoaded } from "../use-loaded.ts";
+import { LineLink } from "./line-link.tsx";
 import { WithLinks } from "./with-links.tsx";
 
 /** The error of a run: its place, the message, a hint, and links to the API reference. */
@@ -9,8 +10,18 @@ export function Failure({ error, cell }: { readonly error: CellError; readonly c
   // A recorded error has no links, because a page loads nothing before the reader acts.
   const isOwn = useNotebook().state.cells[cell]?.run.phase === "ended";
   const Links = useLoaded(isOwn, async () => (await import("../reference/error-links.tsx")).ErrorLinks);
+  const hasDetails = (error.callers ?? error.during) !== undefined;
+  const Exception = useLoaded(isOwn && hasDetails, async () => (await import("./exception.tsx")).Exception);
+  const blocking = blockingCell(error, cell);
   return (
     <div className={`lc-failure ${error.kind === "stopped" ? "lc-failure-stopped" : ""}`}>
+      {blocking !== null && (
+        <p>
+          <WithLinks
+            text={`This cell did not run, because it depends on cell “${blocking}”, which failed.`}
+          />
+        </p>
+      )}
       <p>
         <Place error={error} cell={cell} />
         <WithLinks text={error.message} />
@@ -20,19 +31,25 @@ export function Failure({ error, cell }: { readonly error: CellError; readonly c
           <WithLinks text={error.hint} />
         </p>
       )}
+      {typeof Exception === "function" && blocking === null && (
+        <Exception callers={error.callers} during={error.during} cell={cell} />
+      )}
       {typeof Links === "function" && <Links error={error} />}
     </div>
   );
 }
 
 function Place({ error, cell }: { readonly error: CellError; readonly cell: string }) {
-  const line = error.line === null ? "" : `line ${error.line}`;
-  if (error.cell !== cell)
-    return (
-      <b>
-        In <a href={`#${cellAnchor(error.cell)}`}>cell “{error.cell}”</a>
-        {line === "" ? "" : `, ${line}`}:{" "}
-      </b>
-    );
-  return line === "" ? null : <b>{line.replace("l", "L")}: </b>;
+  const { line } = error;
+  if (error.cell === cell && line === null) return null;
+  const place =
+    error.cell === cell ? `Line ${line}` : `In cell “${error.cell}”${line === null ? "" : `, line ${line}`}`;
+  return (
+    <b>
+      <LineLink cell={error.cell} line={line}>
+        {place}
+      </LineLink>
+      :{" "}
+    </b>
+  );
 }

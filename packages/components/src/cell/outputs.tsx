@@ -2,27 +2,54 @@ import { useContext, useMemo, type ReactNode } from "react";
 import { AskPictureContext, AskRunContext, PictureIndexContext, type AskRun } from "../diagram/context.ts";
 import { ShownView } from "../diagram/shown/shown-view.tsx";
 import { SpaceTime } from "../diagram/space-time.tsx";
+import { countOfFailures, readJudgment } from "../notebook/judgment.ts";
 import type { Output, Shown } from "../result.ts";
+import { useLoaded } from "../use-loaded.ts";
 import { words } from "../words.ts";
+import { Console, omittedText, Printed, RunPrints } from "./console.tsx";
+import { fingerprintOf, linesOf, type PrintedLine, PrintedLinesContext } from "./event-links.tsx";
 
 /** The outputs of a cell, in order. */
 export function Outputs({ outputs }: { readonly outputs: readonly Output[] }) {
+  const groups = useMemo(() => grouped(outputs), [outputs]);
+  const lines = useMemo(
+    () => groups.flatMap((group) => (Array.isArray(group) ? group : ownLines(group))),
+    [groups],
+  );
   let pictures = 0;
-  return grouped(outputs).map((group, place) => {
-    if (Array.isArray(group)) return <Console key={place} lines={group} />;
-    return <Single key={place} output={group} number={group.kind === "shown" ? pictures++ : 0} />;
-  });
+  return (
+    <PrintedLinesContext value={lines}>
+      {groups.map((group, place) => {
+        if (Array.isArray(group)) return <Console key={place} lines={group} />;
+        return <Single key={place} output={group} number={group.kind === "shown" ? pictures++ : 0} />;
+      })}
+    </PrintedLinesContext>
+  );
 }
 
-type Other = Exclude<Output, ConsoleLine>;
+type Other = Exclude<Output, { kind: "console" }>;
 
-function grouped(outputs: readonly Output[]): (Other | ConsoleLine[])[] {
-  const groups: (Other | ConsoleLine[])[] = [];
+const ownLines = (output: Other) =>
+  output.kind === "shown" ? linesOf(output.prints, output.shown.data) : [];
+
+function grouped(outputs: readonly Output[]): (Other | PrintedLine[])[] {
+  const pictures = outputs.filter((output) => output.kind === "shown");
+  const groups: (Other | PrintedLine[])[] = [];
   for (const output of outputs) {
+    if (output.kind !== "console") {
+      groups.push(output);
+      continue;
+    }
+    const { level, text, at } = output;
+    const line = {
+      level,
+      text,
+      ...at,
+      fingerprint: at && fingerprintOf(pictures.find(({ run }) => run === at.run)?.shown.data),
+    };
     const last = groups.at(-1);
-    if (output.kind !== "console") groups.push(output);
-    else if (Array.isArray(last)) last.push(output);
-    else groups.push([output]);
+    if (Array.isArray(last)) last.push(line);
+    else groups.push([line]);
   }
   return groups;
 }
@@ -40,12 +67,16 @@ function Single({ output, number }: SingleProps) {
     case "value":
       return <Value text={output.text} />;
     case "shown":
-      return <Picture shown={output.shown} caption={output.caption} number={number} />;
+      return (
+        <>
+          {output.prints && (
+            <RunPrints title="Printed in this run" lines={ownLines(output)} omitted={output.prints.omitted} />
+          )}
+          <Picture shown={output.shown} caption={output.caption} number={number} />
+        </>
+      );
   }
 }
-
-const omittedText = (lines: number) =>
-  `${lines.toLocaleString("en-US")} more ${lines === 1 ? "line was" : "lines were"} left out.`;
 
 type PictureProps = Pick<SingleProps, "number"> & { readonly shown: Shown; readonly caption: string | null };
 
@@ -54,6 +85,12 @@ function Picture({ shown, caption, number }: PictureProps) {
   const captioned = caption === null ? {} : { caption };
   const { type, data } = shown;
   if (typeof data !== "object" || data === null) return <p className="lc-omitted">{words.cannotDraw}</p>;
+  if (type === "judgment")
+    return (
+      <PictureWithRun number={number}>
+        <JudgmentOutput data={data} caption={caption} />
+      </PictureWithRun>
+    );
   if (type === "execution")
     return (
       <PictureWithRun number={number}>
@@ -89,20 +126,22 @@ function PictureWithRun({ number, children }: { readonly number: number; readonl
   );
 }
 
-type ConsoleLine = Extract<Output, { kind: "console" }>;
-
-/** Consecutive console lines as one block. */
-function Console({ lines }: { readonly lines: readonly ConsoleLine[] }) {
+/** The checklist is loaded on demand. Until then, and without scripts, a sentence gives the result. */
+function JudgmentOutput({ data, caption }: { readonly data: object; readonly caption: string | null }) {
+  const judgment = useMemo(() => readJudgment(data), [data]);
+  const loaded = useLoaded(true, () => import("../exercise/checklist.tsx"));
+  if (judgment === null) return <p className="lc-omitted">{words.cannotDraw}</p>;
   return (
-    <Printed label="Console" text={lines.map(({ text }) => text).join("\n")}>
-      {lines.map(({ level, text }, place) => (
-        <span key={place} className={`lc-console-${level}`}>
-          {(level === "warn" || level === "error") && <b>{level}: </b>}
-          {text}
-          {"\n"}
-        </span>
-      ))}
-    </Printed>
+    <div>
+      {caption !== null && <p className="lc-remark">{caption}</p>}
+      {loaded === null || loaded === "failed" ? (
+        <p className="lc-verdict-line">
+          {countOfFailures(judgment)} {loaded === "failed" && words.notLoaded}
+        </p>
+      ) : (
+        <loaded.ShownJudgment judgment={judgment} result={data} />
+      )}
+    </div>
   );
 }
 
@@ -113,26 +152,3 @@ function Value({ text }: { readonly text: string }) {
     </Printed>
   );
 }
-
-type PrintedProps = { readonly label: string; readonly text: string; readonly children: ReactNode };
-
-/** Printed text. Long text scrolls in its own box, also by keyboard. */
-function Printed({ label, text, children }: PrintedProps) {
-  const isLong = linesOnPhone(text) > mostLines;
-  return (
-    <pre
-      className={isLong ? "lc-printed lc-printed-long" : "lc-printed"}
-      tabIndex={isLong ? 0 : undefined}
-      role="group"
-      aria-label={label}
-    >
-      {children}
-    </pre>
-  );
-}
-
-const mostLines = 18;
-const phoneColumns = 36;
-
-const linesOnPhone = (text: string) =>
-  text.split("\n").reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / phoneColumns)), 0);

@@ -13,6 +13,9 @@ export type Finding = {
   readonly reason?: string;
   readonly seed?: number;
   readonly skipped?: true;
+  /** The checklist checks these two when it draws them. */
+  readonly prints?: object;
+  readonly thrown?: object;
   readonly shows:
     | (Shown & { readonly story: string | null; readonly event?: number; readonly hasRun: boolean })
     | null;
@@ -34,7 +37,19 @@ export type Judgment = {
 export function judgmentIn({ outputs, error }: CellResult): Judgment | null {
   if (error !== null) return null;
   const output = outputs.findLast((each) => each.kind === "shown" && each.shown.type === "judgment");
-  const data = output?.kind === "shown" ? output.shown.data : null;
+  return output?.kind === "shown" ? readJudgment(output.shown.data) : null;
+}
+
+/** The result as a sentence. Checks that did not run are not failures. */
+export function countOfFailures({ findings }: Judgment): string {
+  const skipped = findings.filter((one) => one.skipped).length;
+  const failing = findings.filter((one) => !one.passes).length - skipped;
+  if (failing + skipped === 0) return "All checks pass.";
+  const rest = skipped > 0 ? `, and ${skipped} did not run` : "";
+  return `${failing} of ${findings.length} checks ${failing === 1 ? "fails" : "fail"}${rest}.`;
+}
+
+export function readJudgment(data: unknown): Judgment | null {
   if (!isRecord(data) || !Array.isArray(data["findings"])) return null;
   const findings = data["findings"].map(findingOf);
   return {
@@ -50,12 +65,16 @@ const isRecord = (value: unknown): value is Fields => typeof value === "object" 
 const textOr = <T>(value: unknown, fallback: T) => (typeof value === "string" ? value : fallback);
 
 function findingOf(value: unknown): Finding {
-  const { id, seed, skipped, check, passes, says, reason, shows }: Fields = isRecord(value) ? value : {};
+  const { id, seed, skipped, check, passes, says, reason, shows, prints, thrown }: Fields = isRecord(value)
+    ? value
+    : {};
   const { type, data, story, event, hasRun }: Fields = isRecord(shows) ? shows : {};
   return {
     id: textOr(id, ""),
     ...(typeof seed === "number" && { seed }),
     ...(skipped === true && { skipped }),
+    ...(isRecord(prints) && { prints }),
+    ...(isRecord(thrown) && { thrown }),
     check: textOr(check, "?"),
     passes: passes === true,
     says: textOr(says, null),

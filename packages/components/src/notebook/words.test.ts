@@ -42,6 +42,7 @@ describe("the status of a cell", () => {
     ["stale: “numbers” changed", [start, end(recorded), edit("numbers")]],
     ["failed at line 3", [start, end(failure("sum"))]],
     ["failed", [start, end(failure("sum", { line: null }))]],
+    ["not run, because “numbers” failed", [start, end(failure("sum", { failedCell: "numbers" }))]],
     ["failed at line 2 of “numbers”", [start, end(failure("sum", { cell: "numbers", line: 2 }))]],
     ["stopped", [start, end(failure("sum", { kind: "stopped", line: null }))]],
   ])("%s", (text, actions) => {

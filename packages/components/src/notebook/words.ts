@@ -1,5 +1,5 @@
 import { inputNameOf } from "@lightcone/notebook/inputs";
-import type { CellResult } from "../result.ts";
+import type { CellError, CellResult } from "../result.ts";
 import type { LessonState } from "./lesson-state.ts";
 import type { LongWork } from "./progress.ts";
 import { shownOutput } from "./shown-output.ts";
@@ -56,9 +56,18 @@ export const runningText = ({
   return events === 0 ? "running…" : `running ${counted(events)} ${events === 1 ? "event" : "events"}…`;
 };
 
+/** The earlier cell whose error kept this one from running; null if it ran. */
+export function blockingCell({ failedCell, kind, cell, message }: CellError, id: string): string | null {
+  // An undefined name is found only when its line runs. Other mistakes in names and syntax are found before any cell runs.
+  const isBeforeRun = kind === "syntax" || (kind === "name" && !message.endsWith(" is not defined."));
+  return failedCell ?? (isBeforeRun && cell !== id ? cell : null);
+}
+
 function statusOfEnded({ cell, error }: CellResult): CellStatus {
   if (error === null) return { kind: "done", text: "up to date" };
   if (error.kind === "stopped") return { kind: "edited", text: "stopped" };
+  const blocking = blockingCell(error, cell);
+  if (blocking !== null) return { kind: "failed", text: `not run, because “${blocking}” failed` };
   const where = error.line === null ? "" : ` at line ${error.line}`;
   return { kind: "failed", text: `failed${where}${error.cell === cell ? "" : ` of “${error.cell}”`}` };
 }

@@ -9,6 +9,7 @@ import {
 } from "@lightcone/diagrams/executions";
 import { useLayoutEffect, useRef, type ReactNode } from "react";
 import type { Jump } from "../jump.ts";
+import { EventPrints } from "./event-prints.tsx";
 import { IconButton } from "./icon-button.tsx";
 import { MessageView } from "./message-view.tsx";
 import type { Moment } from "./moment.ts";
@@ -65,6 +66,7 @@ export function MomentPanel({
           {searches}
         </p>
       )}
+      {event !== null && <EventPrints execution={execution} event={event} />}
       {(messages.length > 0 || picked !== null) && (
         <MessageView execution={execution} {...{ messages, received, picked, event }} {...on} />
       )}

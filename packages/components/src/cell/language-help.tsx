@@ -1,0 +1,71 @@
+import { languageHints } from "@lightcone/notebook/habits";
+import { useMemo } from "react";
+import { judgmentIn } from "../notebook/judgment.ts";
+import type { CellResult, CellSource } from "../result.ts";
+import { LineLink } from "./line-link.tsx";
+import { WithLinks } from "./with-links.tsx";
+
+type Problem = { readonly cell: string; readonly line: number; readonly message: string };
+
+const mostShown = 5;
+
+type ProblemListProps = {
+  readonly title: string;
+  readonly problems: readonly Problem[];
+  readonly cell: string;
+};
+
+/** Mistakes in the use of the language, each with a link to its line. */
+export function ProblemList({ title, problems, cell }: ProblemListProps) {
+  if (problems.length === 0) return null;
+  return (
+    <div className="lc-language-help" role="group" aria-label={title}>
+      <b>{title}</b>
+      <ul>
+        {problems.slice(0, mostShown).map((problem, place) => (
+          <li key={place}>
+            <LineLink cell={problem.cell} line={problem.line}>
+              Line {problem.line}
+              {problem.cell !== cell && ` of “${problem.cell}”`}
+            </LineLink>
+            : <WithLinks text={problem.message} />
+          </li>
+        ))}
+        {problems.length > mostShown && <li>And {problems.length - mostShown} more.</li>}
+      </ul>
+    </div>
+  );
+}
+
+/** The language hints for one cell of a chain. */
+export function hintsFor({ id, source }: CellSource, chain: readonly CellSource[], start = "") {
+  const others = chain.filter((other) => other.id !== id).map((other) => other.source);
+  return languageHints(source, { others, start }).map((hint) => ({ ...hint, cell: id }));
+}
+
+/** Most sources have no hints. A slider runs them many times a second. */
+const clean = new Set<string>();
+const mostClean = 500;
+
+type ChainHintsProps = {
+  readonly cell: string;
+  readonly chain: readonly CellSource[];
+  readonly result: CellResult;
+};
+
+/** Hints on the code that a cell has run. After a successful run, only certain mistakes appear. */
+export function ChainHints({ cell, chain, result }: ChainHintsProps) {
+  const problems = useMemo(() => hintsOnRun(chain, result), [chain, result]);
+  return <ProblemList title="This code may not do what you expect" problems={problems} cell={cell} />;
+}
+
+function hintsOnRun(chain: readonly CellSource[], result: CellResult): Problem[] {
+  const hasFailed =
+    /syntax|name|runtime/.test(result.error?.kind ?? "") || judgmentIn(result)?.passes === false;
+  if (hasFailed || clean.size > mostClean) clean.clear();
+  return chain.flatMap((each) => {
+    const hints = clean.has(each.source) ? [] : hintsFor(each, chain);
+    if (hints.length === 0) clean.add(each.source);
+    return hints.filter(({ isCertain }) => isCertain || hasFailed);
+  });
+}

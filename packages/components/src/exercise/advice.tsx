@@ -1,0 +1,56 @@
+import { feedbackOn } from "@lightcone/notebook/exercises";
+import { withExpectedTypes } from "@lightcone/notebook/habits";
+import { useMemo } from "react";
+import { hintsFor, ProblemList } from "../cell/language-help.tsx";
+import { useTypeErrors } from "../editor/use-type-errors.ts";
+import { useNotebook } from "../notebook/context.ts";
+import type { Finding, Judgment } from "../notebook/judgment.ts";
+import type { ExerciseData } from "../notebook/lesson.ts";
+import type { CellSource } from "../result.ts";
+import { Html } from "./html.tsx";
+
+type AdviceProps = {
+  readonly exercise: Pick<ExerciseData, "id" | "wrong">;
+  readonly chain: readonly CellSource[];
+  readonly judgment: Judgment | null;
+};
+
+/** Help after a failed check. Mistakes in the language come first, because they make advice about ideas misleading. */
+export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps) {
+  const start = useNotebook(null).session.lesson.exercises?.find((one) => one.id === id)?.start ?? "";
+  const { hints, typed } = useMemo(() => {
+    const answer = chain.find((cell) => cell.id === id);
+    // The initial code has no type errors, so it need not load the compiler.
+    if (answer === undefined || answer.source === start) return { hints: [], typed: null };
+    return { hints: hintsFor(answer, chain, start), typed: withExpectedTypes(answer.source, start) };
+  }, [chain, id, start]);
+  const typeErrors = useTypeErrors(id, typed)
+    .filter(({ line }) => !hints.some((hint) => hint.line === line && hint.isCertain))
+    .map(({ line, message }) => ({ cell: id, line, message: `Type error: ${message}` }));
+  const known =
+    judgment &&
+    (feedbackOn(judgment.signature, wrong) ??
+      wrong.find(({ reason }) => reason === firstSignature(judgment.findings)));
+  const feedback = known && <Html html={known.feedbackHtml} className="lc-feedback" />;
+  return (
+    <>
+      <div aria-live="polite">
+        <ProblemList title="Look at these lines first" problems={[...hints, ...typeErrors]} cell={id} />
+      </div>
+      {feedback && hints.length > 0 ? (
+        <details className="lc-folded">
+          <summary>More advice, in case these lines are not the cause</summary>
+          {feedback}
+        </details>
+      ) : (
+        feedback
+      )}
+    </>
+  );
+}
+
+/** Recordings of the first release identify a wrong answer by the sentences of all failing checks. */
+const firstSignature = (findings: readonly Finding[]) =>
+  JSON.stringify(
+    findings.filter(({ passes }) => !passes).map(({ check, reason }) => (reason ? [check, reason] : [check])),
+  );

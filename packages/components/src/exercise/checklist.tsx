@@ -1,0 +1,113 @@
+import { type PropsWithChildren, useContext, useId, useState } from "react";
+import { RunPrints } from "../cell/console.tsx";
+import { linesOf, PrintedLinesContext } from "../cell/event-links.tsx";
+import { Exception } from "../cell/exception.tsx";
+import { WithLinks } from "../cell/with-links.tsx";
+import { ShownByContext } from "../diagram/context.ts";
+import { EarlierSeed } from "../diagram/debug/earlier-seed.tsx";
+import { EvidencePicture, ShowEvidence } from "../diagram/debug/evidence.tsx";
+import { countOfFailures, type Finding, type Judgment } from "../notebook/judgment.ts";
+import { readPrints, readThrown } from "./finding-details.ts";
+
+type ChecklistProps = {
+  readonly judgment: Judgment;
+  /** Stays the same object until the checks run again. */
+  readonly result: unknown;
+  /** The cell with the reader's code. */
+  readonly cell: string;
+};
+
+/** The result of `judge` or `testService` as the output of a cell. */
+export function ShownJudgment({ judgment, result }: Omit<ChecklistProps, "cell">) {
+  const cell = useContext(ShownByContext)?.cell ?? "";
+  return (
+    <div className="lc-verdict-box">
+      <p className={judgment.passes ? "lc-passed" : "lc-missed"}>{countOfFailures(judgment)}</p>
+      <Checklist judgment={judgment} result={result} cell={cell} />
+    </div>
+  );
+}
+
+/** Every check with its result, and the evidence for one that fails. */
+export function Checklist({ judgment: { findings }, result, cell }: ChecklistProps) {
+  const [chosen, choose] = useState<string | null>(null);
+  const drawable = findings.filter((one) => !one.passes && one.shows !== null);
+  const shown = drawable.find(({ id }) => id === chosen) ?? drawable[0];
+  const firstFailure = findings.find(({ passes }) => !passes);
+  return (
+    <>
+      <ul className="lc-findings">
+        {findings.map((finding, place) => {
+          const isRepeat =
+            finding.thrown !== undefined && findings.find(({ says }) => says === finding.says) !== finding;
+          return (
+            <FindingLine
+              key={place}
+              {...finding}
+              says={isRepeat ? "It throws the same error." : finding.says}
+            >
+              {finding.thrown !== undefined && (!isRepeat || finding === shown) && (
+                <Exception {...readThrown(finding.thrown)} cell={cell} />
+              )}
+              {finding.prints !== undefined && !drawable.includes(finding) && (
+                <details className="lc-folded" open={finding === firstFailure}>
+                  <summary>Prints</summary>
+                  <RunPrints title="Printed during this check" {...readPrints(finding.prints)} />
+                </details>
+              )}
+              {drawable.length > 1 && drawable.includes(finding) && (
+                <ShowEvidence finding={finding} isShown={finding === shown} onShow={choose} />
+              )}
+            </FindingLine>
+          );
+        })}
+      </ul>
+      {shown !== undefined && <Evidence key={shown.id} finding={shown} />}
+      <EarlierSeed findings={findings} result={result} />
+    </>
+  );
+}
+
+const FindingLine = ({ check, passes, skipped, says, children }: PropsWithChildren<Finding>) => (
+  <li data-passes={skipped ? undefined : passes}>
+    <span className="lc-finding-mark" aria-hidden="true">
+      {skipped ? "–" : passes ? "✓" : "✗"}
+    </span>
+    {!skipped && <span className="lc-unseen">{passes ? "Passes:" : "Fails:"}</span>}
+    <div>
+      {check}
+      {skipped && " (not run)"}
+      {says !== null && (
+        <small>
+          <WithLinks text={says} />
+        </small>
+      )}
+      {children}
+    </div>
+  </li>
+);
+
+function Evidence({ finding }: { readonly finding: Finding }) {
+  const { check, shows } = finding;
+  const id = useId();
+  const prints = readPrints(finding.prints);
+  const lines = linesOf(prints, shows?.data);
+  const title = lines[0]?.event === undefined ? "Printed during this check" : "Printed in this run";
+  return (
+    <div className="lc-evidence" role="group" aria-labelledby={id}>
+      <p id={id}>Smallest failing execution found: {check}</p>
+      {lines.length > 0 && <RunPrints title={title} lines={lines} omitted={prints.omitted} />}
+      <PrintedLinesContext value={lines}>
+        <EvidencePicture finding={finding} />
+      </PrintedLinesContext>
+      {shows?.story && (
+        <details>
+          <summary>Show as text</summary>
+          <pre className="lc-printed" tabIndex={0}>
+            {shows.story}
+          </pre>
+        </details>
+      )}
+    </div>
+  );
+}

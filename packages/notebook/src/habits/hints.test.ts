@@ -1,0 +1,96 @@
+import { describe, expect, it } from "vitest";
+import { languageHints, withExpectedTypes } from "./index.ts";
+
+const others = [
+  "const { send, broadcast } = effects(); type State = { votes: string[] }; const sum = () => 0;",
+];
+const hintsIn = (body: string) =>
+  languageHints(
+    `let sold = false; function f(x: string, a: readonly string[], b: number[], state) {\n${body}\n}`,
+    { others },
+  );
+
+describe("language hints", () => {
+  it.each([
+    ["for (const t in a) if (t !== x) return false;", "item of list"],
+    ["return x in a;", "includes"],
+    ["return x in state.votes;", "includes"],
+    ["return a == [];", "length === 0"],
+    ["return a == b;", "every"],
+    ["return a.slice(0, 2) === state;", "every"],
+    ["return a + [x];", "...a"],
+    ["if (!a) return 1;", "empty array"],
+    ["const ok = a.filter(Boolean); return ok[-1];", "at(-1)"],
+    ["return [...b].sort();", "as text"],
+    ["return x or a;", "||"],
+    ["return [t for t in a];", "comprehensions"],
+    ["return 1 if x else 2;", "condition ? a : b"],
+    ["return a[1:];", "slice"],
+    ["int count = 0;", "follows its name"],
+    ["for (String t : a) {}", "item of list"],
+    ["# one or two", "comment"],
+    ["return len(a);", "list.length"],
+    ["return x === None || a === None;", "null"],
+    ["return a.every((t) => t.equals(x));", "a === b"],
+    ["return a.size();", "list.length"],
+    ['return (x, "Ticket");', "not a tuple"],
+    ["return a.every((t) => { t === x });", "needs `return`"],
+    ["return (): string => { if (x) return x; };", "One path"],
+    ["return async () => x;", "promise"],
+    ["setTimeout(f, 1);", "setTimer"],
+    ["sold = true;", "hidden state"],
+    ["return a.length > b.length // 2;", "begins a comment"],
+    ["return a.length > b.length // 2", "begins a comment"],
+    ["if (a.length > b.length // 2) return 1;", "begins a comment"],
+    ["return a.length >= b.length / 2 + 1;", "does not round"],
+    ["const half = b.length / 2; return b[half];", "does not round"],
+    ["return 0 < a.length < 3;", "chained"],
+    ["send(x, {}); return [state];", "return [state, send(…)]"],
+    ["a.forEach((to) => send(to, {}));", "never returned"],
+    ["const out = []; out.push(...broadcast(a, {})); return [state];", "...broadcast"],
+    ["const ask = () => [send(x, {})]; ask();", "drops them"],
+  ])("recognize %s", (body, advice) => {
+    expect(hintsIn(body)).toMatchObject([{ line: 2, message: expect.stringContaining(advice) }]);
+  });
+
+  it.each([
+    "for (const i in a) if (a[i] === x) return true;",
+    "for (const key in state) return key in state;",
+    "{ const a = { k: 1 }; return x in a; }",
+    "return a === b || a.every((t, i) => t === b[i]);",
+    "return !a || a.length === 0;",
+    "const len = (list) => list.length; return len(a) + sum(b) + state.None;",
+    'return "a or b // 2;"; // None and True',
+    "const quorum = f(3) // 2",
+    "return a.length // 2 of 3 nodes",
+    "return a.length > b.length / 2 || a.length >= Math.floor(b.length / 2 + 1);",
+    "return (console.log(x), x);",
+    "let sold = 0; a.forEach(() => sold++); return sold;",
+    "return (): string => { switch (x) { case 'a': return x; } };",
+    "const out = []; out.push(send(x, {})); return [state, ...out];",
+    "const out = []; const post = () => out.push(send(x, {})); post(); return out;",
+    "const send = (to) => state.push(to); send(x);",
+    "return new Set(a).add(x);",
+  ])("accept %s", (body) => expect(hintsIn(body)).toEqual([]));
+});
+
+describe("the types of the initial code", () => {
+  it("apply to an answer without types", () => {
+    const start = "const f = (a: string[]) => true;";
+    expect(withExpectedTypes("function f(list) {\n}", start)).toBe(
+      "function f(list: string[]): boolean {\n}",
+    );
+    expect(languageHints('const f = (list) => "x" in list;', { start })).toHaveLength(1);
+  });
+
+  it.each([
+    "const f = a => g(a);",
+    "const f = (a) => a;",
+    "const f = (a: string): string => a;",
+    "const f = (",
+  ])("leave %s alone", (answer) => {
+    expect(withExpectedTypes(answer, 'import type { Id } from "ids"; const f = (a: Id): Id => a;')).toBe(
+      answer,
+    );
+  });
+});

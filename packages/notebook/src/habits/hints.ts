@@ -1,0 +1,41 @@
+import { type Position, positionOf } from "../syntax.ts";
+import { collectionRules } from "./collections.ts";
+import { effectRules } from "./effects.ts";
+import { withExpectedTypes } from "./expected-types.ts";
+import { functionRules } from "./functions.ts";
+import { numberRules } from "./numbers.ts";
+import { hintsInText } from "./text.ts";
+import { treeOf } from "./tree.ts";
+import { vocabularyRules } from "./vocabulary.ts";
+
+export type LanguageHint = Position & {
+  /** What the code does and what to write instead. Code is between backticks. */
+  readonly message: string;
+  /** False if the code can be meant as it is. Show such a hint only after a failed check. */
+  readonly isCertain: boolean;
+};
+
+type Surroundings = {
+  /** The sources of the cells whose names and types the code can use. */
+  readonly others?: readonly string[];
+  /** The initial code of an exercise. Its types apply even if the answer has removed them. */
+  readonly start?: string;
+};
+
+const rules = [...vocabularyRules, ...collectionRules, ...numberRules, ...effectRules, ...functionRules];
+
+/** The hints for a source, in the order of its lines. Each appears once for a line. The source may have syntax errors. */
+export function languageHints(
+  source: string,
+  { others = [], start = "" }: Surroundings = {},
+): LanguageHint[] {
+  const hints: LanguageHint[] = hintsInText(source);
+  const tree = treeOf(withExpectedTypes(source, start), others);
+  for (const node of tree?.nodes ?? [])
+    for (const rule of rules) {
+      const found = rule(node, tree!);
+      if (found) hints.push({ ...positionOf(node), ...found });
+    }
+  const distinct = new Map(hints.toReversed().map((hint) => [`${hint.line} ${hint.message}`, hint]));
+  return [...distinct.values()].sort((a, b) => a.line - b.line || a.column - b.column);
+}

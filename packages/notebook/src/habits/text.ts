@@ -1,0 +1,84 @@
+/** Habits that a syntax tree does not show, because they are syntax errors or comments. */
+import { parseProgram } from "../syntax.ts";
+import type { LanguageHint } from "./hints.ts";
+
+const syntax: readonly (readonly [RegExp, string])[] = [
+  [/\bor\b/, "Write `||` instead of `or`."],
+  [/\band\b/, "Write `&&` instead of `and`."],
+  [/\bnot in\b/, "Write `!list.includes(item)` instead of `not in`."],
+  [/(?<!\bis )\bnot (?!in\b)/, "Write `!` instead of `not`."],
+  [
+    /\bis (not|None|null|True|False)\b/,
+    "Write `===` instead of `is`, `!==` instead of `is not`, and `null` instead of `None`.",
+  ],
+  [/\belif\b/, "Write `else if (condition)` instead of `elif`."],
+  [/\bdef \w/, "Define a function with `function name(a, b) { … }`."],
+  [/\blambda\b|->/, "Write a short function as `(a, b) => result`."],
+  [
+    /^\s*(if|while) [^(]|^\s*(if|while|else)\b.*:\s*$/,
+    "Put a condition in parentheses and a block in braces: `if (condition) { … }`.",
+  ],
+  [
+    /^\s*for \w.* in |\bfor ?\([\w<>]+ \w+ ?:[^=]*$/,
+    "Write a loop over items as `for (const item of list) { … }`.",
+  ],
+  [
+    /\S for \w[\w, ]* in /,
+    "There are no comprehensions. Write `list.filter((item) => condition).map((item) => result)`, or use `every` or `some`.",
+  ],
+  [/[\w)\]"] if [^;{]* else /, "Write `condition ? a : b` instead of `a if condition else b`."],
+  [/[\w)\]]\[[^[\]?{]*:[^[\]]*\]/, "Write `list.slice(from, to)` instead of `list[from:to]`."],
+  [/\bf"/, "Put values into text with a template literal: backticks around the text, and `${value}` in it."],
+  [/\braise \w/, 'Write `throw new Error("message")` instead of `raise`.'],
+  [
+    /\b(int|long|double|boolean|String|(List|Map|Set)<[^>]*>)(\[\])? \w+ ?[=;,()]/,
+    "A type follows its name: `let count: number = 0`, or `function f(name: string): boolean`.",
+  ],
+  [/(^|\s)#/, "Begin a comment with `//` instead of `#`."],
+];
+
+const literals = /\/\/.*|\/\*[^]*?\*\/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[^`\\])*`/g;
+
+/** Longer lines are data, and the patterns would take long on them. */
+const longestLine = 500;
+
+export function hintsInText(source: string): LanguageHint[] {
+  const blanked = source.replace(literals, (text) =>
+    text.startsWith("//") ? text : text.replace(/[^\n]/g, text.startsWith("/") ? " " : '"'),
+  );
+  const errorLine = lineOfError(source);
+  return blanked.split("\n").flatMap((text, index) => {
+    if (text.length > longestLine) return [];
+    const [code = "", comment = ""] = text.split("//");
+    const line = index + 1;
+    const hints = (line === errorLine ? syntax : []).flatMap(([pattern, message]) => {
+      const column = code.replace(/(^|\s)#.*/, "$1#").search(pattern) + 1;
+      return column === 0 ? [] : [{ line, column, message, isCertain: true }];
+    });
+    const message =
+      "`//` begins a comment, so the rest of this line is ignored. For integer division, write `Math.floor(a / b)`.";
+    if (isDivision(code.trim(), comment.trim()))
+      hints.push({ line, column: code.length + 1, message, isCertain: errorLine !== null });
+    return hints;
+  });
+}
+
+/** A comment such as `majority(3) // 2` only notes a result. A division goes on like code, or halves a variable. */
+function isDivision(code: string, comment: string): boolean {
+  if (!/[\w)\]]$/.test(code)) return false;
+  if (/^[\w.]+( ?[+*-] ?[\w.]+)* ?(;$|[)\]]|\?.*:|[<>]=?.*;$)/.test(comment)) return true;
+  return (
+    /^[23]( ?[+-] ?1)?,?$/.test(comment) &&
+    /\breturn\b|[=<>]/.test(code) &&
+    /[a-z]$|(?<!\w)\([^()]*\)$|\blen\(\w+\)$/i.test(code)
+  );
+}
+
+function lineOfError(source: string): number | null {
+  try {
+    parseProgram(source);
+    return null;
+  } catch (error) {
+    return (error as { loc?: { line: number } }).loc?.line ?? null;
+  }
+}

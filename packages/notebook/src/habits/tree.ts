@@ -1,0 +1,139 @@
+/** A syntax tree in which rules can look upward and find declarations. */
+import { namesAddedBy, namesAddedByBody } from "../scopes.ts";
+import { child, children, nameOf, type Node, parseProgram } from "../syntax.ts";
+
+export type Tree = {
+  /** The nodes of the examined source. */
+  readonly nodes: readonly Node[];
+  /** The identifier that declares the name of this one, in any of the sources; null if none does. */
+  declarationOf(identifier: Node): Node | null;
+  /** All identifiers with this name, in any of the sources. */
+  named(name: string): readonly Node[];
+};
+
+type Remark = { readonly message: string; readonly isCertain: boolean };
+export type Rule = (node: Node, tree: Tree) => Remark | null | false;
+export const certain = (message: string): Remark => ({ message, isCertain: true });
+export const likely = (message: string): Remark => ({ message, isCertain: false });
+
+const parents = new WeakMap<Node, Node>();
+export const parentOf = (node: Node | null): Node | null => (node && parents.get(node)) ?? null;
+
+/** Null if the source has a syntax error. */
+export function treeOf(source: string, others: readonly string[] = []): Tree | null {
+  const [own, ...rest] = [source, ...others].map(nodesOf);
+  if (!own?.length) return null;
+  const identifiers = new Map<string, Node[]>();
+  for (const node of [own, ...rest].flat())
+    if (node.type === "Identifier")
+      identifiers.get(nameOf(node))?.push(node) ?? identifiers.set(nameOf(node), [node]);
+  const programs = rest.flatMap(([program]) => program ?? []);
+  return {
+    nodes: own,
+    named: (name) => identifiers.get(name) ?? [],
+    declarationOf(identifier) {
+      for (const scope of [...ancestorsOf(identifier), ...programs]) {
+        const found = declaredIn(scope).get(nameOf(identifier));
+        if (found !== undefined) return found;
+      }
+      return null;
+    },
+  };
+}
+
+/** Recent results, because each cell of a chain is examined together with all the others. */
+const parsed = new Map<string, readonly Node[]>();
+const mostParsed = 100;
+
+/** All nodes of a source, the program first; none if it has a syntax error. */
+export function nodesOf(source: string): readonly Node[] {
+  if (!parsed.has(source)) {
+    if (parsed.size >= mostParsed) parsed.clear();
+    try {
+      parsed.set(source, nodesIn(parseProgram(source)));
+    } catch {
+      parsed.set(source, []);
+    }
+  }
+  return parsed.get(source)!;
+}
+
+/** A node and everything in it, without the insides of nodes that `enters` refuses. */
+export function nodesIn(root: Node, enters: (node: Node) => boolean = () => true): Node[] {
+  const nodes = [root];
+  for (const node of nodes)
+    if (enters(node))
+      for (const part of Object.keys(node).flatMap((key) => children(node, key))) {
+        parents.set(part, node);
+        nodes.push(part);
+      }
+  return nodes;
+}
+
+const scopes = new WeakMap<Node, ReadonlyMap<string, Node>>();
+
+function declaredIn(scope: Node): ReadonlyMap<string, Node> {
+  if (!scopes.has(scope)) {
+    const isBody = scope.type === "BlockStatement" && isFunction(parentOf(scope));
+    const names: readonly { name: string; node?: Node }[] = isBody
+      ? namesAddedByBody(scope)
+      : namesAddedBy(scope);
+    scopes.set(scope, new Map(names.map(({ name, node }) => [name, node ?? scope])));
+  }
+  return scopes.get(scope)!;
+}
+
+/** Innermost first. */
+export function ancestorsOf(node: Node): Node[] {
+  const all: Node[] = [];
+  for (let at = parentOf(node); at !== null; at = parentOf(at)) all.push(at);
+  return all;
+}
+
+export const isFunction = (node: Node | null): boolean =>
+  /^(Arrow)?Function(Expression|Declaration)$/.test(node?.type ?? "");
+
+/** The expressions that a function returns. */
+export function resultsOf(func: Node): Node[] {
+  const body = child(func, "body")!;
+  if (body.type !== "BlockStatement") return [body];
+  return nodesIn(body, (node) => !isFunction(node)).flatMap((node) =>
+    node.type === "ReturnStatement" ? children(node, "argument") : [],
+  );
+}
+
+/** The node at the end of a path of properties. */
+export const partOf = (node: Node | null, ...path: readonly string[]): Node | null =>
+  path.reduce((at, property) => at && child(at, property), node);
+
+/** The `b` of `a.b`; an empty string for other nodes. */
+export const fieldOf = (node: Node | null): string =>
+  node?.type === "MemberExpression" && !node["computed"] ? nameOf(child(node, "property")) : "";
+
+/** The `b` of `a.b()`. */
+export const methodOf = (node: Node | null): string => fieldOf(partOf(node, "callee"));
+
+export const operatorOf = (node: Node | null): string => (node?.["operator"] as string | undefined) ?? "";
+
+/** The initial value of a declared name, or its function declaration. */
+export function valueOf(declaration: Node | null): Node | null {
+  const parent = parentOf(declaration);
+  if (parent === null || child(parent, "id") !== declaration) return null;
+  return isFunction(parent) ? parent : child(parent, "init");
+}
+
+/** Whether an identifier is the name of a field or a label, and not of a variable. */
+export function isLabel(identifier: Node): boolean {
+  const parent = parentOf(identifier)!;
+  return (
+    !parent["computed"] &&
+    !parent["shorthand"] &&
+    ["key", "property", "label", "imported"].some((role) => parent[role] === identifier)
+  );
+}
+
+/** The uses of a declared name. */
+export const usesOf = (declaration: Node, tree: Tree): Node[] =>
+  tree
+    .named(nameOf(declaration))
+    .filter((use) => use !== declaration && !isLabel(use) && tree.declarationOf(use) === declaration);

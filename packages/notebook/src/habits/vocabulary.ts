@@ -1,0 +1,91 @@
+/** Names from the standard libraries of Python and Java. */
+import { nameOf } from "../syntax.ts";
+import { kindOf } from "./kinds.ts";
+import { certain, isLabel, likely, methodOf, parentOf, partOf, type Rule } from "./tree.ts";
+
+const table = (entries: Readonly<Record<string, string>>): ReadonlyMap<string, string> =>
+  new Map(Object.entries(entries).flatMap(([names, code]) => names.split(" ").map((name) => [name, code])));
+
+const globals = table({
+  None: "null",
+  True: "true",
+  False: "false",
+  len: "list.length",
+  not: "!condition",
+  "print System": "console.log(value)",
+  range: "for (let i = 0; i < count; i++)",
+  enumerate: "for (const [i, item] of list.entries())",
+  zip: "a.map((item, i) => [item, b[i]])",
+  all: "list.every((item) => condition)",
+  any: "list.some((item) => condition)",
+  sum: "list.reduce((a, b) => a + b, 0)",
+  max: "Math.max(...numbers)",
+  min: "Math.min(...numbers)",
+  abs: "Math.abs(number)",
+  round: "Math.round(number)",
+  int: "Math.trunc(number)",
+  float: "Number(value)",
+  str: "String(value)",
+  math: "Math",
+  sorted: "list.toSorted((a, b) => a - b)",
+  reversed: "list.toReversed()",
+  "set HashSet": "[...new Set(items)]",
+  "list ArrayList LinkedList": "[...items]",
+  "dict HashMap": "{ key: value }",
+  "Exception ValueError RuntimeException IllegalStateException": 'new Error("message")',
+});
+
+const foreignName: Rule = (node, tree) => {
+  const name = node.type === "Identifier" ? nameOf(node) : "";
+  const isTimer = /^(setTimeout|setInterval|sleep|Thread)$/.test(name);
+  if (!(globals.has(name) || isTimer) || isLabel(node) || tree.declarationOf(node) !== null) return null;
+  if (isTimer)
+    return certain(
+      `There is no \`${name}\` here, because time is simulated. Return the result at once. A handler can wait by returning a \`setTimer\` effect.`,
+    );
+  // A lowercase name that is not called is more likely a forgotten variable.
+  const isMeant = /^[A-Z]|^math$/.test(name) || parentOf(node)!["callee"] === node;
+  return isMeant && certain(`TypeScript has no \`${name}\`. Write \`${globals.get(name)}\`.`);
+};
+
+const listMethods = table({
+  "append add": "[...list, item]",
+  "extend addAll": "[...list, ...others]",
+  contains: "list.includes(item)",
+  "size length": "list.length",
+  isEmpty: "list.length === 0",
+  get: "list[index]",
+  index: "list.indexOf(item)",
+  count: "list.filter((other) => other === item).length",
+  remove: "list.filter((other) => other !== item)",
+  "copy clone": "[...list]",
+  subList: "list.slice(from, to)",
+  stream: "list.filter(…).map(…)",
+});
+
+const otherMethods = table({
+  equals: "a === b",
+  containsKey: "key in record",
+  getOrDefault: "record[key] ?? fallback",
+  "items entrySet": "Object.entries(record)",
+  keySet: "Object.keys(record)",
+  startswith: "text.startsWith(prefix)",
+});
+
+const foreignMethod: Rule = (node, tree) => {
+  const method = methodOf(node);
+  if (!listMethods.has(method) && !otherMethods.has(method)) return null;
+  const receiver = partOf(node, "callee", "object")!;
+  const kind = kindOf(receiver, tree);
+  const isList = kind === "array" || kind === "string";
+  const code =
+    method === "equals" && (kind === "array" || nameOf(receiver) === "Arrays")
+      ? "a.length === b.length && a.every((item, i) => item === b[i])"
+      : (otherMethods.get(method) ?? (isList ? listMethods.get(method) : undefined));
+  const isOwn = tree.named(method).some((name) => parentOf(name)!["key"] === name);
+  const isImported = parentOf(tree.declarationOf(receiver))?.type.startsWith("Import") === true;
+  if (code === undefined || isOwn || isImported) return null;
+  return (isList ? certain : likely)(`There is no method \`${method}()\`. Write \`${code}\`.`);
+};
+
+export const vocabularyRules = [foreignName, foreignMethod];
