@@ -1,5 +1,6 @@
 import { posix, resolve, sep } from "node:path";
 import type ts from "typescript";
+import { webGlobalTypes } from "@lightcone/lessons/web-globals";
 import { declareGlobals, moduleText, type Notebook } from "@lightcone/notebook";
 import { findCourse } from "./course-files.ts";
 import { adviceFor } from "./judge.ts";
@@ -41,7 +42,7 @@ export type TypeCheck = (
 const provided = `
 declare function show(value: unknown, caption?: string): void;
 declare const console: Readonly<Record<"log" | "info" | "warn" | "error" | "table", (...values: readonly unknown[]) => void>>;
-`;
+${webGlobalTypes}`;
 
 /** A compiler that parses each file once, even if it checks many lessons. With a cache, it starts only if cells or their imports have changed. */
 export function createTypeCheck(cache?: ResultCache): TypeCheck {

@@ -3,6 +3,8 @@ import { notebook } from "@lightcone/notebook";
 import { executeChain } from "@lightcone/runtime";
 import { describe, expect, test } from "vitest";
 import { compiled } from "@lightcone/site-builder/folders";
+import { createDocsSearch } from "../search/docs-search.ts";
+import { namesOf } from "./names.ts";
 import { pageOf } from "./entry-point.ts";
 import { exampleLimits } from "./examples.ts";
 import type { EntryPoint, Item } from "@lightcone/site-builder/reference";
@@ -22,6 +24,22 @@ describe("the guides", () => {
     expect(guides[0]!.blocks.filter((block) => block.kind === "listing" && block.language === "ts")).toEqual(
       [],
     );
+  });
+
+  test.each(["typescript", "debugging"])("have only live examples in %s", (name) => {
+    const { blocks } = guides.find(({ slug }) => slug === name)!;
+    expect(blocks.filter((block) => block.kind === "listing" && block.language === "ts")).toEqual([]);
+  });
+
+  test.each([
+    ["TypeScript", "typescript/"],
+    ["python", "typescript/"],
+    ["java", "typescript/"],
+    ["debug", "debugging/"],
+    ["share link", "notebook/#share"],
+  ])("are found by “%s”", (question, place) => {
+    const search = createDocsSearch(namesOf({ entryPoints: [], guides }), "");
+    expect(search(question).guides[0]?.entry.url).toBe(`/docs/${place}`);
   });
 
   test("link to each other in the site, and not to a repository without an address", () => {

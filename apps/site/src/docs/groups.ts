@@ -5,6 +5,9 @@ export const guideGroups = [
     title: "Learn",
     slugs: [
       "write-a-protocol",
+      "typescript",
+      "debugging",
+      "workbench",
       "notebook",
       "diagrams",
       "simulation-model",

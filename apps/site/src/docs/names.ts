@@ -1,4 +1,5 @@
 import type { ReferenceNames } from "@lightcone/components/reference";
+import { topicOf } from "../search/words.ts";
 import { summaryOf, titleOf } from "./entry-point.ts";
 import type { Docs } from "./sources.ts";
 
@@ -20,13 +21,24 @@ export const namesOf = ({ entryPoints, guides }: Docs): ReferenceNames => ({
       ]),
     };
   }),
-  guides: guides.map(({ slug, title, summary, headings }) => ({
+  guides: guides.map(({ slug, title, summary, headings, blocks }) => ({
     ...{ slug, title, says: short(summary) },
-    headings: headings.map(({ id, text }) => [id, text] as const),
+    headings: headings.map(({ id, text }) => [id, text, keywordsOf(blocks, id)] as const),
   })),
 });
 
 function short(comment: string): string {
   const says = summaryOf(comment);
   return says.length <= mostLetters ? says : `${says.slice(0, says.lastIndexOf(" ", mostLetters))} …`;
+}
+
+/** The first words of a section say what it is about. All of them would make the file several times as large. */
+const mostKeywords = 16;
+
+function keywordsOf(blocks: Docs["guides"][number]["blocks"], heading: string): string {
+  const elements = blocks.filter((block) => block.kind === "element");
+  const first = elements[elements.findIndex(({ id }) => id === heading) + 1]?.html ?? "";
+  return topicOf(first.replace(/<[^>]*>|&[#\w]+;/g, " "))
+    .slice(0, mostKeywords)
+    .join(" ");
 }

@@ -39,8 +39,9 @@ test("a name is found before its other spellings and before options with that na
 test("an option is found by its name or its beginning, and a section of a guide by its words", () => {
   expect(urls(search("deltaMs").exact)).toEqual(["simulation/#synchronous.deltaMs"]);
   expect(urls(search("delta").others)).toEqual(["simulation/#synchronous.deltaMs"]);
-  expect(urls(search("how to shrink a run").others)).toEqual(["checking/#shrinking"]);
-  for (const question of ["", "de", "?"]) expect(search(question)).toEqual({ exact: [], others: [] });
+  expect(urls(search("how to shrink a run").guides)).toEqual(["checking/#shrinking"]);
+  for (const question of ["", "de", "?"])
+    expect(search(question)).toEqual({ exact: [], guides: [], others: [] });
 });
 
 test("lessons stay first, but an exact name is shown however many lessons match", () => {

@@ -5,11 +5,16 @@ import type { Entry } from "./entry.ts";
 import type { Found } from "./search-entries.ts";
 import { topicOf, wordsOf } from "./words.ts";
 
-/** `exact`: the question is the name or the title. `others`: it is the beginning of a name, or its words are in a title. */
-export type DocsResults = { readonly exact: readonly Found[]; readonly others: readonly Found[] };
+/**
+ * `exact`: the question is the name or the title. `guides`: a guide or one of its sections is about all its words. `others`: it is
+ * the beginning of a name, or fits more pages.
+ */
+export type DocsResults = Readonly<Record<"exact" | "guides" | "others", readonly Found[]>>;
 
 /** Many protocols have a `State` or a `timeoutMs`. */
 const mostExact = 4;
+const mostGuides = 2;
+const textsBeforeGuides = 3;
 const mostOthers = 6;
 /** A shorter question is the beginning of too many names. */
 const leastLetters = 4;
@@ -27,13 +32,24 @@ export function createDocsSearch({ entryPoints, guides }: ReferenceNames, base: 
       })),
     )
     .sort((a, b) => Number(a.isMember) - Number(b.isMember));
-  const pages = [
-    ...guides.map(({ slug, title, says }) => entry(`${slug}/`, title, "Guide", says)),
-    ...entryPoints.map(({ slug, title, says }) => entry(`${slug}/`, title, "API reference", says)),
+  const stemsOf = (text: string) => wordsOf(text).map((word) => stemmer(word.text));
+  const pageOf = (own: Entry, about = "") => ({
+    entry: own,
+    stems: stemsOf(own.title),
+    about: stemsOf(about),
+  });
+  const guidePages = [
+    ...guides.map(({ slug, title, says }) => pageOf(entry(`${slug}/`, title, "Guide", says), says)),
     ...guides.flatMap(({ slug, title, headings }) =>
-      headings.map(([id, text]) => entry(`${slug}/#${id}`, text, title)),
+      headings.map(([id, text, keywords = ""]) =>
+        pageOf(entry(`${slug}/#${id}`, text, title), `${title} ${keywords}`),
+      ),
     ),
-  ].map((page) => ({ entry: page, stems: wordsOf(page.title).map(({ text }) => stemmer(text)) }));
+  ];
+  const pages = [
+    ...guidePages,
+    ...entryPoints.map(({ slug, title, says }) => pageOf(entry(`${slug}/`, title, "API reference", says))),
+  ];
 
   return (question: string): DocsResults => {
     const written = question.trim().replace(/\(\)?$/, "");
@@ -46,24 +62,35 @@ export function createDocsSearch({ entryPoints, guides }: ReferenceNames, base: 
         .sort((a, b) => isSameCase(b) - isSameCase(a)),
       ...pages.filter((page) => page.entry.title.toLowerCase() === asked),
     ];
+    const inTitle = (page: (typeof pages)[number]) =>
+      stems.filter((stem) => page.stems.includes(stem)).length;
+    const fitting = pages
+      .filter((page) => inTitle(page) > 0 && !exact.includes(page))
+      .filter((page) => stems.every((stem) => page.stems.includes(stem) || page.about.includes(stem)))
+      .sort((a, b) => inTitle(b) - inTitle(a));
+    const best = fitting.filter((page) => guidePages.includes(page)).slice(0, mostGuides);
     const others = [
-      ...pages.filter((page) => stems.length > 0 && stems.every((stem) => page.stems.includes(stem))),
+      ...fitting.filter((page) => !best.includes(page)),
       ...names.filter(
         ({ spellings }) => asked.length >= leastLetters && spellings.some((each) => each.startsWith(asked)),
       ),
     ].filter((each) => !exact.includes(each));
     const found = (each: { entry: Entry }): Found => ({ entry: each.entry, match: null });
-    return { exact: exact.slice(0, mostExact).map(found), others: others.slice(0, mostOthers).map(found) };
+    return {
+      exact: exact.slice(0, mostExact).map(found),
+      guides: best.map(found),
+      others: others.slice(0, mostOthers).map(found),
+    };
   };
 }
 
-/** Lessons and definitions stay first, but the exact matches are among the first `shown` results, and before the code of cells. */
+/** Lessons and definitions stay first, but exact matches and guides are among the first `shown` results, and before the code of cells. */
 export function withDocs(
   course: readonly Found[],
-  { exact, others }: DocsResults,
+  { exact, guides, others }: DocsResults,
   shown: number,
 ): readonly Found[] {
   const texts = course.filter(({ entry }) => entry.kind === "term" || entry.kind === "lesson");
-  const first = texts.slice(0, shown - exact.length);
-  return [...first, ...exact, ...course.slice(first.length), ...others];
+  const first = texts.slice(0, guides.length > 0 ? textsBeforeGuides : shown - exact.length);
+  return [...first, ...exact, ...guides, ...course.slice(first.length), ...others];
 }

@@ -104,3 +104,9 @@ describe("a result", () => {
     expect(addressOf(found)).toBe("/lessons/a/#b");
   });
 });
+
+test("“split brain” finds the lesson about it, and no code that only splits a text", () => {
+  expect(pages("split brain", 4)).toContain("lessons/omission");
+  const code = search("split brain").filter(({ entry }) => entry.kind === "code");
+  expect(code.filter(({ entry }) => !/brain/i.test(entry.title + entry.texts.join()))).toEqual([]);
+});

@@ -60,6 +60,7 @@ export function createSearch(entries: readonly Entry[]): Search {
   return (question) => {
     const asked = stemsOf(question).join(" ");
     const results = index.search(question, options(question));
+    const wordCount = new Set(topicOf(question).map((word) => stemmer(word))).size;
     const rarest = rarestWord(results);
     const ranked = results
       .map((result) => {
@@ -74,8 +75,11 @@ export function createSearch(entries: readonly Entry[]): Search {
       .sort((a, b) => order[a.entry.kind] - order[b.entry.kind] || b.score - a.score);
     const counts = new Map<string, number>();
     return ranked
-      .filter(({ entry, score }) => {
-        if (entry.kind !== "code" && score < ranked[0]!.score / 30) return false;
+      .filter(({ entry, result, score }) => {
+        // One word of several says little in code: "split brain" must not find `.split(",")`.
+        const hasAllWords = result.queryTerms.length >= wordCount;
+        const isClose = score >= ranked[0]!.score / 30 || (hasAllWords && wordCount > 1);
+        if (!(entry.kind === "code" ? hasAllWords : isClose)) return false;
         const page = `${entry.kind} ${entry.url.split("#")[0]}`;
         counts.set(page, (counts.get(page) ?? 0) + 1);
         return counts.get(page)! <= mostOfPage;

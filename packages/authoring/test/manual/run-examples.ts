@@ -14,6 +14,7 @@ import * as ping from "@lightcone/protocols/ping";
 import * as raft from "@lightcone/protocols/raft";
 import * as runtime from "@lightcone/runtime";
 import * as simulation from "@lightcone/simulation";
+import * as draft from "@lightcone/simulation/draft";
 import { transform } from "esbuild";
 import { expect, vi } from "vitest";
 // eslint-disable-next-line @nx/enforce-module-boundaries -- the guides use the public entry point, which a higher layer assembles
@@ -37,6 +38,7 @@ const modules: Readonly<Record<string, object>> = {
   "@lightcone/protocols/raft": raft,
   "@lightcone/runtime": runtime,
   "@lightcone/simulation": simulation,
+  "@lightcone/simulation/draft": draft,
 };
 
 /** Programs outside of this repository import `lightcone/simulation`. */

@@ -1,6 +1,8 @@
 import type { ExportFormat } from "@lightcone/notebook-files/export";
+import { drawing, views } from "../diagram/drawing-code.ts";
 import { Menu } from "../menu.tsx";
 import { useNotebook } from "../notebook/context.ts";
+import type { Session } from "../notebook/session.ts";
 import { Shortcuts } from "../shortcuts/shortcuts.tsx";
 import { untitled } from "./draft.ts";
 import { pageAddress } from "./routes.ts";
@@ -26,6 +28,7 @@ const formats: Readonly<Record<ExportFormat, string>> = {
 /** The name of the notebook, and the actions on all of it. */
 export function Toolbar({ structure, status, onShare, onExport, onImport }: ToolbarProps) {
   const { draft, now } = useWorkbench();
+  const { session } = useNotebook(null);
   return (
     <header className="lc-notebook-head">
       <h1 className="lc-unseen">Notebook: {now.title}</h1>
@@ -48,6 +51,7 @@ export function Toolbar({ structure, status, onShare, onExport, onImport }: Tool
               label,
               onChoose: () => onExport(format as ExportFormat),
             })),
+            { label: "Run all and print", onChoose: () => void runAndPrint(session) },
           ]}
         />
         {(["undo", "redo"] as const).map((way) => (
@@ -75,6 +79,13 @@ export function Toolbar({ structure, status, onShare, onExport, onImport }: Tool
       </p>
     </header>
   );
+}
+
+/** Outputs are not saved, so a notebook that has just opened has none to print. */
+async function runAndPrint(session: Session): Promise<void> {
+  await Promise.allSettled([drawing.load(), views.load()]);
+  await session.runAll();
+  requestAnimationFrame(() => setTimeout(() => print())); // after the last output has been drawn
 }
 
 export function RunAll() {

@@ -9,7 +9,7 @@ export type ReferenceNames = {
     readonly names: readonly (readonly [anchor: string, file: number, says?: string])[];
   })[];
   readonly guides: readonly (Page & {
-    readonly headings: readonly (readonly [id: string, text: string])[];
+    readonly headings: readonly (readonly [id: string, text: string, keywords?: string])[];
   })[];
 };
 

@@ -12,11 +12,13 @@ export const StatePaneContext = createContext<{
 type StatePaneProps = {
   /** The selected event of the picture; null if there is none. */
   readonly selection: number | null;
+  /** Controls that only the pane needs: on a phone, the picture is in another tab. */
+  readonly controls?: ReactNode;
   readonly children: ReactNode;
 };
 
 /** Moves the state of a picture into the workbench's pane. Outside a workbench, the state stays where it is. */
-export function StatePane({ selection, children }: StatePaneProps) {
+export function StatePane({ selection, controls, children }: StatePaneProps) {
   const pane = useContext(StatePaneContext);
   const id = useId();
   const setPictures = pane?.setPictures;
@@ -28,7 +30,17 @@ export function StatePane({ selection, children }: StatePaneProps) {
     if (selection !== null) setPictures?.((all) => (all[0] === id ? all : [id, ...without(all, id)]));
   }, [setPictures, id, selection]);
   if (pane === null) return children;
-  return pane.element !== null && pane.pictures[0] === id && createPortal(children, pane.element);
+  return (
+    pane.element !== null &&
+    pane.pictures[0] === id &&
+    createPortal(
+      <>
+        {controls}
+        {children}
+      </>,
+      pane.element,
+    )
+  );
 }
 
 const without = (ids: readonly string[], id: string) => ids.filter((other) => other !== id);

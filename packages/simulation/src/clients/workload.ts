@@ -7,7 +7,10 @@ import type { ScriptLine } from "./scripted.ts";
  * An operation, or a function that makes the nth operation (from 1) of a client:
  * `(n, client) => ({ f: "write", value: n })`.
  */
-export type OperationSource = unknown | ((n: number, client: NodeId) => unknown);
+export type OperationSource = ((n: number, client: NodeId) => unknown) | AnyValue;
+
+/** The same values as `unknown`, which would absorb the function in a union, and so leave its parameters without types. */
+type AnyValue = NonNullable<unknown> | null | undefined;
 
 /** The clients of a run and their operations, as data. */
 export type Workload = {

@@ -1,3 +1,4 @@
+import type { Untyped } from "../values/untyped.ts";
 import type { Assumptions } from "./assumptions.ts";
 import type { NodeId } from "./protocol.ts";
 
@@ -9,7 +10,7 @@ export type EventView = {
   readonly kind: "start" | "message" | "request" | "timer" | "sync" | "pause" | "crash" | "restart";
   readonly node: NodeId;
   /** The message, the timer's name or the request; null for the other kinds. */
-  readonly cause: unknown;
+  readonly cause: Untyped;
 };
 
 /** A condition on the states of all nodes at one moment. */
@@ -42,5 +43,5 @@ export type Properties<State> = {
   readonly sometimes?: Readonly<Record<string, Always<State>>>;
   readonly eventually?: Readonly<Record<string, Eventually<State>>>;
   readonly onStep?: Readonly<Record<string, OnStep<State>>>;
-  readonly monitors?: Readonly<Record<string, Monitor<State>>>;
+  readonly monitors?: Readonly<Record<string, Monitor<State, Untyped>>>;
 };

@@ -1,5 +1,6 @@
 import type { TimeInterval } from "../model/clocks.ts";
 import type { PictureOptions } from "../views/picture-options.ts";
+import type { Untyped } from "../values/untyped.ts";
 import type { StateView, ViewContext } from "../views/state-view.ts";
 import type { Effect } from "./effects.ts";
 import type { Properties } from "./property-types.ts";
@@ -33,7 +34,7 @@ export type TimerContext = Context & { readonly key: string };
 export type RequestContext = Context & { readonly client: NodeId };
 
 /** A client's request. A retry has the same id. */
-export type Request = { readonly id: string; readonly operation: unknown };
+export type Request = { readonly id: string; readonly operation: Untyped };
 
 /** The result of a handler: the next state and the effects. */
 export type Step<State, Message, Timer extends string> = readonly [State, ...Effect<Message, Timer>[]];
@@ -64,14 +65,14 @@ export type Protocol<State, Message extends Tagged, Timer extends string> = Prop
   };
   /** One handler for each choice. It receives the picked value, within the step that asked for it. */
   readonly onChoice?: Readonly<
-    Record<string, (state: State, value: never, context: Context) => Step<State, Message, Timer>>
+    Record<string, (state: State, value: Untyped, context: Context) => Step<State, Message, Timer>>
   >;
   /** Handles a client's request. */
   onRequest?(state: State, request: Request, context: RequestContext): Step<State, Message, Timer>;
   /** The part of the state that is written to disk. */
   durable?(state: State): unknown;
   /** The first step after a crash. It receives what the disk kept. */
-  onRestart?(durable: never, context: Context): Step<State, Message, Timer>;
+  onRestart?(durable: Untyped, context: Context): Step<State, Message, Timer>;
   /** Describes how a node's state looks. Only pictures call it, so it changes no run and slows no sweep. */
   view?(state: State, context: ViewContext): StateView;
   /** Words the label of a message between two nodes in pictures. Undefined keeps the usual label. */

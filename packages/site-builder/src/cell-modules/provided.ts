@@ -1,4 +1,5 @@
 import { join, sep } from "node:path";
+import { webGlobalTypes } from "@lightcone/lessons/web-globals";
 import { site } from "../folders.ts";
 
 /** The name under which TypeScript reads `provided`. No such file exists. */
@@ -42,4 +43,10 @@ declare function show(value: unknown, caption?: string): void;
  * for (const nodes of [3, 4, 5]) console.log(nodes, "nodes have a majority of", Math.floor(nodes / 2) + 1);
  */
 declare const console: Readonly<Record<"log" | "info" | "warn" | "error" | "table", (...values: readonly unknown[]) => void>>;
+${webGlobalTypes}
+/** Encodes text as Base64. A graded answer cannot use it. */
+declare function btoa(text: string): string;
+
+/** Decodes Base64. A graded answer cannot use it. */
+declare function atob(base64: string): string;
 `;

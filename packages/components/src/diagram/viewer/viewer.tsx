@@ -30,6 +30,7 @@ import { OtherParts } from "./other-parts.tsx";
 import { Overlay } from "./overlay.tsx";
 import { SaveAs } from "./save-as.tsx";
 import { stageInput } from "./stage-input.ts";
+import { StepButtons } from "./step-buttons.tsx";
 import { TimeBar } from "./time-bar.tsx";
 import { useCursor } from "./use-cursor.ts";
 import { useGestures } from "./use-gestures.ts";
@@ -187,7 +188,7 @@ export function Viewer({
             {debugging?.status}
           </p>
         </div>
-        <StatePane selection={moment?.event ?? null}>
+        <StatePane selection={moment?.event ?? null} controls={<StepButtons />}>
           <div className="lc-viewer-state">
             <World layout={layout} event={moment?.event ?? null} />
             {moment !== null && (

@@ -19,18 +19,13 @@ export function provideDefinitions(): void {
 async function provideDefinition(
   model: monaco.editor.ITextModel,
   position: monaco.Position,
-  token: monaco.CancellationToken,
 ): Promise<monaco.languages.Location[]> {
-  const worker = await (await typescript.getTypeScriptWorker())(model.uri);
+  const worker = await (cellAt(model.uri)?.project.currentService(model.uri) ??
+    (await typescript.getTypeScriptWorker())(model.uri));
   const asked = [model.uri.toString(), model.getOffsetAt(position)] as const;
   const entries = ((await worker.getDefinitionAtPosition(...asked)) ?? []) as readonly Entry[];
   const found: monaco.languages.Location[] = [];
   for (const { fileName, textSpan } of entries) {
-    const target = fileName.includes("/modules/") ? cellAt(monaco.Uri.parse(fileName)) : null;
-    const isOld =
-      target !== null && target.project.currentModule(target.cell) !== (await worker.getScriptText(fileName));
-    // The answer is for older text of the cell: ask again.
-    if (isOld) return token.isCancellationRequested ? [] : provideDefinition(model, position, token);
     const text = await modelAt(monaco.Uri.parse(fileName), () => worker.getScriptText(fileName));
     if (text === null || text.isDisposed()) continue;
     const range = monaco.Range.fromPositions(

@@ -9,8 +9,6 @@ export type VirtualProject = {
   readonly of: Project;
   /** The text of a cell; null if there is no such cell. The text and the cell follow each other. */
   modelOf(cell: string): monaco.editor.ITextModel | null;
-  /** The current module of a cell, which other cells import. Calling this updates the language service at once. */
-  currentModule(cell: string): string | undefined;
   /** Brings all files up to date. Rejects if the sources of the packages cannot be loaded. */
   update(): Promise<void>;
   /** The language service, once it has the current text of this file and of all others. */
@@ -90,10 +88,6 @@ function create(of: Project): VirtualProject {
     modelOf(cell) {
       const source = cells().find(({ id }) => id === cell)?.source;
       return source === undefined ? null : (models.get(cell) ?? createModel(cell, source));
-    },
-    currentModule(cell) {
-      update().catch(warnOfTypes);
-      return libraries.get(`modules/${cell}.ts`)?.text;
     },
     async currentService(uri) {
       await update();
