@@ -11,6 +11,9 @@ import { topicOf, wordsOf } from "./words.ts";
  */
 export type DocsResults = Readonly<Record<"exact" | "guides" | "others", readonly Found[]>>;
 
+/** A page or a section, with the stems of its title and of other words that describe it. */
+type Page = { readonly entry: Entry; readonly stems: readonly string[]; readonly about: readonly string[] };
+
 /** Many protocols have a `State` or a `timeoutMs`. */
 const mostExact = 4;
 const mostGuides = 2;
@@ -62,12 +65,12 @@ export function createDocsSearch({ entryPoints, guides }: ReferenceNames, base: 
         .sort((a, b) => isSameCase(b) - isSameCase(a)),
       ...pages.filter((page) => page.entry.title.toLowerCase() === asked),
     ];
-    const inTitle = (page: (typeof pages)[number]) =>
-      stems.filter((stem) => page.stems.includes(stem)).length;
+    const inTitle = (page: Page) => stems.filter((stem) => page.stems.includes(stem)).length;
+    const isWholeTitle = (page: Page) => Number(inTitle(page) === page.stems.length);
     const fitting = pages
       .filter((page) => inTitle(page) > 0 && !exact.includes(page))
       .filter((page) => stems.every((stem) => page.stems.includes(stem) || page.about.includes(stem)))
-      .sort((a, b) => inTitle(b) - inTitle(a));
+      .sort((a, b) => inTitle(b) - inTitle(a) || isWholeTitle(b) - isWholeTitle(a));
     const best = fitting.filter((page) => guidePages.includes(page)).slice(0, mostGuides);
     const others = [
       ...fitting.filter((page) => !best.includes(page)),

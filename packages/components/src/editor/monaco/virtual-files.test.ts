@@ -1,7 +1,9 @@
 import { importBundled } from "@lightcone/config/import-bundled";
 import type * as Monaco from "monaco-editor/languages/features/typescript/tsWorker";
 import { expect, test } from "vitest";
-import { compilerOptions, folderOf, virtualFiles } from "./virtual-files.ts";
+import { offsetOf, placeAt } from "../editor.ts";
+import { renameEdits } from "./rename-places.ts";
+import { compilerOptions, folderOf, missingAnnotations, virtualFiles } from "./virtual-files.ts";
 
 const { TypeScriptWorker } = await importBundled<typeof Monaco>(
   "monaco-editor/languages/features/typescript/tsWorker",
@@ -30,11 +32,25 @@ function open(sources: Readonly<Record<string, string>>) {
         ...(await worker.getSyntacticDiagnostics(file(id))),
         ...(await worker.getSemanticDiagnostics(file(id))),
       ];
-      return found.map(({ code }) => `TS${code}`);
+      return found.filter(({ code }) => !missingAnnotations.includes(code)).map(({ code }) => `TS${code}`);
     },
     async typeOf(id: string, name: string) {
       const info = await worker.getQuickInfoAtPosition(file(id), sources[id]!.indexOf(name));
       return info?.displayParts.map(({ text }) => text).join("");
+    },
+    /** The sources after the first `name` in a cell has been renamed, or the reason against it. */
+    async rename(id: string, name: string, newName: string) {
+      const find = (path: string, offset: number) =>
+        worker.findRenameLocations(path, offset, false, false, true);
+      const at = { cell: id, ...placeAt(sources[id]!, sources[id]!.indexOf(name)) };
+      const edits = await renameEdits({ folder, cells, find }, at, newName);
+      if (typeof edits === "string") return edits;
+      const changed = { ...sources };
+      for (const edit of edits.toSorted((a, b) => b.line - a.line || b.column - a.column)) {
+        const [source, start] = [changed[edit.cell]!, offsetOf(sources[edit.cell]!, edit)];
+        changed[edit.cell] = source.slice(0, start) + edit.text + source.slice(start + edit.length);
+      }
+      return changed;
     },
     optionProblems: () => worker.getCompilerOptionsDiagnostics(file("a")),
   };
@@ -70,4 +86,36 @@ test("private names of cells do not conflict", async () => {
 test("a cell with a syntax error hides only its own names from the others", async () => {
   const { problems } = open({ a: "const rate = ;", b: "const other = 1;", c: "other + 1;\nrate;" });
   expect(await problems("c")).toEqual(["TS2304"]);
+});
+
+test("accepts code without annotations, and the newer methods of browsers", async () => {
+  const { problems } = open({
+    a: `const count = (votes, { from }) => { const seen = {}; seen[from] = votes; return seen; };
+      const list = []; list.push(1);
+      try { Object.groupBy(list, String); new Set([1]).union(new Set([2])); } catch (error) { error.message; }`,
+  });
+  expect(await problems("a")).toEqual([]);
+});
+
+test("renames a name in all cells, from its definition or from a use, and nothing else", async () => {
+  const sources = {
+    a: "type State = { term: number };\r\nconst rate = 1, other = rate;",
+    b: "const both = { rate };\nconst state: State = { term: rate }; // rate",
+    c: "const f = (rate: number) => rate + state.term;\n[].length;",
+  };
+  const { rename } = open(sources);
+  for (const id of ["a", "b"])
+    expect(await rename(id, id === "a" ? "rate" : "rate }; //", "speed")).toEqual({
+      a: sources.a.replaceAll("rate", "speed"),
+      b: "const both = { rate: speed };\nconst state: State = { term: speed }; // rate",
+      c: sources.c,
+    });
+  expect(await rename("c", "rate", "x")).toEqual({ ...sources, c: sources.c.replaceAll("rate", "x") });
+  for (const name of ["term", "State"])
+    expect(JSON.stringify(await rename("b", name, "fresh"))).toBe(
+      JSON.stringify(sources).replaceAll(name, "fresh"),
+    );
+  expect(await rename("a", "rate", "both")).toMatch(/“b” already defines/);
+  expect(await rename("a", "rate", "two words")).toMatch(/is not a name/);
+  expect(await rename("c", "length", "size")).toMatch(/defined by a library/);
 });
