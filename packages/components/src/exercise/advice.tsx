@@ -2,6 +2,7 @@ import { feedbackOn } from "@lightcone/notebook/exercises";
 import { withExpectedTypes } from "@lightcone/notebook/habits";
 import { useMemo } from "react";
 import { hintsFor, ProblemList } from "../cell/language-help.tsx";
+import { ImportOffer } from "../editor/import-offer.tsx";
 import { useTypeErrors } from "../editor/use-type-errors.ts";
 import { useNotebook } from "../notebook/context.ts";
 import type { Finding, Judgment } from "../notebook/judgment.ts";
@@ -37,6 +38,7 @@ export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps
       <div aria-live="polite">
         <ProblemList title="Look at these lines first" problems={[...hints, ...typeErrors]} cell={id} />
       </div>
+      {judgment && <ImportOffer cell={id} message={typeErrors.map(({ message }) => message).join(" ")} />}
       {feedback && hints.length > 0 ? (
         <details className="lc-folded">
           <summary>More advice, in case these lines are not the cause</summary>

@@ -5,13 +5,13 @@ import { CodeCell } from "./code-cell.tsx";
 import { newCode, newInput, type InputKind } from "./draft.ts";
 import { ProseBlock } from "./prose-block.tsx";
 import type { Structure } from "./use-structure.ts";
-import { useWorkbench } from "./workbench.ts";
+import { useOwnNotebook } from "./context.ts";
 
 const emptyText: Block = { kind: "text", source: "" };
 
 /** The cells of the notebook, each with its menu. */
 export function BlockList({ structure }: { readonly structure: Structure }) {
-  const { draft, now } = useWorkbench();
+  const { draft, now } = useOwnNotebook();
   const { add, move, remove, focus } = structure;
   return now.entries.map(({ key, block }, at) => {
     const menu = (items: readonly MenuItem[]) => (
@@ -50,7 +50,7 @@ const inputKinds: Readonly<Record<InputKind, string>> = {
 
 /** The buttons below the last cell, and the news about the last change. */
 export function AddBar({ structure }: { readonly structure: Structure }) {
-  const { draft, now } = useWorkbench();
+  const { draft, now } = useOwnNotebook();
   const { news, canRestore, isNewsSeen, travel, dismiss } = structure;
   const add = (block: Block) => structure.add(now.entries.length, block);
   return (

@@ -16,12 +16,12 @@ import type { BlockProps } from "./block-props.ts";
 import { CellSettings } from "./cell-settings.tsx";
 import { compare, currentResult, fingerprintOf } from "./comparison.ts";
 import { InputControl } from "./input-control.tsx";
-import { useWorkbench } from "./workbench.ts";
+import { useOwnNotebook } from "./context.ts";
 
 /** A code cell of a notebook. It has the parts of a lesson's cell, but no code of a lesson to go back to. */
 export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
   const { session, project, sources, state } = useNotebook();
-  const { draft, shareCell } = useWorkbench();
+  const { draft, shareCell } = useOwnNotebook();
   const { id, source, title } = block;
   const name = title ?? id;
   const cell = state.cells[id]!;
@@ -127,7 +127,7 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
 /** The fingerprint of the output, and whether it is that of the shared run. */
 function Fingerprint({ id }: { readonly id: string }) {
   const { state } = useNotebook();
-  const { draft, shared, release, replayed } = useWorkbench();
+  const { draft, shared, release, replayed } = useOwnNotebook();
   const result = currentResult(state, id);
   const hasOutput = result !== null && result.outputs.length > 0;
   const fingerprint = hasOutput ? fingerprintOf(result) : null;

@@ -12,8 +12,8 @@ import { pageAddress } from "./routes.ts";
 import { toShare } from "./share.ts";
 import { RunAll } from "./toolbar.tsx";
 import { useStructure } from "./use-structure.ts";
-import { WorkbenchProvider } from "./workbench-provider.tsx";
-import { useWorkbench } from "./workbench.ts";
+import { OwnNotebookProvider } from "./provider.tsx";
+import { useOwnNotebook } from "./context.ts";
 
 /** A notebook from the link after `#`, inside another website. Readers edit and run it, and it uses no storage. */
 export function EmbeddedNotebook(props: NotebookPageProps) {
@@ -41,15 +41,15 @@ function Running({ opened, ...props }: NotebookPageProps & { readonly opened: Op
   const [draft] = useState(() => createDraftStore(opened.content));
   const unsaved = { save: () => {}, everything: async () => noWork };
   return (
-    <WorkbenchProvider {...props} {...unsaved} draft={draft} shared={opened.shared} shareCell={null}>
+    <OwnNotebookProvider {...props} {...unsaved} draft={draft} shared={opened.shared} shareCell={null}>
       <Cells />
-    </WorkbenchProvider>
+    </OwnNotebookProvider>
   );
 }
 
 function Cells() {
   const { state } = useNotebook();
-  const { draft, now, release, replayed } = useWorkbench();
+  const { draft, now, release, replayed } = useOwnNotebook();
   const openInCourse = () => {
     const shared = toShare({ content: draft.content(), state, release, replayed }, null);
     open(pageAddress(`notebook/#${encodeLink(shared)}`), "_blank", "noopener");

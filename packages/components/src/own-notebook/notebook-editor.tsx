@@ -18,8 +18,8 @@ import type { Shelf } from "./shelf.ts";
 import { Start } from "./start.tsx";
 import { Toolbar } from "./toolbar.tsx";
 import { useStructure } from "./use-structure.ts";
-import { WorkbenchProvider } from "./workbench-provider.tsx";
-import { useWorkbench } from "./workbench.ts";
+import { OwnNotebookProvider } from "./provider.tsx";
+import { useOwnNotebook } from "./context.ts";
 
 export type NotebookEditorProps = {
   readonly urls: Urls;
@@ -50,7 +50,7 @@ export function NotebookEditor(props: NotebookEditorProps) {
   /** The cell that the open dialog shares: null for all cells, undefined if it is closed. */
   const [sharing, setSharing] = useState<string | null>();
   return (
-    <WorkbenchProvider
+    <OwnNotebookProvider
       {...{ draft, urls, release }}
       shared={opened.shared}
       shareCell={setSharing}
@@ -58,7 +58,7 @@ export function NotebookEditor(props: NotebookEditorProps) {
       everything={() => shelf.read()}
     >
       <Parts {...props} {...{ autosave, saved, sharing, setSharing }} />
-    </WorkbenchProvider>
+    </OwnNotebookProvider>
   );
 }
 
@@ -73,7 +73,7 @@ function Parts(props: PartsProps) {
   const { shelf, opened, leftOut, trouble, isFirst, onImported, autosave, saved, sharing, setSharing } =
     props;
   const { project, state } = useNotebook();
-  const { draft, now } = useWorkbench();
+  const { draft, now } = useOwnNotebook();
   const structure = useStructure();
   const picker = useRef<HTMLInputElement>(null);
   const root = useRef<HTMLDivElement>(null);

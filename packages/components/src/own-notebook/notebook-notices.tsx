@@ -1,6 +1,6 @@
 import { deletesUnusedStorage } from "../saved-work/copies.ts";
 import type { Autosave, Saved } from "./autosave.ts";
-import { useWorkbench } from "./workbench.ts";
+import { useOwnNotebook } from "./context.ts";
 
 export type NotebookNoticesProps = {
   readonly autosave: Autosave;
@@ -22,7 +22,7 @@ export function NotebookNotices({
   failure,
   onSaveFile,
 }: NotebookNoticesProps) {
-  const { draft } = useWorkbench();
+  const { draft } = useOwnNotebook();
   const button = (text: string, onClick: () => void) => (
     <button type="button" className="lc-button" onClick={onClick}>
       {text}

@@ -14,13 +14,13 @@ import type { BlockProps } from "./block-props.ts";
 import { codeIn, inputNamesIn } from "./draft.ts";
 import { Problems, RichText } from "./rich-text.tsx";
 import { TextEditor } from "./text-editor.tsx";
-import { useWorkbench } from "./workbench.ts";
+import { useOwnNotebook } from "./context.ts";
 
 type Mistakes = ComponentProps<typeof Problems>["problems"];
 
 /** A text or an input. The reader edits both as they are written in a lesson. */
 export function ProseBlock({ entry, block, menu, focus }: BlockProps<TextBlock | InputBlock>) {
-  const { draft, shareCell } = useWorkbench();
+  const { draft, shareCell } = useOwnNotebook();
   const isText = block.kind === "text";
   /** The text in the editor; null while the editor is closed. */
   const [typed, setTyped] = useState(isText && block.source === "" && shareCell !== null ? "" : null);

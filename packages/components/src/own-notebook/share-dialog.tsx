@@ -5,7 +5,7 @@ import { useNotebook } from "../notebook/context.ts";
 import { codeIn } from "./draft.ts";
 import { pageAddress } from "./routes.ts";
 import { toShare } from "./share.ts";
-import { useWorkbench } from "./workbench.ts";
+import { useOwnNotebook } from "./context.ts";
 
 export type ShareDialogProps = {
   /** The cell to share with its dependencies; null for the whole notebook. */
@@ -17,7 +17,7 @@ export type ShareDialogProps = {
 /** The link to a notebook, and the code that embeds it. */
 export function ShareDialog({ cell, onSaveFile, onClose }: ShareDialogProps) {
   const { session, state } = useNotebook();
-  const { draft, release, replayed } = useWorkbench();
+  const { draft, release, replayed } = useOwnNotebook();
   const dialog = useRef<HTMLDialogElement>(null);
   const title = useId();
   const [copied, setCopied] = useState({ news: "", manually: "" });

@@ -7,7 +7,7 @@ import { Shortcuts } from "../shortcuts/shortcuts.tsx";
 import { untitled } from "./draft.ts";
 import { pageAddress } from "./routes.ts";
 import type { Structure } from "./use-structure.ts";
-import { useWorkbench } from "./workbench.ts";
+import { useOwnNotebook } from "./context.ts";
 
 export type ToolbarProps = {
   readonly structure: Structure;
@@ -27,7 +27,7 @@ const formats: Readonly<Record<ExportFormat, string>> = {
 
 /** The name of the notebook, and the actions on all of it. */
 export function Toolbar({ structure, status, onShare, onExport, onImport }: ToolbarProps) {
-  const { draft, now } = useWorkbench();
+  const { draft, now } = useOwnNotebook();
   const { session } = useNotebook(null);
   return (
     <header className="lc-notebook-head">

@@ -3,14 +3,14 @@ import { useEffect, useState } from "react";
 import { useNotebook } from "../notebook/context.ts";
 import { isTyping } from "../shortcuts/single-keys.ts";
 import type { Edit } from "./draft.ts";
-import { useWorkbench } from "./workbench.ts";
+import { useOwnNotebook } from "./context.ts";
 
 export type Structure = ReturnType<typeof useStructure>;
 
 /** Adds, moves and deletes blocks. Every change moves the focus to a sensible place and is told in `news`. */
 export function useStructure() {
   const { session } = useNotebook();
-  const { draft, now } = useWorkbench();
+  const { draft, now } = useOwnNotebook();
   const [wanted, setWanted] = useState<{ readonly selector: string } | null>(null);
   const [news, setNews] = useState<{ text: string; deletion?: Edit | undefined; isSeen?: true }>({
     text: "",

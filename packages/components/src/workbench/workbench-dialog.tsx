@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent } from "react";
+import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from "react";
 import { CellOutput } from "../cell/cell-output.tsx";
 import { Announcement, Status } from "../cell/status.tsx";
 import { useNotebook } from "../notebook/context.ts";
@@ -58,6 +58,7 @@ export function WorkbenchDialog({
       aria-label={`Workbench: ${name}`}
       onClose={({ target, currentTarget }) => target === currentTarget && onClose()}
       onKeyDown={keepOpen}
+      onClick={closeForLink}
     >
       <Workbench
         {...rest}
@@ -108,4 +109,11 @@ function keepOpen(event: KeyboardEvent): void {
     ".lc-editor, .lc-stage, .lc-popover, .lc-menu-items, .lc-panel",
   );
   if (event.key === "Escape" && part !== null) event.preventDefault();
+}
+
+/** A link to a place in the page, such as a question, would lead behind the workbench. */
+function closeForLink(event: MouseEvent<HTMLDialogElement>): void {
+  const id = (event.target as Element).closest<HTMLAnchorElement>('a[href^="#"]')?.hash.slice(1);
+  if (id === undefined || event.defaultPrevented) return;
+  if (!event.currentTarget.contains(document.getElementById(id))) event.currentTarget.close();
 }

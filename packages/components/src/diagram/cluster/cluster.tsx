@@ -17,6 +17,7 @@ import { Guide } from "../guide/guide.tsx";
 import { stepsOf } from "../guide/steps.ts";
 import { layoutFor } from "../measures.ts";
 import { MissingAssumptions } from "../viewer/faults.tsx";
+import { StatePane } from "../../workbench/state-pane.tsx";
 import { World } from "../viewer/world.tsx";
 import { ActionPanel } from "./action-panel.tsx";
 import { actionsOn } from "./actions.ts";
@@ -130,7 +131,9 @@ export function Cluster({ original, forking, orientation, first, onLeave, notes,
         />
       )}
       {notes}
-      <World layout={layout} event={now.event} />
+      <StatePane selection={now.event}>
+        <World layout={layout} event={now.event} />
+      </StatePane>
       {children}
       {scene.violated.length > 0 && <MissingAssumptions execution={execution} />}
       <p className="lc-cluster-event" aria-live="polite">

@@ -3,7 +3,7 @@ import type { PictureFaults, SharedNotebook } from "@lightcone/lessons/notebook"
 import { createContext, useContext, useSyncExternalStore } from "react";
 import type { Draft, DraftStore } from "./draft-store.ts";
 
-export type Workbench = {
+export type OwnNotebook = {
   readonly draft: DraftStore;
   /** The release of this page. */
   readonly release: string;
@@ -15,10 +15,10 @@ export type Workbench = {
   readonly shareCell: ((cell: string) => void) | null;
 };
 
-export const WorkbenchContext = createContext<Workbench | null>(null);
+export const OwnNotebookContext = createContext<OwnNotebook | null>(null);
 
-export function useWorkbench(): Workbench & { readonly now: Draft } {
-  const workbench = useContext(WorkbenchContext)!;
-  const { subscribe, get } = workbench.draft;
-  return { ...workbench, now: useSyncExternalStore(subscribe, get, get) };
+export function useOwnNotebook(): OwnNotebook & { readonly now: Draft } {
+  const notebook = useContext(OwnNotebookContext)!;
+  const { subscribe, get } = notebook.draft;
+  return { ...notebook, now: useSyncExternalStore(subscribe, get, get) };
 }

@@ -11,13 +11,13 @@ import { createSourceView, SourceHost } from "../sources/source-view.tsx";
 import { hasSameFaults } from "./comparison.ts";
 import type { DraftStore } from "./draft-store.ts";
 import { createOwnSession, type OwnSessionParts } from "./own-session.ts";
-import { WorkbenchContext, type Workbench } from "./workbench.ts";
+import { OwnNotebookContext, type OwnNotebook } from "./context.ts";
 
-export type WorkbenchProviderProps = Omit<Workbench, "replayed"> &
+export type OwnNotebookProviderProps = Omit<OwnNotebook, "replayed"> &
   Pick<OwnSessionParts, "save" | "everything"> & { readonly urls: Urls; readonly children: ReactNode };
 
 /** Runs one notebook. Another notebook needs another `key`. */
-export function WorkbenchProvider(props: WorkbenchProviderProps) {
+export function OwnNotebookProvider(props: OwnNotebookProviderProps) {
   const { draft, urls, save, everything, release, shared, shareCell, children } = props;
   const [parts] = useState((): NotebookParts => {
     const [entryPoints, sources] = [openEntryPoints(urls.entryPoints), createSourceView()];
@@ -28,15 +28,15 @@ export function WorkbenchProvider(props: WorkbenchProviderProps) {
   useEffect(scrollToAnchors, []);
   const [replayed, setReplayed] = useState<readonly PictureFaults[]>([]);
   const [keptFaults] = useState(() => faultsOf(draft, setReplayed));
-  const workbench = useMemo(
+  const notebook = useMemo(
     () => ({ draft, release, shared, replayed, shareCell }),
     [draft, release, shared, replayed, shareCell],
   );
   return (
     <NotebookContext value={parts}>
-      <WorkbenchContext value={workbench}>
+      <OwnNotebookContext value={notebook}>
         <KeptFaultsContext value={keptFaults}>{children}</KeptFaultsContext>
-      </WorkbenchContext>
+      </OwnNotebookContext>
       <SourceHost view={parts.sources} />
     </NotebookContext>
   );
