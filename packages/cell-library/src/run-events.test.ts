@@ -16,7 +16,7 @@ beforeAll(() =>
 );
 
 const host = { library: library as Library, realm: globalThis };
-const imports = `import { asynchronous, effects, replay, simulate, sweep, systemModel } from "lightcone/simulation"; import { shrink } from "lightcone/checkers"; import { judge, overSeeds } from "lightcone/checkers/judge";`;
+const imports = `import { asynchronous, effects, replay, simulate, sweep, systemModel } from "lightcone/simulation"; import { explore, shrink } from "lightcone/checkers"; import { judge, overSeeds } from "lightcone/checkers/judge";`;
 const requestOf = (...sources: string[]) => ({
   chain: sources.map((source, place) => ({ id: "abc"[place]!, source: imports + source })),
   seed: 1,
@@ -109,6 +109,30 @@ describe("an exception in a handler", () => {
   it("tells a dependent cell which cell failed", () => {
     const result = run(throwing, "const one = simulate(rally, lasting(9));", "one");
     expect(result).toMatchObject({ outputs: [], error: { cell: "a", failedCell: "b" } });
+  });
+});
+
+describe("a failed check", () => {
+  const findingOf = (protocol: string, check: string) => {
+    const { outputs } = run(protocol, `judge({ holds: () => ${check} })`);
+    expect(outputs).toHaveLength(1);
+    return (outputs[0] as { shown: { data: { findings: object[] } } }).shown.data.findings[0];
+  };
+
+  it.each([
+    "overSeeds(upTo(2), lasting(4), { count: 5 })",
+    "explore(upTo(2), { nodes: 2, model: lasting(1).model })",
+  ])("has the prints of its failing run: %s", (check) => {
+    const lines = [
+      { text: "hop 1", node: "B", event: 2 },
+      { text: "hop 2", node: "A", event: 3 },
+    ];
+    expect(findingOf(talking, check)).toMatchObject({ prints: { lines } });
+  });
+
+  it("has the callers of its exception", () => {
+    const thrown = { during: { node: "B" }, callers: [{ line: 2 }, { line: 6 }, { cell: "b" }] };
+    expect(findingOf(throwing, "overSeeds(rally, lasting(9), { count: 5 })")).toMatchObject({ thrown });
   });
 });
 

@@ -12,7 +12,7 @@ export {
   impure,
   unknownNode,
 } from "./engine/handler-mistakes.ts";
-export { reportPrint, withoutPrints } from "./engine/printing.ts";
+export { reportedPrints, reportPrint, withoutPrints } from "./engine/printing.ts";
 export { describeException, isSameException, type Thrown, thrownOf } from "./runs/exceptions.ts";
 export { capturePrints, describePrints, type Print, type Prints, printsOf } from "./runs/prints.ts";
 export { type SoFar, simulateUntil } from "./engine/simulate.ts";

@@ -7,11 +7,12 @@ import {
   thrownOf,
   withOrigin,
 } from "@lightcone/simulation/parts";
+import { printsAlong } from "../explore/protocol/counterexample/prints.ts";
 import type { shrink as shrinkRun } from "../shrink/shrink.ts";
 import { Failure, type Outcome, type Words, wordsOf } from "./finding.ts";
 import type { Finding } from "./judgment.ts";
 
-/** Runs one check. If it fails, the finding has the prints and the exception of the run that it shows. */
+/** Runs one check. The finding has the prints and the exception of its failing run, or else the check's own prints. */
 export function runCheck(id: string, check: string, ask: () => Outcome, shrink: typeof shrinkRun): Finding {
   const captured = capturePrints(() => {
     try {
@@ -21,9 +22,8 @@ export function runCheck(id: string, check: string, ask: () => Outcome, shrink: 
     }
   });
   const { origin, ...words } = captured.value;
-  if (words.passes) return withOrigin({ id, check, ...words }, origin);
-  const run = origin?.run;
-  const prints = run?.printCount ? printsOf(run) : captured.prints;
+  const run = words.passes ? undefined : origin?.run;
+  const prints = run?.printCount ? printsOf(run) : (printsAlong(words.shows?.data) ?? captured.prints);
   const details = {
     ...(prints.lines.length > 0 && { prints }),
     ...(run?.exception && { thrown: thrownOf(run.exception.error, run) }),

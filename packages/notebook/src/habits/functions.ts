@@ -95,7 +95,7 @@ const asynchronous: Rule = (node) =>
   );
 
 function changedBy(node: Node): Node | null {
-  if (node.type === "AssignmentExpression") return child(node, "left");
+  if (node.type === "AssignmentExpression") return node["operator"] === "??=" ? null : child(node, "left"); // a cache
   if (node.type === "UpdateExpression") return child(node, "argument");
   return /^(push|add|pop|shift)$/.test(methodOf(node)) ? partOf(node, "callee", "object") : null;
 }

@@ -70,6 +70,8 @@ describe("language hints", () => {
     "const out = []; out.push(send(x, {})); return [state, ...out];",
     "const out = []; const post = () => out.push(send(x, {})); post(); return out;",
     "const send = (to) => state.push(to); send(x);",
+    "const own = { votes: new Set() }; own.votes.add(x);",
+    "const faulty = (a.length - 1) / 2; return faulty + 1;",
     "return new Set(a).add(x);",
   ])("accept %s", (body) => expect(hintsIn(body)).toEqual([]));
 });

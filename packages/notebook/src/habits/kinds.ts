@@ -52,9 +52,10 @@ export function kindOf(node: Node | null, tree: Tree, depth = 0): Kind {
 
 /** The type of a field, if all fields with this name have the same kind. */
 function typeOfField(name: string, tree: Tree, kind: (type: Node | null) => Kind): Node | null {
-  const types = tree
-    .named(name)
-    .map(parentOf)
+  const fields = tree.named(name).map(parentOf);
+  if (fields.some((field) => /^(New|Object)Expression$/.test(partOf(field, "value")?.type ?? "")))
+    return null;
+  const types = fields
     .filter((field) => field?.type === "TSPropertySignature")
     .map((field) => (field!["optional"] ? null : partOf(field, "typeAnnotation")));
   return new Set(types.map(kind)).size === 1 ? types[0]! : null;

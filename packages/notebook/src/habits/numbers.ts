@@ -5,7 +5,6 @@ import {
   fieldOf,
   likely,
   methodOf,
-  nodesIn,
   operatorOf,
   parentOf,
   partOf,
@@ -31,7 +30,7 @@ const isRounded = (node: Node) =>
 const division: Rule = (node, tree) => {
   if (operatorOf(node) !== "/" || partOf(node, "right")?.type !== "Literal" || isRounded(node)) return null;
   const variable = partOf(parentOf(node), "id");
-  const dividesCount = nodesIn(child(node, "left")!).some((part) => isCount(part, tree));
+  const dividesCount = isCount(child(node, "left")!, tree) || operatorOf(child(node, "left")) === "+";
   const needsInteger = (use: Node) => {
     const parent = parentOf(use)!;
     const addsOne =

@@ -25,8 +25,10 @@ export function treeOf(source: string, others: readonly string[] = []): Tree | n
   if (!own?.length) return null;
   const identifiers = new Map<string, Node[]>();
   for (const node of [own, ...rest].flat())
-    if (node.type === "Identifier")
-      identifiers.get(nameOf(node))?.push(node) ?? identifiers.set(nameOf(node), [node]);
+    if (node.type === "Identifier") {
+      if (!identifiers.has(nameOf(node))) identifiers.set(nameOf(node), []);
+      identifiers.get(nameOf(node))!.push(node);
+    }
   const programs = rest.flatMap(([program]) => program ?? []);
   return {
     nodes: own,

@@ -14,6 +14,10 @@ export type PrintListener = (level: PrintLevel, text: () => string, place: Print
 
 let running: World | null = null;
 let listener: PrintListener | null = null;
+let reported = 0;
+
+/** The number of prints so far. If it changes, the code in between has printed. */
+export const reportedPrints = (): number => reported;
 
 /** Sets the run that is processing events, and returns the previous one. */
 export function setRunning(world: World | null): World | null {
@@ -46,6 +50,7 @@ type PlaceInRun = PrintPlace & { readonly seed: number; readonly trace: Trace | 
  */
 export function reportPrint(level: PrintLevel, text: () => string): PlaceInRun | "captured" | null {
   const place = running && placeIn(running);
+  reported++;
   if (running) running.printCount++;
   if (listener === null)
     return running && place && { ...place, seed: running.options.seed, trace: running.trace };

@@ -37,12 +37,12 @@ export const provided = `/** Every cell can use these names without an import. A
 declare function show(value: unknown, caption?: string): void;
 
 /**
- * Prints values under the cell. Text that a handler prints during a long sweep may be lost.
+ * Prints values under the running cell. A line from a handler has its node and its time, and selects its event.
  *
  * @example
  * for (const nodes of [3, 4, 5]) console.log(nodes, "nodes have a majority of", Math.floor(nodes / 2) + 1);
  */
-declare const console: Readonly<Record<"log" | "info" | "warn" | "error" | "table", (...values: readonly unknown[]) => void>>;
+declare const console: Readonly<Record<"log" | "debug" | "info" | "warn" | "error" | "table", (...values: readonly unknown[]) => void>>;
 ${webGlobalTypes}
 /** Encodes text as Base64. A graded answer cannot use it. */
 declare function btoa(text: string): string;

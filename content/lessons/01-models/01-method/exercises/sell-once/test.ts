@@ -18,7 +18,7 @@ const _office = {
 judge({
   "whoever comes first gets the seat": () => {
     const refused = ["Ann", "Bob", "Carl"].find((customer) => sell(null, customer)[1] !== "Ticket");
-    return !refused || `${refused} comes first, and is told No.`;
+    return !refused || `${refused} comes first, but the second item of your result is not "Ticket".`;
   },
 
   "one ticket at most, on 1,000 mornings": () => overSeeds(_office, _crowd, { count: 1000 }),

@@ -6,6 +6,7 @@ import type { Universe } from "../worlds/universe.ts";
 import type { World } from "../worlds/world.ts";
 import { ExecutionWriter } from "./execution-writer.ts";
 import { isSpecial, type Path } from "./path.ts";
+import { branchesOfExecution } from "./prints.ts";
 
 /** The timer name that diagrams show for a Byzantine node without handlers. */
 const byzantineTimer = "as it likes";
@@ -26,12 +27,16 @@ export function executionAlong(universe: Universe, path: Path, property: string)
     recorder.writer.now += tickMicros === null ? 1_000 : isTick ? tickMicros : 1;
     recorder.record(transition, world);
   }
-  return recorder.writer.finish(plan, property);
+  const execution = recorder.writer.finish(plan, property);
+  branchesOfExecution.set(execution, recorder.branches);
+  return execution;
 }
 
 /** Records transitions as events of an execution. */
 class Recorder {
   readonly writer: ExecutionWriter;
+  /** The branch that each event took. */
+  readonly branches = new Map<number, object>();
   private readonly universe: Universe;
   /** For each participant, the events whose writes are pending, oldest first. */
   private readonly writing: number[][];
@@ -51,6 +56,7 @@ class Recorder {
     }
     const event = this.recordEvent(transition);
     if (event === null || !transition.branch) return;
+    this.branches.set(event, transition.branch);
     this.applyEffects(transition, event, world);
     if (transition.branch.cut) writer.event("crash", transition.place, transition.branch.after.state);
     if (transition.isCrash) this.halt(transition.place);

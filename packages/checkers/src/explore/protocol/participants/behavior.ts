@@ -1,5 +1,6 @@
 import { type Effect, type EventView, Mistake } from "@lightcone/simulation";
-import { checkStep, handlerMissing } from "@lightcone/simulation/parts";
+import { capturePrints, checkStep, handlerMissing, reportedPrints } from "@lightcone/simulation/parts";
+import { printsOfBranch } from "../counterexample/prints.ts";
 import type { Participant } from "../plan/membership.ts";
 import type { Plan } from "../plan/plan.ts";
 import { type AppliedEffects, EffectApplier } from "./apply-effects.ts";
@@ -147,13 +148,19 @@ export class Behavior {
   ): Branch[] {
     const { record } = participant;
     const branches: Branch[] = [];
-    for (const { state, effects, picks } of branchesOf((ask) =>
-      this.compute(participant, before, handler, run, ask),
-    )) {
+    const compute = (ask: Ask) => this.compute(participant, before, handler, run, ask);
+    const printed = reportedPrints();
+    for (const [index, { state, effects, picks }] of branchesOf(compute).entries()) {
       const disk = before.disk && written(before.disk, record.durable!(state as never), this.plan.mayTear);
       const after = { ...before, state, disk };
-      for (const branch of this.withCuts(participant, after, effects, handler, picks, events))
+      for (const branch of this.withCuts(participant, after, effects, handler, picks, events)) {
         branches.push(branch);
+        if (reportedPrints() !== printed)
+          printsOfBranch.set(
+            branch,
+            () => branchesOf((ask) => capturePrints(() => compute(ask)))[index]!.prints,
+          );
+      }
     }
     return branches;
   }

@@ -1,0 +1,47 @@
+import { expect, test } from "./course.ts";
+
+test.use({ isLight: true });
+
+const protocol = `import { asynchronous, effects, systemModel } from "lightcone/simulation";
+const { setTimer: later } = effects();
+const lastTerm = (log) => log[0].term;
+function tick(count) {
+  console.log("tick", count);
+  return [count < 2 ? count + 1 : lastTerm([]), later("tick", { afterMs: 10 })];
+}
+const ticker = { name: "ticker", init: () => [0, later("tick", { afterMs: 10 })], onMessage: {}, onTimer: { tick } };
+const alone = { nodes: 1, seed: 3, model: systemModel({ timing: asynchronous() }) };`;
+const imports = `import { simulate } from "lightcone/simulation"; import { judge } from "lightcone/checkers/judge";`;
+
+test("prints and exceptions lead to their events, in a run and in a check", async ({ course }) => {
+  await course.open();
+  const [first, second] = [course.cell("timeouts"), course.cell("after-gst")];
+  await first.write(protocol);
+  for (const [source, status] of [
+    ["simulate(ticker, alone)", /^failed at line 3/],
+    ["judge({ ticks: () => simulate(ticker, alone) })", "up to date"],
+  ] as const) {
+    await second.write(imports + source);
+    await second.run(status);
+    await expect(second.locator.locator(".lc-exception")).toContainText("onTimer.tick at node A");
+    await expect(second.locator.getByRole("list", { name: "Call stack" })).toContainText(
+      "Called from line 6",
+    );
+    await second.locator.getByRole("button", { name: /ms A tick 0/ }).press("ArrowDown");
+    await course.page.keyboard.press("Enter");
+    await expect(second.locator.getByRole("group", { name: "Printed in this event" })).toHaveText("tick 1");
+  }
+
+  await first.write(`${protocol}\nlastTerm([]);`);
+  await second.run("not run, because “timeouts” failed");
+});
+
+test("a failed check names a habit from Python", async ({ course }) => {
+  await course.open();
+  const exercise = course.page.locator("#exercise-tight-timeout");
+  await course.cell("tight-timeout").write("const settings = { periodMs: 200, timeoutMs: max(40, 50) };");
+  await exercise.getByRole("button", { name: "Check" }).click();
+  await expect(exercise.getByRole("group", { name: "Look at these lines first" })).toContainText(
+    "Line 1: TypeScript has no max. Write Math.max(...numbers).",
+  );
+});
