@@ -60,4 +60,4 @@ export { type ChartDrawing, drawChart } from "./chart/chart-svg.ts";
 export { drawHistogram, standaloneHistogramSvg } from "./chart/histogram.ts";
 export { chartStyleSheet } from "./chart/style-sheet.ts";
 export { axisTitle, chartRows, chartSentence, chartTable, type ChartTable } from "./chart/words.ts";
-export { shownFigure } from "./state/shown-figure.ts";
+export { figureTable, shownFigure } from "./state/shown-figure.ts";

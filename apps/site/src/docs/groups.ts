@@ -10,6 +10,7 @@ export const guideGroups = [
       "workbench",
       "notebook",
       "diagrams",
+      "views",
       "simulation-model",
       "writing-protocols",
       "protocols",

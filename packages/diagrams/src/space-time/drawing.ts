@@ -56,6 +56,7 @@ export type Lane = {
 
 /** The stretch of a line in which its node has one role and term, and the event with which it began. */
 export type RoleMark = {
+  readonly node: number;
   readonly event: number;
   readonly standing: Standing;
   readonly from: Point;
@@ -153,6 +154,8 @@ export type EventMark = {
 
 export type Label = {
   readonly kind: "message" | "timer" | "crash" | "violation" | "cut" | "role";
+  /** The node whose role it names. */
+  readonly node?: number;
   readonly event: number | null;
   readonly envelope: number | null;
   readonly text: string;

@@ -12,6 +12,7 @@ import { shortened, textWidth } from "./type-size.ts";
 /** A label that may be placed in the drawing. */
 export type LabelCandidate = {
   readonly kind: Label["kind"];
+  readonly node?: number;
   readonly event: number | null;
   readonly envelope: number | null;
   /** The text, followed by shorter versions in case there is no room. */
@@ -108,9 +109,10 @@ export function eventCandidates(
     for (const property of broken(execution, event)) {
       if (named.has(property)) continue;
       named.add(property);
-      const shorter = PROPERTY_WIDTHS.map((width) => shortened(property, width, "label"));
+      const name = property.split(": ")[0]!; // a long property often begins with its name
+      const shorter = PROPERTY_WIDTHS.map((width) => shortened(name, width, "label"));
       const claims = [property, ...shorter].map((text) => `“${text}” is false`);
-      const texts = [`Violation: ${claims[0]}`, ...claims, "Violation"];
+      const texts = [`Violation: ${claims[0]}`, `Violation: “${name}” is false`, ...claims, "Violation"];
       candidates.push({ ...common, kind: "violation", texts, rank: RANK.violation });
     }
     if (kind === "crash") candidates.push({ ...common, kind: "crash", texts: ["crash"], rank: RANK.crash });
@@ -141,7 +143,7 @@ export function timerCandidates(
 
 /** A role is named beside its ribbon, as near to the beginning as possible. */
 export function roleCandidates(roles: readonly RoleMark[]): LabelCandidate[] {
-  return roles.map(({ event, from, to, standing: { text, short, isLeading } }) => {
+  return roles.map(({ node, event, from, to, standing: { text, short, isLeading } }) => {
     const way = direction(from, to);
     const step = way.x === 0 ? 30 : textWidth(text, "label") + 16;
     const length = distance(from, to);
@@ -151,6 +153,14 @@ export function roleCandidates(roles: readonly RoleMark[]): LabelCandidate[] {
     const places = isLeading ? [...pieces, [from]] : pieces;
     // Beside a vertical line, a long text would reach the next node.
     const texts = way.x === 0 || length < step / 2 ? [short] : [text, short];
-    return { kind: "role", event, envelope: null, texts, places, rank: isLeading ? RANK.leader : RANK.role };
+    return {
+      kind: "role",
+      node,
+      event,
+      envelope: null,
+      texts,
+      places,
+      rank: isLeading ? RANK.leader : RANK.role,
+    };
   });
 }

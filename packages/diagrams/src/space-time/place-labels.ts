@@ -105,13 +105,14 @@ function placeOne(candidate: LabelCandidate, around: Obstacles, bounds: Bounds, 
 }
 
 function labelAt(
-  { kind, event, envelope }: LabelCandidate,
+  { kind, node, event, envelope }: LabelCandidate,
   text: string,
   { middle, direction: read }: LabelPosition,
 ): Label {
   const baseline = moved(middle, read, 0, -0.34 * typeSize.label);
   return {
     kind,
+    ...(node !== undefined && { node }),
     event,
     envelope,
     text,

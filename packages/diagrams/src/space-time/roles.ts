@@ -55,6 +55,7 @@ export function rolesOf({ execution, frame, shows }: Layout, stretch: Stretch): 
     const to = Math.min(position(frame.scale, until) + (isLast ? BEYOND : -1), stretch.to);
     if (!shows.node(node) || to <= from) return [];
     return {
+      node,
       event,
       standing,
       from: place(frame, from, frame.lanes[node]!),

@@ -54,7 +54,7 @@ const wordsIn = (value: Value, depth = DEPTH): string =>
         .join(" ");
 
 /** A value with little punctuation: `A: 1, B: (2, 3)`. */
-function plain(value: Value, depth = DEPTH): string {
+export function plain(value: Value, depth = DEPTH): string {
   if (isText(value)) return String(value ?? "–");
   if (depth === 0) return "…";
   const all = Object.entries(value);

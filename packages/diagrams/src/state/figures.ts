@@ -35,7 +35,7 @@ const kindOf = (part: ViewPart): keyof Parts =>
 
 const MOST = { rows: 24, parts: 40 };
 /** The widths for which figures are laid out, in pixels. The style sheet shows the one that fits. */
-const WIDTH = { wide: 680, narrow: 310 };
+const WIDTH = { wide: 630, narrow: 310 };
 
 /** `nodes` are the names of the run's nodes, if the figures belong to a run. */
 export function figuresOf(all: readonly Row[], nodes: readonly string[] = []): Markup {

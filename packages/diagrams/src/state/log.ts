@@ -101,13 +101,14 @@ function indicesToShow(
     ...[...all].reverse(),
   ].filter((index) => index !== undefined && present.has(index)) as number[];
   const shown: number[] = [];
-  let room = width - 20;
+  let room = width;
   for (const index of new Set(byImportance)) {
     const texts = logs
       .map(({ part }) => entryAt(part, index))
       .map((entry) => textOf(entry?.text, LONGEST_TEXT) + textOf(entry?.term ?? "", 8));
-    room -= 20 + Math.max(14, ...texts.map(widthOf));
-    if (room < 0 && shown.length > 0) break;
+    room -= 24 + Math.max(14, ...texts.map(widthOf));
+    const gaps = [...shown, index].filter((one, _, others) => one !== all[0] && !others.includes(one - 1));
+    if (room < 14 * gaps.length && shown.length > 0) break;
     shown.push(index);
   }
   return shown.sort((a, b) => a - b);

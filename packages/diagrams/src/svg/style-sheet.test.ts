@@ -85,6 +85,11 @@ describe("the style sheet", () => {
     standaloneSvg({ ...election, gst: 0 }),
     ...(["corrupted", "omitted"] as const).map((fate) => standaloneSvg(withLostAs(fate))),
     standaloneSvg(partitioned),
+    standaloneSvg({
+      ...everyFate,
+      states: everyFate.states.map(() => ({ role: "leader", term: 6 })),
+      events: everyFate.events.map((event) => (event.kind === "crash" ? { ...event, kind: "pause" } : event)),
+    }),
     renderSvg(svg(draw(crowd, { most: 10 }))),
     renderSvg(overviewSvg(overviewOf(layOut({ ...crowd.execution, events: uneven }, wide), 600))),
     renderSvg(overviewSvg(overviewOf(layOut(election, { orientation: "vertical", width: 320 }), 100))),
@@ -105,7 +110,7 @@ describe("the style sheet", () => {
     const rules = styleSheet.replaceAll(/--lc-[a-z0-9-]+:[^;]*;/g, "");
     expect(rules).not.toMatch(/#[0-9a-f]{3}|rgb/);
     const names = new Set([...rules.matchAll(/var\(--lc-([a-z0-9-]+)\)/g)].map(([, name]) => name!));
-    const defined = [...Object.keys(light), "font", "node", "shade"];
+    const defined = [...Object.keys(light), "font", "node", "shade", "tone"];
     expect([...names].filter((name) => !defined.includes(name))).toEqual([]);
     expect(Object.keys(dark)).toEqual(Object.keys(light));
   });

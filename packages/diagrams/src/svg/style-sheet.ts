@@ -74,7 +74,7 @@ ${nodeRules.join("\n")}
 .lc-diagram .lc-timer-label, .lc-gst .lc-label { fill: var(--lc-quiet); }
 .lc-diagram :is(.lc-crash-label, .lc-cut-label) { fill: var(--lc-trouble); }
 .lc-diagram .lc-violation-label { fill: var(--lc-trouble); font-weight: 600; }
-.lc-diagram .lc-role-label { fill: var(--lc-ink); font-size: 10px; font-weight: 600; }
+.lc-diagram .lc-role-label { fill: var(--lc-node); font-size: 10px; font-weight: 600; }
 .lc-diagram .lc-anchor-end { text-anchor: end; }
 .lc-event { cursor: pointer; outline: none; }
 .lc-diagram .lc-glyph { fill: var(--lc-node); stroke: var(--lc-paper); stroke-width: 1.5; }

@@ -178,7 +178,8 @@ function labelElement(label: Label, drawing: Drawing, cone: Cone | null): SvgEle
   // A partition belongs to no event, so it is never dimmed.
   const own = event === null ? "" : eventClass(event, cone);
   const coneClass = arrow === undefined ? own : arrowClass(arrow, cone);
-  const color = arrow === undefined ? "" : ` ${arrowColor(arrow)}`;
+  const owner = label.node === undefined ? "" : ` ${nodeClass(label.node)}`;
+  const color = arrow === undefined ? owner : ` ${arrowColor(arrow)}`;
   return element(
     "text",
     {

@@ -7,7 +7,8 @@ import type { State, Tcp } from "./state.ts";
 export const view = (tcp: Tcp, state: State): StateView => ({
   role: state.phase,
   "bytes delivered": state.delivered.reduce((sum, bytes) => sum + sizeOf(bytes), 0),
-  "sent, not acknowledged": state.phase === "ESTABLISHED" ? sendWindow(tcp, state) : undefined,
+  "sent, not acknowledged":
+    state.phase === "ESTABLISHED" && state.send.una !== state.send.max ? sendWindow(tcp, state) : undefined,
 });
 
 /** One box for each full segment in flight, with its first sequence number counted from the SYN. */
