@@ -84,7 +84,7 @@ test.describe("in the light editor", () => {
     await cell.run();
     const picture = cell.locator.locator("figure").first();
     await picture.getByText("Show as table").click();
-    const table = picture.getByRole("table");
+    const table = picture.locator(".lc-as-table").getByRole("table");
     await expect(table).toContainText(/crash/i);
     await expect(table).toContainText(/lost/i);
     await expect(picture.locator("svg [class*=lost]").first()).toBeAttached();

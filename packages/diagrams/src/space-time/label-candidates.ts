@@ -40,7 +40,7 @@ export const RANK = {
 };
 
 /** The cost of crossing a line. Labels stay legible because of their halo, but they interrupt the line. */
-export const COST = { arrow: 1, lane: 0.5, stabilization: 0.5, cut: 0.5, rail: 0.2 };
+export const COST = { fold: 4, arrow: 1, lane: 0.5, stabilization: 0.5, cut: 0.5, rail: 0.2 };
 
 /** The maximum cost of a label. A more expensive one is left out. */
 export function maxCost(rank: number): number {

@@ -65,7 +65,7 @@ describe("labels", () => {
     const { labels, arrows } = spaceTime(election, { orientation: "vertical", width: 320 });
     const shown = labels.map(({ text }) => text);
     expect(labels.filter(({ kind }) => kind === "message").length).toBeLessThan(arrows.length);
-    expect(shown).toContain("“no two leaders in one term at once” is false");
+    expect(shown).toContainEqual(expect.stringContaining("“no two leaders in one term at once” is false"));
     expect(shown).toContain("crash");
     expect(shown.some((text) => text.startsWith("RequestVote("))).toBe(true);
     expect(shown.some((text) => text.startsWith("RequestVoteReply"))).toBe(true);

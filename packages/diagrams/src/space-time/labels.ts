@@ -79,7 +79,7 @@ function labelsOf(layout: Layout, section: Stretch): Label[] {
   const around = obstacles();
   for (const { from, to } of lanesOf(layout, section).flatMap(({ pieces }) => pieces))
     around.addLine([from, to], COST.lane);
-  for (const { from, to } of axisOf(execution, frame, section).folds) around.block([from, to]);
+  for (const { from, to } of axisOf(execution, frame, section).folds) around.addLine([from, to], COST.fold);
   for (const line of railLines) around.addLine(line, COST.rail);
   for (const way of ways) {
     around.addLine(way, COST.arrow);

@@ -26,16 +26,14 @@ export type Column = {
 /** Splits columns into tables that fit the width, so that a long text never wraps in a narrow column. */
 export function tablesOf(columns: readonly Column[], rows: readonly Row[], width: number): Markup[] {
   const groups: Column[][] = [];
-  let room = 0;
+  const rooms: number[] = [];
   for (const column of columns) {
     const needed =
       12 + Math.max(widthOf(column.name), ...[...column.cells.values()].map(({ text }) => widthOf(text)));
-    if (needed > room) {
-      groups.push([]);
-      room = roomBeside(rows, width);
-    }
-    groups.at(-1)!.push(column);
-    room -= needed;
+    const fitting = rooms.findIndex((room) => room >= needed);
+    const place = fitting === -1 ? groups.length : fitting;
+    (groups[place] ??= []).push(column);
+    rooms[place] = (rooms[place] ?? roomBeside(rows, width)) - needed;
   }
   return groups.map((group) =>
     tableOf(

@@ -57,7 +57,7 @@ test("a reader loses a message against the model, and the changed run appears ne
   await button("Undo the last change").click();
   await expect.poll(() => fork().locator(".lc-is-added").count()).toBe(0);
   await page.getByText("Show your run as table").click();
-  await expect.poll(() => fork().locator("tbody tr").count()).toBe(5);
+  await expect.poll(() => fork().locator(".lc-as-table tbody tr").count()).toBe(5);
   await button("Discard your run").click();
   expect([await fork().count(), await page.locator(".lc-is-gone").count()]).toEqual([0, 0]);
 });
