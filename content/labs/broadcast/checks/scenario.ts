@@ -1,0 +1,98 @@
+/** The scenarios of this lab: a client broadcasts and reads at every node, and finally reads them all. */
+import { type Failure, type Scenario, serviceChecks, serviceModel } from "lightcone/checkers/judge";
+import {
+  complete,
+  type Run,
+  type ScriptLine,
+  scripted,
+  type SystemModel,
+  systemModel,
+} from "lightcone/simulation";
+import { type Operation, patienceMs, unanswered, undelivered, wrongHistory } from "./history.ts";
+
+export type Answer = { broadcaster: Parameters<typeof serviceChecks>[0] };
+
+export const checksOf = ({ broadcaster }: Answer, scenarios: Record<string, Scenario<unknown>>) =>
+  serviceChecks(broadcaster, { specification: null, progress: false, seeds: 0, wrongHistory, scenarios });
+
+/** `count` times, evenly spaced. */
+export const times = (count: number, everyMs: number, fromMs = 10): number[] =>
+  Array.from({ length: count }, (_, i) => fromMs + i * everyMs);
+
+type Plan = Pick<Scenario<unknown>, "sentence" | "seeds" | "harsh" | "faults"> & {
+  size: number;
+  model?: Partial<SystemModel>;
+  broadcastsAt: readonly number[];
+  readsAt?: readonly number[];
+  /** The node of every broadcast. Default: a different one each time. */
+  origin?: string;
+  firstValue?: number;
+  calmAtMs?: number;
+  withinMs?: number;
+  /** The faults can lose requests and replies. */
+  losesRequests?: boolean;
+  /** A node that crashes for good. */
+  gone?: string;
+  budget?: (run: Run) => Failure | null;
+};
+
+export function scenario(plan: Plan): Scenario<unknown> {
+  const {
+    size,
+    model,
+    broadcastsAt,
+    readsAt = [],
+    origin,
+    firstValue = 1,
+    calmAtMs = 0,
+    withinMs = 3_000,
+    losesRequests,
+    gone,
+    budget,
+    ...rest
+  } = plan;
+  const nodes = [..."ABCDEFGHIJKLMNOP"].slice(0, size);
+  const survivors = nodes.filter((node) => node !== gone);
+  const lastMs = Math.max(calmAtMs, ...broadcastsAt) + patienceMs + withinMs + 1;
+  const line = (atMs: number, operation: Operation): ScriptLine => ({
+    client: "Ann",
+    atMs,
+    at: operation.at,
+    operation,
+  });
+  return {
+    ...rest,
+    nodes,
+    calmAtMs,
+    untilMs: lastMs + patienceMs + 1,
+    model: systemModel({ ...serviceModel(size), topology: complete, ...model }),
+    vary(seed) {
+      const nodeFor = (i: number) => survivors[Math.abs(seed + 7 * i) % survivors.length]!;
+      // The values do not rise, so that the largest one says nothing about the others.
+      const lines = [
+        ...broadcastsAt.map((atMs, i) =>
+          line(atMs, { f: "broadcast", value: firstValue + (i ^ 5), at: origin ?? nodeFor(i) }),
+        ),
+        ...readsAt.map((atMs, i) => line(atMs, { f: "read", at: nodeFor(i) })),
+        ...survivors.map((at) => line(lastMs, { f: "read", at })),
+      ];
+      return { workload: scripted(lines, { patienceMs }) };
+    },
+    wrong: (run) =>
+      unanswered(run.history, losesRequests ? calmAtMs + 1 : 0) ??
+      undelivered(run.history, { calmAtMs, withinMs, gone }) ??
+      budget?.(run) ??
+      null,
+  };
+}
+
+/** The messages that nodes send to each other in a period. */
+export function traffic({ trace: { envelopes }, nodes }: Run, fromMs: number, toMs: number) {
+  const { message, from, to, sentAt } = envelopes;
+  return message.filter(
+    (_, i) =>
+      Math.max(from.at(i), to.at(i)) < nodes.length &&
+      sentAt.at(i) >= 1000 * fromMs &&
+      sentAt.at(i) < 1000 * toMs,
+  );
+}

@@ -1,0 +1,33 @@
+import { grid, line, ring } from "lightcone/simulation";
+import { type Answer, checksOf, scenario, times } from "../../checks/scenario.ts";
+
+const few = { broadcastsAt: times(6, 20), readsAt: times(6, 20, 40) };
+
+export const checks = (answer: Answer) =>
+  checksOf(answer, {
+    alone: scenario({ sentence: "a single node lists what it has confirmed", size: 1, ...few }),
+    line: scenario({
+      sentence: "a number travels along a line of nodes",
+      size: 4,
+      model: { topology: line },
+      broadcastsAt: [10],
+      seeds: 4,
+    }),
+    ring: scenario({
+      sentence: "numbers do not circle in a ring",
+      size: 5,
+      model: { topology: ring },
+      ...few,
+      seeds: 3,
+    }),
+    grid: scenario({
+      sentence: "late and repeated messages do no harm",
+      size: 6,
+      model: { topology: grid(2, 3) },
+      ...few,
+      harsh: ["duplicates", "stragglers"],
+      calmAtMs: 800,
+      losesRequests: true,
+      seeds: 10,
+    }),
+  });

@@ -1,0 +1,44 @@
+import { line, partition, ring } from "lightcone/simulation";
+import { type Answer, checksOf, scenario, times } from "../../checks/scenario.ts";
+
+export const checks = (answer: Answer) =>
+  checksOf(answer, {
+    split: scenario({
+      sentence: "both sides of a partition keep working, and catch up afterward",
+      size: 2,
+      broadcastsAt: times(2, 50),
+      readsAt: times(2, 50, 200),
+      faults: [partition({ groups: [["A"], ["B"]] }, { atMs: 0, forMs: 1_000 })],
+      calmAtMs: 1_000,
+    }),
+    "long-split": scenario({
+      sentence: "a partition may last for a long time",
+      size: 3,
+      model: { topology: line },
+      broadcastsAt: times(3, 50),
+      faults: [partition({ groups: [["A", "B"], ["C"]] }, { atMs: 0, forMs: 20_000 })],
+      calmAtMs: 20_000,
+    }),
+    "dead-link": scenario({
+      sentence: "numbers find a way around a link that never heals",
+      size: 3,
+      broadcastsAt: times(3, 50),
+      faults: [partition({ groups: [["A"], ["B"]] }, { atMs: 0 })],
+    }),
+    ...Object.fromEntries(
+      [line, ring].map((topology) => [
+        `lossy-${topology.kind}`,
+        scenario({
+          sentence: `a ${topology.kind} recovers from loss and changing partitions`,
+          size: 4,
+          model: { topology },
+          broadcastsAt: times(16, 100),
+          readsAt: times(16, 120, 50),
+          harsh: ["loss", "duplicates", "stragglers", "partitions"],
+          calmAtMs: 2_000,
+          losesRequests: true,
+          seeds: 20,
+        }),
+      ]),
+    ),
+  });

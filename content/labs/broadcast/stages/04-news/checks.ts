@@ -1,0 +1,32 @@
+import { fails } from "lightcone/checkers/judge";
+import type { Run } from "lightcone/simulation";
+import { type Answer, checksOf, scenario, times, traffic } from "../../checks/scenario.ts";
+
+const mostPerSecond = 3_000;
+
+function budget(run: Run) {
+  const perSecond = Math.ceil(JSON.stringify(traffic(run, 5_000, 9_000)).length / 4);
+  if (perSecond <= mostPerSecond) return null;
+  const says = `From 5,000 to 9,000 ms, only four numbers are new, but the nodes send ${perSecond} characters per second. The budget is ${mostPerSecond}.`;
+  return fails(says, { reason: "too much data" });
+}
+
+const burst = {
+  size: 3,
+  firstValue: 1e12,
+  broadcastsAt: [...times(300, 3), ...times(4, 1_000, 5_000)],
+  budget,
+};
+
+export const checks = (answer: Answer) =>
+  checksOf(answer, {
+    "only-news": scenario({ sentence: "old numbers cause no traffic", ...burst }),
+    "after-loss": scenario({
+      sentence: "the traffic also dies down after messages were lost",
+      ...burst,
+      harsh: ["loss"],
+      calmAtMs: 1_500,
+      losesRequests: true,
+      seeds: 5,
+    }),
+  });

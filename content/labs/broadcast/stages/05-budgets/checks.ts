@@ -1,0 +1,38 @@
+import { fails } from "lightcone/checkers/judge";
+import { constant, crash, links, type Run } from "lightcone/simulation";
+import { type Answer, checksOf, scenario, times, traffic } from "../../checks/scenario.ts";
+
+const [broadcasts, mostPerBroadcast] = [300, 8];
+const wide = { size: 16, model: { links: links({ latency: constant({ ms: 50 }) }) } };
+
+function budget(run: Run) {
+  const { length } = traffic(run, 0, 3_500);
+  if (length <= mostPerBroadcast * broadcasts) return null;
+  const says = `The nodes send ${length} messages for ${broadcasts} broadcasts, or ${(length / broadcasts).toFixed(1)} for each. The budget is ${mostPerBroadcast}.`;
+  return fails(says, { reason: "too many messages" });
+}
+
+export const checks = (answer: Answer) =>
+  checksOf(answer, {
+    busy: scenario({
+      sentence: "16 nodes need at most 500 ms and 8 messages per broadcast",
+      ...wide,
+      broadcastsAt: times(broadcasts, 10),
+      readsAt: times(160, 20, 600),
+      withinMs: 500,
+      budget,
+      seeds: 2,
+    }),
+    ...Object.fromEntries(
+      ["A", "B", "P"].map((gone) => [
+        `without-${gone.toLowerCase()}`,
+        scenario({
+          sentence: `numbers still arrive within 3 seconds if ${gone} is gone`,
+          ...wide,
+          gone,
+          broadcastsAt: times(4, 50, 100),
+          faults: [crash(gone, { atMs: 50 })],
+        }),
+      ]),
+    ),
+  });

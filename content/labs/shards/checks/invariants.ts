@@ -1,0 +1,103 @@
+/** The rules for the facts that replicas report. */
+import { fails, type Invariant } from "lightcone/checkers/judge";
+import { Mistake, type NodeView, type Run } from "lightcone/simulation";
+import type { Facts } from "../supplied/cluster.ts";
+import type { Controller } from "./controller.ts";
+import type { Replica } from "./replicas.ts";
+import { type Answer, groupOf } from "./roles.ts";
+
+function factsOf({ facts }: Answer, { state }: Replica): Facts {
+  const given = facts(state);
+  if (
+    !Number.isInteger(given?.configuration) ||
+    !Array.isArray(given.serving) ||
+    !given.serving.every(Number.isInteger)
+  )
+    throw new Mistake(
+      `facts returned ${JSON.stringify(given)}: return numbers, as in { configuration: 1, serving: [0, 3] }.`,
+    );
+  return { configuration: given.configuration, serving: given.serving.toSorted((a, b) => a - b) };
+}
+
+const inWords = ({ configuration, serving }: Facts) =>
+  `serves the shards [${serving.join(", ")}] in configuration ${configuration}`;
+const publishedIn = (nodes: readonly NodeView<unknown>[]) =>
+  (nodes.find(({ id }) => id === "controller")?.state as Controller | undefined)?.published ?? [];
+
+type Observer = (
+  seen: Facts & { node: string; group: string; applied: number; published: string[] },
+) => string | null;
+
+export function invariants(answer: Answer): Record<string, Invariant<unknown>> {
+  const onFacts =
+    (create: () => Observer): Invariant<unknown> =>
+    () => {
+      const observe = create();
+      return ({ node, before, after, nodes }) => {
+        const [old, replica] = [before as Replica | null, after as Replica];
+        if (node === "controller" || (old?.state === replica.state && old?.applied === replica.applied))
+          return null;
+        return observe({
+          ...factsOf(answer, replica),
+          node,
+          group: groupOf(node),
+          applied: replica.applied,
+          published: publishedIn(nodes),
+        });
+      };
+    };
+  return {
+    "only the log changes what a group serves": onFacts(() => {
+      const first = new Map<string, { node: string; words: string }>();
+      return (seen) => {
+        const [key, words] = [`${seen.group} ${seen.applied}`, inWords(seen)];
+        const earlier = first.get(key) ?? { node: seen.node, words };
+        first.set(key, earlier);
+        if (earlier.words === words) return null;
+        return `After entry ${seen.applied} of the log, ${earlier.node} ${earlier.words}. After the same entry, ${seen.node} now ${words}. These facts must depend on nothing but the Committed messages.`;
+      };
+    }),
+    "a group serves only its own shards": onFacts(
+      () =>
+        ({ node, group, configuration, serving, published }) => {
+          const shard = serving.find((each) => published[configuration - 1]?.[each] !== group);
+          return shard === undefined
+            ? null
+            : `${node} serves shard ${shard}, which configuration ${configuration} does not give to ${group}.`;
+        },
+    ),
+    "no two groups serve a shard at once": onFacts(() => {
+      // Replicas lag behind, so the one that has applied the most speaks for its group.
+      const latest = new Map<string, Parameters<Observer>[0]>();
+      return (seen) => {
+        if (seen.applied < (latest.get(seen.group)?.applied ?? 0)) return null;
+        latest.set(seen.group, seen);
+        const rival = [...latest.values()].find(
+          (other) => other !== seen && other.serving.some((shard) => seen.serving.includes(shard)),
+        );
+        return rival ? `${seen.node} ${inWords(seen)}, while ${rival.node} ${inWords(rival)}.` : null;
+      };
+    }),
+  };
+}
+
+export const runningAtEnd = (run: Run) => run.worldAt(run.metrics.events - 1).nodes.filter(({ up }) => up);
+
+/** In the end, every running replica serves what the last configuration says. */
+export function unsettled(answer: Answer, run: Run) {
+  const nodes = runningAtEnd(run);
+  const published = publishedIn(nodes);
+  for (const { id, state } of nodes.filter((node) => node.id !== "controller")) {
+    const serving = [...published.at(-1)!].flatMap((owner, shard) => (owner === groupOf(id) ? shard : []));
+    const [found, expected] = [
+      factsOf(answer, state as Replica),
+      { configuration: published.length, serving },
+    ].map(inWords);
+    if (found !== expected)
+      return fails(
+        `At the end of the run, facts says that ${id} ${found}. By then it should say that it ${expected}.`,
+        { reason: "not settled" },
+      );
+  }
+  return null;
+}

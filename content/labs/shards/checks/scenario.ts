@@ -1,0 +1,81 @@
+import { keyValue } from "lightcone/checkers";
+import { type Scenario, serviceChecks } from "lightcone/checkers/judge";
+import { crash } from "lightcone/simulation";
+import { type Operation, shardCount, shardOf } from "../supplied/cluster.ts";
+import { applications, type Scripts } from "./applications.ts";
+import { controller, type Plan } from "./controller.ts";
+import { invariants, unsettled } from "./invariants.ts";
+import { replicated } from "./replicas.ts";
+import { type Answer, replicasOf } from "./roles.ts";
+
+const letters = [..."abcdefghijkl"];
+const keyOf = (shard: number) => letters.find((key) => shardOf(key) === shard)!;
+export const get = (shard: number): Operation => ({ f: "get", key: keyOf(shard) });
+export const put = (shard: number, value: string): Operation => ({ f: "put", key: keyOf(shard), value });
+export const script = (atMs: number, ...operations: Operation[]) =>
+  operations.map((operation) => ({ atMs, operation }));
+export const switchOff = (group: string, atMs: number) =>
+  replicasOf(group).map((node) => crash(node, { atMs }));
+
+/** Whole numbers below a limit, from a linear congruential generator. */
+export function dice(seed: number) {
+  let state = Math.imul(seed, 0x9e3779b1);
+  return (limit: number) => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor((state / 0x100000000) * limit);
+  };
+}
+
+/** Three clients work on three keys, two of which share a shard. Finally, each reads one of them. */
+function busyClients(seed: number): Scripts {
+  const below = dice(seed);
+  const first = below(shardCount - 1);
+  const keys = [first, first + 1, first + shardCount].map((place) => letters[place]!);
+  const scriptOf = (letter: string, last: string) =>
+    Array.from({ length: 18 }, (_, i) => {
+      const [key, kind] = i === 17 ? [last, 0] : [keys[below(3)]!, below(10)];
+      const operation: Operation =
+        kind < 4 ? { f: "get", key } : { f: kind < 9 ? "append" : "put", key, value: `${letter}${i};` };
+      return { atMs: 400 + 150 * i + below(150), operation };
+    });
+  return Object.fromEntries(keys.map((key, i) => [`c${i + 1}`, scriptOf("xyz"[i]!, key)]));
+}
+
+/** Five changes, some of them in quick succession. */
+export const reshuffles =
+  (groups: string) =>
+  (seed: number): Plan => {
+    const below = dice(-seed);
+    const times = Array.from({ length: 5 }, () => 500 + below(2_000)).sort((a, b) => a - b);
+    return [0, ...times].map((atMs) => [
+      atMs,
+      Array.from({ length: shardCount }, () => groups[below(groups.length)]).join(""),
+    ]);
+  };
+
+type Situation = Scenario<unknown> & {
+  groups: string;
+  plan: Plan | ((seed: number) => Plan);
+  scripts?: Scripts;
+};
+
+export function checksOf(answer: Answer, situations: Record<string, Situation>) {
+  const scenarios = Object.entries(situations).map(([id, { groups, plan, scripts, ...rest }]) => {
+    const targets = [...groups].flatMap(replicasOf);
+    const vary = (seed: number) => ({
+      versions: { controller: controller(typeof plan === "function" ? plan(seed) : plan) },
+      workload: applications(answer.client, scripts ?? busyClients(seed)),
+    });
+    return [id, { nodes: [...targets, "controller"], targets, vary, ...rest }] as const;
+  });
+  return serviceChecks(replicated(answer), {
+    specification: keyValue,
+    seeds: 0,
+    calmAtMs: 2_500,
+    recoverMs: 4_000,
+    untilMs: 7_200,
+    invariants: invariants(answer),
+    wrong: (run) => unsettled(answer, run),
+    scenarios: Object.fromEntries(scenarios),
+  });
+}

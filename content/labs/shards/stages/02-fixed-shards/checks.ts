@@ -1,0 +1,39 @@
+import { isolate } from "lightcone/simulation";
+import type { Replica } from "../../checks/replicas.ts";
+import type { Answer } from "../../checks/roles.ts";
+import { checksOf, get, put, script, switchOff } from "../../checks/scenario.ts";
+
+const one = { groups: "A", plan: [[0, "AAAAAA"]] } as const;
+const two = { groups: "AB", plan: [[0, "ABABAB"]] } as const;
+const leader = (nodes: readonly { id: string; state: unknown }[]) =>
+  nodes.find(({ state }) => (state as Partial<Replica>).raft?.leading)?.id ?? "A1";
+
+export const checks = (answer: Answer) =>
+  checksOf(answer, {
+    "one-group": {
+      sentence: "a client writes a key and reads it",
+      ...one,
+      calmAtMs: 0,
+      scripts: { c1: script(500, get(0), put(0, "x1;"), get(0)) },
+    },
+    "two-groups": { sentence: "three clients share two groups", ...two, calmAtMs: 0, seeds: 2 },
+    "other-group-down": {
+      sentence: "a group works while the other one is down",
+      ...two,
+      faults: switchOff("A", 1),
+      calmAtMs: 1,
+      scripts: { c1: script(500, put(1, "x1;"), get(1)) },
+    },
+    "old-leader": {
+      sentence: "a replaced leader gives no stale answers",
+      ...one,
+      faults: [isolate(leader, { atMs: 900, forMs: 1_600 })],
+      seeds: 2,
+    },
+    "exactly-once": {
+      sentence: "operations take effect exactly once under harsh faults",
+      ...one,
+      harsh: ["loss", "duplicates", "stragglers", "partitions", "crashes", "powerCuts", "pauses"],
+      seeds: 15,
+    },
+  });

@@ -1,0 +1,55 @@
+import type { Answer } from "../../checks/roles.ts";
+import { checksOf, get, put, reshuffles, script, switchOff } from "../../checks/scenario.ts";
+
+const scripts = { c1: [...script(500, put(0, "x1;")), ...script(3_100, get(0))] };
+
+export const checks = (answer: Answer) =>
+  checksOf(answer, {
+    "one-move": {
+      sentence: "a shard takes its data along",
+      groups: "AB",
+      plan: [
+        [0, "AAAAAA"],
+        [1_000, "BAAAAA"],
+      ],
+      scripts,
+    },
+    leave: {
+      sentence: "a group can be switched off after it has left",
+      groups: "AB",
+      plan: [
+        [0, "ABABAB"],
+        [1_000, "BBBBBB"],
+      ],
+      faults: switchOff("A", 3_000),
+      calmAtMs: 3_000,
+      scripts,
+    },
+    swap: {
+      sentence: "two groups swap their shards while clients work",
+      groups: "AB",
+      plan: [
+        [0, "ABABAB"],
+        [1_000, "BABABA"],
+        [2_000, "ABABAB"],
+      ],
+      seeds: 2,
+    },
+    burst: {
+      sentence: "several configurations appear at once",
+      groups: "ABC",
+      plan: [
+        [0, "AAAAAA"],
+        [1_000, "BBBBBB"],
+        [1_001, "CCCCCC"],
+        [1_002, "ABCABC"],
+      ],
+      seeds: 2,
+    },
+    reshuffles: {
+      sentence: "shards keep moving among three groups",
+      groups: "ABC",
+      plan: reshuffles("ABC"),
+      seeds: 5,
+    },
+  });

@@ -1,0 +1,47 @@
+import { partition } from "lightcone/simulation";
+import { type Answer, replicasOf } from "../../checks/roles.ts";
+import { checksOf, reshuffles } from "../../checks/scenario.ts";
+
+const [a, b] = [replicasOf("A"), replicasOf("B")];
+const move = {
+  groups: "AB",
+  plan: [
+    [0, "AAAAAA"],
+    [1_200, "BBBBBB"],
+  ],
+} as const;
+const awhile = { atMs: 900, forMs: 1_600 };
+
+export const checks = (answer: Answer) =>
+  checksOf(answer, {
+    "lost-answers": {
+      sentence: "a client repeats at the new owner what the old one has done",
+      ...move,
+      faults: [partition({ from: a, to: ["c1", "c2", "c3"] }, awhile)],
+      seeds: 3,
+    },
+    "lost-shards": {
+      sentence: "a move ends after the old owner's messages were lost",
+      ...move,
+      faults: [partition({ from: a, to: b }, awhile)],
+    },
+    "lost-confirmations": {
+      sentence: "a move ends after the new owner's messages were lost",
+      ...move,
+      faults: [partition({ from: b, to: a }, awhile)],
+    },
+    "late-copies": {
+      sentence: "late and repeated messages undo no move",
+      groups: "AB",
+      plan: reshuffles("AB"),
+      harsh: ["stragglers", "duplicates"],
+      seeds: 10,
+    },
+    "harsh-moves": {
+      sentence: "shards keep moving under harsh faults",
+      groups: "ABC",
+      plan: reshuffles("ABC"),
+      harsh: ["loss", "duplicates", "stragglers", "partitions", "crashes", "powerCuts", "pauses"],
+      seeds: 15,
+    },
+  });
