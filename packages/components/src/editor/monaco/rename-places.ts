@@ -1,10 +1,11 @@
 import { inputNameOf, notebook } from "@lightcone/notebook";
 import type { CellSource } from "../../result.ts";
 import { offsetOf, placeAt, type Place } from "../editor.ts";
+import type { typescript } from "./load-monaco.ts";
 import { virtualFiles } from "./virtual-files.ts";
 
 /** A use of a name, as the language service reports it. `{ name }` needs a prefix or a suffix to keep its meaning. */
-export type RenameLocation = {
+type RenameLocation = {
   readonly fileName: string;
   readonly textSpan: { readonly start: number; readonly length: number };
   readonly prefixText?: string;
@@ -14,14 +15,14 @@ export type RenameLocation = {
 type Renaming = {
   readonly folder: string;
   readonly cells: readonly CellSource[];
-  readonly find: (file: string, offset: number) => Promise<readonly RenameLocation[] | undefined>;
+  readonly service: Pick<typescript.TypeScriptWorker, "findRenameLocations" | "getRenameInfo">;
 };
 
 type RenameEdit = Place & { readonly cell: string; readonly length: number; readonly text: string };
 
 /** The edits in all cells that rename the name at a place, or a sentence that says why it cannot be renamed. */
 export async function renameEdits(
-  { folder, cells, find }: Renaming,
+  { folder, cells, service }: Renaming,
   at: Place & { readonly cell: string },
   newName: string,
 ): Promise<RenameEdit[] | string> {
@@ -29,7 +30,10 @@ export async function renameEdits(
     return `“${newName}” is not a name. Use letters, digits and _, and start with a letter.`;
   const fileOf = (id: string) => `${folder}/modules/${id}.ts`;
   const { source } = cells.find(({ id }) => id === at.cell)!;
-  const found = [...((await find(fileOf(at.cell), offsetOf(source, at))) ?? [])];
+  const find = async (file: string, offset: number): Promise<readonly RenameLocation[]> =>
+    (await service.findRenameLocations(file, offset, false, false, true)) ?? [];
+  const cursor = [fileOf(at.cell), offsetOf(source, at)] as const;
+  const found = [...(await find(...cursor))];
   const own = found.find(({ fileName }) => fileName === fileOf(at.cell))?.textSpan;
   if (own === undefined) return "Put the cursor on a name to rename it.";
 
@@ -54,10 +58,11 @@ export async function renameEdits(
         return `Cell “${rival.cell.id}” already defines “${newName}”. Choose another name.`;
       if (inputNameOf(definition.cell.id) !== null)
         return `“${name}” is the name of an input, which the code cannot change.`;
-      for (const [file, offset] of ends) found.push(...((await find(file, offset)) ?? []));
+      for (const [file, offset] of ends) found.push(...(await find(file, offset)));
     }
   }
-  if (found.some(({ fileName }) => !fileName.startsWith(`${folder}/`)))
+  const { canRename } = await service.getRenameInfo(...cursor, { providePrefixAndSuffixTextForRename: true });
+  if (!canRename || found.some(({ fileName }) => !fileName.startsWith(`${folder}/`)))
     return `“${name}” is defined by a library, so it cannot be renamed.`;
 
   return cells.flatMap((cell) => {

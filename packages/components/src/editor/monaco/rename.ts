@@ -18,10 +18,8 @@ async function provideRenameEdits(
   const { project } = here;
   const cells = project.of.cells();
   const service = await project.currentService(model.uri);
-  const find = (file: string, offset: number) =>
-    service.findRenameLocations(file, offset, false, false, true);
   const at = { cell: here.cell, line: lineNumber, column: atColumn };
-  const edits = await renameEdits({ folder: folderOf(project.of.slug), cells, find }, at, newName.trim());
+  const edits = await renameEdits({ folder: folderOf(project.of.slug), cells, service }, at, newName.trim());
   if (typeof edits === "string") return refuse(edits);
   if (project.of.cells().some(({ source }, place) => source !== cells[place]?.source))
     return refuse("The code has changed in the meantime. Try again.");

@@ -40,10 +40,8 @@ function open(sources: Readonly<Record<string, string>>) {
     },
     /** The sources after the first `name` in a cell has been renamed, or the reason against it. */
     async rename(id: string, name: string, newName: string) {
-      const find = (path: string, offset: number) =>
-        worker.findRenameLocations(path, offset, false, false, true);
       const at = { cell: id, ...placeAt(sources[id]!, sources[id]!.indexOf(name)) };
-      const edits = await renameEdits({ folder, cells, find }, at, newName);
+      const edits = await renameEdits({ folder, cells, service: worker }, at, newName);
       if (typeof edits === "string") return edits;
       const changed = { ...sources };
       for (const edit of edits.toSorted((a, b) => b.line - a.line || b.column - a.column)) {
