@@ -127,11 +127,9 @@ function positionsFor({ places, kind }: LabelCandidate, width: number, bounds: B
     if (first === undefined) return [];
     if (points.length > 1 && kind === "role") return positionsBesideRibbon(longest(points), width);
     if (points.length > 1) return positionsBeside(longest(points), width);
-    // A violation's ring points to its label even from a distance. A distant label of another kind would seem to belong
-    // elsewhere.
-    return kind === "violation"
-      ? positionsAround(first, width, bounds, 2)
-      : positionsAround(first, width, bounds, 1);
+    // A violation's ring points to its label even from a distance, and a message's label is near a point only as a last
+    // resort. A distant label of another kind would seem to belong elsewhere.
+    return positionsAround(first, width, bounds, kind === "violation" || kind === "message" ? 3 : 1);
   });
 }
 
