@@ -5,6 +5,8 @@ import type { NodeView, Protocol, Run } from "lightcone/simulation";
 export type Answer = {
   readonly raft: Protocol<unknown, { type: string }, string>;
   readonly facts: (state: unknown) => RaftFacts;
+  /** Set by the last stage: see scope.ts. */
+  readonly judgesSnapshots?: boolean;
 };
 
 /** The facts of a server at one moment. */

@@ -28,10 +28,11 @@ export class Director extends Schedule {
   cluster!: Cluster;
   /** Judges the finished run, in addition to the invariants and the history. */
   verdict: Verdict = () => null;
-  /** The script ends just before this holds, without a verdict. */
-  endsBefore: Condition = () => false;
+  /** The script ends as soon as one of these holds, without a verdict of its own. */
+  readonly endsAt: Condition[] = [];
   readonly answer: Answer;
   private answered = new Set<string>();
+  private seenMs = 0;
 
   constructor(answer: Answer, setting: Setting) {
     super(setting);
@@ -52,9 +53,10 @@ export class Director extends Schedule {
     const answered = (this.answered = new Set());
     let clock: Context;
     let foundMs = null as number | null;
+    const hasEnded = () => this.endsAt.some((ends) => ends(this.cluster, answered));
     const look = () => {
-      if (clock.clock < this.nowMs) return;
-      if (!this.endsBefore(this.cluster, answered) && !condition(this.cluster, answered)) return;
+      if (clock.clock < this.seenMs) return;
+      if (!hasEnded() && (clock.clock < this.nowMs || !condition(this.cluster, answered))) return;
       foundMs = clock.clock;
       throw new Stop();
     };
@@ -76,9 +78,9 @@ export class Director extends Schedule {
     this.nowMs = foundMs === null ? this.nowMs + withinMs : foundMs + instantMs;
     // The judged run will meet the same exception or flood of messages, and report it.
     if (foundMs === null && (run.exception || run.metrics.events >= run.options.maxEvents)) throw new Stop();
-    if (!this.endsBefore(this.cluster, answered)) return condition(this.cluster, answered);
-    this.stepBack();
-    throw new Stop();
+    if (hasEnded()) throw new Stop();
+    this.seenMs = this.nowMs - 2 * instantMs; // a script may step back
+    return condition(this.cluster, answered);
   }
 
   /** Goes to just before the event that was found. A partition from here on loses the messages of that step. */

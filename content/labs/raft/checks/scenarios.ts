@@ -23,6 +23,7 @@ import {
   write,
 } from "./cluster.ts";
 import { Director } from "./director.ts";
+import { endsRun, firstSnapshotMs, takesSnapshots } from "./scope.ts";
 
 type Common = {
   readonly sentence: string;
@@ -66,6 +67,8 @@ export function directed(
     progress: false, // the script says when results are due
     vary(seed) {
       const director = new Director(answer, { ...settingOf(options, seed, options.links), seed });
+      if (stopsAtSnapshots(answer, options))
+        director.endsAt.push((cluster) => director.nodes.some((node) => endsRun(cluster(node))));
       director.play(options.script);
       verdicts.set(seed, director.verdict);
       return director.options();
@@ -84,6 +87,7 @@ export function random(
   },
 ): Check {
   const { harsh, mix, isBusy } = options;
+  const isCut = stopsAtSnapshots(answer, options) && takesSnapshots(answer);
   // Their pauses alone keep the clients at work until after the faults.
   const [clients, operations, thinkMs] = isBusy ? [4, 70, 100] : [3, 30, 260];
   const think = { betweenMs: [1, thinkMs] } as const;
@@ -92,11 +96,20 @@ export function random(
     calmAtMs,
     recoverMs: deadlineMs,
     untilMs: calmAtMs + deadlineMs + 300,
-    vary: (seed) => settingOf(options, seed),
+    progress: !isCut,
+    vary(seed, preview) {
+      const setting = settingOf(options, seed);
+      if (!isCut) return setting;
+      const run = preview({ ...setting, until: { timeMs: calmAtMs } });
+      return { ...setting, until: { timeMs: firstSnapshotMs(answer, run) ?? calmAtMs } };
+    },
     workload: mix && closedLoop({ clients, operations, mix, think, timeoutMs: 200, retries: 1_000 }),
     ...(!mix && { wrong: (run: Run) => withoutLeader(answer, run) }),
   });
 }
+
+const stopsAtSnapshots = ({ judgesSnapshots }: Answer, { ignoresFacts }: Common) =>
+  !judgesSnapshots && !ignoresFacts;
 
 function withoutLeader(answer: Answer, run: Run) {
   const cluster = clusterOf(answer, lastNodes(run));

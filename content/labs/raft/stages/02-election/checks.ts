@@ -2,9 +2,12 @@ import { fails } from "lightcone/checkers/judge";
 import { uniform } from "lightcone/simulation";
 import { type Answer, type Cluster, describeRoles, leaderOf } from "../../checks/cluster.ts";
 import { directed } from "../../checks/scenarios.ts";
+import { withoutLogs } from "../../checks/scope.ts";
 import { messagesOf } from "../../checks/traffic.ts";
 
-export const checks = (answer: Answer) => ({
+export const checks = (answer: Answer) => checksOf(withoutLogs(answer));
+
+const checksOf = (answer: Answer) => ({
   "first-leader": directed(answer, {
     sentence: "clusters of one to five servers elect a leader",
     nodes: [3, 5, 4, 2, 1],

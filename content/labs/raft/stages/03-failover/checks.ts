@@ -1,9 +1,12 @@
 import { fails } from "lightcone/checkers/judge";
 import { type Answer, clusterOf, describeRoles, lastNodes } from "../../checks/cluster.ts";
 import { directed, networkFaults, random } from "../../checks/scenarios.ts";
+import { withoutLogs } from "../../checks/scope.ts";
 import { messagesOf, postponedElection, silentServer } from "../../checks/traffic.ts";
 
-export const checks = (answer: Answer) => ({
+export const checks = (answer: Answer) => checksOf(withoutLogs(answer));
+
+const checksOf = (answer: Answer) => ({
   "new-leader": directed(answer, {
     sentence: "a leader that is cut off is replaced, and steps down when it returns",
     nodes: [3, 5],
@@ -72,18 +75,17 @@ export const checks = (answer: Answer) => ({
       d.connect(d.except(old));
       const [follower] = d.except(old, d.leader(d.except(old)));
       d.connect(d.except(old), [old, follower]);
-      const sinceMs = d.nowMs;
+      const [sinceMs, { term }] = [d.nowMs, d.cluster(follower)];
       d.wait(500);
       d.verdict = (run) => {
-        const cluster = clusterOf(answer, lastNodes(run));
-        const [own, other] = [cluster(old), cluster(follower)];
+        const own = clusterOf(answer, lastNodes(run))(old);
         // A follower may drop outdated heartbeats without a reply.
         const { length } = messagesOf(run).filter(
           ({ from, to, atMs, arrivesAtMs }) =>
             from === follower && to === old && atMs > sinceMs && arrivesAtMs < d.nowMs,
         );
-        if (length < 3 || own.role !== "leader" || own.term >= other.term) return null;
-        const says = `${old} got ${length} messages from ${follower}, which is in term ${other.term}, but is still a leader in term ${own.term}.`;
+        if (length < 3 || own.role !== "leader" || own.term >= term) return null;
+        const says = `${old} got ${length} messages from ${follower}, which had reached term ${term}, but is still a leader in term ${own.term}.`;
         return fails(says, { reason: "ignores a higher term" });
       };
     },

@@ -9,7 +9,7 @@ function onlyLeader(d: Director): string {
   d.wait(100);
   const leader = d.leader();
   const { term } = d.cluster(leader);
-  d.endsBefore = (cluster) => d.nodes.some((node) => cluster(node).term > term);
+  d.endsAt.push((cluster) => d.nodes.some((node) => cluster(node).term > term));
   return leader;
 }
 

@@ -46,13 +46,14 @@ export const checks = (answer: Answer) => ({
   repair: directed(answer, {
     sentence: "committed entries survive a change of leader, and conflicting entries are replaced",
     nodes: [3],
-    seeds: 24,
+    seeds: 28,
     script(d) {
       const lengths = d.variant<[number, number, number]>(
         [1, 0, 2],
         [1, 6, 2],
         [10, 3, 4],
         [2, 8, 1],
+        [5, 2, 1],
         [17, 2, 1],
         [35, 6, 3],
       );

@@ -2,6 +2,10 @@ import { fails } from "lightcone/checkers/judge";
 import { type Answer, cas, type Cluster, lastNodes, read, write, writes } from "../../checks/cluster.ts";
 import type { Director } from "../../checks/director.ts";
 import { allFaults, allOperations, directed, random } from "../../checks/scenarios.ts";
+import { withSnapshots } from "../../checks/scope.ts";
+import { checks as replication } from "../04-replication/checks.ts";
+import { checks as changingLeaders } from "../05-changing-leaders/checks.ts";
+import { checks as store } from "../07-store/checks.ts";
 
 const mostEntries = 50;
 const mostCharacters = 16_000;
@@ -43,7 +47,9 @@ function promote(d: Director, node: string): string {
   return d.leader(d.except(leader));
 }
 
-export const checks = (answer: Answer) => ({
+export const checks = (answer: Answer) => checksOf(withSnapshots(answer));
+
+const checksOf = (answer: Answer) => ({
   "bounded-log": directed(answer, {
     sentence: "logs and disks stay small",
     nodes: [3, 1],
@@ -176,8 +182,15 @@ export const checks = (answer: Answer) => ({
     },
   }),
 
+  // The earlier checks with long logs, whose runs now go on after the first snapshot.
+  "slow-followers": replication(answer)["slow-followers"],
+  repair: changingLeaders(answer).repair,
+  "figure-8": changingLeaders(answer)["figure-8"],
+  "long-conflict": changingLeaders(answer)["long-conflict"],
+  "random-operations": store(answer)["random-operations"],
+
   "random-snapshots": random(answer, {
-    sentence: "the store stays linearizable while snapshots meet all faults",
+    sentence: "the store stays linearizable when busy clients cause many snapshots",
     nodes: [3, 3, 5],
     seeds: 48,
     harsh: allFaults,

@@ -1,0 +1,46 @@
+/**
+ * A stage judges only what has been taught, so a mistake in later work fails the later stage and costs no earlier one.
+ * Stages 2 and 3 see no logs. Runs of stages 4 to 7 end at a snapshot, and stage 8 repeats the long ones in full.
+ */
+import { serviceModel } from "lightcone/checkers/judge";
+import { type RaftFacts, readRaftFacts } from "lightcone/checkers/raft";
+import { closedLoop, type Run, simulate } from "lightcone/simulation";
+import { type Answer, write } from "./cluster.ts";
+
+export const withoutLogs = ({ raft, facts }: Answer): Answer => ({
+  raft,
+  facts(state) {
+    const { role, term, votedFor } = readRaftFacts(facts(state));
+    return { role, term, votedFor };
+  },
+});
+
+export const withSnapshots = (answer: Answer): Answer => ({ ...answer, judgesSnapshots: true });
+
+/** Most scripts commit fewer than ten entries, so even a snapshot after every entry cannot cut them short. */
+export const endsRun = ({ snapshotIndex = 0 }: RaftFacts): boolean => snapshotIndex >= 10;
+
+/** The time of the first snapshot that ends a run, if there is one before any violation. */
+export function firstSnapshotMs(
+  { facts }: Answer,
+  { trace: { events }, nodes, violations }: Run,
+): number | null {
+  for (let event = 0; event < (violations[0]?.event ?? events.length); event++)
+    if (events.node.at(event) < nodes.length && endsRun(facts(events.state[event])))
+      return events.at.at(event) / 1000;
+  return null;
+}
+
+export function takesSnapshots({ raft, facts }: Answer): boolean {
+  const workload = closedLoop({
+    clients: 1,
+    operations: 60,
+    mix: [{ operation: write("x", 1) }],
+    retries: 5,
+  });
+  const run = simulate(
+    { ...raft, sometimes: { snapshot: ([node]) => endsRun(facts(node!.state)) } },
+    { nodes: 1, model: serviceModel(1), workload, trace: false, onException: "stop" },
+  );
+  return run.unreached.length === 0;
+}
