@@ -1,12 +1,12 @@
 import { keyValue } from "lightcone/checkers";
 import { type Scenario, serviceChecks } from "lightcone/checkers/judge";
-import { crash } from "lightcone/simulation";
+import { crash, partition, type Run } from "lightcone/simulation";
 import { type Operation, shardCount, shardOf } from "../supplied/cluster.ts";
 import { applications, type Scripts } from "./applications.ts";
 import { controller, type Plan } from "./controller.ts";
-import { invariants, unsettled } from "./invariants.ts";
-import { replicated } from "./replicas.ts";
-import { type Answer, replicasOf } from "./roles.ts";
+import { invariants, runningAtEnd, unsettled } from "./invariants.ts";
+import { type Replica, replicated } from "./replicas.ts";
+import { type Answer, groupOf, replicasOf } from "./roles.ts";
 
 const letters = [..."abcdefghijkl"];
 const keyOf = (shard: number) => letters.find((key) => shardOf(key) === shard)!;
@@ -53,19 +53,40 @@ export const reshuffles =
     ]);
   };
 
+/** Cuts the group's leader off from its followers, from the end of a run on. Everybody else still reaches it. */
+function cutOffLeader(run: Run, group: string, atMs: number) {
+  const leads = ({ id, state }: { id: string; state: unknown }) =>
+    groupOf(id) === group && (state as Replica | null)?.raft.leading;
+  const leader = runningAtEnd(run).find(leads)?.id ?? `${group}1`;
+  return partition(
+    { groups: [[leader], replicasOf(group).filter((node) => node !== leader)] },
+    { atMs, forMs: 900 },
+  );
+}
+
 type Situation = Scenario<unknown> & {
   groups: string;
   plan: Plan | ((seed: number) => Plan);
   scripts?: Scripts;
+  /** The group whose leader is replaced. The seed chooses a time from 1,180 to 1,480 ms. */
+  deposes?: string;
 };
 
 export function checksOf(answer: Answer, situations: Record<string, Situation>) {
-  const scenarios = Object.entries(situations).map(([id, { groups, plan, scripts, ...rest }]) => {
+  const scenarios = Object.entries(situations).map(([id, { groups, plan, scripts, deposes, ...rest }]) => {
     const targets = [...groups].flatMap(replicasOf);
-    const vary = (seed: number) => ({
-      versions: { controller: controller(typeof plan === "function" ? plan(seed) : plan) },
-      workload: applications(answer.client, scripts ?? busyClients(seed)),
-    });
+    const vary: Situation["vary"] = (seed, preview) => {
+      const options = {
+        versions: { controller: controller(typeof plan === "function" ? plan(seed) : plan) },
+        workload: applications(answer.client, scripts ?? busyClients(seed)),
+      };
+      if (!deposes) return options;
+      const atMs = 1_180 + 75 * (Math.abs(seed) % 5);
+      return {
+        ...options,
+        faults: [cutOffLeader(preview({ ...options, until: { timeMs: atMs } }), deposes, atMs)],
+      };
+    };
     return [id, { nodes: [...targets, "controller"], targets, vary, ...rest }] as const;
   });
   return serviceChecks(replicated(answer), {

@@ -1,12 +1,8 @@
-import { isolate } from "lightcone/simulation";
-import type { Replica } from "../../checks/replicas.ts";
 import type { Answer } from "../../checks/roles.ts";
 import { checksOf, get, put, script, switchOff } from "../../checks/scenario.ts";
 
 const one = { groups: "A", plan: [[0, "AAAAAA"]] } as const;
 const two = { groups: "AB", plan: [[0, "ABABAB"]] } as const;
-const leader = (nodes: readonly { id: string; state: unknown }[]) =>
-  nodes.find(({ state }) => (state as Partial<Replica>).raft?.leading)?.id ?? "A1";
 
 export const checks = (answer: Answer) =>
   checksOf(answer, {
@@ -27,7 +23,7 @@ export const checks = (answer: Answer) =>
     "old-leader": {
       sentence: "a replaced leader gives no stale answers",
       ...one,
-      faults: [isolate(leader, { atMs: 900, forMs: 1_600 })],
+      deposes: "A",
       seeds: 2,
     },
     "exactly-once": {

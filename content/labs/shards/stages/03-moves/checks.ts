@@ -1,7 +1,20 @@
-import type { Answer } from "../../checks/roles.ts";
+import { pause } from "lightcone/simulation";
+import { type Answer, replicasOf } from "../../checks/roles.ts";
 import { checksOf, get, put, reshuffles, script, switchOff } from "../../checks/scenario.ts";
 
 const scripts = { c1: [...script(500, put(0, "x1;")), ...script(3_100, get(0))] };
+
+const withSlow = (group: string) => ({
+  sentence: `shards move from A through B to C while ${group} is slow`,
+  groups: "ABC",
+  plan: [
+    [0, "AAAAAA"],
+    [1_000, "BBBBBB"],
+    [1_500, "CCCCCC"],
+  ] as const,
+  faults: replicasOf(group).map((node) => pause(node, { atMs: 950, forMs: 1_200 })),
+  scripts,
+});
 
 export const checks = (answer: Answer) =>
   checksOf(answer, {
@@ -46,6 +59,8 @@ export const checks = (answer: Answer) =>
       ],
       seeds: 2,
     },
+    "slow-source": withSlow("A"),
+    "slow-middle": withSlow("B"),
     reshuffles: {
       sentence: "shards keep moving among three groups",
       groups: "ABC",

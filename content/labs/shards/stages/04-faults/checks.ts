@@ -30,6 +30,12 @@ export const checks = (answer: Answer) =>
       ...move,
       faults: [partition({ from: b, to: a }, awhile)],
     },
+    "new-leader": {
+      sentence: "the new owner changes its leader during a move",
+      ...move,
+      deposes: "B",
+      seeds: 5,
+    },
     "late-copies": {
       sentence: "late and repeated messages undo no move",
       groups: "AB",
