@@ -7,7 +7,7 @@ type Operation =
   | { f: "cas"; key: string; from: unknown; to: unknown };
 
 // Everything that one server remembers, as plain data: objects and arrays, but no Map, Set or undefined.
-type State = {};
+type State = { values: Record<string, unknown> };
 // The messages between servers, from stage 2 on. For example: { type: "Ping"; count: number } | { type: "Pong" }
 type Message = never;
 // The names of the timers, from stage 2 on. For example: "morning" | "evening"
@@ -18,7 +18,7 @@ const { reply, redirect, send, broadcast, setTimer, cancelTimer, sync } = effect
 // A handler returns the next state, followed by its effects. It never changes the state that it receives.
 export const raft = defineProtocol<State, Message, Timer>({
   name: "my Raft",
-  init: (context) => [{}],
+  init: (context) => [{ values: {} }],
 
   onRequest(state, request, context) {
     const operation = request.operation as Operation;

@@ -4,6 +4,7 @@
  * ordinary list of timed faults and requests, which can be judged, shrunk and replayed like any other.
  */
 import { fails } from "lightcone/checkers/judge";
+import type { RaftServer } from "lightcone/checkers/raft";
 import { type Context, delay, duplicate, type NodeView, type Run, simulate } from "lightcone/simulation";
 import {
   type Answer,
@@ -13,6 +14,7 @@ import {
   describeRoles,
   lastNodes,
   leaderOf,
+  write,
 } from "./cluster.ts";
 import { messagesOf } from "./traffic.ts";
 import { instantMs, Schedule, type Setting } from "./schedule.ts";
@@ -161,7 +163,15 @@ export class Director extends Schedule {
   catchUp(group = this.nodes): void {
     const index = Math.max(...group.map((node) => this.cluster(node).commitIndex));
     const behind = (cluster: Cluster) => group.find((node) => cluster(node).commitIndex < index);
-    this.expect(
+    // A new leader without an entry of its own term cannot commit, so it gets a write if it is behind itself.
+    const endMs = this.nowMs + deadlineMs;
+    const isStuck = ({ role, commitIndex }: RaftServer) => role === "leader" && commitIndex < index;
+    while (this.nowMs < endMs) {
+      if (this.seek((cluster) => behind(cluster) === undefined, 500)) return;
+      const leader = group.find((node) => isStuck(this.cluster(node)));
+      if (leader) this.request("c4", leader, [write("spare", 1)], 400);
+    }
+    this.fail(
       "stays behind",
       (cluster) => behind(cluster) === undefined,
       (cluster) => {
