@@ -56,6 +56,7 @@ const most = { flights: 400, labels: 8 };
 /** Gives each message a position and a direction, and a place for its label unless it would cover something. */
 export function placeFlights({ seats, width }: Floor, flights: readonly Flight[]) {
   const taken = seats.map(({ x, y, radius }) => ({ x, y, halfWidth: radius, halfHeight: radius }));
+  const labeled = new Set<string>();
   return flights.slice(0, most.flights).map((flight) => {
     const { at, heading } = onWay(seats[flight.from]!, seats[flight.to]!, flight.share);
     const size = { halfWidth: flight.label.length * 3.1, halfHeight: 7 };
@@ -66,8 +67,13 @@ export function placeFlights({ seats, width }: Floor, flights: readonly Flight[]
           Math.abs(other.x - x) > other.halfWidth + size.halfWidth ||
           Math.abs(other.y - y) > other.halfHeight + size.halfHeight,
       );
-    const y = taken.length < seats.length + most.labels ? [at.y - 15, at.y + 15].find(isFree) : undefined;
-    if (y !== undefined) taken.push({ x, y, ...size });
+    const key = `${flight.from} ${flight.label}`; // a broadcast needs one label
+    const y =
+      labeled.size < most.labels && !labeled.has(key) ? [at.y - 15, at.y + 15].find(isFree) : undefined;
+    if (y !== undefined) {
+      taken.push({ x, y, ...size });
+      labeled.add(key);
+    }
     return { flight, at, heading, labelAt: y === undefined ? null : { x, y } };
   });
 }

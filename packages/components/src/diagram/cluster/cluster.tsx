@@ -1,6 +1,12 @@
 /** A run as a live cluster. Loaded when the reader asks for it. */
 import { type Action, type Drops, floorOf, guest, messageKey, sceneAt } from "@lightcone/diagrams/cluster";
-import { type Execution, type Fork, type Orientation, sentence } from "@lightcone/diagrams/executions";
+import {
+  type Execution,
+  type Fork,
+  type Orientation,
+  sentence,
+  verdictSentences,
+} from "@lightcone/diagrams/executions";
 import {
   type ReactNode,
   type RefObject,
@@ -11,6 +17,7 @@ import {
   useRef,
   useState,
 } from "react";
+import { StatePane } from "../../workbench/state-pane.tsx";
 import { AskRunContext } from "../context.ts";
 import type { Forking } from "../fork/use-fork.ts";
 import { Guide } from "../guide/guide.tsx";
@@ -135,6 +142,7 @@ export function Cluster({ original, forking, orientation, first, onLeave, notes,
         <World layout={layout} event={now.event} />
       </StatePane>
       {children}
+      {fork?.verdict !== undefined && <p>{verdictSentences(original, fork)}</p>}
       {scene.violated.length > 0 && <MissingAssumptions execution={execution} />}
       <p className="lc-cluster-event" aria-live="polite">
         {!clock.isMoving &&

@@ -56,7 +56,7 @@ export function MemberMark({ member, seat, isCrowded, hasActed }: MemberMarkProp
       )}
       <text
         className="lc-member-name"
-        fontSize={Math.min(Math.max(12, radius * 0.72), ((isClient ? 4.6 : 3.6) * radius) / short.length)}
+        fontSize={Math.min(Math.max(12, radius * 0.72), ((isClient ? 4.4 : 3) * radius) / short.length)}
       >
         {short.join("")}
       </text>

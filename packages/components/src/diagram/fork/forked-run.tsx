@@ -108,7 +108,7 @@ export function ForkHead({ fork, forking, onIntoCode, leaving, ref }: ForkHeadPr
   return (
     <div className="lc-fork-head" ref={ref}>
       <p>
-        <b>Your run.</b> {edits.map(({ words }) => words).join("; ")}.
+        <b>Your run:</b> {edits.map(({ words }) => words).join("; ")}.
         {givenUp.length > 0 && ` It no longer assumes that ${givenUp.join(", or that ")}.`}
       </p>
       <span>
