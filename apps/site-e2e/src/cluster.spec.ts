@@ -12,6 +12,7 @@ test("a reader steps through a guided run, breaks its cluster, and turns the res
   const button = (name: string) => cell.getByRole("button", { name, exact: true });
   const press = (name: string) => button(name).press("Enter");
   const caption = cell.locator("[aria-current=step]");
+  await page.locator(".lc-guide").hover(); // a picture comes alive when it is in view
   await button("Step through").click();
   await expect(caption).toContainText("Ann asks A to write.");
   await press("Cluster");
@@ -52,6 +53,7 @@ test("a reader steps through a guided run, breaks its cluster, and turns the res
 test("all captions are printed, even while the reader steps through them", async ({ course, page }) => {
   await course.open("lessons/first-run/");
   const captions = page.locator(".lc-guide li:visible");
+  await page.locator(".lc-guide").hover(); // a picture comes alive when it is in view
   await page.getByRole("button", { name: "Step through" }).click();
   await expect(captions).toHaveCount(1);
   await page.emulateMedia({ media: "print" });
