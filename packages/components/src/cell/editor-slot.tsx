@@ -97,8 +97,11 @@ export function EditorSlot({
 /** Whether the reader still waits for the editor and has not moved on. */
 function isAwaited(element: HTMLElement, fillsPane: boolean): boolean {
   const { activeElement, body } = document;
-  // A workbench opens with the focus on its main button. On a touch screen, the keyboard would hide half of it.
+  // A workbench opens with the focus in its top line. On a touch screen, the keyboard would hide half of it.
   if (fillsPane)
-    return activeElement?.matches("dialog .lc-run") === true && !matchMedia("(pointer: coarse)").matches;
+    return (
+      activeElement?.matches("dialog .lc-workbench-head button") === true &&
+      !matchMedia("(pointer: coarse)").matches
+    );
   return activeElement === body || element.closest(".lc-cell")?.contains(activeElement) === true;
 }
