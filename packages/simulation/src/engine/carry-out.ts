@@ -177,7 +177,7 @@ function addToHistory(
     client: entity.name,
     id,
     operation: request.operation,
-    result,
+    result: result ?? null,
     at: world.now,
   } as HistoryEvent);
 }
