@@ -14,7 +14,7 @@ const store = (mostTicks) => defineProtocol({
   onTimer: { tick: (s, { peers }) => [{ ...s, ticks: s.ticks + 1 }, tick, ...peers.map((to) => send(to, { type: "Beat" }))] },
   onMessage: { Beat: (s) => [s] },
   onRequest: (s, { id, operation: { f, value = s.value } }) =>
-    [{ ...s, value, requests: s.requests + 1 }, s.requests === 4 ? refuse(id) : reply(id, f === "read" ? value : null)],
+    [{ ...s, value, requests: s.requests + 1 }, s.requests === 4 ? refuse(id, "busy") : reply(id, f === "read" ? value : null)],
   always: { "few ticks": (nodes) => nodes.every(({ state }) => state.ticks < mostTicks) },
 });
 const options = {
