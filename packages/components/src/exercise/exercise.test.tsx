@@ -122,6 +122,10 @@ test("feedback is found by a recording of the first release", () => {
   ];
   const run = { phase: "ended", result, chain: [] } as unknown as Parameters<typeof VerdictView>[0]["run"];
   expect(
-    renderToString(<VerdictView exercise={{ ...lesson.exercises![0]!, wrong }} run={run} answer="" />),
+    renderToString(
+      <NotebookContext value={parts}>
+        <VerdictView exercise={{ ...lesson.exercises![0]!, wrong }} run={run} answer="" />
+      </NotebookContext>,
+    ),
   ).toContain("Add more.");
 });

@@ -232,6 +232,13 @@ function timersUpTo(
   return list;
 }
 
+/** `reply(id)` without a value sends the result undefined, which is not plain data. */
+function withResult(value: Value): Value {
+  const isMissing =
+    typeof value === "object" && value !== null && "result" in value && value["result"] === undefined;
+  return isMissing ? { ...value, result: null } : value;
+}
+
 /** A list of distinct values. Equal values share one index. */
 class Interned {
   readonly values: Value[] = [];
@@ -256,7 +263,7 @@ class Interned {
   }
 
   private add(value: Value, text: string): number {
-    const place = this.values.push(value) - 1;
+    const place = this.values.push(withResult(value)) - 1;
     this.places.set(text, place);
     this.size += text.length;
     return place;

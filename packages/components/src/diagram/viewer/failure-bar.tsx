@@ -24,7 +24,12 @@ export function FailureBar({ execution, debugging, selected, onGo }: FailureBarP
         : [],
     [isOpen, execution, event],
   );
-  if (failure === null) return null;
+  if (failure === null)
+    return (
+      <p aria-live="polite" className="lc-debug-status">
+        {debugging?.status}
+      </p>
+    );
   const go = () => {
     setAsked(true);
     if (event === null) debugging?.open?.({ event: failure.event });
@@ -38,6 +43,7 @@ export function FailureBar({ execution, debugging, selected, onGo }: FailureBarP
           Go to the violation
         </button>
         {isOpen && debugging?.actions}
+        <span aria-live="polite">{debugging?.status}</span>
       </div>
       {causes.length > 0 && (
         <details className="lc-story lc-causes" open>

@@ -184,9 +184,6 @@ export function Viewer({
           {!isDebugged && failureBar}
           <Followed {...following} />
           <OtherParts execution={execution} open={open} />
-          <p aria-live="polite" className="lc-debug-status">
-            {debugging?.status}
-          </p>
         </div>
         <StatePane selection={moment?.event ?? null} controls={<StepButtons />}>
           <div className="lc-viewer-state">
