@@ -100,6 +100,11 @@ describe("testService", () => {
     expect(failureOf({ ...tally, ...handlers }, { harsh: [], vary }).reason).toBe(reason);
   });
 
+  it("knows the operations of a specification from another bundle", () => {
+    const specification = { ...counter, operations: { ...counter.operations } };
+    expect(testService(tally, { specification, seeds: 1 }).passes).toBe(true);
+  });
+
   it("does not pass an undecided history", () => {
     expect(failureOf(tally, { limit: { configurations: 1 } }).reason).toBe("undecided");
   });

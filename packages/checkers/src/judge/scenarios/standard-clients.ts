@@ -21,7 +21,7 @@ const keyed =
   (f: string): Source =>
   (n, client) => ({ f, key: keyOf(n), value: `${unique(n, client)};` });
 
-const sources = new Map<unknown, readonly Source[]>([
+const sources: readonly (readonly [specification: object, readonly Source[]])[] = [
   [register, [bare("read"), valued("write")]],
   [
     casRegister,
@@ -37,13 +37,18 @@ const sources = new Map<unknown, readonly Source[]>([
   [log, [bare("read"), valued("append")]],
   [queue, [bare("dequeue"), valued("enqueue")]],
   [stack, [bare("pop"), valued("push")]],
-]);
+];
+
+/** In a browser, each entry point has its own copy of a specification, so it is recognized by its operations. */
+const namesIn = (specification: object | null | undefined): string =>
+  Object.keys((specification as { readonly operations?: object } | null)?.operations ?? {}).join();
 
 const endless = 1_000_000;
 
 /** Three clients that work until the run ends, and never give up an operation. */
 export function standardClients({ specification, mix: given }: FullScenario): Workload {
-  const mix = given ?? sources.get(specification)?.map((operation) => ({ operation }));
+  const usual = sources.find(([known]) => namesIn(known) === namesIn(specification))?.[1];
+  const mix = given ?? usual?.map((operation) => ({ operation }));
   if (!mix)
     throw new Mistake(
       'testService does not know the operations of this service: give mix: [{ operation: { f: "read" } }, ...].',
