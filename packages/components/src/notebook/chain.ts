@@ -119,7 +119,9 @@ export function chainShown(
   id: string,
 ): readonly CellSource[] | null {
   const { run } = store.get().cells[id]!;
-  if (run.phase === "ended" && shownOutput(store.get(), id).from === "run")
+  const isTest = exerciseOfTest(id) !== null; // a test has no recorded output
+  if (isTest && run.phase !== "ended") return null;
+  if (run.phase === "ended" && (isTest || shownOutput(store.get(), id).from === "run"))
     return run.chain.length > 0 ? run.chain : null;
   const chain = chainFor(notebook, sourcesAsWritten(cells, store.get()), id);
   return chain.error === null ? chain.cells : null;

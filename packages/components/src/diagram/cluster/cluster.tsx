@@ -17,7 +17,6 @@ import {
   useRef,
   useState,
 } from "react";
-import { StatePane } from "../../workbench/state-pane.tsx";
 import { AskRunContext } from "../context.ts";
 import type { Forking } from "../fork/use-fork.ts";
 import { Guide } from "../guide/guide.tsx";

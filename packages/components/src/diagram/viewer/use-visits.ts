@@ -1,5 +1,5 @@
-import { type Execution, indexIn } from "@lightcone/diagrams/executions";
-import { useContext, useEffect, useEffectEvent } from "react";
+import { indexIn, type Layout } from "@lightcone/diagrams/executions";
+import { useContext, useEffect, useEffectEvent, useMemo } from "react";
 import type { Debugging } from "../debug/debug-context.ts";
 import { WantedEventContext } from "../selection.ts";
 import type { Landmark } from "./landmark.tsx";
@@ -13,14 +13,17 @@ type Moves = {
 
 /** Moves a viewer's cursor when the page asks for it: to a landmark, to where a run opens, or to a print's event. */
 export function useVisits(
-  execution: Execution,
+  { execution, frame: { orientation } }: Layout,
   landmark: Landmark | null,
   debugging: Debugging | null,
   { goTo, show, follow }: Moves,
 ): void {
   const wanted = useContext(WantedEventContext);
   useEachNew(landmark, ({ event }) => goTo(event));
-  useEachNew(debugging?.opening ?? null, ({ event, request }) => {
+  // A new orientation resets the view. On a phone that happens just after the first render.
+  const opening = debugging?.opening ?? null;
+  const oriented = useMemo(() => opening && { ...opening, orientation }, [opening, orientation]);
+  useEachNew(oriented, ({ event, request }) => {
     const index = indexIn(execution, event);
     if (index !== null) goTo(index);
     if (request !== undefined) follow(request);

@@ -120,7 +120,7 @@ export function Viewer({
   const around = useContext(DebuggingContext);
   const debugging = around?.execution === execution ? around : null; // a changed run has none
   const open = debugging?.open ?? null;
-  useVisits(execution, landmark, debugging, { goTo, show, follow });
+  useVisits(layout, landmark, debugging, { goTo, show, follow });
   // In a lesson the picture comes first, and stays in its place when a slider causes a violation.
   const isDebugged = useContext(OpeningContext) !== null;
   const failureBar = (
