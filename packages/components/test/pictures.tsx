@@ -1,6 +1,7 @@
 /** A page with one picture, named by `?what`, for browser tests. */
 import { useState } from "react";
 import { AskRunContext } from "../src/diagram/context.ts";
+import { OpeningContext } from "../src/diagram/debug/debug-context.ts";
 import { ShownView } from "../src/diagram/shown/shown-view.tsx";
 import { askGreeting } from "./examples/forked.ts";
 import { longGreeting, greeting } from "@lightcone/notebook-files/test/greeting";
@@ -25,7 +26,18 @@ const Greetings = ({ greetings }: { readonly greetings: number }) => (
   <SpaceTime execution={runs.get(greetings)!} />
 );
 
+const requested = {
+  ...greeting,
+  clients: 2,
+  messages: greeting.messages.map(() => ({ type: "Request", id: "c1-1" })),
+};
+
 const pictures = {
+  followed: (
+    <OpeningContext value={{ event: 3, failure: null, request: "c1-1" }}>
+      <SpaceTime execution={requested} />
+    </OpeningContext>
+  ),
   changing: <Changing />,
   disturbed: (
     <AskRunContext value={askGreeting}>

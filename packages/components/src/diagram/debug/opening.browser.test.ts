@@ -1,0 +1,13 @@
+import { expect, test } from "vitest";
+import { setStage, theme } from "../../../test/stage.ts";
+
+test("on a phone, a run opens with only the request that it follows", async ({ onTestFinished }) => {
+  const stage = await setStage(theme, "pictures.tsx");
+  onTestFinished(() => stage.close());
+  const page = await (await stage.reader({ viewport: { width: 360, height: 800 } })).newPage();
+  await page.goto("/?what=short");
+  await page.locator("figure svg").first().waitFor(); // loaded code draws before the width is known
+  await page.evaluate(() => replacePage("followed"));
+  await page.locator(".lc-view-vertical .lc-cursor").waitFor({ state: "attached" });
+  await expect.poll(() => page.getByText("Only the path of request c1-1").count()).toBe(1);
+});
