@@ -58,7 +58,15 @@ export async function bundleDocument({ worker, outDir, dev = false }) {
  */
 export async function bundleEntryPoint({ entryPoint, core, resolveDir, dev = false }) {
   const entry = { stdin: { contents: `export * from ${JSON.stringify(entryPoint)};`, resolveDir } };
-  const code = await bundle({ ...entry, format: "cjs", external: [...core] }, dev);
+  /** The option `external` would also leave out the other entry points of these packages. @type {import("esbuild").Plugin} */
+  const withoutCore = {
+    name: "without the core",
+    setup: (build) =>
+      build.onResolve({ filter: /^[^.]/ }, ({ path }) =>
+        core.includes(path) ? { path, external: true } : undefined,
+      ),
+  };
+  const code = await bundle({ ...entry, format: "cjs", plugins: [withoutCore] }, dev);
   return `function (module, require) {${code}\n}`;
 }
 

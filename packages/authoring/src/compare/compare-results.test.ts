@@ -58,3 +58,12 @@ test.each([
   expect(compareResults(resultOf(one), resultOf(other), own)).toBe("result");
   expect(compareResults(resultOf(other), resultOf(one), own)).toBe("result");
 });
+
+test("a recording from before prints had events stays valid, unless the cell's own lines changed", () => {
+  const line = (text: string, more = {}) => ({ kind: "console", level: "log", text, ...more }) as const;
+  const printing = (...outputs: CellResult["outputs"]) => ({ ...resultOf(""), outputs });
+  const now = printing(line("1"), line("2", { from: "b" }));
+  expect(compareResults(printing(line("1")), now, own)).toBe("presentation");
+  expect(compareResults(printing(line("3")), now, own)).toBe("result");
+  expect(compareResults(printing(line("1"), line("3", { from: "b" })), now, own)).toBe("result");
+});
