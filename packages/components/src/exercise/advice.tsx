@@ -40,7 +40,7 @@ export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps
       </div>
       {judgment && <ImportOffer cell={id} message={typeErrors.map(({ message }) => message).join(" ")} />}
       {feedback && hints.length > 0 ? (
-        <details className="lc-folded">
+        <details className="lc-more-help">
           <summary>More advice, in case these lines are not the cause</summary>
           {feedback}
         </details>

@@ -50,7 +50,7 @@ export function Checklist({ judgment: { findings }, result, cell }: ChecklistPro
                 <Exception {...readThrown(finding.thrown)} cell={cell} />
               )}
               {finding.prints !== undefined && !drawable.includes(finding) && (
-                <details className="lc-folded" open={finding === firstFailure}>
+                <details className="lc-more-help" open={finding === firstFailure}>
                   <summary>Prints</summary>
                   <RunPrints title="Printed during this check" {...readPrints(finding.prints)} />
                 </details>

@@ -115,7 +115,7 @@ function TestOutputs({ result: { cell, outputs, error } }: { readonly result: Ce
   const prints = outputs.filter(({ kind }) => kind === "console" || kind === "omitted");
   return (
     prints.length > 0 && (
-      <details className="lc-folded">
+      <details className="lc-more-help">
         <summary>Prints of all runs</summary>
         <Outputs outputs={prints} />
       </details>
