@@ -1,11 +1,11 @@
-import type { LessonIR } from "@lightcone/lessons";
 import { address } from "../src/address.ts";
 import { course, type ReadPart } from "../src/content.ts";
 import { Frame } from "../src/frame.tsx";
 import { LessonText } from "../src/lesson-text.tsx";
-import { formerLessons, formerSlugs } from "../src/moved.tsx";
+import { entriesFor, type ListEntry } from "../src/list-entries.ts";
+import { formerLessons } from "../src/moved.tsx";
 import { Paths, PathsNote } from "../src/paths.tsx";
-import { Begin, HereMark, ListedProgress, Returning } from "../src/returning/returning.tsx";
+import { Begin, HereMark, ListedProgress, Returning, TotalProgress } from "../src/returning/returning.tsx";
 
 export default async function Home() {
   const read = await course();
@@ -14,14 +14,12 @@ export default async function Home() {
   const [first] = lessons;
   return (
     <Frame path="/" title={read.title}>
-      <Returning
-        lessons={lessons.map((lesson) => ({ ...listed(lesson), former: formerSlugs(read, lesson) }))}
-      >
+      <Returning className="home-page" lessons={entriesFor(read, lessons).map(({ listed }) => listed)}>
         <header className="home-head">
           <h1>{opening?.title ?? read.title}</h1>
           <p>{opening?.summary ?? read.description}</p>
           {first && (
-            <Begin lessons={address("/lessons/")}>
+            <Begin home={address("/")}>
               <a className="begin" href={address(`/lessons/${first.slug}/`)}>
                 Start with “{first.title}”
               </a>
@@ -53,15 +51,16 @@ export default async function Home() {
               these paths. Each contains everything that it needs.
             </p>
             <div>
-              <Paths paths={paths} lessons={lessons} />
+              <Paths paths={paths} lessons={lessons} labs={read.labs} />
             </div>
             <PathsNote course={read} />
           </section>
         )}
         <section className="home-contents" id="contents" aria-labelledby="contents-title">
           <h2 id="contents-title">Contents</h2>
+          <TotalProgress />
           {parts.map((part) => (
-            <Part key={part.title} {...part} former={(lesson) => formerSlugs(read, lesson)} />
+            <Part key={part.title} {...part} entries={entriesFor(read, part.lessons)} />
           ))}
         </section>
       </Returning>
@@ -69,15 +68,7 @@ export default async function Home() {
   );
 }
 
-const listed = ({ slug, title, exercises }: LessonIR) => ({
-  slug,
-  title,
-  exercises: exercises.map(({ id }) => id),
-});
-
-type PartProps = ReadPart & { readonly former: (lesson: LessonIR) => readonly string[] };
-
-function Part({ title, summary, lessons, former }: PartProps) {
+function Part({ title, summary, entries }: ReadPart & { readonly entries: readonly ListEntry[] }) {
   return (
     <section className="part">
       <div>
@@ -85,13 +76,13 @@ function Part({ title, summary, lessons, former }: PartProps) {
         <p>{summary}</p>
       </div>
       <ol>
-        {lessons.map((lesson) => (
-          <li key={lesson.slug}>
-            <HereMark slug={lesson.slug} />
-            <a href={address(`/lessons/${lesson.slug}/`)}>{lesson.title}</a>
-            <span className="minutes">{lesson.readingMinutes} min</span>
-            <ListedProgress lesson={{ ...listed(lesson), former: former(lesson) }} />
-            <p>{lesson.summary}</p>
+        {entries.map(({ listed, ...entry }) => (
+          <li key={listed.slug}>
+            <HereMark slug={listed.slug} />
+            <a href={address(entry.path)}>{listed.title}</a>
+            <span className="minutes">{entry.time}</span>
+            <ListedProgress lesson={listed} />
+            <p>{entry.summary}</p>
           </li>
         ))}
       </ol>

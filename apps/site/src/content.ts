@@ -15,8 +15,8 @@ import { defaultLinks } from "./this-repository.ts";
 const changes = import.meta.glob("../public/generated/changes.json");
 
 /** `course.json`, with the lessons in place of their paths. */
-export type ReadCourse = Omit<Course, "opening" | "parts"> &
-  Pick<WholeCourse, "theme" | "bundles"> & {
+export type ReadCourse = Omit<Course, "opening" | "parts" | "labs"> &
+  Pick<WholeCourse, "theme" | "bundles" | "labs"> & {
     readonly opening: LessonIR | null;
     readonly parts: readonly ReadPart[];
     readonly data: ReferenceData;
@@ -61,11 +61,12 @@ async function read(): Promise<ReadCourse> {
   if (process.env.NODE_ENV === "development") for (const load of Object.values(changes)) await load();
   const loaded = await loadWhole(open(), Number(process.env["LIGHTCONE_LESSONS"] ?? Infinity));
   if (!loaded.ok) throw new Error(report(loaded.problems));
-  const { course, texts, references, theme, bundles } = loaded.value;
+  const { course, texts, labs, references, theme, bundles } = loaded.value;
   const textOf = ({ slug }: { readonly slug: string }) => texts.find((text) => text.slug === slug)!;
   return {
     ...defaultLinks(course),
     ...course,
+    labs,
     theme,
     bundles,
     opening: course.opening && textOf(course.opening),

@@ -1,14 +1,16 @@
 "use client";
 import { useMemo, useState, type CSSProperties, type PointerEvent } from "react";
 import { pathTo, segmentsOf, type Segment, type Stop } from "./course-map.ts";
+import type { Listed } from "./returning/place.ts";
+import { ListedProgress } from "./returning/returning.tsx";
 
-export type MapStop = Stop & {
-  readonly title: string;
-  readonly minutes: number;
-  readonly address: string;
-  /** The title of the part that begins with this lesson; null for other lessons. */
-  readonly part: string | null;
-};
+export type MapStop = Stop &
+  Listed & {
+    readonly time: string;
+    readonly address: string;
+    /** The title of the part that begins with this lesson; null for other lessons. */
+    readonly part: string | null;
+  };
 
 /**
  * The lessons in order, with lines from each lesson to those that build on it. When the pointer or the focus is on a lesson, the lines
@@ -23,7 +25,7 @@ export function MapList({ stops }: { readonly stops: readonly MapStop[] }) {
   const leave = ({ pointerType }: PointerEvent) => pointerType === "mouse" && setCurrent(null);
   return (
     <ol className="map-list" style={{ "--lanes": lanes } as CSSProperties} onPointerLeave={leave}>
-      {stops.map(({ slug, title, minutes, address, part, needs }, row) => (
+      {stops.map(({ slug, title, time, address, part, needs }, row) => (
         <li
           key={slug}
           data-begins-part={part !== null}
@@ -38,7 +40,8 @@ export function MapList({ stops }: { readonly stops: readonly MapStop[] }) {
           </span>
           {part && <p className="part">{part}</p>}
           <p>
-            <a href={address}>{title}</a> <span className="minutes">{minutes} min</span>
+            <a href={address}>{title}</a> <span className="minutes">{time}</span>{" "}
+            <ListedProgress lesson={stops[row]!} />
           </p>
           {needs.length > 0 && (
             <p className="map-needs">

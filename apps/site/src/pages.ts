@@ -43,6 +43,7 @@ export const otherPages = {
 } as const;
 
 export const lessonPath = (slug: string) => `/lessons/${slug}/` as const;
+export const labPath = (name: string) => `/labs/${name}/` as const;
 export const termPath = (id: string) => `/glossary/${id}/` as const;
 
 type OtherPage = keyof typeof otherPages;
@@ -63,9 +64,10 @@ export function otherPagesOf({ data, syllabus, textbooks }: Listed): readonly Ot
 }
 
 /** The addresses of all pages: the lessons in the order of the course, then the rest. */
-export const pagesOf = (course: Pick<ReadCourse, "parts"> & Listed): readonly `/${string}`[] => [
+export const pagesOf = (course: Pick<ReadCourse, "parts" | "labs"> & Listed): readonly `/${string}`[] => [
   "/",
   ...course.parts.flatMap(({ lessons }) => lessons.map(({ slug }) => lessonPath(slug))),
+  ...course.labs.map(({ name }) => labPath(name)),
   ...otherPagesOf(course),
   ...[...course.data.definitions.keys()].map(termPath),
 ];

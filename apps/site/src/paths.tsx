@@ -1,6 +1,7 @@
 import { address } from "./address.ts";
 import type { LessonIR } from "@lightcone/lessons";
 import type { ReadCourse } from "./content.ts";
+import { LabLinks } from "./labs/lab-links.tsx";
 import { counted, duration, readingTime, roughly, studyTime, studyTimeRule } from "./study-time.ts";
 import { otherPagesOf } from "./pages.ts";
 
@@ -8,11 +9,12 @@ export type PathsProps = {
   readonly paths: readonly Omit<ReadCourse["paths"][number], "minutes">[];
   /** All lessons of the course, in order. */
   readonly lessons: readonly LessonIR[];
+  readonly labs: ReadCourse["labs"];
 };
 
 /** Paths through the course with their purpose and the time that they take. Each unfolds to its lessons. */
-export function Paths({ paths, lessons }: PathsProps) {
-  return paths.map(({ title, summary, lessons: chosen }) => {
+export function Paths({ paths, lessons, labs }: PathsProps) {
+  return paths.map(({ title, summary, lessons: chosen, labs: names = [] }) => {
     const steps = lessons.filter(({ slug }) => chosen.includes(slug));
     const exercises = steps.flatMap((step) => step.exercises).length;
     return (
@@ -23,6 +25,7 @@ export function Paths({ paths, lessons }: PathsProps) {
             {counted(steps.length, "lesson")}, {duration(readingTime(steps))} to read
             {exercises > 0 &&
               `, ${roughly(studyTime(steps, exercises))} with ${counted(exercises, "exercise")}`}
+            {names.length > 0 && `, plus ${counted(names.length, "lab")}`}
           </span>{" "}
           <span className="about">{summary}</span>
         </summary>
@@ -33,6 +36,11 @@ export function Paths({ paths, lessons }: PathsProps) {
             </li>
           ))}
         </ol>
+        {names.length > 0 && (
+          <ul>
+            <LabLinks names={names} labs={labs} />
+          </ul>
+        )}
       </details>
     );
   });

@@ -9,6 +9,7 @@ import { lessonPlugin } from "./lesson-plugin.ts";
 import { themes } from "./themes.ts";
 import type { Tree } from "./tree.ts";
 
+export { labHtml, paragraphsOf } from "./labs/lab-text.ts";
 export { markdownHtml } from "./exercises/markdown-html.ts";
 export { type Guide, type GuideBlock, readGuide } from "./guide.ts";
 export { highlight } from "./highlighter.ts";

@@ -3,7 +3,9 @@ import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
 import { Paths, PathsNote } from "../../src/paths.tsx";
 import { MapList } from "../../src/map-list.tsx";
-import { lessonPath, otherPages } from "../../src/pages.ts";
+import { entriesFor } from "../../src/list-entries.ts";
+import { otherPages } from "../../src/pages.ts";
+import { Returning, TotalProgress } from "../../src/returning/returning.tsx";
 
 export const metadata = otherPages["/map/"];
 
@@ -14,10 +16,11 @@ export default async function CourseMap() {
     title: "The whole course",
     summary: "All lessons in order.",
     lessons: lessons.map(({ slug }) => slug),
+    labs: read.labs.map(({ name }) => name),
   };
   return (
     <Frame path="/map/" title="Map">
-      <div className="plain course-map">
+      <Returning className="plain course-map" lessons={entriesFor(read, lessons).map(({ listed }) => listed)}>
         <h1>Map of the course</h1>
         <p>
           No lesson needs a later one. Each line leads from a lesson to the lessons that build on it. Point to
@@ -25,19 +28,20 @@ export default async function CourseMap() {
         </p>
         <section aria-labelledby="paths">
           <h2 id="paths">Paths through the course</h2>
-          <Paths paths={[...read.paths, wholeCourse]} lessons={lessons} />
+          <Paths paths={[...read.paths, wholeCourse]} lessons={lessons} labs={read.labs} />
           <PathsNote course={read} />
         </section>
         <h2 id="all">How the lessons build on each other</h2>
+        <TotalProgress />
         <MapList
           stops={read.parts.flatMap((part) =>
-            part.lessons.map(({ slug, title, needs, readingMinutes }, place) => ({
-              ...{ slug, title, needs, minutes: readingMinutes, address: address(lessonPath(slug)) },
+            entriesFor(read, part.lessons).map(({ listed, needs, time, path }, place) => ({
+              ...{ ...listed, needs, time, address: address(path) },
               part: place === 0 ? part.title : null,
             })),
           )}
         />
-      </div>
+      </Returning>
     </Frame>
   );
 }

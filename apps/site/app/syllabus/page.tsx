@@ -1,8 +1,9 @@
-import type { LessonIR, Week } from "@lightcone/lessons";
+import type { Lab, LessonIR, Week } from "@lightcone/lessons";
 import { notFound } from "next/navigation";
 import { address } from "../../src/address.ts";
 import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
+import { LabLinks } from "../../src/labs/lab-links.tsx";
 import { LessonLinks } from "../../src/lesson-links.tsx";
 import { lessonPath, otherPages } from "../../src/pages.ts";
 import { duration, readingTime, roughly, studyTime, studyTimeRule } from "../../src/study-time.ts";
@@ -10,7 +11,7 @@ import { duration, readingTime, roughly, studyTime, studyTimeRule } from "../../
 export const metadata = otherPages["/syllabus/"];
 
 export default async function Syllabus() {
-  const { syllabus, textbooks, parts } = await course();
+  const { syllabus, textbooks, parts, labs } = await course();
   if (syllabus === undefined) notFound();
   const lessons = new Map(parts.flatMap((part) => part.lessons).map((lesson) => [lesson.slug, lesson]));
   const taught = new Set(syllabus.weeks.flatMap((week) => week.lessons));
@@ -32,7 +33,7 @@ export default async function Syllabus() {
         </p>
         <p className="source">{studyTimeRule}</p>
         {syllabus.weeks.map((week, index) => (
-          <OneWeek key={index} number={index + 1} week={week} lessons={lessons} />
+          <OneWeek key={index} number={index + 1} week={week} lessons={lessons} labs={labs} />
         ))}
         {others.length > 0 && (
           <section>
@@ -50,9 +51,11 @@ type WeekProps = {
   readonly week: Week;
   /** All lessons by their slugs. The loader has checked the names in the week. */
   readonly lessons: ReadonlyMap<string, LessonIR>;
+  readonly labs: readonly Lab[];
 };
 
-function OneWeek({ number, week, lessons }: WeekProps) {
+function OneWeek({ number, week, lessons, labs }: WeekProps) {
+  const hasLab = (week.labs ?? []).length > 0;
   const read = week.lessons.map((slug) => lessons.get(slug)!);
   const homework = week.exercises.map((name) => {
     const [slug = "", id] = name.split("/");
@@ -65,7 +68,8 @@ function OneWeek({ number, week, lessons }: WeekProps) {
         Week {number}: {week.title}
       </h2>
       <p className="source">
-        {duration(readingTime(read))} to read, {roughly(studyTime(read, homework.length))} in all
+        {duration(readingTime(read))} to read, {roughly(studyTime(read, homework.length))}{" "}
+        {hasLab ? "without the lab" : "in all"}
       </p>
       <dl>
         <div>
@@ -74,7 +78,7 @@ function OneWeek({ number, week, lessons }: WeekProps) {
             <LessonLinks lessons={read} />
           </dd>
         </div>
-        {homework.length > 0 && (
+        {(homework.length > 0 || hasLab) && (
           <div>
             <dt>Homework</dt>
             <dd>
@@ -84,6 +88,7 @@ function OneWeek({ number, week, lessons }: WeekProps) {
                     <a href={href}>{title}</a>
                   </li>
                 ))}
+                <LabLinks names={week.labs} labs={labs} />
               </ul>
             </dd>
           </div>

@@ -6,12 +6,14 @@ export type Listed = {
   readonly title: string;
   /** The ids of its exercises. */
   readonly exercises: readonly string[];
+  /** A lab counts its stages as exercises, and its slug is its path. */
+  readonly isLab?: boolean;
   /** Its earlier slugs. Saved work may contain them. */
   readonly former?: readonly string[];
 };
 
 /** Where a reader continues. `anchor` is null for the beginning of the lesson. */
-export type Place = Pick<Listed, "slug" | "title"> & { readonly anchor: string | null };
+export type Place = Pick<Listed, "slug" | "title" | "isLab"> & { readonly anchor: string | null };
 
 /**
  * The place of the reader's last change in a lesson. If all exercises of that lesson are solved, it is the beginning of the next lesson
@@ -38,7 +40,8 @@ export function placeToContinue(work: Work, lessons: readonly Listed[]): Place |
     each.exercises.length > 0 && each.exercises.every((id) => solvedIn(work, each).includes(id));
   const later = lessons.slice(lessons.indexOf(lesson));
   const next = isSolved(lesson) ? later.find((each) => !isSolved(each)) : undefined;
-  const { slug, title } = next ?? lesson;
+  const { slug, title, isLab } = next ?? lesson;
+  if (isLab) return { slug, title, isLab, anchor: null };
   return { slug, title, anchor: next ? null : anchor };
 }
 

@@ -5,17 +5,24 @@ import { placeToContinue, solvedIn, type Listed, type Place } from "./place.ts";
 
 const PlaceContext = createContext<Place | null>(null);
 const WorkContext = createContext<Work | null>(null);
+const ListContext = createContext<readonly Listed[]>([]);
 
-type Props = { readonly lessons: readonly Listed[]; readonly children: ReactNode };
+type Props = {
+  readonly lessons: readonly Listed[];
+  readonly className: string;
+  readonly children: ReactNode;
+};
 
-/** The content of the home page, which shows returning readers where to continue. */
-export function Returning({ lessons, children }: Props) {
+/** The content of a page that shows returning readers their progress, and where to continue. */
+export function Returning({ lessons, className, children }: Props) {
   const work = useSavedWork();
   const place = useMemo(() => work && placeToContinue(work, lessons), [work, lessons]);
   return (
     <PlaceContext value={place}>
       <WorkContext value={work}>
-        <div className="home-page">{children}</div>
+        <ListContext value={lessons}>
+          <div className={className}>{children}</div>
+        </ListContext>
       </WorkContext>
     </PlaceContext>
   );
@@ -25,13 +32,16 @@ export function Returning({ lessons, children }: Props) {
  * The first links of the home page (the children). For returning readers, a link to their place covers them. The children keep their
  * space, so nothing moves when the saved work has been read.
  */
-export function Begin({ lessons, children }: { readonly lessons: string; readonly children: ReactNode }) {
+export function Begin({ home, children }: { readonly home: string; readonly children: ReactNode }) {
   const place = use(PlaceContext);
   return (
     <p className="home-begin">
       <span className={place ? "covered" : undefined}>{children}</span>
       {place && (
-        <a className="begin" href={`${lessons}${place.slug}/${place.anchor ? `#${place.anchor}` : ""}`}>
+        <a
+          className="begin"
+          href={`${home}${place.isLab ? "" : "lessons/"}${place.slug}/${place.anchor ? `#${place.anchor}` : ""}`}
+        >
           Continue with “{place.title}”
         </a>
       )}
@@ -47,5 +57,29 @@ export function HereMark({ slug }: { readonly slug: string }) {
 /** The reader's progress in a lesson of a list. The page reads the saved work once for all lessons. */
 export function ListedProgress({ lesson }: { readonly lesson: Listed }) {
   const work = use(WorkContext);
-  return <SolvedCount exercises={lesson.exercises} solved={work ? solvedIn(work, lesson) : []} />;
+  return (
+    <SolvedCount
+      exercises={lesson.exercises}
+      solved={work ? solvedIn(work, lesson) : []}
+      noun={lesson.isLab ? "stage" : "exercise"}
+    />
+  );
+}
+
+/** The reader's progress in the whole course. */
+export function TotalProgress() {
+  const [work, lessons] = [use(WorkContext), use(ListContext)];
+  const named = (lesson: Listed, ids: readonly string[]) => ids.map((id) => `${lesson.slug} ${id}`);
+  const all = (ofLabs: boolean) =>
+    lessons.flatMap((each) => (Boolean(each.isLab) === ofLabs ? named(each, each.exercises) : []));
+  const [exercises, stages] = [all(false), all(true)];
+  if (exercises.length + stages.length === 0) return null;
+  const solved = lessons.flatMap((each) => named(each, work ? solvedIn(work, each) : []));
+  return (
+    <p className="total-progress">
+      Your progress: <SolvedCount exercises={exercises} solved={solved} />
+      {exercises.length > 0 && stages.length > 0 && " and "}
+      <SolvedCount exercises={stages} solved={solved} noun="lab stage" />
+    </p>
+  );
 }

@@ -1,13 +1,16 @@
-import type { LessonIR } from "@lightcone/lessons";
+import type { Lab, LessonIR } from "@lightcone/lessons";
+import { paragraphsOf } from "@lightcone/lessons/compile";
 import type { Passage } from "@lightcone/lessons/load";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
 import { passagesIn } from "../passages.ts";
-import { lessonPath, otherPages, otherPagesOf, termPath } from "../pages.ts";
+import { labPath, lessonPath, otherPages, otherPagesOf, termPath } from "../pages.ts";
 import type { Entry } from "./entry.ts";
 
-/** Everything that the search can find: definitions, sections, exercises and cells of lessons, claims, and other pages. */
-export function entriesOf(course: Pick<ReadCourse, "parts" | "data" | "syllabus" | "textbooks">): Entry[] {
+/** Everything that the search can find: definitions, sections, exercises and cells of lessons, labs, claims, and other pages. */
+export function entriesOf(
+  course: Pick<ReadCourse, "parts" | "labs" | "data" | "syllabus" | "textbooks">,
+): Entry[] {
   const { parts, data } = course;
   const terms = [...data.definitions.values()].map(({ id, term, definition, source }): Entry => {
     const work = source === null ? undefined : data.works.get(source);
@@ -26,7 +29,7 @@ export function entriesOf(course: Pick<ReadCourse, "parts" | "data" | "syllabus"
   const lessons = parts.flatMap(({ title, lessons: own }) =>
     own.flatMap((lesson) => entriesIn(lesson, title, data)),
   );
-  return [...terms, ...lessons, ...claims, ...pages];
+  return [...terms, ...lessons, ...course.labs.flatMap(entriesInLab), ...claims, ...pages];
 }
 
 function entriesIn(lesson: LessonIR, part: string, data: ReadCourse["data"]): Entry[] {
@@ -57,5 +60,19 @@ function entriesIn(lesson: LessonIR, part: string, data: ReadCourse["data"]): En
       const texts = inPart("cell", id);
       return { kind: "code", url: `${url}#cell-${id}`, title: title ?? sectionOf(id), within, texts };
     }),
+  ];
+}
+
+function entriesInLab({ name, title, summary, overview, stages }: Lab): Entry[] {
+  const [url, within] = [address(labPath(name)), `Lab: ${title}`];
+  return [
+    { kind: "lesson", url, title: within, within: "Labs", texts: [summary, ...paragraphsOf(overview.text)] },
+    ...stages.map(({ id, number, title, task }): Entry => ({
+      kind: "page",
+      url: `${url}#stage-${id}`,
+      title: `Stage ${number}: ${title}`,
+      within,
+      texts: paragraphsOf(task.text),
+    })),
   ];
 }

@@ -1,4 +1,5 @@
 /** The items in the menu of a cell. They are loaded when the reader comes near its button. */
+import { labOfSlug } from "@lightcone/notebook/exercises";
 import { useContext, type ReactNode } from "react";
 import { courseAround, embedPath } from "../embed/addresses.ts";
 import { EmbedContext } from "../embed/context.ts";
@@ -29,6 +30,8 @@ const words = {
   howToEmbed: "Paste it into the HTML of your page. The embed shows the lesson’s code, without your changes.",
 } as const;
 
+const labWords = { compare: "Compare with the starter", reset: "Reset to the starter" };
+
 export type CellMenuProps = BarProps & {
   readonly menu: OpenMenu;
   /** Shows a panel under the bar; null removes it. */
@@ -49,20 +52,22 @@ export function CellMenu(props: CellMenuProps) {
       () => {}, // like the view itself, which opens only if its code can be loaded
     );
   };
-  /** An embed has neither the whole lesson nor saved work. */
-  const unlessEmbedded = (...items: readonly MenuItem[]) => (isEmbedded ? [] : items);
+  const isLab = labOfSlug(session.lesson.slug) !== null;
+  const { compare, reset } = isLab ? labWords : words;
+  /** An embed has neither the whole lesson nor saved work, and a lab has its own menu for files. */
+  const inLesson = (...items: readonly MenuItem[]) => (isEmbedded || isLab ? [] : items);
   const items: readonly MenuItem[] = [
-    { label: words.compare, isDisabled: actions.compare === null, onChoose: () => actions.compare?.() },
-    { label: words.reset, isDisabled: actions.reset === null, onChoose: () => actions.reset?.() },
+    { label: compare, isDisabled: actions.compare === null, onChoose: () => actions.compare?.() },
+    { label: reset, isDisabled: actions.reset === null, onChoose: () => actions.reset?.() },
     {
       label: words.versions(versions),
       isDisabled: versions === 0,
       onChoose: () => onPanel({ kind: "versions" }),
     },
-    ...unlessEmbedded({ label: words.runAll, onChoose: actions.runAll }),
+    ...inLesson({ label: words.runAll, onChoose: actions.runAll }),
     { label: words.sources, onChoose: openSources },
     ...(course === null ? [] : lessonItems(props, session, course)),
-    ...unlessEmbedded(
+    ...inLesson(
       { label: shared.download, onChoose: downloads.downloadLesson },
       { label: shared.exportAll, onChoose: downloads.exportWork },
     ),

@@ -32,6 +32,8 @@ export type Project = {
   readonly entryPoints: EntryPoints;
   /** All cells with their current code, in order, and with the lesson's code if the reader may have changed them. */
   cells(): readonly (CellSource & { readonly original?: string | undefined })[];
+  /** Files that cells may import. Their ids are their paths. */
+  readonly files?: readonly CellSource[];
   /** Calls back after every change; returns a function that ends this. */
   subscribe(listener: () => void): () => void;
   /** Opens the editor of a cell at a place. */

@@ -54,13 +54,17 @@ export function LessonProgress({ lesson, former, exercises }: ProgressProps) {
 type SolvedProps = { readonly exercises: DoneIds; readonly solved: DoneIds };
 
 /** For example "2 of 3 exercises". It always takes the same space. */
-export function SolvedCount({ exercises, solved }: SolvedProps) {
+export function SolvedCount({
+  exercises,
+  solved,
+  noun = "exercise",
+}: SolvedProps & { readonly noun?: string }) {
   const all = exercises.length;
   if (all === 0) return null;
   const count = exercises.filter((id) => solved.includes(id)).length;
   return (
     <span className="lc-progress" data-done={count === all}>
-      {count} of {all} {all === 1 ? "exercise" : "exercises"}
+      {count} of {all} {all === 1 ? noun : `${noun}s`}
     </span>
   );
 }

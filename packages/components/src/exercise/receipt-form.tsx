@@ -30,7 +30,7 @@ export function ReceiptForm({ exercise, receipt }: Props) {
     const student = field.current!.value.trim();
     savedWork.rememberStudentName(student);
     const text = receiptFile(receipt, { student, course }, new Date());
-    offerFile(`receipt-${slug}-${exercise}.json`, text, "application/json");
+    offerFile(`receipt-${slug.replace("/", "-")}-${exercise}.json`, text, "application/json");
   };
   return (
     <form

@@ -10,15 +10,23 @@ import type { NotebookParts } from "./context.ts";
 import { sourcesSeenBy } from "./environment.ts";
 import type { Lesson, Urls } from "./lesson.ts";
 import type { RunnerParts } from "./runner.ts";
-import { createSession, type Session } from "./session.ts";
+import { createSession, type Session, type SessionParts } from "./session.ts";
 import { shownOutput } from "./shown-output.ts";
 import { announcement, oldOutputText, statusOf } from "./words.ts";
 
 /** The parts of a lesson's notebook. They use no browser until the session is attached. Without `keepsWork`, work stays in memory. */
-export function openNotebook(lesson: Lesson, urls: Urls, keepsWork: boolean): NotebookParts {
+export const openNotebook = (lesson: Lesson, urls: Urls, keepsWork: boolean): NotebookParts =>
+  openSession((parts) => createSession(lesson, parts), urls, keepsWork);
+
+/** The same for any kind of session. */
+export function openSession<Own extends Session>(
+  create: (parts: SessionParts) => Own,
+  urls: Urls,
+  keepsWork: boolean,
+): NotebookParts & { readonly session: Own } {
   const sources = createSourceView();
   const entryPoints = openEntryPoints(urls.entryPoints);
-  const session = createSession(lesson, {
+  const session = create({
     ...runnerParts(urls, entryPoints),
     ...(keepsWork ? inBrowser() : inMemory()),
     page: pageLife,

@@ -18,6 +18,8 @@ export type RunnerParts = {
   readonly sandbox: () => Promise<Sandbox>;
   /** The code of the packages that these cells import. */
   readonly entryPoints: (cells: readonly CellSource[]) => Promise<readonly EntryPointCode[]>;
+  /** The chain of a cell, if it does not follow from the names that cells use. */
+  readonly chainOf?: (cell: string) => readonly CellSource[];
 };
 
 export type Runner = {
@@ -76,7 +78,7 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
   ): Promise<void> {
     const isSeen = () => store.get().cells[cell.id]?.run.phase === "running";
     const isSilenced = () => superseded !== null && (stopped.aborted ? !isSeen() : superseded.aborted);
-    const now = sourcesSeenBy(cells, store.get(), cell.id);
+    const now = parts.chainOf?.(cell.id) ?? sourcesSeenBy(cells, store.get(), cell.id);
     const own = now.filter(({ id }) => id === cell.id);
     if (own.length === 0) return;
     // While the reader moves an input, the worker computes the next result as the page draws this one.
@@ -92,7 +94,7 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
     if (isSilenced()) return;
     if (stopped.aborted) return fail(error(cell.id, "stopped", "You stopped the run.", null));
     if (loaded === null) return fail(error(cell.id, "crashed", notLoaded, tryAgain));
-    const chain = chainFor(loaded[0], now, cell.id);
+    const chain = parts.chainOf ? { cells: now, error: null } : chainFor(loaded[0], now, cell.id);
     if (chain.error !== null) {
       const { cells, error } = chain;
       const result = { cell: cell.id, outputs: [], error, events: 0 };
@@ -120,8 +122,9 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
     if (loaded === null)
       return unanswered(`${notLoaded} Check your connection and try again, or reload the page.`);
     const [notebook, { run }, entryPoints] = loaded;
-    const chain = cells.some(({ id }) => id === cell.id) ? chainShown(notebook, cells, store, cell.id) : null;
-    if (chain === null) return unanswered("The cells that produced this picture cannot run any more.");
+    const isGone = !cells.some(({ id }) => id === cell.id);
+    const chain = isGone ? null : parts.chainOf ? ran : chainShown(notebook, cells, store, cell.id);
+    if (!chain?.length) return unanswered("The cells that produced this picture cannot run any more.");
     const { outputs, error } = await run(
       { chain, seed: cell.seed, ...seeds.forQuestion(cell.id), budget: cell.budget, ask },
       {},

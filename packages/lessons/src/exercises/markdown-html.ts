@@ -8,7 +8,7 @@ import { unified } from "unified";
 import { katexOptions } from "../formulas.ts";
 import { quotes } from "../quotes.ts";
 
-const markdown = unified()
+export const markdown = unified()
   .use(remarkParse)
   .use(remarkGfm)
   .use(remarkMath)

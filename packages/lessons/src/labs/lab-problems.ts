@@ -1,5 +1,4 @@
-import remarkParse from "remark-parse";
-import { unified } from "unified";
+import { markdown } from "../exercises/markdown-html.ts";
 import type { Course, LessonIR, LessonProblem } from "../ir.ts";
 import { anchorProblems, linkProblems, readLinks } from "../links.ts";
 import { didYouMean } from "../nearest.ts";
@@ -17,7 +16,7 @@ export function labProblems(
   const slugs = course.parts.flatMap((part) => part.lessons.map(({ slug }) => slug));
   const texts = labs
     .flatMap(({ overview, stages }) => [overview, ...stages.map(({ task }) => task)])
-    .map(({ file, text }) => ({ slug: "", file, links: readLinks(unified().use(remarkParse).parse(text)) }));
+    .map(({ file, text }) => ({ slug: "", file, links: readLinks(markdown.parse(text)) }));
   const needs = labs.flatMap((lab) =>
     lab.lessons
       .filter((slug) => !slugs.includes(slug))

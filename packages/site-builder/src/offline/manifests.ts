@@ -55,7 +55,7 @@ export async function prepareOffline(
     const template = await save(offlinePage(underBasePath(html, basePath)), "txt");
     const movedTo = /<meta http-equiv="refresh" content="0; url=([^"#]*)/.exec(html)?.[1];
     const title = /<h1\b[^>]*>(.*?)<\/h1>/s.exec(html)?.[1]?.replace(/<[^>]*>/g, "");
-    const isLesson = path.startsWith("/lessons/") && movedTo === undefined;
+    const isLesson = /^\/(lessons|labs)\//.test(path) && movedTo === undefined;
     const manifest: Manifest = {
       version,
       lesson: isLesson && title !== undefined ? { title, place: position } : null,

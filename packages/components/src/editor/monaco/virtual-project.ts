@@ -62,6 +62,7 @@ function create(of: Project): VirtualProject {
   const update = () => {
     clearTimeout(timer);
     Object.entries(virtualFiles(cells())).forEach(([path, text]) => put(path, text));
+    for (const { id, source } of of.files ?? []) for (const path of [id, `modules/${id}`]) put(path, source);
     for (const { id, source } of cells()) {
       const model = models.get(id);
       if (model !== undefined) follow(model, source);
@@ -131,8 +132,11 @@ function addFile(path: string, text: string): void {
 }
 
 /** Adds the sources of the packages that cells mention. */
-async function addEntryPoints({ entryPoints, cells }: Project): Promise<void> {
-  const [provided, sources] = await Promise.all([entryPoints.provided(), entryPoints.sourcesOf(cells())]);
+async function addEntryPoints({ entryPoints, cells, files = [] }: Project): Promise<void> {
+  const [provided, sources] = await Promise.all([
+    entryPoints.provided(),
+    entryPoints.sourcesOf([...cells(), ...files]),
+  ]);
   addFile("file:///provided.d.ts", provided);
   for (const [path, text] of Object.entries(sources)) {
     if (path.startsWith(projectNeeds)) continue;

@@ -1,0 +1,36 @@
+import type { LabData } from "@lightcone/components/lab";
+import type { Lab } from "@lightcone/lessons";
+import { labHtml } from "@lightcone/lessons/compile";
+import { address } from "../address.ts";
+import type { ReadCourse } from "../content.ts";
+import { packageVersions } from "../package-versions.ts";
+import { lessonPath } from "../pages.ts";
+
+const html = (text: string) => labHtml(text, address);
+
+/** Everything that the site publishes of a lab: never its bugs and other solutions, and the reference only if it is not graded. */
+export async function labData(lab: Lab, course: Pick<ReadCourse, "title" | "parts">): Promise<LabData> {
+  const links = course.parts
+    .flatMap(({ lessons }) => lessons.filter(({ slug }) => lab.lessons.includes(slug)))
+    .map(
+      ({ slug, title }) =>
+        `[${title.replace(/[^\p{L}\p{N}\s]/gu, (sign) => `&#${sign.codePointAt(0)};`)}](${lessonPath(slug)})`,
+    );
+  const reading = `Read first: ${[...links, "[How labs work](/docs/labs/)"].join(" · ")}`;
+  const stages = lab.stages.map(async ({ id, number, title, checks, task, hints, reference }) => ({
+    ...{ id, number, title, checks },
+    taskHtml: await html(task.text),
+    hintsHtml: await Promise.all(hints.map(html)),
+    reference: lab.isGraded ? null : reference,
+  }));
+  return {
+    name: lab.name,
+    title: lab.title,
+    overviewHtml: await html(`${reading}\n\n${lab.overview.text}`),
+    start: lab.start.text,
+    tests: lab.tests,
+    stages: await Promise.all(stages),
+    course: course.title,
+    packages: await packageVersions(),
+  };
+}

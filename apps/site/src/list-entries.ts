@@ -1,0 +1,51 @@
+/** The lessons and labs of a course as its lists show them. */
+import type { Lab, LessonIR } from "@lightcone/lessons";
+import { labSlug } from "@lightcone/notebook/exercises";
+import type { ReadCourse } from "./content.ts";
+import { formerSlugs } from "./moved.tsx";
+import { labPath, lessonPath } from "./pages.ts";
+import type { Listed } from "./returning/place.ts";
+
+export type ListEntry = {
+  readonly listed: Listed;
+  readonly path: `/${string}`;
+  readonly summary: string;
+  readonly time: string;
+  /** The slugs of the lessons that it builds on. */
+  readonly needs: readonly string[];
+};
+
+/** The labs that follow a lesson: it is the last one that they need. Labs that need no lesson end the course. */
+function labsAfter({ parts, labs }: ReadCourse, slug: string): readonly Lab[] {
+  const slugs = parts.flatMap(({ lessons }) => lessons.map((lesson) => lesson.slug));
+  return labs.filter(
+    ({ lessons }) => (slugs.findLast((each) => lessons.includes(each)) ?? slugs.at(-1)) === slug,
+  );
+}
+
+/** These lessons, each followed by its labs. */
+export const entriesFor = (course: ReadCourse, lessons: readonly LessonIR[]): ListEntry[] =>
+  lessons.flatMap((lesson) => {
+    const { slug, title, summary, needs, exercises, readingMinutes } = lesson;
+    const listed = {
+      slug,
+      title,
+      exercises: exercises.map(({ id }) => id),
+      former: formerSlugs(course, lesson),
+    };
+    const labs = labsAfter(course, slug).map((lab) => labEntry(lab, course));
+    return [{ listed, path: lessonPath(slug), summary, time: `${readingMinutes} min`, needs }, ...labs];
+  });
+
+const labEntry = (
+  { name, title, summary, hours, lessons, stages }: Lab,
+  { parts }: ReadCourse,
+): ListEntry => ({
+  listed: { slug: labSlug(name), title: `Lab: ${title}`, exercises: stages.map(({ id }) => id), isLab: true },
+  path: labPath(name),
+  summary,
+  time: hours === null ? "" : `${hours} h`,
+  needs: parts
+    .flatMap((part) => part.lessons.map(({ slug }) => slug))
+    .filter((slug) => lessons.includes(slug)),
+});

@@ -1,0 +1,34 @@
+import { labAnswer } from "@lightcone/notebook/exercises";
+import { useState } from "react";
+import { ReceiptForm } from "../exercise/receipt-form.tsx";
+import { useNotebook } from "../notebook/context.ts";
+import { answerIn, passedVersion, receiptOf, type LabData } from "./lab.ts";
+
+/** Downloads one file for `grade`. Unfinished work may break earlier stages, so the reader can choose the last code that passed. */
+export function HandIn({ lab }: { readonly lab: LabData }) {
+  const { state } = useNotebook(null);
+  const [usesPassed, setUsesPassed] = useState(false);
+  const answer = answerIn(state);
+  const best = lab.stages.findLast((stage) => passedVersion(state, stage) !== null);
+  const passed = best ? passedVersion(state, best)! : answer;
+  return (
+    <>
+      <p>
+        The receipt contains your code. It is graded stage by stage, up to the first stage that fails.{" "}
+        {best
+          ? `You have passed ${best.number} of ${lab.stages.length} stages`
+          : "You have not passed a stage yet"}
+        {passed === answer ? "." : ", but you have changed your code since."}
+      </p>
+      {passed !== answer && (
+        <p>
+          <label>
+            <input type="checkbox" checked={usesPassed} onChange={() => setUsesPassed(!usesPassed)} /> Hand in
+            the code that passed stage {best!.number} instead
+          </label>
+        </p>
+      )}
+      <ReceiptForm exercise={labAnswer} receipt={receiptOf(lab, usesPassed ? passed : answer)} />
+    </>
+  );
+}

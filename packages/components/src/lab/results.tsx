@@ -1,0 +1,97 @@
+import { checkingOrder, labAnswer } from "@lightcone/notebook/exercises";
+import { useState } from "react";
+import { VerdictView } from "../exercise/verdict-view.tsx";
+import { words } from "../exercise/words.ts";
+import { useNotebook } from "../notebook/context.ts";
+import { answerIn, runOf, standingOf, testOf, type LabData, type StageData, type Standing } from "./lab.ts";
+import { PassingRun } from "./passing-run.tsx";
+
+/** The latest check: the stage that the reader wants to pass, and the code at its start. */
+export type Check = { readonly goal: StageData; readonly answer: string; readonly isRunning: boolean };
+
+type Props = {
+  readonly lab: LabData;
+  readonly check: Check | null;
+  readonly onStage: (stage: StageData) => void;
+};
+
+const marks: Record<Standing, readonly [mark: string, text: string]> = {
+  open: ["", "not checked"],
+  running: ["…", "running"],
+  passes: ["✓", "passes"],
+  fails: ["✗", "fails"],
+  stopped: ["", "stopped"],
+};
+
+const exercise = { id: labAnswer, wrong: [] };
+
+/** The standing of every stage in the latest check, and the findings of one of them. */
+export function Results({ lab, check, onStage }: Props) {
+  const { state } = useNotebook();
+  const [chosen, choose] = useState<{ readonly check: Check; readonly stage: StageData } | null>(null);
+  if (check === null) return <p className="lc-remark">{words.notChecked}</p>;
+  const goal = lab.stages[check.goal.number - 1]!;
+  const standing = (stage: StageData) => standingOf(runOf(state, stage), check.answer);
+  const blocking = checkingOrder(lab.stages, goal).find((stage) => standing(stage) !== "passes");
+  const shown = chosen?.check === check ? chosen.stage : (blocking ?? goal);
+  const next = lab.stages[goal.number];
+
+  function headline(): string {
+    if (check!.isRunning) return `Checking stage ${(blocking ?? goal).number}…`;
+    if (blocking === undefined)
+      return next ? `Stage ${goal.number} is passed.` : "All stages pass. The lab is complete.";
+    if (standing(blocking) !== "fails") return "The check did not finish.";
+    return blocking === goal
+      ? `Stage ${goal.number} fails.`
+      : `The new checks pass, but stage ${blocking.number} fails.`;
+  }
+  function goOn({ currentTarget }: { readonly currentTarget: HTMLElement }) {
+    // This button disappears with the result.
+    currentTarget.closest(".lc-workbench")!.querySelector<HTMLElement>("[role=tab]")!.focus();
+    onStage(next!);
+  }
+  return (
+    <>
+      <div className="lc-lab-standing">
+        <p role="status">{headline()}</p>
+        {goal.number > 1 && (
+          <div role="group" aria-label="Results by stage">
+            {lab.stages.slice(0, goal.number).map((stage) => (
+              <button
+                key={stage.id}
+                type="button"
+                className="lc-button"
+                title={stage.title}
+                data-standing={standing(stage)}
+                disabled={standing(stage) === "open"}
+                aria-pressed={stage === shown}
+                aria-label={`Stage ${stage.number}: ${marks[standing(stage)][1]}`}
+                onClick={() => choose({ check, stage })}
+              >
+                {stage.number} {marks[standing(stage)][0]}
+              </button>
+            ))}
+          </div>
+        )}
+        {!check.isRunning && blocking === undefined && next && (
+          <button type="button" className="lc-button lc-button-main" onClick={goOn}>
+            Go to stage {next.number}
+          </button>
+        )}
+      </div>
+      <div key={shown.id}>
+        {standing(shown) !== "open" && (
+          <VerdictView
+            exercise={exercise}
+            test={testOf(shown)}
+            run={runOf(state, shown)}
+            answer={answerIn(state)}
+          />
+        )}
+        {!check.isRunning && standing(shown) !== "open" && (
+          <PassingRun cell={testOf(shown)} run={runOf(state, shown)} />
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,35 @@
+/** The Markdown of a lab, for its page and for the search. */
+import { toHtml } from "hast-util-to-html";
+import { visit } from "unist-util-visit";
+import { markdown } from "../exercises/markdown-html.ts";
+import { loadHighlighter } from "../highlighter.ts";
+import { themes } from "../themes.ts";
+import { textOf } from "../tree.ts";
+
+/** HTML with colored code, and with tables that scroll. `address` adapts links within the site. The text must be trusted. */
+export async function labHtml(text: string, address: (path: `/${string}`) => string): Promise<string> {
+  const highlighter = await loadHighlighter();
+  const tree = markdown.parse(text);
+  visit(tree, (node) => {
+    if ("url" in node && /^\/(?!\/)/.test(node.url)) node.url = address(node.url as `/${string}`);
+    if (node.type === "html") Object.assign(node, { type: "text" }); // as in List<Entry>
+    if (node.type !== "code" || !highlighter.getLoadedLanguages().includes(node.lang ?? "")) return;
+    const colored = highlighter.codeToHast(node.value, {
+      lang: node.lang!,
+      themes,
+      defaultColor: false,
+      structure: "inline",
+    });
+    node.data = { hChildren: colored.children.filter((child) => child.type === "element") };
+  });
+  return toHtml(markdown.runSync(tree))
+    .replaceAll("<table>", '<div class="lc-table" role="group" aria-label="Table" tabindex="0"><table>')
+    .replaceAll("</table>", "</table></div>");
+}
+
+/** The paragraphs of a text, without markup. */
+export function paragraphsOf(text: string): string[] {
+  const paragraphs: string[] = [];
+  visit(markdown.parse(text), "paragraph", (node) => void paragraphs.push(textOf(node).replace(/\s+/g, " ")));
+  return paragraphs;
+}
