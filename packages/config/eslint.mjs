@@ -117,7 +117,7 @@ export default defineConfig(
   },
   // The test of an exercise uses its definitions, but in another cell. A starter has names for later use.
   {
-    files: ["**/exercises/*/*.ts", "**/labs/*/start.ts"],
+    files: ["**/exercises/*/*.ts", "**/{labs/*,template/lab}/start.ts"],
     rules: { "@typescript-eslint/no-unused-vars": "off" },
   },
   // Templates become files of a course, which imports the published package.

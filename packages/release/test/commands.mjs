@@ -18,6 +18,12 @@ export async function proveCommands({ path, run }) {
   assert.match(await lightcone("receipt class/receipt.json"), /passes, with the same verdict/);
   assert.match(await lightcone("grade class"), /vote-once,passes/);
 
+  await lightcone("lab new store store.ts --stage 2");
+  assert.match(await lightcone("lab check store store.ts --stage 1"), /Stage 1 passes/);
+  await lightcone("new with-lab");
+  await run("cd with-lab && npx --no lightcone new lab Set");
+  assert.match(await run("cd with-lab && npx --no lightcone lab verify set"), /✓ ignores-the-disk/);
+
   const guide = readFileSync(join(root, "docs/large-sweeps.md"), "utf8");
   writeFileSync(path("pings.ts"), /```ts [^\n]*\n(.*?)```/s.exec(guide)?.[1] ?? "");
   const sweep = "sweep pings.ts --count 100";

@@ -3,7 +3,8 @@ import type { StageResult } from "@lightcone/authoring/labs";
 import { printable } from "@lightcone/checkers/examine";
 import { judgmentText, type Finding } from "@lightcone/checkers/judge";
 import type { Lab, LabStage } from "@lightcone/lessons";
-import { labAnswer } from "@lightcone/notebook/exercises";
+import { exerciseOfTest, labAnswer } from "@lightcone/notebook/exercises";
+import { languageHints } from "@lightcone/notebook/habits";
 import { checkCommand } from "./context.ts";
 import { labJson } from "./lab-arguments.ts";
 
@@ -29,17 +30,40 @@ function errorOf({ error }: StageResult, { lab, file }: Report) {
   return { file, ...(cell === labAnswer ? { line, column } : { line: null, column: null }), message, hint };
 }
 
+/** The lines that may be mistakes in the language, and the error of the run. */
 function errorText(result: StageResult, report: Report): string[] {
+  if (result.passes) return [];
+  const hints = languageHints(report.answer).map(
+    ({ line, column, message }) => `${report.file}:${line}:${column}  ${message}`,
+  );
   const error = errorOf(result, report);
-  if (error === null) return [];
+  if (error === null) return hints;
   const place = [error.file, error.line, error.column].filter((part) => part !== null).join(":");
-  return [`${place}  ${error.message}`, ...(error.hint === null ? [] : [error.hint])];
+  return [`${place}  ${error.message}`, ...(error.hint === null ? [] : [error.hint]), ...hints];
 }
 
-const findingText = (finding: Finding) => judgmentText({ findings: [finding] });
+/** The runtime replaces the stack of an exception with lines of cells. */
+type Located = Pick<NonNullable<StageResult["error"]>, "callers" | "during">;
+
+function findingText(finding: Finding, { file }: Report): string {
+  const { callers = [], during } = (finding.thrown ?? {}) as Located;
+  const details = [
+    ...callers
+      .filter(({ cell }) => exerciseOfTest(cell) === null)
+      .map(({ cell, line, code }) => `at ${cell === labAnswer ? file : cell}:${line}  ${code}`),
+    ...(during ? [`State before: ${during.state}`] : []),
+    ...(during?.message ? [`Message: ${during.message}`] : []),
+  ];
+  return [judgmentText({ findings: [finding] }), ...details.map((text) => text.replace(/^/gm, "  "))].join(
+    "\n",
+  );
+}
 
 export function stageText(result: StageResult, report: Report): string {
-  const texts = [...errorText(result, report), ...(result.judgment?.findings ?? []).map(findingText)];
+  const texts = [
+    ...errorText(result, report),
+    ...(result.judgment?.findings ?? []).map((finding) => findingText(finding, report)),
+  ];
   const lines = texts.flatMap((text) => text.split("\n")).map((line) => `  ${printable(line)}`);
   return [`${titleOf(result)} (${result.seconds.toFixed(1)} s)`, ...lines].join("\n");
 }
@@ -83,7 +107,7 @@ export async function reportHtml(report: Report): Promise<string> {
     parts: [
       ...errorText(result, report).map((text) => ({ text, shows: null })),
       ...(result.judgment?.findings ?? []).map((finding) => ({
-        text: findingText(finding),
+        text: findingText(finding, report),
         shows: isDrawn(result, finding) ? finding.shows : null,
       })),
     ],

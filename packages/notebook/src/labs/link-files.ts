@@ -69,7 +69,7 @@ const valuesIn = ({ names }: Import) => names.filter(({ isTypeOnly }) => !isType
 export const exportsName = (path: string): string =>
   `exports$${path.replace(/\W/g, (sign) => `$${sign.charCodeAt(0)}$`)}`;
 
-/** The cell of a file. Its relative imports read the objects that the cells of other files share. */
+/** The cell of a file. Its relative imports become constants, which read the objects that the cells of other files share. */
 export function cellOf(path: string, { source, cell }: Module): CellText {
   const linked = cell.imports.filter(isRelative).reduceRight((text, statement) => {
     const from = exportsName(pathOf(statement.module, path));

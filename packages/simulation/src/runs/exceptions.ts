@@ -38,7 +38,11 @@ export function isSameException(a: Run, b: Run): boolean {
 
 /** An exception as a sentence, with its seed, time, node and handler. */
 export const describeException = ({ seed, timeMs, node, handler, text }: RunException): string =>
-  `With seed ${seed}, at ${timeMs} ms, ${handler} at node ${node} throws ${text}${/[.?]$/.test(text) ? "" : "."}`;
+  `With seed ${seed}, at ${timeMs} ms, ${handler} at node ${node} throws ${text}${/[.?]$/.test(text) ? "" : "."}${isFrozen.test(text) ? frozenAdvice : ""}`;
+
+const isFrozen = /^TypeError: .*(read.?only|not extensible)/;
+const frozenAdvice =
+  " That value is frozen, because real nodes share no memory: return a changed copy in the node's state.";
 
 /** An error as plain data. Its text and its stack depend on the JavaScript engine. */
 export type Thrown = {

@@ -1,0 +1,27 @@
+import { defineProtocol, effects } from "lightcone/simulation";
+import { including } from "./supplied/sets.ts";
+
+type Operation = { f: "read" } | { f: "add"; value: number };
+type State = { values: readonly number[] };
+
+const { reply, sync } = effects<never, never>();
+
+export const server = defineProtocol<State, never, never>({
+  name: "server",
+  init: () => [{ values: [] }],
+  onMessage: {},
+  onTimer: {},
+  onRequest(state, request) {
+    const operation = request.operation as Operation;
+    const values = operation.f === "add" ? including(state.values, operation.value) : state.values;
+    return [
+      { values },
+      sync(), // @stage 2
+      reply(request.id, operation.f === "read" ? values : null),
+    ];
+  },
+  // @stage 2
+  durable: (state) => state,
+  onRestart: (saved: State) => [saved],
+  // @end
+});

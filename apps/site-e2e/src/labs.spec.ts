@@ -1,0 +1,103 @@
+import { execFile } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "@playwright/test";
+import { barriersInBothPalettes } from "./barriers.ts";
+import { expect, saveData, test } from "./course.ts";
+import { button, choose, downloaded } from "./notebook/notebook.ts";
+import { goOffline, onlyRead, test as offlineTest } from "./offline/reader.ts";
+
+const cwd = join(import.meta.dirname, "../course");
+const solution = readFileSync(join(cwd, "content/labs/set/solution.ts"), "utf8");
+const volatile = solution.replace("[saved]", "[{ values: [] }]");
+
+const lightcone = (...args: readonly string[]) =>
+  new Promise<string>((resolve) => {
+    execFile("node", ["../../../packages/cli/bin/lightcone.mjs", ...args], { cwd }, (_, printed) =>
+      resolve(printed),
+    );
+  });
+
+const editorOf = (page: Page) => page.locator(".lc-editor textarea");
+
+async function check(page: Page, verdict: string) {
+  await button(page, /^Check/).click();
+  await expect(page.locator(".lc-lab-standing > p")).toHaveText(verdict);
+}
+
+test.use({ isLight: true });
+
+test("a student passes one stage, fails the next as in the terminal, and hands in", async ({
+  course,
+  page,
+  basePathSite,
+}, info) => {
+  await course.open(basePathSite.url);
+  await page.locator(".home-contents").getByRole("link", { name: "Lab: A durable set" }).click();
+  await expect(page.locator(".lc-lab-overview a").first()).toHaveAttribute(
+    "href",
+    "/course/lessons/system-models/",
+  );
+  const result = page.locator(".lc-pane-result");
+  await editorOf(page).fill(`import { raft } from "lightcone/protocols/raft";\n${solution}`);
+  await check(page, "Stage 1 fails.");
+  await expect(result).toContainText("line 1: This answer may not import");
+
+  await editorOf(page).fill(volatile);
+  await check(page, "Stage 1 is passed.");
+  await button(page, "Watch this run").click();
+  await expect(result).toContainText("Nothing fails in this run.");
+  await button(page, "Go to stage 2").click();
+  await check(page, "Stage 2 fails.");
+  expect(await barriersInBothPalettes(page)).toEqual([]);
+
+  const code = await downloaded(page, () => choose(button(page, "File"), "Download set.ts"));
+  expect(code.buffer.toString()).toBe(volatile);
+  writeFileSync(info.outputPath(code.name), code.buffer);
+  const { stages } = JSON.parse(await lightcone("lab", "check", "set", info.outputPath(code.name), "--json"));
+  await expect(result).toContainText(stages[1].checks[0].says);
+
+  await editorOf(page).fill("unfinished(");
+  await choose(button(page, "File"), "Hand in");
+  await page.getByLabel("Hand in the code that passed stage 1").check();
+  await page.getByLabel("Your name").fill("Ada");
+  const receipt = await downloaded(page, () => button(page.locator(".lc-receipt"), "Download").click());
+  writeFileSync(info.outputPath(receipt.name), receipt.buffer);
+  expect(await lightcone("grade", info.outputDir)).toMatch(/Ada,1-requests,passes,.*\s+Ada,2-restarts,fails/);
+
+  for (const path of ["map/", ""]) {
+    await course.open(basePathSite.url + path);
+    await expect(page.locator(".total-progress")).toContainText("1 of 2 lab stages");
+  }
+  await page.getByRole("link", { name: "Continue with “Lab: A durable set”" }).click();
+  await expect(page.getByLabel("Stage", { exact: true })).toHaveValue("restarts");
+  await expect(editorOf(page)).toHaveValue("unfinished(");
+});
+
+test("a reference version and a file replace no work, in any tab", async ({ course, page, context }) => {
+  await course.open("labs/set/#stage-restarts");
+  const other = await context.newPage();
+  await other.addInitScript(saveData);
+  await other.goto(page.url());
+  await editorOf(page).fill("// my first try");
+  await page.getByText("Stuck?").click();
+  await button(page, "Use: The reference solution of stage 1").click();
+  await expect(editorOf(other)).toHaveValue(/onRequest/);
+
+  const buffer = Buffer.from(`\uFEFF${solution.replaceAll("\n", "\r\n")}`, "utf16le");
+  await page.locator("input[name=code]").setInputFiles({ name: "mine.ts", mimeType: "text/plain", buffer });
+  await expect(editorOf(other)).toHaveValue(solution);
+  await check(other, "All stages pass. The lab is complete.");
+  await expect(page.locator(".lc-lab-tools")).toContainText("2 of 2 passed");
+  await page.keyboard.press("Escape");
+  const saved = await downloaded(page, () => choose(button(page, "File"), "Export"));
+  expect(saved.buffer.toString()).toContain("// my first try");
+});
+
+offlineTest("a lab that was only read can be checked offline", async ({ course, page, host }) => {
+  await onlyRead(course, "labs/set/");
+  await goOffline(course, host);
+  await page.reload();
+  await editorOf(page).fill(solution);
+  await check(page, "Stage 1 is passed.");
+});

@@ -1,0 +1,14 @@
+import { join } from "node:path";
+import { openCourse } from "@lightcone/lessons/load";
+import { expect, test } from "vitest";
+import { labData } from "./lab-data.ts";
+
+test("the page gets the reference only if the lab is not graded, and never its bugs", async () => {
+  const lab = await openCourse(join(import.meta.dirname, "../../../../packages/cli/template")).lab("lab");
+  if (!lab.ok) throw new Error(JSON.stringify(lab.problems));
+  const published = async (isGraded: boolean) =>
+    JSON.stringify(await labData({ ...lab.value, isGraded }, { title: "", parts: [] }));
+  expect(await published(false)).toContain("state.values");
+  expect(await published(false)).not.toContain("ignores-the-disk");
+  expect(await published(true)).not.toContain("state.values");
+});

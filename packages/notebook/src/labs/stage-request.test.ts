@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import { notebook } from "../notebook.ts";
+import { stageRequest } from "./stage-request.ts";
+
+const files = {
+  "supplied/one.ts": "export const one = 1; export type One = 1;",
+  "checks.ts": 'import { one } from "./supplied/one.ts"; const own = one; export const checks = () => own;',
+};
+const tests = { imports: ["lightcone/simulation"], exports: ["node"], files, budget: 1 };
+const request = (answer: string) => stageRequest(tests, "checks.ts", answer);
+const withNode = (code: string) => `export const node = 1;\n${code}`;
+
+test.each([
+  "export function node() {}",
+  "export async function node() {}",
+  "const own = 1\nexport { own as node }",
+  "export const { node } = { node: 1 }; export default { node };",
+  "export interface State {} export type { State as S }; export class node {} export default function f() {}",
+  'import {\n  one,\n  type One,\n} from "./supplied/one";\nexport const node: One = one;',
+  'import * as all from "./supplied/one.js"; export const node = all.one;',
+  withNode('import type { State } from "lightcone/protocols/raft";'),
+  withNode('import { effects } from "@lightcone/simulation";'),
+  withNode("let count = 0; const next = (count) => count++;"),
+  withNode("const table = {}; [1, 2].forEach((n) => (table[n] = n));"),
+  withNode("const Log = { add: (log) => log }; const f = () => Log.add([]);"),
+  withNode("const none = []; const f = () => { const all = [...none]; const g = () => all.push(1); };"),
+  withNode("const key = 'a'; const f = (draft) => { draft[key] = key; };"),
+])("a module becomes a cell with the same lines: %s", (answer) => {
+  const linked = request(answer);
+  if ("error" in linked) throw new Error(linked.error.message);
+  expect(notebook(linked.chain).problems).toEqual([]);
+  const { source } = linked.chain.find(({ id }) => id === "answer")!;
+  expect(source.split("\n")).toHaveLength(answer.split("\n").length + 1);
+});
+
+test.each([
+  ['import { raft } from "lightcone/protocols/raft";', "may not import"],
+  ['import { type State, raft } from "@lightcone/protocols/raft"; raft();', "may not import"],
+  ['import { checks } from "./supplied/../checks.ts";', "may not import"],
+  ['export { raft } from "lightcone/protocols/raft";', "export ... from"],
+  ['const f = () => import("lightcone/protocols/raft");', "not loaded"],
+  ['import { two } from "./supplied/one.ts"; two;', "does not export `two`"],
+  ["let term = 0; const f = () => ++term;", "changes `term`"],
+  ["const seen = new Map(); function f() { [1].forEach((n) => seen.set(n, n)); }", "changes `seen`"],
+  ["const disk = { log: [] as number[] }; const f = () => disk.log.push(1);", "changes `disk`"],
+  ["const f = () => { (globalThis as any).leader = 1; };", "changes `globalThis`"],
+  ["function make() { let leader; return defineProtocol({ init() { leader = 1; } }); }", "changes `leader`"],
+])("an answer is refused at its line: %s", (code, message) => {
+  expect(request(withNode(code))).toMatchObject({
+    error: { cell: "answer", line: 2, message: expect.stringContaining(message) },
+  });
+});
+
+test("a forgotten export is reported at its definition", () => {
+  expect(request("\n\nconst node = 1;")).toMatchObject({
+    error: { line: 3, hint: expect.stringContaining("`export`") },
+  });
+});
