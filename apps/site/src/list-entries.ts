@@ -1,6 +1,5 @@
 /** The lessons and labs of a course as its lists show them. */
-import type { Lab, LessonIR } from "@lightcone/lessons";
-import { labSlug } from "@lightcone/notebook/exercises";
+import { labSlug, type Lab, type LessonIR } from "@lightcone/lessons";
 import type { ReadCourse } from "./content.ts";
 import { formerSlugs } from "./moved.tsx";
 import { labPath, lessonPath } from "./pages.ts";

@@ -24,3 +24,4 @@ export { didYouMean } from "./nearest.ts";
 export { plantedBugs } from "./labs/bugs.ts";
 export { labNames } from "./labs/names.ts";
 export type { Lab, LabStage } from "./labs/types.ts";
+export { labSlug } from "@lightcone/notebook/exercises";

@@ -55,15 +55,20 @@ test("an exception has its line and the prints before it", async () => {
 });
 
 test.each([
-  ["const disk = { values: [] }; const save = (to, values) => (to.values = values);"],
-  ["const disk = new Set(); const save = (to, values) => (to.add(values), values);"],
-  ["const disk = 0; const save = ((all) => (_, values) => (all = [...new Set([...all, ...values])]))([]);"],
-])("a hidden shared variable fails too: %s", async (code) => {
+  ["const disk = { values: [] }; const save = (to, values) => (to.values = values);", "share no memory"],
+  ["const disk = new Set(); const save = (to, values) => (to.add(values), values);", "share no memory"],
+  ["const disk = 0; const save = ((count) => () => [count++])(0);", "share no memory"],
+  // Repeating a call does not reveal this variable, but it carries values from one run into the next.
+  [
+    "const disk = 0; const save = ((all) => (_, values) => (all = [...new Set([...all, ...values])]))([]);",
+    "not linearizable",
+  ],
+])("a hidden shared variable fails too: %s", async (code, text) => {
   write(
     "shared.ts",
     `${read("first.ts").replace("const values =", "state = { values: save(disk, state.values) }; $&")}\n${code}`,
   );
-  expect(await lightcone("lab check set shared.ts --stage 1")).toEqual(saying(1, /nodes share no memory/));
+  expect(await lightcone("lab check set shared.ts --stage 1")).toEqual(saying(1, text));
 });
 
 test.each([

@@ -40,9 +40,9 @@ export function isSameException(a: Run, b: Run): boolean {
 export const describeException = ({ seed, timeMs, node, handler, text }: RunException): string =>
   `With seed ${seed}, at ${timeMs} ms, ${handler} at node ${node} throws ${text}${/[.?]$/.test(text) ? "" : "."}${isFrozen.test(text) ? frozenAdvice : ""}`;
 
-const isFrozen = /^TypeError: .*(read.?only|not extensible)/;
-const frozenAdvice =
-  " That value is frozen, because real nodes share no memory: return a changed copy in the node's state.";
+/** The engine's error does not say whether the frozen value was an argument or a variable of the program. */
+const isFrozen = /changed what it was given/;
+const frozenAdvice = " Values outside the state must not change either: real nodes share no memory.";
 
 /** An error as plain data. Its text and its stack depend on the JavaScript engine. */
 export type Thrown = {
