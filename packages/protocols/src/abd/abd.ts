@@ -146,6 +146,13 @@ export const abd = (
 
   return defineProtocol<State, Message>({
     name: writesBack ? "ABD" : "ABD without write-back",
+    view: ({ value, tag }) => ({
+      role: value === null ? null : `stores ${textOf(value)}`,
+      copies: {
+        versions: [{ key: "register", value: textOf(value), version: `tag ${tag.number}${tag.writer}` }],
+      },
+    }),
+    label: (message) => ("value" in message ? `${message.type}(${textOf(message.value)})` : message.type),
     assumes: { ...crashesOnly, ...noLoss, ...correctMajority },
 
     init: () => [
@@ -202,3 +209,5 @@ export const abd = (
 };
 
 type Step = readonly [State, ...ReturnType<typeof broadcast>];
+
+const textOf = (value: Value): string => (typeof value === "string" ? value : JSON.stringify(value));

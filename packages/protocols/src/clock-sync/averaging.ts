@@ -61,6 +61,7 @@ export const averaging = (
 
   return defineProtocol<State, Message>({
     name: "Lundelius-Lynch averaging",
+    view: ({ correctionMs }) => ({ "corrects its clock by, ms": correctionMs }),
     assumes: { ...crashesOnly, ...driftWithin(0), ...noJumps, ...deliveryWithin(delayMs) },
 
     init: ({ clock, peers }) => [

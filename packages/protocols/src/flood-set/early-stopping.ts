@@ -37,6 +37,14 @@ export const earlyStoppingRounds = ({
 }: Options): RoundAlgorithm<EarlyState, EarlyContent> => ({
   name: "early stopping",
   rounds,
+  view: ({ round, inner: { estimate, decision, decidedIn } }) => ({
+    term: decision === null ? `round ${round}` : null,
+    role: decision === null ? null : "decided",
+    estimate,
+    decision: { decided: decision },
+    "after round": decidedIn,
+  }),
+  label: ({ content: { estimate, isLast } }) => `${isLast ? "last" : "vote"} ${estimate}`,
 
   init: ({ self, cluster }) => ({
     estimate: inputOf(inputs, self, cluster),

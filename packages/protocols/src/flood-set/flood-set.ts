@@ -48,6 +48,8 @@ export const decide = (W: readonly number[]): number => (W.length === 1 ? W[0]! 
 export const floodSetRounds = ({ inputs, f, rounds = f + 1 }: Options): RoundAlgorithm<State, Content> => ({
   name: "FloodSet",
   rounds,
+  view: ({ inner: { W, decision } }) => ({ role: `knows ${W.join(", ")}`, decision: { decided: decision } }),
+  label: ({ content }) => `{${content.join(", ")}}`,
 
   init: ({ self, cluster }) => ({ W: [inputOf(inputs, self, cluster)], decision: null }),
 

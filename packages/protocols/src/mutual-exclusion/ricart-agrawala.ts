@@ -65,6 +65,10 @@ export const ricartAgrawala = (
 
   return defineProtocol<State, Message, Timer>({
     ...properties,
+    view: ({ phase, replied }) => ({
+      role: { idle: null, waits: "waiting", inside: "holder" }[phase],
+      "has replies from": replied,
+    }),
     always:
       answersWithinMs === null
         ? properties.always

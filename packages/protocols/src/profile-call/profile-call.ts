@@ -33,6 +33,14 @@ export const profileCall = (changed: Partial<Options> = {}, rules: Rules = sound
 
   const protocol = defineProtocol<State, Message, Timer>({
     name: `profile call (${options.order})`,
+    view: (state) =>
+      state.kind === "front"
+        ? { role: Object.keys(state.pages).length > 0 ? "waiting" : null }
+        : {
+            role: state.serving && "working",
+            queue: state.queue.length > 0 ? { queue: state.queue.map(({ key }) => key) } : undefined,
+          },
+    label: (message) => (message.type === "Answer" && !message.isOk ? "Error" : message.type),
     assumes: benignFaults,
 
     init: ({ self, cluster }) => [self === cluster[0] ? front.init() : idleServer],

@@ -48,6 +48,7 @@ export const integrity = "integrity: a message is delivered once at most, and on
 export const reliableBroadcast = ({ sender = "A", value = 7 }: Options = {}) =>
   defineProtocol<State, Message>({
     name: "reliable broadcast",
+    view: ({ delivered }) => ({ role: delivered.length > 0 ? "has delivered" : null }),
     assumes: { ...crashesOnly, ...noLoss },
 
     init: ({ self, peers }) =>

@@ -11,7 +11,7 @@ import {
   systemModel,
   uniform,
 } from "@lightcone/simulation";
-import { type Browser, nodes, type Options, type State } from "./messages.ts";
+import { type Browser, type Message, nodes, type Options, type State } from "./messages.ts";
 import { chargesIn, shop } from "./shop.ts";
 
 export type Network = {
@@ -73,6 +73,20 @@ export function report(run: Run<State>) {
     medianMs: Math.round(times[Math.floor(times.length / 2)] ?? 0),
     slowestMs: Math.round(times.at(-1) ?? 0),
   };
+}
+
+/**
+ * When each photo arrived, in whole milliseconds since the browser's first request.
+ *
+ * @example
+ * photoTimesMs(open({ photos: 3, window: 1 }));
+ */
+export function photoTimesMs(run: Run<State>): number[] {
+  const { events, envelopes, messages } = executionOf(run, { limit: Infinity });
+  const isPhoto = (envelope: number) => (messages[envelopes[envelope]!.message] as Message).type === "Photo";
+  return events
+    .filter((event) => event.kind === "message" && isPhoto(event.envelope))
+    .map(({ at }) => Math.round((at - envelopes[0]!.sentAt) / 1_000));
 }
 
 /**

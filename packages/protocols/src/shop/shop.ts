@@ -19,6 +19,7 @@ import {
   type Timer,
 } from "./messages.ts";
 import { frontOf, paymentOf, stockOf } from "./services.ts";
+import { label, view } from "./view.ts";
 
 export const once = "no order is charged twice";
 export const exact = "whoever is charged is charged the price";
@@ -53,6 +54,8 @@ export const shop = (changed: Partial<Options> = {}) => {
   return defineProtocol<State, Message, Timer>({
     name: "shop",
     assumes: benignFaults,
+    view,
+    label,
 
     init({ self }) {
       if (self === "browser") return browser.init();

@@ -26,6 +26,8 @@ export type RoundAlgorithm<Inner, Content> = {
   readonly rounds: number;
   /** Describes how a node's state looks, like the `view` of a protocol. */
   view?(state: RoundState<Inner, Content>, context: ViewContext): StateView;
+  /** Words the label of a message, like the `label` of a protocol. */
+  label?(message: RoundMessage<Content>): string | undefined;
 } & Properties<RoundState<Inner, Content>>;
 
 /** The state of a node in a protocol that `inRounds` has made. `inner` is the algorithm's own state. */
