@@ -85,7 +85,7 @@ export function photoTimesMs(run: Run<State>): number[] {
   const { events, envelopes, messages } = executionOf(run, { limit: Infinity });
   const isPhoto = (envelope: number) => (messages[envelopes[envelope]!.message] as Message).type === "Photo";
   return events
-    .filter((event) => event.kind === "message" && isPhoto(event.envelope))
+    .filter((event) => event.kind === "message" && isPhoto(event.envelope!))
     .map(({ at }) => Math.round((at - envelopes[0]!.sentAt) / 1_000));
 }
 
