@@ -219,6 +219,7 @@ function startingAt(protocol: AnyProtocol, startsMs: ReadonlyMap<NodeId, number>
   });
   return {
     ...record,
+    ...(record.view && { view: (state, context) => (state === null ? {} : record.view!(state, context)) }),
     init(context) {
       const startMs = startsMs.get(context.self)!;
       if (startMs === 0) return record.init(context);

@@ -58,7 +58,11 @@ export const ping = ({ periodMs = 200, timeoutMs = 100 }: Partial<Options> = {})
 
   return defineProtocol<State, Message, Timer>({
     name: "ping",
-    view: ({ suspected }) => ({ role: suspected.length > 0 ? `suspects ${suspected.join(", ")}` : null }),
+    view: ({ round, waitingFor, suspected }) => ({
+      round,
+      "waits for": waitingFor,
+      role: suspected.length > 0 ? `suspects ${suspected.join(", ")}` : null,
+    }),
     assumes: { ...crashesOnly, ...noLoss, ...roundTripWithin(timeoutMs) },
 
     init({ self, peers, cluster }) {

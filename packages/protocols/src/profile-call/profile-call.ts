@@ -35,7 +35,10 @@ export const profileCall = (changed: Partial<Options> = {}, rules: Rules = sound
     name: `profile call (${options.order})`,
     view: (state) =>
       state.kind === "front"
-        ? { role: Object.keys(state.pages).length > 0 ? "waiting" : null }
+        ? {
+            role: Object.keys(state.pages).length > 0 ? "waiting" : null,
+            "pages built": state.ended.whole + state.ended.partial,
+          }
         : {
             role: state.serving && "working",
             queue: state.queue.length > 0 ? { queue: state.queue.map(({ key }) => key) } : undefined,
