@@ -51,7 +51,7 @@ export const guideGroups = [
       "checking",
       "histories",
       "shrinking",
-      "testing-a-service",
+      "testing-services",
       "mutants-and-trials",
       "exploration",
       "large-explorations",

@@ -19,6 +19,11 @@ test("ignores links in code", () => {
   expect(linkProblems(page("`[TCP](/lessons/tcp/)`\n\n```md\n[no](no.md)\n```\n"))).toEqual([]);
 });
 
+test("accepts an address of the site in a lab, but not in a guide", () => {
+  expect(linkProblems(page("[TCP](/lessons/tcp/)", "content/labs/a/lab.md"))).toEqual([]);
+  expect(linkProblems(page("[TCP](/lessons/tcp/)"))).toHaveLength(1);
+});
+
 test("reports a link to a missing file or heading", () => {
   expect(linkProblems(page("[a](c.md) ![a picture](lesson.png) [b](b.md#why) [c](#there)"))).toEqual([
     'docs/a.md: the link "c.md" names a file that does not exist',

@@ -9,6 +9,8 @@ export function linkProblems(files: readonly File[]): string[] {
   const folders = new Set(files.flatMap(({ path }) => foldersAbove(path)));
   return pagesOf(files).flatMap(({ path, text }) =>
     linksIn(text).flatMap((link) => {
+      // A lab is a page of the site, like a lesson: its links are addresses, not files.
+      if (path.startsWith("content/labs/") && link.startsWith("/")) return [];
       const [to = "", anchor] = link.split("#");
       const target = to === "" ? path : posix.join(posix.dirname(path), to).replace(/\/$/, "");
       if (!texts.has(target) && !folders.has(target))
