@@ -1,4 +1,5 @@
 import { type Execution, linksOf } from "@lightcone/simulation";
+import { once } from "../once.ts";
 import { nodeName } from "../words/message.ts";
 import type { Orientation, Point } from "./drawing.ts";
 import { laneOrder } from "./lane-order.ts";
@@ -172,9 +173,27 @@ function momentsOf(execution: Execution): Float64Array {
 }
 
 /** The end of the drawn part of a run (microseconds). */
-export function endOf(execution: Execution): number {
-  const last = execution.events.at(-1)?.at ?? 0;
-  return isCut(execution) ? last : Math.max(last, execution.endedAt);
+export const endOf = once((execution: Execution): number => {
+  const { events, envelopes, cuts, faults = [], gst, endedAt } = execution;
+  const last = events.at(-1)?.at ?? 0;
+  if (isCut(execution)) return last;
+  if (!endsWithCanceledTimer(execution)) return Math.max(last, endedAt);
+  return [
+    gst,
+    ...envelopes.flatMap(({ sentAt, arrivesAt }) => [sentAt, arrivesAt]),
+    ...cuts.flatMap(({ since, until }) => [since, until]),
+    ...faults.map(({ at }) => at),
+  ].reduce<number>((end, at) => (at !== null && at <= endedAt ? Math.max(end, at) : end), last);
+});
+
+/** The simulator's clock runs on until a canceled timer would have been due, although nothing is left to happen. */
+function endsWithCanceledTimer({ timers, envelopes, endedAt }: Execution): boolean {
+  const latest = timers.filter(({ dueAt }) => dueAt >= endedAt);
+  return (
+    latest.some(({ dueAt }) => dueAt === endedAt) &&
+    latest.every(({ canceledAt }) => canceledAt !== undefined) &&
+    envelopes.every(({ fate }) => fate !== "pending")
+  );
 }
 
 /** Whether the run had more events than the execution contains. */

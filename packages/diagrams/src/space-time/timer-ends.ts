@@ -25,7 +25,8 @@ function timerEnd(execution: Execution, timer: ExecutionTimer, replacedAt: numbe
   const crashedAt = nextCrash(execution, timer);
   if (crashedAt <= Math.min(replacedAt, timer.dueAt)) return { outcome: "cleared", at: crashedAt };
   if (replacedAt <= timer.dueAt) return { outcome: "replaced", at: replacedAt };
-  return timer.dueAt >= end ? { outcome: "pending", at: timer.dueAt } : { outcome: "canceled", at: null };
+  const isPending = timer.dueAt >= end && (timer.canceledAt ?? Infinity) > end;
+  return isPending ? { outcome: "pending", at: timer.dueAt } : { outcome: "canceled", at: null };
 }
 
 /** The next crash of the timer's node, or infinity. */

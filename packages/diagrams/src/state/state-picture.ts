@@ -19,13 +19,15 @@ export function statePicture(layout: Layout, selected: number | null): Markup | 
   const moment = selected === null ? firstMoment(layout) : momentOf(execution, selected);
   const rows = moment === null ? [] : rowsAt(layout, moment);
   const mistakes = execution.appearance?.mistakes ?? [];
-  if (rows.length === 0 && mistakes.length === 0) return null;
+  const figures = figuresOf(rows, execution.nodes);
+  const hasFigures = figures.children.length > 0;
+  if (!hasFigures && mistakes.length === 0) return null;
   return html(
     "div",
     { class: "lc-diagram lc-states", role: "group", "aria-label": "States of the nodes", tabindex: 0 },
     ...mistakes.map((mistake) => html("p", "lc-view-mistake", brief(mistake, 600))),
-    rows.length > 0 && html("p", "lc-state-moment", moment!.title),
-    figuresOf(rows, execution.nodes),
+    hasFigures && html("p", "lc-state-moment", moment!.title),
+    figures,
   );
 }
 

@@ -73,6 +73,11 @@ describe("a view", () => {
     expect(state(executionOf(run.drawn({ view, stateAtMs: null })))).toBe("");
   });
 
+  it("has no heading if it has nothing to show", () => {
+    const calm = simulate(copying, { nodes: 3, model });
+    expect(state(executionOf(calm.drawn({ view: () => ({ role: null }) })))).toBe("");
+  });
+
   it("puts roles along the lines", () => {
     expect(
       spaceTime(execution, wide).roles.filter(({ standing }) => standing.text === "backup, term 1"),
