@@ -2,7 +2,9 @@
  * A page for editor tests: three cells that use one another and a package, and the shortcuts. `?what=alone` shows a
  * lesson whose only cell uses nothing, and `?what=long` one more cell, which is higher than the window.
  */
+import { useState } from "react";
 import { cellOf } from "./examples/lesson.ts";
+import { useNotebook } from "../src/notebook/context.ts";
 import { Notebook, Shortcuts } from "../src/index.ts";
 import { Cells, showPage } from "./show-page.tsx";
 
@@ -17,6 +19,20 @@ const cells = [
 
 const long = cellOf("long", `${"// A long cell.\n".repeat(80)}const last = 1;`);
 
+/** Checks a source that imports a supplied file, as the answer to a lab may. */
+function Supplied() {
+  const { project } = useNotebook(null);
+  const [errors, setErrors] = useState<string | null>(null);
+  const check = async () => {
+    const { typeErrorsOf } = await import("../src/editor/monaco/type-errors.ts");
+    const files = [{ id: "supplied/size.ts", source: "export const size = 3;" }];
+    const source = 'import { size } from "./supplied/size.ts";\nconst text: string = size;';
+    const found = await typeErrorsOf({ ...project, files }, "free", source);
+    setErrors(found.map(({ message }) => message).join(" "));
+  };
+  return errors === null ? <button onClick={check}>Check types</button> : <output>{errors}</output>;
+}
+
 showPage("shares", (slug) => {
   const shown = slug === "alone" ? cells.slice(-1) : slug === "long" ? [...cells, long] : cells;
   return (
@@ -28,6 +44,7 @@ showPage("shares", (slug) => {
         urls={{ sandbox: "/sandbox.html", entryPoints: "/doors.json" }}
       >
         <Cells cells={shown} />
+        {slug === "supplied" && <Supplied />}
       </Notebook>
     </main>
   );

@@ -200,3 +200,11 @@ describe("completion", () => {
     );
   });
 });
+
+test("the type errors after a failed check know the supplied files of a lab", async () => {
+  await showNew(page, "supplied");
+  await page.getByRole("button", { name: "Check types" }).click();
+  expect(await page.locator("output").textContent()).toBe(
+    "Type 'number' is not assignable to type 'string'.",
+  );
+});

@@ -9,7 +9,8 @@ let checks = 0;
 export async function typeErrorsOf(project: Project, cell: string, source: string): Promise<TypeProblem[]> {
   const virtual = openProject(project);
   // Each check has its own file, because the language service remembers files by name and version.
-  const uri = monaco.Uri.parse(`${folderOf(project.slug)}/checks/${++checks}/${cell}.ts`);
+  // It lies beside the cell's file, so that imports of a lab's supplied files work.
+  const uri = monaco.Uri.parse(`${folderOf(project.slug)}/${cell}.check-${++checks}.ts`);
   const model = monaco.editor.createModel(source, "typescript", uri);
   try {
     const service = await virtual.currentService(uri);
