@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { AskRunContext } from "../src/diagram/context.ts";
 import { OpeningContext } from "../src/diagram/debug/debug-context.ts";
+import { OnSelectContext } from "../src/diagram/selection.ts";
 import { ShownView } from "../src/diagram/shown/shown-view.tsx";
 import { askGreeting } from "./examples/forked.ts";
 import { longGreeting, greeting } from "@lightcone/notebook-files/test/greeting";
@@ -32,7 +33,24 @@ const requested = {
   messages: greeting.messages.map(() => ({ type: "Request", id: "c1-1" })),
 };
 
+/** A run whose viewer throws, until the reader replaces it. */
+function Failing() {
+  const [execution, setExecution] = useState(greeting);
+  const onSelect = () => {
+    if (execution === greeting) throw new Error("The viewer fails.");
+  };
+  return (
+    <OnSelectContext value={onSelect}>
+      <button onClick={() => setExecution(runs.get(10)!)}>Run again</button>
+      <OpeningContext value={{ event: 1, failure: null }}>
+        <SpaceTime execution={execution} />
+      </OpeningContext>
+    </OnSelectContext>
+  );
+}
+
 const pictures = {
+  failing: <Failing />,
   followed: (
     <OpeningContext value={{ event: 3, failure: null, request: "c1-1" }}>
       <SpaceTime execution={requested} />

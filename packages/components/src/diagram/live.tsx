@@ -2,6 +2,7 @@
 import { readExecution, type Orientation } from "@lightcone/diagrams/executions";
 import { useMemo } from "react";
 import { words } from "../words.ts";
+import { ErrorBoundary } from "./error-boundary.tsx";
 import { EventTable } from "./event-table.tsx";
 import { DebuggedRun } from "./debug/debugged-run.tsx";
 
@@ -16,7 +17,13 @@ export type LivePicturesProps = {
 
 export function LivePictures({ data, ...rest }: LivePicturesProps) {
   const execution = useExecution(data);
-  return execution === null ? <p>{words.cannotDraw}</p> : <DebuggedRun execution={execution} {...rest} />;
+  return execution === null ? (
+    <p>{words.cannotDraw}</p>
+  ) : (
+    <ErrorBoundary data={data}>
+      <DebuggedRun execution={execution} {...rest} />
+    </ErrorBoundary>
+  );
 }
 
 export function LiveTable({ data }: { readonly data: unknown }) {

@@ -44,7 +44,6 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
   const task = <div className="lc-task">{children}</div>;
   const help = (
     <>
-      {" "}
       <div className="lc-exercise-bar">
         <button
           type="button"
@@ -129,7 +128,6 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
   );
   const verdict = views !== null && views !== "failed" && (
     <>
-      {" "}
       <views.VerdictView exercise={exercise} run={test.run} answer={answer} />
       {test.run.phase === "ended" && <views.IgnoredChanges exercise={id} />}
     </>

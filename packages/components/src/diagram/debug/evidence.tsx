@@ -55,5 +55,6 @@ function failingEventIn(data: unknown): number {
     total = 1,
   } = (data ?? {}) as { violations?: { event: number }[]; skipped?: number; total?: number };
   const violation = violations?.[0]?.event;
+  if (![violation ?? 0, skipped, total].every(Number.isInteger)) return 0;
   return violation === undefined ? total - 1 : skipped + violation;
 }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { setStage, theme } from "../../../test/stage.ts";
+import { words } from "../../words.ts";
 
 test("on a phone, a run opens with only the request that it follows", async ({ onTestFinished }) => {
   const stage = await setStage(theme, "pictures.tsx");
@@ -10,4 +11,15 @@ test("on a phone, a run opens with only the request that it follows", async ({ o
   await page.evaluate(() => replacePage("followed"));
   await page.locator(".lc-view-vertical .lc-cursor").waitFor({ state: "attached" });
   await expect.poll(() => page.getByText("Only the path of request c1-1").count()).toBe(1);
+});
+
+test("a viewer that throws leaves the page alone, and the next run is drawn", async ({ onTestFinished }) => {
+  const stage = await setStage(theme, "pictures.tsx");
+  onTestFinished(() => stage.close());
+  const page = await (await stage.reader({})).newPage();
+  await page.goto("/?what=failing");
+  await page.getByText(words.cannotDraw).waitFor();
+  await page.getByRole("button", { name: "Run again" }).click();
+  await page.locator(".lc-cursor").waitFor({ state: "attached" });
+  expect(await page.getByText(words.cannotDraw).count()).toBe(0);
 });

@@ -9,8 +9,9 @@ import {
   summaryOf,
 } from "@lightcone/diagrams";
 import { readShownReport, reportView } from "@lightcone/diagrams/reports";
-import { Component, useMemo, type ReactNode } from "react";
+import { useMemo, type ReactNode } from "react";
 import { words } from "../../words.ts";
+import { ErrorBoundary } from "../error-boundary.tsx";
 import { nodeOf } from "../nodes.tsx";
 import { ChartView } from "./chart-view.tsx";
 import { ExplorationView } from "./exploration-view.tsx";
@@ -39,7 +40,7 @@ export type ViewProps = {
 
 export function View(props: ViewProps) {
   return (
-    <ErrorBoundary key={props.kind}>
+    <ErrorBoundary key={props.kind} data={props.data}>
       <ReadView {...props} />
     </ErrorBoundary>
   );
@@ -86,17 +87,4 @@ function viewOf(kind: ViewKind, data: unknown, isLive: boolean): ReactNode {
   }
   const sweep = readSweep(data);
   return sweep && <SweepView sweep={sweep} isLive={isLive} />;
-}
-
-/** Data can have the right form and still be invalid. If drawing fails, the rest of the page stays. */
-class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readonly hasFailed: boolean }> {
-  override state = { hasFailed: false };
-
-  static getDerivedStateFromError() {
-    return { hasFailed: true };
-  }
-
-  override render() {
-    return this.state.hasFailed ? <p>{words.cannotDraw}</p> : this.props.children;
-  }
 }
