@@ -43,11 +43,13 @@ describe("type errors", () => {
   });
 
   test("include names that a page has and a cell does not", () => {
-    expect(problemsOf({ a: "document;\nprocess;\nshow(1, 2);\nconsole.log(1);" })).toEqual([
-      "a:1:1 TS2584 Cannot find name 'document'. Do you need to change your target library? Try changing the 'lib' compiler option to include 'dom'.",
-      "a:2:1 TS2591 Cannot find name 'process'. Do you need to install type definitions for node? Try `npm i --save-dev @types/node` and then add 'node' to the types field in your tsconfig.",
-      "a:3:9 TS2345 Argument of type 'number' is not assignable to parameter of type 'string'.",
-    ]);
+    expect(problemsOf({ a: "document;\nprocess;\nshow(1, 2);\nconsole.log(1);\nconsole.debug(1);" })).toEqual(
+      [
+        "a:1:1 TS2584 Cannot find name 'document'. Do you need to change your target library? Try changing the 'lib' compiler option to include 'dom'.",
+        "a:2:1 TS2591 Cannot find name 'process'. Do you need to install type definitions for node? Try `npm i --save-dev @types/node` and then add 'node' to the types field in your tsconfig.",
+        "a:3:9 TS2345 Argument of type 'number' is not assignable to parameter of type 'string'.",
+      ],
+    );
   });
 });
 

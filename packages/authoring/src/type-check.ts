@@ -41,7 +41,7 @@ export type TypeCheck = (
 /** The names that the runtime provides to every cell. */
 const provided = `
 declare function show(value: unknown, caption?: string): void;
-declare const console: Readonly<Record<"log" | "info" | "warn" | "error" | "table", (...values: readonly unknown[]) => void>>;
+declare const console: Readonly<Record<"log" | "debug" | "info" | "warn" | "error" | "table", (...values: readonly unknown[]) => void>>;
 ${webGlobalTypes}`;
 
 /** A compiler that parses each file once, even if it checks many lessons. With a cache, it starts only if cells or their imports have changed. */
