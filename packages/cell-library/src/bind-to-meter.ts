@@ -9,7 +9,6 @@ import type * as judge from "@lightcone/checkers/judge";
 import type * as transactions from "@lightcone/checkers/transactions";
 import type * as simulation from "@lightcone/simulation";
 import type { Meter } from "@lightcone/simulation";
-import { withoutPrints } from "@lightcone/simulation/parts";
 import { withFailedSweeps } from "./run-events.ts";
 import { withOrigins } from "./with-origins.ts";
 
@@ -98,7 +97,7 @@ const meteredCheckers = (
   checkLinearizability: (specification, history, options) =>
     checkLinearizability(specification, history, options, meter),
   classify: (history, options) => classify(history, options, meter),
-  shrink: (run, predicate, options) => withoutPrints(() => shrink(run, predicate, options, meter)),
+  shrink: (run, predicate, options) => shrink(run, predicate, options, meter),
   bySweep: (options, range) => bySweep(options, range, meter),
   byExploration: (options) => byExploration(options, meter),
 });

@@ -59,6 +59,12 @@ describe("prints", () => {
     expect(result.outputs.at(-1)).not.toHaveProperty("prints");
   });
 
+  it("about the progress of shrinking appear", () => {
+    const shrinking = `shrink(one, null, { limit: 2, onProgress: ({ tried }) => console.log(tried) });`;
+    const result = run(talking, "const one = simulate(upTo(2), lasting(5));", shrinking);
+    expect(linesOf(result).map(({ text }) => text)).toEqual(["1", "2"]);
+  });
+
   it("come with the picture if an earlier cell made the run, or if the console was full", () => {
     const lastOf = ({ outputs }: CellResult) =>
       outputs.find((output) => output.kind === "shown")!.prints!.lines.at(-1)!.text;

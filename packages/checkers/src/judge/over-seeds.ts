@@ -1,6 +1,7 @@
 import {
   merge,
   Mistake,
+  noExceptions,
   type Protocol,
   type Run,
   simulate as simulateOne,
@@ -9,6 +10,8 @@ import {
   type sweep as sweepMany,
 } from "@lightcone/simulation";
 import {
+  describeException,
+  isSameException,
   refuseUnknownKeys,
   requireNumber,
   requireRanges,
@@ -64,7 +67,10 @@ export const overSeedsWith =
     const origin: Origin = {
       rerun: (seed, meter) =>
         simulateOne(protocol, { ...optionsFor(seed), trace: true, onException: "stop" }, meter),
-      ...(wrong && { wrong: (run) => sentenceOf(wrong(run as Run<State>)) }),
+      ...(wrong && {
+        wrong: (run) =>
+          run.exception ? describeException(run.exception) : sentenceOf(wrong(run as Run<State>)),
+      }),
     };
     const find = wrong ? wrongOf : violatedOf;
     let summary: Summary;
@@ -79,6 +85,14 @@ export const overSeedsWith =
     if (found === null)
       return unreachedIn(protocol, summary, count) ?? new Passed(`In all ${count} executions.`, origin);
     const run = simulate(protocol, optionsFor(found.seed));
+    if (wrong && run.exception) {
+      const details = {
+        reason: "throws",
+        shows: run as Run,
+        isSame: (other: Run) => isSameException(run as Run, other),
+      };
+      return new Failure(describeException(run.exception), details, "throws", { origin, seed: found.seed });
+    }
     const failure = wrong ? wrong(run) : (run.violations[0]?.property ?? null);
     if (failure === null)
       throw new Mistake(
@@ -89,7 +103,9 @@ export const overSeedsWith =
       failure instanceof Failure ? failure.says : wrong ? failure : `“${failure}” is violated`;
     const where = stopAtFailure ? `With seed ${found.seed}` : `In ${found.hits} of ${count} executions`;
     const says = `${where}: ${description}.`;
-    const isSame = wrong ? (other: Run) => reasonOf(wrong(other as Run<State>)) === reason : null;
+    const isSame = wrong
+      ? (other: Run) => !other.exception && reasonOf(wrong(other as Run<State>)) === reason
+      : null;
     return new Failure(says, { reason, shows: run as Run, isSame }, propertyCode(protocol, reason), {
       origin,
       seed: found.seed,
@@ -108,7 +124,10 @@ const seedIf = (isWrong: boolean, seed: number): Readonly<Record<string, readonl
 
 type Found = { readonly seed: number; readonly hits: number } | null;
 
-function wrongOf({ measures }: Summary): Found {
+/** A sweep does not measure a run that an exception has stopped. Such a run is wrong too. */
+function wrongOf({ measures, failed }: Summary): Found {
+  const { firstSeed = null, hits = 0 } = failed[noExceptions] ?? {};
+  if (firstSeed !== null) return { seed: firstSeed, hits };
   const { min = null, count = 0 } = measures[wrongSeeds] ?? {};
   return min === null ? null : { seed: min, hits: count };
 }

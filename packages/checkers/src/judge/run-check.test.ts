@@ -1,5 +1,6 @@
 import { closedLoop, crash, restart, simulate } from "@lightcone/simulation";
-import { expect, it } from "vitest";
+import { originOf } from "@lightcone/simulation/parts";
+import { expect, it, vi } from "vitest";
 import { shrink } from "../shrink/shrink.ts";
 import { tally } from "./fixtures/tally.ts";
 import { judge, overSeeds, serviceModel } from "./index.ts";
@@ -22,6 +23,28 @@ it("a check shows the smallest run in which a handler throws", () => {
     "crash",
     "restart",
   ]);
+});
+
+it.each(["throw", "stop"])(
+  "an exception is wrong whatever `wrong` says, with onException %s",
+  (onException) => {
+    const fragile = { ...tally, onRestart: (disk) => disk.missing.field };
+    const [finding] = judge({
+      runs: () => overSeeds(fragile, { ...options, faults, onException }, { count: 3, wrong: () => null }),
+    }).findings;
+    expect(finding).toMatchObject({ passes: false, code: "throws", seed: 1 });
+    const { wrong, rerun } = originOf(finding);
+    expect(wrong(rerun(1))).toContain("onRestart at node A throws");
+  },
+);
+
+it("shrinking does not repeat the prints of handlers", () => {
+  const log = vi.spyOn(console, "log").mockImplementation(() => {});
+  const talking = { ...tally, init: (context) => (console.log("start"), tally.init(context)) };
+  shrink(simulate(talking, options), ({ history }) => history.length > 1);
+  const lines = log.mock.calls.flat();
+  log.mockRestore();
+  expect(lines).toEqual(["start", "start"]);
 });
 
 it("overSeeds can stop at the first wrong run", () => {

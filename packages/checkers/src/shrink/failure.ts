@@ -1,5 +1,5 @@
 import { Mistake, replay, type Run } from "@lightcone/simulation";
-import { isSameException } from "@lightcone/simulation/parts";
+import { capturePrints, isSameException } from "@lightcone/simulation/parts";
 
 /** Why a run fails, so that the search can recognize smaller runs that fail in the same way. */
 export type Failure = {
@@ -25,7 +25,8 @@ export function failureOf<State>(run: Run<State>, predicate: ((run: Run<State>) 
 /** A predicate such as "too few replies" is already true before anything has happened. */
 function failsAtOnce(run: Run, failure: Failure): boolean {
   try {
-    return failure.isIn(replay(run, { until: { timeMs: run.options.untilMs, events: 1 } }));
+    const until = { timeMs: run.options.untilMs, events: 1 };
+    return capturePrints(() => failure.isIn(replay(run, { until }))).value;
   } catch {
     return false; // the predicate needs a longer run
   }

@@ -6,7 +6,7 @@ import {
   simulate,
   type SimulateOptions,
 } from "@lightcone/simulation";
-import { type Tagged } from "@lightcone/simulation/parts";
+import { capturePrints, type Tagged } from "@lightcone/simulation/parts";
 import type { Failure } from "./failure.ts";
 import { isSmaller, type Size, sizeOf } from "./size.ts";
 
@@ -113,7 +113,7 @@ export class Search {
    */
   private run(options: SimulateOptions): Run | null {
     const { meter } = this.bounds;
-    const { protocol } = this.current;
+    const protocol = this.current.protocol as unknown as Protocol<unknown, Tagged, string>;
     let refusal: { readonly error: unknown } | null = null;
     const watched: Meter | undefined = meter
       ? {
@@ -128,7 +128,7 @@ export class Search {
         }
       : undefined;
     try {
-      return simulate(protocol as unknown as Protocol<unknown, Tagged, string>, options, watched);
+      return capturePrints(() => simulate(protocol, options, watched)).value;
     } catch (error) {
       if (refusal !== null) throw error; // the host ended the search; this is not the fault of the candidate
       return null;

@@ -9,7 +9,7 @@ import type { FullScenario } from "./options.ts";
 import { noProgressIn, type Problem, problemIn, type Rules, unsafeIn } from "./problem.ts";
 import { impurityIn } from "./purity.ts";
 import { smallest } from "./smallest.ts";
-import { type Trial, trialOf } from "./trial.ts";
+import { type Trial, trialOf, withAddedFaults } from "./trial.ts";
 
 /** Tries the seeds of a scenario until one fails. */
 export function runScenario(
@@ -94,7 +94,7 @@ function watched(
 function originOfScenario(protocol: AnyProtocol, rules: Rules): Origin {
   const later = { ...rules, meter: null };
   const find = (run: Run) => {
-    const trial = trialOf(rules.scenario, run.options.seed, player(protocol));
+    const trial = withAddedFaults(trialOf(rules.scenario, run.options.seed, player(protocol)), run);
     if (run.violations.length > 0) replay(run); // the sentences of invariants are about the latest run
     const isShrunk = run.options.maxEvents < trial.options.until.events;
     return isShrunk

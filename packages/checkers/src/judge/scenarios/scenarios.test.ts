@@ -1,4 +1,4 @@
-import { closedLoop, crash, effects, isolate, optionsOf, simulate } from "@lightcone/simulation";
+import { closedLoop, crash, effects, isolate, optionsOf, pause, simulate } from "@lightcone/simulation";
 import { originOf } from "@lightcone/simulation/parts";
 import { describe, expect, it } from "vitest";
 import { counter } from "../../specifications/counter.ts";
@@ -29,6 +29,13 @@ describe("testService", () => {
       "In 1 run.",
       "In 10 runs.",
     ]);
+  });
+
+  it("gives a service time to recover from a fault that the debugger adds", () => {
+    const { rerun, wrong } = originOf(testService(tally, { ...usual, seeds: 1, harsh: [] }).findings[0]);
+    const after = (fault) => wrong(simulate(tally, { ...optionsOf(rerun(1)), faults: [fault] }));
+    expect(after(pause("A", { atMs: 100, forMs: 2_500 }))).toBeNull();
+    expect(after(crash("A", { atMs: 100 }))).toContain("No new fault happens after 100 ms.");
   });
 
   it("stops at a wrong history, and tells the restart that caused it", () => {

@@ -83,7 +83,17 @@ function varied(
   return { options, scripted, calmAtMs, recoverMs };
 }
 
+/** The trial of a run to which a debugger may have added faults. The service gets its time to recover from them too. */
+export function withAddedFaults(trial: Trial, run: Run): Trial {
+  const planned = new Set(trial.options.faults?.map((fault) => JSON.stringify(fault)));
+  const ends = run.trace.strikes
+    .filter(({ fault }) => !planned.has(JSON.stringify(fault)))
+    .map(({ fault, at }) => Math.ceil(at / 1000 + durationOf(fault)));
+  return { ...trial, calmAtMs: Math.max(trial.calmAtMs, ...ends) };
+}
+
+const durationOf = (fault: Fault): number => ("forMs" in fault ? (fault.forMs ?? 0) : 0);
+
 /** A fault without a fixed time is expected within the usual period of faults. */
 const endOf = (fault: Fault): number =>
-  ("on" in fault && "atMs" in fault.on ? fault.on.atMs : usualCalmAtMs) +
-  ("forMs" in fault ? (fault.forMs ?? 0) : 0);
+  ("on" in fault && "atMs" in fault.on ? fault.on.atMs : usualCalmAtMs) + durationOf(fault);
