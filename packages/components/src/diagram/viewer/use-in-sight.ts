@@ -12,7 +12,8 @@ export function useInSight(viewer: RefObject<HTMLElement | null>): (what: "curso
   useEffect(() => {
     const cursor = wanted && viewer.current!.querySelector(".lc-cursor");
     if (!cursor) return;
-    if (wanted.what === "cursor") return cursor.scrollIntoView({ block: "nearest", inline: "nearest" });
+    // Newer browsers return a promise, which React would call as the cleanup.
+    if (wanted.what === "cursor") return void cursor.scrollIntoView({ block: "nearest", inline: "nearest" });
     const panel = viewer.current!.querySelector(".lc-moment-panel")?.getBoundingClientRect();
     if (panel === undefined || panel.top + Math.min(panel.height, enough) <= innerHeight) return;
     const top = Math.min(panel.bottom - innerHeight, cursor.getBoundingClientRect().top - margin);
