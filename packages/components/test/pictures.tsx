@@ -51,6 +51,7 @@ function Failing() {
 
 const pictures = {
   failing: <Failing />,
+  violated: <SpaceTime execution={{ ...greeting, violations: [{ property: "all is well", event: 3 }] }} />,
   followed: (
     <OpeningContext value={{ event: 3, failure: null, request: "c1-1" }}>
       <SpaceTime execution={requested} />

@@ -7,6 +7,7 @@ import { ShownByContext } from "../diagram/context.ts";
 import { EarlierSeed } from "../diagram/debug/earlier-seed.tsx";
 import { EvidencePicture, ShowEvidence } from "../diagram/debug/evidence.tsx";
 import { countOfFailures, type Finding, type Judgment } from "../notebook/judgment.ts";
+import { StatePaneContext } from "../workbench/state-pane.tsx";
 import { readPrints, readThrown } from "./finding-details.ts";
 
 type ChecklistProps = {
@@ -34,36 +35,39 @@ export function Checklist({ judgment: { findings }, result, cell }: ChecklistPro
   const drawable = findings.filter((one) => !one.passes && one.shows !== null);
   const shown = drawable.find(({ id }) => id === chosen) ?? drawable[0];
   const firstFailure = findings.find(({ passes }) => !passes);
+  // A pane is too low for all checks, so its failures and their evidence come first.
+  const isInPane = useContext(StatePaneContext) !== null;
+  const others = isInPane && firstFailure ? findings.filter(({ passes, skipped }) => passes || skipped) : [];
+  const listOf = (listed: readonly Finding[]) => (
+    <ul className="lc-findings">
+      {listed.map((finding, place) => {
+        const isRepeat =
+          finding.thrown !== undefined && findings.find(({ says }) => says === finding.says) !== finding;
+        return (
+          <FindingLine key={place} {...finding} says={isRepeat ? "It throws the same error." : finding.says}>
+            {finding.thrown !== undefined && (!isRepeat || finding === shown) && (
+              <Exception {...readThrown(finding.thrown)} cell={cell} />
+            )}
+            {finding.prints !== undefined && !drawable.includes(finding) && (
+              <details className="lc-more-help" open={finding === firstFailure}>
+                <summary>Prints</summary>
+                <RunPrints title="Printed during this check" {...readPrints(finding.prints)} />
+              </details>
+            )}
+            {drawable.length > 1 && drawable.includes(finding) && (
+              <ShowEvidence finding={finding} isShown={finding === shown} onShow={choose} />
+            )}
+          </FindingLine>
+        );
+      })}
+    </ul>
+  );
   return (
     <>
-      <ul className="lc-findings">
-        {findings.map((finding, place) => {
-          const isRepeat =
-            finding.thrown !== undefined && findings.find(({ says }) => says === finding.says) !== finding;
-          return (
-            <FindingLine
-              key={place}
-              {...finding}
-              says={isRepeat ? "It throws the same error." : finding.says}
-            >
-              {finding.thrown !== undefined && (!isRepeat || finding === shown) && (
-                <Exception {...readThrown(finding.thrown)} cell={cell} />
-              )}
-              {finding.prints !== undefined && !drawable.includes(finding) && (
-                <details className="lc-more-help" open={finding === firstFailure}>
-                  <summary>Prints</summary>
-                  <RunPrints title="Printed during this check" {...readPrints(finding.prints)} />
-                </details>
-              )}
-              {drawable.length > 1 && drawable.includes(finding) && (
-                <ShowEvidence finding={finding} isShown={finding === shown} onShow={choose} />
-              )}
-            </FindingLine>
-          );
-        })}
-      </ul>
+      {listOf(findings.filter((one) => !others.includes(one)))}
       {shown !== undefined && <Evidence key={shown.id} finding={shown} />}
       <EarlierSeed findings={findings} result={result} />
+      {others.length > 0 && listOf(others)}
     </>
   );
 }

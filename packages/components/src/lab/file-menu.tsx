@@ -12,7 +12,7 @@ import { HandIn } from "./hand-in.tsx";
 import { answerIn, type LabData } from "./lab.ts";
 
 /** Moves the answer between the page and files. */
-export function FileMenu({ lab }: { readonly lab: LabData }) {
+export function FileMenu({ lab, isChecking }: { readonly lab: LabData; readonly isChecking: boolean }) {
   const { session, state } = useNotebook(null);
   const { savedWork } = session;
   const downloads = useDownloads();
@@ -20,6 +20,11 @@ export function FileMenu({ lab }: { readonly lab: LabData }) {
   const code = useRef<HTMLInputElement>(null);
   const work = useRef<HTMLInputElement>(null);
   const [panel, setPanel] = useState<ReactNode>(null);
+  const [wasChecking, setWasChecking] = useState(isChecking);
+  if (wasChecking !== isChecking) {
+    setWasChecking(isChecking);
+    if (isChecking) setPanel(null); // it would cover the result
+  }
   function close() {
     setPanel(null);
     root.current!.querySelector("button")!.focus();

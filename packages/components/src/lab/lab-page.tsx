@@ -82,7 +82,7 @@ function LabWorkbench({ lab, session }: { readonly lab: LabData; readonly sessio
       <span className="lc-progress" data-done={stages.every(({ id }) => state.done[id])}>
         {stages.filter(({ id }) => state.done[id]).length} of {stages.length} passed
       </span>
-      <FileMenu lab={lab} />
+      <FileMenu lab={lab} isChecking={check?.isRunning ?? false} />
     </div>
   );
   return (

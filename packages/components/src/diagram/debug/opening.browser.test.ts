@@ -23,3 +23,16 @@ test("a viewer that throws leaves the page alone, and the next run is drawn", as
   await page.locator(".lc-cursor").waitFor({ state: "attached" });
   expect(await page.getByText(words.cannotDraw).count()).toBe(0);
 });
+
+test("a picture can scroll to its violation twice", async ({ onTestFinished }) => {
+  const stage = await setStage(theme, "pictures.tsx");
+  onTestFinished(() => stage.close());
+  const page = await (await stage.reader({})).newPage();
+  // Only newer browsers return a promise.
+  await page.addInitScript("Element.prototype.scrollIntoView = async () => {};");
+  await page.goto("/?what=violated");
+  await page.getByRole("button", { name: "Go to the violation" }).click();
+  await page.locator(".lc-cursor").waitFor({ state: "attached" });
+  await page.getByRole("button", { name: "Go to the violation" }).click();
+  expect(await page.locator(".lc-cursor").count()).toBe(1);
+});
