@@ -1,4 +1,13 @@
-import { asynchronous, defineProtocol, effects, simulate, systemModel } from "@lightcone/simulation";
+import {
+  asynchronous,
+  crash,
+  crashStop,
+  defineProtocol,
+  effects,
+  simulate,
+  synchronous,
+  systemModel,
+} from "@lightcone/simulation";
 import { failurePictureOf } from "@lightcone/simulation/parts";
 import { expect, it } from "vitest";
 import { causesOf } from "./causes.ts";
@@ -32,3 +41,30 @@ it.each([900, 9_000])(
     ]);
   },
 );
+
+it("the failing node's last change is a cause, even if messages and faults could fill the list", () => {
+  const pass = (to: string, hops: number) => broadcast([to], { type: "Token", hops });
+  const late = defineProtocol({
+    name: "late",
+    init: ({ self }) => [
+      { term: 1, leads: false },
+      tick,
+      ...(self === "A" ? [setTimer("begin", { afterMs: 20 })] : []),
+    ],
+    onMessage: {
+      Token: (state, { hops }, { from }) => [
+        { ...state, leads: state.leads || hops === 1 || hops === 6 },
+        ...(hops < 6 ? pass(from, hops + 1) : []),
+      ],
+    },
+    onTimer: { tick: (state) => [{ ...state, term: 2 }], begin: (state) => [state, ...pass("B", 1)] },
+    always: { "one leader": (nodes) => nodes.filter(({ state }) => state.leads).length < 2 },
+  });
+  const model = systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 2 }) });
+  const faults = ["C", "D"].map((node) => crash(node, { atMs: 5 }));
+  const texts = causesOf(failurePictureOf(simulate(late, { nodes: 4, model, faults }))).map(
+    ({ text }) => text,
+  );
+  expect(texts).toHaveLength(8);
+  expect(texts).toContain(`At 10 ms A's timer "tick" fires: term 1 → 2.`);
+});

@@ -37,7 +37,10 @@ export function causesOf(
   }
   const faults = [...outages.values()].sort((a, b) => b - a).slice(0, 2);
   const cuts = latestCut(execution, failing);
-  const chosen = [...new Set([...direct, ...faults, ...earlierChanges(execution, direct)])]
+  // A late message explains nothing without the change that its receiver has made in the meantime.
+  const [ownChange = failing] = earlierChanges(execution, [failing]);
+  const essential = [...chain.slice(0, 2), ownChange, rival ?? failing, ...faults];
+  const chosen = [...new Set([...essential, ...direct, ...earlierChanges(execution, direct)])]
     .slice(0, most - cuts.length)
     .map((event) => ({ event, text: `At ${ms(events[event]!.at)} ${eventWords(execution, event)}.` }));
   return [...cuts, ...chosen].sort((a, b) => a.event - b.event);
