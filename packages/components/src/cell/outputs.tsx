@@ -1,5 +1,11 @@
 import { useContext, useMemo, type ReactNode } from "react";
-import { AskPictureContext, AskRunContext, PictureIndexContext, type AskRun } from "../diagram/context.ts";
+import {
+  AskPictureContext,
+  AskRunContext,
+  IsOfErrorContext,
+  PictureIndexContext,
+  type AskRun,
+} from "../diagram/context.ts";
 import { ShownView } from "../diagram/shown/shown-view.tsx";
 import { SpaceTime } from "../diagram/space-time.tsx";
 import { countOfFailures, readJudgment } from "../notebook/judgment.ts";
@@ -68,12 +74,12 @@ function Single({ output, number }: SingleProps) {
       return <Value text={output.text} />;
     case "shown":
       return (
-        <>
+        <IsOfErrorContext value={output.isOfError === true}>
           {output.prints && (
             <RunPrints title="Printed in this run" lines={ownLines(output)} omitted={output.prints.omitted} />
           )}
           <Picture shown={output.shown} caption={output.caption} number={number} />
-        </>
+        </IsOfErrorContext>
       );
   }
 }

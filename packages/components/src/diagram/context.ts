@@ -39,3 +39,6 @@ export const KeptFaultsContext = createContext<{
 
 /** Whether the picture shows a run that the cell's code does not name, such as one seed of a sweep. */
 export const IsInnerRunContext = createContext(false);
+
+/** Whether the picture explains the exception that ended its cell. */
+export const IsOfErrorContext = createContext(false);

@@ -1,5 +1,6 @@
 import { causesOf, type Execution, firstFailure, indexIn } from "@lightcone/diagrams/executions";
-import { useMemo, useState } from "react";
+import { useContext, useMemo, useState } from "react";
+import { IsOfErrorContext } from "../context.ts";
 import type { Debugging } from "../debug/debug-context.ts";
 
 export type FailureBarProps = {
@@ -13,6 +14,7 @@ export type FailureBarProps = {
 /** Says what is wrong with a run, and leads there. The causes appear once the reader has asked for the violation. */
 export function FailureBar({ execution, debugging, selected, onGo }: FailureBarProps) {
   const [wasAsked, setAsked] = useState(false);
+  const isOfError = useContext(IsOfErrorContext);
   const opening = debugging?.opening ?? null;
   const failure = opening?.failure ?? firstFailure(execution);
   const event = failure && indexIn(execution, failure.event);
@@ -42,7 +44,7 @@ export function FailureBar({ execution, debugging, selected, onGo }: FailureBarP
         <button type="button" className="lc-button" disabled={onGo === undefined} onClick={go}>
           Go to the violation
         </button>
-        {isOpen && debugging?.actions}
+        {(isOpen || isOfError) && debugging?.actions}
         <span aria-live="polite">{debugging?.status}</span>
       </div>
       {causes.length > 0 && (

@@ -5,10 +5,13 @@ const [margin, enough] = [64, 120];
 
 /**
  * Returns a function that scrolls the page after the next render: to the time cursor, or down to the panel of the
- * selected event as far as the cursor stays in sight.
+ * selected event as far as the cursor stays in sight. `startsAtPanel` does the latter after the first render.
  */
-export function useInSight(viewer: RefObject<HTMLElement | null>): (what: "cursor" | "panel") => void {
-  const [wanted, want] = useState<{ readonly what: string } | null>(null);
+export function useInSight(
+  viewer: RefObject<HTMLElement | null>,
+  startsAtPanel: boolean,
+): (what: "cursor" | "panel") => void {
+  const [wanted, want] = useState<{ readonly what: string } | null>(startsAtPanel ? { what: "panel" } : null);
   useEffect(() => {
     const cursor = wanted && viewer.current!.querySelector(".lc-cursor");
     if (!cursor) return;

@@ -109,7 +109,8 @@ export function Viewer({
     go(momentAfter(layout, event), message);
   };
   const root = useRef<HTMLDivElement>(null);
-  const bringIntoSight = useInSight(root);
+  const isStillAtClick = clicked !== null && (clicked === focused || clicked === hovered);
+  const bringIntoSight = useInSight(root, isStillAtClick && orientation === "horizontal");
   const show = (event: number) => {
     goTo(event);
     setTold(sentence(execution, event));
