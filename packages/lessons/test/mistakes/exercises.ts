@@ -160,7 +160,7 @@ export const exercises: readonly Mistake[] = [
     broken: exercise({}, task.replace("title", "titel")),
     fixed: exercise({}),
     message:
-      "7:21 `Exercise` has no attribute `titel` — Did you mean `title`? Possible names are id, title, seed, budget, formerIds and graded.",
+      "7:21 `Exercise` has no attribute `titel` — Did you mean `title`? Possible names are id, title, seed, budget, formerIds, imports and graded.",
   },
   {
     name: "an exercise without an id",
