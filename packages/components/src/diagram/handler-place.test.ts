@@ -44,3 +44,9 @@ test("takes the last of several protocols in a cell, and accepts incomplete code
   expect(placeOfHandler(two, ["onTimer", "t"])).toEqual({ line: 2, column: 24 });
   expect(placeOfHandler("onTimer: { t(", ["onTimer", "t"])).toEqual({ line: 1, column: 12 });
 });
+
+test("finds the handler of a choice, and a whole record", () => {
+  const coin = "({ onChoice: { toss() {} } })";
+  expect(placeOfHandler(coin, ["onChoice", "toss"])).toEqual({ line: 1, column: 16 });
+  expect(placeOfHandler(coin, ["onChoice"])).toEqual({ line: 1, column: 4 });
+});

@@ -10,7 +10,9 @@ type Named = Place & { readonly name: string };
  * the one that the cell runs.
  */
 export function placeOfHandler(source: string, handler: Handler): Place | null {
-  const found = handlersIn(withoutText(source)).findLast(({ name }) => name === handler.join("."));
+  const code = withoutText(source);
+  const keys = handler.length === 1 ? keysIn(code) : handlersIn(code);
+  const found = keys.findLast(({ name, at }) => name === handler.join(".") && isInRecord(code, at));
   return found === undefined ? null : placeAt(source, found.at);
 }
 
@@ -36,7 +38,7 @@ export function outlineOf(source: string): Named[] {
 function handlersIn(code: string): Key[] {
   return keysIn(code).flatMap((key) => {
     if (["init", "onRestart", "onRequest"].includes(key.name)) return isInRecord(code, key.at) ? [key] : [];
-    const start = ["onMessage", "onTimer"].includes(key.name) ? recordAt(code, key) : null;
+    const start = ["onMessage", "onTimer", "onChoice"].includes(key.name) ? recordAt(code, key) : null;
     if (start === null) return [];
     return keysIn(outermost(code, start)).map(({ name, at }) => ({
       name: `${key.name}.${name}`,
