@@ -6,7 +6,9 @@ const lessons = new URL("../../../content/lessons/", import.meta.url);
 
 function executionsIn(data: unknown): Execution[] {
   if (typeof data !== "object" || data === null) return [];
-  return "envelopes" in data && "fingerprint" in data ? [readExecution(data)!] : Object.values(data).flatMap(executionsIn);
+  return "envelopes" in data && "fingerprint" in data
+    ? [readExecution(data)!]
+    : Object.values(data).flatMap(executionsIn);
 }
 
 const pictures = readdirSync(lessons, { recursive: true, encoding: "utf8" })

@@ -13,12 +13,10 @@ export function labTypeProblems(lab: Lab, { course, cache }: GradingContext): re
   const sources = [
     lab.start,
     ...lab.solutions,
-    ...lab.stages
-      .slice(0, -1)
-      .map(({ number, reference }) => ({
-        file: `${lab.folder}(version of stage ${number}).ts`,
-        text: reference,
-      })),
+    ...lab.stages.slice(0, -1).map(({ number, reference }) => ({
+      file: `${lab.folder}(version of stage ${number}).ts`,
+      text: reference,
+    })),
     ...Object.entries(lab.tests.files).map(([path, text]) => ({ file: lab.folder + path, text })),
   ];
   const modules = sources.map(({ file, text }) => ({

@@ -34,6 +34,8 @@ export const checks = (answer: Answer) =>
       sentence: "the new owner changes its leader during a move",
       ...move,
       deposes: "B",
+      // B has adopted the configuration before the shards get through.
+      faults: [partition({ from: a, to: b }, { atMs: 1_100, forMs: 310 })],
       seeds: 5,
     },
     "late-copies": {
