@@ -68,3 +68,15 @@ it("the failing node's last change is a cause, even if messages and faults could
   expect(texts).toHaveLength(8);
   expect(texts).toContain(`At 10 ms A's timer "tick" fires: term 1 → 2.`);
 });
+
+it("a client's timeout comes with the latest steps of the servers", () => {
+  const model = systemModel({ timing: synchronous({ deltaMs: 5 }) });
+  const run = simulate(usurpers(900), { nodes: 3, model, until: { timeMs: 100 } });
+  const execution = { ...failurePictureOf(run), clients: 1 };
+  const timeout = execution.events.findLastIndex(({ node, kind }) => node === 2 && kind === "timer");
+  const text = causesOf(execution, timeout)
+    .map((cause) => cause.text)
+    .join("\n");
+  expect(text).toMatch(/A receives Beat.* from B/);
+  expect(text).not.toContain("from C");
+});

@@ -40,7 +40,10 @@ export function causesOf(
   // A late message explains nothing without the change that its receiver has made in the meantime.
   const [ownChange = failing] = earlierChanges(execution, [failing]);
   const essential = [...chain.slice(0, 2), ownChange, rival ?? failing, ...faults];
-  const chosen = [...new Set([...essential, ...direct, ...earlierChanges(execution, direct)])]
+  const background = direct.some((event) => isServer(execution, event))
+    ? earlierChanges(execution, direct)
+    : latestSteps(execution, failing);
+  const chosen = [...new Set([...essential, ...direct, ...background])]
     .slice(0, most - cuts.length)
     .map((event) => ({ event, text: `At ${ms(events[event]!.at)} ${eventWords(execution, event)}.` }));
   return [...cuts, ...chosen].sort((a, b) => a.event - b.event);
@@ -72,6 +75,19 @@ function rivalOf(execution: Execution, event: number): number | null {
     if (score > best.score) best = { event: i, score };
   }
   return best.event;
+}
+
+/** What the servers last did among themselves, which is all there is to see if a client waits in vain. */
+function latestSteps(execution: Execution, failing: number): number[] {
+  const { events } = execution;
+  const latest = new Map<string, number>();
+  for (let i = 0; i < failing; i++) {
+    const { node, kind } = events[i]!;
+    const isStep = kind === "message" || kind === "timer";
+    if (isStep && triggersOf(execution, i, 2).every((event) => isServer(execution, event)))
+      latest.set(`${node} ${kind}`, i);
+  }
+  return [...latest.values()].sort((a, b) => b - a);
 }
 
 /** The latest changes of the servers before these events, the nearest first. */

@@ -147,7 +147,7 @@ function boxAt(log: Held<LogView>, index: number, differs: boolean): Markup {
 function conflictSentence(logs: Logs, index: number): string {
   const holders = logs.filter(({ part }) => entryAt(part, index) !== null);
   const firm = holders.find(({ part }) => isCommitted(part, index));
-  if (firm === undefined) return `The logs first differ at index ${index}.`;
+  if (firm === undefined) return `The first conflicting entries are at index ${index}.`;
   const others = holders.filter(({ part }) => !areEqual(entryAt(part, index), entryAt(firm.part, index)));
   const names = list(others.map(({ row }) => row.name));
   return `${firm.row.name} has committed entry ${index}, but ${names} ${others.length === 1 ? "has" : "have"} a different one.`;

@@ -82,10 +82,12 @@ function illegalHistoryIn(
   const { why, blocking } = verdict.evidence;
   const dirty = run.history.some(({ kind }) => kind === "fail") ? dirtyRead(run.history) : null;
   const anomaly = dirty ? `This is a dirty read: ${dirty.sentence}.` : appendAnomaly(run.history, blocking);
+  // The description of a call may leave out a null result.
+  const result = blocking.result === null ? " It returned null." : "";
   return {
     kind: "safety",
     reason: "not linearizable",
-    says: `The history is not linearizable. ${anomaly ?? why}`,
+    says: `The history is not linearizable. ${anomaly ?? why + result}`,
     event: () => latestEvent(run, { client: blocking.client, at: blocking.returnedAt ?? Infinity }),
   };
 }

@@ -48,6 +48,11 @@ describe("testService", () => {
     expect(judgmentText(judgment)).toContain("A restarts after a crash: sum 1 → 0");
   });
 
+  it("says so if the wrong result is null", () => {
+    const empty = { ...tally, onRequest: (state, { id }) => [state, reply(id, null)] };
+    expect(failureOf(empty).says).toContain("It returned null.");
+  });
+
   it("shrinks missing progress to a run that a correct service passes", () => {
     const stuck = {
       ...tally,
