@@ -18,6 +18,7 @@ import { most } from "../measures.ts";
 import { OnSelectContext } from "../selection.ts";
 import { Stage } from "../stage.tsx";
 import { Dense } from "./dense.tsx";
+import { DetailsButton } from "./details-button.tsx";
 import { Faults, MissingAssumptions, Stopped } from "./faults.tsx";
 import { FailureBar } from "./failure-bar.tsx";
 import { FieldChanges } from "./field-changes.tsx";
@@ -186,7 +187,15 @@ export function Viewer({
           <Followed {...following} />
           <OtherParts execution={execution} open={open} />
         </div>
-        <StatePane selection={moment?.event ?? null} controls={<StepButtons />}>
+        <StatePane
+          selection={moment?.event ?? null}
+          controls={
+            <>
+              <StepButtons />
+              {moment !== null && <DetailsButton />}
+            </>
+          }
+        >
           <div className="lc-viewer-state">
             <World layout={layout} event={moment?.event ?? null} />
             {moment !== null && (
