@@ -100,3 +100,18 @@ test("an instructor finds the syllabus, its homework and the chapters of a textb
   const chapter = page.locator(".chapters > div").filter({ hasText: "2 Timing" });
   await expect(chapter.getByRole("link")).toHaveAttribute("href", "/lessons/system-models/");
 });
+
+test("a click before the picture's code has loaded brings the event's panel into view", async ({
+  course,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await course.open("");
+  await expect(page.locator(".opening").getByRole("radio").first()).toBeEnabled();
+  let arrive = () => {};
+  const arrived = new Promise<void>((resolve) => (arrive = resolve));
+  await page.route("**/*.js", (route) => arrived.then(() => route.continue()));
+  await page.locator(".lc-still [data-event]:visible").first().click();
+  arrive();
+  await expect(page.locator(".lc-moment-head")).toBeInViewport();
+});

@@ -58,6 +58,7 @@ test.describe("at 1280 × 800", () => {
     await expect(workbench.getByText('Import lossy from "lightcone/simulation"').first()).toBeVisible();
     await page.keyboard.press("Enter");
     await expect(workbench.locator(".squiggly-error")).toHaveCount(0);
+    await page.keyboard.press("PageUp"); // the editor renders only the lines in view
 
     await page.keyboard.press("Escape");
     await expect(button(workbench, "Run")).toBeFocused();
