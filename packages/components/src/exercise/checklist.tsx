@@ -92,14 +92,17 @@ const FindingLine = ({ check, passes, skipped, says, children }: PropsWithChildr
 );
 
 function Evidence({ finding }: { readonly finding: Finding }) {
-  const { check, shows } = finding;
+  const { check, seed, shows } = finding;
   const id = useId();
   const prints = readPrints(finding.prints);
   const lines = linesOf(prints, shows?.data);
   const title = lines[0]?.event === undefined ? "Printed during this check" : "Printed in this run";
   return (
     <div className="lc-evidence" role="group" aria-labelledby={id}>
-      <p id={id}>Smallest failing execution found: {check}</p>
+      <p id={id}>
+        Smallest failing execution found: {check}
+        {seed !== undefined && ` (from seed ${seed})`}
+      </p>
       {lines.length > 0 && <RunPrints title={title} lines={lines} omitted={prints.omitted} />}
       <PrintedLinesContext value={lines}>
         <EvidencePicture finding={finding} />

@@ -17,6 +17,9 @@ export function PassingRun({ cell, run }: { readonly cell: string; readonly run:
   if (findings.length === 0) return null;
   return (
     <div>
+      <p className="lc-remark">
+        You can also watch a run of a check that passes. After an edit, check your code first.
+      </p>
       <form
         className="lc-lab-watch"
         onSubmit={(event) => {
