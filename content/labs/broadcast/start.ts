@@ -3,7 +3,7 @@ import { defineProtocol, effects } from "lightcone/simulation";
 type Operation = { f: "broadcast"; value: number } | { f: "read" };
 
 // Everything that one node remembers, as plain data: objects and arrays, but no Map, Set or undefined.
-type State = {};
+type State = object;
 // The messages between nodes. For example: { type: "Ping"; count: number } | { type: "Pong" }
 type Message = never;
 // The names of the timers. For example: "morning" | "evening"

@@ -10,7 +10,7 @@ type Timer = never;
 
 const { send, reply, redirect, setTimer } = effects<Message, Timer>();
 
-type ViewService = {};
+type ViewService = object;
 
 export const viewService = defineRole<ViewService, Message, Timer>({
   name: "view service",
@@ -23,7 +23,7 @@ export function currentView(state: ViewService): View {
   return { number: 0, primary: null, backup: null };
 }
 
-type Server = {};
+type Server = object;
 
 export const server = defineRole<Server, Message, Timer>({
   name: "server",

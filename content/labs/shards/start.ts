@@ -21,7 +21,7 @@ type Timer = never;
 
 const { send, reply, setTimer, cancelTimer } = effects<Message, Timer>();
 
-type Group = {};
+type Group = object;
 
 export const group = defineRole<Group, Message, Timer>({
   name: "group",
@@ -34,7 +34,7 @@ export function facts(state: Group): Facts {
   return { configuration: 0, serving: [] };
 }
 
-type Client = {};
+type Client = object;
 
 export const client = defineRole<Client, Message, Timer>({
   name: "client",

@@ -15,7 +15,7 @@ type Timer = never;
 
 const { send, reply, setTimer, cancelTimer, sync } = effects<Message, Timer>();
 
-type Server = {};
+type Server = object;
 
 export const server = defineRole<Server, Message, Timer>({
   name: "server",
@@ -23,7 +23,7 @@ export const server = defineRole<Server, Message, Timer>({
   onMessage: {},
 });
 
-type Client = {};
+type Client = object;
 
 export const client = defineRole<Client, Message, Timer>({
   name: "client",
@@ -36,7 +36,7 @@ export const client = defineRole<Client, Message, Timer>({
   onTimer: {},
 });
 
-type Lock = {};
+type Lock = object;
 
 export const lock = defineRole<Lock, Message, Timer>({
   name: "lock",

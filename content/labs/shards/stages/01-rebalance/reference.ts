@@ -1,11 +1,5 @@
-import { defineRole, effects } from "lightcone/simulation";
-import {
-  type Configuration,
-  type Facts,
-  type Operation,
-  shardOf,
-  type SuppliedMessage,
-} from "./supplied/cluster.ts";
+import { defineRole } from "lightcone/simulation";
+import { type Facts, type SuppliedMessage } from "./supplied/cluster.ts";
 
 export function rebalance(owners: string[], groups: string[]): string[] {
   const load = (name: string) => owners.filter((owner) => owner === name).length;
@@ -25,9 +19,9 @@ type Message = SuppliedMessage<Command>;
 // The names of your timers. For example: "morning" | "evening"
 type Timer = never;
 
-const { send, reply, setTimer, cancelTimer } = effects<Message, Timer>();
+// Import `effects`, and get `send`, `reply` and `setTimer` from `effects<Message, Timer>()`.
 
-type Group = {};
+type Group = object;
 
 export const group = defineRole<Group, Message, Timer>({
   name: "group",
@@ -36,17 +30,16 @@ export const group = defineRole<Group, Message, Timer>({
   onTimer: {},
 });
 
-export function facts(state: Group): Facts {
+export function facts(_state: Group): Facts {
   return { configuration: 0, serving: [] };
 }
 
-type Client = {};
+type Client = object;
 
 export const client = defineRole<Client, Message, Timer>({
   name: "client",
   init: () => [{}],
-  onRequest(state, request) {
-    const operation = request.operation as Operation;
+  onRequest(state, _request) {
     return [state];
   },
   onMessage: {},
