@@ -68,10 +68,25 @@ export const layers = {
     platform: "node",
     imports: ["cell-library", "lessons", "sandbox"],
   },
+  processes: {
+    folder: "packages/processes",
+    platform: "node",
+    imports: ["diagrams", "checkers", "simulation"],
+    development: ["protocols"],
+  },
   cli: {
     folder: "packages/cli",
     platform: "node",
-    imports: ["authoring", "site-builder", "lessons", "notebook", "diagrams", "checkers", "simulation"],
+    imports: [
+      "authoring",
+      "processes",
+      "site-builder",
+      "lessons",
+      "notebook",
+      "diagrams",
+      "checkers",
+      "simulation",
+    ],
     development: ["protocols"],
   },
   site: {
