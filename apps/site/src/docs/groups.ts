@@ -33,6 +33,7 @@ export const guideGroups = [
       "writing-labs",
       "claims",
       "classes",
+      "grading",
       "themes-and-components",
       "modules-for-cells",
       "embedding",

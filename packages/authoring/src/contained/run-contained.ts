@@ -1,4 +1,4 @@
-/** Runs the code of students, so that it reaches neither the computer nor other answers. `docs/classes.md` has the limits. */
+/** Runs the code of students, so that it reaches neither the computer nor other answers. `docs/grading.md` has the limits. */
 import { availableParallelism } from "node:os";
 import type { RunRequest } from "@lightcone/runtime";
 import { z } from "zod";
