@@ -1,4 +1,4 @@
-import { type CourseLesson, textsOf } from "@lightcone/lessons";
+import { type CourseLesson, isError, textsOf } from "@lightcone/lessons";
 import type { LessonCommand } from "./commands.ts";
 import { hasClaims } from "./course-files.ts";
 import type { OpenContext } from "./examine.ts";
@@ -72,7 +72,7 @@ export async function checkOrRecord(
     if (isCheck && only !== "claims")
       for await (const [path, problems] of examineLabs(course.value, context)) {
         print(verdict(path, problems));
-        isSound &&= problems.length === 0;
+        isSound &&= !problems.some(isError);
       }
     const between = isCheck && only !== "claims" ? await problemsBetween(reader) : [];
     if (between.length > 0) print(verdict("the course as a whole", between));
@@ -82,7 +82,7 @@ export async function checkOrRecord(
         ? await claimProblems((text) => notes.push(text))
         : null;
     if (inClaims) print(verdict("claims", inClaims) + noted(notes));
-    isSound &&= between.length === 0 && (inClaims ?? []).length === 0;
+    isSound &&= !between.some(isError) && (inClaims ?? []).length === 0;
   }
   return isSound ? 0 : 1;
 
@@ -121,13 +121,23 @@ async function examineAll(
 const verdict = (name: string, problems: readonly Problem[]): string =>
   problems.length === 0
     ? `✓ ${name}\n`
-    : `✗ ${name}  ${counted(problems.length, "problem")}\n${report(problems)}`;
+    : `${problems.some(isError) ? "✗" : "✓"} ${name}  ${tally(problems)}\n${report(problems)}`;
+
+/** For example "1 problem, 2 warnings". */
+function tally(problems: readonly Problem[]): string {
+  const errors = problems.filter(isError).length;
+  return Object.entries({ problem: errors, warning: problems.length - errors })
+    .flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)))
+    .join(", ");
+}
 
 function progress({ slug }: CourseLesson, outcome: Outcome): string {
   if (!outcome.ok) return verdict(slug, outcome.problems);
   const events = outcome.results.reduce((sum, result) => sum + result.events, 0);
+  const { warnings = [] } = outcome;
+  const warned = warnings.length === 0 ? "" : `, ${tally(warnings)}`;
   const mutants = (outcome.mutated ?? []).map(formatMutants).join("");
-  return `✓ ${slug}  ${counted(outcome.results.length, "cell")}, ${counted(events, "event")}\n${noted(outcome.notes)}${mutants}`;
+  return `✓ ${slug}  ${counted(outcome.results.length, "cell")}, ${counted(events, "event")}${warned}\n${noted(outcome.notes)}${mutants}${report(warnings)}`;
 }
 
 const noted = (notes: readonly string[] = []) => notes.map((note) => `  note: ${note}\n`).join("");

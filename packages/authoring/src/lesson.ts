@@ -1,4 +1,4 @@
-import type { CourseLesson } from "@lightcone/lessons";
+import { isError, type CourseLesson } from "@lightcone/lessons";
 import { nameProblems } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
 import { driftOf } from "./drift.ts";
@@ -15,6 +15,7 @@ export type Outcome =
   | {
       readonly ok: true;
       readonly results: readonly CellResult[];
+      readonly warnings?: readonly Problem[];
       readonly notes?: readonly string[];
       readonly mutated?: readonly MutatedExercise[];
     }
@@ -33,7 +34,10 @@ export async function checkLesson(context: CheckContext, entry: CourseLesson): P
   if (!course.ok) return course;
   if (!references.ok) return references;
   if (!loaded.ok) return loaded;
-  const named = nameProblems(loaded.value, course.value, references.value);
+  const named = [
+    ...(loaded.value.warnings ?? []),
+    ...nameProblems(loaded.value, course.value, references.value),
+  ];
   const examined = await examine({ ...context, course: reader }, loaded.value, {
     judged: await readJudged(reader, loaded.value),
     thrown: await thrownAsDeclared(reader, loaded.value),
@@ -43,14 +47,16 @@ export async function checkLesson(context: CheckContext, entry: CourseLesson): P
     return { ok: false, problems: [...named, ...broken, ...examined.problems] };
   }
   const { lesson, results, judged } = examined;
-  const inText = [...named, ...lessonProblems(lesson, results, references.value)];
+  const inText = [...named, ...lessonProblems(lesson, results, references.value, course.value)];
   const drift = await driftOf(reader, lesson, results);
   const problems = [
     ...inText.sort((a, b) => a.line - b.line || a.column - b.column),
     ...drift.problems,
     ...(await judgedDrift(reader, lesson, judged)),
   ];
-  return problems.length > 0 ? { ok: false, problems } : { ...examined, notes: drift.notes };
+  return problems.some(isError)
+    ? { ok: false, problems }
+    : { ...examined, warnings: problems, notes: drift.notes };
 }
 
 /** Runs a lesson and, if nothing is wrong, records the outputs of its cells and the verdicts on its exercises. */

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { courseOptions } from "./course-options.ts";
 import type { Course, LessonProblem } from "./ir.ts";
 import { readJson } from "./json.ts";
 import { labName } from "./labs/names.ts";
@@ -133,6 +134,7 @@ const schema = z.strictObject(
     opening: lesson.nullable().default(null),
     parts: list(part, 'Write `"parts"`, a list of at least one part.'),
     paths: z.array(path, { error: 'Write `"paths"`, a list of paths through the course.' }).default([]),
+    ...courseOptions.shape,
     labs: labFolders.optional(),
     syllabus: syllabus.optional(),
     textbooks: list(textbook, 'Write `"textbooks"`, a list of at least one book or course.').optional(),

@@ -25,3 +25,4 @@ export { plantedBugs } from "./labs/bugs.ts";
 export { labNames } from "./labs/names.ts";
 export type { Lab, LabStage } from "./labs/types.ts";
 export { labSlug } from "@lightcone/notebook/exercises";
+export { isError } from "./problem.ts";

@@ -1,5 +1,6 @@
 /** The parsed lesson, which the site and the `course` command use instead of the MDX text. */
 import type { LessonComponents } from "./components/types.ts";
+import type { CourseOptions } from "./course-options.ts";
 import type { LessonExercise, LessonQuestion } from "./exercises/types.ts";
 import type { Tree } from "./tree.ts";
 
@@ -121,6 +122,8 @@ export type LessonIR = {
   /** Missing if the lesson imports no files. */
   readonly components?: LessonComponents;
   readonly numbers: readonly ProseNumber[];
+  /** The problems of its text that do not keep the page from being shown. */
+  readonly warnings?: readonly LessonProblem[];
   /** The MDX body, without front matter. */
   readonly body: string;
   /**
@@ -138,6 +141,8 @@ export type LessonProblem = {
   readonly message: string;
   /** What to do about it. */
   readonly hint: string;
+  /** A warning stops neither a check nor a build. Without it the problem is an error: a page would be broken or wrong. */
+  readonly severity?: "warning";
 };
 
 /** An entry of the table of contents. */
@@ -151,7 +156,7 @@ type CourseText = {
 };
 
 /** The table of contents, `content/course.json`. */
-export type Course = {
+export type Course = CourseOptions & {
   /** Browsers save the work of readers under this name. Courses without an id share their work on one host. */
   readonly id?: string | undefined;
   readonly title: string;

@@ -17,7 +17,7 @@ import type { Lab } from "./labs/types.ts";
 import { missingLesson } from "./missing-lesson.ts";
 import { parseLesson, type LessonReading } from "./parse-lesson.ts";
 import { placeNeeds } from "./order.ts";
-import type { Loaded } from "./problem.ts";
+import { isError, type Loaded } from "./problem.ts";
 import { readReferences, type References } from "./references.ts";
 import { readTheme, type Theme } from "./theme/read-theme.ts";
 
@@ -201,8 +201,8 @@ export async function loadWhole(reader: CourseReader, count = Infinity): Promise
     ...courseProblems(course, texts, references.value, reader.nameOf),
   ];
   // Lessons that share a component share its problems too.
-  const distinct = new Map(problems.map((problem) => [JSON.stringify(problem), problem]));
-  return problems.length > 0 || !theme.ok
+  const distinct = new Map(problems.filter(isError).map((problem) => [JSON.stringify(problem), problem]));
+  return distinct.size > 0 || !theme.ok
     ? { ok: false, problems: [...distinct.values()] }
     : {
         ok: true,

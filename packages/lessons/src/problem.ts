@@ -9,3 +9,7 @@ export type Loaded<T> =
 export function inFileOrder(problems: readonly LessonProblem[]): LessonProblem[] {
   return [...problems].sort((a, b) => a.line - b.line || a.column - b.column);
 }
+
+export const isError = ({ severity }: LessonProblem): boolean => severity !== "warning";
+
+export const asWarning = (problem: LessonProblem): LessonProblem => ({ ...problem, severity: "warning" });

@@ -1,19 +1,33 @@
-import type { LessonIR } from "@lightcone/lessons";
+import type { Course, LessonIR } from "@lightcone/lessons";
 import type { References } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
 import type { Problem } from "../problem.ts";
 import { numberProblems } from "./number-problems.ts";
 
 /**
- * The rules for a lesson's text that go beyond what the site needs: numbers have a source, and takeaways are at the end.
- * They apply to a saved notebook as soon as its author removes `notebook: true`.
+ * Where a lesson breaks the editorial rules that its course has switched on. They apply to a saved notebook as soon as its author
+ * removes `notebook: true`.
  */
-export const lessonProblems = (
+export function lessonProblems(
   lesson: LessonIR,
   results: readonly CellResult[],
   { claims }: References,
-): Problem[] =>
-  lesson.notebook === true ? [] : [...numberProblems(lesson, results, claims), ...takeawayProblems(lesson)];
+  { rules = {} }: Course,
+): Problem[] {
+  if (lesson.notebook === true) return [];
+  return [
+    ...(rules.numberSources ? numberProblems(lesson, results, claims) : []),
+    ...(rules.objectives ? objectiveProblems(lesson) : []),
+    ...(rules.takeaways ? takeawayProblems(lesson) : []),
+  ];
+}
+
+function objectiveProblems({ file, objectives }: LessonIR): Problem[] {
+  if (objectives.length > 0) return [];
+  const hint =
+    "In the front matter, write `objectives:` and under it one line `  - ...` for each thing that the reader will be able to do.";
+  return [{ file, line: 1, column: 1, message: "the lesson has no objectives", hint }];
+}
 
 function takeawayProblems({ file, body }: LessonIR): Problem[] {
   if (/^<Takeaways>/m.test(body)) return [];

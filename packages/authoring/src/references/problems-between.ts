@@ -18,7 +18,9 @@ export async function problemsBetween(reader: CourseReader): Promise<readonly Pr
     ...(theme.ok ? [] : theme.problems),
     ...courseProblems(course.value, texts, references.value, reader.nameOf),
     ...labProblems(course.value, labs, texts, reader.nameOf("course.json")),
-    ...(isComplete ? uncitedWorks(course.value, texts, references.value, reader.nameOf) : []),
+    ...(isComplete && course.value.rules?.unusedReferences
+      ? uncitedWorks(course.value, texts, references.value, reader.nameOf)
+      : []),
   ];
 }
 
