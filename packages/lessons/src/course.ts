@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { courseOptions } from "./course-options.ts";
+import { assignmentsSchema } from "./assignments/schema.ts";
 import type { Course, LessonProblem } from "./ir.ts";
 import { readJson } from "./json.ts";
 import { labName } from "./labs/names.ts";
@@ -74,6 +75,7 @@ const week = z.strictObject(
       .array(text(exercise).regex(/^[^/]+\/[^/]+$/, { error: exercise }), { error: exercise })
       .default([]),
     labs,
+    assignment: text('Write `"assignment"`, the id of an assignment.').optional(),
     paper: text('Write `"paper"`, the id of a work in the bibliography.').optional(),
     problems: list(writtenProblem, 'Write `"problems"`, a list of at least one written problem.').optional(),
     discussion: text('Write `"discussion"`, a question for the class.').optional(),
@@ -136,6 +138,7 @@ const schema = z.strictObject(
     paths: z.array(path, { error: 'Write `"paths"`, a list of paths through the course.' }).default([]),
     ...courseOptions.shape,
     labs: labFolders.optional(),
+    assignments: assignmentsSchema.optional(),
     syllabus: syllabus.optional(),
     textbooks: list(textbook, 'Write `"textbooks"`, a list of at least one book or course.').optional(),
     id: text(id).refine(isKebabCase, { error: id }).optional(),
@@ -188,6 +191,9 @@ export function readCourse(json: string, file: string): CourseReading {
   course.paths.forEach((each, p) => remember(each, (inside) => reading.locate(["paths", p, ...inside])));
   course.syllabus?.weeks.forEach((each, w) =>
     remember(each, (inside) => reading.locate(["syllabus", "weeks", w, ...inside])),
+  );
+  course.assignments?.forEach((each, a) =>
+    remember(each, (inside) => reading.locate(["assignments", a, ...inside])),
   );
   course.textbooks?.forEach((each, t) =>
     remember(each, (inside) => reading.locate(["textbooks", t, ...inside])),

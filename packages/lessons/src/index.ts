@@ -26,3 +26,4 @@ export { labNames } from "./labs/names.ts";
 export type { Lab, LabStage } from "./labs/types.ts";
 export { labSlug } from "@lightcone/notebook/exercises";
 export { isError } from "./problem.ts";
+export { tasksOf, type Task } from "./assignments/tasks.ts";

@@ -192,10 +192,25 @@ export type Course = CourseOptions & {
   }[];
   /** The folders of the labs, such as `labs/raft`. */
   readonly labs?: readonly string[] | undefined;
+  readonly assignments?: readonly Assignment[] | undefined;
   /** A plan for a term, week by week. */
   readonly syllabus?: { readonly summary: string; readonly weeks: readonly Week[] } | undefined;
   /** Books and other courses, with the lessons that fit each of their chapters. */
   readonly textbooks?: readonly Textbook[] | undefined;
+};
+
+/** Work with points that students hand in as one file. */
+export type Assignment = {
+  /** Permanent, because its address and its receipts contain it. */
+  readonly id: string;
+  readonly title: string;
+  readonly summary?: string | undefined;
+  /** Points by `SLUG/ID`. */
+  readonly exercises: Readonly<Record<string, number>>;
+  /** Points by `NAME/STAGE`, or by `NAME` if all stages share them equally. */
+  readonly labs: Readonly<Record<string, number>>;
+  /** Without it, the exercises and labs count as `graded`. */
+  readonly showSolutions?: boolean | undefined;
 };
 
 /** One week of a syllabus. */
@@ -206,6 +221,8 @@ export type Week = {
   readonly exercises: readonly string[];
   /** The labs to work on, each as `NAME`, or as `NAME/STAGE` with the id of the stage to reach. */
   readonly labs?: readonly string[] | undefined;
+  /** The id of an assignment whose tasks are homework too. */
+  readonly assignment?: string | undefined;
   /** The id of a work in the bibliography. */
   readonly paper?: string | undefined;
   /** Problems to answer in writing. The page folds their notes. */

@@ -22,6 +22,7 @@ import { readReferences, type References } from "./references.ts";
 import { readTheme, type Theme } from "./theme/read-theme.ts";
 
 export type { Asset } from "./assets.ts";
+export { loadTasks } from "./assignments/load-tasks.ts";
 export type { Bundle } from "./components/bundle.ts";
 export { standardColors } from "./theme/colors.ts";
 export type { Theme, ThemeFont } from "./theme/read-theme.ts";

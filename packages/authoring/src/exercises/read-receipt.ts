@@ -2,31 +2,55 @@ import type { PathLike } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { z } from "zod";
 import { encodingOf } from "@lightcone/lessons/load";
-import { receiptFormat, type Receipt, type Receipt1, type Receipt2 } from "@lightcone/notebook/exercises";
+import {
+  receiptFormat,
+  type Receipt,
+  type Receipt1,
+  type Receipt2,
+  type Receipt3,
+} from "@lightcone/notebook/exercises";
 
 /** A receipt contains one answer, so it normally has a few thousand bytes. */
 const mostBytes = 1_000_000;
 
 const downloadAgain = "Download the receipt again, below the exercise on its page.";
 
-const fields = {
-  format: z.literal(receiptFormat),
+const answer = {
   lesson: z.string(),
   exercise: z.string(),
   answer: z.string(),
-  cells: z.array(z.object({ id: z.string(), hash: z.string() })),
-  seed: z.number(),
-  budget: z.number(),
+  uses: z.record(z.string(), z.string()).optional(),
+};
+const common = {
+  format: z.literal(receiptFormat),
   packages: z.record(z.string(), z.string()),
   student: z.string().optional(),
   course: z.string().optional(),
   date: z.string().optional(),
 };
+const fields = {
+  ...answer,
+  cells: z.array(z.object({ id: z.string(), hash: z.string() })),
+  seed: z.number(),
+  budget: z.number(),
+  ...common,
+};
+const answers = z
+  .array(z.object(answer))
+  .refine((all) => new Set(all.map(({ lesson, exercise }) => `${lesson}/${exercise}`)).size === all.length, {
+    error: "one exercise has two answers",
+  });
 const schema = z.discriminatedUnion("version", [
   z.object({ ...fields, version: z.literal(1), fingerprint: z.string() }) satisfies z.ZodType<Receipt1>,
   z.object({ ...fields, version: z.literal(2), verdict: z.string() }) satisfies z.ZodType<Receipt2>,
+  z.object({
+    ...common,
+    version: z.literal(3),
+    assignment: z.string(),
+    answers,
+  }) satisfies z.ZodType<Receipt3>,
 ]);
-const newest = 2;
+const newest = 3;
 
 /** Reads the receipt in a file, or returns an error message with advice. */
 export async function readReceipt(path: PathLike): Promise<Receipt | string> {
@@ -34,8 +58,10 @@ export async function readReceipt(path: PathLike): Promise<Receipt | string> {
     const { size } = await stat(path);
     if (size > mostBytes)
       return `this file has ${(size / 1_000_000).toFixed(1)} MB, but a receipt has only a few kB. Name the file of the receipt.`;
-    const text = decoded(await readFile(path));
-    return text === null ? `this file is not text in UTF-8. ${downloadAgain}` : receiptIn(text);
+    const receipt = receiptIn(await readFile(path));
+    return typeof receipt !== "string" && receipt.version === 3
+      ? "this is the receipt of a whole assignment. Judge it with `lightcone grade`."
+      : receipt;
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === "ENOENT") return "there is no such file.";
@@ -54,7 +80,10 @@ function decoded(bytes: Uint8Array): string | null {
   }
 }
 
-function receiptIn(text: string): Receipt | string {
+/** The receipt of an answer or of an assignment in the content of a file, or an error message with advice. */
+export function receiptIn(bytes: Uint8Array): Receipt | Receipt3 | string {
+  const text = decoded(bytes);
+  if (text === null) return `this file is not text in UTF-8. ${downloadAgain}`;
   if (text.trim() === "") return `this file is empty. ${downloadAgain}`;
   let data: unknown;
   try {

@@ -8,6 +8,8 @@ export {
   type Receipt,
   type Receipt1,
   type Receipt2,
+  type Receipt3,
+  type ReceiptAnswer,
   type ReceiptLabel,
 } from "./receipt.ts";
 export {
@@ -21,3 +23,4 @@ export {
   type SeedChoice,
 } from "./lab.ts";
 export { answerInFile, mostAnswerBytes } from "./answer-file.ts";
+export { passedStages, score, sumOfPoints, type ScoredTask, type TestOutcome } from "./score.ts";

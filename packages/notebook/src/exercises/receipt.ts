@@ -1,13 +1,19 @@
-/**
- * Proof that an answer passed. It contains enough to judge the answer again elsewhere, and to see what has changed
- * since.
- */
-type Proof = {
-  readonly format: "lightcone-receipt";
+/** The answer to an exercise, or to a lab: `labSlug` and `labAnswer` give its names. */
+export type ReceiptAnswer = {
   readonly lesson: string;
   readonly exercise: string;
   /** The code of the answer. All other cells and the test come from the lesson. */
   readonly answer: string;
+  /** The reader's passing answers to the graded exercises that this one builds on, by their ids. */
+  readonly uses?: Readonly<Record<string, string>> | undefined;
+};
+
+/**
+ * Proof that an answer passed. It contains enough to judge the answer again elsewhere, and to see what has changed
+ * since.
+ */
+type Proof = ReceiptAnswer & {
+  readonly format: "lightcone-receipt";
   /** The cells that ran, in order, with hashes of their code: those that the answer needs, the answer, and the test. */
   readonly cells: readonly { readonly id: string; readonly hash: string }[];
   readonly seed: number;
@@ -38,6 +44,17 @@ export type Receipt2 = Proof & {
   readonly verdict: string;
 };
 
+/** All answers to an assignment, finished or not. It claims no verdicts and no points, because `grade` judges every answer. */
+export type Receipt3 = Pick<Proof, "format" | "packages"> &
+  ReceiptLabel & {
+    readonly version: 3;
+    /** The id of the assignment. */
+    readonly assignment: string;
+    /** One for each exercise and each lab. A task that the reader has not begun has its starter. */
+    readonly answers: readonly ReceiptAnswer[];
+  };
+
+/** The receipt of one answer. */
 export type Receipt = Receipt1 | Receipt2;
 
 export const receiptFormat = "lightcone-receipt";

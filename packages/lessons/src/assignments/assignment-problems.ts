@@ -1,0 +1,62 @@
+import { textsOf } from "../course.ts";
+import type { Assignment, Course, LessonIR, LessonProblem } from "../ir.ts";
+import { labNames } from "../labs/names.ts";
+import type { Lab } from "../labs/types.ts";
+import { didYouMean } from "../nearest.ts";
+import { placeOf } from "../places.ts";
+import { ownerOf } from "./tasks.ts";
+
+/** Unknown and repeated names in an assignment. `lessons` and `labs` may lack unreadable ones, whose parts are then not checked. */
+export function assignmentProblems(
+  assignment: Assignment,
+  course: Course,
+  lessons: readonly LessonIR[],
+  labs: readonly Lab[],
+  file: string,
+): LessonProblem[] {
+  const problem = (path: readonly string[], message: string, hint: string) => ({
+    file,
+    ...placeOf(assignment, ...path),
+    message: `the assignment \`${assignment.id}\` ${message}`,
+    hint,
+  });
+  const kinds = [
+    {
+      key: "exercises",
+      known: lessons.flatMap(({ slug, exercises }) => exercises.map(({ id }) => `${slug}/${id}`)),
+      unread: textsOf(course)
+        .map(({ slug }) => slug)
+        .filter((slug) => !lessons.some((lesson) => lesson.slug === slug)),
+      what: "an exercise of the course",
+      hint: "Write the slug of a lesson, a slash, and the `id` of its exercise.",
+    },
+    {
+      key: "labs",
+      known: labs.flatMap(({ name, stages }) => [name, ...stages.map(({ id }) => `${name}/${id}`)]),
+      unread: labNames(course).filter((name) => !labs.some((lab) => lab.name === name)),
+      what: "a lab of the course or a stage of one",
+      hint: "Write the name of a lab, or `NAME/STAGE` with the id of a stage.",
+    },
+  ] as const;
+  const unknown = kinds.flatMap(({ key, known, unread, what, hint }) =>
+    Object.keys(assignment[key])
+      .filter((name) => !known.includes(name) && !unread.includes(ownerOf(name)))
+      .map((name) =>
+        problem([key, name], `has \`${name}\`, which is not ${what}`, didYouMean(name, known) + hint),
+      ),
+  );
+  const twice = Object.keys(assignment.labs)
+    .filter((name) => name !== ownerOf(name) && Object.hasOwn(assignment.labs, ownerOf(name)))
+    .map((name) =>
+      problem(
+        ["labs", name],
+        `counts \`${name}\` twice`,
+        "Give points to the whole lab or to its stages, not to both.",
+      ),
+    );
+  const isRepeated = course.assignments?.some((other) => other !== assignment && other.id === assignment.id);
+  const repeated = isRepeated
+    ? [problem(["id"], "shares its id with another", "Give each assignment its own id.")]
+    : [];
+  return [...repeated, ...unknown, ...twice];
+}

@@ -1,0 +1,34 @@
+import { z } from "zod";
+import { isKebabCase } from "../names.ts";
+
+const text = (hint: string) => z.string({ error: hint }).min(1, { error: hint });
+
+const aNumber = "Write the points as a number from 0.01 to 10000, with at most two decimals.";
+const points = z
+  .number({ error: aNumber })
+  .refine((value) => value > 0 && value <= 10_000 && Number(value.toFixed(2)) === value, { error: aNumber });
+const pointsByName = (hint: string) => z.record(z.string(), points, { error: hint }).default({});
+
+const id = 'Write `"id"` in lower-case words joined by hyphens: it is the assignment\'s permanent address.';
+const assignment = z
+  .strictObject(
+    {
+      id: text(id).refine(isKebabCase, { error: id }),
+      title: text('Write `"title"`, the assignment\'s name.'),
+      summary: text('Write `"summary"`, a few sentences such as when and where to hand in.').optional(),
+      exercises: pointsByName('Write `"exercises"` with their points, such as `{ "clocks/drift": 10 }`.'),
+      labs: pointsByName('Write `"labs"` with their points, such as `{ "store": 30, "raft/election": 10 }`.'),
+      showSolutions: z
+        .boolean({ error: 'Write `"showSolutions": true` to publish the solutions, or remove it.' })
+        .optional(),
+    },
+    { error: 'Write `{ "id": ..., "title": ..., "exercises": { ... } }`.' },
+  )
+  .refine(({ exercises, labs }) => Object.keys({ ...exercises, ...labs }).length > 0, {
+    error: 'Give the assignment `"exercises"` or `"labs"`, such as `"exercises": { "clocks/drift": 10 }`.',
+  });
+
+/** `assignments` of `course.json`. */
+export const assignmentsSchema = z.array(assignment, {
+  error: 'Write `"assignments"`, a list of assignments.',
+});

@@ -1,0 +1,42 @@
+import { labAnswer, labSlug } from "@lightcone/notebook/exercises";
+import type { Assignment, LessonExercise, LessonIR } from "../ir.ts";
+import type { Lab, LabStage } from "../labs/types.ts";
+
+/** A part of an assignment that has points: an exercise, a stage of a lab, or a whole lab. */
+export type Task = {
+  /** Its key in `course.json`. */
+  readonly name: string;
+  readonly title: string;
+  readonly points: number;
+  /** The names of its answer in a receipt. All stages of a lab share one answer. */
+  readonly answer: { readonly lesson: string; readonly exercise: string };
+} & (
+  | { readonly lesson: LessonIR; readonly exercise: LessonExercise }
+  | { readonly lab: Lab; readonly stages: readonly LabStage[] }
+);
+
+/** The tasks of an assignment, exercises first. Unknown names are left out: `assignmentProblems` reports them. */
+export const tasksOf = (
+  assignment: Assignment,
+  lessons: readonly LessonIR[],
+  labs: readonly Lab[],
+): Task[] => [
+  ...Object.entries(assignment.exercises).flatMap(([name, points]) => {
+    const lesson = lessons.find(({ slug }) => slug === ownerOf(name));
+    const exercise = lesson?.exercises.find(({ id }) => name === `${lesson.slug}/${id}`);
+    if (!lesson || !exercise) return [];
+    const answer = { lesson: lesson.slug, exercise: exercise.id };
+    return [{ name, title: exercise.title, points, answer, lesson, exercise }];
+  }),
+  ...Object.entries(assignment.labs).flatMap(([name, points]) => {
+    const lab = labs.find((each) => each.name === ownerOf(name));
+    const stage = lab?.stages.find(({ id }) => name === `${lab.name}/${id}`);
+    if (!lab || (!stage && name !== lab.name)) return [];
+    const title = stage ? `${lab.title}, stage ${stage.number}: ${stage.title}` : lab.title;
+    const answer = { lesson: labSlug(lab.name), exercise: labAnswer };
+    return [{ name, title, points, answer, lab, stages: stage ? [stage] : lab.stages }];
+  }),
+];
+
+/** The slug of the lesson, or the name of the lab, in the name of a task. */
+export const ownerOf = (name: string): string => name.split("/")[0]!;

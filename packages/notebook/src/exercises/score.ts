@@ -1,0 +1,58 @@
+/** The points for an answer. The page of an assignment and `grade` both use these functions. */
+
+/** The checks of one test, or the reason why it has not judged the answer. */
+export type TestOutcome =
+  | { readonly findings: readonly { readonly passes: boolean }[] }
+  | { readonly error: unknown };
+
+export type ScoredTask = {
+  readonly points: number;
+  /** For a lab: the stages that share the points. Their numbers count from 1. */
+  readonly stages?: readonly { readonly number: number }[];
+};
+
+/**
+ * The task's points, times the part of the way from the starter to a passing answer. A check that the starter passes earns
+ * nothing, and breaking it cancels a check that was gained. Only results count, so no rewording of the starter earns a point.
+ *
+ * `answer` and `starter` are the outcomes of the same tests with the same seeds. An exercise has its test, and then its final
+ * test if there is one. A lab has its stages from the first; the list may end at the first one that fails.
+ */
+export function score(
+  { points, stages }: ScoredTask,
+  answer: readonly TestOutcome[],
+  starter: readonly TestOutcome[],
+): number {
+  const [own, given] = [answer, starter].map((outcomes) =>
+    stages
+      ? stages.filter(({ number }) => number <= passedStages(outcomes)).length
+      : outcomes.flatMap(checksOf).filter(({ passes }) => passes).length,
+  ) as [number, number];
+  const all = stages?.length ?? countChecks(answer, starter);
+  if (own <= given) return 0;
+  // Rounding down keeps the full points for answers that pass.
+  return Math.floor((hundredths(points) * (own - given)) / (all - given)) / 100;
+}
+
+/** Adds points without the errors of binary fractions. */
+export const sumOfPoints = (points: readonly number[]): number =>
+  points.reduce((sum, each) => sum + hundredths(each), 0) / 100;
+
+/** The number of stages before the first one that fails. */
+export const passedStages = (outcomes: readonly TestOutcome[]): number =>
+  [...outcomes.map(passesAll), false].indexOf(false);
+
+const hundredths = (points: number) => Math.round(points * 100);
+
+const checksOf = (outcome: TestOutcome | undefined) =>
+  outcome && "findings" in outcome ? outcome.findings : [];
+
+const passesAll = (outcome: TestOutcome) =>
+  checksOf(outcome).length > 0 && checksOf(outcome).every(({ passes }) => passes);
+
+/** A test that ended with an error fails as many checks as it has for the starter, and at least one. */
+const countChecks = (answer: readonly TestOutcome[], starter: readonly TestOutcome[]) =>
+  Array.from(
+    { length: Math.max(answer.length, starter.length) },
+    (_, test) => checksOf(answer[test]).length || checksOf(starter[test]).length || 1,
+  ).reduce((sum, count) => sum + count, 0);
