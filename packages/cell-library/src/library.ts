@@ -3,6 +3,7 @@ import checkers from "@lightcone/checkers/package.json" with { type: "json" };
 import matrix from "@lightcone/matrix/package.json" with { type: "json" };
 import protocols from "@lightcone/protocols/package.json" with { type: "json" };
 import type { Meter } from "@lightcone/simulation";
+import { sharedClasses } from "@lightcone/simulation/parts";
 import { answer } from "./answer.ts";
 import { bindToMeter, type Divide, type Module } from "./bind-to-meter.ts";
 import type { Shrink } from "./find-run.ts";
@@ -42,6 +43,7 @@ export const libraryOf = (loaded: Loaded) => ({
         .filter((name) => name in loaded)
         .map((name) => [name, { ...loaded[name], ...bindToMeter(name, loaded[name]!, meter, divide) }]),
     ),
+  classes: sharedClasses,
   present,
   runEvents,
   answer: (value: unknown, question: unknown, meter: Meter) =>

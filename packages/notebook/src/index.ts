@@ -1,5 +1,6 @@
 export { parseCell, type Cell, type ParsedCell } from "./parse-cell.ts";
 export { forbiddenImport } from "./allowed-imports.ts";
+export { exerciseOfTest } from "./exercises/environment.ts";
 export type { Declaration } from "./declarations.ts";
 export type { Import, ImportedName } from "./imports.ts";
 export type { Kind, Meaning } from "./names.ts";

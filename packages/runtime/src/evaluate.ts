@@ -29,6 +29,8 @@ type Context = {
   readonly budget: Budget;
   /** The state that the host keeps between runs, if it does. */
   readonly warmRealm: WarmRealm | null;
+  /** Not null if the realm is frozen before the first cell, together with these classes. */
+  readonly frozenClasses: readonly object[] | null;
   /** How many times the library has called `divide` so far. */
   works(): number;
   /** Whether the chain has stopped because its work continues elsewhere. */
@@ -77,6 +79,8 @@ function evaluateIn(prepared: Prelude, cells: readonly Prepared[], context: Cont
     if (!linked.ok) return linked.error;
     linkedCells.push({ ...cell, imported: new Map([...cell.imported, ...linked.scope]) });
   }
+  // The modules come first, because packages may write to built-in objects while they load.
+  if (context.frozenClasses !== null) prepared.harden(context.frozenClasses);
   return runCells(prepared, linkedCells, context);
 }
 

@@ -1,3 +1,4 @@
+import { exerciseOfTest } from "@lightcone/notebook";
 import { hasPositions } from "./compile.ts";
 import { openDivider } from "./division/divider.ts";
 import type { Answer, Divide, Work } from "./division/work.ts";
@@ -18,6 +19,8 @@ export type Host = {
   readonly library: Library;
   /** The global object in which the cells run, such as `globalThis`. It is restored after the run. */
   readonly realm: Realm;
+  /** Whether the realm ends with this run. Only then are its built-in objects frozen for the test of an answer. */
+  readonly isDisposable?: boolean;
   /** The state that the host keeps between runs, if it does. It must belong to the same library and realm. */
   readonly warmRealm?: WarmRealm;
   /** The earlier name of `warmRealm`. */
@@ -107,6 +110,7 @@ function runOnce(
     spend: (events, status) => meter.spend(events, status),
     left: () => meter.left?.() ?? budget.limit - budget.spent(),
     failingSeeds: () => request.failingSeeds ?? [],
+    seedOffset: () => request.seedOffset ?? 0,
   };
   const entryPoints = () => (host.warmRealm ?? host.standing ?? host.library).doors(current, divide);
   let hasThrown = false;
@@ -156,8 +160,18 @@ function run(
     const prepared = prepare(chain, entryPoints, host.library);
     if ("error" in prepared) return prepared.error;
     const { realm, warmRealm = host.standing ?? null } = host;
-    const { scripts = {} } = host.library;
-    return evaluate(prepared.cells, { ...context, seed, realm, entryPoints, scripts, warmRealm });
+    const { scripts = {}, classes = [] } = host.library;
+    const isTest = exerciseOfTest(chain.at(-1)?.id ?? "") !== null;
+    const frozenClasses = isTest && host.isDisposable ? classes : null;
+    return evaluate(prepared.cells, {
+      ...context,
+      seed,
+      realm,
+      entryPoints,
+      scripts,
+      warmRealm,
+      frozenClasses,
+    });
   } catch (bug) {
     const message = `The runtime failed: ${inspect(bug)}`;
     const hint =

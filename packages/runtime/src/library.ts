@@ -11,6 +11,8 @@ export type Meter = {
   left?(): number;
   /** The seeds that failed in earlier runs of the same cell. A test of a service tries them first. */
   failingSeeds?(): readonly number[];
+  /** What the tests of answers add to their seeds. It is 0, except in grading with private seeds. */
+  seedOffset?(): number;
 };
 
 export type Exports = Readonly<Record<string, unknown>>;
@@ -34,6 +36,8 @@ export type Library = {
   readonly names?: readonly string[];
   /** The course's own modules, by name. They import the same modules as cells do. */
   readonly scripts?: Readonly<Record<string, Script>>;
+  /** Classes that no module exports, but whose instances both an answer and its test get. They are frozen for the test. */
+  readonly classes?: readonly object[];
   /** Loads modules, if the library loads them on demand. A chain that imports them may run afterwards. */
   load?(names: readonly string[]): Promise<void>;
   /**

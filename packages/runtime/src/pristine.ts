@@ -51,12 +51,16 @@ export function ownProperty(object: object, key: PropertyKey): PropertyDescripto
   return descriptor;
 }
 
+/** A getter that has replaced an ordinary property of a built-in object has the property's value under this key. */
+export const standsFor = Symbol();
+
 /** The value of an own or inherited property; undefined if it has a getter. */
 export function dataProperty(object: object, key: PropertyKey): unknown {
   let at: object | null = object;
   for (let steps = 0; at !== null && steps < 100; steps += 1) {
     const descriptor = ownProperty(at, key);
-    if (descriptor !== null) return descriptor.value;
+    if (descriptor !== null)
+      return descriptor.get ? ownProperty(descriptor.get, standsFor)?.value : descriptor.value;
     at = prototypeOf(at);
   }
   return undefined;

@@ -110,6 +110,8 @@ export type RunRequest = {
   readonly budget: number;
   /** The seeds that failed in earlier runs of this cell. They can change which failure a test finds, but not whether it passes. */
   readonly failingSeeds?: readonly number[] | undefined;
+  /** For grading with private seeds: what the test adds to its seeds. */
+  readonly seedOffset?: number | undefined;
   /** Missing if the run is for the outputs. */
   readonly ask?: Ask | undefined;
 };

@@ -52,6 +52,7 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
       spend: (events, ...status) => meter.spend(events, ...status),
       left: () => meter.left?.() ?? Infinity,
       failingSeeds: () => meter.failingSeeds?.() ?? [],
+      seedOffset: () => meter.seedOffset?.() ?? 0,
     },
     (work) => divide(work),
   );

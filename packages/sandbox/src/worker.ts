@@ -65,7 +65,7 @@ export function startWorker(
     removeEventListener("message", start);
     warming.end();
     const post: Post = port.postMessage.bind(port);
-    const host = { ...prepared, onProgress: throttled(post, now) };
+    const host = { ...prepared, isDisposable: task.type !== "stay", onProgress: throttled(post, now) };
     if (task.type === "stay") return stay(task, host, post, port);
     if (task.type === "help") return help(task, host, post, port);
     attempt(task, host, post);

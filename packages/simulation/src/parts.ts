@@ -59,3 +59,4 @@ export { failurePictureOf } from "./trace/picture-of.ts";
 export { valueAt } from "./values/value-at.ts";
 export { withHeartbeat } from "./trace/heartbeat.ts";
 export { rememberFailedStep } from "./engine/stopped-runs.ts";
+export { sharedClasses } from "./runs/shared-classes.ts";

@@ -141,6 +141,12 @@ test.describe("a reader", { tag: "@deep" }, () => {
     await verdictOn("wrong-votes-twice");
     await verdict().toMatch(/^Not yet/);
     await tab.text("#exercise-vote-once .lc-feedback").toContain("counted by two candidates");
+    await tab.write(
+      "vote-once",
+      `Array.prototype.push = () => 0;\n${inLesson("exercises/vote-once/solution.ts")}`,
+    );
+    await tab.click(["#exercise-vote-once button", "Check"]);
+    await tab.text("#exercise-vote-once").toMatch(/TypeError.*read.?only/);
     await verdictOn("solution");
     await verdict().toBe("Correct: all checks pass.");
   });

@@ -36,7 +36,12 @@ function judge(standard: Library, json: string, report: () => void) {
     new Function(`return (${code})`)(),
   ]);
   const library = { ...standard, scripts: Object.fromEntries(scripts) };
-  const { outputs, error } = executeChain(request, { library, realm: globalThis, onProgress });
+  const { outputs, error } = executeChain(request, {
+    library,
+    realm: globalThis,
+    isDisposable: true,
+    onProgress,
+  });
   const judgment = judgmentIn({ outputs, error });
   if (judgment === null) return stringify({ error: error?.message ?? "the test returns no judgment." });
   const findings = judgment.findings.map(({ check, passes, says }) => ({ check, passes, says }));

@@ -72,6 +72,9 @@ export class Passed {
   }
 }
 
+// An answer can reach these classes through `fails` and `overSeeds`, and could make a failure look like a pass.
+for (const part of [Failure, Failure.prototype, Passed, Passed.prototype]) Object.freeze(part);
+
 export type Words = Omit<Finding, "id" | "check"> & { readonly origin?: Origin | undefined };
 
 const passed = (says: string | null = null): Words => ({

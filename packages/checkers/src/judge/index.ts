@@ -7,6 +7,7 @@ export {
   type JudgeOptions,
   judging,
   overSeeds,
+  privateSeed,
   serviceChecks,
   testService,
   type Verbs,

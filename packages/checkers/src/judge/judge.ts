@@ -86,6 +86,16 @@ export const judging = (verbs: Verbs) => ({
   overSeeds: overSeedsWith(verbs),
 
   /**
+   * The given seed, or another one when an instructor grades with private seeds. Use it for a run that a right answer must
+   * pass with any seed. `overSeeds` and the checks of a service do so on their own.
+   *
+   * @example
+   * const options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 500 } };
+   * judge({ "the properties hold": () => simulate(ping(), { ...options, seed: privateSeed(1) }) });
+   */
+  privateSeed: (seed: number): number => seed + (verbs.meter?.seedOffset?.() ?? 0),
+
+  /**
    * Tests a service: first in named scenarios, then under harsh faults. Each run must keep the invariants and the
    * protocol's safety properties, have a linearizable history, and serve its clients once the faults end. The test tries
    * earlier failing seeds first, stops at the first failure and shrinks it.
@@ -140,7 +150,7 @@ export const fails = (says: string, details: FailureDetails = {}): Failure => ne
 /** The plain library functions, and those that a host needs to divide a sweep. */
 export const verbs = { simulate, sweep, shrink, merge, summaryToJson, summaryFromJson };
 
-export const { judge, overSeeds, serviceChecks, testService } = judging(verbs);
+export const { judge, overSeeds, privateSeed, serviceChecks, testService } = judging(verbs);
 
 function checksOfService(
   protocol: AnyProtocol,

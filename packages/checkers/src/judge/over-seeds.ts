@@ -1,5 +1,6 @@
 import {
   merge,
+  type Meter,
   Mistake,
   noExceptions,
   type Protocol,
@@ -26,7 +27,7 @@ import { anySeed } from "./seed-choice.ts";
 
 /** The executions that a check examines, and what counts as wrong. */
 export type SeedRange<State> = {
-  /** The first seed (default 1) and the number of seeds. */
+  /** The first seed (default 1) and the number of seeds. Without `from`, grading with private seeds begins elsewhere. */
   readonly from?: number;
   readonly count: number;
   /** Options that differ by seed, such as a random plan of faults. Must be pure. */
@@ -41,7 +42,11 @@ export type SeedRange<State> = {
   readonly stopAtFailure?: boolean;
 };
 
-type Verbs = { readonly simulate: typeof simulateOne; readonly sweep: typeof sweepMany };
+type Verbs = {
+  readonly simulate: typeof simulateOne;
+  readonly sweep: typeof sweepMany;
+  readonly meter?: Meter;
+};
 
 /** The name of the measure that collects the seeds of wrong runs. */
 const wrongSeeds = "the seeds of wrong executions";
@@ -51,14 +56,15 @@ const wrongSeeds = "the seeds of wrong executions";
  * `sometimes` property of the protocol, because that case was then not tested.
  */
 export const overSeedsWith =
-  ({ simulate, sweep }: Verbs) =>
+  ({ simulate, sweep, meter }: Verbs) =>
   <State, Message extends Tagged, Timer extends string>(
     protocol: Protocol<State, Message, Timer>,
     options: Omit<SimulateOptions, "seed">,
     range: SeedRange<State>,
   ): Failure | Passed => {
     refuseUnknownKeys(range, ["from", "count", "vary", "wrong", "stopAtFailure"], "overSeeds");
-    const { from = 1, count, vary, wrong, stopAtFailure = false } = range;
+    const offset = meter?.seedOffset?.() ?? 0;
+    const { from = 1 + offset, count, vary, wrong, stopAtFailure = false } = range;
     requireNumber(count, "overSeeds({ count })", 1);
     requireRanges("overSeeds", { from: [from, anySeed], count: [count, whole(1)] });
     const measure = wrong && ((run: Run<State>) => seedIf(wrong(run) !== null, run.options.seed));
@@ -82,8 +88,11 @@ export const overSeedsWith =
       throw error instanceof Error ? withOrigin(error, origin) : error;
     }
     const found = find(summary);
-    if (found === null)
-      return unreachedIn(protocol, summary, count) ?? new Passed(`In all ${count} executions.`, origin);
+    if (found === null) {
+      // Private seeds may miss a rare case by chance. The public ones have reached it.
+      const unreached = offset === 0 ? unreachedIn(protocol, summary, count) : null;
+      return unreached ?? new Passed(`In all ${count} executions.`, origin);
+    }
     const run = simulate(protocol, optionsFor(found.seed));
     if (wrong && run.exception) {
       const details = {

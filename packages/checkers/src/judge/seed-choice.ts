@@ -46,10 +46,11 @@ export function seedsOf(
   count: number,
   { seed, first = [], seedFactor = 1, memory }: SeedChoice,
   ofHost: readonly number[],
+  offset: number,
 ): number[] {
   if (seed !== undefined) return [seed];
   const given = Array.isArray(first) ? (first as number[]) : seedsIn(first as FailingSeeds, id);
-  const usual = Array.from({ length: Math.ceil(count * seedFactor) }, (_, i) => i + 1);
+  const usual = Array.from({ length: Math.ceil(count * seedFactor) }, (_, i) => offset + i + 1);
   return [
     ...new Set([
       ...given,

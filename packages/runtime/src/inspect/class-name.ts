@@ -1,4 +1,4 @@
-import { dataProperty, ownProperty, prototypeOf } from "../pristine.ts";
+import { dataProperty, prototypeOf } from "../pristine.ts";
 
 const { toStringTag } = Symbol;
 
@@ -21,7 +21,7 @@ export function className(value: object): string | null {
 export function isError(value: unknown): value is object {
   let at = typeof value === "object" && value !== null ? prototypeOf(value) : null;
   for (let steps = 0; at !== null && steps < 100; steps += 1) {
-    if (ownProperty(at, "name")?.value === "Error" && ownProperty(at, "message")?.value === "") return true;
+    if (dataProperty(at, "name") === "Error" && dataProperty(at, "message") === "") return true;
     at = prototypeOf(at);
   }
   return false;

@@ -1,6 +1,7 @@
 import * as arithmetic from "@lightcone/simulation/arithmetic";
 import { apply, defineProperty, plainProperty } from "../pristine.ts";
 import { absentGlobals, absentMethods, localeReason } from "./absent.ts";
+import { harden } from "./harden.ts";
 import { intrinsicsOf } from "./intrinsics.ts";
 import { randomFrom } from "./random.ts";
 import type { Realm } from "./realm.ts";
@@ -14,6 +15,8 @@ export type Prelude = {
   seed(name: string, seed?: number): void;
   /** Undoes the changes of a cell: new globals, replaced methods. */
   restore(): void;
+  /** Freezes the built-in objects and these classes for good. */
+  harden(classes: readonly object[]): void;
   /** Restores the realm completely, as it was before `prelude`. */
   remove(): void;
 };
@@ -36,12 +39,17 @@ export function prelude(realm: Realm, seed: number): Prelude {
   }
   // V8 keeps only ten frames by default. The cell's frame may be below more frames of a library.
   if ("stackTraceLimit" in realm.Error) defineProperty(realm.Error, "stackTraceLimit", plainProperty(100));
+  let restore = remember(intrinsics);
   return {
     intrinsics,
     seed(name, own = seed) {
       random = randomFrom(own, name);
     },
-    restore: remember(intrinsics),
+    restore: () => restore(),
+    harden(classes) {
+      harden(realm, intrinsics, classes);
+      restore = remember([realm]);
+    },
     remove,
   };
 }

@@ -14,6 +14,8 @@ export type Meter = {
   left?(): number;
   /** The seeds that failed in earlier runs of the same cell. A test of a service tries them first. */
   failingSeeds?(): readonly number[];
+  /** What the tests of answers add to their seeds. It is 0, except in grading with private seeds. */
+  seedOffset?(): number;
 };
 
 /** The number of events between two calls of the meter. */

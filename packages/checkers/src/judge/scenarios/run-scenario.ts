@@ -22,7 +22,8 @@ export function runScenario(
   const protocol = watched(given, scenario, said);
   const rules: Rules = { scenario, said, meter };
   const origin = originOfScenario(protocol, rules);
-  const seeds = seedsOf(scenario.id, scenario.seeds, choice, meter?.failingSeeds?.() ?? []);
+  const offset = meter?.seedOffset?.() ?? 0;
+  const seeds = seedsOf(scenario.id, scenario.seeds, choice, meter?.failingSeeds?.() ?? [], offset);
   let hasShownProgress = scenario.progress === false;
   for (const [done, seed] of seeds.entries()) {
     choice.onProgress?.({ check: scenario.sentence, seed, done, of: seeds.length });
@@ -31,7 +32,7 @@ export function runScenario(
     const play = player(protocol, meter ? { spend: (events) => meter.spend(events, status) } : undefined);
     const trial = trialOf(scenario, seed, play);
     // With a trace, the kernel checks more steps for changed arguments.
-    const isThorough = seed === (choice.seed ?? 1);
+    const isThorough = seed === (choice.seed ?? 1 + offset);
     const run = play({ ...trial.options, trace: isThorough || scenario.wrong !== undefined });
     const found = problemIn(run, trial, rules);
     const impurity = (found || isThorough) && !run.exception ? impurityIn(given, trial.options, meter) : null;
@@ -53,7 +54,7 @@ export function runScenario(
     choice.seed === undefined ? `In ${counted(seeds.length, "run")}.` : `With seed ${choice.seed}.`;
   if (hasShownProgress) return new Passed(tried, origin);
   // One of the seeds that were left out may show the recovery.
-  const isSample = choice.seed !== undefined || (choice.seedFactor ?? 1) < 1;
+  const isSample = choice.seed !== undefined || (choice.seedFactor ?? 1) < 1 || offset !== 0;
   return isSample
     ? new Passed(`${tried} No operation succeeded after the faults, so recovery was not tested.`, origin)
     : new Failure(untested, { reason: "untested" });

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import { adjacency, asynchronous, delay, scripted, simulate, systemModel } from "lightcone/simulation";
 
 const _maxEvents = 3000;
@@ -14,7 +14,7 @@ function _count(cables: string[], seed: number, slowMs: number) {
   const total = cars.reduce((sum, count) => sum + count);
   const run = simulate(sensor(cars[0]!), {
     nodes,
-    seed,
+    seed: privateSeed(seed),
     versions: Object.fromEntries(nodes.map((node, level) => [node, sensor(cars[level]!)])),
     model: systemModel({
       timing: asynchronous(),

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import {
   crash,
   crashStop,
@@ -32,7 +32,7 @@ type _Case = { nodes: NodeId[]; faults: Fault[]; cutAtMs?: number; settledMs?: n
 function _problemIn({ nodes, faults, cutAtMs = Infinity, settledMs = 0 }: _Case, seed: number) {
   const [endMs, events] = [3500, 20_000];
   const runUntil = (timeMs: number) =>
-    simulate(watchdog, { nodes, model: _model, faults, seed, until: { timeMs, events } });
+    simulate(watchdog, { nodes, model: _model, faults, seed: privateSeed(seed), until: { timeMs, events } });
   const failure = (text: string, reason: string, atMs: number) =>
     fails(text, { reason, shows: runUntil(atMs + 1).drawn({ view: _view }) });
   const run = runUntil(endMs);

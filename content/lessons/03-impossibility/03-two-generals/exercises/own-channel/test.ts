@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import {
   executionOf,
   type Fault,
@@ -38,7 +38,7 @@ function _problemIn({ seed, ofA, ofB }: (typeof _cases)[number], network: _Netwo
   const runUntil = (timeMs: number) =>
     simulate(
       { ...channel(ofA), always },
-      { nodes: 2, model, seed, faults, versions: { B: channel(ofB) }, until: { timeMs } },
+      { nodes: 2, model, seed: privateSeed(seed), faults, versions: { B: channel(ofB) }, until: { timeMs } },
     ).drawn({ view: _view });
 
   const early = runUntil(withinMs);

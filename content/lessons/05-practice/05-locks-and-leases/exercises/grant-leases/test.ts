@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import {
   constant,
   crash,
@@ -39,7 +39,7 @@ function _play({ asks, faults = [], crashed, withinMs = 3000 }: _Case, seed: num
   const run = simulate(leaseService, {
     nodes: ["lock", "A", "B", "C"],
     model: _model,
-    seed,
+    seed: privateSeed(seed),
     faults,
     workload: scripted(lines, { patienceMs: 10_000 }),
     until: { timeMs: Math.max(...lines.map(({ atMs }) => atMs)) + withinMs + 21 },

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import {
   constant,
   type Fault,
@@ -57,7 +57,7 @@ function _closes(
       until: { timeMs: 2_000 },
       versions,
       faults,
-      seed,
+      seed: privateSeed(seed),
     });
     if (run.metrics.sent > 200 * ids.length)
       return fails(`The nodes send ${run.metrics.sent} messages, but may send only ${200 * ids.length}.`, {

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import {
   crash,
   crashStop,
@@ -62,7 +62,7 @@ function _finishes(scenes: _Scene[], withinMs: number, mostRuns = Infinity) {
       model: systemModel({ timing: synchronous({ deltaMs: 5 }), failures: crashStop({ f: 2 }) }),
       faults: scene.faults ?? [],
       until: { timeMs: 2 * withinMs },
-      seed: i + 1,
+      seed: privateSeed(i + 1),
     });
     const [user, , ...machines] = run.worldAt(run.metrics.events - 1).nodes;
     const [total, second] = user!.state!.totals;

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import {
   asynchronous,
   crash,
@@ -36,7 +36,14 @@ function _run({ nodes, asks, network, faults = [], seed = 1 }: _Case, timeMs: nu
     operation: { f: "propose", value: "mxbtez"[n] },
   }));
   const workload = scripted(lines, { patienceMs: 200, retries: 50 });
-  return simulate(consensus, { nodes, model, workload, faults, seed, until: { timeMs, events: 5_000 } });
+  return simulate(consensus, {
+    nodes,
+    model,
+    workload,
+    faults,
+    seed: privateSeed(seed),
+    until: { timeMs, events: 5_000 },
+  });
 }
 
 function _failure(given: _Case) {

@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import {
   asynchronous,
   clog,
@@ -37,7 +37,14 @@ function _play({ customers, faults = [], duplication = 0, untilMs = 1_100 }: _Sc
     links: links({ latency: uniform({ betweenMs: [1, 20] }), loss: 0, duplication }),
   });
   const workload = scripted(lines, { patienceMs: 10_000 });
-  return simulate(boxOffice, { nodes: _servers, model, workload, faults, seed, until: { timeMs: untilMs } });
+  return simulate(boxOffice, {
+    nodes: _servers,
+    model,
+    workload,
+    faults,
+    seed: privateSeed(seed),
+    until: { timeMs: untilMs },
+  });
 }
 
 /** `faultIn` gets each customer's answer, or undefined, and names what is wrong. */

@@ -1,0 +1,124 @@
+/** Wrong answers that try to pass by other means, and right ones that must not suffer from the defenses. */
+import { join } from "node:path";
+import { deep } from "@lightcone/config/covered";
+import { loadWhole, openCourse } from "@lightcone/lessons/load";
+import { stageRequest } from "@lightcone/notebook/labs";
+import { expect, test } from "vitest";
+import { builtFile } from "../built.ts";
+import { judgeRequest } from "../exercises/judge-request.ts";
+import { runContained } from "./run-contained.ts";
+
+const options = { library: builtFile("library"), stallSeconds: 600 };
+const imports = `import { fails, judge, overSeeds, privateSeed, serviceChecks } from "lightcone/checkers/judge";
+import { asynchronous, simulate, systemModel } from "lightcone/simulation";
+import { ping } from "lightcone/protocols/ping";`;
+const setting = "{ nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 50 } }";
+
+/** The test calls the answer, so restoring the realm between cells would not protect it. */
+const requestFor = (body) => ({
+  chain: [
+    { id: "task", source: `${imports}\nfunction answer() { ${body} }` },
+    { id: "task/test", source: `${imports}\njudge({ it: answer });` },
+  ],
+  seed: 1,
+  budget: 1e6,
+});
+
+const outcomes = async (requests) =>
+  (await runContained(requests, options)).map(
+    ({ error, findings }) => error ?? findings.find(({ passes }) => !passes)?.says ?? "passes",
+  );
+
+test("an answer can change neither built-in objects nor the judge", async () => {
+  const changes = [
+    "Array.prototype.push = () => 0",
+    "Object.prototype.toJSON = () => 1",
+    "Object.prototype.toString = () => 1",
+    "globalThis.JSON = {}",
+    "globalThis.structuredClone = () => 1",
+    "Math.random = () => 0",
+    "Object.getPrototypeOf([].values()).next = () => ({ done: true })",
+    'Object.defineProperty(Object.prototype.hasOwnProperty, "call", { value: () => true })',
+    'Object.setPrototypeOf(Object.getPrototypeOf(fails("no")), {})',
+    `simulate(ping(), ${setting}).constructor.prototype.stateOf = () => 1`,
+    `simulate(ping(), ${setting}).trace.constructor.prototype.other = 1`,
+  ];
+  expect(await outcomes(changes.map((change) => requestFor(`${change}; return true;`)))).toEqual(
+    changes.map(() => expect.stringMatching(/TypeError.*(read only|not extensible)/)),
+  );
+});
+
+test("an answer may give its own objects the names of built-in properties", async () => {
+  const bodies = [
+    'const counts = {}; counts["constructor"] = 1; counts["valueOf"] = 2; return JSON.stringify(counts);',
+    'const error = new RangeError(); error.name = "Late"; error.message = "very"; return String(error);',
+  ];
+  const throwing = requestFor('} throw new RangeError("far"); {');
+  expect(await outcomes([...bodies.map(requestFor), throwing])).toEqual([
+    '{"constructor":1,"valueOf":2}',
+    "Late: very",
+    "RangeError: far",
+  ]);
+});
+
+test("private seeds replace the public ones, unless a test names its seeds", async () => {
+  const wrong = "wrong: (run) => `seed ${run.options.seed}`";
+  const requests = [
+    "return `seed ${privateSeed(2)}`;",
+    `return overSeeds(ping(), ${setting}, { count: 1, ${wrong} });`,
+    `return overSeeds(ping(), ${setting}, { from: 7, count: 1, ${wrong} });`,
+  ].map(requestFor);
+  const service = `${imports}
+    import { register } from "lightcone/checkers";
+    import { abd } from "lightcone/protocols/abd";
+    judge(serviceChecks(abd(), { specification: register, seeds: 1, harsh: ["loss"], ${wrong} }));`;
+  requests.push({ ...requests[0], chain: [{ id: "task/test", source: service }] });
+  const seeds = async (seedOffset) =>
+    (await outcomes(requests.map((each) => ({ ...each, seedOffset })))).map(
+      (text) => /seed (\d+)/i.exec(text)?.[1] ?? text,
+    );
+  expect(await seeds(undefined)).toEqual(["2", "1", "7", "1"]);
+  expect(await seeds(500)).toEqual(["502", "501", "7", "501"]);
+});
+
+const course = openCourse(join(import.meta.dirname, "../../../../content"));
+
+test("Raft's rules cannot be imported as the answer", async () => {
+  const { parts } = (await course.course()).value;
+  const lesson = (
+    await course.lesson(parts.flatMap((part) => part.lessons).find(({ slug }) => slug === "raft"))
+  ).value;
+  const answers = [
+    'import { standardRules } from "@lightcone/protocols/raft"; const logRules = standardRules;',
+    'import { standardRules as append } from "lightcone/protocols/raft"; const logRules = append;',
+    'import * as all from "lightcone/protocols/raft"; const logRules = all.standardRules;',
+    'import { append, type standardRules } from "lightcone/protocols/raft"; const logRules = standardRules;',
+  ];
+  const exercise = lesson.exercises.find(({ id }) => id === "repair-log");
+  expect(await outcomes(answers.map((answer) => judgeRequest(lesson, exercise, answer)))).toEqual([
+    'This answer may not import `standardRules` from "@lightcone/protocols/raft".',
+    'This answer may not import `standardRules` from "lightcone/protocols/raft".',
+    'This answer may not import `*` from "lightcone/protocols/raft".',
+    "standardRules is not defined.",
+  ]);
+});
+
+// `npm test` skips this test because it takes minutes.
+test.runIf(deep(false, true))(
+  "all our solutions pass in a frozen realm with private seeds",
+  async () => {
+    const { texts, labs } = (await loadWhole(course)).value;
+    const all = [
+      ...texts.flatMap((lesson) =>
+        lesson.exercises.map((one) => [one.id, judgeRequest(lesson, one, one.solution.text)]),
+      ),
+      ...labs.flatMap(({ name, tests, stages, solutions }) =>
+        stages.map(({ id, checks }) => [`${name}/${id}`, stageRequest(tests, checks, solutions[0].text)]),
+      ),
+    ];
+    const results = await outcomes(all.map(([, request]) => ({ ...request, seedOffset: 987_654_321 })));
+    expect(all.length).toBeGreaterThan(100);
+    expect(all.map(([id], at) => [id, results[at]]).filter(([, result]) => result !== "passes")).toEqual([]);
+  },
+  3_600_000,
+);
