@@ -1,4 +1,4 @@
-import type { DataType, Level } from "@lightcone/checkers/examine";
+import type { DataType, Level, WorkloadName } from "@lightcone/checkers/examine";
 
 /** The data types of `@lightcone/checkers/examine`. They are repeated here so that the help need not load that package. */
 export const dataTypes: readonly DataType[] = [
@@ -37,6 +37,19 @@ export const strongLevels = [
   "strong-session-snapshot-isolation",
   "strong-session-serializable",
   "strong-snapshot-isolation",
+];
+
+export const workloadNames: readonly WorkloadName[] = [
+  "echo",
+  "unique-ids",
+  "broadcast",
+  "g-set",
+  "g-counter",
+  "pn-counter",
+  "lin-kv",
+  "txn-list-append",
+  "txn-rw-register",
+  "kafka",
 ];
 
 export const labHelp = `Labs. NAME is a lab of the course in this folder, or one that comes with Lightcone, such as store or raft.
@@ -131,6 +144,12 @@ Recorded histories. The command checks objects for linearizability, and transact
                         ${levelNames.slice(0, 4).join(", ")},
                         ${levelNames.slice(4).join(", ")},
                         ${strongLevels.join(`,\n${" ".repeat(24)}`)}
+  --workload NAME       judges a history of Maelstrom by the promises of its workload, including progress:
+                        ${workloadNames.slice(0, 7).join(", ")},
+                        ${workloadNames.slice(7).join(", ")}
+  --consistency-models LEVELS
+                        with --workload, the levels that transactions must satisfy, with commas
+  --availability SHARE  with --workload, the share of requests that must succeed: total, or a number from 0 to 1
   --initial JSON        the initial state, if it is not the usual one: --initial '{"x":0,"y":0}'
   --total NUMBER        for a bank, the sum of all balances
   --accounts A,B,C      for a bank, the accounts that every read must list

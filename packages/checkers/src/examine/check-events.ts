@@ -10,6 +10,7 @@ import {
   isReadStep,
   nameOf,
   noFindings,
+  noOperations,
   type Question,
   stepsIn,
   type Task,
@@ -55,7 +56,7 @@ function decide(recognized: DataType, task: Task): Findings | Question {
 
 /** Transactions are strict serializable exactly if they are linearizable as operations on all registers together. */
 function searchedToo(found: Findings, task: Task): Findings {
-  if (task.options.initial !== undefined) return found;
+  if ((task.options.initial ?? null) !== null) return found;
   task.partial(found);
   const initial = Object.fromEntries(found.initial.map(({ key, value }) => [key ?? "", value]));
   const options = { ...task.options, initial };
@@ -99,6 +100,6 @@ function isObservation(event: HistoryEvent): boolean {
 function whyEmpty(events: readonly HistoryEvent[]): string | null {
   if (events.some(({ kind }) => kind === "ok")) return null;
   return events.length === 0
-    ? "The file contains no operation of a client. Check that the test ran."
+    ? noOperations
     : "No operation is known to have succeeded, so any system would pass. Check that the clients reached the system.";
 }

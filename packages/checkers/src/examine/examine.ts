@@ -1,18 +1,21 @@
 import { type HistoryEvent, Mistake } from "@lightcone/simulation";
-import { readHistory } from "../history/read-history.ts";
+import { readHistory, readRecords } from "../history/read-history.ts";
 import type { Reading, ReadOption } from "../history/reading.ts";
-import { strongLevels } from "../transactions/levels.ts";
+import { isCutOffNote } from "../history/syntax/entries.ts";
 import { grouped } from "../transactions/phrases.ts";
 import { assumptionsOf, failureNotes } from "./assumptions.ts";
 import { checkEvents } from "./check-events.ts";
 import { initialQuestion, missingKeyQuestion, nilQuestion } from "./doubtful-guesses.ts";
 import { lineOfName } from "./line-of-name.ts";
-import { dataTypes, type ExamineOptions, levelNames } from "./options.ts";
+import { consistencyModelNames, dataTypes, type ExamineOptions, workloadNames } from "./options.ts";
 import { counted, flags } from "./phrases.ts";
 import { recognize } from "./recognize.ts";
 import type { CheckedReport, Choice, ExamineHooks, ExamineProgress, Report, Source } from "./report.ts";
-import { type Findings, isRecord, nameOf, type Question, type Task } from "./task.ts";
+import { cutOff, type Findings, isRecord, nameOf, type Question, type Task } from "./task.ts";
 import { untimedFindings, untimedOptions } from "./untimed.ts";
+import { examineWorkload } from "./workloads/examine-workload.ts";
+import { requireFittingOptions } from "./workloads/fit.ts";
+import { requestsOf } from "./workloads/requests.ts";
 
 /**
  * Reads the text of a history file, recognizes its data type, and checks it: an object for linearizability, and
@@ -30,11 +33,19 @@ export function examine(text: string, options: ExamineOptions, hooks: ExamineHoo
   const { file } = options;
   try {
     requireKnown("model", options.model, dataTypes);
-    requireKnown("level", options.level, [...levelNames, ...strongLevels]);
+    for (const level of [options.level, ...(options.consistencyModels ?? [])])
+      requireKnown("level", level, consistencyModelNames);
+    requireKnown("workload", options.workload, workloadNames);
+    requireFittingOptions(options);
     requireKnown("consistency model", options.consistency, ["linearizable", "eventual"]);
     const onProgress = (fraction: number) =>
       hooks.onProgress?.({ stage: "reading", status: `Reading: ${Math.floor(100 * fraction)}%`, keys: null });
     onProgress(0);
+    if (options.workload !== undefined) {
+      const requests = readRecords(text, { ...options, onProgress }, requestsOf);
+      if (requests.kind === "unreadable") return unreadable(requests);
+      return examineWorkload(options.workload, requests, options, (other) => examine(text, other, hooks));
+    }
     const reading = readHistory(text, { ...options, onProgress });
     if (reading.kind !== "history") return unreadable(reading);
     const report = examineReading(
@@ -156,18 +167,12 @@ function examineReading(
   if (!("outcome" in findings)) return unclear(findings);
   const question = initialQuestion(findings, task);
   if (question !== null) return unclear(question);
-  const isCut = readerNotes.some((note) => note.includes("the end of the run may be missing"));
+  const isCut = reading.notes?.some(isCutOffNote);
   return report(
     isCut && ["valid", "empty"].includes(findings.outcome) ? { ...findings, ...cutOff } : findings,
     false,
   );
 }
-
-/** A violation in the beginning of a run counts, but a beginning without one says nothing about the whole run. */
-const cutOff = {
-  outcome: "unknown",
-  why: "The file is cut off. Its beginning shows no violation: copy the file again, or repair its end.",
-} as const;
 
 const asAdd = (event: HistoryEvent): HistoryEvent =>
   nameOf(event) === "broadcast" && isRecord(event.operation)

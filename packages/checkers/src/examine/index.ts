@@ -11,6 +11,7 @@ export { type Decoder, decodeText } from "./decode-text.ts";
 export { examine, stoppedReport } from "./examine.ts";
 export { type Entry, entryOf, jsonOf, type Run, statusOf } from "./json.ts";
 export {
+  consistencyModelNames,
   type DataType,
   dataTypes,
   defaultLevel,
@@ -20,6 +21,8 @@ export {
   levelNames,
   type TransactionType,
   transactionTypes,
+  type WorkloadName,
+  workloadNames,
 } from "./options.ts";
 export { printable } from "./phrases.ts";
 export type * from "./report.ts";

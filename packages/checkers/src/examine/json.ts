@@ -22,6 +22,7 @@ export type Entry = {
   readonly initial: CheckedReport["initial"];
   readonly keys: CheckedReport["keys"];
   readonly weaker: NonNullable<CheckedReport["weaker"]> | null;
+  readonly workload: NonNullable<CheckedReport["workload"]> | null;
   /** The operation that no linearization can place. `event` is the index of its response. */
   readonly violation: {
     readonly key: string | null;
@@ -67,6 +68,7 @@ export function entryOf(report: Report): Entry {
     initial: checked?.initial ?? [],
     keys: checked?.keys ?? null,
     weaker: checked?.weaker ?? null,
+    workload: checked?.workload ?? null,
     violation: evidence && {
       key: evidence.part,
       client: evidence.blocking.client,

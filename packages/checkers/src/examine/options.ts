@@ -1,7 +1,12 @@
 import type { Value } from "@lightcone/simulation";
 import type { ReadOptions } from "../history/read-history.ts";
 import { type ModelName, modelNames } from "../specifications/models.ts";
-import { type IsolationLevel, isolationLevels, type StrongLevel } from "../transactions/levels.ts";
+import {
+  type IsolationLevel,
+  isolationLevels,
+  type StrongLevel,
+  strongLevels,
+} from "../transactions/levels.ts";
 
 /** The data types whose histories are checked for isolation levels. */
 export const transactionTypes = [
@@ -31,6 +36,26 @@ export type Level = IsolationLevel;
 /** The level that decides the outcome if the option `level` is left out. */
 export const defaultLevel: Level = "strict-serializable";
 
+/** All values of the option `workload`. */
+export const workloadNames = [
+  "echo",
+  "unique-ids",
+  "broadcast",
+  "g-set",
+  "g-counter",
+  "pn-counter",
+  "lin-kv",
+  "txn-list-append",
+  "txn-rw-register",
+  "kafka",
+] as const;
+
+/** A workload of Maelstrom. */
+export type WorkloadName = (typeof workloadNames)[number];
+
+/** All values of the options `level` and `consistencyModels`. */
+export const consistencyModelNames: readonly (Level | StrongLevel)[] = [...levelNames, ...strongLevels];
+
 /** The options of `examine`: those of `readHistory`, and those of the check. */
 export type ExamineOptions = Omit<ReadOptions, "onProgress"> & {
   /** The data type. By default, `examine` recognizes it from the operations. */
@@ -39,6 +64,12 @@ export type ExamineOptions = Omit<ReadOptions, "onProgress"> & {
   readonly level?: Level | StrongLevel;
   /** For sets, counters and queues: "eventual" judges only what they hold at the end. Default: "linearizable". */
   readonly consistency?: "linearizable" | "eventual";
+  /** Judges the history by the promises of this workload of Maelstrom, including progress. */
+  readonly workload?: WorkloadName;
+  /** With `workload`: the levels that transactions must satisfy. Default: "strict-serializable". */
+  readonly consistencyModels?: readonly (Level | StrongLevel)[];
+  /** With `workload`: the share of requests that must succeed, from 0 to 1. */
+  readonly availability?: number;
   /** The initial state of the object or of each key, or a record with a state for each key. */
   readonly initial?: Value;
   /** For a bank: the sum of all balances. */
@@ -52,5 +83,5 @@ export type ExamineOptions = Omit<ReadOptions, "onProgress"> & {
 };
 
 /** Whether histories of a data type are checked for isolation levels. */
-export const isTransactional = (model: DataType): model is TransactionType =>
+export const isTransactional = (model: string): model is TransactionType =>
   (transactionTypes as readonly string[]).includes(model);

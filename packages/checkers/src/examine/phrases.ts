@@ -2,8 +2,7 @@ import type { Value } from "@lightcone/simulation";
 import type { ReadOption } from "../history/reading.ts";
 import { brief } from "../specifications/specification.ts";
 import { grouped, listed } from "../transactions/phrases.ts";
-import type { DataType } from "./options.ts";
-import type { Choice } from "./report.ts";
+import type { CheckedReport, Choice } from "./report.ts";
 
 /** Characters that control a terminal or change the direction of text. */
 export const invisible = /[\p{Cc}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
@@ -45,12 +44,15 @@ export function flagOf({ option, value }: Pick<Choice, "option" | "value">): str
   return `${flags[option]}${text.startsWith("-") ? "=" : " "}${quoted}`;
 }
 
-const nouns: Partial<Record<DataType, string>> = {
+const nouns: Partial<Record<CheckedReport["model"], string>> = {
   "list-append": "list-append keys",
   "rw-register": "rw-register keys",
   "set-add": "set-add keys",
+  echo: "an echo server",
+  "unique-ids": "a generator of ids",
+  kafka: "logs",
   mixed: "mixed keys",
 };
 
 /** The object of a history, as in "3 operations on a register". */
-export const objectOf = (model: DataType): string => nouns[model] ?? `a ${model}`;
+export const objectOf = (model: CheckedReport["model"]): string => nouns[model] ?? `a ${model}`;

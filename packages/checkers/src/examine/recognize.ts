@@ -78,7 +78,13 @@ function unknownOperations(names: readonly string[], events: readonly HistoryEve
     shared(closest) === 0
       ? `No data type has the operation${foreign.length === 1 ? "" : "s"} ${some(foreign)}. The known operations are ${listed(all)}.`
       : `No data type has all operations of this history. The closest one is ${closest}, which has ${listed(namesOf(closest))}, but not ${some(foreign)}.`;
-  const advice = "Rename the operations in the file, or write a specification for checkLinearizability.";
+  const workload = Object.entries({ echo: "echo", generate: "unique-ids", poll: "kafka" }).find(([name]) =>
+    names.includes(name),
+  )?.[1];
+  const advice =
+    workload === undefined
+      ? "Rename the operations in the file, or write a specification for checkLinearizability."
+      : `For a history of Maelstrom, use check-history --workload ${workload}.`;
   return { reason: `${problem} ${advice}`, name: foreign[0]!, choices: [] };
 }
 

@@ -3,7 +3,7 @@ import type { HistoryFormat, ReadOption } from "../history/reading.ts";
 import type { Verdict } from "../linearizability/verdict.ts";
 import type { StrongLevel } from "../transactions/levels.ts";
 import type { TransactionVerdict } from "../transactions/verdict.ts";
-import type { DataType, Level } from "./options.ts";
+import type { DataType, Level, WorkloadName } from "./options.ts";
 
 /** The result of `examine`, as plain data. `wordsOf` puts it into sentences. */
 export type Report = CheckedReport | UnclearReport | UnreadableReport | StoppedReport;
@@ -13,9 +13,9 @@ export type CheckedReport = {
   readonly kind: "checked";
   readonly file: string;
   readonly source: Source;
-  readonly model: DataType;
-  /** The property that decides `outcome`. */
-  readonly property: "linearizable" | "eventual" | Level | StrongLevel;
+  readonly model: DataType | "echo" | "unique-ids" | "kafka";
+  /** The property that decides `outcome`, together with the other checks of `workload`. */
+  readonly property: "linearizable" | "eventual" | "workload" | Level | StrongLevel;
   readonly outcome: ReportOutcome;
   /** Why the outcome is "unknown" or "empty", or "invalid" without a verdict that shows it; otherwise null. */
   readonly why: string | null;
@@ -25,6 +25,8 @@ export type CheckedReport = {
   readonly notes: readonly string[];
   /** For a set, queue or counter that is not valid: whether it passes the weaker test that Jepsen usually applies. */
   readonly weaker?: { readonly isPassed: boolean; readonly text: string };
+  /** Present with the option `workload`. */
+  readonly workload?: WorkloadResults;
   /** An initial value that would remove the violation, but was not assumed because an operation writes it. */
   readonly doubt?: Choice;
   /** The initial values that were inferred from the history. The key is null if the object has no keys. */
@@ -41,6 +43,24 @@ export type CheckedReport = {
 
 /** "valid": the property holds. "invalid": it is violated. "empty": the history has nothing that could violate it. */
 export type ReportOutcome = "valid" | "invalid" | "unknown" | "empty";
+
+/** The results of a workload of Maelstrom. The worst check decides the outcome of the report. */
+export type WorkloadResults = {
+  readonly name: WorkloadName;
+  /** The number of requests, and of those that succeeded. */
+  readonly requests: number;
+  readonly succeeded: number;
+  /** The last line of the file that the deciding check cites; null if it cites none. */
+  readonly line: number | null;
+  readonly checks: readonly WorkloadCheck[];
+};
+
+/** One promise of a workload, such as "progress". `text` explains the outcome. */
+export type WorkloadCheck = {
+  readonly name: string;
+  readonly outcome: "valid" | "invalid" | "unknown";
+  readonly text: string;
+};
 
 /** How a file was read, and how much it contains. */
 export type Source = {

@@ -2,7 +2,7 @@ import type { HistoryEvent, Value } from "@lightcone/simulation";
 import { isRecord } from "@lightcone/simulation/parts";
 import { keyOf } from "../specifications/by-name.ts";
 import { callOf } from "../specifications/specification.ts";
-import type { ExamineOptions } from "./options.ts";
+import type { DataType, ExamineOptions } from "./options.ts";
 import type { CheckedReport, Choice, KeyResults } from "./report.ts";
 
 /** A history that is being checked, and the way to report progress to the host. */
@@ -15,7 +15,9 @@ export type Task = {
 };
 
 /** The part of a report that a check computes. */
-export type Findings = Omit<CheckedReport, "kind" | "file" | "source" | "isPartial">;
+export type Findings = Omit<CheckedReport, "kind" | "file" | "source" | "isPartial"> & {
+  readonly model: DataType;
+};
 
 /** A check cannot go on without another option. `name` is the operation or step that `reason` is about. */
 export type Question = {
@@ -25,7 +27,10 @@ export type Question = {
 };
 
 /** The findings before anything is known. */
-export const noFindings = (model: Findings["model"], property: Findings["property"]): Findings => ({
+export const noFindings = <Model extends CheckedReport["model"]>(
+  model: Model,
+  property: Findings["property"],
+): Omit<Findings, "model"> & { readonly model: Model } => ({
   model,
   property,
   outcome: "unknown",
@@ -37,6 +42,14 @@ export const noFindings = (model: Findings["model"], property: Findings["propert
   linearizability: null,
   transactions: null,
 });
+
+/** A violation in the beginning of a run counts, but a beginning without one says nothing about the whole run. */
+export const cutOff = {
+  outcome: "unknown",
+  why: "The file is cut off. Its beginning shows no violation: copy the file again, or repair its end.",
+} as const;
+
+export const noOperations = "The file contains no operation of a client. Check that the test ran.";
 
 /** The name of an operation; empty if it has none. */
 export const nameOf = ({ operation }: { readonly operation: Value }): string => callOf(operation)?.f ?? "";

@@ -35,8 +35,8 @@ export function reportText(report: Report): string {
 }
 
 /** A strong level is only checked on request, so its row shows the outcome of the report. */
-function strongLevelRows({ transactions, property, outcome }: CheckedReport, mark: Mark) {
-  if (transactions === null || !isStrong(property)) return [];
+function strongLevelRows({ transactions, property, outcome, workload }: CheckedReport, mark: Mark) {
+  if (transactions === null || workload !== undefined || !isStrong(property)) return [];
   const text = outcome === "valid" ? "holds" : outcome === "invalid" ? "violated" : "unknown";
   return [{ name: levelName(property), mark, text }];
 }
@@ -78,7 +78,9 @@ function remarkOn(report: CheckedReport, verdict: string): string {
 export function totalsOf({ entries, skipped = [], unchecked = [] }: Run): string {
   const count = (...outcomes: Entry["outcome"][]) =>
     entries.filter(({ outcome }) => outcomes.includes(outcome)).length;
-  const hasLevels = entries.some(({ property }) => property !== null && property !== "linearizable");
+  const hasLevels = entries.some(
+    ({ property, workload }) => workload !== null || (property !== null && property !== "linearizable"),
+  );
   const groups = [
     `${grouped(count("valid"))} ${hasLevels ? "valid" : "linearizable"}`,
     `${grouped(count("invalid"))} not`,

@@ -8,6 +8,7 @@ import type { Operation } from "../history/operation.ts";
 import { brief } from "../specifications/specification.ts";
 import type { DataType } from "./options.ts";
 import { counted, some } from "./phrases.ts";
+import { possibleSums, tooManySums } from "./possible-sums.ts";
 import type { CheckedReport } from "./report.ts";
 import { fieldOf, nameOf } from "./task.ts";
 
@@ -148,29 +149,15 @@ function finalReads(operations: readonly Operation[]): Operation[] {
   return [...new Map(late.map((read) => [read.client, read])).values()];
 }
 
-/** The widest range of possible sums that is computed. */
-const mostSums = 10_000_000;
-
 /** A final read is the sum of all acknowledged additions and of any that have an unknown outcome. */
 function counterAtEnd(operations: readonly Operation[], initial: Value): Ending {
   const finals = finalReads(operations);
   if (finals.length === 0) return ending(null, noFinalRead);
-  let [lowest, range] = [Number(initial), 0];
-  let possible = 1n; // bit i says whether lowest + i is a possible sum
-  for (const update of operations.filter((operation) => nameOf(operation) !== "read")) {
-    const amount = Number(fieldOf(update, "value") ?? 1);
-    const isOpen = update.returned === null;
-    if (isOpen) range += Math.abs(amount);
-    if (!Number.isSafeInteger(amount) || range > mostSums)
-      return ending(null, "The possible sums cannot be listed. Add small whole numbers in the test.");
-    if (!isOpen || amount < 0) lowest += amount;
-    if (isOpen) possible |= possible << BigInt(Math.abs(amount));
-  }
-  const isPossible = (sum: Value) =>
-    typeof sum === "number" &&
-    Number.isSafeInteger(sum - lowest) &&
-    sum >= lowest &&
-    ((possible >> BigInt(sum - lowest)) & 1n) === 1n;
+  const additions = operations
+    .filter((operation) => nameOf(operation) !== "read")
+    .map((update) => ({ amount: Number(fieldOf(update, "value") ?? 1), isOpen: update.returned === null }));
+  const isPossible = possibleSums(Number(initial), additions);
+  if (isPossible === null) return ending(null, tooManySums);
   const wrong = finals.find(({ result }) => !isPossible(result));
   return ending(
     wrong === undefined

@@ -118,8 +118,12 @@ function howRead({ format, failMeans, skipped, operations, indeterminate, failed
   ].join("; ");
 }
 
-function verdictOf({ outcome, property, why, initial, keys, linearizability }: CheckedReport): string {
+/** The verdict, as the end of a sentence about the history. */
+export function verdictOf(report: CheckedReport): string {
+  const { outcome, property, why, initial, keys, linearizability, workload } = report;
   if (outcome === "empty") return `nothing to check. ${why}`;
+  if (workload !== undefined || property === "workload")
+    return `${{ valid: "passes", invalid: "fails", unknown: "unknown for" }[outcome]} the workload ${workload?.name}.`;
   if (outcome === "unknown")
     return `unknown${property === "linearizable" || property === "eventual" ? "" : ` at the level ${levelName(property)}`}. ${why}`;
   const isAdjective = property.endsWith("izable");
@@ -145,7 +149,12 @@ export function reasonOf({ why, linearizability, transactions }: CheckedReport):
 }
 
 function detailsOf(report: CheckedReport): string[] {
-  const { outcome, weaker, doubt, isPartial, transactions, why } = report;
+  const { outcome, weaker, doubt, isPartial, transactions, why, workload } = report;
+  if (workload !== undefined)
+    return [
+      ...workload.checks.map((check) => `${marks[check.outcome]} ${check.name}: ${check.text}`),
+      ...keysSentences(report),
+    ];
   const reason = why !== null && outcome !== "invalid" ? null : reasonOf(report);
   return [
     ...(reason === null ? [] : [reason]),
@@ -201,10 +210,11 @@ function anomalyWords(anomaly: TransactionAnomaly): ReportWords["anomalies"][num
   return { title: printable(title), lines: lines.map((line) => printable(line.slice(2))) };
 }
 
-function orderOf({ linearizability: verdict, history }: CheckedReport): OrderWords | null {
+function orderOf({ linearizability: verdict, history, workload }: CheckedReport): OrderWords | null {
   if (verdict === null || verdict.kind === "unknown") return null;
   const withStates = "with the state after each step:";
   if (verdict.kind === "ok") {
+    if (workload !== undefined) return null;
     const all = verdict.linearization; // the beginning of a long order is only a sample, so it is short
     return stepsOf(
       `One possible order, ${withStates}`,

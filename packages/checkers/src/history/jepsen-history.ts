@@ -76,6 +76,8 @@ function recordOf({ line, value: fields }: Row, hasProcesses: boolean): Recorded
     key,
     result,
     error: error ?? undefined,
+    node: typeof fields["node"] === "string" ? fields["node"] : undefined,
+    isFinal: fields["final?"] === true,
     at: Number.isSafeInteger(at) ? at : undefined,
   };
 }

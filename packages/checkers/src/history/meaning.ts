@@ -44,19 +44,25 @@ const COMPARED =
 /** Errors that report a key without a value, also as the first field of a map. */
 const MISSING = /^(?:\{"\w+")?[[\s:"]*(?:(?:key.?)?not.?found|key.?does.?not.?exist|no.?such.?key)(?![\w-])/i;
 
-const reasonIn = ({ error }: Recorded) =>
+type Failure = Pick<Recorded, "error">;
+
+const reasonIn = ({ error }: Failure) =>
   typeof error === "string" || error === undefined ? error : JSON.stringify(error);
+
+export const reportsComparison = (end: Failure): boolean => COMPARED.test(reasonIn(end) ?? "");
+
+export const reportsMissing = (end: Failure): boolean => MISSING.test(reasonIn(end) ?? "");
 
 function reportsMissingKey({ invoke: { f }, end }: Pair): boolean {
   if (end === null || end.type === "ok") return false;
   const isAnswer = f === "cas" ? end.type === "fail" : ["read", "get", "final-read"].includes(f!);
-  return isAnswer && MISSING.test(reasonIn(end) ?? "");
+  return isAnswer && reportsMissing(end);
 }
 
 function failure({ f }: Recorded, end: Recorded, { failMeans }: Convention) {
   if (failMeans === "not") return { kind: "fail", result: null } as const;
   const reason = reasonIn(end);
-  if (f === "cas" && (reason === undefined || COMPARED.test(reason)))
+  if (f === "cas" && (reason === undefined || reportsComparison(end)))
     return { kind: "ok", result: false } as const;
   return {
     kind: reason === undefined || f === "read" || f === "get" ? "info" : "fail",

@@ -35,15 +35,7 @@ const SYNTAX = 0.8;
  * readHistory(_table, { file: "calls.csv", mapping: "client=who,f=op,value=arg,result=got" });
  */
 export function readHistory(content: string, options: ReadOptions): Reading {
-  const { file, onProgress } = options;
-  const notes: ReadingNote[] = [];
-  const listener = (from: number, to: number): Listener => ({
-    note: (note) => void notes.push({ ...note, text: printable(note.text) }),
-    progress: (fraction) => onProgress?.(from + (to - from) * Math.min(fraction, 1)),
-  });
-  try {
-    const text = textOf(content);
-    const format = formatOf(text);
+  return reading(content, options, ({ text, format, notes, listener }): Reading => {
     if (format === "polysi")
       return {
         kind: "history",
@@ -68,6 +60,56 @@ export function readHistory(content: string, options: ReadOptions): Reading {
     const { events, lines } = eventsOf(records, convention, listener(SYNTAX, 1));
     const { failMeans } = convention;
     return { kind: "history", format, events, lines, failMeans, skipped, ...(notes.length > 0 && { notes }) };
+  });
+}
+
+/** The result of `readRecords`. */
+export type RecordReading<Content> = {
+  readonly kind: "records";
+  readonly format: HistoryFormat;
+  readonly content: Content;
+  readonly skipped: number;
+  readonly notes: readonly ReadingNote[];
+};
+
+/** Reads a file like `readHistory`, but leaves the meaning of its records to `interpret`. */
+export function readRecords<Content>(
+  content: string,
+  options: ReadOptions,
+  interpret: (records: Recording["records"], listener: Listener) => Content,
+) {
+  return reading(content, options, ({ text, format, notes, listener }): RecordReading<Content> => {
+    const source = format === "polysi" ? null : sourceOf(text, format, options, listener(0, SYNTAX));
+    if (source === null)
+      throw new Unreadable(1, "this is not a history of Maelstrom: check it without a workload");
+    const { records, skipped } = source;
+    return { kind: "records", format, content: interpret(records, listener(SYNTAX, 1)), skipped, notes };
+  });
+}
+
+type OpenFile = {
+  readonly text: string;
+  readonly format: HistoryFormat;
+  readonly notes: readonly ReadingNote[];
+  /** The listener for a part of the work. */
+  readonly listener: (from: number, to: number) => Listener;
+};
+
+function reading<Result>(
+  content: string,
+  options: ReadOptions,
+  read: (file: OpenFile) => Result,
+): Result | Extract<Reading, { kind: "unreadable" }> {
+  const { file, onProgress } = options;
+  const notes: ReadingNote[] = [];
+  const listener = (from: number, to: number): Listener => ({
+    note: (note) => void notes.push({ ...note, text: printable(note.text) }),
+    progress: (fraction) => onProgress?.(from + (to - from) * Math.min(fraction, 1)),
+  });
+  try {
+    const text = textOf(content);
+    const format = formatOf(text);
+    return read({ text, format, notes, listener });
   } catch (error) {
     if (!(error instanceof Unreadable)) throw error;
     const { line, message, needs } = error;

@@ -14,6 +14,10 @@ export type Recorded = {
   readonly key?: Value | undefined;
   readonly result?: Value | undefined;
   readonly error?: Value | undefined;
+  /** The node that got the request. */
+  readonly node?: string | undefined;
+  /** Jepsen's `:final?`. */
+  readonly isFinal?: boolean;
   /** Microseconds. */
   readonly at?: number | undefined;
   /** Connects an invocation with its completion. Without it, the process does. */

@@ -1,10 +1,12 @@
 /** Reads the arguments of `check-history`. */
 import { dataTypes, levelNames, strongLevels } from "../help.ts";
 import type { HistoryCommand } from "../commands.ts";
+import { named, workloadArguments, workloadOptions } from "./workload-arguments.ts";
 
 type Values = { readonly [Option in keyof typeof historyOptions]?: string | boolean };
 
 export const historyOptions = {
+  ...workloadOptions,
   model: { type: "string" },
   level: { type: "string" },
   consistency: { type: "string" },
@@ -43,6 +45,7 @@ export function historyCommand([path, ...more]: readonly string[], values: Value
   if (values.svg !== undefined && isSummary)
     throw new Error("--svg draws a single history: remove --summary.");
   const given = {
+    ...workloadArguments(values),
     model: named(values.model, "model", dataTypes),
     level: named(values.level, "level", [...levelNames, ...strongLevels]),
     consistency: oneOf(values, "consistency", ["linearizable", "eventual"]),
@@ -66,11 +69,6 @@ export function historyCommand([path, ...more]: readonly string[], values: Value
     isJson: values.json === true,
     isSummary,
   };
-}
-
-function named(given: unknown, kind: string, names: readonly string[]) {
-  if (given === undefined || names.includes(String(given))) return given;
-  throw new Error(`There is no ${kind} "${String(given)}". The ${kind}s are ${names.join(", ")}.`);
 }
 
 function oneOf(values: Values, option: keyof Values, words: readonly [string, string]) {

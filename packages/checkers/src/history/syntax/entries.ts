@@ -44,3 +44,7 @@ export const cutOff = (line: number) => ({
 /** A bracket that is missing in the middle also leads to the end of the text, but other entries follow it. */
 const isCutOff = ({ text, place }: Scanner, start: number): boolean =>
   text.slice(place).trim() === "" && !/\}[\s,]*(?:#[\w.]+)?\{|\n ?[{#]/.test(text.slice(start));
+
+/** Whether a note says that the file is cut off. */
+export const isCutOffNote = ({ text }: { readonly text: string }): boolean =>
+  text.includes("the end of the run may be missing");

@@ -1,0 +1,160 @@
+import { reportsComparison, reportsMissing } from "../../history/meaning.ts";
+import type { RecordReading } from "../../history/read-history.ts";
+import { isCutOffNote } from "../../history/syntax/entries.ts";
+import { brief } from "../../specifications/specification.ts";
+import { defaultLevel, type ExamineOptions, isTransactional, type WorkloadName } from "../options.ts";
+import type { CheckedReport, Report, Source, WorkloadCheck } from "../report.ts";
+import { cutOff, noFindings, noOperations } from "../task.ts";
+import { reasonOf, verdictOf } from "../words.ts";
+import { checkOf, type Judged, worstOf } from "./check.ts";
+import { requireFittingHistory } from "./fit.ts";
+import { checkAvailability, checkProgress, stallNotes } from "./progress.ts";
+import { cite, isOk, lastCitedLine, type Request, withFinals } from "./requests.ts";
+import { type Workload, workloads } from "./workloads.ts";
+
+type Reading = RecordReading<readonly Request[]>;
+
+/** Judges a history by the promises of a workload of Maelstrom. `examineAs` examines the same file with other options. */
+export function examineWorkload(
+  name: WorkloadName,
+  reading: Reading,
+  options: ExamineOptions,
+  examineAs: (options: ExamineOptions) => Report,
+): Report {
+  const workload = workloads[name];
+  const { model, update } = workload;
+  const isCut = reading.notes.some(isCutOffNote);
+  // With a crash, Maelstrom only replaces one of its own clients.
+  const sent = reading.content.filter(({ f }) => f !== "crash");
+  requireFittingHistory(name, reading.format, sent);
+  const requests = update === undefined || isCut ? sent : withFinals(sent, update);
+  const plain: CheckedReport = {
+    ...noFindings(model, model === "set" || model === "counter" ? "eventual" : "workload"),
+    kind: "checked",
+    file: options.file,
+    source: sourceOf(reading, requests),
+    isPartial: false,
+  };
+  if (requests.length === 0) return { ...plain, outcome: "empty", why: noOperations };
+
+  const replies = checkReplies(workload, requests);
+  const canJudge = replies.outcome === "valid" && requests.some(isOk);
+  const reports: CheckedReport[] = [];
+  for (const report of canJudge ? consistencyOptions(workload, options).map(examineAs) : []) {
+    if (report.kind !== "checked") return report;
+    reports.push(report);
+  }
+  const own: Judged = (canJudge ? workload.judge?.(requests) : undefined) ?? { checks: [] };
+  const succeeded = name === "lin-kv" && options.failMeans !== "not" ? isAnswered : isOk;
+  // An echo needs no other node, so only an action of the nemesis, which the reader skips, excuses a missing one.
+  const availability = options.availability ?? (name === "echo" && reading.skipped === 0 ? 1 : undefined);
+  const checks: WorkloadCheck[] = [
+    ...(replies.outcome === "valid" ? [] : [replies]),
+    ...reports.map((report) => asCheck(report, requests)),
+    ...own.checks,
+    isCut ? checkOf("progress", [], "", cutOff.why) : checkProgress(requests, workload.needed, succeeded),
+    ...(availability === undefined || isCut ? [] : [checkAvailability(requests, availability, succeeded)]),
+  ];
+  const [worst, shown] = [worstOf(checks), worstOf(reports) ?? reports[0] ?? plain];
+  return {
+    ...shown,
+    outcome: worst?.outcome ?? "valid",
+    why: worst?.text ?? null,
+    workload: {
+      name,
+      requests: requests.length,
+      succeeded: requests.filter(succeeded).length,
+      line: lastCitedLine(worst?.text ?? ""),
+      checks,
+    },
+    notes: [
+      ...(own.notes ?? []),
+      ...stallNotes(requests, succeeded),
+      ...optionNotes(shown, options),
+      ...reading.notes.map(({ text }) => text),
+    ],
+  };
+}
+
+/** In `lin-kv`, two errors are answers, and the check of linearizability holds the program to them. */
+const isAnswered = (request: Request): boolean =>
+  isOk(request) ||
+  (request.f === "read" && reportsMissing(request)) ||
+  (request.f === "cas" && request.type === "fail" && reportsComparison(request));
+
+function checkReplies(workload: Workload, requests: readonly Request[]): WorkloadCheck {
+  const malformed = requests.filter(isOk).flatMap((request) => {
+    const [expected, fits] = workload.requests[request.f]!.result ?? [];
+    return fits?.(request.result, request.argument) === false
+      ? [`${cite(request)} returned ${brief(request.result)}, but must return ${expected}.`]
+      : [];
+  });
+  return checkOf("replies", malformed, "Every reply has the right form.");
+}
+
+const levelsIn = ({ consistencyModels = [], level }: ExamineOptions) => [
+  ...new Set([...consistencyModels, ...(level === undefined ? [] : [level])]),
+];
+
+/** The options for each check of linearizability or isolation. They leave nothing to guess: every key begins empty. */
+function consistencyOptions({ model }: Workload, options: ExamineOptions): ExamineOptions[] {
+  const { workload: _name, availability: _share, consistencyModels: _levels, ...rest } = options;
+  const known = { nilMeans: "nothing", ...rest } as const;
+  if (model === "cas-register")
+    return [{ failMeans: "happened", ...known, model, initial: null, independent: true }];
+  if (!isTransactional(model)) return [];
+  const levels = levelsIn(options);
+  return (levels.length === 0 ? [defaultLevel] : levels).map((level) => ({
+    failMeans: "not",
+    ...known,
+    model,
+    level,
+    initial: model === "rw-register" ? null : [],
+  }));
+}
+
+const blockingIn = ({ linearizability }: CheckedReport) =>
+  linearizability?.kind === "illegal" ? linearizability.evidence.blocking : null;
+
+function asCheck(report: CheckedReport, requests: readonly Request[]): WorkloadCheck {
+  const { property: name, outcome, why } = report;
+  if (outcome === "unknown" || outcome === "empty") return { name, outcome: "unknown", text: why! };
+  const verdict = `The history ${name.endsWith("izable") ? "is " : ""}${verdictOf(report)}`;
+  const blocking = blockingIn(report);
+  const culprit = requests.find(
+    ({ client, invoked }) => client === blocking?.client && invoked === blocking.invoked,
+  );
+  const place = culprit === undefined ? "" : ` The request is ${cite(culprit)}.`;
+  return { name, outcome, text: outcome === "valid" ? verdict : `${verdict} ${reasonOf(report)}${place}` };
+}
+
+function optionNotes(report: CheckedReport, options: ExamineOptions): string[] {
+  const hasLevels = levelsIn(options).length > 0;
+  const { model, outcome } = report;
+  const blocking = blockingIn(report);
+  return [
+    hasLevels &&
+      !isTransactional(model) &&
+      "The consistency models have no effect, because this workload has no transactions.",
+    !hasLevels &&
+      isTransactional(model) &&
+      outcome === "invalid" &&
+      "Strict serializability is the default. If the program promises less, add --consistency-models.",
+    (blocking?.result === false || blocking?.result === null) &&
+      options.failMeans === undefined &&
+      'The error "key does not exist" counts as a read of null, and "precondition failed" as a cas that returned false. Maelstrom ignores both, and so does check-history with --fail-means not.',
+  ].filter((note) => note !== false);
+}
+
+function sourceOf({ format, skipped }: Reading, requests: readonly Request[]): Source {
+  const count = (type: Request["type"]) => requests.filter((request) => request.type === type).length;
+  return {
+    format,
+    failMeans: null,
+    skipped,
+    operations: requests.length - count("fail"),
+    indeterminate: count("info"),
+    failed: count("fail"),
+    clients: new Set(requests.map(({ client }) => client)).size,
+  };
+}

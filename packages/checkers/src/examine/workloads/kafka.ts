@@ -1,0 +1,143 @@
+/** Append-only logs. Offsets may have gaps, and a poll may be stale or return only some of the next messages. */
+import { Mistake } from "@lightcone/simulation";
+import { canonicalText } from "@lightcone/simulation/parts";
+import { areEqual } from "../../history/equality.ts";
+import { brief } from "../../specifications/specification.ts";
+import { checkOf, type Judged } from "./check.ts";
+import { problemOfOrigin } from "./convergence.ts";
+import { type Entry, type Log, logsOf } from "./kafka-requests.ts";
+import { cite, type Request } from "./requests.ts";
+
+/** A log with the entries that its polls returned, and with all known entries in the order of their offsets. */
+type Indexed = Log & { readonly polled: readonly Entry[]; readonly sorted: readonly Entry[] };
+
+export function judgeKafka(requests: readonly Request[]): Judged {
+  const logs = logsOf(requests).map((log): Indexed => {
+    const polled = log.polls.flatMap(({ entries }) => entries);
+    return {
+      ...log,
+      polled,
+      sorted: [...log.acknowledged, ...polled].sort((a, b) => Number(a.offset - b.offset)),
+    };
+  });
+  const find = (violations: (log: Indexed) => Iterable<string>) =>
+    logs.flatMap((log) => [...violations(log)].map((text) => `In the log ${brief(log.key)}, ${text}.`));
+  const [unseen] = logs.flatMap(neverPolled);
+  const doubt =
+    unseen && `The history ends before a final poll reached ${cite(unseen.by)}. Let the test run to its end.`;
+  const checks = [
+    checkOf("offsets", find(conflicts), "Each offset has one message, and each message one offset."),
+    checkOf("integrity", find(inventions), "Polls return only messages that clients sent."),
+    checkOf(
+      "order",
+      [...find(pollJumps), ...find(sendJumps)],
+      "Each client's offsets increase, and no poll skips a message.",
+    ),
+    checkOf("delivery", find(losses), "A poll returned each acknowledged message.", doubt),
+  ];
+  if (logs.some(({ listings }) => listings.length > 0))
+    checks.push(checkOf("commits", find(earlyCommits), "No committed offset skips an uncommitted message."));
+  return { checks };
+}
+
+const placed = ({ message, offset }: Entry) => `${brief(message)} at offset ${offset}`;
+
+/** The first known entry at or after an offset. */
+function firstFrom({ sorted }: Indexed, offset: bigint): Entry | undefined {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (sorted[middle]!.offset < offset) low = middle + 1;
+    else high = middle;
+  }
+  return sorted[low];
+}
+
+function conflicts(log: Indexed): Iterable<string> {
+  const byMessage = new Map<string, Entry>();
+  const found = new Map<bigint, string>();
+  for (const entry of log.sorted) {
+    const id = canonicalText(entry.message);
+    if (!byMessage.has(id)) byMessage.set(id, entry);
+    const other = [firstFrom(log, entry.offset)!, byMessage.get(id)!].find(
+      ({ offset, message }) => offset !== entry.offset || !areEqual(message, entry.message),
+    );
+    if (other !== undefined && !found.has(entry.offset))
+      found.set(
+        entry.offset,
+        `${cite(other.by)} has ${placed(other)}, but ${cite(entry.by)} has ${placed(entry)}`,
+      );
+  }
+  return found.values();
+}
+
+function* inventions({ sends, polled }: Indexed): Iterable<string> {
+  const senders = new Map<string, Request>();
+  for (const { message, by } of sends) {
+    const id = canonicalText(message);
+    if ((senders.get(id)?.type ?? "fail") !== "fail")
+      throw new Mistake(`${cite(by)} repeats a message. The test must send each message to a log only once.`);
+    senders.set(id, by);
+  }
+  for (const entry of polled) {
+    const problem = problemOfOrigin(entry.by, senders.get(canonicalText(entry.message)));
+    if (problem !== null) yield `${cite(entry.by)} returned ${placed(entry)}, ${problem}`;
+  }
+}
+
+function* pollJumps(log: Indexed): Iterable<string> {
+  for (const { by, from, entries } of log.polls)
+    for (const [i, { offset }] of entries.entries()) {
+      const next = i === 0 ? from : entries[i - 1]!.offset + 1n;
+      if (next === null) continue;
+      const due = firstFrom(log, next);
+      if (due?.offset === offset) continue;
+      const jump =
+        i === 0
+          ? `asked for offset ${next} and got ${offset} first`
+          : `returned offset ${offset} after ${next - 1n}`;
+      yield `${cite(by)} ${jump}${offset < next ? "" : `. It skipped ${placed(due!)}, known from ${cite(due!.by)}`}`;
+      break;
+    }
+}
+
+function* sendJumps({ acknowledged }: Indexed): Iterable<string> {
+  const latest = new Map<string, Entry>();
+  for (const entry of acknowledged) {
+    const before = latest.get(entry.by.client);
+    if (before !== undefined && entry.offset < before.offset)
+      yield `${cite(entry.by)} got offset ${entry.offset}, after ${cite(before.by)} got ${before.offset}`;
+    latest.set(entry.by.client, entry);
+  }
+}
+
+function neverPolled({ acknowledged, polled }: Indexed): Entry[] {
+  const seen = new Set(polled.map(({ message }) => canonicalText(message)));
+  return acknowledged.filter(({ message }) => !seen.has(canonicalText(message)));
+}
+
+/** A message that no poll returned is lost if the polls have passed it, or if a final poll found nothing more. */
+function* losses(log: Indexed): Iterable<string> {
+  const start = log.polls.reduce((lowest, { from }) => Math.min(lowest, Number(from ?? -Infinity)), Infinity);
+  const highest = log.sorted.findLast(({ by }) => by.f === "poll");
+  const empty = log.polls.findLast(({ by, entries }) => by.isFinal && entries.length === 0);
+  for (const { by, offset } of neverPolled(log).filter((entry) => entry.offset >= start)) {
+    const lost = `${cite(by)} got offset ${offset}, but no poll returned its message`;
+    if (highest !== undefined && highest.offset >= offset)
+      yield `${lost}, although ${cite(highest.by)} reached offset ${highest.offset}`;
+    else if (empty !== undefined && (empty.from ?? offset) <= offset)
+      yield `${lost}, not even the final ${cite(empty.by)}`;
+  }
+}
+
+/** A committed offset may be stale, but a client that starts there must miss no message that is still unprocessed. */
+function* earlyCommits(log: Indexed): Iterable<string> {
+  let [next, unprocessed] = [0, 0n];
+  for (const { by, offset } of log.listings.toSorted((a, b) => a.by.ended - b.by.ended)) {
+    for (; next < log.commits.length && log.commits[next]!.by.invoked < by.ended; next++)
+      if (log.commits[next]!.offset >= unprocessed) unprocessed = log.commits[next]!.offset + 1n;
+    const due = firstFrom(log, unprocessed);
+    if (due !== undefined && due.offset < offset)
+      yield `${cite(by)} returned ${offset}, although no client had committed ${placed(due)}`;
+  }
+}

@@ -1,0 +1,27 @@
+/** The workloads without shared data. */
+import { canonicalText, isRecord } from "@lightcone/simulation/parts";
+import { areEqual } from "../../history/equality.ts";
+import { brief } from "../../specifications/specification.ts";
+import { checkOf, type Judged } from "./check.ts";
+import { cite, isOk, type Request } from "./requests.ts";
+
+/** Maelstrom records the whole body of the reply. */
+export function judgeEcho(requests: readonly Request[]): Judged {
+  const wrong = requests.filter(isOk).flatMap((request) => {
+    const echo = isRecord(request.result) ? (request.result["echo"] ?? null) : request.result;
+    return areEqual(echo, request.argument) ? [] : [`${cite(request)} returned ${brief(echo)}.`];
+  });
+  return { checks: [checkOf("echo", wrong, "Every reply repeats its request.")] };
+}
+
+export function judgeIds(requests: readonly Request[]): Judged {
+  const owners = new Map<string, Request>();
+  const repeated: string[] = [];
+  for (const request of requests.filter(isOk)) {
+    const id = canonicalText(request.result);
+    const owner = owners.get(id);
+    if (owner === undefined) owners.set(id, request);
+    else repeated.push(`${cite(owner)} and ${cite(request)} both returned ${brief(request.result)}.`);
+  }
+  return { checks: [checkOf("uniqueness", repeated, "No id was returned twice.")] };
+}
