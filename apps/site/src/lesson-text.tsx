@@ -79,6 +79,7 @@ export async function LessonText({
       tellsOfWork={!isOpening}
     >
       {own.style}
+      {!isOpening && <grammar.Slides />}
       <div className={isOpening ? "opening" : "prose"}>
         {!isOpening && (
           <grammar.Objectives>

@@ -32,6 +32,7 @@ export { Cards } from "./grammar/cards.tsx";
 export { Claim, claimAnchor, ClaimCards, ClaimChecks, howChecked } from "./grammar/claims.tsx";
 export { Cite, type CiteProps, References, WorkEntry } from "./grammar/references.tsx";
 export { definitionAnchor, Definitions, Term } from "./grammar/terms.tsx";
+export { PresentButton, Slides } from "./present/opener.tsx";
 export { Shortcuts } from "./shortcuts/shortcuts.tsx";
 export { areSingleKeysOn, isTyping } from "./shortcuts/single-keys.ts";
 export type { CellResult } from "./result.ts";

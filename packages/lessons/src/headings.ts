@@ -4,13 +4,18 @@ import { textOf, type Tree } from "./tree.ts";
 
 /**
  * The headings of depth 2 and 3 in the order of the text, each with an id that is unique in the lesson. Their nodes get the ids.
- * Headings inside a quiz or a prediction are left out: the page shows them only after an answer.
+ * Headings inside a quiz or a prediction are left out: the page shows them only after an answer. So are those of a
+ * slide that the page hides.
  */
 export function readHeadings(tree: Tree): readonly Heading[] {
   const taken = new Set<string>();
   const headings: Heading[] = [];
   visit(tree, (node) => {
-    if (node.type === "mdxJsxFlowElement" && (node.name === "Quiz" || node.name === "Predict")) return SKIP;
+    if (
+      node.type === "mdxJsxFlowElement" &&
+      (node.name === "Quiz" || node.name === "Predict" || node.attributes.some(isOnlySlide))
+    )
+      return SKIP;
     if (node.type !== "heading" || (node.depth !== 2 && node.depth !== 3)) return;
     const text = textOf(node);
     const id = free(slugOf(text), taken);
@@ -21,6 +26,9 @@ export function readHeadings(tree: Tree): readonly Heading[] {
   });
   return headings;
 }
+
+const isOnlySlide = ({ name, value }: { name?: string; value?: unknown }) =>
+  name === "data-slide" && value === "only";
 
 /** Like GitHub: lower case, without punctuation, with hyphens for spaces. */
 export function slugOf(text: string): string {

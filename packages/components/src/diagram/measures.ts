@@ -21,12 +21,22 @@ export const seenAtFirst = { horizontal: 760, vertical: 800 } as const;
 /** The largest number of events and messages to draw one by one: more would be unreadable and slow. */
 export const most = 2_000;
 
-export type View = { readonly zoom: number; readonly hidden: Hidden };
+/** The height of a drawing on a slide. A guided run shares the slide with its caption and the states of its nodes. */
+const slideHeights = { plain: 280, guided: 230 } as const;
+
+export type View = { readonly zoom: number; readonly hidden: Hidden; readonly isOnSlide?: boolean };
 
 export const plainView: View = { zoom: 1, hidden: { nodes: new Set(), types: new Set() } };
 
 export const layoutFor = (
   execution: Execution,
   orientation: Orientation,
-  { zoom, hidden }: View = plainView,
-): Layout => layOut(execution, { orientation, width: widths[orientation], zoom, hidden });
+  { zoom, hidden, isOnSlide }: View = plainView,
+): Layout =>
+  layOut(execution, {
+    orientation,
+    width: widths[orientation],
+    zoom,
+    hidden,
+    ...(isOnSlide && { slideHeight: execution.captions ? slideHeights.guided : slideHeights.plain }),
+  });

@@ -13,6 +13,7 @@ import {
   type RefObject,
 } from "react";
 import { useWasServed } from "../hydration.ts";
+import { useIsPresenting } from "../present/presenting.ts";
 import { words } from "../words.ts";
 import { drawing, useLive } from "./drawing-code.ts";
 
@@ -97,5 +98,6 @@ function useOrientation(place: RefObject<HTMLElement | null>, wasServed: boolean
     observer.observe(element);
     return () => observer.disconnect();
   }, [place, wasServed]);
-  return orientation ?? (wasServed ? null : "horizontal");
+  const isOnSlide = useIsPresenting(); // pictures on later slides must be ready for the next key and for paper
+  return orientation ?? (wasServed && !isOnSlide ? null : "horizontal");
 }

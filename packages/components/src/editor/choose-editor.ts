@@ -1,3 +1,4 @@
+import { isPresenting } from "../present/presenting.ts";
 import type { EditorKind } from "./editor.ts";
 
 /** Only Chromium reports these. The memory is in gigabytes. */
@@ -9,9 +10,9 @@ export function canAffordCompiler(): boolean {
   return connection?.saveData !== true && deviceMemory > 2;
 }
 
-/** Whether to use the light editor. Monaco does not support touch screens. */
+/** Whether to use the light editor. Monaco does not support touch screens, and misplaces its pop-ups on a scaled slide. */
 export const prefersLightEditor = (): boolean =>
-  !canAffordCompiler() || matchMedia("(pointer: coarse)").matches;
+  !canAffordCompiler() || isPresenting() || matchMedia("(pointer: coarse)").matches;
 
 const light = async (): Promise<EditorKind> => (await import("./light/light-editor.ts")).lightEditor;
 const monaco = async (): Promise<EditorKind> => (await import("./monaco/monaco-editor.ts")).monacoEditor;

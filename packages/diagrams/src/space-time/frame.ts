@@ -38,11 +38,16 @@ const NAME = { least: 32, most: 110, air: 18 };
 /** The minimum space along time for each event of the busiest lane, so that marks do not overlap. */
 const EVENT = { horizontal: 12, vertical: 26 };
 
+/** The minimum space for an event and between lanes on a slide, where the audience cannot scroll. */
+const SLIDE = { event: 5, gap: 34 };
+
 /** Options for the dimensions of a drawing. */
 export type FrameOptions = {
   readonly orientation: Orientation;
   /** Pixels: the minimum width of a horizontal drawing, or the exact width of a vertical one. */
   readonly width: number;
+  /** Pixels: the wanted height on a slide. A horizontal drawing then moves its lanes and events closer, within limits. */
+  readonly slideHeight?: number;
   /** How many times wider (or longer, if it runs down) time is than the events need. Default 1. */
   readonly zoom?: number;
   /** Nodes without a lane. */
@@ -52,27 +57,36 @@ export type FrameOptions = {
 /** Computes the positions of lanes and time. */
 export function frameFor(
   execution: Execution,
-  { orientation, width, zoom = 1, hidden = new Set() }: FrameOptions,
+  { orientation, width, slideHeight, zoom = 1, hidden = new Set() }: FrameOptions,
 ): Frame {
   let shown = 0;
   const rows = execution.nodes.map(() => -1);
   for (const node of laneOrder(execution)) if (!hidden.has(node)) rows[node] = shown++;
   const unzoomed =
     orientation === "horizontal"
-      ? horizontal(execution, rows, shown, width)
+      ? horizontal(execution, rows, shown, width, slideHeight)
       : vertical(execution, rows, shown, width, zoom);
   return zoom === 1 ? unzoomed : stretched(unzoomed, zoom);
 }
 
-function horizontal(execution: Execution, rows: readonly number[], shown: number, width: number): Frame {
+function horizontal(
+  execution: Execution,
+  rows: readonly number[],
+  shown: number,
+  width: number,
+  slideHeight?: number,
+): Frame {
   const isShown = (_: unknown, node: number) => rows[node] !== -1;
   const names = execution.nodes.map((_, node) => textWidth(nodeName(execution, node), "name"));
   const start = Math.ceil(Math.min(Math.max(NAME.least, ...names), NAME.most) + NAME.air);
   const counts = linksOf(execution).byNode.map((events) => events.length);
   const busiest = Math.max(0, ...counts.filter(isShown));
-  const length = Math.ceil(Math.max(width - start - OVERHANG - 8, busiest * EVENT.horizontal, 120));
+  const room = width - start - OVERHANG - 8;
+  const isSqueezed = slideHeight !== undefined && busiest * SLIDE.event <= room;
+  const length = Math.ceil(Math.max(room, isSqueezed ? 0 : busiest * EVENT.horizontal, 120));
   const top = 56; // space for the timers and labels of the first lane, below the caption of the stabilization time
-  const gap = shown > 5 ? 60 : 72;
+  const fitting = Math.floor(((slideHeight ?? Infinity) - top - 54) / Math.max(shown - 1, 1));
+  const gap = Math.min(shown > 5 ? 60 : 72, Math.max(fitting, SLIDE.gap));
   const bottom = top + Math.max(shown - 1, 0) * gap + 30;
   return {
     orientation: "horizontal",

@@ -1,5 +1,5 @@
 import { type LessonIR, neighbors } from "@lightcone/lessons";
-import { LessonProgress, Needs, Shortcuts } from "@lightcone/components";
+import { LessonProgress, Needs, PresentButton, Shortcuts } from "@lightcone/components";
 import "katex/dist/katex.min.css";
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
@@ -50,6 +50,8 @@ export default async function LessonPage({ params }: Props) {
                 <LessonProgress lesson={slug} former={former} exercises={exercises.map(({ id }) => id)} />
               </>
             )}
+            {"\u2003"}
+            <PresentButton />
             {"\u2003"}
             <Shortcuts />
           </p>

@@ -1,6 +1,6 @@
 import { duration, type Layout } from "@lightcone/diagrams/executions";
 import { useState, type KeyboardEvent } from "react";
-import { stepsOf } from "./steps.ts";
+import { stepEvent, stepsOf } from "./steps.ts";
 
 export type GuideProps = {
   readonly layout: Layout;
@@ -34,9 +34,23 @@ export function Guide({ layout, event, onGo, startsFolded = false }: GuideProps)
     press.preventDefault();
     go(step);
   };
+  const listen = (guide: HTMLDivElement) => {
+    const onStep = (request: Event) => {
+      request.preventDefault();
+      go((request as CustomEvent<number>).detail);
+    };
+    guide.addEventListener(stepEvent, onStep);
+    return () => guide.removeEventListener(stepEvent, onStep);
+  };
   const button = { type: "button", className: "lc-button", disabled: onGo === null } as const;
   return (
-    <div className="lc-guide" role="group" aria-label="Guided run" data-folded={isFolded || undefined}>
+    <div
+      ref={listen}
+      className="lc-guide"
+      role="group"
+      aria-label="Guided run"
+      data-folded={isFolded || undefined}
+    >
       <div className="lc-guide-bar" onKeyDown={onKeyDown}>
         <button {...button} aria-disabled={previous < 0} onClick={() => go(previous)}>
           Back

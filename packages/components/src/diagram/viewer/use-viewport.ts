@@ -10,6 +10,7 @@ import {
   type Stretch,
 } from "@lightcone/diagrams/executions";
 import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from "react";
+import { useIsPresenting } from "../../present/presenting.ts";
 import { layoutFor, longest, plainView, seenAtFirst, served, type View } from "../measures.ts";
 
 /** The visible part of an execution: zoom, hidden nodes and messages, and the drawn part. */
@@ -49,9 +50,13 @@ const restMs = 500;
 
 export function useViewport(execution: Execution, orientation: Orientation): Viewport {
   const scroller = useRef<HTMLDivElement>(null);
-  const [state, setState] = useState(() => firstState(execution, orientation));
-  const isStale = state.layout.execution !== execution || state.layout.frame.orientation !== orientation;
-  const current = isStale ? followingState(state, execution, orientation) : state;
+  const isOnSlide = useIsPresenting();
+  const [state, setState] = useState(() => firstState(execution, orientation, isOnSlide));
+  const isStale =
+    state.layout.execution !== execution ||
+    state.layout.frame.orientation !== orientation ||
+    state.view.isOnSlide !== isOnSlide;
+  const current = isStale ? followingState(state, execution, orientation, isOnSlide) : state;
   if (isStale) setState(current);
   const { view, layout, drawn, isPassing } = current;
 
@@ -146,12 +151,13 @@ export function useViewport(execution: Execution, orientation: Orientation): Vie
   };
 }
 
-function firstState(execution: Execution, orientation: Orientation): State {
-  const layout = layoutFor(execution, orientation);
+function firstState(execution: Execution, orientation: Orientation, isOnSlide: boolean): State {
+  const view = { ...plainView, isOnSlide };
+  const layout = layoutFor(execution, orientation, view);
   const whole = wholeOf(layout);
   const seen = { from: 0, to: Math.min(whole.to, seenAtFirst[orientation]) };
   const drawn = whole.to > longest[orientation] ? seen : whole;
-  return { view: plainView, layout, drawn, seen, isPassing: false };
+  return { view, layout, drawn, seen, isPassing: false };
 }
 
 /** Whether the existing part of a stretch is within another one. */
@@ -166,13 +172,15 @@ function followingState(
   { view, layout, seen }: State,
   execution: Execution,
   orientation: Orientation,
+  isOnSlide: boolean,
 ): State {
   const { frame, execution: before } = layout;
   const isAlike =
+    view.isOnSlide === isOnSlide &&
     frame.orientation === orientation &&
     before.protocol === execution.protocol &&
     before.nodes.join("\n") === execution.nodes.join("\n");
-  if (!isAlike) return firstState(execution, orientation);
+  if (!isAlike) return firstState(execution, orientation, isOnSlide);
   const next = layoutFor(execution, orientation, view);
   return { view, layout: next, drawn: within(seen, next), seen, isPassing: true };
 }
@@ -210,6 +218,8 @@ function seenIn(scroller: HTMLElement, layout: Layout): Stretch {
     layout.frame.orientation === "horizontal"
       ? [scroller.scrollLeft, scroller.clientWidth]
       : [scroller.scrollTop, scroller.clientHeight];
+  // A drawing on another slide has no size, but it may be printed.
+  if (length === 0) return { from: 0, to: seenAtFirst[layout.frame.orientation] };
   return { from: at / scale, to: (at + length) / scale };
 }
 

@@ -1,0 +1,118 @@
+/** Chooses the slides of a lesson from its rendered page, so MDX, Markdown and authors' components need no second text. */
+import { cellAnchor, questionAnchor } from "../notebook/anchors.ts";
+import type { QuestionData } from "../notebook/lesson.ts";
+
+export type View = "title" | "heading" | "text" | "question" | "answer" | "code" | "output" | "edit";
+
+export type Slide = {
+  /** The name in the address. It comes from the nearest anchor, so edits of other sections keep it. */
+  readonly id: string;
+  readonly view: View;
+  readonly title: Element | null;
+  readonly blocks: readonly Element[];
+};
+
+const headings = "h1, h2, h3, h4";
+const questions = ".lc-quiz, .lc-question, .lc-misconception";
+const live = ".lc-cell, .lc-exercise";
+const alone = `${questions}, ${live}, .lc-box, .lc-finding, .lc-figure`;
+const leftOut = `[data-slide=skip], [hidden], [popover], script, style, link, :is(a, span, div, p):empty,
+  .lc-references, h2:has(+ .lc-references), [data-footnotes]`;
+
+export function outline(lesson: Element, asked: readonly QuestionData[]): Slide[] {
+  const blocks = blocksIn(lesson.querySelector(".prose")!);
+  for (const { id, cell } of asked)
+    if (cell !== null) moveBefore(blocks, questionAnchor(id), cellAnchor(cell));
+  const head = lesson.querySelector(".lesson-head")!;
+  const slides: Slide[] = [{ id: "title", view: "title", title: null, blocks: [head] }];
+  for (const section of runs(blocks, startsSection))
+    slides.push(...slidesOfSection(section, head.querySelector("h1")));
+  const uses = new Map<string, number>();
+  return slides.map((slide) => {
+    const use = (uses.get(slide.id) ?? 0) + 1;
+    uses.set(slide.id, use);
+    return use === 1 ? slide : { ...slide, id: `${slide.id}.${use}` };
+  });
+}
+
+function blocksIn(parent: Element): Element[] {
+  return [...parent.children].flatMap((child) => {
+    if (child.matches(leftOut)) return [];
+    const isGroup = child.matches("[data-slide]") || child.querySelector(`${live}, ${questions}`) !== null;
+    return isGroup && !child.matches(`${live}, ${questions}`) && !hasOwnText(child)
+      ? blocksIn(child)
+      : [child];
+  });
+}
+
+export const hasOwnText = ({ childNodes }: Element): boolean =>
+  [...childNodes].some((node) => node instanceof Text && node.data.trim() !== "");
+
+/** A prediction must come before the output that answers it, wherever the author put it. */
+function moveBefore(blocks: Element[], question: string, cell: string): void {
+  const from = blocks.findIndex(({ id }) => id === question);
+  const to = blocks.findIndex(({ id }) => id === cell);
+  if (to >= 0 && to < from) blocks.splice(to, 0, ...blocks.splice(from, 1));
+}
+
+function runs(
+  blocks: readonly Element[],
+  starts: (block: Element, previous: Element) => boolean,
+): Element[][] {
+  const found: Element[][] = [];
+  blocks.forEach((block, place) => {
+    if (place === 0 || starts(block, blocks[place - 1]!)) found.push([]);
+    found.at(-1)!.push(block);
+  });
+  return found;
+}
+
+const markedSlideOf = (block: Element) => block.closest("[data-slide]");
+
+/** A second heading in an author's slide is part of its text. */
+const startsSection = (block: Element, previous: Element): boolean =>
+  block.matches(headings) &&
+  (markedSlideOf(block) === null || markedSlideOf(block) !== markedSlideOf(previous));
+
+function slidesOfSection(section: readonly Element[], lessonTitle: Element | null): Slide[] {
+  const heading = section[0]!.matches(headings) ? section[0]! : null;
+  const id = heading?.id || "start";
+  const hasMore = section.some((block) => block.matches(live) || block.closest("[data-slide=only]"));
+  const kept = section.filter((block, place) => !hasMore || !isSpoken(block, section[place + 1]));
+  const isNew = (block: Element, previous: Element) =>
+    block.matches(`${alone}, hr`) ||
+    previous.matches(alone) ||
+    markedSlideOf(block) !== markedSlideOf(previous);
+  return runs(kept, isNew).flatMap((run): Slide[] => {
+    const blocks = run.filter((block) => block !== heading && !block.matches("hr"));
+    const [first] = blocks;
+    if (first === undefined)
+      return run[0] === heading ? [{ id, view: "heading", title: null, blocks: run }] : [];
+    const ownTitle = first.querySelector(
+      ":scope > :is(.lc-title, .lc-box-title, .lc-kind), .lc-exercise-head p",
+    );
+    const title = ownTitle ?? heading ?? lessonTitle;
+    const name = (first.matches(alone) && first.id) || id;
+    return viewsOf(first).map((view) => ({
+      id: view === "code" || view === "answer" ? `${name}.${view}` : name,
+      ...{ view, title, blocks },
+    }));
+  });
+}
+
+/** The teacher tells the story between the cells. Definitions, pictures and lead-ins stay on the slides. */
+function isSpoken(block: Element, next: Element | undefined): boolean {
+  if (block.matches(".lc-experiment > .lc-box-title")) return true;
+  if (!block.matches("p:not(.lc-ask)") || markedSlideOf(block) !== null) return false;
+  const leadsIn =
+    next?.matches("ul, ol, blockquote, .katex-display") && block.textContent.trim().endsWith(":");
+  return !leadsIn && block.querySelector("strong, img, .katex-display") === null;
+}
+
+function viewsOf(block: Element): View[] {
+  if (block.matches(questions)) return ["question", "answer"];
+  if (!block.matches(".lc-cell")) return ["text"];
+  const output: View[] = block.querySelector(".lc-output > *") ? ["output"] : [];
+  // A picture speaks for itself, but a printed value means little without its code.
+  return block.querySelector(".lc-behind, .lc-output figure") ? output : ["code", ...output];
+}

@@ -1,0 +1,94 @@
+/**
+ * Puts one slide on the screen. The lesson's elements stay in place, so cells keep their state: attributes hide the
+ * others, and a transform enlarges the rest, including the labels of pictures.
+ */
+import type { Slide } from "./outline.ts";
+import { partsOf } from "./parts.ts";
+
+export type Size = { readonly width: number; readonly height: number };
+
+/** A slide before it is enlarged (CSS pixels). A diagram of 720 pixels fits between its margins. */
+const base: Size = { width: 768, height: 432 };
+
+/** A slide may shrink to this share of its size before it is divided. */
+const leastUndivided = 0.92;
+
+export type Screen = ReturnType<typeof openScreen>;
+
+/** `title` is an empty element in the lesson. */
+export function openScreen(lesson: HTMLElement, title: HTMLElement) {
+  const body = lesson.querySelector<HTMLElement>(".prose")!;
+  const root = document.documentElement;
+  const [always, ofSlide, ofPart] = [marks(), marks(), marks()];
+  always.set(root, "data-presenting");
+  always.set(lesson, "data-screen");
+  // A hidden picture would never load, and so be missing on paper.
+  for (const image of body.querySelectorAll("img")) image.loading = "eager";
+  const shrinkTo = (share: number) => lesson.style.setProperty("--fit", share.toFixed(2));
+
+  return {
+    lesson,
+    body,
+    resize({ width, height }: Size): void {
+      const scale = Math.max(1, Math.min(width / base.width, height / base.height));
+      root.style.setProperty("--slide-scale", String(scale));
+      root.style.setProperty("--slide-width", `${width / scale}px`);
+      root.style.setProperty("--slide-height", `${height / scale}px`);
+    },
+    show(slide: Slide): void {
+      ofSlide.clear();
+      ofSlide.set(lesson, "data-view", slide.view);
+      title.replaceChildren(...(slide.title?.cloneNode(true).childNodes ?? []));
+      for (const block of slide.blocks) {
+        ofSlide.set(block, "data-on-slide");
+        for (const outer of around(block, lesson).slice(1)) ofSlide.set(outer, "data-around-slide");
+        const folded = block.matches(".lc-finding") ? block : block.querySelector(":scope > details");
+        if (folded && (folded === block || slide.view === "answer" || slide.view === "edit"))
+          ofSlide.set(folded, "open");
+      }
+    },
+    divide({ view, blocks }: Slide): Element[][] {
+      ofPart.clear();
+      shrinkTo(1);
+      if (view === "edit" || view === "title" || view === "question") return [[...blocks]];
+      return partsOf(blocks, body.getBoundingClientRect().height / leastUndivided);
+    },
+    /** Shrinks the part until it fits, but not below the share `least`. The rest scrolls. */
+    showPart(parts: readonly Element[][], part: number, least: number): void {
+      ofPart.clear();
+      const needed = new Set(parts[part]!.flatMap((piece) => around(piece, lesson)));
+      for (const piece of parts.flat()) {
+        const outermost = around(piece, lesson).findLast((element) => !needed.has(element));
+        if (outermost) ofPart.set(outermost, "data-other-part");
+      }
+      const boxes = [body, ...body.querySelectorAll("[data-on-slide].lc-table, [data-on-slide] .lc-table")];
+      const overflows = (box: Element) =>
+        box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1;
+      shrinkTo(1);
+      for (let share = 0.96; share > least - 0.01 && boxes.some(overflows); share -= 0.04) shrinkTo(share);
+    },
+    close(): void {
+      for (const each of [ofPart, ofSlide, always]) each.clear();
+    },
+  };
+}
+
+/** An element and its ancestors inside `limit`, from the inside out. */
+function around(element: Element | null, limit: Element): Element[] {
+  return element === null || element === limit ? [] : [element, ...around(element.parentElement, limit)];
+}
+
+/** Attributes that can be taken back. */
+function marks() {
+  const added: [Element, string][] = [];
+  return {
+    set(element: Element, name: string, value = ""): void {
+      if (element.hasAttribute(name)) return;
+      element.setAttribute(name, value);
+      added.push([element, name]);
+    },
+    clear(): void {
+      for (const [element, name] of added.splice(0)) element.removeAttribute(name);
+    },
+  };
+}
