@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 
 const read = (path) => readFileSync(join(import.meta.dirname, path), "utf8");
-const { opening, parts, paths, syllabus } = JSON.parse(read("course.json"));
+const { opening, parts, paths, syllabus, assignments } = JSON.parse(read("course.json"));
 const lessons = [opening, ...parts.flatMap((part) => part.lessons)];
 
 /** Phrases that are true in only one order of reading, or that announce a cell without saying what to look for. */
@@ -37,6 +37,7 @@ test("no lesson relies on the order of reading", () => {
 test("weeks and paths assign a lab only after its lessons", () => {
   const weeks = syllabus.weeks.map((week, index, all) => ({
     ...week,
+    labs: Object.keys(assignments.find(({ id }) => id === week.assignment).labs ?? {}),
     lessons: all.slice(0, index + 1).flatMap((earlier) => earlier.lessons),
   }));
   for (const plan of [...weeks, ...paths])

@@ -62,6 +62,12 @@ export default async function Home() {
           {parts.map((part) => (
             <Part key={part.title} {...part} entries={entriesFor(read, part.lessons)} />
           ))}
+          {(read.assignments ?? []).length > 0 && (
+            <p className="paths-note">
+              If you take this course in a class, find your homework under{" "}
+              <a href={address("/assignments/")}>assignments</a>.
+            </p>
+          )}
         </section>
       </Returning>
     </Frame>

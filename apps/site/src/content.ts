@@ -90,7 +90,14 @@ export async function recorded(lesson: LessonIR): Promise<ReadonlyMap<string, Ce
   const results = await Promise.all(
     lesson.cells.map(({ id }) => recording<CellResult>(lesson, `${id}.json`)),
   );
-  return new Map(results.flatMap((result) => (result ? [[result.cell, result]] : [])));
+  // The prints of a secret solution could give it away.
+  const isPublic = (output: CellResult["outputs"][number]) =>
+    !lesson.exercises.some(({ id, isGraded }) => isGraded && "from" in output && output.from === id);
+  return new Map(
+    results.flatMap((result) =>
+      result ? [[result.cell, { ...result, outputs: result.outputs.filter(isPublic) }]] : [],
+    ),
+  );
 }
 
 /** The recorded verdicts on the answers to an exercise. */

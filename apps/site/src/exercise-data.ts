@@ -6,26 +6,32 @@ import {
   type LessonQuestion,
   type Mentioned,
   mentionsAsText,
+  publishedSolution,
 } from "@lightcone/lessons";
 import { markdownHtml } from "@lightcone/lessons/compile";
-import { recordedVerdicts } from "./content.ts";
+import { address } from "./address.ts";
+import { course, recordedVerdicts } from "./content.ts";
+import { assignmentPath } from "./pages.ts";
 
 /** These texts are data, so that pages without graded exercises do not load them. */
-const graded =
-  "This exercise is graded, so the page has no solution. When your answer passes, download the receipt and hand it in.";
-const notes = {
-  graded,
-  withFinalTest: `${graded} More tests follow then: your answer must solve the whole task, not only pass the checks here.`,
-};
-
-/** The site never has the solution of a graded exercise. Its initial code takes that place. */
-export const publishedSolution = ({ isGraded, start, solution }: LessonExercise): string =>
-  (isGraded ? start : solution).text;
+const gradedNote = ({ finalTest }: LessonExercise, isAssigned: boolean) =>
+  [
+    "This exercise is graded, so the page has no solution.",
+    isAssigned
+      ? "Hand in your answer from the page of the assignment, even if it is unfinished."
+      : "When your answer passes, download the receipt and hand it in.",
+    ...(finalTest
+      ? ["More tests follow then: your answer must solve the whole task, not only pass the checks here."]
+      : []),
+  ].join(" ");
 
 /** Everything that the site publishes of an exercise's files. */
 export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): Promise<ExerciseData> {
   const { id, title, seed, budget, usedBy, position, start, test, hints, wrong } = exercise;
   const recorded = await recordedVerdicts(lesson, id);
+  const assignments = ((await course()).assignments ?? [])
+    .filter(({ exercises }) => `${lesson.slug}/${id}` in exercises)
+    .map((assignment) => ({ title: assignment.title, href: address(assignmentPath(assignment.id)) }));
   return {
     id,
     title,
@@ -38,7 +44,8 @@ export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): 
     test: test.text,
     testWordings: recorded?.test?.wordings ?? [],
     solution: publishedSolution(exercise),
-    ...(exercise.isGraded && { gradedNote: exercise.finalTest ? notes.withFinalTest : notes.graded }),
+    ...(exercise.isGraded && { gradedNote: gradedNote(exercise, assignments.length > 0) }),
+    ...(assignments.length > 0 && { assignments }),
     hintsHtml: hints.map(markdownHtml),
     wrong: wrong.flatMap(({ name, feedback }) => {
       const reason = recorded?.wrong?.[name];

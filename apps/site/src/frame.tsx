@@ -61,7 +61,7 @@ export async function Frame({
               <a href={report}>Report a mistake</a>
             </li>
           )}
-          {(["/syllabus/", "/glossary/", "/claims/"] as const)
+          {(["/syllabus/", "/assignments/", "/glossary/", "/claims/"] as const)
             .filter((page) => pages.includes(page))
             .map((page) => (
               <li key={page}>

@@ -10,6 +10,10 @@ export const otherPages = {
     title: "Syllabus",
     description: "A plan for one term: the lessons, the homework and a question for each week.",
   },
+  "/assignments/": {
+    title: "Assignments",
+    description: "The homework of the course, with your points and the file to hand in.",
+  },
   "/textbooks/": {
     title: "Textbooks and other courses",
     description: "The lessons that fit each chapter of common textbooks and courses.",
@@ -44,20 +48,22 @@ export const otherPages = {
 
 export const lessonPath = (slug: string) => `/lessons/${slug}/` as const;
 export const labPath = (name: string) => `/labs/${name}/` as const;
+export const assignmentPath = (id: string) => `/assignments/${id}/` as const;
 export const termPath = (id: string) => `/glossary/${id}/` as const;
 
 type OtherPage = keyof typeof otherPages;
-type Listed = Pick<ReadCourse, "syllabus" | "textbooks"> & {
+type Listed = Pick<ReadCourse, "assignments" | "syllabus" | "textbooks"> & {
   readonly data: Pick<ReadCourse["data"], "definitions" | "claims">;
 };
 
-/** The other pages that a course has: those about terms, claims, weeks and textbooks exist only if it has any. */
-export function otherPagesOf({ data, syllabus, textbooks }: Listed): readonly OtherPage[] {
+/** The other pages that a course has: those about terms, claims, assignments, weeks and textbooks exist only if it has any. */
+export function otherPagesOf({ data, assignments = [], syllabus, textbooks }: Listed): readonly OtherPage[] {
   const exists: Partial<Record<OtherPage, boolean>> = {
     "/glossary/": data.definitions.size > 0,
     "/claims/": data.claims.size > 0,
     "/does-not-reproduce/": data.claims.size > 0,
     "/syllabus/": syllabus !== undefined,
+    "/assignments/": assignments.length > 0,
     "/textbooks/": textbooks !== undefined,
   };
   return (Object.keys(otherPages) as OtherPage[]).filter((page) => exists[page] ?? true);
@@ -68,6 +74,7 @@ export const pagesOf = (course: Pick<ReadCourse, "parts" | "labs"> & Listed): re
   "/",
   ...course.parts.flatMap(({ lessons }) => lessons.map(({ slug }) => lessonPath(slug))),
   ...course.labs.map(({ name }) => labPath(name)),
+  ...(course.assignments ?? []).map(({ id }) => assignmentPath(id)),
   ...otherPagesOf(course),
   ...[...course.data.definitions.keys()].map(termPath),
 ];

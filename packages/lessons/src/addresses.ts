@@ -12,6 +12,7 @@ export const sitePages: readonly string[] = [
   "/glossary/",
   "/map/",
   "/syllabus/",
+  "/assignments/",
   "/textbooks/",
   "/does-not-reproduce/",
   "/licenses/",
@@ -95,7 +96,7 @@ function addressMistake(url: string, anchors: ReadonlySet<string>): Words | null
  */
 function siteMistake(url: string): Words | null {
   const path = url.replace(/[#?].*$/, "").replace(/\/?$/, "/");
-  if (/^\/(?:lessons|labs|glossary)\/[^/]+\/$/.test(path)) return null;
+  if (/^\/(?:lessons|labs|assignments|glossary)\/[^/]+\/$/.test(path)) return null;
   if (sitePages.includes(path) || path.startsWith("/docs/") || /\.\w+\/$/.test(path)) return null;
   const slug = path.split("/").findLast((part) => part !== "") ?? "SLUG";
   const hint = `For a lesson, write \`/lessons/${/^lessons?$/.test(slug) ? "SLUG" : slug}/\`. The other pages are ${sitePages.slice(1).join(", ")}.`;

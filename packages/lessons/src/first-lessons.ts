@@ -9,7 +9,8 @@ export function firstLessons(course: Course, count: number): Course {
     lessons: part.lessons.filter(({ slug }) => !removed.includes(slug)),
   }));
   // A plan for the whole course does not fit a part of it.
-  const plans = removed.length === 0 ? {} : { syllabus: undefined, textbooks: undefined };
+  const plans =
+    removed.length === 0 ? {} : { assignments: undefined, syllabus: undefined, textbooks: undefined };
   return {
     ...course,
     ...plans,

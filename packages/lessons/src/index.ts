@@ -26,4 +26,5 @@ export { labNames } from "./labs/names.ts";
 export type { Lab, LabStage } from "./labs/types.ts";
 export { labSlug } from "@lightcone/notebook/exercises";
 export { isError } from "./problem.ts";
-export { tasksOf, type Task } from "./assignments/tasks.ts";
+export { ownerOf, tasksOf, type Task } from "./assignments/tasks.ts";
+export { exerciseTest, piecesOf, publishedCode, publishedSolution } from "./exercises/lesson-code.ts";

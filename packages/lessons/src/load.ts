@@ -2,6 +2,8 @@
  * Reads the folder of a course. The site and the `course` command both use this reader, so that `course check` reports
  * everything that would make a build of the site fail, in the same words.
  */
+import { assignmentProblems } from "./assignments/assignment-problems.ts";
+import { markGradedExercises, markGradedLab } from "./assignments/mark-graded.ts";
 import type { Bundle } from "./components/bundle.ts";
 import { courseProblems, nameProblems } from "./course-problems.ts";
 import { textsOf, type CourseLesson, readCourse } from "./course.ts";
@@ -30,7 +32,7 @@ export { sitePages } from "./addresses.ts";
 export { loadCourseList, type CourseList } from "./course-list.ts";
 export { courseProblems, nameProblems } from "./course-problems.ts";
 export { decodeText, encodingOf } from "./decode-text.ts";
-export { labProblems };
+export { assignmentProblems, labProblems };
 export { gap, passagesOf, type Passage } from "./passages.ts";
 export type { Loaded } from "./problem.ts";
 export type { References } from "./references.ts";
@@ -140,15 +142,19 @@ export function openCourse(
     return problems.length === 0 ? { ok: true, value: reading.lesson } : { ok: false, problems };
   }
 
+  const readTable = () => (course ??= loadTable());
   return {
-    course: () => (course ??= loadTable()),
+    course: readTable,
     lesson(entry) {
-      const lesson = lessons.get(entry.slug) ?? loadLesson(entry);
+      const lesson =
+        lessons.get(entry.slug) ??
+        loadLesson(entry).then(async (read) => markGradedExercises(read, await readTable()));
       lessons.set(entry.slug, lesson);
       return lesson;
     },
     lab(path) {
-      const lab = labs.get(path) ?? loadLab(folder, path);
+      const lab =
+        labs.get(path) ?? loadLab(folder, path).then(async (read) => markGradedLab(read, await readTable()));
       labs.set(path, lab);
       return lab;
     },
@@ -197,6 +203,7 @@ export async function loadWhole(reader: CourseReader, count = Infinity): Promise
   const problems = [
     ...(theme.ok ? [] : theme.problems),
     ...[...loaded, ...loadedLabs].flatMap((each) => (each.ok ? [] : each.problems)),
+    ...assignmentProblems(course, texts, labs, reader.nameOf("course.json")),
     ...labProblems(table.value, labs, texts, reader.nameOf("course.json")),
     ...texts.flatMap((lesson) => nameProblems(lesson, table.value, references.value)),
     ...courseProblems(course, texts, references.value, reader.nameOf),

@@ -1,4 +1,5 @@
 /** Checks the parts of `course.json` that instructors use: the syllabus, and the chapters of textbooks. */
+import { ownerOf } from "./assignments/tasks.ts";
 import type { Course, LessonIR, LessonProblem } from "./ir.ts";
 import { didYouMean } from "./nearest.ts";
 import { placeOf } from "./places.ts";
@@ -54,6 +55,24 @@ export function syllabusProblems(course: Course, texts: readonly Taught[], file:
     };
   }
 
+  function assignmentMistake(id: string): Words | null {
+    const { assignments = [] } = course;
+    const assignment = assignments.find((each) => each.id === id);
+    if (assignment === undefined) {
+      const ids = assignments.map((each) => each.id);
+      const hint = `${didYouMean(id, ids)}Write the \`id\` of one of the \`"assignments"\`.`;
+      return { message: `has \`${id}\`, which is not an assignment of the course`, hint };
+    }
+    const missing = Object.keys(assignment.exercises)
+      .map(ownerOf)
+      .find((slug) => slugs.includes(slug) && !weekOf.has(slug));
+    if (missing === undefined) return null;
+    return {
+      message: `has the assignment \`${id}\` before its lesson \`${missing}\``,
+      hint: `Put \`${missing}\` into this week or an earlier one.`,
+    };
+  }
+
   const problems: LessonProblem[] = [];
   course.syllabus?.weeks.forEach((week, index) => {
     for (const [key, mistakeIn] of [
@@ -67,6 +86,10 @@ export function syllabusProblems(course: Course, texts: readonly Taught[], file:
         const message = `week ${index + 1} of the syllabus ${mistake.message}`;
         problems.push({ file, ...placeOf(week, key, place), ...mistake, message });
       });
+    const mistake = week.assignment === undefined ? null : assignmentMistake(week.assignment);
+    if (mistake === null) return;
+    const message = `week ${index + 1} of the syllabus ${mistake.message}`;
+    problems.push({ file, ...placeOf(week, "assignment"), ...mistake, message });
   });
   return problems;
 }

@@ -15,3 +15,12 @@ export type { NotebookRemark } from "./remarks.ts";
 export { type Wrapper, wrapOutput } from "./wrap-output.ts";
 export { declareGlobals, moduleText } from "./modules.ts";
 export { inputCell, inputId, inputNameOf, type Input, type InputValue } from "./inputs.ts";
+export {
+  answerNotebook,
+  answerRequest,
+  judgingPlan,
+  type AnswerRequest,
+  type ExerciseTest,
+  type JudgingPlan,
+  type PublishedCode,
+} from "./answer-request.ts";

@@ -1,17 +1,18 @@
-import type { Lab, LessonIR, Week, Work } from "@lightcone/lessons";
+import { tasksOf, type Assignment, type Lab, type LessonIR, type Week, type Work } from "@lightcone/lessons";
 import { notFound } from "next/navigation";
 import { address } from "../../src/address.ts";
+import { worthOf } from "../../src/assignments/assigned.ts";
 import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
 import { LabLinks } from "../../src/labs/lab-links.tsx";
 import { LessonLinks } from "../../src/lesson-links.tsx";
-import { lessonPath, otherPages } from "../../src/pages.ts";
+import { assignmentPath, lessonPath, otherPages } from "../../src/pages.ts";
 import { duration, readingTime, roughly, studyTime, studyTimeRule } from "../../src/study-time.ts";
 
 export const metadata = otherPages["/syllabus/"];
 
 export default async function Syllabus() {
-  const { syllabus, textbooks, parts, labs, data } = await course();
+  const { assignments, syllabus, textbooks, parts, labs, data } = await course();
   if (syllabus === undefined) notFound();
   const lessons = new Map(parts.flatMap((part) => part.lessons).map((lesson) => [lesson.slug, lesson]));
   const taught = new Set(syllabus.weeks.flatMap((week) => week.lessons));
@@ -22,7 +23,7 @@ export default async function Syllabus() {
         <h1>Syllabus</h1>
         <p>{syllabus.summary}</p>
         <p>
-          Students hand in a solved exercise as a receipt, and{" "}
+          Students hand in their answers as a receipt, and{" "}
           <a href={address("/docs/classes/")}>one command grades a class</a>.
           {textbooks !== undefined && (
             <>
@@ -37,6 +38,7 @@ export default async function Syllabus() {
             key={index}
             number={index + 1}
             week={week}
+            assignment={assignments?.find(({ id }) => id === week.assignment)}
             lessons={lessons}
             labs={labs}
             works={data.works}
@@ -56,17 +58,31 @@ export default async function Syllabus() {
 type WeekProps = {
   readonly number: number;
   readonly week: Week;
+  readonly assignment: Assignment | undefined;
   /** All lessons by their slugs. The loader has checked the names in the week. */
   readonly lessons: ReadonlyMap<string, LessonIR>;
   readonly labs: readonly Lab[];
   readonly works: ReadonlyMap<string, Work>;
 };
 
-function OneWeek({ number, week, lessons, labs, works }: WeekProps) {
+function OneWeek({ number, week, assignment, lessons, labs, works }: WeekProps) {
   const paper = week.paper === undefined ? undefined : works.get(week.paper);
-  const hasLab = (week.labs ?? []).length > 0;
+  const tasks = assignment ? tasksOf(assignment, [...lessons.values()], labs) : [];
+  // A week names only the furthest stage of each lab.
+  const inOrder = tasks
+    .filter((task) => "lab" in task)
+    .sort((a, b) => a.stages[0]!.number - b.stages[0]!.number);
+  const goals = new Set([
+    ...(week.labs ?? []),
+    ...new Map(inOrder.map(({ lab, name }) => [lab, name])).values(),
+  ]);
+  const exercises = new Set([
+    ...week.exercises,
+    ...tasks.flatMap((task) => ("exercise" in task ? [task.name] : [])),
+  ]);
+  const hasLab = goals.size > 0;
   const read = week.lessons.map((slug) => lessons.get(slug)!);
-  const homework = week.exercises.map((name) => {
+  const homework = [...exercises].map((name) => {
     const [slug = "", id] = name.split("/");
     const { title } = lessons.get(slug)!.exercises.find((exercise) => exercise.id === id)!;
     return { title, href: `${address(lessonPath(slug))}#exercise-${id}` };
@@ -106,8 +122,16 @@ function OneWeek({ number, week, lessons, labs, works }: WeekProps) {
                     <a href={href}>{title}</a>
                   </li>
                 ))}
-                <LabLinks names={week.labs} labs={labs} />
+                <LabLinks names={[...goals]} labs={labs} />
               </ul>
+            </dd>
+          </div>
+        )}
+        {assignment && (
+          <div>
+            <dt>Hand in</dt>
+            <dd>
+              <a href={address(assignmentPath(assignment.id))}>{assignment.title}</a>, {worthOf(assignment)}
             </dd>
           </div>
         )}

@@ -1,12 +1,12 @@
 import { Choice, Editors, Exercise, Notebook, SeedStepper, Slider, Toggle } from "@lightcone/components";
 import { EmbeddedCell, embedsOf, OpenInCourse, type EmbeddedLesson } from "@lightcone/components/embed";
-import type { LessonIR, LessonInput } from "@lightcone/lessons";
+import { publishedSolution, type LessonIR, type LessonInput } from "@lightcone/lessons";
 import { compileLesson } from "@lightcone/lessons/compile";
 import { getMDXComponent } from "mdx-bundler/client/index.js";
 import type { ReactNode } from "react";
 import { address } from "../address.ts";
 import { recorded, type ReadCourse, type ReferenceData } from "../content.ts";
-import { exerciseData, publishedSolution } from "../exercise-data.ts";
+import { exerciseData } from "../exercise-data.ts";
 import { generated } from "../generated.ts";
 import { LessonReferences } from "../lesson-references.tsx";
 import { listing } from "../listings.ts";
@@ -20,16 +20,24 @@ import { taskOf } from "./task.ts";
 /** A cell or an exercise with its inputs and its footer. The cells that it depends on are in the page, but not shown. */
 export async function Embedded({ embed, course }: { readonly embed: Embed; readonly course: ReadCourse }) {
   const { lesson, id } = embed;
-  const { cells, inputs, controls } = partOf(lesson, id);
+  const { cells: used, inputs, controls } = partOf(lesson, id);
   const exercise = lesson.exercises.find((each) => each.id === id);
   const [sandbox, entryPoints] = await Promise.all([
     generated("sandbox/index.html"),
     generated("doors.json"),
   ]);
-  const ofExercise = exercise && {
-    exercises: [{ ...(await exerciseData(lesson, exercise)), usedBy: [] }],
-    packages: await packageVersions(),
-  };
+  // A graded exercise stays an exercise, so that nothing runs with its starter in place of a solution.
+  const graded = lesson.exercises.filter((each) => each.isGraded && used.some((cell) => cell.id === each.id));
+  const cells = used.filter((cell) => !graded.some((each) => each.id === cell.id));
+  const exercises = await Promise.all(
+    [...graded, ...(exercise ? [exercise] : [])].map(async (each) => {
+      const data = await exerciseData(lesson, each);
+      return each === exercise
+        ? { ...data, usedBy: [], ...(data.assignments && { assignments: [] }) }
+        : { ...data, href: `${address(lessonPath(lesson.slug))}#exercise-${each.id}` };
+    }),
+  );
+  const ofExercise = exercises.length > 0 && { exercises, packages: await packageVersions() };
   return (
     <Notebook
       key={sandbox} // a new sandbox needs a new notebook

@@ -1,21 +1,26 @@
 import type { LabData } from "@lightcone/components/lab";
-import type { Lab } from "@lightcone/lessons";
+import { ownerOf, type Lab } from "@lightcone/lessons";
 import { labHtml } from "@lightcone/lessons/compile";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
 import { packageVersions } from "../package-versions.ts";
-import { lessonPath } from "../pages.ts";
+import { assignmentPath, lessonPath } from "../pages.ts";
 
 const html = (text: string) => labHtml(text, address);
+const link = (title: string, path: string) =>
+  `[${title.replace(/[^\p{L}\p{N}\s]/gu, (sign) => `&#${sign.codePointAt(0)};`)}](${path})`;
 
 /** Everything that the site publishes of a lab: never its bugs and other solutions, and the reference only if it is not graded. */
-export async function labData(lab: Lab, course: Pick<ReadCourse, "title" | "parts">): Promise<LabData> {
+export async function labData(
+  lab: Lab,
+  course: Pick<ReadCourse, "title" | "parts" | "assignments">,
+): Promise<LabData> {
   const links = course.parts
     .flatMap(({ lessons }) => lessons.filter(({ slug }) => lab.lessons.includes(slug)))
-    .map(
-      ({ slug, title }) =>
-        `[${title.replace(/[^\p{L}\p{N}\s]/gu, (sign) => `&#${sign.codePointAt(0)};`)}](${lessonPath(slug)})`,
-    );
+    .map(({ slug, title }) => link(title, lessonPath(slug)));
+  const assignments = (course.assignments ?? [])
+    .filter(({ labs }) => Object.keys(labs).map(ownerOf).includes(lab.name))
+    .map(({ id, title }) => ({ title, href: address(assignmentPath(id)) }));
   const reading = `Read first: ${[...links, "[How labs work](/docs/labs/)"].join(" · ")}`;
   const stages = lab.stages.map(async ({ id, number, title, checks, task, hints, reference }) => ({
     ...{ id, number, title, checks },
@@ -30,6 +35,7 @@ export async function labData(lab: Lab, course: Pick<ReadCourse, "title" | "part
     start: lab.start.text,
     tests: lab.tests,
     stages: await Promise.all(stages),
+    assignments,
     course: course.title,
     packages: await packageVersions(),
   };

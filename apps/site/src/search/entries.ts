@@ -4,12 +4,12 @@ import type { Passage } from "@lightcone/lessons/load";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
 import { passagesIn } from "../passages.ts";
-import { labPath, lessonPath, otherPages, otherPagesOf, termPath } from "../pages.ts";
+import { assignmentPath, labPath, lessonPath, otherPages, otherPagesOf, termPath } from "../pages.ts";
 import type { Entry } from "./entry.ts";
 
 /** Everything that the search can find: definitions, sections, exercises and cells of lessons, labs, claims, and other pages. */
 export function entriesOf(
-  course: Pick<ReadCourse, "parts" | "labs" | "data" | "syllabus" | "textbooks">,
+  course: Pick<ReadCourse, "parts" | "labs" | "data" | "assignments" | "syllabus" | "textbooks">,
 ): Entry[] {
   const { parts, data } = course;
   const terms = [...data.definitions.values()].map(({ id, term, definition, source }): Entry => {
@@ -26,10 +26,13 @@ export function entriesOf(
     const { title, description } = otherPages[path];
     return { kind: "page", url: address(path), title, within: "About the course", texts: [description] };
   });
+  const assignments = (course.assignments ?? []).map(({ id, title, summary = "" }): Entry => {
+    return { kind: "page", url: address(assignmentPath(id)), title, within: "Assignments", texts: [summary] };
+  });
   const lessons = parts.flatMap(({ title, lessons: own }) =>
     own.flatMap((lesson) => entriesIn(lesson, title, data)),
   );
-  return [...terms, ...lessons, ...course.labs.flatMap(entriesInLab), ...claims, ...pages];
+  return [...terms, ...lessons, ...course.labs.flatMap(entriesInLab), ...claims, ...pages, ...assignments];
 }
 
 function entriesIn(lesson: LessonIR, part: string, data: ReadCourse["data"]): Entry[] {

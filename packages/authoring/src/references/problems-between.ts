@@ -1,5 +1,11 @@
 import { textsOf, type Course, type LessonIR } from "@lightcone/lessons";
-import { courseProblems, labProblems, type CourseReader, type References } from "@lightcone/lessons/load";
+import {
+  assignmentProblems,
+  courseProblems,
+  labProblems,
+  type CourseReader,
+  type References,
+} from "@lightcone/lessons/load";
 import type { Problem } from "../problem.ts";
 
 /** The problems that belong to no single lesson: those that a build of the site finds, and works that nothing cites. */
@@ -17,6 +23,7 @@ export async function problemsBetween(reader: CourseReader): Promise<readonly Pr
   return [
     ...(theme.ok ? [] : theme.problems),
     ...courseProblems(course.value, texts, references.value, reader.nameOf),
+    ...assignmentProblems(course.value, texts, labs, reader.nameOf("course.json")),
     ...labProblems(course.value, labs, texts, reader.nameOf("course.json")),
     ...(isComplete && course.value.rules?.unusedReferences
       ? uncitedWorks(course.value, texts, references.value, reader.nameOf)

@@ -2,6 +2,7 @@ import { useState, type ReactNode } from "react";
 import { lazily, useLive } from "../diagram/drawing-code.ts";
 import { prefetchEditor } from "../editor/prefetch-editor.ts";
 import { MenuButton } from "../menu-button.tsx";
+import { isLocked } from "../notebook/accepted.ts";
 import { useNotebook } from "../notebook/context.ts";
 import { useIsHydrated } from "../hydration.ts";
 import type { useDownloads } from "../notebook/use-downloads.ts";
@@ -40,7 +41,7 @@ export function Bar(props: BarProps) {
       <div className="lc-bar">
         {!isInWorkbench && (
           <>
-            <RunButton actions={actions} />
+            <RunButton actions={actions} isLocked={isLocked(state, id)} />
             <button
               type="button"
               className="lc-button"

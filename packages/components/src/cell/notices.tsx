@@ -48,14 +48,16 @@ export function CellPanel(props: PanelProps) {
 export function UsedAnswers({ id }: { readonly id: string }) {
   const { session, state } = useNotebook(null);
   const used = session.lesson.exercises?.filter(({ usedBy }) => usedBy.includes(id)) ?? [];
-  return used.map(({ id: exercise, title }) => {
+  return used.map(({ id: exercise, title, gradedNote, href }) => {
     const own = passedAnswer(state, exercise);
     const isOnScreen = own === state.cells[exercise]!.source;
     return (
       <p className="lc-used-answer" key={exercise}>
-        <a href={`#${exerciseAnchor(exercise)}`}>
+        <a href={href ?? `#${exerciseAnchor(exercise)}`} target={href && "_blank"}>
           {own === null
-            ? `Uses the reference solution of “${title}” until your own passes.`
+            ? gradedNote
+              ? `Shows a recording. It runs in the lesson once your answer to “${title}” passes.`
+              : `Uses the reference solution of “${title}” until your own passes.`
             : isOnScreen
               ? `Uses your own solution of “${title}”.`
               : `Uses your own solution of “${title}” that passed, not your changes since then.`}

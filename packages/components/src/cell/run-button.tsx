@@ -1,15 +1,20 @@
 import { useIsHydrated } from "../hydration.ts";
 import type { CellActions } from "./cell-keys.ts";
 
-type RunButtonProps = { readonly actions: Pick<CellActions, "run" | "stop">; readonly label?: string };
+type RunButtonProps = {
+  readonly actions: Pick<CellActions, "run" | "stop">;
+  readonly label?: string;
+  readonly isLocked?: boolean;
+};
 
 /** One button for Run and Stop, so that it keeps the focus. */
-export function RunButton({ actions: { run, stop }, label = "Run" }: RunButtonProps) {
+export function RunButton({ actions: { run, stop }, label = "Run", isLocked }: RunButtonProps) {
   return (
     <button
       type="button"
       className="lc-button lc-run"
       disabled={!useIsHydrated()}
+      aria-disabled={isLocked || undefined}
       aria-keyshortcuts={stop === null ? "Control+Enter Meta+Enter" : undefined}
       onClick={(event) => {
         if (stop === null) run();

@@ -78,7 +78,7 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
             {isSolutionOpen ? words.hideSolution : words.showSolution}
           </button>
         )}
-        {done !== undefined && done.receipt !== null && (
+        {done !== undefined && done.receipt !== null && !(exercise.gradedNote && exercise.assignments) && (
           <button
             type="button"
             className="lc-button"
@@ -153,11 +153,18 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
             {verdict}
           </>
         )}
+        {exercise.assignments?.map(({ title, href }) => (
+          <p className="lc-remark" key={href}>
+            {words.partOf} <a href={href}>{title}</a>.
+          </p>
+        ))}
         {exercise.gradedNote && <p className="lc-remark">{exercise.gradedNote}</p>}
         {exercise.usedBy.length > 0 && (
           <p className="lc-remark">
             {own === null
-              ? words.cellsUseReference
+              ? exercise.gradedNote
+                ? words.cellsWait
+                : words.cellsUseReference
               : isChangedSince
                 ? words.cellsUseEarlier
                 : words.cellsUseOwn}

@@ -1,6 +1,8 @@
+import type { Receipt3 } from "@lightcone/notebook/exercises";
 import { useEffect, useId, useRef } from "react";
 import { useNotebook } from "../notebook/context.ts";
 import { offerFile } from "../offer-file.ts";
+import type { StudentName } from "../saved-work/student-name.ts";
 import type { Json } from "../saved-work/work.ts";
 import { receiptFile } from "./receipt-file.ts";
 
@@ -12,25 +14,40 @@ const texts = {
 
 type Props = { readonly exercise: string; readonly receipt: Json };
 
-/** Asks for the reader's name, and downloads the receipt of a solved exercise. */
+/** Downloads the receipt of one answer in a lesson or a lab. */
 export function ReceiptForm({ exercise, receipt }: Props) {
   const {
     lesson: { slug, course },
     savedWork,
   } = useNotebook().session;
+  const file = `receipt-${slug.replace("/", "-")}-${exercise}.json`;
+  return <DownloadForm file={file} receipt={receipt} course={course} names={savedWork} takesFocus />;
+}
+
+type DownloadProps = {
+  readonly file: string;
+  /** Null until it is known. */
+  readonly receipt: Json | Receipt3;
+  readonly course: string | undefined;
+  readonly names: StudentName;
+  readonly takesFocus?: boolean;
+};
+
+/** Asks for the reader's name, and downloads a receipt. */
+export function DownloadForm({ file, receipt, course, names, takesFocus }: DownloadProps) {
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    field.current?.focus();
-    void savedWork.studentName().then((name) => {
+    if (takesFocus) field.current?.focus();
+    void names.studentName().then((name) => {
       if (field.current?.value === "") field.current.value = name; // the reader may already be typing
     });
-  }, [savedWork]);
+  }, [names, takesFocus]);
   const download = () => {
     const student = field.current!.value.trim();
-    savedWork.rememberStudentName(student);
+    names.rememberStudentName(student);
     const text = receiptFile(receipt, { student, course }, new Date());
-    offerFile(`receipt-${slug.replace("/", "-")}-${exercise}.json`, text, "application/json");
+    offerFile(file, text, "application/json");
   };
   return (
     <form
@@ -50,7 +67,7 @@ export function ReceiptForm({ exercise, receipt }: Props) {
           maxLength={200}
           aria-describedby={`${id}why`}
         />
-        <button type="submit" className="lc-button lc-button-main">
+        <button type="submit" className="lc-button lc-button-main" disabled={receipt === null}>
           {texts.download}
         </button>
       </p>

@@ -15,6 +15,8 @@ export const words = {
   hideSolution: "Hide the solution",
   receipt: "Download receipt",
   cellsUseReference: "The cells below use the reference solution until yours passes.",
+  cellsWait: "The cells that use this answer show recordings until it passes.",
+  partOf: "Part of the assignment",
   cellsUseOwn: "The cells below use your solution.",
   cellsUseEarlier: "The cells below use your code that passed, until your new code passes too.",
   quiz: "Question",

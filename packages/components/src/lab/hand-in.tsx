@@ -13,6 +13,11 @@ export function HandIn({ lab }: { readonly lab: LabData }) {
   const passed = best ? passedVersion(state, best)! : answer;
   return (
     <>
+      {lab.assignments.map(({ title, href }) => (
+        <p key={href}>
+          To hand in <a href={href}>{title}</a>, download the receipt on its page instead.
+        </p>
+      ))}
       <p>
         The receipt contains your code. It is graded stage by stage, up to the first stage that fails.{" "}
         {best

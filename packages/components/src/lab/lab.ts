@@ -18,6 +18,8 @@ export type LabData = {
   readonly start: string;
   readonly tests: LabTests;
   readonly stages: readonly StageData[];
+  /** The assignments that give points for its stages. */
+  readonly assignments: readonly { readonly title: string; readonly href: string }[];
   /** The title of the course, and the versions of the packages, for receipts. */
   readonly course: string;
   readonly packages: Readonly<Record<string, string>>;

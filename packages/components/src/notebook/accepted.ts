@@ -6,15 +6,25 @@ import type { LessonState } from "./lesson-state.ts";
 export type References = Readonly<
   Record<
     string,
-    { readonly solution: string; readonly testHashes: readonly string[] } & Pick<ExerciseData, "imports">
+    {
+      readonly solution: string;
+      readonly testHashes: readonly string[];
+      /** Present if `solution` is only the starter. */
+      readonly graded?: Pick<ExerciseData, "title" | "usedBy">;
+    } & Pick<ExerciseData, "imports">
   >
 >;
 
 export const referencesOf = (exercises: readonly ExerciseData[]): References =>
   Object.fromEntries(
-    exercises.map(({ id, solution, imports, test, testWordings = [] }) => [
+    exercises.map(({ id, solution, imports, test, testWordings = [], gradedNote, title, usedBy }) => [
       id,
-      { solution, imports, testHashes: [hashOf(test), ...testWordings] },
+      {
+        solution,
+        imports,
+        testHashes: [hashOf(test), ...testWordings],
+        ...(gradedNote && { graded: { title, usedBy } }),
+      },
     ]),
   );
 
@@ -27,3 +37,9 @@ export function passedAnswer({ references, done }: LessonState, id: string): str
 /** The solution that other cells use: the reader's if it passed, else the reference. Undefined for an ordinary cell. */
 export const acceptedSource = (state: LessonState, id: string): string | undefined =>
   passedAnswer(state, id) ?? state.references[id]?.solution;
+
+/** Whether a cell of the lesson keeps its recording, because it uses a graded exercise that the reader has not passed. */
+export const isLocked = (state: LessonState, cell: string): boolean =>
+  Object.entries(state.references).some(
+    ([id, { graded }]) => graded?.usedBy.includes(cell) && passedAnswer(state, id) === null,
+  );

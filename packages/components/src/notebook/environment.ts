@@ -3,6 +3,7 @@ import { environment, exerciseOfTest, withTest } from "@lightcone/notebook/exerc
 import { inputCell } from "@lightcone/notebook/inputs";
 import { acceptedSource } from "./accepted.ts";
 import { inputsNow } from "./current-inputs.ts";
+import { gradedAnswers } from "./graded.ts";
 import type { LessonState } from "./lesson-state.ts";
 
 /** A cell as another cell sees it. `original` is the lesson's own code, if the reader may have changed the cell. */
@@ -45,15 +46,18 @@ export const sourcesAsWritten = (
 
 /**
  * An answer is checked with the lesson's own cells and ignores the reader's other changes, so that the check can be
- * repeated.
+ * repeated. Only other graded exercises have the reader's passing answers, which the receipt then contains.
  */
 function judgedSources(cells: readonly SeenSource[], state: LessonState, exercise: string) {
   const answer = state.cells[exercise]!.source;
   const { source: test } = cells.find(({ id }) => exerciseOfTest(id) === exercise)!;
+  const uses = gradedAnswers(state, exercise);
   const sources = sourcesAsWritten(cells, state).map(({ id, source }) =>
     id === exercise
       ? { id, source: answer, original: source, imports: state.references[id]?.imports }
-      : { id, source },
+      : Object.hasOwn(uses, id)
+        ? { id, source: uses[id]!, original: source }
+        : { id, source },
   );
   return withTest(sources, exercise, test);
 }

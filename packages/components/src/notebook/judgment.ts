@@ -1,6 +1,7 @@
 import { testId, hashOf, type Receipt2 } from "@lightcone/notebook/exercises";
 import type { CellResult, Shown, CellSource } from "../result.ts";
 import type { Json } from "../saved-work/work.ts";
+import { gradedAnswers } from "./graded.ts";
 import type { ExerciseData, Lesson } from "./lesson.ts";
 import type { LessonState } from "./lesson-state.ts";
 
@@ -103,7 +104,10 @@ export function earnedReceipt(lesson: Lesson, state: LessonState, id: string): J
   if (exercise === undefined || run?.phase !== "ended") return null;
   const judgment = judgmentIn(run.result);
   if (judgment === null || !judgment.passes) return null;
-  return receiptOf(lesson.slug, lesson.packages ?? {}, exercise, run.chain, judgment) as unknown as Json;
+  const receipt = receiptOf(lesson.slug, lesson.packages ?? {}, exercise, run.chain, judgment);
+  const uses = gradedAnswers(state, id);
+  const isNeeded = run.chain.some((cell) => Object.hasOwn(uses, cell.id));
+  return { ...receipt, ...(isNeeded && { uses }) } as unknown as Json;
 }
 
 /** The receipt of an answer that passed; `chain` has the sources that ran to check it. */

@@ -1,5 +1,5 @@
 /** The state of a lesson in one tab: edits, runs, outputs, answers. `reduce.ts` changes it. */
-import type { LessonCell, LessonInput } from "@lightcone/lessons";
+import type { LessonInput } from "@lightcone/lessons";
 import type { CellResult, CellSource, Output } from "../result.ts";
 import { untouched, type CellWork } from "../saved-work/cell-work.ts";
 import type { Done, Json } from "../saved-work/work.ts";
@@ -58,11 +58,11 @@ export type LessonState = {
 };
 
 export function initialState(
-  cells: readonly LessonCell[],
+  cells: readonly CellSource[],
   inputs: readonly LessonInput[] = [],
   references: References = {},
 ): LessonState {
-  const fresh = ({ source }: LessonCell): CellState => ({
+  const fresh = ({ source }: CellSource): CellState => ({
     ...untouched(source),
     editing: false,
     run: { phase: "none" },

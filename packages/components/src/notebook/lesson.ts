@@ -43,6 +43,10 @@ export type ExerciseData = Pick<
   readonly solution: string;
   /** Tells students how a graded exercise is judged. Other exercises have no such note. */
   readonly gradedNote?: string;
+  /** The assignments that give points for it. */
+  readonly assignments?: readonly { readonly title: string; readonly href: string }[];
+  /** Its address, if this page is an embed that does not show it. */
+  readonly href?: string;
   readonly hintsHtml: readonly string[];
   /** Feedback on known reasons for failure, which are written as `reasonsIn` returns them. */
   readonly wrong: readonly { readonly reason: string; readonly feedbackHtml: string }[];

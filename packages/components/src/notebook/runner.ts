@@ -2,10 +2,12 @@ import type { LessonCell } from "@lightcone/lessons";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import type { EntryPointCode, Sandbox } from "@lightcone/sandbox";
 import type { CellError, CellResult, CellSource, RunRequest, Shown } from "../result.ts";
+import { isLocked } from "./accepted.ts";
 import { chainFor, chainShown, type Notebook } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy } from "./environment.ts";
 import type { explained } from "./explain-error.ts";
 import { rememberFailingSeeds } from "./failing-seeds.ts";
+import { missingAnswer } from "./graded.ts";
 import { gatherProgress } from "./progress.ts";
 import type { Store } from "./store.ts";
 
@@ -80,7 +82,7 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
     const isSilenced = () => superseded !== null && (stopped.aborted ? !isSeen() : superseded.aborted);
     const now = parts.chainOf?.(cell.id) ?? sourcesSeenBy(cells, store.get(), cell.id);
     const own = now.filter(({ id }) => id === cell.id);
-    if (own.length === 0) return;
+    if (own.length === 0 || isLocked(store.get(), cell.id)) return;
     // While the reader moves an input, the worker computes the next result as the page draws this one.
     const delayMs = superseded === null ? undefined : 0;
     const end = (result: CellResult, chain: readonly CellSource[] = own) =>
@@ -100,6 +102,8 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
       const result = { cell: cell.id, outputs: [], error, events: 0 };
       return store.dispatch({ type: "ended", cell: cell.id, result, chain: cells, isBarred: true });
     }
+    const missing = missingAnswer(store.get(), cell.id, chain.cells);
+    if (missing !== null) return end({ cell: cell.id, outputs: [], error: missing, events: 0 }, chain.cells);
     const progress = gatherProgress((news) => store.dispatch({ type: "progressed", cell: cell.id, ...news }));
     const [, sandbox, entryPoints] = loaded;
     const request = { chain: chain.cells, seed: cell.seed, ...seeds.forRun(cell.id), budget: cell.budget };
@@ -125,6 +129,8 @@ export function createRunner(cells: readonly LessonCell[], store: Store, parts: 
     const isGone = !cells.some(({ id }) => id === cell.id);
     const chain = isGone ? null : parts.chainOf ? ran : chainShown(notebook, cells, store, cell.id);
     if (!chain?.length) return unanswered("The cells that produced this picture cannot run any more.");
+    const missing = missingAnswer(store.get(), cell.id, chain);
+    if (missing !== null) return unanswered(`${missing.message} ${missing.hint}`);
     const { outputs, error } = await run(
       { chain, seed: cell.seed, ...seeds.forQuestion(cell.id), budget: cell.budget, ask },
       {},

@@ -3,7 +3,7 @@ import { inputId, type InputValue } from "@lightcone/notebook/inputs";
 import type { Shown } from "../result.ts";
 import { isEdited } from "../saved-work/cell-work.ts";
 import { afterPause } from "../saved-work/page-life.ts";
-import { referencesOf } from "./accepted.ts";
+import { isLocked, referencesOf } from "./accepted.ts";
 import { createAutoRun } from "./auto-run.ts";
 import { ancestorsIn, needsNow } from "./chain.ts";
 import { sourcesAsWritten } from "./environment.ts";
@@ -61,7 +61,9 @@ export function createSession(given: Lesson, parts: SessionParts): Session {
   let watched: string | undefined;
   const autoRun = createAutoRun({
     outdatedCells() {
-      const cells = [...outdatedCells(store.get()), ...firstReaders(store.get(), given.cells)];
+      const cells = [...outdatedCells(store.get()), ...firstReaders(store.get(), given.cells)].filter(
+        (id) => !isLocked(store.get(), id),
+      );
       return [...cells.filter((id) => id === watched), ...cells.filter((id) => id !== watched)];
     },
     idle: runner.idle,

@@ -1,5 +1,6 @@
 import { inputNameOf } from "@lightcone/notebook/inputs";
 import type { CellError, CellResult } from "../result.ts";
+import { isLocked } from "./accepted.ts";
 import type { LessonState } from "./lesson-state.ts";
 import type { LongWork } from "./progress.ts";
 import { shownOutput } from "./shown-output.ts";
@@ -33,6 +34,8 @@ export function statusOf(state: LessonState, id: string, recorded: CellResult | 
 export function oldOutputText(state: LessonState, id: string): string | null {
   const { from, isCurrent, isOwnChanged, changed } = shownOutput(state, id);
   if (isCurrent || state.cells[id]!.run.phase === "running") return null;
+  if (isLocked(state, id))
+    return "This output ignores your changes until you pass the exercise that it uses.";
   if (!isOwnChanged && changed.every((each) => inputNameOf(each) !== null)) return null;
   return from === "run"
     ? "This output belongs to an earlier version of the code. Run the cell to update it."

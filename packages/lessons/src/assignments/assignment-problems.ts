@@ -6,8 +6,16 @@ import { didYouMean } from "../nearest.ts";
 import { placeOf } from "../places.ts";
 import { ownerOf } from "./tasks.ts";
 
-/** Unknown and repeated names in an assignment. `lessons` and `labs` may lack unreadable ones, whose parts are then not checked. */
-export function assignmentProblems(
+/** Unknown and repeated names in assignments. `lessons` and `labs` may lack unreadable ones, whose parts are then not checked. */
+export const assignmentProblems = (
+  course: Course,
+  lessons: readonly LessonIR[],
+  labs: readonly Lab[],
+  file: string,
+): LessonProblem[] =>
+  (course.assignments ?? []).flatMap((assignment) => problemsOf(assignment, course, lessons, labs, file));
+
+function problemsOf(
   assignment: Assignment,
   course: Course,
   lessons: readonly LessonIR[],

@@ -19,7 +19,7 @@ export async function loadTasks(reader: CourseReader, assignment: Assignment): P
   const read = [valuesOf(lessons), valuesOf(labs)] as const;
   const problems = [
     ...[...lessons, ...labs].flatMap((each) => (each.ok ? [] : each.problems)),
-    ...assignmentProblems(assignment, course.value, ...read, reader.nameOf("course.json")),
+    ...assignmentProblems(course.value, ...read, reader.nameOf("course.json")),
   ];
   return problems.length > 0 ? { ok: false, problems } : { ok: true, value: tasksOf(assignment, ...read) };
 }

@@ -1,4 +1,4 @@
-/** The page does not have the solution of a graded exercise. The initial code takes its place, so no other code may need it. */
+/** The page does not have the solution of a graded exercise. The student's answer takes its place, so other code may use only the starter's names. */
 import { notebook, parseCell } from "@lightcone/notebook";
 import type { LessonCell, LessonProblem } from "../ir.ts";
 import type { ExerciseSource, LessonExercise } from "./types.ts";
@@ -9,35 +9,40 @@ export function gradedProblems(
   cells: readonly LessonCell[],
   exercises: readonly LessonExercise[],
 ): LessonProblem[] {
-  return exercises
-    .filter(({ isGraded }) => isGraded)
-    .flatMap((exercise) => {
-      const others = exercises.filter((other) => other !== exercise);
-      const elsewhere = [
-        ...cells.map(({ source, position }) => ({ file, text: source, firstLine: position.line })),
-        ...others.flatMap(({ start, solution, test, right }) => [start, solution, test, ...right]),
-      ];
-      const inStart = startProblems(exercise, cells, others);
-      return inStart.length > 0 ? inStart : [...usesElsewhere(exercise, elsewhere), ...usesInTests(exercise)];
-    });
+  return exercises.flatMap((exercise) => {
+    const { id, isGraded, test, finalTest, position } = exercise;
+    if (!isGraded) {
+      const message = `the exercise \`${id}\` has a final test, but the site would show its solution`;
+      const hint = "Write `<Exercise graded ...>`, or move the checks of final-test.ts to test.ts.";
+      return finalTest ? [{ file, ...position, message, hint }] : [];
+    }
+    const others = exercises.filter((other) => other !== exercise);
+    const inStart = startProblems(exercise, cells, others);
+    if (inStart.length > 0) return inStart;
+    const elsewhere = [
+      ...cells.map(({ source, position }) => ({ file, text: source, firstLine: position.line })),
+      ...others.flatMap(({ start, solution, test }) => [start, solution, test]),
+    ];
+    return [
+      ...secretUses(exercise, elsewhere, "a cell"),
+      ...secretUses(exercise, finalTest ? [test, finalTest] : [test], "the test"),
+    ];
+  });
 }
 
 type Code = ExerciseSource & { readonly firstLine?: number };
 
-const usesElsewhere = ({ id, solution }: LessonExercise, elsewhere: readonly Code[]): LessonProblem[] =>
-  firstUses(namesIn(solution), elsewhere).map(({ name, ...place }) => ({
-    ...place,
-    message: `\`${name}\` is from the solution of the graded exercise \`${id}\`, which the site does not contain`,
-    hint: "Do not use it here, or remove `graded` to publish the solution.",
-  }));
-
-function usesInTests({ id, start, solution, test, finalTest }: LessonExercise): LessonProblem[] {
+function secretUses(
+  { id, start, solution }: LessonExercise,
+  users: readonly Code[],
+  home: string,
+): LessonProblem[] {
   const given = namesIn(start);
   const secret = namesIn(solution).filter((name) => !given.includes(name));
-  return firstUses(secret, finalTest ? [test, finalTest] : [test]).map(({ name, ...place }) => ({
+  return firstUses(secret, users).map(({ name, ...place }) => ({
     ...place,
     message: `only the solution of the graded exercise \`${id}\` defines \`${name}\`, and students do not see it`,
-    hint: "Define it in start.ts too, or move it into the test.",
+    hint: `Define it in start.ts too, or move it into ${home}.`,
   }));
 }
 

@@ -3,7 +3,6 @@ import { visit } from "unist-util-visit";
 import type { LessonCell, LessonProblem } from "../ir.ts";
 import { idOf, type Tree } from "../tree.ts";
 import { readExerciseFolder, strayFolders, type ExerciseFiles } from "./exercise-files.ts";
-import { gradedProblems } from "./graded.ts";
 import { readQuestion } from "./read-question.ts";
 import { exerciseSchema, readBySchema } from "./schemas.ts";
 import type { LessonExercise, LessonQuestion } from "./types.ts";
@@ -66,11 +65,6 @@ export function readExercises(
       problems.push(...inFolder);
       if (texts === null) return;
       const { graded, ...attributes } = value;
-      if (texts.finalTest && !graded) {
-        const message = `the exercise \`${value.id}\` has a final test, but the site would show its solution`;
-        const hint = "Write `<Exercise graded ...>`, or move the checks of final-test.ts to test.ts.";
-        problems.push({ ...at, message, hint });
-      }
       const place = { section, position: { line, column } };
       exercises.push({ ...attributes, ...(graded && { isGraded: true }), ...texts, usedBy: [], ...place });
     } else {
@@ -84,11 +78,7 @@ export function readExercises(
   return {
     exercises: exercises.map((one) => ({ ...one, usedBy: usersOf(one.id, cells, exercises) })),
     questions,
-    problems: [
-      ...problems,
-      ...gradedProblems(file, cells, exercises),
-      ...(isClear ? strayFolders(files, claimed, file) : []),
-    ],
+    problems: [...problems, ...(isClear ? strayFolders(files, claimed, file) : [])],
   };
 }
 

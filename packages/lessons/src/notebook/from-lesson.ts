@@ -60,7 +60,7 @@ const withoutExercises = (text: string, { exercises }: LessonIR) =>
 
 /** Two cells cannot define the same names. So if other code needs the solution, the starter code is only a listing. */
 function exerciseText(
-  { id, title, seed, budget, start, solution }: LessonExercise,
+  { id, title, seed, budget, start, solution, usedBy }: LessonExercise,
   task: string,
   isSolved: boolean,
 ): string {
@@ -75,7 +75,11 @@ function exerciseText(
   const note =
     "Later cells need an answer, so the folded cell below contains the solution. To try it yourself, replace the solution with this starter code:";
   const starter = isSolved ? [note, fenced("ts", start.text.trimEnd())] : [];
-  return [`**Exercise: ${title}**`, task, ...starter, cell].join("\n\n");
+  const unsolved =
+    !isSolved && usedBy.length > 0
+      ? ["Later cells use this code, so write your answer here before you run them."]
+      : [];
+  return [`**Exercise: ${title}**`, task, ...starter, ...unsolved, cell].join("\n\n");
 }
 
 /** Whether a cell uses the solution, or another exercise uses a name that the starter code lacks. Never if it is graded. */

@@ -202,7 +202,7 @@ export const course: readonly Mistake[] = [
     broken: inCourse('"title": "A course"', '"title": "A course",\n  "language": "en"'),
     fixed: sound,
     message:
-      "course.json:3:3 unknown key `language` — Possible names are title, description, subtitle, repository, reportUrl, textLicense, opening, parts, paths, labs, syllabus, textbooks, id and builtIn.",
+      "course.json:3:3 unknown key `language` — Possible names are title, description, subtitle, repository, reportUrl, textLicense, opening, parts, paths, labs, assignments, syllabus, textbooks, id and builtIn.",
   },
   {
     name: "the same key twice",

@@ -22,11 +22,11 @@ export const graded: readonly Mistake[] = [
       "lessons/clocks/exercises/vote/hidden-tests.ts:1:1 the exercise `vote` does not use the file hidden-tests.ts — Rename it to final-test.ts.",
   },
   {
-    name: "a cell that uses the solution of a graded exercise",
-    broken: exercise(answers, withCell("1 + vote;")),
-    fixed: exercise(answers, withCell("1;")),
+    name: "a cell that uses a name that students do not get",
+    broken: exercise(answers, withCell("1 + most;")),
+    fixed: exercise(answers, withCell("1 + vote;")),
     message:
-      "14:5 `vote` is from the solution of the graded exercise `vote`, which the site does not contain — Do not use it here, or remove `graded` to publish the solution.",
+      "14:5 only the solution of the graded exercise `vote` defines `most`, and students do not see it — Define it in start.ts too, or move it into a cell.",
   },
   {
     name: "a test that uses a name that students do not get",

@@ -23,4 +23,4 @@ export {
   type SeedChoice,
 } from "./lab.ts";
 export { answerInFile, mostAnswerBytes } from "./answer-file.ts";
-export { passedStages, score, sumOfPoints, type ScoredTask, type TestOutcome } from "./score.ts";
+export { passedStages, passesAll, score, sumOfPoints, type ScoredTask, type TestOutcome } from "./score.ts";

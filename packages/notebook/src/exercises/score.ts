@@ -47,7 +47,7 @@ const hundredths = (points: number) => Math.round(points * 100);
 const checksOf = (outcome: TestOutcome | undefined) =>
   outcome && "findings" in outcome ? outcome.findings : [];
 
-const passesAll = (outcome: TestOutcome) =>
+export const passesAll = (outcome: TestOutcome): boolean =>
   checksOf(outcome).length > 0 && checksOf(outcome).every(({ passes }) => passes);
 
 /** A test that ended with an error fails as many checks as it has for the starter, and at least one. */

@@ -1,0 +1,49 @@
+import { AssignmentPage } from "@lightcone/components/assignment";
+import type { Metadata } from "next";
+import { notFound } from "next/navigation";
+import { address } from "../../../src/address.ts";
+import { worthOf } from "../../../src/assignments/assigned.ts";
+import { assignmentData } from "../../../src/assignments/assignment-data.ts";
+import { course } from "../../../src/content.ts";
+import { Frame } from "../../../src/frame.tsx";
+import { generated } from "../../../src/generated.ts";
+import { assignmentPath } from "../../../src/pages.ts";
+
+type Props = { params: Promise<{ id: string }> };
+
+async function assignmentOf({ params }: Props) {
+  const { id } = await params;
+  return (await course()).assignments?.find((assignment) => assignment.id === id) ?? notFound();
+}
+
+export async function generateMetadata(props: Props): Promise<Metadata> {
+  const assignment = await assignmentOf(props);
+  return {
+    title: assignment.title,
+    description: assignment.summary ?? `An assignment with ${worthOf(assignment)}.`,
+  };
+}
+
+export default async function Assignment(props: Props) {
+  const assignment = await assignmentOf(props);
+  const { id, title, summary } = assignment;
+  const [sandbox, entryPoints] = await Promise.all([
+    generated("sandbox/index.html"),
+    generated("doors.json"),
+  ]);
+  return (
+    <Frame path={assignmentPath(id)} title={title}>
+      <div className="plain">
+        <h1>{title}</h1>
+        {summary !== undefined && <p>{summary}</p>}
+        <AssignmentPage
+          assignment={await assignmentData(assignment, await course())}
+          urls={{ sandbox, entryPoints }}
+        />
+        <p>
+          <a href={address("/assignments/")}>All assignments</a>
+        </p>
+      </div>
+    </Frame>
+  );
+}

@@ -1,0 +1,12 @@
+import { tasksOf, type Assignment, type Task } from "@lightcone/lessons";
+import { sumOfPoints } from "@lightcone/notebook/exercises";
+import type { ReadCourse } from "../content.ts";
+
+export const tasksIn = (assignment: Assignment, { opening, parts, labs }: ReadCourse): Task[] =>
+  tasksOf(assignment, [...(opening ? [opening] : []), ...parts.flatMap(({ lessons }) => lessons)], labs);
+
+/** What an assignment is worth: "30 points". */
+export function worthOf({ exercises, labs }: Assignment): string {
+  const points = sumOfPoints([...Object.values(exercises), ...Object.values(labs)]);
+  return `${points} ${points === 1 ? "point" : "points"}`;
+}

@@ -1,0 +1,56 @@
+import type { AssignmentData, Part } from "@lightcone/components/assignment";
+import { exerciseTest, publishedCode, type Assignment, type LessonIR, type Task } from "@lightcone/lessons";
+import { inputId } from "@lightcone/notebook/inputs";
+import { address } from "../address.ts";
+import type { ReadCourse } from "../content.ts";
+import { formerLessons } from "../moved.tsx";
+import { packageVersions } from "../package-versions.ts";
+import { labPath, lessonPath } from "../pages.ts";
+import { tasksIn } from "./assigned.ts";
+
+/** Everything that the page of an assignment needs to check answers. The pages of its lessons and labs publish the same code. */
+export async function assignmentData(assignment: Assignment, course: ReadCourse): Promise<AssignmentData> {
+  const tasks = tasksIn(assignment, course);
+  const [ofExercises, ofLabs] = [
+    tasks.filter((task) => "exercise" in task),
+    tasks.filter((task) => "lab" in task),
+  ];
+  const labs = [...new Set(ofLabs.map(({ lab }) => lab))];
+  const assigned = (lesson: LessonIR) => ({
+    ...publishedCode(lesson),
+    formerLessons: formerLessons(course, lesson),
+    questions: [...lesson.questions.map(({ id }) => id), ...lesson.inputs.map(({ name }) => inputId(name))],
+  });
+  return {
+    id: assignment.id,
+    parts: [
+      ...ofExercises.map(({ answer, title, points, lesson, exercise }) => ({
+        ...answer,
+        title,
+        href: `${address(lesson === course.opening ? "/" : lessonPath(lesson.slug))}#exercise-${exercise.id}`,
+        start: exercise.start.text,
+        tasks: [{ points }],
+        test: exerciseTest(exercise),
+        hasFinalTest: exercise.finalTest !== undefined,
+      })),
+      ...labs.map((lab) => labPart(ofLabs.filter((task) => task.lab === lab))),
+    ],
+    lessons: Object.fromEntries(ofExercises.map(({ lesson }) => [lesson.slug, assigned(lesson)])),
+    course: course.title,
+    packages: await packageVersions(),
+  };
+}
+
+function labPart(tasks: readonly Extract<Task, { lab: unknown }>[]): Part {
+  const { lab, answer } = tasks[0]!;
+  const last = Math.max(...tasks.flatMap(({ stages }) => stages.map(({ number }) => number)));
+  return {
+    ...answer,
+    title: `Lab: ${lab.title}`,
+    href: address(labPath(lab.name)),
+    start: lab.start.text,
+    tasks: tasks.map(({ points, stages }) => ({ points, stages: stages.map(({ number }) => ({ number })) })),
+    tests: lab.tests,
+    stages: lab.stages.slice(0, last).map(({ id, title, checks }) => ({ id, title, checks })),
+  };
+}

@@ -1,0 +1,69 @@
+"use client";
+/** Assignments. This folder imports `notebook` and `exercise`, and no other folder imports it. */
+import { sumOfPoints } from "@lightcone/notebook/exercises";
+import { useEffect, useMemo, useSyncExternalStore } from "react";
+import { openEntryPoints } from "../entry-points/entry-points.ts";
+import { DownloadForm } from "../exercise/receipt-form.tsx";
+import type { Urls } from "../notebook/lesson.ts";
+import { runnerParts } from "../notebook/open-notebook.ts";
+import { pageLife } from "../saved-work/page-life.ts";
+import { inBrowser } from "../saved-work/places.ts";
+import "../styles/assignment.css";
+import type { AssignmentData, Part } from "./assignment.ts";
+import { createAssignmentSession } from "./assignment-session.ts";
+import { PartRow, pointsOf } from "./part-row.tsx";
+
+export type { AssignmentData, Part };
+
+type Props = { readonly assignment: AssignmentData; readonly urls: Urls };
+
+/** The tasks of an assignment with the reader's points, and the form that downloads all answers. */
+export function AssignmentPage({ assignment, urls }: Props) {
+  const session = useMemo(() => {
+    const host = { ...runnerParts(urls, openEntryPoints(urls.entryPoints)), ...inBrowser(), page: pageLife };
+    return createAssignmentSession(assignment, JSON.stringify(urls), host);
+  }, [assignment, urls]);
+  useEffect(() => session.attach(), [session]);
+  const view = useSyncExternalStore(session.subscribe, session.get, session.get);
+  const { id, parts, course } = assignment;
+  const points = parts.map((part, place) => pointsOf(part.tasks, view?.rows[place]));
+  const earned = sumOfPoints(points.map((each) => each ?? 0));
+  const possible = sumOfPoints(parts.flatMap(({ tasks }) => tasks.map((task) => task.points)));
+  const open = points.filter((each) => each === null).length;
+  return (
+    <div className="lc-assignment">
+      <p role="status" className="lc-assignment-total">
+        {view && `${earned} of `}
+        {possible} {possible === 1 ? "point" : "points"}
+        {view && open > 0 && <span>, {open === 1 ? "1 answer" : `${open} answers`} not checked</span>}
+      </p>
+      {view?.trouble && (
+        <p role="alert" className="lc-missed">
+          {view.trouble}
+        </p>
+      )}
+      <ol>
+        {parts.map((part, place) => (
+          <PartRow key={part.href} part={part} row={view?.rows[place]} session={session} />
+        ))}
+      </ol>
+      <p className="lc-remark">
+        An exercise earns points for the checks that it passes beyond the starter code. A stage of a lab
+        counts if it and all earlier stages pass. Your instructor checks the answers again, and may use more
+        tests or other seeds.
+      </p>
+      <h2 id="hand-in">Hand in</h2>
+      <p>
+        The receipt is one file with all the answers above, finished or not. They come from the work that is
+        saved in this browser. If you change an answer, download the receipt again.
+      </p>
+      <noscript>Turn on JavaScript to see your points and download the receipt.</noscript>
+      <DownloadForm
+        file={`receipt-assignment-${id}.json`}
+        receipt={view && session.receipt()}
+        course={course}
+        names={session.names}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,34 @@
+/** An assignment makes its exercises and labs graded, so that nobody has to edit their files. */
+import { gradedProblems } from "../exercises/graded.ts";
+import type { Course, LessonIR } from "../ir.ts";
+import type { Lab } from "../labs/types.ts";
+import { placeOf, remember } from "../places.ts";
+import type { Loaded } from "../problem.ts";
+import { ownerOf } from "./tasks.ts";
+
+const secretNames = (course: Loaded<Course>, key: "exercises" | "labs") =>
+  (course.ok ? (course.value.assignments ?? []) : []).flatMap((assignment) =>
+    assignment.showSolutions ? [] : Object.keys(assignment[key]),
+  );
+
+/** The lesson with its assigned exercises marked, or the reasons why it would not work without their solutions. */
+export function markGradedExercises(loaded: Loaded<LessonIR>, course: Loaded<Course>): Loaded<LessonIR> {
+  if (!loaded.ok) return loaded;
+  const { slug, file, cells, exercises: written } = loaded.value;
+  const names = secretNames(course, "exercises");
+  const exercises = written.map((each) =>
+    names.includes(`${slug}/${each.id}`) ? { ...each, isGraded: true } : each,
+  );
+  const problems = gradedProblems(file, cells, exercises);
+  if (problems.length > 0) return { ok: false, problems };
+  if (exercises.every((each) => written.includes(each))) return loaded;
+  const value = { ...loaded.value, exercises };
+  remember(value, (path) => placeOf(loaded.value, ...path));
+  return { ...loaded, value };
+}
+
+/** The reference of a stage contains all earlier stages, so one assigned stage makes the whole lab graded. */
+export const markGradedLab = (loaded: Loaded<Lab>, course: Loaded<Course>): Loaded<Lab> =>
+  loaded.ok && secretNames(course, "labs").map(ownerOf).includes(loaded.value.name)
+    ? { ...loaded, value: { ...loaded.value, isGraded: true } }
+    : loaded;

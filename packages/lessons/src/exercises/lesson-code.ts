@@ -1,0 +1,31 @@
+import { inputCell, type ExerciseTest, type PublishedCode } from "@lightcone/notebook";
+import type { Piece } from "@lightcone/notebook/exercises";
+import type { LessonExercise, LessonIR } from "../ir.ts";
+
+/** All code of a lesson: first the inputs, then cells and solutions in the order of the text. */
+export function piecesOf(
+  { inputs, cells, exercises }: LessonIR,
+  solutionOf = ({ solution }: LessonExercise) => solution.text,
+): Piece[] {
+  const answers = exercises.map((exercise) => ({ ...exercise, source: solutionOf(exercise) }));
+  const inText = [...cells, ...answers].sort((a, b) => a.position.line - b.position.line);
+  return [...inputs.map((input) => inputCell(input)), ...inText.map(({ id, source }) => ({ id, source }))];
+}
+
+/** The site never has the solution of a graded exercise. Its starter takes that place. */
+export const publishedSolution = ({ isGraded, start, solution }: LessonExercise): string =>
+  (isGraded ? start : solution).text;
+
+export const publishedCode = (lesson: LessonIR): PublishedCode => ({
+  pieces: piecesOf(lesson, publishedSolution),
+  graded: lesson.exercises.filter(({ isGraded }) => isGraded).map(exerciseTest),
+});
+
+export const exerciseTest = ({ id, title, test, seed, budget, imports }: LessonExercise): ExerciseTest => ({
+  id,
+  title,
+  test: test.text,
+  seed,
+  budget,
+  ...(imports && { imports }),
+});

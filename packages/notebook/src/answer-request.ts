@@ -1,0 +1,81 @@
+/** What to run to judge the answer to an exercise. The page of an assignment, `check` and `grade` all run this. */
+import { environment, judgingOrder, withTest, type Piece } from "./exercises/environment.ts";
+import { notebook, type Notebook } from "./notebook.ts";
+import type { CellText } from "./private-names.ts";
+
+export type ExerciseTest = {
+  readonly id: string;
+  readonly title: string;
+  readonly test: string;
+  readonly seed: number;
+  readonly budget: number;
+  readonly imports?: readonly string[] | undefined;
+};
+
+/** The code of a lesson as its site has it. */
+export type PublishedCode = {
+  /** Inputs, cells and solutions. A graded exercise has its starter here. */
+  readonly pieces: readonly Piece[];
+  readonly graded: readonly ExerciseTest[];
+};
+
+export type AnswerRequest = {
+  readonly chain: readonly (CellText & Pick<ExerciseTest, "imports">)[];
+  readonly seed: number;
+  readonly budget: number;
+};
+
+const withAnswer = (pieces: readonly Piece[], id: string, source: string): Piece[] =>
+  pieces.map((piece) => (piece.id === id ? { id, source, original: piece.original ?? piece.source } : piece));
+
+/** The code of a lesson, with the answer in its place and the test after it. */
+export const answerNotebook = (
+  pieces: readonly Piece[],
+  { id, test }: ExerciseTest,
+  answer: string,
+): Notebook => notebook(withTest(environment(withAnswer(pieces, id, answer), id), id, test));
+
+export function answerRequest(
+  pieces: readonly Piece[],
+  exercise: ExerciseTest,
+  answer: string,
+): AnswerRequest {
+  const { seed, budget, id, imports } = exercise;
+  const { cells, chainOf } = answerNotebook(pieces, exercise, answer);
+  const chain = judgingOrder(chainOf, id).map((each) => {
+    const { source, privateNames } = cells.find((cell) => cell.id === each)!;
+    return {
+      id: each,
+      source,
+      ...(privateNames.length > 0 && { privateNames }),
+      ...(each === id && imports && { imports }),
+    };
+  });
+  return { chain, seed, budget };
+}
+
+export type JudgingPlan = {
+  /** The graded exercises that the answer builds on. If one of them does not pass, its `error` is the result. */
+  readonly earlier: readonly { readonly request: AnswerRequest; readonly error: string }[];
+  readonly request: AnswerRequest;
+};
+
+/** Judges without any secret solution: `uses` has the student's own answers to other graded exercises, by their ids. */
+export function judgingPlan(
+  { pieces, graded }: PublishedCode,
+  exercise: ExerciseTest,
+  answer: string,
+  uses: Readonly<Record<string, string>>,
+): JudgingPlan {
+  const others = graded.filter(({ id }) => id !== exercise.id);
+  const own = others
+    .filter(({ id }) => Object.hasOwn(uses, id))
+    .reduce((all, { id }) => withAnswer(all, id, uses[id]!), withAnswer(pieces, exercise.id, answer));
+  const request = answerRequest(own, exercise, answer);
+  const earlier = others.flatMap((other) => {
+    const used = request.chain.find(({ id }) => id === other.id);
+    const error = `This answer builds on the exercise “${other.title}”, which must pass first.`;
+    return used ? [{ request: answerRequest(own, other, used.source), error }] : [];
+  });
+  return { earlier, request };
+}
