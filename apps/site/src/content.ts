@@ -55,6 +55,7 @@ const open = () =>
     process.env["LIGHTCONE_COURSE"] ?? "",
     ({ slug, file, text, files }, parse) => parsed(`${slug} ${file}`, text + JSON.stringify(files), parse),
     process.env["LIGHTCONE_COURSE_SHOWN_AS"],
+    process.env["LIGHTCONE_BUILT_IN"],
   );
 
 async function read(): Promise<ReadCourse> {

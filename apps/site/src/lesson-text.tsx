@@ -4,6 +4,7 @@ import { compileLesson } from "@lightcone/lessons/compile";
 import { getMDXComponent } from "mdx-bundler/client/index.js";
 import type { TextElement } from "@lightcone/lessons/load";
 import type { ReactNode } from "react";
+import { Attribution } from "./attribution.tsx";
 import { recorded, type ReferenceData } from "./content.ts";
 import { exerciseData, questionData } from "./exercise-data.ts";
 import { generated } from "./generated.ts";
@@ -102,6 +103,7 @@ export async function LessonText({
           }
         />
         <LessonReferences mentions={lesson.mentions} data={data} />
+        <Attribution reuse={lesson.reuse} />
       </div>
     </grammar.Notebook>
   );

@@ -61,6 +61,7 @@ const command = repeatable("lightcone", async () => {
 await Promise.all([sandbox(), modules(), writeNotices(site, join(site, ".next/notices.json"))]);
 const next = startNext(["dev", "--port", port], {
   LIGHTCONE_COURSE: course,
+  LIGHTCONE_BUILT_IN: join(site, "../../content"),
   LIGHTCONE_GENERATED: generated,
   LIGHTCONE_ORIGIN: origin || address,
 });

@@ -137,7 +137,10 @@ function progress({ slug }: CourseLesson, outcome: Outcome): string {
   const { warnings = [] } = outcome;
   const warned = warnings.length === 0 ? "" : `, ${tally(warnings)}`;
   const mutants = (outcome.mutated ?? []).map(formatMutants).join("");
-  return `✓ ${slug}  ${counted(outcome.results.length, "cell")}, ${counted(events, "event")}${warned}\n${noted(outcome.notes)}${mutants}${report(warnings)}`;
+  const ran = outcome.isSkipped
+    ? "from Lightcone, not run again"
+    : `${counted(outcome.results.length, "cell")}, ${counted(events, "event")}`;
+  return `✓ ${slug}  ${ran}${warned}\n${noted(outcome.notes)}${mutants}${report(warnings)}`;
 }
 
 const noted = (notes: readonly string[] = []) => notes.map((note) => `  note: ${note}\n`).join("");

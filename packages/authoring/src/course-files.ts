@@ -48,3 +48,9 @@ export function claimModules(course: string): string[] {
   const own = inLessons.filter(({ name }) => name === claims).map((file) => join(file.parentPath, file.name));
   return [...(existsSync(all) ? [all] : []), ...own.sort()];
 }
+
+/** Whether `check` can skip the code of included lessons and labs, which has passed with this release's own library. */
+export const isCheckedByRelease = (
+  course: string,
+  { again, mutants }: { readonly again?: boolean; readonly mutants?: boolean | undefined },
+) => !again && !mutants && !existsSync(join(course, libraryFile));

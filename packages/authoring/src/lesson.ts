@@ -1,6 +1,7 @@
-import { isError, type CourseLesson } from "@lightcone/lessons";
+import { isError, isIncluded, type CourseLesson } from "@lightcone/lessons";
 import { nameProblems } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
+import { isCheckedByRelease } from "./course-files.ts";
 import { driftOf } from "./drift.ts";
 import { examine, type CheckContext } from "./examine.ts";
 import { judgedDrift, readJudged, writeJudged } from "./exercises/exercise-recording.ts";
@@ -15,6 +16,8 @@ export type Outcome =
   | {
       readonly ok: true;
       readonly results: readonly CellResult[];
+      /** The lesson is in the package, and its cells did not run. */
+      readonly isSkipped?: true;
       readonly warnings?: readonly Problem[];
       readonly notes?: readonly string[];
       readonly mutated?: readonly MutatedExercise[];
@@ -38,6 +41,8 @@ export async function checkLesson(context: CheckContext, entry: CourseLesson): P
     ...(loaded.value.warnings ?? []),
     ...nameProblems(loaded.value, course.value, references.value),
   ];
+  if (isIncluded(entry.path) && isCheckedByRelease(reader.folder, context) && !named.some(isError))
+    return { ok: true, results: [], isSkipped: true, warnings: named };
   const examined = await examine({ ...context, course: reader }, loaded.value, {
     judged: await readJudged(reader, loaded.value),
     thrown: await thrownAsDeclared(reader, loaded.value),
@@ -64,6 +69,7 @@ export async function recordLesson(context: CheckContext, entry: CourseLesson): 
   const course = courseOf(context);
   const loaded = await course.lesson(entry);
   if (!loaded.ok) return loaded;
+  if (isIncluded(entry.path)) return { ok: true, results: [], isSkipped: true };
   const newer = await brokenRecordings(course, loaded.value, { onlyNewer: true });
   if (newer.length > 0) return { ok: false, problems: newer };
   const examined = await examine({ ...context, course }, loaded.value);

@@ -2,6 +2,7 @@ import { relative, sep } from "node:path";
 import { findLesson, textsOf, type Course, type LessonIR, type LessonReading } from "@lightcone/lessons";
 import { openCourse, type CourseReader, type Loaded, type ParseMemory } from "@lightcone/lessons/load";
 import { courseFolder } from "./course-files.ts";
+import { course as builtIn } from "./folders.ts";
 import type { ResultCache } from "./cache/result-cache.ts";
 
 export type { Loaded } from "@lightcone/lessons/load";
@@ -26,7 +27,7 @@ export function openCourseAt(path: string, { cache, cwd }: Options = {}): Course
     cache?.set(texts, reading);
     return reading;
   };
-  return openCourse(folder, parseOnce, shownAs);
+  return openCourse(folder, parseOnce, shownAs, builtIn);
 }
 
 /** Reads the table of contents of the course in a folder, or in the folder `content` in it. */

@@ -29,6 +29,7 @@ type Values = ReturnType<typeof parse>["values"];
 const optionsOf: Readonly<Record<string, readonly string[]>> = {
   "": ["port"],
   new: [],
+  copy: [],
   dev: ["port"],
   build: Object.keys(buildOptions),
   start: ["out", "port"],
@@ -83,6 +84,7 @@ function read(args: readonly string[]): Command | string {
   const foreign = Object.keys(values).find((option) => !optionsOf[name]!.includes(option));
   if (foreign !== undefined) return `The command "${name || "lightcone"}" has no option --${foreign}.`;
   if (name === "check-history") return historyCommand(rest, values);
+  if (name === "copy") return readCopy(rest);
   if (name === "new") return readNew(rest);
   if (name === "receipt") return readReceipt(rest);
   if (name === "grade") return readGrade(rest, values);
@@ -103,6 +105,14 @@ function readLessons(name: "check" | "record", rest: readonly string[], values: 
   if (values.mutants && only === "claims")
     return "--mutants tests exercises, so it does not apply to claims.";
   return { name, slug, only, claim, again, quick, mutants: values.mutants };
+}
+
+function readCopy(words: readonly string[]): Command | string {
+  const kind = words[0] === "lab" || words[0] === "lesson" ? words[0] : null;
+  const [original, ...more] = words.slice(kind === null ? 0 : 1);
+  return original === undefined || more.length > 0
+    ? "Name one lesson or lab: write copy SLUG or copy lab NAME."
+    : { name: "copy", original, kind };
 }
 
 function readReceipt([path, ...more]: readonly string[]): Command | string {

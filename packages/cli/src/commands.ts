@@ -7,12 +7,14 @@ import type {
 } from "@lightcone/authoring/commands";
 import type { ExamineOptions } from "@lightcone/checkers/examine";
 import type { LabCommand } from "./lab/lab-arguments.ts";
+import type { CopyCommand } from "./new/copy.ts";
 import type { Part } from "./sweep/seeds.ts";
 
 /** A command with its arguments. */
 export type Command =
   | LessonCommand
   | LabCommand
+  | CopyCommand
   | HistoryCommand
   | MatrixCommand
   | ReceiptCommand

@@ -20,6 +20,8 @@ export async function runInCourse(command: CourseCommand, here: InCourse): Promi
       return (await import("./dev/dev.ts")).dev(command, here);
     case "new-lesson":
       return (await import("./new/new-lesson.ts")).newLesson(command, here);
+    case "copy":
+      return (await import("./new/copy.ts")).copy(command, here);
     case "new-lab":
       return (await import("./new/new-lab.ts")).newLab(command, here);
     case "new-exercise":

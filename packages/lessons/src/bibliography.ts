@@ -63,7 +63,7 @@ export function readBibliography(json: string, file: string): BibliographyReadin
     link: doi === undefined ? (url ?? null) : `https://doi.org/${doi}`,
     by: label ?? listed(entry.authors.map(familyName)),
   }));
-  const dated = works.map((each) => ({ ...each, when: yearOf(each, works) }));
+  const dated = withYears(works);
   for (const each of dated) remember(each, (path) => reading.locate([each.id, ...path]));
   return { ok: true, works: dated };
 }
@@ -82,6 +82,9 @@ function listed(names: readonly string[]): string {
 }
 
 type Dated = { readonly id: string; readonly by: string; readonly year: number };
+
+export const withYears = (works: readonly Omit<Work, "when">[]): Work[] =>
+  works.map((each) => ({ ...each, when: yearOf(each, works) }));
 
 function yearOf({ id, by, year }: Dated, works: readonly Dated[]): string {
   const sameNames = works.filter((other) => other.by === by && other.year === year);

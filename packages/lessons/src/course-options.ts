@@ -1,11 +1,27 @@
-/** The keys of `course.json` that say what its lessons must have, and what they may load. */
+/** The keys of `course.json` that say how its lessons are written, and what they may load. */
 import { z } from "zod";
 
 const rule = z.boolean({ error: "Write `true` or `false`." }).optional();
 const hosts =
   'Write `"allowedHosts"`, a list such as `["upload.wikimedia.org"]`, without https:// or a path.';
 
+const language = 'Write `"language"` as a language tag, such as "de", "pt-BR" or "zh-Hans".';
+
+function isLanguageTag(tag: string): boolean {
+  try {
+    return (
+      new Intl.DisplayNames("en", { type: "language", fallback: "none" }).of(
+        new Intl.Locale(tag).language,
+      ) !== undefined
+    );
+  } catch {
+    return false;
+  }
+}
+
 export const courseOptions = z.object({
+  /** The language of the course's own texts; English by default. */
+  language: z.string({ error: language }).refine(isLanguageTag, { error: language }).optional(),
   /** The editorial rules that `check` enforces. All are off by default. */
   rules: z
     .strictObject(

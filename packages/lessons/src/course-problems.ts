@@ -47,7 +47,12 @@ export function courseProblems(
     return [{ file: nameOf(file), ...place, message, hint }];
   };
   return [
-    ...anchorProblems(course, texts),
+    // A copy may have lost an anchor, and its author cannot edit the included lessons that link to it.
+    ...anchorProblems(
+      course,
+      texts,
+      texts.filter(({ reuse }) => reuse !== "included"),
+    ),
     ...pathProblems(course, lessons, nameOf("course.json")),
     ...syllabusProblems(course, texts, nameOf("course.json")),
     ...textbookProblems(course, nameOf("course.json")),

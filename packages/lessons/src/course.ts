@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { courseOptions } from "./course-options.ts";
 import { assignmentsSchema } from "./assignments/schema.ts";
+import { from, isIncluded, labEntries, labFolders, withPath } from "./included/entries.ts";
 import type { Course, LessonProblem } from "./ir.ts";
 import { readJson } from "./json.ts";
-import { labName } from "./labs/names.ts";
 import { isKebabCase } from "./names.ts";
 import { remember } from "./places.ts";
 import { inFileOrder } from "./problem.ts";
@@ -16,15 +16,22 @@ const address = (hint: string) => text(hint).regex(/^https?:\/\/\S+$/, { error: 
 const slug = 'Write `"slug"` in lower-case words joined by hyphens: it is the lesson\'s permanent address.';
 const formerSlugs =
   'Write `"formerSlugs"`, a list of the slugs that the lesson, or the lesson that it was a part of, had earlier.';
-const lesson = z.strictObject(
-  {
-    slug: text(slug).refine(isKebabCase, { error: slug }),
-    path: text('Write `"path"`, the lesson\'s MDX file, from the folder of course.json.'),
-    /** Old addresses, saved work and receipts contain these. */
-    formerSlugs: list(text(formerSlugs).refine(isKebabCase, { error: formerSlugs }), formerSlugs).optional(),
-  },
-  { error: 'Write `{ "slug": ..., "path": ... }`.' },
-);
+const file = 'Write `"path"`, the lesson\'s MDX file, from the folder of course.json.';
+const lesson = z
+  .strictObject(
+    {
+      slug: text(slug).refine(isKebabCase, { error: slug }),
+      path: text(file).optional(),
+      /** Old addresses, saved work and receipts contain these. */
+      formerSlugs: list(
+        text(formerSlugs).refine(isKebabCase, { error: formerSlugs }),
+        formerSlugs,
+      ).optional(),
+      from: from.optional(),
+    },
+    { error: 'Write `{ "slug": ..., "path": ... }`.' },
+  )
+  .refine((entry) => (entry.path ?? entry.from) !== undefined, { path: ["path"], error: file });
 
 const part = z.strictObject(
   {
@@ -35,14 +42,6 @@ const part = z.strictObject(
   { error: 'Write `{ "title": ..., "summary": ..., "lessons": [...] }`.' },
 );
 
-const lab =
-  'Write `"labs"`, a list of folders such as `["labs/raft"]`, named in lower-case words joined by hyphens.';
-const labFolders = z
-  .array(
-    text(lab).refine((folder) => isKebabCase(labName(folder)), { error: lab }),
-    { error: lab },
-  )
-  .refine((all) => new Set(all.map(labName)).size === all.length, { error: "Give each lab its own name." });
 const labsHint = 'Write `"labs"`, a list of names such as `["raft"]`.';
 const labs = z.array(text(labsHint), { error: labsHint }).optional();
 
@@ -137,7 +136,7 @@ const schema = z.strictObject(
     parts: list(part, 'Write `"parts"`, a list of at least one part.'),
     paths: z.array(path, { error: 'Write `"paths"`, a list of paths through the course.' }).default([]),
     ...courseOptions.shape,
-    labs: labFolders.optional(),
+    labs: labEntries.optional(),
     assignments: assignmentsSchema.optional(),
     syllabus: syllabus.optional(),
     textbooks: list(textbook, 'Write `"textbooks"`, a list of at least one book or course.').optional(),
@@ -157,7 +156,14 @@ export type CourseReading =
 export function readCourse(json: string, file: string): CourseReading {
   const reading = readJson(json, schema, { file, name: "the course" });
   if (!reading.ok) return { ok: false, problems: inFileOrder(reading.problems) };
-  const course = reading.value;
+  const { opening, parts, labs, ...rest } = reading.value;
+  const course: Course = {
+    ...rest,
+    opening: opening && withPath(opening),
+    parts: parts.map((part) => ({ ...part, lessons: part.lessons.map(withPath) })),
+    ...(labs && labFolders(labs)),
+  };
+  remember(course, reading.locate);
   const seen = new Map<string, number>();
   const problems: LessonProblem[] = [];
   const note = (lesson: CourseLesson, place: readonly (string | number)[]) => {
@@ -169,10 +175,7 @@ export function readCourse(json: string, file: string): CourseReading {
       const at = reading.locate([...place, "formerSlugs", i]);
       problems.push({ file, ...at, message, hint: "Remove it from this list." });
     }
-    const names = [
-      { key: "slug", name: slug },
-      { key: "path", name: path },
-    ];
+    const names = [{ key: "slug", name: slug }, ...(isIncluded(path) ? [] : [{ key: "path", name: path }])];
     for (const { key, name } of names) {
       const at = reading.locate([...place, key]);
       const first = seen.get(`${key} ${name}`);

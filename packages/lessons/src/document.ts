@@ -101,6 +101,8 @@ function describe(
       },
     ];
   }
+  if (issue.code === "invalid_union" && !isScalar(value))
+    return [{ path: issue.path, message: `${name} has the wrong form`, hint }];
   const shown = isScalar(value) ? JSON.stringify(found) : "empty";
   return [{ path: issue.path, message: `${name} cannot be ${shown}`, hint }];
 }
@@ -146,6 +148,7 @@ function keysAt(schema: z.ZodType, path: Path): string[] {
     else if (here instanceof z.ZodArray) here = here.element;
     else if (here instanceof z.ZodRecord) here = here.valueType;
     if (here instanceof z.ZodOptional) here = here.unwrap();
+    if (here instanceof z.ZodUnion) here = here.options.find((option) => option instanceof z.ZodObject);
   }
   return here instanceof z.ZodObject ? Object.keys(here.shape) : [];
 }

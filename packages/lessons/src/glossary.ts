@@ -47,6 +47,10 @@ export function readGlossary(json: string, file: string): GlossaryReading {
     source,
   }));
   for (const each of definitions) remember(each, (path) => reading.locate([each.id, ...path]));
+  return { ok: true, definitions: inGlossaryOrder(definitions) };
+}
+
+export function inGlossaryOrder(definitions: readonly Definition[]): Definition[] {
   const key = ({ term }: Definition) => term.toLowerCase();
-  return { ok: true, definitions: definitions.sort((a, b) => (key(a) < key(b) ? -1 : 1)) };
+  return [...definitions].sort((a, b) => (key(a) < key(b) ? -1 : 1));
 }

@@ -28,3 +28,4 @@ export { labSlug } from "@lightcone/notebook/exercises";
 export { isError } from "./problem.ts";
 export { ownerOf, tasksOf, type Task } from "./assignments/tasks.ts";
 export { exerciseTest, piecesOf, publishedCode, publishedSolution } from "./exercises/lesson-code.ts";
+export { isIncluded, type Reuse } from "./included/entries.ts";

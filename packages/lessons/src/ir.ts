@@ -2,6 +2,7 @@
 import type { LessonComponents } from "./components/types.ts";
 import type { CourseOptions } from "./course-options.ts";
 import type { LessonExercise, LessonQuestion } from "./exercises/types.ts";
+import type { Reuse } from "./included/entries.ts";
 import type { Tree } from "./tree.ts";
 
 export type * from "./exercises/types.ts";
@@ -108,6 +109,8 @@ export type LessonIR = {
   readonly formerAnchors: Readonly<Record<string, string>>;
   /** `notebook: true`: the text was saved from a notebook and is not edited yet, so the rules of style do not apply. */
   readonly notebook?: boolean | undefined;
+  /** Missing unless the course takes the lesson from Lightcone. */
+  readonly reuse?: Reuse;
   /** Estimated from the words of the prose and the lines of the code. */
   readonly readingMinutes: number;
   readonly headings: readonly Heading[];
@@ -151,6 +154,8 @@ type CourseText = {
   readonly slug: string;
   /** The MDX file, from the folder of `course.json`. */
   readonly path: string;
+  /** Marks a lesson that comes with Lightcone, or a copy of one. */
+  readonly from?: "lightcone" | undefined;
   /** Earlier slugs, also of a lesson that was split. Old addresses, saved work and receipts contain them. */
   readonly formerSlugs?: readonly string[] | undefined;
 };
@@ -193,6 +198,8 @@ export type Course = CourseOptions & {
   /** The folders of the labs, such as `labs/raft`. */
   readonly labs?: readonly string[] | undefined;
   readonly assignments?: readonly Assignment[] | undefined;
+  /** Those of the folders whose labs come with Lightcone, or are copies of such labs. */
+  readonly reusedLabs?: readonly string[];
   /** A plan for a term, week by week. */
   readonly syllabus?: { readonly summary: string; readonly weeks: readonly Week[] } | undefined;
   /** Books and other courses, with the lessons that fit each of their chapters. */

@@ -12,6 +12,7 @@ import { readText, readTexts } from "./course-texts.ts";
 import type { ExerciseFiles } from "./exercises/exercise-files.ts";
 import { textElements } from "./element-names.ts";
 import { firstLessons } from "./first-lessons.ts";
+import { withIncluded } from "./included/with-included.ts";
 import type { Course, LessonIR, LessonPicture, LessonProblem } from "./ir.ts";
 import { labProblems } from "./labs/lab-problems.ts";
 import { loadLab } from "./labs/read-lab.ts";
@@ -33,6 +34,7 @@ export { loadCourseList, type CourseList } from "./course-list.ts";
 export { courseProblems, nameProblems } from "./course-problems.ts";
 export { decodeText, encodingOf } from "./decode-text.ts";
 export { assignmentProblems, labProblems };
+export { textCopier } from "./included/with-included.ts";
 export { gap, passagesOf, type Passage } from "./passages.ts";
 export type { Loaded } from "./problem.ts";
 export type { References } from "./references.ts";
@@ -87,13 +89,19 @@ export type WholeCourse = {
   readonly bundles: CourseReader["bundles"];
 };
 
-/** Opens the course in a folder. Nothing is read yet. `shownAs` is the folder in messages; by default, only its own name. */
+/**
+ * Opens the course in a folder. Nothing is read yet. `shownAs` is the folder in messages; by default, only its own name. Entries
+ * with `from` need `builtIn`, the folder of the course that comes with Lightcone.
+ */
 export function openCourse(
   place: string | CourseFolder,
   parseOnce: ParseMemory = (_, parse) => parse(),
   shownAs?: string,
+  builtIn?: string,
 ): CourseReader {
   const folder = typeof place === "string" ? openFolder(place, shownAs) : place;
+  if (builtIn !== undefined)
+    return withIncluded(folder, openFolder(builtIn), (each) => openCourse(each, parseOnce));
   const table = folder.nameOf("course.json");
   const lessons = new Map<string, Promise<Loaded<LessonIR>>>();
   const labs = new Map<string, Promise<Loaded<Lab>>>();

@@ -18,5 +18,7 @@ export const compiled = {
   files: join(site, "dist"),
   /** The Markdown files that `/docs/` shows. */
   guides: join(site, "../../docs"),
+  /** The course that comes with Lightcone. */
+  builtIn: join(site, "../../content"),
   notices: join(server, ".next/notices.json"),
 };

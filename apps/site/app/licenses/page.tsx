@@ -1,4 +1,5 @@
 import { address } from "../../src/address.ts";
+import { ReusedTexts } from "../../src/attribution.tsx";
 import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
 import { readNotices } from "../../src/notices.ts";
@@ -7,7 +8,8 @@ import { otherPages } from "../../src/pages.ts";
 export const metadata = otherPages["/licenses/"];
 
 export default async function Licenses() {
-  const { textLicense, builtIn } = await course();
+  const read = await course();
+  const { textLicense, builtIn } = read;
   const { packages } = await readNotices();
   return (
     <Frame path="/licenses/" title="Licenses">
@@ -34,6 +36,7 @@ export default async function Licenses() {
             </>
           )}
         </p>
+        <ReusedTexts course={read} />
         <h2>Third-party packages</h2>
         <p>
           The site contains these packages, or parts of them. Their full licenses are in{" "}

@@ -5,6 +5,7 @@ import { compileLesson } from "@lightcone/lessons/compile";
 import { getMDXComponent } from "mdx-bundler/client/index.js";
 import type { ReactNode } from "react";
 import { address } from "../address.ts";
+import { Attribution } from "../attribution.tsx";
 import { recorded, type ReadCourse, type ReferenceData } from "../content.ts";
 import { exerciseData } from "../exercise-data.ts";
 import { generated } from "../generated.ts";
@@ -58,6 +59,7 @@ export async function Embedded({ embed, course }: { readonly embed: Embed; reado
         lesson={address(lessonPath(lesson.slug))}
         source={`${lesson.title} · ${course.title}`}
       />
+      <Attribution reuse={lesson.reuse} />
     </Notebook>
   );
 }

@@ -3,6 +3,7 @@ import { ownerOf, type Lab } from "@lightcone/lessons";
 import { labHtml } from "@lightcone/lessons/compile";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
+import { creditMarkdown } from "../credit.ts";
 import { packageVersions } from "../package-versions.ts";
 import { assignmentPath, lessonPath } from "../pages.ts";
 
@@ -31,7 +32,7 @@ export async function labData(
   return {
     name: lab.name,
     title: lab.title,
-    overviewHtml: await html(`${reading}\n\n${lab.overview.text}`),
+    overviewHtml: await html(`${reading}\n\n${lab.overview.text}${creditMarkdown(lab.reuse)}`),
     start: lab.start.text,
     tests: lab.tests,
     stages: await Promise.all(stages),

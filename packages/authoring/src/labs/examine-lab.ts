@@ -1,4 +1,5 @@
-import type { Course } from "@lightcone/lessons";
+import { isIncluded, type Course } from "@lightcone/lessons";
+import { isCheckedByRelease } from "../course-files.ts";
 import type { GradingContext } from "../grade/judge-receipts.ts";
 import type { Problem } from "../problem.ts";
 import { labTypeProblems } from "./lab-types.ts";
@@ -7,16 +8,19 @@ import { runTrials, sampleOf, trialsOf } from "./verify-lab.ts";
 /** The problems that `check` finds in each lab of a course. With `quick`, it plants all bugs, but runs only a sample. */
 export async function* examineLabs(
   { labs = [] }: Course,
-  context: GradingContext & { readonly quick: boolean },
+  context: GradingContext & { readonly quick: boolean; readonly again?: boolean },
 ): AsyncGenerator<readonly [path: string, problems: readonly Problem[]]> {
   for (const path of labs) {
     const lab = await context.course.lab(path);
     if (!lab.ok) yield [path, lab.problems];
+    else if (isIncluded(path) && isCheckedByRelease(context.course.folder, context))
+      yield [`labs/${lab.value.name}  from Lightcone, not run again`, lab.value.warnings ?? []];
     else {
       const { trials, problems } = trialsOf(lab.value);
       yield [
         path,
         [
+          ...(lab.value.warnings ?? []),
           ...problems,
           ...labTypeProblems(lab.value, context),
           ...(await runTrials(lab.value, context.quick ? sampleOf(trials) : trials, context)),

@@ -2,7 +2,7 @@ import type { Claim } from "@lightcone/protocols/claims";
 import { Mistake } from "@lightcone/simulation";
 import type { Locate } from "../locate.ts";
 import { chosen, noClaims, withParameters } from "./choose.ts";
-import { loadClaims } from "./load-claims.ts";
+import { loadShownClaims } from "./shown-claims.ts";
 import { isFailure, outcomesOf, withoutRepetition, type Outcome } from "./outcomes.ts";
 import { startComputers } from "./over-cores.ts";
 import type { ReproduceCommand } from "../commands.ts";
@@ -23,7 +23,7 @@ export async function reproduce(
   { prefix, isJson, parameters }: ReproduceCommand,
   { course, print, locate }: Surroundings,
 ): Promise<number> {
-  const loaded = await loadClaims(course, locate);
+  const loaded = await loadShownClaims(course, locate);
   if (typeof loaded === "string") return refuse(print, loaded);
   const { modules, claims } = loaded;
   if (claims.length === 0) return refuse(print, noClaims);

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { findRenamedLesson, textsOf } from "@lightcone/lessons";
+import { findRenamedLesson, isIncluded, textsOf } from "@lightcone/lessons";
 import { openCourseAt } from "@lightcone/authoring/load";
 import { formatProblem } from "@lightcone/authoring/problem";
 import { nameFrom, needsLetters, variableFor } from "./names.ts";
@@ -25,6 +25,10 @@ export async function newExercise(
     const slugs = textsOf(course.value).map((text) => text.slug);
     return refuse(`The course has no lesson "${slug}". Its lessons are ${slugs.join(", ")}.`);
   }
+  if (isIncluded(lesson.path))
+    return refuse(
+      `This lesson is in the package. To edit it, first write \`lightcone copy ${lesson.slug}\`.`,
+    );
   const id = nameFrom(title);
   if (id === "") return refuse(needsLetters(title));
   const file = join(folder, lesson.path);

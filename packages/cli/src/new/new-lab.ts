@@ -41,13 +41,13 @@ export async function newLab(
 }
 
 /** Adds a lab to the text of `course.json`. The author's layout stays. */
-function withLab(text: string, path: string): string {
-  const table = JSON.parse(text) as { readonly labs?: readonly string[] };
-  const expected = { ...table, labs: [...(table.labs ?? []), path] };
+export function withLab(text: string, lab: string | object): string {
+  const table = JSON.parse(text) as { readonly labs?: readonly (string | object)[] };
+  const expected = { ...table, labs: [...(table.labs ?? []), lab] };
   const last = table.labs?.at(-1);
   const changed =
     last === undefined
-      ? text.replace(/\s*\}\s*$/, `,\n  "labs": ["${path}"]\n}\n`)
-      : text.replace(`"${last}"`, `$&, "${path}"`);
+      ? text.replace(/\s*\}\s*$/, `,\n  "labs": [${formatJson(lab, 0)}]\n}\n`)
+      : text.replace(formatJson(last, 0), `$&, ${formatJson(lab, 0)}`);
   return isSame(changed, expected) ? changed : `${formatJson(expected, 4)}\n`;
 }

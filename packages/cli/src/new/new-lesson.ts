@@ -17,7 +17,7 @@ export type Surroundings = {
   readonly installation: Installation;
 };
 
-type Entry = { readonly slug: string; readonly path: string };
+type Entry = { readonly slug: string; readonly path?: string };
 
 /** Adds a lesson to the end of the course. The exit status is 1 if the course cannot be read, and 2 if the name is taken. */
 export async function newLesson(
@@ -62,7 +62,8 @@ export function withLesson(text: string, lesson: Entry): string {
   const expected = { ...table, parts };
 
   // The new entry comes after the bracket that closes the last one, with the same space before it.
-  const inside = text.lastIndexOf(JSON.stringify(last.lessons.at(-1)!.path));
+  const { slug, path = slug } = last.lessons.at(-1)!;
+  const inside = text.lastIndexOf(JSON.stringify(path));
   const begin = text.lastIndexOf("{", inside);
   const [space = ""] = /\s*$/.exec(text.slice(0, begin)) ?? [];
   const close = [...text.slice(inside).matchAll(/"(?:[^"\\]|\\.)*"|\}/g)].find(([token]) => token === "}");

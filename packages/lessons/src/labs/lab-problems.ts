@@ -15,6 +15,7 @@ export function labProblems(
 ): LessonProblem[] {
   const slugs = course.parts.flatMap((part) => part.lessons.map(({ slug }) => slug));
   const texts = labs
+    .filter(({ reuse }) => reuse !== "included")
     .flatMap(({ overview, stages }) => [overview, ...stages.map(({ task }) => task)])
     .map(({ file, text }) => ({ slug: "", file, links: readLinks(markdown.parse(text)) }));
   const needs = labs.flatMap((lab) =>

@@ -1,5 +1,7 @@
 import type { LabTests } from "@lightcone/notebook/exercises";
 import type { ExerciseSource, RightAnswer } from "../exercises/types.ts";
+import type { Reuse } from "../included/entries.ts";
+import type { LessonProblem } from "../ir.ts";
 
 /** One program that grows through stages. */
 export type Lab = {
@@ -21,6 +23,9 @@ export type Lab = {
   readonly solutions: readonly RightAnswer[];
   readonly tests: LabTests;
   readonly stages: readonly LabStage[];
+  /** Missing unless the course takes the lab from Lightcone. */
+  readonly reuse?: Reuse;
+  readonly warnings?: readonly LessonProblem[];
 };
 
 export type LabStage = {

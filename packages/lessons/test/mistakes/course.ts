@@ -171,7 +171,7 @@ export const course: readonly Mistake[] = [
     broken: inCourse('"clocks", "path"', '"clocks", "file"'),
     fixed: sound,
     message:
-      "course.json:11:29 unknown key `parts[0].lessons[0].file` — Did you mean `path`? Possible names are slug, path and formerSlugs.",
+      "course.json:11:29 unknown key `parts[0].lessons[0].file` — Did you mean `path`? Possible names are slug, path, formerSlugs and from.",
   },
   {
     name: "the same slug twice",
@@ -199,10 +199,10 @@ export const course: readonly Mistake[] = [
   },
   {
     name: "a key that does not exist",
-    broken: inCourse('"title": "A course"', '"title": "A course",\n  "language": "en"'),
+    broken: inCourse('"title": "A course"', '"title": "A course",\n  "semester": "fall"'),
     fixed: sound,
     message:
-      "course.json:3:3 unknown key `language` — Possible names are title, description, subtitle, repository, reportUrl, textLicense, opening, parts, paths, labs, assignments, syllabus, textbooks, id and builtIn.",
+      "course.json:3:3 unknown key `semester` — Possible names are title, description, subtitle, repository, reportUrl, textLicense, opening, parts, paths, language, rules, allowedHosts, labs, assignments, syllabus, textbooks, id and builtIn.",
   },
   {
     name: "the same key twice",

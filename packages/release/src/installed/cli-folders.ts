@@ -1,4 +1,4 @@
-/** Replaces `packages/cli/src/folders.ts` in the package, where all compiled modules are in `dist/lib`. */
+/** Replaces `folders.ts` of `cli` and of `authoring` in the package, where all compiled modules are in `dist/lib`. */
 import { join } from "node:path";
 
 export const root = join(import.meta.dirname, "../..");

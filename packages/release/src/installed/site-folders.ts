@@ -13,5 +13,6 @@ export const compiled = {
   scripts: join(server, ".next/static"),
   files: join(site, "cells"),
   guides: join(site, "guides"),
+  builtIn: join(site, "../course"),
   notices: join(server, ".next/notices.json"),
 };

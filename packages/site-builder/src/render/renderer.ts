@@ -3,7 +3,7 @@ import { fork } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { compiled, site } from "../folders.ts";
+import { compiled } from "../folders.ts";
 
 export type Course = {
   /** Holds `course.json`; this repository's `content` if it is left out. */
@@ -62,7 +62,8 @@ export async function startRenderer({
     ...process.env,
     NODE_ENV: "production",
     NEXT_TELEMETRY_DISABLED: "1",
-    LIGHTCONE_COURSE: resolve(folder ?? join(site, "../../content")),
+    LIGHTCONE_COURSE: resolve(folder ?? compiled.builtIn),
+    LIGHTCONE_BUILT_IN: compiled.builtIn,
     LIGHTCONE_BASE_PATH: basePath,
     LIGHTCONE_GENERATED: generated ?? join(compiled.files, "generated"),
     LIGHTCONE_REFERENCE: join(compiled.files, "generated/reference.json"),

@@ -1,0 +1,102 @@
+import { existsSync } from "node:fs";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { dirname, join, relative } from "node:path";
+import { formatJson } from "@lightcone/authoring/format-json";
+import { openCourseAt } from "@lightcone/authoring/load";
+import { formatProblem, type Problem } from "@lightcone/authoring/problem";
+import {
+  didYouMean,
+  findLesson,
+  findRenamedLesson,
+  isIncluded,
+  labNames,
+  textsOf,
+  type Course,
+} from "@lightcone/lessons";
+import { textCopier } from "@lightcone/lessons/load";
+import { withLab } from "./new-lab.ts";
+import { isSame, withLesson, type Surroundings } from "./new-lesson.ts";
+
+type Kind = "lesson" | "lab";
+
+export type CopyCommand = { readonly name: "copy"; readonly original: string; readonly kind: Kind | null };
+
+const labPath = (course: Course, name: string) => course.labs?.[labNames(course).indexOf(name)];
+
+/** Makes an editable copy of a built-in lesson or lab. The exit status is 1 if the course cannot be read, and 2 if the name is wrong. */
+export async function copy(
+  { original: slug, kind: asked }: CopyCommand,
+  { course: folder, cwd, print, installation }: Surroundings,
+): Promise<number> {
+  const refuse = (reason: string) => (print(`✗ ${reason}\n`), 2);
+  const fail = (problems: readonly Problem[]) => (print(`${problems.map(formatProblem).join("\n\n")}\n`), 1);
+  const [reader, builtIn] = [openCourseAt(folder, { cwd }), openCourseAt(installation.course)];
+  const [course, offered, adapt] = await Promise.all([
+    reader.course(),
+    builtIn.course(),
+    textCopier(reader, builtIn),
+  ]);
+  if (!course.ok) return fail(course.problems);
+  if (!offered.ok) return fail(offered.problems);
+  if (!adapt.ok) return fail(adapt.problems);
+
+  const listed = { lesson: findLesson(course.value, slug)?.path, lab: labPath(course.value, slug) };
+  const lesson = findRenamedLesson(offered.value, slug);
+  const sources = { lesson: lesson && dirname(lesson.path), lab: labPath(offered.value, slug) };
+  const meansLab = sources.lab && (!lesson || (listed.lab && !listed.lesson));
+  const kind = asked ?? (meansLab ? "lab" : "lesson");
+  const [source, present] = [sources[kind], listed[kind]];
+  if (!source) {
+    const names = kind === "lab" ? labNames(offered.value) : textsOf(offered.value).map((text) => text.slug);
+    return refuse(
+      `Lightcone has no ${kind} "${slug}". ${didYouMean(slug, names)}Its ${kind}s are ${names.join(", ")}.`,
+    );
+  }
+  const other = kind === "lesson" && sources.lab ? ` For the lab, write \`lightcone copy lab ${slug}\`.` : "";
+  if (present !== undefined && !isIncluded(present))
+    return refuse(
+      `The course already has its own ${kind} "${slug}". Edit ${reader.nameOf(present)}.${other}`,
+    );
+  const target = `${kind}s/${slug}`;
+  if (existsSync(join(folder, target)))
+    return refuse(`${reader.nameOf(target)} exists already. Move it away, and try again.`);
+
+  const entry = { from: "lightcone", slug, path: kind === "lab" ? target : `${target}/lesson.mdx` };
+  const table = (await reader.text("course.json"))!;
+  const append = kind === "lab" ? withLab : withLesson;
+  const changed = present === undefined ? append(table, entry) : withPath(table, kind, entry);
+  await copyFiles(join(builtIn.folder, source), join(folder, target), adapt.value);
+  await writeFile(join(folder, "course.json"), changed);
+  print(
+    `Copied the ${kind} to ${reader.nameOf(target)}, and updated ${reader.nameOf("course.json")}.${other}\n` +
+      'Upgrades no longer change it. Keep "from" in its entry: it brings the references and the attribution.\n',
+  );
+  return 0;
+}
+
+/** Claims stay in the package, like works and terms. The files are written anew, because those of a package may be read-only. */
+async function copyFiles(source: string, target: string, adapt: (text: string) => string): Promise<void> {
+  for (const entry of await readdir(source, { recursive: true, withFileTypes: true })) {
+    if (entry.isDirectory() || /^claims\.ts$|\.test\./.test(entry.name)) continue;
+    const folder = join(target, relative(source, entry.parentPath));
+    const content = await readFile(join(entry.parentPath, entry.name));
+    await mkdir(folder, { recursive: true });
+    await writeFile(join(folder, entry.name), /\.mdx?$/.test(entry.name) ? adapt(String(content)) : content);
+  }
+}
+
+type Entry = { readonly slug: string; readonly path: string };
+type Table = { opening?: Entry; parts: { lessons: Entry[] }[]; labs: Entry[] };
+
+/** Adds the path to an entry in the text of `course.json`. The author's layout stays. */
+function withPath(text: string, kind: Kind, entry: Entry): string {
+  const table = JSON.parse(text) as Table;
+  const entries =
+    kind === "lab" ? table.labs : [table.opening, ...table.parts.flatMap(({ lessons }) => lessons)];
+  for (const each of entries) if (each?.slug === entry.slug) Object.assign(each, entry);
+  const candidates = [...text.matchAll(new RegExp(`(\\s*)"slug"\\s*:\\s*"${entry.slug}"`, "g"))].map(
+    ({ 0: pair, 1: space, index }) =>
+      `${text.slice(0, index)}${pair},${space}"path": "${entry.path}"${text.slice(index + pair.length)}`,
+  );
+  return candidates.find((candidate) => isSame(candidate, table)) ?? `${formatJson(table, 4)}\n`;
+}

@@ -1,0 +1,63 @@
+/** Adds the works, terms and claims of reused lessons to those of a course. If both use an id differently, ours gets a prefix. */
+import { isDeepStrictEqual } from "node:util";
+import { withYears } from "../bibliography.ts";
+import { inGlossaryOrder } from "../glossary.ts";
+import type { Element } from "../ir.ts";
+import type { References } from "../references.ts";
+
+export type BothReferences = { readonly own: References; readonly builtIn: References };
+
+const prefix = "lightcone-";
+const mention = /(<(Cite|Term|Claim)\b[^<>]*?\sid\s*=\s*["'])([^"']+)/g;
+
+const find = <Entry extends { readonly id: string }>(entries: readonly Entry[], id: string) =>
+  entries.find((entry) => entry.id === id);
+
+/** The fields in which two entries must agree to be the same; undefined for an unknown id. */
+const identityOf: Record<Element, (references: References, id: string) => unknown> = {
+  Cite({ works }, id) {
+    const work = find(works, id);
+    return work && [work.title.toLowerCase(), work.year];
+  },
+  Term({ definitions }, id) {
+    const entry = find(definitions, id);
+    return entry && [entry.term, entry.definition];
+  },
+  Claim: ({ claims }, id) => find(claims, id),
+};
+
+function freeId({ own, builtIn }: BothReferences, element: Element, id: string): string {
+  const theirs = identityOf[element](own, id);
+  return theirs === undefined || isDeepStrictEqual(theirs, identityOf[element](builtIn, id))
+    ? id
+    : prefix + id;
+}
+
+/** Gives the mentions in a built-in text the ids that they have in this course. */
+export const adaptMentions = (text: string, both: BothReferences): string =>
+  text.replace(mention, (_, tag: string, element: Element, id: string) => tag + freeId(both, element, id));
+
+/** The course's own references, and the built-in ones that these adapted texts mention. */
+export function mergeReferences(both: BothReferences, texts: readonly string[]): References {
+  const { own, builtIn } = both;
+  const wanted = { Cite: new Set<string>(), Term: new Set<string>(), Claim: new Set<string>() };
+  for (const text of texts)
+    for (const [, , element, id] of text.matchAll(mention)) wanted[element as Element].add(id!);
+  const taken = <Entry extends { readonly id: string }>(element: Element, entries: readonly Entry[]) =>
+    entries.flatMap((entry) =>
+      [entry.id, prefix + entry.id]
+        .filter((id) => wanted[element].has(id) && identityOf[element](own, id) === undefined)
+        .map((id) => ({ ...entry, id })),
+    );
+  const definitions = taken("Term", builtIn.definitions).map((entry) => ({
+    ...entry,
+    source: entry.source && freeId(both, "Cite", entry.source),
+  }));
+  for (const { source } of definitions) if (source !== null) wanted.Cite.add(source);
+  return {
+    ...own,
+    works: withYears([...own.works, ...taken("Cite", builtIn.works)]),
+    definitions: inGlossaryOrder([...own.definitions, ...definitions]),
+    claims: [...own.claims, ...taken("Claim", builtIn.claims)],
+  };
+}

@@ -1,0 +1,53 @@
+/** A course may take any lessons in any order, so an unmet prerequisite is only a warning, and the page does not list it. */
+import { textsOf, type CourseLesson } from "../course.ts";
+import type { LessonIR, LessonProblem } from "../ir.ts";
+import type { Lab } from "../labs/types.ts";
+import { placeOf, remember } from "../places.ts";
+import { asWarning } from "../problem.ts";
+import { targetOf } from "./adapt-links.ts";
+import { reuseOf } from "./entries.ts";
+import { placeOfLab, type Selection } from "./selection.ts";
+
+const absent = (subject: string, needed: string) => ({
+  message: `${subject} builds on Lightcone's lesson \`${needed}\`, which is not in the course`,
+  hint: `Add \`{ "from": "lightcone", "slug": "${needed}" }\`, unless your readers learn its content elsewhere.`,
+});
+
+/** `file` is `course.json` in messages, here and below. */
+export function reusedLesson(
+  lesson: LessonIR,
+  entry: CourseLesson,
+  selection: Selection,
+  file: string,
+): LessonIR {
+  const reuse = reuseOf(entry.path);
+  const slugs = textsOf(selection.course).map(({ slug }) => slug);
+  const warnings = [...(lesson.warnings ?? [])];
+  const needs = lesson.needs.flatMap((needed) => {
+    const slug = targetOf(selection, reuse, "lessons", needed);
+    if (slug !== null && slugs.indexOf(slug) <= slugs.indexOf(entry.slug)) return [slug];
+    const later = {
+      message: `\`${entry.slug}\` builds on \`${slug}\`, which comes later`,
+      hint: "Move one of the two, unless this order is intended.",
+    };
+    const words = slug === null ? absent(`\`${entry.slug}\``, needed) : later;
+    warnings.push(asWarning({ file, ...placeOf(entry, "slug"), ...words }));
+    return [];
+  });
+  const reused = { ...lesson, reuse, needs, warnings };
+  remember(reused, (inside) => placeOf(lesson, ...inside));
+  return reused;
+}
+
+export function reusedLab(lab: Lab, path: string, selection: Selection, file: string): Lab {
+  const reuse = reuseOf(path);
+  const warnings: LessonProblem[] = [];
+  const lessons = lab.lessons.flatMap((needed) => {
+    const slug = targetOf(selection, reuse, "lessons", needed);
+    if (slug !== null) return [slug];
+    const words = absent(`the lab \`${lab.name}\``, needed);
+    warnings.push(asWarning({ file, ...placeOfLab(selection.course, path), ...words }));
+    return [];
+  });
+  return { ...lab, reuse, lessons, warnings };
+}

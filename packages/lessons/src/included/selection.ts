@@ -1,0 +1,72 @@
+import { findLesson, findRenamedLesson, textsOf, type CourseLesson } from "../course.ts";
+import type { Course, LessonProblem, Position } from "../ir.ts";
+import { labName, labNames } from "../labs/names.ts";
+import { suggest } from "../nearest.ts";
+import { placeOf, remember } from "../places.ts";
+import type { Loaded } from "../problem.ts";
+import { builtInFolder, isIncluded } from "./entries.ts";
+
+/** The lessons and labs that a course takes from the built-in one. */
+export type Selection = {
+  /** Its included lessons have their real paths. */
+  readonly course: Course;
+  /** For each built-in lesson, by its present slug, its slug in this course; null if the course does not take it. */
+  readonly lessons: ReadonlyMap<string, string | null>;
+  readonly labs: ReadonlyMap<string, string | null>;
+};
+
+/** Finds the originals of a course's entries. A lesson that a later release renames keeps its slug in this course. */
+export function select(course: Course, builtIn: Course, file: string): Loaded<Selection> {
+  const problems: LessonProblem[] = [];
+  const unknown = (noun: string, slug: string, known: readonly string[], at: Position) =>
+    problems.push({
+      file,
+      ...at,
+      message: `Lightcone has no ${noun} \`${slug}\``,
+      hint: suggest(slug, known),
+    });
+  const lessons = new Map<string, string | null>(textsOf(builtIn).map(({ slug }) => [slug, null]));
+
+  function resolve(entry: CourseLesson): CourseLesson {
+    if (entry.from === undefined) return entry;
+    const isCopy = !isIncluded(entry.path);
+    const names = [entry.slug, ...(isCopy ? (entry.formerSlugs ?? []) : [])];
+    const [original] = names.flatMap((name) => findRenamedLesson(builtIn, name) ?? []);
+    if (original === undefined) {
+      if (!isCopy) unknown("lesson", entry.slug, [...lessons.keys()], placeOf(entry, "slug"));
+      return entry;
+    }
+    if (entry !== course.opening && lessons.get(original.slug) !== original.slug)
+      lessons.set(original.slug, entry.slug);
+    // Saved work moves between the halves of a split lesson, but never out of an instructor's lesson with the same slug.
+    const inherited = original.formerSlugs?.filter(
+      (slug) => slug !== entry.slug && findLesson(course, slug)?.from !== undefined,
+    );
+    const resolved = {
+      ...entry,
+      path: isCopy ? entry.path : builtInFolder + original.path,
+      formerSlugs: [...new Set([...(entry.formerSlugs ?? []), ...(inherited ?? [])])],
+    };
+    remember(resolved, (inside) => placeOf(entry, ...inside));
+    return resolved;
+  }
+
+  const resolved = {
+    ...course,
+    opening: course.opening && resolve(course.opening),
+    parts: course.parts.map((part) => ({ ...part, lessons: part.lessons.map(resolve) })),
+  };
+  remember(resolved, (inside) => placeOf(course, ...inside));
+  const labs = new Map<string, string | null>(labNames(builtIn).map((name) => [name, null]));
+  for (const path of course.reusedLabs ?? []) {
+    const name = labName(path);
+    if (labs.has(name)) labs.set(name, name);
+    else if (isIncluded(path)) unknown("lab", name, [...labs.keys()], placeOfLab(course, path));
+  }
+  return problems.length > 0
+    ? { ok: false, problems }
+    : { ok: true, value: { course: resolved, lessons, labs } };
+}
+
+export const placeOfLab = (course: Course, path: string): Position =>
+  placeOf(course, "labs", course.labs!.indexOf(path), "slug");

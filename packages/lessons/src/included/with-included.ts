@@ -1,0 +1,109 @@
+/** Lets a course reuse the lessons and labs that come with Lightcone. */
+import { textsOf } from "../course.ts";
+import { openFolder, type CourseFolder } from "../course-folder.ts";
+import { readText } from "../course-texts.ts";
+import type { Course } from "../ir.ts";
+import type { CourseReader } from "../load.ts";
+import type { Loaded } from "../problem.ts";
+import { readReferences, type References } from "../references.ts";
+import { adaptLinks, linksForCopy } from "./adapt-links.ts";
+import { isIncluded, reuseOf } from "./entries.ts";
+import { adaptMentions, mergeReferences, type BothReferences } from "./merge-references.ts";
+import { mount } from "./mount.ts";
+import { reusedLab, reusedLesson } from "./prerequisites.ts";
+import { select, type Selection } from "./selection.ts";
+
+const reusedTexts = (course: Course) => textsOf(course).filter(({ from }) => from !== undefined);
+
+const isReused = (course: Course, file: string) =>
+  reusedTexts(course).some(({ path }) => path === file) ||
+  course.reusedLabs?.some((path) => file.startsWith(`${path}/`));
+
+/** A reader that also knows the entries with `from`. It reads nothing of the built-in course if there are none. */
+export function withIncluded(
+  own: CourseFolder,
+  builtIn: CourseFolder,
+  open: (folder: CourseFolder) => CourseReader,
+): CourseReader {
+  const mounted = mount(own, builtIn);
+  const adapted = { ...mounted, read: readAdapted };
+  const [reader, original] = [open(adapted), open(builtIn)];
+  const table = own.nameOf("course.json");
+  let selected: Promise<Loaded<Selection | null>> | undefined;
+  let merged: Promise<Loaded<References>> | undefined;
+
+  async function loadSelection(): Promise<Loaded<Selection | null>> {
+    const course = await reader.course();
+    if (!course.ok) return course;
+    if (reusedTexts(course.value).length === 0 && !course.value.reusedLabs) return { ok: true, value: null };
+    const offered = await original.course();
+    return offered.ok ? select(course.value, offered.value, table) : offered;
+  }
+
+  async function selection(): Promise<Selection | null> {
+    const loaded = await (selected ??= loadSelection());
+    return loaded.ok ? loaded.value : null;
+  }
+
+  const bothReferences = async () => pair(await reader.references(), await original.references());
+
+  async function readAdapted(path: string): Promise<Uint8Array | null> {
+    const chosen = /\.mdx?$/.test(path) ? await selection() : null;
+    if (chosen === null || !isReused(chosen.course, path)) return mounted.read(path);
+    const [text, both] = await Promise.all([readText(mounted, path), bothReferences()]);
+    if (!text.ok || text.value === null) return mounted.read(path);
+    const named = isIncluded(path) && both.ok ? adaptMentions(text.value, both.value) : text.value;
+    return new TextEncoder().encode(adaptLinks(named, chosen, reuseOf(path)));
+  }
+
+  async function loadReferences(): Promise<Loaded<References>> {
+    const chosen = await selection();
+    if (chosen === null) return reader.references();
+    const both = await bothReferences();
+    if (!both.ok) return both;
+    const read = await Promise.all(reusedTexts(chosen.course).map(({ path }) => readText(adapted, path)));
+    const texts = read.flatMap((text) => (text.ok ? (text.value ?? []) : []));
+    return { ok: true, value: mergeReferences(both.value, texts) };
+  }
+
+  return {
+    ...reader,
+    async course() {
+      const chosen = await (selected ??= loadSelection());
+      if (!chosen.ok) return chosen;
+      return chosen.value === null ? reader.course() : { ok: true, value: chosen.value.course };
+    },
+    async lesson(entry) {
+      const [lesson, chosen] = await Promise.all([reader.lesson(entry), selection()]);
+      if (!lesson.ok || chosen === null || entry.from === undefined) return lesson;
+      return { ok: true, value: reusedLesson(lesson.value, entry, chosen, table) };
+    },
+    async lab(path) {
+      const [lab, chosen] = await Promise.all([reader.lab(path), selection()]);
+      if (!lab.ok || !chosen?.course.reusedLabs?.includes(path)) return lab;
+      return { ok: true, value: reusedLab(lab.value, path, chosen, table) };
+    },
+    references: () => (merged ??= loadReferences()),
+  };
+}
+
+function pair(own: Loaded<References>, builtIn: Loaded<References>): Loaded<BothReferences> {
+  if (!own.ok) return own;
+  return builtIn.ok ? { ok: true, value: { own: own.value, builtIn: builtIn.value } } : builtIn;
+}
+
+/** A function that prepares a built-in text for copying, so that its links and mentions keep their meaning in a course. */
+export async function textCopier(
+  reader: CourseReader,
+  original: CourseReader,
+): Promise<Loaded<(text: string) => string>> {
+  const [course, offered] = await Promise.all([reader.course(), original.course()]);
+  if (!course.ok) return course;
+  if (!offered.ok) return offered;
+  const chosen = select(course.value, offered.value, reader.nameOf("course.json"));
+  if (!chosen.ok) return chosen;
+  const own = { ...openFolder(reader.folder), nameOf: reader.nameOf };
+  const both = pair(await readReferences(own), await original.references());
+  if (!both.ok) return both;
+  return { ok: true, value: (text) => linksForCopy(adaptMentions(text, both.value), chosen.value) };
+}
