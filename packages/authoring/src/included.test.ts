@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { labNames, successorsIn, type Course, type LessonReading } from "@lightcone/lessons";
 import { loadWhole, openCourse, type ParseMemory } from "@lightcone/lessons/load";
-import { deep } from "@lightcone/config/deep";
+import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { course as builtIn } from "./folders.ts";
