@@ -15,6 +15,7 @@ import "../styles/fonts.css";
 import "../styles/base.css";
 import "../styles/frame.css";
 import "../styles/lesson.css";
+import "../styles/markdown.css";
 import "../styles/home.css";
 import "../styles/reference.css";
 import "../styles/search.css";
@@ -65,7 +66,7 @@ export async function generateViewport(): Promise<Viewport> {
 }
 
 export default async function Layout({ children }: { children: ReactNode }) {
-  const { id, theme } = await course();
+  const { id, allowedHosts, theme } = await course();
   for (const [role, { pathname }] of Object.entries(firstFonts)) {
     const own = theme.fonts.find((font) => font.role === role && font.face === "regular");
     const at = own ? assetAddress(own.file) : pathname;
@@ -77,6 +78,8 @@ export default async function Layout({ children }: { children: ReactNode }) {
     <html lang="en" data-course={id} data-base={address("/")} suppressHydrationWarning>
       <head>
         <script dangerouslySetInnerHTML={{ __html: themeScript }} />
+        {/* The site builder adds these to the policy of the page. */}
+        {allowedHosts && <meta name="allowed-hosts" content={allowedHosts.join(" ")} />}
         {style !== "" && <style dangerouslySetInnerHTML={{ __html: style }} />}
         {/* In development, React would warn about the attributes that this script sets. */}
         {process.env.NODE_ENV === "production" && (

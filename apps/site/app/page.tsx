@@ -1,5 +1,5 @@
 import { address } from "../src/address.ts";
-import { course, type ReadPart } from "../src/content.ts";
+import { courseFor, type ReadPart } from "../src/content.ts";
 import { Frame } from "../src/frame.tsx";
 import { LessonText } from "../src/lesson-text.tsx";
 import { entriesFor, type ListEntry } from "../src/list-entries.ts";
@@ -8,7 +8,7 @@ import { Paths, PathsNote } from "../src/paths.tsx";
 import { Begin, HereMark, ListedProgress, Returning, TotalProgress } from "../src/returning/returning.tsx";
 
 export default async function Home() {
-  const read = await course();
+  const read = await courseFor("/");
   const { opening, parts, paths, data } = read;
   const lessons = parts.flatMap((part) => part.lessons);
   const [first] = lessons;
@@ -16,8 +16,8 @@ export default async function Home() {
     <Frame path="/" title={read.title}>
       <Returning className="home-page" lessons={entriesFor(read, lessons).map(({ listed }) => listed)}>
         <header className="home-head">
-          <h1>{opening?.title ?? read.title}</h1>
-          <p>{opening?.summary ?? read.description}</p>
+          <h1 id={opening?.titleId}>{opening?.title ?? read.title}</h1>
+          <p>{opening?.summary || read.description}</p>
           {first && (
             <Begin home={address("/")}>
               <a className="begin" href={address(`/lessons/${first.slug}/`)}>

@@ -2,7 +2,13 @@
 import type { CellResult } from "@lightcone/components";
 import type { Course, Definition, LessonIR, LessonReading, RecordedClaim, Work } from "@lightcone/lessons";
 import { successorsIn } from "@lightcone/lessons";
-import { loadWhole, openCourse, readRecording, type WholeCourse } from "@lightcone/lessons/load";
+import {
+  loadWhole,
+  openCourse,
+  readRecording,
+  recordingsFolder,
+  type WholeCourse,
+} from "@lightcone/lessons/load";
 import { cache } from "react";
 import { memory } from "./memory.ts";
 import { report } from "./report.ts";
@@ -16,7 +22,7 @@ const changes = import.meta.glob("../public/generated/changes.json");
 
 /** `course.json`, with the lessons in place of their paths. */
 export type ReadCourse = Omit<Course, "opening" | "parts" | "labs"> &
-  Pick<WholeCourse, "theme" | "bundles" | "labs"> & {
+  Pick<WholeCourse, "theme" | "bundles" | "broken" | "labs"> & {
     readonly opening: LessonIR | null;
     readonly parts: readonly ReadPart[];
     readonly data: ReferenceData;
@@ -42,6 +48,14 @@ const shared = globalThis as { lightconeCourse?: Promise<ReadCourse> };
 export const course = (): Promise<ReadCourse> =>
   process.env["LIGHTCONE_COURSE_STAYS"] === undefined ? readAgain() : (shared.lightconeCourse ??= read());
 
+/** The course for the page of one lesson. In a preview, only the page of a broken lesson fails. */
+export async function courseFor(page: string): Promise<ReadCourse> {
+  const all = await course();
+  const problems = all.broken.get(page);
+  if (problems !== undefined) throw new Error(report(problems));
+  return all;
+}
+
 const readAgain = cache(read);
 
 const parsed = memory<LessonReading>();
@@ -60,9 +74,13 @@ const open = () =>
 
 async function read(): Promise<ReadCourse> {
   if (process.env.NODE_ENV === "development") for (const load of Object.values(changes)) await load();
-  const loaded = await loadWhole(open(), Number(process.env["LIGHTCONE_LESSONS"] ?? Infinity));
+  const loaded = await loadWhole(
+    open(),
+    Number(process.env["LIGHTCONE_LESSONS"] ?? Infinity),
+    process.env.NODE_ENV === "development" || "LIGHTCONE_PREVIEW" in process.env,
+  );
   if (!loaded.ok) throw new Error(report(loaded.problems));
-  const { course, texts, labs, references, theme, bundles } = loaded.value;
+  const { course, texts, labs, references, theme, bundles, broken } = loaded.value;
   const textOf = ({ slug }: { readonly slug: string }) => texts.find((text) => text.slug === slug)!;
   return {
     ...defaultLinks(course),
@@ -70,6 +88,7 @@ async function read(): Promise<ReadCourse> {
     labs,
     theme,
     bundles,
+    broken,
     opening: course.opening && textOf(course.opening),
     parts: course.parts.map((part) => ({ ...part, lessons: part.lessons.map(textOf) })),
     successors: new Map(
@@ -116,20 +135,21 @@ export const recordedVerdicts = (lesson: LessonIR, exercise: string): Promise<Re
  * The value in a file of the lesson's folder `recorded`; null if there is no such file. Recordings are read here and never
  * imported: the bundler shortened numbers, so that a page showed 100.000875 for a recorded 100.00087500000001.
  */
-async function recording<Value>({ slug, file }: LessonIR, name: string): Promise<Value | null> {
-  const path = beside(file, `recorded/${name}`);
+async function recording<Value>(lesson: LessonIR, name: string): Promise<Value | null> {
+  const path = `${recordingsFolder(lesson)}/${name}`;
   const text = await open().text(inCourse(path));
   if (text === null) return null;
-  const reading = readRecording(text, { file: path, slug });
+  const reading = readRecording(text, { file: path, slug: lesson.slug });
   if (!reading.ok) throw new Error(report(reading.problems));
   return reading.value as Value;
 }
 
-/** The content of a file in the folder of a lesson; null if there is none. */
-export const fileOf = ({ file }: LessonIR, path: string): Promise<Uint8Array | null> =>
-  open().bytes(inCourse(beside(file, path)));
+/** The content of a file in the course; null if there is none. */
+export const fileAt = (path: string): Promise<Uint8Array | null> => open().bytes(path);
 
-const beside = (file: string, path: string) => file.replace(/[^/]+$/, "") + path;
+/** Whether a reader can run, edit or answer anything in a lesson. */
+export const hasWork = ({ cells, exercises, questions, inputs }: LessonIR): boolean =>
+  [cells, exercises, questions, inputs].some(({ length }) => length > 0);
 
 /** A path from the folder of the course, given the name in messages, which may begin with that folder. */
 const inCourse = (name: string) => name.slice(open().nameOf("").length);

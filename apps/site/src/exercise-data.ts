@@ -28,6 +28,7 @@ const gradedNote = ({ finalTest }: LessonExercise, isAssigned: boolean) =>
 /** Everything that the site publishes of an exercise's files. */
 export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): Promise<ExerciseData> {
   const { id, title, seed, budget, usedBy, position, start, test, hints, wrong } = exercise;
+  const html = (text: string) => markdownHtml(text, { ...lesson, file: start.file, address });
   const recorded = await recordedVerdicts(lesson, id);
   const assignments = ((await course()).assignments ?? [])
     .filter(({ exercises }) => `${lesson.slug}/${id}` in exercises)
@@ -46,17 +47,17 @@ export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): 
     solution: publishedSolution(exercise),
     ...(exercise.isGraded && { gradedNote: gradedNote(exercise, assignments.length > 0) }),
     ...(assignments.length > 0 && { assignments }),
-    hintsHtml: hints.map(markdownHtml),
+    hintsHtml: hints.map(html),
     wrong: wrong.flatMap(({ name, feedback }) => {
       const reason = recorded?.wrong?.[name];
-      return reason === undefined ? [] : [{ reason, feedbackHtml: markdownHtml(feedback) }];
+      return reason === undefined ? [] : [{ reason, feedbackHtml: html(feedback) }];
     }),
   };
 }
 
-export function questionData(question: LessonQuestion, mentioned: Mentioned): QuestionData {
+export function questionData(question: LessonQuestion, mentioned: Mentioned, lesson: LessonIR): QuestionData {
   const { id, kind, cell, ask, options, why, range } = question;
-  const html = (text: string) => markdownHtml(mentionsAsText(text, mentioned));
+  const html = (text: string) => markdownHtml(mentionsAsText(text, mentioned), { ...lesson, address });
   return {
     id,
     kind,

@@ -5,7 +5,7 @@ import { getMDXComponent } from "mdx-bundler/client/index.js";
 import type { TextElement } from "@lightcone/lessons/load";
 import type { ReactNode } from "react";
 import { Attribution } from "./attribution.tsx";
-import { recorded, type ReferenceData } from "./content.ts";
+import { hasWork, recorded, type ReferenceData } from "./content.ts";
 import { exerciseData, questionData } from "./exercise-data.ts";
 import { generated } from "./generated.ts";
 import { LessonReferences } from "./lesson-references.tsx";
@@ -71,18 +71,18 @@ export async function LessonText({
         cells: lesson.cells,
         inputs: lesson.inputs,
         exercises,
-        questions: lesson.questions.map((question) => questionData(question, data)),
+        questions: lesson.questions.map((question) => questionData(question, data, lesson)),
         formerLessons: former,
         packages,
         course,
       }}
       urls={{ sandbox, entryPoints }}
-      tellsOfWork={!isOpening}
+      tellsOfWork={!isOpening && hasWork(lesson)}
     >
       {own.style}
       {!isOpening && <grammar.Slides />}
-      <div className={isOpening ? "opening" : "prose"}>
-        {!isOpening && (
+      <div className={isOpening ? "opening" : "prose"} data-format={lesson.format}>
+        {!isOpening && lesson.objectives.length > 0 && (
           <grammar.Objectives>
             <ul>
               {lesson.objectives.map((objective) => (
@@ -94,7 +94,7 @@ export async function LessonText({
         <Text
           components={
             {
-              ...textElements(lesson, data),
+              ...textElements(data),
               ...own.elements,
               Cell: BoundCell,
               Choice: isOpening ? grammar.ChoiceButtons : grammar.Choice,

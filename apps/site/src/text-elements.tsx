@@ -1,23 +1,35 @@
 import * as grammar from "@lightcone/components";
-import type { LessonIR } from "@lightcone/lessons";
 import type { ComponentProps } from "react";
 import { address } from "./address.ts";
 import type { ReferenceData } from "./content.ts";
 import { boundTo } from "./lesson-references.tsx";
-import { lessonPath } from "./pages.ts";
+import { Mermaid } from "./mermaid/mermaid.tsx";
+
+/** Only pages with a diagram name this file. */
+const mermaidScript = new URL("mermaid/dist/mermaid.min.js", import.meta.url).pathname;
 
 /** The elements of a lesson's text that are the same on every page. The page itself binds cells and exercises. */
-export function textElements({ slug }: LessonIR, data: ReferenceData) {
-  /** A picture. The text names those in the folder of the lesson by relative addresses, but the page may be in another folder. */
-  const Picture = ({ src, alt = "", ...rest }: ComponentProps<"img">) => {
-    const isOwn = typeof src === "string" && !/^(?:[a-z][a-z\d+.-]*:|\/)/i.test(src);
-    const at = isOwn ? address(`${lessonPath(slug)}${src.replace(/^(?:\.\/)+/, "")}`) : src;
-    return <img src={at} alt={alt} loading="lazy" {...rest} />;
-  };
-  return { ...grammar, ...boundTo(data), a: Link, img: Picture, table: grammar.Table };
-}
+export const textElements = (data: ReferenceData) => ({
+  ...grammar,
+  ...boundTo(data),
+  table: grammar.Table,
+  a: ({ href, ...rest }: ComponentProps<"a">) => <a href={served(href)} {...rest} />,
+  img: ({ src, alt = "", ...rest }: ComponentProps<"img">) => (
+    <img src={served(src)} alt={alt} loading="lazy" {...rest} />
+  ),
+  audio: player("audio"),
+  video: player("video"),
+  track: player("track"),
+  MermaidBlock: ({ source }: { source: string }) => <Mermaid source={source} script={mermaidScript} />,
+});
 
-/** A link in the lesson. Addresses in the site get the folder in which it is served. */
-function Link({ href = "", ...rest }: ComponentProps<"a">) {
-  return <a href={/^\/(?!\/)/.test(href) ? address(href as `/${string}`) : href} {...rest} />;
+const player = (Tag: "audio" | "video" | "track") =>
+  function Player({ src, ...rest }: { src?: unknown }) {
+    return <Tag src={served(src)} {...rest} />;
+  };
+
+/** Addresses in the site get the folder in which it is served. */
+function served(url: unknown): string | undefined {
+  if (typeof url !== "string") return undefined;
+  return /^\/(?!\/)/.test(url) ? address(url as `/${string}`) : url;
 }

@@ -67,7 +67,10 @@ export async function checkOrRecord(
     mutants,
     course: reader,
   };
-  let isSound = lessons.length === 0 || (await examineAll(lessons, context, isCheck, print));
+  const drafts = slug === null && only !== "claims" ? await reader.drafts() : [];
+  for (const draft of drafts) print(`- ${draft}  is a draft. To ${name} it, add --lesson ${draft}\n`);
+  const ready = lessons.filter((lesson) => !drafts.includes(lesson.slug));
+  let isSound = ready.length === 0 || (await examineAll(ready, context, isCheck, print));
   if (slug === null) {
     if (isCheck && only !== "claims")
       for await (const [path, problems] of examineLabs(course.value, context)) {

@@ -78,6 +78,7 @@ export async function examine(
 ): Promise<Examined> {
   const { course } = context;
   const sources = piecesOf(lesson);
+  if (sources.length === 0) return { ok: true, lesson, results: [], judged: [] }; // no need to load the compiler
   const cells = notebook(sources);
 
   const related = judgeNotebook(lesson, cells);

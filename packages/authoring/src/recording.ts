@@ -1,7 +1,12 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
-import { dirname, posix } from "node:path";
+import { posix } from "node:path";
 import type { LessonIR, LessonProblem } from "@lightcone/lessons";
-import { readRecording, recordingVersion, type CourseReader } from "@lightcone/lessons/load";
+import {
+  readRecording,
+  recordingsFolder,
+  recordingVersion,
+  type CourseReader,
+} from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
 import { notebook } from "@lightcone/notebook";
 import { compareResults, type Difference } from "./compare/compare-results.ts";
@@ -14,12 +19,9 @@ import { readIfPresent, writeIfChanged } from "./files.ts";
 
 const extension = ".json";
 
-/** The folder with the recorded outputs of a lesson, as messages name it. */
-const folderOf = (lesson: LessonIR) => posix.join(dirname(lesson.file), "recorded");
-
 /** The file with the recorded output of a cell, as messages name it. */
 export const recordingFile = (lesson: LessonIR, id: string): string =>
-  posix.join(folderOf(lesson), id + extension);
+  posix.join(recordingsFolder(lesson), id + extension);
 
 /** A result as it is recorded: JSON with one output or event on each line, so that a difference shows what has changed. */
 export const formatRecording = (result: object): string =>
@@ -82,10 +84,12 @@ export async function brokenRecordings(
 /** The ids of recorded outputs whose cells no longer exist. */
 export async function leftOverRecordings(course: CourseReader, lesson: LessonIR): Promise<string[]> {
   const ids = new Set(lesson.cells.map(({ id }) => id));
-  const names = await readdir(course.pathOf(folderOf(lesson))).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return [];
-    throw error;
-  });
+  const names = await readdir(course.pathOf(recordingsFolder(lesson))).catch(
+    (error: NodeJS.ErrnoException) => {
+      if (error.code === "ENOENT") return [];
+      throw error;
+    },
+  );
   return names
     .filter((name) => name.endsWith(extension))
     .map((name) => name.slice(0, -extension.length))
@@ -99,7 +103,7 @@ export async function writeRecordings(
   lesson: LessonIR,
   results: readonly CellResult[],
 ): Promise<void> {
-  await mkdir(course.pathOf(folderOf(lesson)), { recursive: true });
+  if (results.length > 0) await mkdir(course.pathOf(recordingsFolder(lesson)), { recursive: true });
   for (const result of results) {
     const before = await readOutput(course, lesson, result.cell);
     // Other costs are no reason to change a file.

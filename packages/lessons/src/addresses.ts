@@ -3,7 +3,7 @@ import { visit } from "unist-util-visit";
 import { slugOf } from "./headings.ts";
 import type { LessonProblem } from "./ir.ts";
 import { didYouMean } from "./nearest.ts";
-import { textOf, type Tree } from "./tree.ts";
+import { idOf, textOf, type Tree } from "./tree.ts";
 
 /** The pages of the site besides those of lessons and terms. A test of the site compares them with its folders. */
 export const sitePages: readonly string[] = [
@@ -23,22 +23,15 @@ export const sitePages: readonly string[] = [
 
 type Words = { readonly message: string; readonly hint: string };
 
-/** The links that lead nowhere. `anchors` are those of the lesson's page. Other checks know which lessons exist. */
+/** The links that lead nowhere. `anchors` are those of the lesson's page. Other checks know which lessons and files exist. */
 export function addressProblems(tree: Tree, anchors: readonly string[], file: string): LessonProblem[] {
   const problems: LessonProblem[] = [];
-  const own = new Set([...anchors, "references"]);
-  visit(tree, (node) => {
-    // Another check asks for `##` here, and then the anchor exists.
-    if (node.type === "heading" && node.depth === 1) own.add(slugOf(textOf(node)));
-    if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
-    for (const one of node.attributes)
-      if (one.type === "mdxJsxAttribute" && one.name === "id" && typeof one.value === "string")
-        own.add(one.value);
-  });
+  const own = new Set([...anchors, ...ownAnchors(tree), "references"]);
   visit(tree, (node) => {
     if ((node.type !== "link" && node.type !== "definition") || node.position === undefined) return;
     const isNamed =
       node.type === "definition" || textOf(node) !== "" || node.children.some(({ type }) => type !== "text");
+    if (isNamed && /^(?![a-z][a-z\d+.-]*:)[^/#]/i.test(node.url)) return;
     const found = isNamed
       ? addressMistake(node.url, own)
       : { message: "this link has no text", hint: "Write `[text](address)`." };
@@ -49,10 +42,34 @@ export function addressProblems(tree: Tree, anchors: readonly string[], file: st
   return problems;
 }
 
-function addressMistake(url: string, anchors: ReadonlySet<string>): Words | null {
+/** The anchors that the elements of a text define. */
+export function ownAnchors(tree: Tree): string[] {
+  const anchors: string[] = [];
+  visit(tree, (node) => {
+    // Another check asks for `##` here, and then the anchor exists.
+    if (node.type === "heading" && node.depth === 1) anchors.push(slugOf(textOf(node)));
+    if (node.type !== "code" && idOf(node) !== undefined) anchors.push(idOf(node)!);
+    if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
+    for (const one of node.attributes) {
+      if (one.type !== "mdxJsxAttribute" || typeof one.value !== "string") continue;
+      if (one.name === "id" || (one.name === "name" && node.name === "a")) anchors.push(one.value);
+    }
+  });
+  return anchors;
+}
+
+export function decoded(url: string): string {
+  try {
+    return decodeURIComponent(url).replaceAll("\0", "%00");
+  } catch {
+    return url; // a name with a percent sign
+  }
+}
+
+export function addressMistake(url: string, anchors: ReadonlySet<string>): Words | null {
   if (url === "") return { message: "this link has no address", hint: "Write `[text](address)`." };
   if (url.startsWith("#")) {
-    const anchor = decodeURIComponent(url.slice(1));
+    const anchor = decoded(url.slice(1));
     if (anchor === "" || anchors.has(anchor) || anchor.startsWith("reference-")) return null;
     const hint = `${didYouMean(anchor, [...anchors])}The anchor of a heading is its text in lower case, with hyphens for spaces.`;
     return { message: `this lesson has no anchor \`${anchor}\``, hint };

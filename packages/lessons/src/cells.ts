@@ -39,7 +39,7 @@ export function readCells(tree: Tree, text: string, file: string): Reading {
     }
     const mistaken = mistakenKind(fence);
     if (mistaken) report(mistaken.column, mistaken.message, mistaken.hint);
-    if (node.lang !== language || node.meta?.split(/\s/, 1)[0] !== kind) return;
+    if (fence.language.text !== language || fence.kind.text !== kind) return;
 
     if (fence.column !== 1) {
       report(

@@ -2,7 +2,8 @@ import { bundleMDX } from "mdx-bundler";
 import rehypeKatex from "rehype-katex";
 import { type LineElement, rehypePrettyCode } from "rehype-pretty-code";
 import type { Processor } from "unified";
-import { katexOptions } from "./formulas.ts";
+import { withTargets } from "./files/written-addresses.ts";
+import { katexOptions, noteKatexOptions } from "./formulas.ts";
 import { loadHighlighter } from "./highlighter.ts";
 import type { LessonIR } from "./ir.ts";
 import { lessonPlugin } from "./lesson-plugin.ts";
@@ -14,7 +15,8 @@ export { markdownHtml } from "./exercises/markdown-html.ts";
 export { type Guide, type GuideBlock, readGuide } from "./guide.ts";
 export { highlight } from "./highlighter.ts";
 
-type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> & Partial<Pick<LessonIR, "inputs">>;
+type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> &
+  Partial<Pick<LessonIR, "inputs" | "file" | "targets" | "format">>;
 
 /**
  * Compiles a lesson to code for `getMDXComponent` of mdx-bundler. The component needs `components` with `Cell`, which gets the `id`
@@ -22,7 +24,14 @@ type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> & Partial<Pick<LessonIR
  * stay in the text.
  * MDX is code: compile only lessons that you trust.
  */
-export async function compileLesson({ tree, formerAnchors, inputs = [] }: Compiled): Promise<string> {
+export async function compileLesson({
+  tree,
+  formerAnchors,
+  inputs = [],
+  file,
+  targets,
+  format,
+}: Compiled): Promise<string> {
   const { code } = await bundleMDX({
     source: "\n", // not read, because the lesson is already parsed
     cwd: process.cwd(),
@@ -30,10 +39,11 @@ export async function compileLesson({ tree, formerAnchors, inputs = [] }: Compil
       ...options,
       remarkPlugins: [
         [startFromTree, tree],
+        [withTargets, { file, targets }],
         [lessonPlugin, { formerAnchors, inputs }],
       ],
       rehypePlugins: [
-        [rehypeKatex, katexOptions],
+        [rehypeKatex, format === "markdown" ? noteKatexOptions() : katexOptions],
         [rehypePrettyCode, codeOptions],
       ],
     }),

@@ -1,5 +1,5 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
-import { basename, join, resolve } from "node:path";
+import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { basename, join, resolve, sep } from "node:path";
 
 /**
  * The folder of a course, which holds `course.json`. Paths in it are written with slashes.
@@ -17,6 +17,8 @@ export type CourseFolder = {
   /** The bytes of a file; null if there is no such file. */
   read(path: string): Promise<Uint8Array | null>;
   hasFile(path: string): Promise<boolean>;
+  /** The size of a file or folder, and its path on this machine without symbolic links; null if it does not exist. */
+  locate(path: string): Promise<{ readonly realPath: string; readonly bytes: number } | null>;
   /** The paths of all files in a folder and its subfolders, in order, without installed packages; empty if there is no such folder. */
   list(path: string): Promise<readonly string[]>;
 };
@@ -34,6 +36,14 @@ export function openFolder(path: string, shownAs?: string): CourseFolder {
       const found = await unlessMissing(() => statSync(/* turbopackIgnore: true */ join(folder, path)), null);
       return found?.isFile() === true;
     },
+    locate: (path) =>
+      unlessMissing(() => {
+        const real = realpathSync.native(/* turbopackIgnore: true */ join(folder, path));
+        return {
+          realPath: real.replaceAll(sep, "/"),
+          bytes: statSync(/* turbopackIgnore: true */ real).size,
+        };
+      }, null),
     list: (path) => filesIn(folder, path),
   };
 }
@@ -62,7 +72,7 @@ async function unlessMissing<Result, Missing>(
     return read();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === "ENOENT" || code === "ENOTDIR" || code === "EISDIR") return missing;
+    if (["ENOENT", "ENOTDIR", "EISDIR", "ELOOP", "ENAMETOOLONG"].includes(code!)) return missing;
     throw error;
   }
 }

@@ -21,7 +21,7 @@ export function nameProblems(
   return [
     ...unknownMentions(lesson, { Cite: ids(works), Term: ids(definitions), Claim: ids(claims) }),
     ...(slugs.includes(lesson.slug) ? needProblems([lesson], slugs) : []),
-    ...linkProblems([lesson], slugs),
+    ...(lesson.format === "markdown" ? [] : linkProblems([lesson], slugs)), // those of a note are among its warnings
   ];
 }
 

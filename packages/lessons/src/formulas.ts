@@ -7,6 +7,9 @@ import type { Tree } from "./tree.ts";
 /** Options of KaTeX. Its warnings are errors here. */
 export const katexOptions = { strict: "error" } as const;
 
+/** The options for one Markdown note, whose formulas share their macros. */
+export const noteKatexOptions = () => ({ strict: false, globalGroup: true, macros: {} });
+
 /** The formulas of a lesson that KaTeX cannot typeset. */
 export function formulaProblems(tree: Tree, file: string): LessonProblem[] {
   const problems: LessonProblem[] = [];

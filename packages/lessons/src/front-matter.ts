@@ -15,11 +15,15 @@ const schema = z.strictObject(
   {
     title: sentence("Write `title: ...` with the lesson's name."),
     summary: sentence("Write `summary: ...` with one sentence for the table of contents."),
-    objectives: z.array(sentence(objectives), { error: objectives }).min(1, { error: objectives }),
+    objectives: z
+      .array(sentence(objectives), { error: objectives })
+      .min(1, { error: objectives })
+      .default([]),
     needs: z.array(sentence(needs), { error: needs }).default([]),
     formerAnchors: z
       .record(z.string(), z.string({ error: formerAnchors }), { error: formerAnchors })
       .default({}),
+    draft: z.boolean({ error: "Write `draft: true`, or remove the line." }).optional(),
   },
   { error: "Write the keys title, summary and objectives, one per line." },
 );

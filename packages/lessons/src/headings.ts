@@ -27,7 +27,7 @@ export function readHeadings(tree: Tree): readonly Heading[] {
   return headings;
 }
 
-const isOnlySlide = ({ name, value }: { name?: string; value?: unknown }) =>
+export const isOnlySlide = ({ name, value }: { name?: string; value?: unknown }) =>
   name === "data-slide" && value === "only";
 
 /** Like GitHub: lower case, without punctuation, with hyphens for spaces. */

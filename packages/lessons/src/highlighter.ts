@@ -1,5 +1,6 @@
 import { createHighlighterCore, type HighlighterCore } from "shiki/core";
 import { createJavaScriptRegexEngine } from "shiki/engine/javascript";
+import { bundledLanguages, type BundledLanguage } from "shiki/langs";
 import javascript from "shiki/langs/javascript.mjs";
 import json from "shiki/langs/json.mjs";
 import shell from "shiki/langs/shellscript.mjs";
@@ -23,6 +24,11 @@ async function load(): Promise<HighlighterCore> {
   });
   return {
     ...highlighter,
+    // rehype-pretty-code asks for each language by its name, and shows an unknown one as plain text.
+    async loadLanguage(name) {
+      if (Object.hasOwn(bundledLanguages, name as string))
+        await highlighter.loadLanguage(bundledLanguages[name as BundledLanguage]);
+    },
     // By default, a line loses its colors if it takes half a second, which happens on a busy machine.
     codeToHtml: (code, options) => highlighter.codeToHtml(code, { ...options, tokenizeTimeLimit: 0 }),
   };

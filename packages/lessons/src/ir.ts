@@ -3,6 +3,7 @@ import type { LessonComponents } from "./components/types.ts";
 import type { CourseOptions } from "./course-options.ts";
 import type { LessonExercise, LessonQuestion } from "./exercises/types.ts";
 import type { Reuse } from "./included/entries.ts";
+import type { Linked, WrittenAddress } from "./files/types.ts";
 import type { Tree } from "./tree.ts";
 
 export type * from "./exercises/types.ts";
@@ -75,13 +76,6 @@ export type LessonLink = {
   readonly position: Position;
 };
 
-/** A picture in the text whose file is in the lesson's folder. */
-export type LessonPicture = {
-  /** The path from the lesson's folder, with slashes: `ring.png`. */
-  readonly path: string;
-  readonly position: Position;
-};
-
 /** A number in the prose that needs a source: a claim, a citation or the code of the lesson. */
 export type ProseNumber = {
   /** The number as the text has it: "1,000", "99.9". */
@@ -93,7 +87,7 @@ export type ProseNumber = {
   readonly position: Position;
 };
 
-export type LessonIR = {
+export type LessonIR = Linked & {
   /** Permanent address: `/lessons/<slug>/`. */
   readonly slug: string;
   /** The path of the MDX file, from the root of the workspace. */
@@ -111,6 +105,14 @@ export type LessonIR = {
   readonly notebook?: boolean | undefined;
   /** Missing unless the course takes the lesson from Lightcone. */
   readonly reuse?: Reuse;
+  /** `draft: true`: only `lightcone dev` shows the lesson. */
+  readonly draft?: boolean | undefined;
+  /** Marks a note. Other lessons are MDX. */
+  readonly format?: "markdown";
+  /** The anchor of the heading that became a note's title. */
+  readonly titleId?: string;
+  /** The ids of the elements in a note. */
+  readonly anchors?: readonly string[];
   /** Estimated from the words of the prose and the lines of the code. */
   readonly readingMinutes: number;
   readonly headings: readonly Heading[];
@@ -121,13 +123,13 @@ export type LessonIR = {
   /** The works, terms and claims that it refers to, in the order of the text. */
   readonly mentions: readonly Mention[];
   readonly links: readonly LessonLink[];
-  readonly pictures: readonly LessonPicture[];
+  readonly addresses: readonly WrittenAddress[];
   /** Missing if the lesson imports no files. */
   readonly components?: LessonComponents;
   readonly numbers: readonly ProseNumber[];
   /** The problems of its text that do not keep the page from being shown. */
   readonly warnings?: readonly LessonProblem[];
-  /** The MDX body, without front matter. */
+  /** The text without front matter. That of a note also lacks its comments. */
   readonly body: string;
   /**
    * The parsed text as the page shows it: headings and cells have their ids, and prose has typographic quotation marks. Null if the

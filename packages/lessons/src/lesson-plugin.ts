@@ -25,6 +25,15 @@ export function lessonPlugin({ formerAnchors, inputs }: Pick<LessonIR, "formerAn
         const children = inputsOf.get(id) ?? [];
         parent.children[place] = { type: "mdxJsxFlowElement", name: "Cell", attributes, children };
       }
+      if (node.type === "code" && node.lang === "mermaid" && parent && place !== undefined) {
+        const attributes = [{ type: "mdxJsxAttribute" as const, name: "source", value: node.value }];
+        parent.children[place] = {
+          type: "mdxJsxFlowElement",
+          name: "MermaidBlock",
+          attributes,
+          children: [],
+        };
+      }
       if (node.type === "mdxJsxFlowElement" && /^(?:Exercise|Quiz|Predict)$/.test(node.name ?? "")) {
         node.attributes = node.attributes.filter(
           (one) => one.type === "mdxJsxAttribute" && one.name === "id",

@@ -1,20 +1,25 @@
 import { visit } from "unist-util-visit";
+import { decoded } from "./addresses.ts";
 import { findSuccessors } from "./course.ts";
-import type { Course, LessonIR, LessonLink, LessonProblem } from "./ir.ts";
+import type { Course, LessonIR, LessonLink, LessonProblem, Position } from "./ir.ts";
 import { didYouMean } from "./nearest.ts";
+import { asWarning, startOf } from "./problem.ts";
 import { anchorsOf } from "./successors.ts";
 import type { Tree } from "./tree.ts";
 
 /** The links in a text that lead to lessons: `[TCP](/lessons/tcp/)`. */
 export function readLinks(tree: Tree): readonly LessonLink[] {
   const links: LessonLink[] = [];
-  visit(tree, "link", ({ url, position }) => {
-    const [, slug, anchor] = /^\/lessons\/([^/#?]+)[^#]*(?:#(.+))?$/.exec(url) ?? [];
-    if (slug === undefined || position === undefined) return; // an address without brackets may have no position
-    const { line, column } = position.start;
-    links.push({ slug, ...(anchor === undefined ? {} : { anchor }), position: { line, column } });
+  visit(tree, "link", (node) => {
+    const link = lessonLinkOf(node.url, startOf(node));
+    if (link !== null) links.push(link);
   });
   return links;
+}
+
+export function lessonLinkOf(url: string, position: Position): LessonLink | null {
+  const [, slug, anchor] = /^\/lessons\/([^/#?]+)[^#]*(?:#(.*))?$/.exec(url) ?? [];
+  return slug === undefined ? null : { slug, ...(anchor && { anchor }), position };
 }
 
 /** Links to lessons that do not exist. `slugs` are all lessons of the course. */
@@ -38,17 +43,23 @@ export function linkProblems(
 export function anchorProblems(
   course: Course,
   lessons: readonly LessonIR[],
-  linking: readonly Pick<LessonIR, "file" | "links">[] = lessons,
+  linking: readonly Pick<LessonIR, "file" | "links" | "format">[] = lessons,
 ): LessonProblem[] {
-  return linking.flatMap(({ file, links }) =>
+  return linking.flatMap(({ file, links, format }) =>
     links.flatMap(({ slug, anchor, position }) => {
       const slugs = findSuccessors(course, slug).map((text) => text.slug);
       const targets = lessons.filter((lesson) => slugs.includes(lesson.slug));
       if (anchor === undefined || targets.length < slugs.length || targets.length === 0) return [];
       const anchors = [...targets.flatMap(anchorsOf), "references"];
-      if (anchors.includes(decodeURI(anchor))) return [];
+      if (anchors.includes(decoded(anchor))) return [];
       const hint = `${didYouMean(anchor, anchors)}The anchor of a heading is its text in lower case, with hyphens for spaces.`;
-      return [{ file, ...position, message: `the lesson \`${slug}\` has no anchor \`${anchor}\``, hint }];
+      const problem = {
+        file,
+        ...position,
+        message: `the lesson \`${slug}\` has no anchor \`${anchor}\``,
+        hint,
+      };
+      return format === "markdown" ? asWarning(problem) : problem;
     }),
   );
 }

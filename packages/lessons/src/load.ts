@@ -11,9 +11,12 @@ import { openFolder, type CourseFolder } from "./course-folder.ts";
 import { readText, readTexts } from "./course-texts.ts";
 import type { ExerciseFiles } from "./exercises/exercise-files.ts";
 import { textElements } from "./element-names.ts";
+import { readDrafts, withoutLessons } from "./drafts.ts";
+import { openLinker } from "./files/link-texts.ts";
+import { isOutside, realPathOf } from "./files/publishable.ts";
 import { firstLessons } from "./first-lessons.ts";
 import { withIncluded } from "./included/with-included.ts";
-import type { Course, LessonIR, LessonPicture, LessonProblem } from "./ir.ts";
+import type { Course, LessonIR, LessonProblem } from "./ir.ts";
 import { labProblems } from "./labs/lab-problems.ts";
 import { loadLab } from "./labs/read-lab.ts";
 import type { Lab } from "./labs/types.ts";
@@ -35,10 +38,11 @@ export { courseProblems, nameProblems } from "./course-problems.ts";
 export { decodeText, encodingOf } from "./decode-text.ts";
 export { assignmentProblems, labProblems };
 export { textCopier } from "./included/with-included.ts";
+export { passiveSvg } from "./files/passive-svg.ts";
 export { gap, passagesOf, type Passage } from "./passages.ts";
 export type { Loaded } from "./problem.ts";
 export type { References } from "./references.ts";
-export { readRecording, recordingVersion } from "./recordings.ts";
+export { readRecording, recordingsFolder, recordingVersion } from "./recordings.ts";
 export type { TextElement } from "./element-names.ts";
 
 /** Everything that a lesson is parsed from. */
@@ -60,6 +64,8 @@ export type CourseReader = {
   course(): Promise<Loaded<Course>>;
   /** The lesson of an entry in `course.json`, with its exercises. */
   lesson(entry: CourseLesson): Promise<Loaded<LessonIR>>;
+  /** The slugs of the lessons with `draft: true`. */
+  drafts(): Promise<readonly string[]>;
   /** The lab in a folder that `course.json` lists. */
   lab(path: string): Promise<Loaded<Lab>>;
   /** The bibliography, the glossary, the further reading and the recorded claims. A course may lack any of them. */
@@ -87,6 +93,8 @@ export type WholeCourse = {
   readonly references: References;
   readonly theme: Theme;
   readonly bundles: CourseReader["bundles"];
+  /** The errors of the lessons that a preview leaves out, by the addresses of their pages. */
+  readonly broken: ReadonlyMap<string, readonly LessonProblem[]>;
 };
 
 /**
@@ -137,18 +145,31 @@ export function openCourse(
       parseLesson(text, { slug, file, files, elements: textElements }),
     );
     if (!reading.ok) return reading;
-    placeNeeds(reading.lesson, text);
-    const { pictures, components } = reading.lesson;
-    const found = await Promise.all(pictures.map((picture) => folder.hasFile(base + picture.path)));
-    const problems = pictures.flatMap((picture, place) => (found[place] ? [] : [noPicture(file, picture)]));
+    const { format, components } = reading.lesson;
+    if (format === "markdown" && isOutside(await realPathOf(folder, path))) return outside(file);
+    const linked = await (await linker()).lesson(reading.lesson);
+    if (linked.ok) placeNeeds(linked.value, text);
+    const problems = linked.ok ? [] : [...linked.problems];
     if (components !== undefined) {
       const { loadComponents } = await import("./components/load-components.ts"); // most courses need no bundler
       const bundle = await loadComponents(folder, path, components);
       if (bundle.ok) bundles.set(slug, bundle.value);
       else problems.push(...bundle.problems);
     }
-    return problems.length === 0 ? { ok: true, value: reading.lesson } : { ok: false, problems };
+    return problems.length === 0 ? linked : { ok: false, problems };
   }
+
+  async function loadLinkedLab(path: string): Promise<Loaded<Lab>> {
+    const lab = await loadLab(folder, path);
+    return lab.ok ? { ok: true, value: await (await linker()).lab(lab.value) } : lab;
+  }
+
+  const contents = once(async () => {
+    const read = await (course ??= loadTable());
+    return read.ok ? read.value : { title: "", description: "", opening: null, parts: [], paths: [] };
+  });
+  const drafts = once(async () => readDrafts(folder, await contents()));
+  const linker = once(async () => openLinker(folder, await contents(), await drafts()));
 
   const readTable = () => (course ??= loadTable());
   return {
@@ -162,12 +183,13 @@ export function openCourse(
     },
     lab(path) {
       const lab =
-        labs.get(path) ?? loadLab(folder, path).then(async (read) => markGradedLab(read, await readTable()));
+        labs.get(path) ?? loadLinkedLab(path).then(async (read) => markGradedLab(read, await readTable()));
       labs.set(path, lab);
       return lab;
     },
     references: () => (references ??= readReferences(folder)),
     theme: () => (theme ??= readTheme(folder)),
+    drafts,
     bundles,
     folder: folder.path,
     nameOf: folder.nameOf,
@@ -182,11 +204,22 @@ export function openCourse(
   };
 }
 
-const noPicture = (file: string, { path, position }: LessonPicture): LessonProblem => ({
-  file,
-  ...position,
-  message: `there is no picture \`${path}\` in the folder of the lesson`,
-  hint: "Copy it beside the lesson's file, or correct its name.",
+function once<T>(compute: () => T): () => T {
+  let result: T | undefined;
+  return () => (result ??= compute());
+}
+
+const outside = (file: string): Loaded<never> => ({
+  ok: false,
+  problems: [
+    {
+      file,
+      line: 1,
+      column: 1,
+      message: "this note is outside the folder of the course",
+      hint: "Copy it into the course.",
+    },
+  ],
 });
 
 const missing = (file: string, hint: string): Loaded<never> => ({
@@ -197,13 +230,20 @@ const missing = (file: string, hint: string): Loaded<never> => ({
 /**
  * Reads the whole course, or reports all its problems at once. With `count`, the course ends after that number of lessons.
  * If `course.json` or the references cannot be read, only their problems are reported: most others would follow from them.
+ * A preview includes the drafts, and leaves out broken lessons instead of failing.
  */
-export async function loadWhole(reader: CourseReader, count = Infinity): Promise<Loaded<WholeCourse>> {
+export async function loadWhole(
+  reader: CourseReader,
+  count = Infinity,
+  isPreview = false,
+): Promise<Loaded<WholeCourse>> {
   const [table, references] = await Promise.all([reader.course(), reader.references()]);
   if (!table.ok || !references.ok)
     return { ok: false, problems: [table, references].flatMap((part) => (part.ok ? [] : part.problems)) };
   const course = firstLessons(table.value, count);
-  const loaded = await Promise.all(textsOf(course).map(reader.lesson));
+  const drafts = isPreview ? [] : await reader.drafts();
+  const entries = textsOf(course).filter(({ slug }) => !drafts.includes(slug));
+  const loaded = await Promise.all(entries.map(reader.lesson));
   const texts = loaded.flatMap((lesson) => (lesson.ok ? [lesson.value] : []));
   const loadedLabs = await Promise.all((course.labs ?? []).map(reader.lab));
   const labs = loadedLabs.flatMap((lab) => (lab.ok ? [lab.value] : []));
@@ -216,19 +256,24 @@ export async function loadWhole(reader: CourseReader, count = Infinity): Promise
     ...texts.flatMap((lesson) => nameProblems(lesson, table.value, references.value)),
     ...courseProblems(course, texts, references.value, reader.nameOf),
   ];
+  const errors = problems.filter(isError);
+  const broken = (isPreview ? entries : []).flatMap(({ slug }, place) => {
+    const lesson = loaded[place]!;
+    const own = lesson.ok
+      ? errors.filter(({ file }) => file === lesson.value.file)
+      : lesson.problems.filter(isError);
+    return own.length === 0
+      ? []
+      : { slug, own, page: slug === course.opening?.slug ? "/" : `/lessons/${slug}/` };
+  });
+  const tolerated = new Set(broken.flatMap(({ own }) => own));
   // Lessons that share a component share its problems too.
-  const distinct = new Map(problems.filter(isError).map((problem) => [JSON.stringify(problem), problem]));
-  return distinct.size > 0 || !theme.ok
-    ? { ok: false, problems: [...distinct.values()] }
-    : {
-        ok: true,
-        value: {
-          course,
-          texts,
-          labs,
-          references: references.value,
-          theme: theme.value,
-          bundles: reader.bundles,
-        },
-      };
+  const distinct = new Map(errors.map((problem) => [JSON.stringify(problem), problem]));
+  if (!theme.ok || errors.some((error) => !tolerated.has(error)))
+    return { ok: false, problems: [...distinct.values()] };
+  const whole = {
+    ...{ course, texts, labs, references: references.value, theme: theme.value, bundles: reader.bundles },
+    broken: new Map(broken.map(({ page, own }) => [page, own])),
+  };
+  return { ok: true, value: withoutLessons(whole, [...drafts, ...broken.map(({ slug }) => slug)]) };
 }

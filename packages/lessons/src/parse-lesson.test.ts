@@ -88,7 +88,7 @@ describe("a good lesson", () => {
       questions: [],
       mentions: [],
       links: [],
-      pictures: [],
+      addresses: [],
       numbers: [],
       body,
       tree: expect.objectContaining({ type: "root" }),

@@ -2,6 +2,7 @@ import { readCells } from "./cells.ts";
 import { readComponents } from "./components/read-components.ts";
 import type { ExerciseFiles } from "./exercises/exercise-files.ts";
 import { readExercises } from "./exercises/read-exercises.ts";
+import { readAddresses } from "./files/written-addresses.ts";
 import { formerAnchorProblems } from "./former-anchors.ts";
 import { formulaProblems } from "./formulas.ts";
 import { splitFrontMatter } from "./front-matter.ts";
@@ -10,10 +11,13 @@ import { placeInputs } from "./input-places.ts";
 import { readInputs } from "./inputs.ts";
 import type { LessonIR, LessonProblem } from "./ir.ts";
 import { readLinks } from "./links.ts";
+import { sizeProblem } from "./markdown/limits.ts";
+import { readNoteHead } from "./markdown/note-head.ts";
+import { parseNote } from "./markdown/parse-note.ts";
+import { withoutCode, withoutMdxComments } from "./markdown/private-text.ts";
 import { readMentions } from "./mentions.ts";
 import { pageProblems } from "./page-problems.ts";
-import { readPictures } from "./pictures.ts";
-import { inFileOrder } from "./problem.ts";
+import { asWarning, inFileOrder } from "./problem.ts";
 import { proseNumbers } from "./prose-numbers.ts";
 import { quotes } from "./quotes.ts";
 import { readingMinutes } from "./reading-time.ts";
@@ -35,12 +39,36 @@ export type LessonSource = {
   readonly elements?: readonly string[] | null;
 };
 
-/** Reads the text of a lesson's MDX file, or reports all its problems at once, in the order of the file. */
-export function parseLesson(
-  text: string,
-  { file, slug, files = {}, elements = null }: LessonSource,
-): LessonReading {
-  const normal = text.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n");
+/**
+ * Reads the text of a lesson, or reports all its problems at once, in the order of the file. A `.md` file is Markdown, unless it has
+ * the front matter of the first releases and is valid MDX.
+ */
+export function parseLesson(text: string, source: LessonSource): LessonReading {
+  const normal = text.replace(/^\uFEFF+/, "").replace(/\r\n?/g, "\n");
+  const { file } = source;
+  if (!/\.(?:md|markdown)$/i.test(file)) return parseMdx(normal, source);
+  const { objectives, summary, rest } = readNoteHead(normal);
+  if ((objectives.length === 0 && summary === "") || sizeProblem(normal)) return parseNote(normal, source);
+
+  const { tree, problem } = parseTree(rest, file);
+  const isOurs = objectives.length > 0 && splitFrontMatter(normal, file).frontMatter !== null;
+  const prose = withoutCode(tree, rest);
+  // After a slip in such a lesson, Markdown would show its answers as text.
+  const hasAnswers = /<(?:Exercise|Quiz|Predict|Question)\s[^<>]*\b(?:id|ask)=/.test(prose);
+  if (hasAnswers || (isOurs && problem === null)) return parseMdx(normal, source);
+  const warnings =
+    isOurs && problem
+      ? [
+          asWarning({
+            ...problem,
+            message: `this file is read as Markdown, because it is not valid MDX: ${problem.message}`,
+          }),
+        ]
+      : [];
+  return parseNote(withoutMdxComments(normal, prose.padStart(normal.length)), source, warnings);
+}
+
+function parseMdx(normal: string, { file, slug, files = {}, elements = null }: LessonSource): LessonReading {
   const { frontMatter, problems: inFrontMatter, rest, body } = splitFrontMatter(normal, file);
   const { tree, problem: inSyntax } = parseTree(rest, file);
   const { cells, problems: inFences, isClosed } = readCells(tree, rest, file);
@@ -48,7 +76,6 @@ export function parseLesson(
   const headings = readHeadings(tree);
   const asked = readExercises(tree, rest, { file, cells, files });
   const { mentions, problems: inMentions } = readMentions(tree, file);
-  const { pictures, problems: inPictures } = readPictures(tree, file);
   const { components, problems: inComponents } = readComponents(tree, file);
   const { formerAnchors = {}, notebook: isNotebook = false } = frontMatter ?? {};
   const parts = { headings, formerAnchors, cells, ...asked };
@@ -61,7 +88,6 @@ export function parseLesson(
       ...inInputs,
       ...asked.problems,
       ...inMentions,
-      ...inPictures,
       ...inComponents,
       ...formulaProblems(tree, file),
     );
@@ -82,7 +108,7 @@ export function parseLesson(
     questions: asked.questions,
     mentions,
     links: readLinks(tree),
-    pictures,
+    addresses: readAddresses(tree, file, true),
     ...(components && { components }),
     numbers: proseNumbers(tree),
     body,

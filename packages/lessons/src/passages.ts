@@ -48,7 +48,7 @@ export function passagesOf(
     switch (node.type) {
       case "heading": {
         const id = idOf(node);
-        if (id === undefined) return inside(open(to.part));
+        if (id === undefined || node.depth > 3) return inside(open(to.part));
         section = id;
         return;
       }

@@ -1,4 +1,4 @@
-import type { LessonProblem } from "./ir.ts";
+import type { LessonProblem, Position } from "./ir.ts";
 
 /** A value that was read, or the problems that keep it from being read. */
 export type Loaded<T> =
@@ -13,3 +13,13 @@ export function inFileOrder(problems: readonly LessonProblem[]): LessonProblem[]
 export const isError = ({ severity }: LessonProblem): boolean => severity !== "warning";
 
 export const asWarning = (problem: LessonProblem): LessonProblem => ({ ...problem, severity: "warning" });
+
+/** A node of a syntax tree. Nodes that a plugin has made have no position. */
+type Placed = { readonly position?: { readonly start: Position } | undefined };
+
+export type Warn = (node: Placed, message: string, hint: string) => void;
+
+export const startOf = ({ position }: Placed): Position => ({
+  line: position?.start.line ?? 1,
+  column: position?.start.column ?? 1,
+});

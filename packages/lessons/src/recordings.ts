@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { LessonIR } from "./ir.ts";
 import { syntaxProblem } from "./json.ts";
 import type { Loaded } from "./problem.ts";
 
@@ -57,3 +58,11 @@ export function readRecording(
         problems: [{ ...place, message: "this is not the recording of a cell or an exercise", hint }],
       };
 }
+
+/** The folder with the recorded outputs of a lesson, as messages name it. Notes may share their folder, so each has its own place. */
+export const recordingsFolder = ({
+  file,
+  slug,
+  format,
+}: Pick<LessonIR, "file" | "slug" | "format">): string =>
+  file.replace(/[^/]+$/, format === "markdown" ? `recorded/notes/${slug}` : "recorded");

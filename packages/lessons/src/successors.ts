@@ -8,7 +8,7 @@ type Parts = Pick<
   LessonIR,
   "slug" | "headings" | "formerAnchors" | "cells" | "exercises" | "questions" | "inputs"
 > &
-  Partial<Pick<LessonIR, "mentions">>;
+  Partial<Pick<LessonIR, "mentions" | "anchors">>;
 
 /**
  * For each slug that a lesson had earlier, the slugs of the lessons that may have its parts today, in the order of the
@@ -27,8 +27,10 @@ export const anchorsOf = ({
   exercises,
   questions,
   mentions = [],
+  anchors = [],
 }: Omit<Parts, "slug" | "inputs">): readonly string[] => [
   ...headings.map(({ id }) => id),
+  ...anchors,
   ...Object.keys(formerAnchors),
   ...[...cells, ...exercises].map(({ id }) => `cell-${id}`),
   ...exercises.map(({ id }) => `exercise-${id}`),

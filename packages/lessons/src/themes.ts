@@ -59,9 +59,21 @@ function themeOf(name: "light" | "dark"): ThemeRegistration {
       // Operators and arrows have the color of plain text, so that the words stand out.
       paint(palette.ink, "keyword.operator", "storage.type.function.arrow", "meta.template.expression"),
       paint(palette.keyword, "keyword.operator.new", "keyword.operator.expression"),
-      paint(palette.string, "string", "punctuation.definition.string", "string.regexp"),
-      paint(palette.literal, "constant.numeric", "constant.language", "constant.character.escape"),
-      paint(palette.function, "entity.name.function", "support.function", "support.type.property-name.json"),
+      paint(palette.string, "markup.inserted", "string", "punctuation.definition.string", "string.regexp"),
+      paint(
+        palette.literal,
+        "markup.deleted",
+        "constant.numeric",
+        "constant.language",
+        "constant.character.escape",
+      ),
+      paint(
+        palette.function,
+        "entity.name.tag",
+        "entity.name.function",
+        "support.function",
+        "support.type.property-name.json",
+      ),
       paint(palette.type, "entity.name.type", "support.type", "support.class", "entity.name.class"),
     ],
   };

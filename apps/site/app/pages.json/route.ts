@@ -1,11 +1,11 @@
 import { assetPath, assetsOf } from "../../src/assets.ts";
-import { course } from "../../src/content.ts";
+import { course, hasWork } from "../../src/content.ts";
 import { docsAddresses } from "../../src/docs/pages.ts";
 import { embedAddresses } from "../../src/embed/pages.ts";
 import { movedPages } from "../../src/moved.tsx";
 import { origin } from "../../src/origin.ts";
 import { lessonPath, pagesOf } from "../../src/pages.ts";
-import { picturesOf } from "../../src/pictures.ts";
+import { publishedFiles } from "../../src/published-files.ts";
 
 export const dynamic = "force-dynamic";
 
@@ -18,7 +18,7 @@ export async function GET(): Promise<Response> {
     const cards = read.parts.flatMap(({ lessons }) => lessons.map(({ slug }) => `/cards/${slug}.png`));
     const [docs, embeds] = [await docsAddresses(), embedAddresses(read)];
     const notebooks = read.parts.flatMap(({ lessons }) =>
-      lessons.map(({ slug }) => `${lessonPath(slug)}notebook.json`),
+      lessons.filter(hasWork).map(({ slug }) => `${lessonPath(slug)}notebook.json`),
     );
     const files = [
       "/sitemap.xml",
@@ -29,7 +29,7 @@ export async function GET(): Promise<Response> {
       "/cards/course.png",
       ...cards,
       ...notebooks,
-      ...picturesOf(read),
+      ...publishedFiles(read).keys(),
       ...docs.files,
       ...embeds.files,
       ...new Set(assetsOf(read).map(assetPath)),

@@ -116,7 +116,7 @@ type ExerciseProps = {
 
 async function LessonExercise({ lesson, exercise, controls, data }: ExerciseProps) {
   const { tree, contains } = taskOf(lesson, exercise);
-  const Task = getMDXComponent(await compileLesson({ tree, formerAnchors: {} }));
+  const Task = getMDXComponent(await compileLesson({ ...lesson, tree, inputs: [] }));
   const own = await ownElements(lesson);
   const Cell = ({ id }: { readonly id: string }) => <LessonCell lesson={lesson} id={id} />;
   const mentions = lesson.mentions.filter(contains);
@@ -124,7 +124,7 @@ async function LessonExercise({ lesson, exercise, controls, data }: ExerciseProp
     <>
       {own.style}
       <Exercise id={exercise.id} highlighted={await listing(lesson.slug, exercise.id, exercise.start.text)}>
-        <Task components={{ ...textElements(lesson, data), ...own.elements, Cell }} />
+        <Task components={{ ...textElements(data), ...own.elements, Cell }} />
         {controls.filter((input) => !contains(input)).map(controlOf)}
       </Exercise>
       {mentions.length > 0 && <LessonReferences mentions={mentions} data={data} />}

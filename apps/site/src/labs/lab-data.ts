@@ -7,7 +7,6 @@ import { creditMarkdown } from "../credit.ts";
 import { packageVersions } from "../package-versions.ts";
 import { assignmentPath, lessonPath } from "../pages.ts";
 
-const html = (text: string) => labHtml(text, address);
 const link = (title: string, path: string) =>
   `[${title.replace(/[^\p{L}\p{N}\s]/gu, (sign) => `&#${sign.codePointAt(0)};`)}](${path})`;
 
@@ -16,6 +15,7 @@ export async function labData(
   lab: Lab,
   course: Pick<ReadCourse, "title" | "parts" | "assignments">,
 ): Promise<LabData> {
+  const html = (text: string, { file } = lab.overview) => labHtml(text, { ...lab, file, address });
   const links = course.parts
     .flatMap(({ lessons }) => lessons.filter(({ slug }) => lab.lessons.includes(slug)))
     .map(({ slug, title }) => link(title, lessonPath(slug)));
@@ -25,8 +25,8 @@ export async function labData(
   const reading = `Read first: ${[...links, "[How labs work](/docs/labs/)"].join(" · ")}`;
   const stages = lab.stages.map(async ({ id, number, title, checks, task, hints, reference }) => ({
     ...{ id, number, title, checks },
-    taskHtml: await html(task.text),
-    hintsHtml: await Promise.all(hints.map(html)),
+    taskHtml: await html(task.text, task),
+    hintsHtml: await Promise.all(hints.map((hint) => html(hint, task))),
     reference: lab.isGraded ? null : reference,
   }));
   return {

@@ -1,8 +1,8 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
-import { dirname, posix } from "node:path";
+import { posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { LessonIR } from "@lightcone/lessons";
-import { type CourseReader } from "@lightcone/lessons/load";
+import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
 import { reasonsIn } from "@lightcone/notebook/exercises";
 import { writeIfChanged } from "../files.ts";
 import { formatRecording, readOutput } from "../recording.ts";
@@ -11,7 +11,7 @@ import type { Problem } from "../problem.ts";
 import type { JudgedExercise } from "./examine-exercises.ts";
 import { type TestWordings, wordingsOf } from "./test-wordings.ts";
 
-const folderOf = (lesson: LessonIR) => posix.join(dirname(lesson.file), "recorded/exercises");
+const folderOf = (lesson: LessonIR) => posix.join(recordingsFolder(lesson), "exercises");
 const fileOf = (lesson: LessonIR, id: string) => posix.join(folderOf(lesson), `${id}.json`);
 
 /** The first format has no `test`. Its `wrong` lists all failing checks by their sentences, and its `solution` is a hash of sentences. */

@@ -29,8 +29,9 @@ function objectiveProblems({ file, objectives }: LessonIR): Problem[] {
   return [{ file, line: 1, column: 1, message: "the lesson has no objectives", hint }];
 }
 
-function takeawayProblems({ file, body }: LessonIR): Problem[] {
-  if (/^<Takeaways>/m.test(body)) return [];
-  const hint = "End it with `<Takeaways>`, a list of what to remember.";
+function takeawayProblems({ file, body, format, headings }: LessonIR): Problem[] {
+  const isNote = format === "markdown";
+  if (isNote ? headings.some(({ text }) => /takeaways/i.test(text)) : /^<Takeaways>/m.test(body)) return [];
+  const hint = `End it with \`${isNote ? "## Takeaways" : "<Takeaways>"}\`, a list of what to remember.`;
   return [{ file, line: 1, column: 1, message: "the lesson has no takeaways", hint }];
 }

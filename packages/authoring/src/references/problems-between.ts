@@ -13,9 +13,11 @@ export async function problemsBetween(reader: CourseReader): Promise<readonly Pr
   const [course, references] = await Promise.all([reader.course(), reader.references()]);
   if (!course.ok) return course.problems;
   if (!references.ok) return references.problems;
-  const loaded = await Promise.all(textsOf(course.value).map(reader.lesson));
+  const drafts = await reader.drafts();
+  const entries = textsOf(course.value);
+  const loaded = await Promise.all(entries.filter(({ slug }) => !drafts.includes(slug)).map(reader.lesson));
   const texts = loaded.flatMap((lesson) => (lesson.ok ? [lesson.value] : []));
-  const isComplete = texts.length === loaded.length; // an unreadable lesson may cite any work
+  const isComplete = texts.length === entries.length; // a draft or an unreadable lesson may cite any work
   const labs = (await Promise.all((course.value.labs ?? []).map(reader.lab))).flatMap((lab) =>
     lab.ok ? [lab.value] : [],
   );

@@ -41,6 +41,7 @@ export async function dev({ port }: { readonly port: number }, surroundings: Sur
 
   let problems: Unrecorded = [];
   recorder.on("message", (message: FromRecorder) => {
+    if ("warnings" in message) return message.warnings.forEach((text) => print(`${text}\n\n`));
     if ("modules" in message) {
       served.setModules?.(message.modules);
       return void update();
@@ -66,7 +67,7 @@ export async function dev({ port }: { readonly port: number }, surroundings: Sur
     }));
   const stop = onChanges(course, (changed) => {
     void update();
-    const written = changed.filter((path) => !path.includes("/recorded/"));
+    const written = changed.filter((path) => !/(?:^|\/)recorded(?:\/|$)/.test(path));
     if (written.length > 0) record(written);
   });
   await update();

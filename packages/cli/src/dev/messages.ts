@@ -19,5 +19,5 @@ export type ToRecorder = readonly string[] | null;
 /** The slug and the problems of each lesson that could not be recorded. */
 export type Unrecorded = readonly (readonly [slug: string, problems: string])[];
 
-/** The current problems, or a new version of the course's own modules. */
-export type FromRecorder = { readonly problems: Unrecorded } | { readonly modules: SiteModules | null };
+/** The current problems, the warnings of a saved lesson, or a new version of the course's own modules. */
+export type FromRecorder = { readonly problems: Unrecorded } | { readonly warnings: readonly string[] } | { readonly modules: SiteModules | null };

@@ -2,10 +2,10 @@
  * A thread that records lessons while their author writes. It keeps the compiler, so that later checks take a fraction of the time, and
  * the pages are served in the meantime.
  */
-import { dirname } from "node:path";
+import { dirname, posix } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { textsOf, type CourseLesson } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
+import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
 import { notebook } from "@lightcone/notebook";
 import { coursePrefix, mayImport } from "@lightcone/notebook/module-names";
 import { asidesOf } from "@lightcone/authoring/exercises/examine-exercises";
@@ -26,10 +26,17 @@ let typeCheck = createTypeCheck(cache);
 /** The folder of a lesson, from that of the course, with a slash at its end. */
 const folderOf = ({ path }: CourseLesson) => path.replace(/[^/]+$/, "");
 
+/** Notes share their folder, so saving one must not record the others. */
+const concerns = (path: string, entry: CourseLesson) =>
+  /\.md$/i.test(path) && !path.includes("exercises/")
+    ? path === posix.normalize(entry.path)
+    : path.startsWith(folderOf(entry));
+
 async function isRecorded(reader: CourseReader, entry: CourseLesson): Promise<boolean> {
   const lesson = await reader.lesson(entry);
   if (!lesson.ok) return true; // the page reports its problems
-  const texts = lesson.value.cells.map(({ id }) => reader.text(`${folderOf(entry)}recorded/${id}.json`));
+  const folder = recordingsFolder({ ...lesson.value, file: entry.path });
+  const texts = lesson.value.cells.map(({ id }) => reader.text(`${folder}/${id}.json`));
   return (await Promise.all(texts)).every((text) => text !== null);
 }
 
@@ -80,10 +87,11 @@ async function record(reader: CourseReader, changed: ToRecorder, hasNewModules =
   if (removed.length > 0) tell();
   for (const entry of textsOf(course.value)) {
     const isChanged =
-      (hasNewModules && (await usesModules(reader, entry))) ||
-      changed?.some((path) => path.startsWith(folderOf(entry)));
+      (hasNewModules && (await usesModules(reader, entry))) || changed?.some((path) => concerns(path, entry));
     if (isChanged === false || (isChanged === undefined && (await isRecorded(reader, entry)))) continue;
-    if (!(await reader.lesson(entry)).ok) continue; // the page reports its problems
+    const lesson = await reader.lesson(entry);
+    if (!lesson.ok) continue; // the page reports its problems
+    if (changed?.includes(entry.path)) post({ warnings: (lesson.value.warnings ?? []).map(formatProblem) });
     const bench = { root, typeCheck, stallSeconds, locate: () => library, cache, course: reader };
     const outcome = await recordLesson(bench, entry);
     if (outcome.ok) problems.delete(entry.slug);

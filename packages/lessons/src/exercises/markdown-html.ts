@@ -5,6 +5,7 @@ import remarkMath from "remark-math";
 import remarkParse from "remark-parse";
 import remarkRehype from "remark-rehype";
 import { unified } from "unified";
+import { withTargets, type Origin } from "../files/written-addresses.ts";
 import { katexOptions } from "../formulas.ts";
 import { quotes } from "../quotes.ts";
 
@@ -17,4 +18,8 @@ export const markdown = unified()
   .use(rehypeKatex, katexOptions);
 
 /** HTML for the Markdown of hints, feedback and options. It is not sanitized, so the text must be trusted. */
-export const markdownHtml = (text: string): string => toHtml(markdown.runSync(markdown.parse(text)));
+export function markdownHtml(text: string, origin: Origin = {}): string {
+  const tree = markdown.parse(text);
+  withTargets(origin)(tree);
+  return toHtml(markdown.runSync(tree));
+}

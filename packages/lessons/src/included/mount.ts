@@ -8,6 +8,7 @@ export const mount = (own: CourseFolder, builtIn: CourseFolder): CourseFolder =>
   ...own,
   read: (path) => (isIncluded(path) ? builtIn.read(inside(path)) : own.read(path)),
   hasFile: (path) => (isIncluded(path) ? builtIn.hasFile(inside(path)) : own.hasFile(path)),
+  locate: (path) => (isIncluded(path) ? builtIn.locate(inside(path)) : own.locate(path)),
   list: async (path) =>
     isIncluded(path)
       ? (await builtIn.list(inside(path))).map((file) => builtInFolder + file)

@@ -2,16 +2,17 @@
 import { toHtml } from "hast-util-to-html";
 import { visit } from "unist-util-visit";
 import { markdown } from "../exercises/markdown-html.ts";
+import { withTargets, type Origin } from "../files/written-addresses.ts";
 import { loadHighlighter } from "../highlighter.ts";
 import { themes } from "../themes.ts";
 import { textOf } from "../tree.ts";
 
-/** HTML with colored code, and with tables that scroll. `address` adapts links within the site. The text must be trusted. */
-export async function labHtml(text: string, address: (path: `/${string}`) => string): Promise<string> {
+/** HTML with colored code, and with tables that scroll. The text must be trusted. */
+export async function labHtml(text: string, origin: Origin): Promise<string> {
   const highlighter = await loadHighlighter();
   const tree = markdown.parse(text);
+  withTargets(origin)(tree);
   visit(tree, (node) => {
-    if ("url" in node && /^\/(?!\/)/.test(node.url)) node.url = address(node.url as `/${string}`);
     if (node.type === "html") Object.assign(node, { type: "text" }); // as in List<Entry>
     if (node.type !== "code" || !highlighter.getLoadedLanguages().includes(node.lang ?? "")) return;
     const colored = highlighter.codeToHast(node.value, {

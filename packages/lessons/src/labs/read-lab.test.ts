@@ -51,7 +51,7 @@ test("a bug fits any layout, but only one place", () => {
 });
 
 test("links follow the base path, and tags stay text", async () => {
-  expect(await labHtml("[a](/map/) List<Entry>", (path) => `/base${path}`)).toBe(
+  expect(await labHtml("[a](/map/) List<Entry>", { address: (path) => `/base${path}` })).toBe(
     '<p><a href="/base/map/">a</a> List&#x3C;Entry></p>',
   );
 });

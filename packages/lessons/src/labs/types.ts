@@ -1,10 +1,11 @@
 import type { LabTests } from "@lightcone/notebook/exercises";
+import type { Linked } from "../files/types.ts";
 import type { ExerciseSource, RightAnswer } from "../exercises/types.ts";
 import type { Reuse } from "../included/entries.ts";
 import type { LessonProblem } from "../ir.ts";
 
 /** One program that grows through stages. */
-export type Lab = {
+export type Lab = Linked & {
   /** The name of its folder. It is permanent, because its address and saved work contain it. */
   readonly name: string;
   /** Its folder in messages, with a slash at the end. */

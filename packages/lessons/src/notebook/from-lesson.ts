@@ -1,6 +1,7 @@
 /** Makes a notebook from a lesson, for "Open in notebook". */
 import { parseCell } from "@lightcone/notebook";
 import { mentionsAsText, type Mentioned } from "../exercises/mentions-as-text.ts";
+import { targetKey } from "../files/types.ts";
 import type { LessonExercise, LessonIR, LessonQuestion } from "../ir.ts";
 import { fenced, piecesOf, textBreak } from "./fences.ts";
 import { attributeOf } from "./loose-tags.ts";
@@ -13,16 +14,34 @@ import { writeBlock } from "./write.ts";
  * get a folded answer. An exercise becomes its task and a cell with its id.
  */
 export function notebookOfLesson(lesson: LessonIR, names: Mentioned): NotebookDocument {
-  const { title, summary, objectives, body, slug } = lesson;
+  const { title, summary, objectives, body, slug, file, targets = {} } = lesson;
   const pieces = piecesOf(body).map(({ text, cell }) => {
     if (cell !== null) return text;
     const plain = mentionsAsText(withoutQuestions(text, lesson.questions), names)
       .replace(/\[([^[\]]*)\]\(#reference-[^)]*\)/g, "$1")
       .replaceAll("](#", `](/lessons/${slug}/#`)
-      .replace(/(!\[[^\]]*\]\()(?![a-z][a-z\d+.-]*:|\/)(?:\.\/)?/gi, `$1/lessons/${slug}/`);
+      .replace(
+        /(!?)\[([^[\]]*)\]\((?:<([^<>]*)>|([^\s()]+))[^()]*\)/g,
+        (whole, mark: string, label: string, long?: string, url: string = long!) => {
+          const kind = mark === "" ? "link" : "medium";
+          const target = [url, encodeURI(url)]
+            .map((url) => targets[targetKey({ file, kind, url })])
+            .find(Boolean);
+          return target === undefined
+            ? whole
+            : target.url === null
+              ? label
+              : `${mark}[${label}](${target.url})`;
+        },
+      );
     return `${withoutExercises(plain, lesson)}\n\n${textBreak}`;
   });
-  return { title, summary, objectives, blocks: looseBlocks(pieces.join("\n\n")).blocks };
+  return {
+    title,
+    ...(summary !== "" && { summary }),
+    ...(objectives.length > 0 && { objectives }),
+    blocks: looseBlocks(pieces.join("\n\n")).blocks,
+  };
 }
 
 const elementOf = (names: string) =>

@@ -75,7 +75,7 @@ export function readHead(
   const head = {
     title,
     ...(summary !== placeholders.summary && { summary }),
-    ...(objectives.join("\n") !== placeholders.objective && { objectives }),
+    ...(objectives.length > 0 && objectives.join("\n") !== placeholders.objective && { objectives }),
   };
   return notebookMistake({ ...head, blocks: [] }) === null
     ? { head, problems, rest }

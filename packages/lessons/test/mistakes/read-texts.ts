@@ -24,6 +24,7 @@ export async function problemsWith(texts: Texts): Promise<readonly string[]> {
     nameOf: (path) => path,
     pathOf: (name) => name,
     hasFile: async (path) => contents.has(path),
+    locate: async (path) => ({ realPath: `/${path}`, bytes: 0 }),
     async read(path) {
       const content = contents.get(path) ?? null;
       return typeof content === "string" ? new TextEncoder().encode(content) : content;

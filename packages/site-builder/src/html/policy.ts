@@ -19,14 +19,17 @@ export function scriptHash(body: string) {
 /** The policy under which a page runs with its own inline scripts. */
 export function pagePolicy(html: string) {
   const hashes = [...new Set(inlineScripts(html).map(scriptHash))];
+  const allowed = /<meta name="allowed-hosts" content="([\w .:-]+)"/.exec(html)?.[1]?.split(" ") ?? [];
+  const hosts = allowed.map((host) => ` https://${host}`).join("");
   return [
     "default-src 'self'",
     ["script-src 'self'", ...hashes].join(" "),
     "style-src 'self' 'unsafe-inline'", // React writes style attributes, Monaco style elements
-    "img-src 'self' data:",
+    `img-src 'self' data:${hosts}`,
+    ...(hosts === "" ? [] : [`media-src 'self'${hosts}`]),
     "font-src 'self'",
     "worker-src 'self'",
-    "frame-src 'self'",
+    `frame-src 'self'${html.includes('<iframe src="https://') ? hosts : ""}`, // it also confines the sandbox
     "connect-src 'self'",
     "object-src 'none'",
     "base-uri 'none'",

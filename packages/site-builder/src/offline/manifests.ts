@@ -106,9 +106,11 @@ function cellFiles(html: string, { sandbox, index, exports, entryPoints: modules
 
 /** The pictures of a page, the icon, and the files of the theme and of components. */
 async function courseFiles({ html, path, files }: Page) {
+  const pictures = html.match(/<img src="[^"]*"/g)?.join() ?? "";
   const shown = [...files.keys()].filter(
     (file) =>
       (path.startsWith("/lessons/") && file.startsWith(path)) ||
+      (file.startsWith("/files/") && pictures.includes(`${file}"`)) ||
       (/^\/(lessons\/|assets\/|icon\.svg)/.test(file) && html.includes(file)),
   );
   const styles = (

@@ -24,6 +24,8 @@ export type Course = {
   readonly isExport?: boolean;
   /** The files do not change while the renderer runs: it reads them once. */
   readonly stays?: boolean;
+  /** Drafts are shown, and a broken lesson breaks only its own page. */
+  readonly showsDrafts?: boolean;
 };
 
 type Rendered = {
@@ -56,6 +58,7 @@ export async function startRenderer({
   shownAs,
   isExport = false,
   stays = false,
+  showsDrafts = false,
 }: Course = {}): Promise<Renderer> {
   requireCompiledSite();
   const env: NodeJS.ProcessEnv = {
@@ -73,6 +76,7 @@ export async function startRenderer({
     ...(lessons !== undefined && { LIGHTCONE_LESSONS: String(lessons) }),
     ...(shownAs !== undefined && { LIGHTCONE_COURSE_SHOWN_AS: shownAs }),
     ...(isExport && { LIGHTCONE_EXPORT: "yes" }),
+    ...(showsDrafts && { LIGHTCONE_PREVIEW: "yes" }),
     ...(stays && { LIGHTCONE_COURSE_STAYS: "yes" }),
   };
   const program = join(dirname(fileURLToPath(import.meta.url)), "server.mjs");

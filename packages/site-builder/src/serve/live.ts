@@ -107,7 +107,7 @@ export function openLive(render: (path: string) => Promise<unknown>) {
     /** The course has changed. Returns the reason why a page cannot be rendered; null if all can. */
     async update() {
       changes++;
-      if (pages.size === 0) return reasonAt("/"); // every page reads the whole course, so any one finds its mistakes
+      if (pages.size === 0) return reasonAt("/");
       const reasons = new Map<string, string | null>();
       for (const [page, path] of pages) {
         const reason = reasons.has(path) ? (reasons.get(path) ?? null) : await reasonAt(path);

@@ -56,7 +56,7 @@ export const serveCourse = ({ port = 0, ...options }: Options = {}): Promise<Ser
 async function openHandler({ live: isLive = false, ...course }: Options) {
   requireCompiledSite();
   const modules = isLive ? openCourseModules(null) : null;
-  const renderer = await startRenderer({ ...course, generated: modules?.generated });
+  const renderer = await startRenderer({ ...course, generated: modules?.generated, showsDrafts: isLive });
   const live = openLive(renderer.render);
   const scripts = sirv(compiled.scripts, { etag: true });
   const standard = sirv(compiled.files, { etag: true });
@@ -120,7 +120,11 @@ async function openHandler({ live: isLive = false, ...course }: Options) {
   };
   return {
     answer: route,
-    update: live.update,
+    update: async () =>
+      (await live.update()) ??
+      renderer
+        .render("/mistakes.json")
+        .then(({ body }) => JSON.parse(String(body)) as string | null, reasonOf),
     note: live.note,
     setModules: (changed: Modules | null) => modules?.replace(changed),
     async close() {

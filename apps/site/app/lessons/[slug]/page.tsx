@@ -4,7 +4,7 @@ import "katex/dist/katex.min.css";
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { address } from "../../../src/address.ts";
-import { course, type ReadCourse } from "../../../src/content.ts";
+import { courseFor, type ReadCourse } from "../../../src/content.ts";
 import { Frame } from "../../../src/frame.tsx";
 import { referencesHeading } from "../../../src/lesson-references.tsx";
 import { formerLessons, formerSlugs, movedLesson, MovedParts } from "../../../src/moved.tsx";
@@ -15,7 +15,7 @@ import { previewImages } from "../../../src/origin.ts";
 type Props = { params: Promise<{ slug: string }> };
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
-  const all = await course();
+  const all = await courseFor(`/lessons/${(await params).slug}/`);
   const { slug } = await params;
   const moved = movedLesson(all, slug);
   if (moved !== null)
@@ -27,7 +27,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 }
 
 export default async function LessonPage({ params }: Props) {
-  const all = await course();
+  const all = await courseFor(`/lessons/${(await params).slug}/`);
   const moved = movedLesson(all, (await params).slug);
   if (moved !== null) return <MovedLesson {...moved} />;
   const { part, lesson } = find(all, (await params).slug);
@@ -40,10 +40,12 @@ export default async function LessonPage({ params }: Props) {
       <article className="lesson">
         <header className="lesson-head">
           <p className="part">{part}</p>
-          <h1>{title}</h1>
-          <p className="summary">{summary}</p>
+          <h1 id={lesson.titleId}>{title}</h1>
+          {summary !== "" && <p className="summary">{summary}</p>}
           <p className="facts">
-            {readingMinutes} min read · {cells.length} live {cells.length === 1 ? "cell" : "cells"}
+            {lesson.draft && <strong>Draft, not in the build · </strong>}
+            {readingMinutes} min read
+            {cells.length > 0 && ` · ${cells.length} live ${cells.length === 1 ? "cell" : "cells"}`}
             {exercises.length > 0 && (
               <>
                 {" · "}

@@ -1,0 +1,41 @@
+import type { Mermaid } from "mermaid";
+
+let loading: Promise<Mermaid> | undefined;
+let count = 0;
+
+/** The build of Mermaid for bundlers would add a hundred files to every site, so a script element loads the one-file build. */
+const load = (src: string) =>
+  new Promise<Mermaid>((resolve, reject) => {
+    const script = Object.assign(document.createElement("script"), { src });
+    script.onload = () => resolve((window as unknown as { mermaid: Mermaid }).mermaid);
+    script.onerror = () => reject(new Error("Mermaid could not be loaded. Reload the page."));
+    document.head.append(script);
+  });
+
+/** Draws a diagram into an element, and again when the page's colors change. Returns a function that stops this. */
+export function keepDrawn(element: HTMLElement, source: string, script: string): () => void {
+  const page = document.documentElement;
+  async function draw() {
+    try {
+      const [mermaid] = await Promise.all([(loading ??= load(script)), document.fonts.ready]);
+      mermaid.initialize({
+        startOnLoad: false,
+        securityLevel: "strict",
+        suppressErrorRendering: true,
+        theme: page.dataset["theme"] === "dark" ? "dark" : "neutral",
+        fontFamily: getComputedStyle(page).getPropertyValue("--sans"),
+      });
+      element.innerHTML = (await mermaid.render(`mermaid-diagram-${++count}`, source)).svg;
+      const drawing = element.querySelector("svg")!;
+      // A wide diagram scrolls before its text becomes too small to read.
+      drawing.style.minWidth = `${0.65 * drawing.viewBox.baseVal.width}px`;
+      Object.assign(element, { role: "group", ariaLabel: "Diagram", tabIndex: 0 });
+    } catch (error) {
+      element.textContent = `This diagram cannot be drawn. ${(error as Error).message}`;
+    }
+  }
+  const colors = new MutationObserver(() => void draw());
+  colors.observe(page, { attributeFilter: ["data-theme"] });
+  void draw();
+  return () => colors.disconnect();
+}

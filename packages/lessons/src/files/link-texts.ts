@@ -1,0 +1,118 @@
+/** Connects the texts of lessons and labs with the other pages and the files of their course. */
+import { posix } from "node:path";
+import { addressMistake } from "../addresses.ts";
+import type { CourseFolder } from "../course-folder.ts";
+import { textsOf } from "../course.ts";
+import { markdown } from "../exercises/markdown-html.ts";
+import type { ExerciseSource } from "../exercises/types.ts";
+import type { Course, LessonIR, LessonLink, LessonProblem } from "../ir.ts";
+import { labName } from "../labs/names.ts";
+import type { Lab } from "../labs/types.ts";
+import { lessonLinkOf, linkProblems } from "../links.ts";
+import { asWarning, inFileOrder, isError, type Loaded } from "../problem.ts";
+import { anchorsOf } from "../successors.ts";
+import { dead, resolveAddress, type Resolution, type Surroundings } from "./resolve-address.ts";
+import { targetKey, type PublishedFile, type Target, type WrittenAddress } from "./types.ts";
+import { readAddresses } from "./written-addresses.ts";
+
+export type Linker = {
+  lesson(lesson: LessonIR): Promise<Loaded<LessonIR>>;
+  lab(lab: Lab): Promise<Lab>;
+};
+
+/** The addresses in hints, feedback and the texts of labs. Most of these have none, and need no parser. */
+const addressesOf = ({ file, text }: ExerciseSource) =>
+  /\][(:]/.test(text) ? readAddresses(markdown.parse(text), file) : [];
+const hintsBeside = ({ file }: ExerciseSource, hints: readonly string[]) =>
+  hints.map((text) => ({ file: file.replace(/[^/]+$/, "hints.md"), text }));
+
+export function openLinker(folder: CourseFolder, course: Course, drafts: readonly string[]): Linker {
+  const slugs = textsOf(course).flatMap(({ slug, formerSlugs = [] }) => [slug, ...formerSlugs]);
+  const pages = new Map<string, string>();
+  for (const { slug, path } of textsOf(course))
+    pages.set(posix.normalize(path).normalize(), slug === course.opening?.slug ? "/" : `/lessons/${slug}/`);
+  for (const path of course.labs ?? []) pages.set(posix.join(path, "lab.md"), `/labs/${labName(path)}/`);
+
+  async function link(
+    addresses: readonly WrittenAddress[],
+    place: Pick<Surroundings, "page" | "home">,
+    isNote = false,
+  ) {
+    const around = { folder, pages, allowedHosts: course.allowedHosts ?? [], ...place };
+    const targets: Record<string, Target> = {};
+    const files = new Map<string, PublishedFile>();
+    const problems: LessonProblem[] = [];
+    const links: LessonLink[] = [];
+    for (const address of addresses) {
+      const { file, position, isStrict } = address;
+      const report = (words: Resolution["mistake"], isWarning = !isStrict) =>
+        words &&
+        problems.push({ file, ...position, ...words, ...(isWarning && { severity: "warning" as const }) });
+      let found = await resolveAddress(address, around);
+      const to = found.published ? null : lessonLinkOf(found.url ?? "", position);
+      const isDraft = to !== null && drafts.includes(to.slug);
+      // Other checks know the links that MDX and labs write as `/lessons/SLUG/`.
+      const isNew = to !== null && (isNote || found.url !== address.url);
+      if (isDraft)
+        found = dead(
+          `the lesson \`${to.slug}\` is a draft, so this link is plain text`,
+          "Remove its `draft: true` when it is ready.",
+        );
+      else if (isNew && !slugs.includes(to.slug))
+        found = { url: null, mistake: linkProblems([{ slug: "", file, links: [to] }], slugs)[0]! };
+      else if (isNew && (isNote || isStrict)) links.push(to);
+      const { published, mistake, ...target } = found;
+      if (address.lacksDescription) report(undescribed(address.url));
+      report(mistake, isDraft || !isStrict);
+      if (published) files.set(published.address, published);
+      if (target.url !== address.url || target.isLink) targets[targetKey(address)] = target;
+    }
+    return { targets, published: [...files.values()], problems, links };
+  }
+
+  return {
+    async lesson(lesson) {
+      const isNote = lesson.format === "markdown";
+      const asides = lesson.exercises.flatMap(({ start, hints, wrong }) => [
+        ...hintsBeside(start, hints),
+        ...wrong.map(({ file, feedback }) => ({ file, text: feedback })),
+      ]);
+      const home = posix.normalize(lesson.file.slice(folder.nameOf("").length)).replace(/[^/]+$/, "");
+      const { problems, links, ...linked } = await link(
+        [...lesson.addresses, ...asides.flatMap(addressesOf)],
+        { page: `/lessons/${lesson.slug}/`, ...(!isNote && { home }) },
+        isNote,
+      );
+      const warnings = inFileOrder([
+        ...(lesson.warnings ?? []),
+        ...problems,
+        ...(isNote ? missingAnchors(lesson) : []),
+      ]);
+      if (warnings.some(isError)) return { ok: false, problems: warnings };
+      return { ok: true, value: { ...lesson, ...linked, warnings, links: [...lesson.links, ...links] } };
+    },
+    async lab(lab) {
+      const texts = [
+        lab.overview,
+        ...lab.stages.flatMap(({ task, hints }) => [task, ...hintsBeside(task, hints)]),
+      ];
+      const { targets, published, problems } = await link(texts.flatMap(addressesOf), {
+        page: `/labs/${lab.name}/`,
+      });
+      return { ...lab, targets, published, warnings: problems };
+    },
+  };
+}
+
+const undescribed = (url: string) => ({
+  message: "this picture has no text for readers who cannot see it",
+  hint: `Describe the picture in the brackets: \`![A ring of four nodes](${url.length > 80 ? "..." : url})\`.`,
+});
+
+function missingAnchors(note: LessonIR): LessonProblem[] {
+  const anchors = new Set([...anchorsOf(note), "top"]);
+  return note.addresses.flatMap(({ url, file, position }) => {
+    const mistake = url.startsWith("#") && !anchors.has(url.slice(1)) ? addressMistake(url, anchors) : null;
+    return mistake === null ? [] : asWarning({ file, ...position, ...mistake });
+  });
+}

@@ -1,0 +1,66 @@
+/** Which files of a course a text may publish by naming them, and under which names. */
+import { posix } from "node:path";
+import type { CourseFolder } from "../course-folder.ts";
+
+const mostMegabytes = 200;
+
+const media =
+  /\.(?:apng|avif|bmp|gif|ico|jfif|jpe?g|png|svg|webp|m4v|mov|mp4|ogv|webm|flac|m4a|mp3|og[ag]|opus|wav|vtt)$/i;
+const documents =
+  /\.(?:pdf|e?ps|epub|rtf|docx?|pp[st]x?|xlsx?|od[pst]|key|tiff?|7z|bz2|t?gz|jar|rar|tar|xz|zip)$/i;
+const texts =
+  /\.(?:txt|[ct]sv|jsonl?|edn|log|ya?ml|toml|ipynb|tex|bib|tla|cfg|proto|sql|[ch]|cc|[ch]pp|cs|clj|erl|exs?|go|hs|java|kt|ml|py|r|rb|rs|scala|sh|ts)$/i;
+
+/** Whether a page can show the file. Browsers recognize a picture without an ending. */
+export const isMedium = (path: string): boolean => media.test(path) || posix.extname(path) === "";
+
+/** Whether no browser runs scripts in a file with this ending. The site disarms SVG files when it serves them. */
+export const isPassive = (path: string): boolean => [media, documents, texts].some((kind) => kind.test(path));
+
+/** A path as a part of an address. Hosts disagree about reserved characters, so `~` and their codes replace them. */
+export function publishedName(path: string): string {
+  const code = (character: string) => `~${character.charCodeAt(0).toString(16)}`;
+  const plain = path.replace(/[~#$%&'"*+,:;<=>?@\\|]/g, code);
+  return encodeURI(isPassive(path) ? plain : `${plain.replace(/\.(?!.*\/)/g, code)}.txt`);
+}
+
+export const isOutside = (path: string): boolean => /^(?:\.\.(?:\/|$)|\/|[a-z]:\/)/i.test(path);
+
+/** The path of an existing file from the folder `root`, without symbolic links. */
+export async function realPathOf(folder: CourseFolder, path: string, root = ""): Promise<string> {
+  const [file, top] = await Promise.all([folder.locate(path), folder.locate(root)]);
+  return posix.relative(top!.realPath, file!.realPath);
+}
+
+/**
+ * Why a file must stay private, as the end of a sentence; null if it may be published. A symbolic link counts as the file that it
+ * leads to. The file must be below the folder `root`.
+ */
+export async function reasonToHide(folder: CourseFolder, path: string, root = ""): Promise<string | null> {
+  const inside = await realPathOf(folder, path, root);
+  const both = [inside, path.slice(root.length)];
+  if (both.some(isOutside)) return "is outside the folder of the course";
+  if (both.some((each) => /(?:^|\/)(?:\.(?!(?:gitbook\/assets|attachments)\/)|node_modules\/)/i.test(each)))
+    return "is hidden or installed";
+  if (/\.(?:mdx?|markdown)\b[^/]*$/i.test(inside) && !/\.(?:pdf|png|svg|jpe?g)$/i.test(inside))
+    return "is not a lesson of course.json";
+  if (/^course\.json|(?:^|\/)recorded\/.*\.json$/i.test(inside) || (await isAnswer(folder, root + inside)))
+    return "may give away answers";
+  return (await folder.locate(path))!.bytes > mostMegabytes * 1e6
+    ? `is larger than ${mostMegabytes} MB`
+    : null;
+}
+
+/** Recognizes exercises and labs by their files, so that those of drafts and of unlisted lessons are safe too. */
+async function isAnswer(folder: CourseFolder, path: string): Promise<boolean> {
+  for (const { index } of path.matchAll(/\//g)) {
+    const [home, name] = [path.slice(0, index + 1), path.slice(index + 1)];
+    if (name === "start.ts" || name.startsWith("supplied/")) continue;
+    if (!/\.[cm]?[jt]s\b|solution/i.test(name)) continue;
+    if ((await folder.hasFile(`${home}start.ts`)) && (await folder.hasFile(`${home}solution.ts`)))
+      return true;
+    if (/(?:^|\/)exercises\/[^/]+\/$/.test(home) && /^(?:solution|final-test|right-|wrong-).*\.ts/.test(name))
+      return true;
+  }
+  return false;
+}

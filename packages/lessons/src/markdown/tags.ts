@@ -1,0 +1,85 @@
+/** Decides which angle brackets in a note are HTML. */
+import { defaultSchema, type Options } from "rehype-sanitize";
+import { visit } from "unist-util-visit";
+import { allElements, isVoid } from "../element-names.ts";
+import type { Warn } from "../problem.ts";
+import type { Tree } from "../tree.ts";
+
+const more =
+  "abbr audio big caption center cite col colgroup dfn figcaption figure font iframe mark small track u video wbr";
+
+/** GitHub's safe HTML, with videos and a few harmless elements. */
+export const schema = {
+  ...defaultSchema,
+  tagNames: [...defaultSchema.tagNames!, ...more.split(" ")],
+  attributes: {
+    ...defaultSchema.attributes,
+    "*": [
+      ..."align alt checked colSpan dir height hidden lang open rowSpan scope span start title width".split(
+        " ",
+      ),
+      "dataNode",
+      ["id", /^(?!__)/], // an id becomes a global name, and Next's own begin like this
+    ],
+    div: [["dataSlide", "", "only", "skip"]],
+    ol: [...defaultSchema.attributes!["ol"]!, "type", "reversed"],
+    ...{ audio: ["src"], iframe: ["src"], source: ["src"], video: ["src", "loop", "muted"] },
+    track: ["src", "kind", "label", "srcLang", "default"],
+  },
+  clobber: [],
+  protocols: {
+    ...defaultSchema.protocols,
+    href: [...defaultSchema.protocols!["href"]!, "ftp", "tel"],
+    src: ["http", "https", "data"],
+  },
+} satisfies Options;
+
+export const comments = /<!--(?:-?>|[^]*?(?:-->|$))/g;
+const active = /<(script|style|svg)[\s>][^]*?(?:<\/\1>|$)|<(?:link|meta)\s[^<>]*>/gi;
+const brackets = /<(?:\/?([a-z][a-z\d-]*)(\s(?:"[^"]*"|'[^']*'|[^<>"'])*)?\/?>)?/gi;
+
+/** Leaves only the allowed tags in the HTML of a tree. Comments and scripts disappear, and all other tags become text. */
+export function escapeUnknownTags(tree: Tree, text: string, warn: Warn): void {
+  const closed = new Set(text.match(/(?<=<\/)\w+/g));
+  /** `Set<A>` and `<source>` are placeholders, although HTML has such elements. */
+  const isHtml = (name: string, attributes: string) =>
+    schema.tagNames.includes(name.toLowerCase()) &&
+    (attributes.includes("=") ||
+      (closed.has(name) && !isVoid(name)) ||
+      /^(?:br|hr|wbr|details)$/i.test(name) ||
+      /^(?:center|div|p|li|t[rdh]|d[dt]|tbody|thead)$/.test(name));
+
+  visit(tree, (node, _, parent) => {
+    if (node.type === "text" && node.value.includes("<!--"))
+      warn(node, "the page shows this comment", "Begin `<!--` on a line of its own, and end it with `-->`.");
+    if (node.type !== "html") return;
+    const isBlock = /^(?:root|blockquote|listItem|footnoteDefinition)$/.test(parent!.type);
+    node.value = node.value
+      .replace(comments, (comment) => {
+        if (!comment.endsWith("-->")) warn(node, "this comment is never closed", "End it with `-->`.");
+        return lineBreaksOf(comment);
+      })
+      .replace(active, (element) => {
+        if (!isBlock) return element;
+        const hint = "Remove it. For a drawing, save it as a file and write `![What it shows](drawing.svg)`.";
+        warn(node, `the page leaves out \`${/<\w+/.exec(element)![0]}>\``, hint);
+        return lineBreaksOf(element);
+      })
+      .replace(brackets, (tag, name = "", attributes = "") => {
+        if (isHtml(name, attributes))
+          return /^(?:a|audio|iframe|video)$/i.test(name)
+            ? tag.replace(/(["'\s])\/>$/, `$1></${name}>`)
+            : tag;
+        if (allElements.includes(name) && attributes.includes("="))
+          warn(
+            node,
+            `Markdown shows \`<${name}>\` and its content as text`,
+            "Make this lesson an .mdx file.",
+          );
+        return tag.replaceAll("<", "&lt;");
+      });
+  });
+}
+
+/** Replaces a text without moving the lines after it. */
+export const lineBreaksOf = (text: string): string => text.replace(/[^\n]/g, "");
