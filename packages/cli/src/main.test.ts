@@ -1,8 +1,13 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { dataTypes, levelNames } from "@lightcone/checkers/examine";
+import { dataTypes, levelNames, workloadNames } from "@lightcone/checkers/examine";
 import { describe, expect, test } from "vitest";
-import { dataTypes as namedModels, help, levelNames as namedLevels } from "./help.ts";
+import {
+  dataTypes as namedModels,
+  help,
+  levelNames as namedLevels,
+  workloadNames as namedWorkloads,
+} from "./help.ts";
 import { courseIn } from "../test/built.ts";
 import { checkLesson } from "@lightcone/authoring/lesson";
 import { formatProblem } from "@lightcone/authoring/problem";
@@ -22,7 +27,7 @@ describe("the command", () => {
   });
 
   test("lists all models and levels of histories in its help", () => {
-    expect([namedModels, namedLevels]).toEqual([dataTypes, levelNames]);
+    expect([namedModels, namedLevels, namedWorkloads]).toEqual([dataTypes, levelNames, workloadNames]);
   });
 
   test.each([

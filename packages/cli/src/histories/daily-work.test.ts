@@ -37,6 +37,17 @@ async function folderWith(files: Readonly<Record<string, string | Uint8Array>>) 
   return { folder, check, json, text: (name: string) => readFile(join(folder, name), "utf8") };
 }
 
+test("a workload is judged by its consistency models and its availability", async () => {
+  const seen = operation("txn", "[[:r :x nil]]", "[[:r :x [1]]]");
+  const { json } = await folderWith({ "h.edn": skewed + seen + line(1, "invoke", "txn", "[[:r :x nil]]") });
+  const status = async (...args: string[]) =>
+    (await json("h.edn", "-w", "txn-list-append", "--consistency-models", ...args)).status;
+  expect(await status("read-committed", "--availability", "0.75")).toBe(0);
+  expect(await status("read-committed", "--availability", "total")).toBe(1);
+  expect(await status("read-committed,serializable")).toBe(1);
+  expect(await status("read-committed", "--availability", "75")).toBe(2);
+});
+
 test("the level decides the exit status, and the cycle goes into the picture and the page", async () => {
   const { check, json, text } = await folderWith({ "h.edn": skewed });
   expect((await check("h.edn", "--level", "snapshot-isolation")).status).toBe(0);

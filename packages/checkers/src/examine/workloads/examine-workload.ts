@@ -96,12 +96,18 @@ const levelsIn = ({ consistencyModels = [], level }: ExamineOptions) => [
   ...new Set([...consistencyModels, ...(level === undefined ? [] : [level])]),
 ];
 
-/** The options for each check of linearizability or isolation. They leave nothing to guess: every key begins empty. */
+/** The options for each check of linearizability or isolation. They leave nothing to guess: every key begins empty by default. */
 function consistencyOptions({ model }: Workload, options: ExamineOptions): ExamineOptions[] {
-  const { workload: _name, availability: _share, consistencyModels: _levels, ...rest } = options;
+  const {
+    workload: _name,
+    availability: _share,
+    consistencyModels: _levels,
+    initial = null,
+    ...rest
+  } = options;
   const known = { nilMeans: "nothing", ...rest } as const;
   if (model === "cas-register")
-    return [{ failMeans: "happened", ...known, model, initial: null, independent: true }];
+    return [{ failMeans: "happened", ...known, model, initial, independent: true }];
   if (!isTransactional(model)) return [];
   const levels = levelsIn(options);
   return (levels.length === 0 ? [defaultLevel] : levels).map((level) => ({
@@ -109,7 +115,7 @@ function consistencyOptions({ model }: Workload, options: ExamineOptions): Exami
     ...known,
     model,
     level,
-    initial: model === "rw-register" ? null : [],
+    initial: model === "rw-register" ? initial : [],
   }));
 }
 

@@ -13,7 +13,13 @@ export function requireFittingOptions(options: ExamineOptions): void {
   }
   if (availability !== undefined && !(availability >= 0 && availability <= 1))
     throw new Mistake(`The availability must be a number from 0 to 1, but it is ${availability}.`);
-  for (const option of ["model", "consistency", "initial", "independent"] as const)
+  const hasRegisters = workloads[workload].model.endsWith("register");
+  for (const option of [
+    "model",
+    "consistency",
+    "independent",
+    ...(hasRegisters ? [] : (["initial"] as const)),
+  ] as const)
     if (options[option] !== undefined)
       throw new Mistake(
         `The workload ${workload} already decides --${option}: remove one of the two options.`,

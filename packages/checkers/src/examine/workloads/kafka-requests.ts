@@ -60,7 +60,8 @@ export function logsOf(requests: readonly Request[]): Log[] {
 /** Adds a poll to its logs, and returns the client's new positions. */
 function addPoll(by: Request, before: Positions, logOf: (key: string) => Log): Positions {
   // Maelstrom's client moves on before it commits, so a poll that failed in its commit has changed the positions.
-  if (!isOk(by)) return new Map([...before.keys()].map((key) => [key, null]));
+  // Some versions also leave out the results of their final polls.
+  if (!isOk(by) || stepOf(by.result).length < 2) return new Map([...before.keys()].map((key) => [key, null]));
   const asked = stepOf(by.argument)[1] ?? null;
   const positions: Positions = asked === null ? before : new Map(offsetsIn(asked));
   const found = new Map(

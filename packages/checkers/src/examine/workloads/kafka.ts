@@ -3,10 +3,12 @@ import { Mistake } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
 import { areEqual } from "../../history/equality.ts";
 import { brief } from "../../specifications/specification.ts";
+import { counted } from "../phrases.ts";
 import { checkOf, type Judged } from "./check.ts";
 import { problemOfOrigin } from "./convergence.ts";
 import { type Entry, type Log, logsOf } from "./kafka-requests.ts";
-import { cite, type Request } from "./requests.ts";
+import { enoughReads } from "./progress.ts";
+import { cite, isOk, named, type Request } from "./requests.ts";
 
 /** A log with the entries that its polls returned, and with all known entries in the order of their offsets. */
 type Indexed = Log & { readonly polled: readonly Entry[]; readonly sorted: readonly Entry[] };
@@ -22,9 +24,6 @@ export function judgeKafka(requests: readonly Request[]): Judged {
   });
   const find = (violations: (log: Indexed) => Iterable<string>) =>
     logs.flatMap((log) => [...violations(log)].map((text) => `In the log ${brief(log.key)}, ${text}.`));
-  const [unseen] = logs.flatMap(neverPolled);
-  const doubt =
-    unseen && `The history ends before a final poll reached ${cite(unseen.by)}. Let the test run to its end.`;
   const checks = [
     checkOf("offsets", find(conflicts), "Each offset has one message, and each message one offset."),
     checkOf("integrity", find(inventions), "Polls return only messages that clients sent."),
@@ -33,11 +32,26 @@ export function judgeKafka(requests: readonly Request[]): Judged {
       [...find(pollJumps), ...find(sendJumps)],
       "Each client's offsets increase, and no poll skips a message.",
     ),
-    checkOf("delivery", find(losses), "A poll returned each acknowledged message.", doubt),
+    checkDelivery(logs, named(requests, "poll").filter(isOk), find(losses)),
   ];
   if (logs.some(({ listings }) => listings.length > 0))
     checks.push(checkOf("commits", find(earlyCommits), "No committed offset skips an uncommitted message."));
   return { checks };
+}
+
+function checkDelivery(logs: readonly Indexed[], polls: readonly Request[], lost: readonly string[]) {
+  const unseen = logs.flatMap(neverPolled);
+  if (lost.length > 0 || unseen.length === 0)
+    return checkOf("delivery", lost, "A poll returned each acknowledged message.");
+  const first = unseen.reduce((a, b) => (a.by.ended < b.by.ended ? a : b)).by;
+  if (logs.every(({ polled }) => polled.length === 0)) {
+    const later = polls.filter(({ invoked }) => invoked > first.ended).length;
+    const text = `No message came back in the ${counted(later, "poll")} after ${cite(first)}.`;
+    return checkOf("delivery", later < enoughReads ? [] : [text], "", `${text} Run the test for longer.`);
+  }
+  const rest = `The recorded polls did not reach ${counted(unseen.length, "message")}`;
+  const doubt = polls.some(({ isFinal }) => isFinal) ? null : `${rest}. Let the test run to its end.`;
+  return checkOf("delivery", [], `${rest}, but returned all earlier ones.`, doubt);
 }
 
 const placed = ({ message, offset }: Entry) => `${brief(message)} at offset ${offset}`;

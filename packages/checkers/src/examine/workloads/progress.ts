@@ -66,7 +66,7 @@ export function stallNotes(requests: readonly Request[], succeeded: Succeeded): 
 }
 
 /** With fewer reads than this, a slow but correct system may well show no write. */
-const enoughReads = 20;
+export const enoughReads = 20;
 
 /** A store that forgets every write satisfies the weak isolation levels, so some write must become visible. */
 export function judgeVisibility(requests: readonly Request[]): Judged {
