@@ -3,6 +3,7 @@ import { parseArgs } from "node:util";
 import type { Command, Reply } from "./commands.ts";
 import { help, labHelp } from "./help.ts";
 import { historyCommand, historyOptions, refusalAsJson } from "./histories/history-arguments.ts";
+import { readNode } from "./host/node-arguments.ts";
 import { labJson, readLab } from "./lab/lab-arguments.ts";
 import { readReproduce } from "./reproduce-arguments.ts";
 import { readBasePath } from "./site/base-path.ts";
@@ -76,6 +77,7 @@ export function readCommand(all: readonly string[]): Command | Reply {
 function read(args: readonly string[]): Command | string {
   if (args[0] === "reproduce") return readReproduce(args.slice(1));
   if (args[0] === "lab") return readLab(args.slice(1));
+  if (args[0] === "node") return readNode(args.slice(1), process.env);
   if (args[0] === "sweep") return readSweep(args.slice(1), process.env);
   if (args[0] === "merge") return readMerge(args.slice(1));
   const { positionals, values } = parse(args);

@@ -6,6 +6,7 @@ import type {
   ReproduceCommand,
 } from "@lightcone/authoring/commands";
 import type { ExamineOptions } from "@lightcone/checkers/examine";
+import type { NodeCommand } from "./host/node-arguments.ts";
 import type { LabCommand } from "./lab/lab-arguments.ts";
 import type { CopyCommand } from "./new/copy.ts";
 import type { Part } from "./sweep/seeds.ts";
@@ -17,6 +18,7 @@ export type Command =
   | CopyCommand
   | HistoryCommand
   | MatrixCommand
+  | NodeCommand
   | ReceiptCommand
   | GradeCommand
   | ReproduceCommand

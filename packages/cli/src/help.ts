@@ -119,6 +119,14 @@ Agreement protocols. The matrix shows which protocol works in which system model
   lightcone matrix                             prints the recorded matrix
   lightcone matrix --record                    computes it again, which takes some minutes
 
+A protocol as a real process. FILE exports a protocol with onRequest, such as your answer to the Raft lab.
+
+  lightcone node FILE                          runs one node that speaks Maelstrom's protocol, without a sandbox
+
+  --export NAME         the protocol, if the file exports several
+  --data FOLDER         the folder for the durable state (default LIGHTCONE_DATA_DIR, which lightcone test sets)
+  --no-disk             stores nothing, so a restarted node has forgotten everything
+
 Large sweeps. MODULE exports a function from a range of seeds to their summary. Its parts can run on many machines.
 
   lightcone sweep MODULE                       runs all seeds on all cores, and writes their summary

@@ -20,6 +20,7 @@ export async function main(args: readonly string[], given: Partial<Surroundings>
     return (await import("./histories/check-history.ts")).checkHistory(command, cwd, print);
   if (command.name === "sweep" || command.name === "merge")
     return (await import("./sweep/sweep-or-merge.ts")).sweepOrMerge(command, cwd, print);
+  if (command.name === "node") return (await import("./host/run-node.ts")).runNode(command, cwd, print);
   if (command.name === "new-course" && command.folder === "lab" && findCourse(cwd) !== null)
     return (print("The name is missing: write new lab NAME.\n"), 2);
   if (command.name === "new-course") return (await import("./new/new-course.ts")).newCourse(command, here);

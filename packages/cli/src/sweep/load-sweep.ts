@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { basename, resolve } from "node:path";
 import { emptySummary, merge, summaryFromJson, summaryToJson, type Summary } from "@lightcone/simulation";
 import type { SweepCommand } from "../commands.ts";
+import { describeError } from "../user-modules.ts";
 import { bundleSweep } from "./bundle-sweep.ts";
 import type { Identity } from "./part-file.ts";
 import { describeSeeds, type Seeds, seedsOfPart } from "./seeds.ts";
@@ -99,10 +100,3 @@ export const failure = (module: string, seeds: Seeds, error: unknown): SweepErro
   new SweepError(
     `${module} fails with ${describeSeeds(seeds)}. To see the error again, add --from ${seeds.from} --count ${seeds.count} and remove --part.\n${describeError(error)}`,
   );
-
-/** The message of an error and the first places of its stack. */
-function describeError(error: unknown): string {
-  const stack = error instanceof Error ? (error.stack ?? "") : "";
-  const places = stack.split("\n").filter((line) => /^\s+at /.test(line));
-  return [`  ${messageOf(error)}`, ...places.slice(0, 3)].join("\n");
-}
