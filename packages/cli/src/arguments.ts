@@ -5,6 +5,7 @@ import { help, labHelp } from "./help.ts";
 import { historyCommand, historyOptions, refusalAsJson } from "./histories/history-arguments.ts";
 import { readNode } from "./host/node-arguments.ts";
 import { labJson, readLab } from "./lab/lab-arguments.ts";
+import { readTest } from "./processes/test-arguments.ts";
 import { readReproduce } from "./reproduce-arguments.ts";
 import { readBasePath } from "./site/base-path.ts";
 import { readMerge, readSweep } from "./sweep/sweep-arguments.ts";
@@ -53,6 +54,7 @@ export function takeCourse(all: readonly string[]): { args: readonly string[]; c
 
 /** The command in the arguments, or a text to print instead. */
 export function readCommand(all: readonly string[]): Command | Reply {
+  if (all[0] === "test") return readTest(all.slice(1)); // its last arguments belong to another program
   const { args, chosen } = takeCourse(all);
   if (chosen === "") return { status: 2, text: "The name is missing: write --course NAME.\n" };
   if (args.includes("--help") || args.includes("-h") || args[0] === "help")

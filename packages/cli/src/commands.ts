@@ -9,6 +9,7 @@ import type { ExamineOptions } from "@lightcone/checkers/examine";
 import type { NodeCommand } from "./host/node-arguments.ts";
 import type { LabCommand } from "./lab/lab-arguments.ts";
 import type { CopyCommand } from "./new/copy.ts";
+import type { TestCommand } from "./processes/test-arguments.ts";
 import type { Part } from "./sweep/seeds.ts";
 
 /** A command with its arguments. */
@@ -17,6 +18,7 @@ export type Command =
   | LabCommand
   | CopyCommand
   | HistoryCommand
+  | TestCommand
   | MatrixCommand
   | NodeCommand
   | ReceiptCommand

@@ -1,4 +1,5 @@
 import type { DataType, Level, WorkloadName } from "@lightcone/checkers/examine";
+import { testHelp } from "./processes/test-help.ts";
 
 /** The data types of `@lightcone/checkers/examine`. They are repeated here so that the help need not load that package. */
 export const dataTypes: readonly DataType[] = [
@@ -142,6 +143,7 @@ Large sweeps. MODULE exports a function from a range of seeds to their summary. 
 
 The exit status is 1 if a run violates a property, and 2 if there is no result. A finished part always has status 0.
 
+${testHelp}
 Recorded histories. The command checks objects for linearizability, and transactions for isolation levels.
 
   lightcone check-history FILE                 prints the verdict with an explanation

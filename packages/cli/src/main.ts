@@ -18,6 +18,8 @@ export async function main(args: readonly string[], given: Partial<Surroundings>
   if ("text" in command) return (print(command.text), command.status);
   if (command.name === "check-history")
     return (await import("./histories/check-history.ts")).checkHistory(command, cwd, print);
+  if (command.name === "test")
+    return (await import("./processes/test-command.ts")).testProgram(command, cwd, print);
   if (command.name === "sweep" || command.name === "merge")
     return (await import("./sweep/sweep-or-merge.ts")).sweepOrMerge(command, cwd, print);
   if (command.name === "node") return (await import("./host/run-node.ts")).runNode(command, cwd, print);

@@ -3,7 +3,7 @@ import type { InCourse } from "./surroundings.ts";
 
 export type CourseCommand = Exclude<
   Command,
-  { name: "check-history" | "node" | "sweep" | "merge" | "new-course" | "add-course" }
+  { name: "check-history" | "test" | "node" | "sweep" | "merge" | "new-course" | "add-course" }
 >;
 
 /** Runs a command on one course, and returns its exit status. */

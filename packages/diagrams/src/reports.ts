@@ -20,3 +20,5 @@ export { reportTitle, reportTotals, standaloneReportPage } from "./report/report
 export { reportGist, reportView, type ReportViewOptions } from "./report/report-view.ts";
 export { readShownReport } from "./shown/report.ts";
 export { standaloneChecksPage } from "./report/checks-page.ts";
+export { standaloneProcessesPage } from "./processes/page.ts";
+export type * from "./processes/trace.ts";

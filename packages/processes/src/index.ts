@@ -1,1 +1,3 @@
-export type { Message } from "./message.ts";
+/** Tests programs that speak Maelstrom's protocol. `lightcone test` is built on it. */
+export { type Result, resultEntry, resultPage, resultText, titleOf } from "./report/result.ts";
+export { type Recording, runTest } from "./run-test.ts";

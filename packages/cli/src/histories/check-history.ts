@@ -2,6 +2,7 @@ import { stat, writeFile } from "node:fs/promises";
 import { join, relative, resolve } from "node:path";
 import { jsonOf, printable, statusOf, totalsOf } from "@lightcone/checkers/examine";
 import type { HistoryCommand } from "../commands.ts";
+import { untilInterrupted } from "../interruption.ts";
 import { type Examiner, startExaminer } from "./examiner.ts";
 import { findHistories, hintBeside, historyOfRun } from "./find-histories.ts";
 import { explain, readInput } from "./input.ts";
@@ -13,9 +14,6 @@ import { progressLine } from "./progress-line.ts";
 type Input = { readonly file: string; readonly path: string | null };
 
 type Plan = { readonly inputs: readonly Input[]; readonly skipped: readonly string[] };
-
-/** The exit status after each signal: 128 and its number, as shells report it. */
-const signals = { SIGINT: 130, SIGTERM: 143 } as const;
 
 /**
  * Checks one recorded history, or all histories in a folder, and prints the verdicts. The exit status is 0 if all are
@@ -36,17 +34,7 @@ export async function checkHistory(
   const problem = await outputProblem(command, cwd, paths);
   if (problem !== null) return refuse(problem);
 
-  const stop = new AbortController();
-  // The listeners stay until the results are written, because npm passes on the same Ctrl+C a second time.
-  const listeners = Object.entries(signals).map(
-    ([name, status]) => [name, () => stop.abort(status)] as const,
-  );
-  for (const [name, listener] of listeners) process.on(name, listener);
-  try {
-    return await run(command, plan, { cwd, print, signal: stop.signal });
-  } finally {
-    for (const [name, listener] of listeners) process.off(name, listener);
-  }
+  return untilInterrupted((signal) => run(command, plan, { cwd, print, signal }));
 }
 
 /** The files to check, or why there are none. */

@@ -1,0 +1,99 @@
+import { existsSync } from "node:fs";
+import { basename, resolve } from "node:path";
+import { type Entry, jsonOf, printable, type Report, statusOf } from "@lightcone/checkers/examine";
+import { type Recording, type Result, resultEntry, resultText, runTest, titleOf } from "@lightcone/processes";
+import { startExaminer } from "../histories/examiner.ts";
+import { historyCommand } from "../histories/history-arguments.ts";
+import { progressLine } from "../histories/progress-line.ts";
+import { untilInterrupted } from "../interruption.ts";
+import type { TestCommand } from "./test-arguments.ts";
+import { prepareOutputs, writeOutputs } from "./test-outputs.ts";
+
+/** Tests a program on real processes. The JSON and the exit status are those of `check-history`. */
+export function testProgram(
+  command: TestCommand,
+  cwd: string,
+  print: (text: string) => void,
+): Promise<number> {
+  const say = command.isJson ? () => {} : print;
+  return untilInterrupted(async (signal) => {
+    const entries: Entry[] = [];
+    let error = await prepareOutputs(command, cwd);
+    while (error === null) {
+      const result = await testOnce(command, entries.length, cwd, signal);
+      if (result.problem?.cause === "cannot-start") {
+        error = result.problem.message;
+        break;
+      }
+      say(`${entries.length > 0 ? "\n" : ""}${resultText(result)}`);
+      entries.push(resultEntry(result));
+      if (statusOf({ entries }) === 0 && entries.length < command.testCount && !signal.aborted) continue;
+      error = await writeOutputs(command, result, cwd, say);
+      break;
+    }
+    const run = { entries, error, interruption: signal.aborted ? (signal.reason as number) : null };
+    if (command.isJson) print(jsonOf(run));
+    else if (error !== null) print(`! ${printable(error)}\n`);
+    return statusOf(run);
+  });
+}
+
+/** The output that may wait for a slow reader of the standard error. Later lines are left out. */
+const maxWaitingBytes = 2 ** 23;
+
+async function testOnce(
+  command: TestCommand,
+  index: number,
+  cwd: string,
+  signal: AbortSignal,
+): Promise<Result> {
+  const { settings, isBin, testCount } = command;
+  const { program, seed } = settings;
+  const isLocal = isBin && basename(program) === program && existsSync(resolve(cwd, program));
+  const progress = progressLine(process.stderr);
+  const onStatus = (status: string) =>
+    progress.set(testCount > 1 ? `Test ${index + 1} of ${testCount}. ${status}` : status);
+  const onLog = (line: string) => {
+    progress.clear();
+    if (process.stderr.writableLength < maxWaitingBytes)
+      process.stderr.write(`${printable(line.replaceAll("\t", "  "))}\n`);
+  };
+  try {
+    const recording = await runTest(
+      { ...settings, program: isLocal ? `./${program}` : program, seed: seed + index },
+      { cwd, signal, onStatus, onLog },
+    );
+    return {
+      ...recording,
+      report: recording.isComplete ? await judge(recording, command, signal, onStatus) : null,
+    };
+  } finally {
+    progress.end();
+  }
+}
+
+async function judge(
+  recording: Recording,
+  { judging }: TestCommand,
+  signal: AbortSignal,
+  onStatus: (status: string) => void,
+): Promise<Report | null> {
+  const file = titleOf(recording);
+  if (recording.history.length === 0)
+    return {
+      kind: "unreadable",
+      file,
+      line: null,
+      reason: "The nodes ran, but there is nothing to check: with --rate 0, clients send no requests.",
+    };
+  // The examiner returns the whole report only if the command asks for a page.
+  const command = { ...historyCommand([file], {}), options: judging, html: file };
+  const examiner = startExaminer();
+  const { report } = await examiner.examine(
+    { bytes: Buffer.from(recording.history.join("\n")), file, command, hint: null },
+    signal,
+    onStatus,
+  );
+  examiner.end();
+  return report;
+}

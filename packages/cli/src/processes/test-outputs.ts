@@ -1,0 +1,52 @@
+import { mkdir, writeFile } from "node:fs/promises";
+import { resolve } from "node:path";
+import { printable } from "@lightcone/checkers/examine";
+import { type Result, resultPage } from "@lightcone/processes";
+import { explain } from "../histories/input.ts";
+import { whyNotWritable } from "../histories/outputs.ts";
+import type { TestCommand } from "./test-arguments.ts";
+
+/** Creates the folder of `--out`. Returns why an output cannot be written, so that no test runs in vain; or null. */
+export async function prepareOutputs(
+  { html, out, settings }: TestCommand,
+  cwd: string,
+): Promise<string | null> {
+  const sources = [settings.program, ...settings.args].map((name) => resolve(cwd, name));
+  const check = (...path: string[]) =>
+    whyNotWritable(resolve(cwd, ...path), sources, "it belongs to the program");
+  const ofFolder =
+    out &&
+    (await mkdir(resolve(cwd, out), { recursive: true }).then(() => check(out, "history.jsonl"), explain));
+  if (ofFolder) return `--out cannot write to ${out}: ${ofFolder}. Choose another folder.`;
+  const ofPage = html && (await check(html));
+  return ofPage && `--html cannot write ${html}: ${ofPage}. Choose another file.`;
+}
+
+/** Returns why writing failed, or null. */
+export async function writeOutputs(
+  { html, out }: TestCommand,
+  result: Result,
+  cwd: string,
+  say: (text: string) => void,
+): Promise<string | null> {
+  try {
+    if (out !== null) {
+      const write = (name: string, lines: readonly string[]) =>
+        writeFile(resolve(cwd, out, name), [...lines, ""].join("\n"));
+      await write("history.jsonl", result.history);
+      for (const { name, log } of result.trace.nodes)
+        await write(
+          `${name}.log`,
+          log.map(({ atMs, text }) => `${(atMs / 1000).toFixed(4)}  ${text}`),
+        );
+      say(`The history and the logs are in ${printable(out)}.\n`);
+    }
+    if (html !== null) {
+      await writeFile(resolve(cwd, html), resultPage(result));
+      say(`The page is in ${printable(html)}.\n`);
+    }
+    return null;
+  } catch (error) {
+    return `The results cannot be written: ${(error as Error).message}.`;
+  }
+}

@@ -1,0 +1,206 @@
+import type { Report } from "@lightcone/checkers/examine";
+import type { Execution, Value } from "@lightcone/simulation";
+import { type Child, folded, foldedTable, html, type Markup } from "../markup/markup.ts";
+import { renderHtml } from "../markup/render-html.ts";
+import { standalonePage } from "../report/report-page.ts";
+import { reportView } from "../report/report-view.ts";
+import { grouped } from "../shown/numbers.ts";
+import { layOut } from "../space-time/layout.ts";
+import { draw } from "../space-time/space-time.ts";
+import { headerSvg } from "../svg/header.ts";
+import { svg } from "../svg/svg.ts";
+import { messageText } from "../words/message.ts";
+import { brief } from "../words/visible.ts";
+import { executionOfMessages, messagesBefore } from "./excerpt.ts";
+import type { ProcessTrace, TracedOperation } from "./trace.ts";
+
+export type ProcessesPage = {
+  readonly title: string;
+  /** The lines about a failure that is not in the history, such as a crash. */
+  readonly problem: readonly string[];
+  readonly report: Report | null;
+  readonly facts: readonly (readonly [label: string, text: string])[];
+  readonly trace: ProcessTrace;
+  /** The index of the operation that shows the violation. Without one, the page shows the end of the test. */
+  readonly violation: number | null;
+};
+
+const most = { operations: 2000, faults: 1000, linesOfAllLogs: 6000, lineLength: 1000 };
+
+const outcomes = { ok: "succeeded", fail: "failed", info: "unknown" };
+const fates = {
+  delivered: "delivered",
+  lost: "lost",
+  "to-crashed": "receiver was down",
+  pending: "under way at the end",
+};
+
+const seconds = (ms: number | null) => (ms === null ? "" : (ms / 1000).toFixed(4));
+
+/** A test of real processes as one HTML file without scripts: the verdict, the messages, the history and the logs. */
+export function standaloneProcessesPage({
+  title,
+  problem,
+  report,
+  facts,
+  trace,
+  violation,
+}: ProcessesPage): string {
+  const focus = trace.operations[violation ?? -1] ?? null;
+  const [gist, ...details] = problem;
+  const logLines = Math.floor(most.linesOfAllLogs / trace.nodes.length);
+  const content = html(
+    "div",
+    {},
+    gist !== undefined &&
+      html(
+        "div",
+        "lc-report lc-tone-bad",
+        html("p", "lc-gist", gist),
+        html("p", { style: "white-space: pre-wrap" }, details.join("\n")),
+      ),
+    report !== null && reportView(report),
+    html("ul", {}, ...facts.map(([label, text]) => html("li", {}, html("b", {}, `${label}: `), text))),
+    section("Messages", messagesView(trace, focus)),
+    section("History", historyView(trace, violation)),
+    section(
+      "Logs",
+      trace.nodes.map((node) => logView(node, focus?.untilMs ?? Infinity, logLines)),
+    ),
+  );
+  return standalonePage(title, renderHtml(content), "Lightcone");
+}
+
+const section = (title: string, parts: readonly Child[]) =>
+  html("section", { class: "lc-report", style: "border: 0; padding: 0" }, html("h2", {}, title), ...parts);
+
+/** At most `count` items, of which most come before the index, and words for that range. */
+function around<T>(items: readonly T[], index: number, count: number): [readonly T[], string] {
+  if (items.length <= count) return [items, grouped(items.length)];
+  const from = Math.max(0, Math.min(index - Math.floor(0.8 * count), items.length - count));
+  return [
+    items.slice(from, from + count),
+    `${grouped(from + 1)} to ${grouped(from + count)} of ${grouped(items.length)}`,
+  ];
+}
+
+function messagesView(trace: ProcessTrace, focus: TracedOperation | null): Child[] {
+  const last = trace.messages.at(-1);
+  const endMs = focus?.untilMs ?? last?.arrivedAtMs ?? last?.sentAtMs ?? 0;
+  const messages = messagesBefore(trace, endMs, focus);
+  if (messages.length === 0) return [html("p", {}, "No message was sent.")];
+  if (focus && !trace.hasAllMessages && messages.at(-1)!.sentAtMs < focus.sinceMs)
+    return [
+      html("p", {}, "The test had too many messages to keep those around the violation. Run a shorter one."),
+    ];
+  const end = focus
+    ? `The diagram ends at the violation, after ${seconds(endMs)} s: ${focus.client} sent ${focus.request} to ${focus.node} and got ${focus.result}.`
+    : "The diagram shows the end of the test.";
+  return [
+    html(
+      "p",
+      {},
+      `${end} It has the latest messages among the participants in it. Scroll left for earlier ones.`,
+    ),
+    diagram(executionOfMessages(trace, messages, endMs, focus)),
+    foldedTable(
+      "The drawn messages as a table",
+      ["Sent (s)", "From", "To", "Message", "Fate", "Arrived (s)"],
+      messages.map(({ sentAtMs, from, to, body, fate, arrivedAtMs }) => [
+        seconds(sentAtMs),
+        from,
+        to,
+        messageText(body as Value),
+        fates[fate],
+        seconds(arrivedAtMs),
+      ]),
+    ),
+  ];
+}
+
+/** A box that runs from right to left begins scrolled to the end of time. The names of the lanes lie on top of it. */
+function diagram(execution: Execution): Markup {
+  const layout = layOut(execution, {
+    orientation: "horizontal",
+    width: Math.max(1120, 36 * execution.events.length),
+  });
+  const drawing = draw(layout);
+  const picture = {
+    role: "img",
+    "aria-label": drawing.summary,
+    dir: "ltr",
+    style: `width: ${drawing.width}px`,
+  };
+  return html(
+    "div",
+    { style: "position: relative" },
+    html(
+      "div",
+      {
+        role: "group",
+        "aria-label": "Space-time diagram",
+        tabindex: 0,
+        dir: "rtl",
+        style: "overflow-x: auto",
+      },
+      html("div", picture, withoutRoles(svg(drawing))),
+    ),
+    html(
+      "div",
+      { style: "position: absolute; top: 0; left: 0; pointer-events: none" },
+      headerSvg(drawing, layout.frame.start - 6),
+    ),
+  );
+}
+
+/** The labels of events speak of states and handlers, which are unknown here. The table takes their place. */
+const withoutRoles = ({ tag, attributes, children }: Markup): Markup => ({
+  tag,
+  attributes: Object.fromEntries(
+    Object.entries(attributes).filter(([name]) => !/^(role|tabindex|aria-)/.test(name)),
+  ),
+  children: children.map((child) => (typeof child === "string" ? child : withoutRoles(child))),
+});
+
+function historyView({ operations, faults }: ProcessTrace, violation: number | null): Child[] {
+  const [shown, range] = around(operations, violation ?? Infinity, most.operations);
+  const rows = shown.map((operation) => {
+    const { sinceMs, untilMs, client, node, request, type, result } = operation;
+    const outcome = operation === operations[violation ?? -1] ? "✗ violation" : outcomes[type];
+    return [seconds(sinceMs), seconds(untilMs), client, node, request, outcome, result];
+  });
+  const [shownFaults, faultRange] = around(faults, 0, most.faults);
+  return [
+    foldedTable(
+      `Operations (${range})`,
+      ["Start (s)", "End (s)", "Client", "Node", "Request", "Outcome", "Result"],
+      rows,
+    ),
+    faults.length > 0 &&
+      foldedTable(
+        `Faults (${faultRange})`,
+        ["Start (s)", "End (s)", "Fault"],
+        shownFaults.map(({ sinceMs, untilMs, text }) => [seconds(sinceMs), seconds(untilMs), text]),
+      ),
+  ];
+}
+
+function logView({ name, log }: ProcessTrace["nodes"][number], focusMs: number, count: number): Markup {
+  if (log.length === 0) return html("p", "lc-aside", `${name} wrote nothing to its standard error.`);
+  const [lines, range] = around(
+    log,
+    log.findLastIndex(({ atMs }) => atMs <= focusMs),
+    count,
+  );
+  const text = lines
+    .map((line) => `${seconds(line.atMs)}  ${brief(line.text.replaceAll("\t", "  "), most.lineLength)}`)
+    .join("\n");
+  const box = {
+    class: "lc-scrolls",
+    role: "group",
+    "aria-label": `Log of ${name}`,
+    tabindex: 0,
+    style: "white-space: pre; font: 0.8125rem/1.5 var(--mono)",
+  };
+  return folded({ name: "lc-more", isOpen: false }, [`Lines of ${name} (${range})`], html("div", box, text));
+}

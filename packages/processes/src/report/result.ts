@@ -1,0 +1,110 @@
+/** The result of a test for the terminal, for `--json` and for `--html`. */
+import { type Entry, entryOf, printable, type Report, reportText } from "@lightcone/checkers/examine";
+import { standaloneProcessesPage } from "@lightcone/diagrams/reports";
+import { quoted } from "../cluster/wire.ts";
+import type { Recording } from "../run-test.ts";
+import { statisticsRows } from "./statistics.ts";
+
+/** `report` is the judgment of the history; null if the test is incomplete. */
+export type Result = Recording & { readonly report: Report | null };
+
+const interrupted = "The test was interrupted, so it has no verdict.";
+
+export const titleOf = ({ settings }: Recording): string => [settings.program, ...settings.args].join(" ");
+
+/** Beside a problem, a report matters only if it has found a violation too. */
+const shownReport = ({ report, problem }: Result): Report | null =>
+  problem === null || (report?.kind === "checked" && report.outcome === "invalid") ? report : null;
+
+/** The lines about a problem, with the end of the node's log. */
+function problemLines({ problem, report, trace }: Result): string[] {
+  if (problem === null) return report === null ? [`? ${interrupted}`] : [];
+  const log = trace.nodes.find(({ name }) => name === problem.node)?.log ?? [];
+  const tail = log
+    .slice(problem.cause === "crash" ? -20 : -5)
+    .map(({ text }) => `  ${quoted(text.replaceAll("\t", "  "))}`);
+  return [
+    ...`✗ ${problem.message}`.split("\n"),
+    ...(tail.length > 0 ? ["The end of its log:", ...tail] : []),
+  ];
+}
+
+function rowsOf({ settings, statistics, trace }: Result): [string, string][] {
+  const { workload, nodes, seed } = settings;
+  const faults = settings.faults.map(
+    (name) => `${trace.faults.filter(({ kind }) => kind === name).length} × ${name}`,
+  );
+  return [
+    ["Test", `${workload} on ${nodes.length} ${nodes.length === 1 ? "node" : "nodes"}, --seed ${seed}`],
+    ["Faults", faults.join(", ") || "none"],
+    ...statisticsRows(statistics),
+  ];
+}
+
+export function resultText(result: Result): string {
+  const report = shownReport(result);
+  const parts = [
+    rowsOf(result)
+      .map(([label, text]) => label.padEnd(12) + text)
+      .join("\n"),
+    report === null ? "" : reportText(withoutOrder(report)).trimEnd(),
+    problemLines(result).join("\n  "),
+    result.notes.map((note) => `Note: ${printable(note)}`).join("\n"),
+  ];
+  return `${parts.filter((part) => part !== "").join("\n\n")}\n`;
+}
+
+/** The order that explains a valid history would push the verdict off the screen. */
+const withoutOrder = (report: Report): Report =>
+  report.kind === "checked" && report.linearizability?.kind !== "illegal" && report.transactions === null
+    ? { ...report, linearizability: null }
+    : report;
+
+/** The entry of `check-history --json`, with the field `test`. */
+export function resultEntry(result: Result) {
+  const { report, problem, settings, statistics, notes, trace } = result;
+  const judged: Entry = report
+    ? entryOf(report)
+    : { ...entryOf({ kind: "stopped", file: titleOf(result) }), message: interrupted };
+  const message = [
+    problemLines(result).join("\n").slice(2),
+    ...(shownReport(result) ? [judged.message] : []),
+  ].join("\n");
+  return {
+    ...judged,
+    ...(problem && { outcome: "invalid" as const, message }),
+    notes: [...judged.notes, ...notes],
+    test: { seed: settings.seed, nodes: settings.nodes, problem, ...statistics, faults: trace.faults },
+  };
+}
+
+export function resultPage(result: Result): string {
+  return standaloneProcessesPage({
+    title: `Test of ${printable(titleOf(result), 200)}`,
+    problem: problemLines(result),
+    report: shownReport(result),
+    facts: [...rowsOf(result), ...result.notes.map((note) => ["Note", note] as const)],
+    trace: result.trace,
+    violation: violationOf(result),
+  });
+}
+
+/** The index of the operation whose result shows the violation; null if no single one does. */
+function violationOf({ report, history, trace: { operations } }: Result): number | null {
+  if (report?.kind !== "checked" || report.outcome !== "invalid") return null;
+  const line = report.workload?.line;
+  if (line) {
+    const { time } = JSON.parse(history[line - 1]!) as { time: number };
+    return operations.findIndex(({ sinceMs, untilMs }) =>
+      [sinceMs, untilMs].some((ms) => Math.round(ms * 1e6) === time),
+    );
+  }
+  const isOfLevel =
+    report.workload?.checks.find(({ outcome }) => outcome === "invalid")?.name === report.property;
+  const anomaly = report.transactions?.anomalies[0];
+  if (!isOfLevel || !anomaly) return null;
+  // The checker names transactions in the order of their invocations, from T1.
+  const invoked = operations.toSorted((a, b) => a.sinceMs - b.sinceMs);
+  const involved = new Set(anomaly.transactions.map(({ name }) => invoked[Number(name.slice(1)) - 1]));
+  return operations.findLastIndex((operation) => involved.has(operation));
+}

@@ -1,0 +1,74 @@
+import { workloadNames } from "@lightcone/checkers/examine";
+import { describe, expect, test } from "vitest";
+import { neverMs, tested } from "../test/programs.ts";
+import { resultEntry, resultPage, resultText } from "./index.ts";
+
+describe.each(workloadNames)("%s", (workload) => {
+  test("a correct program passes", async () => {
+    const result = await tested(["workloads.mjs", workload], { workload });
+    expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
+    expect(result.statistics.messagesPerOperation!.servers).toBeGreaterThan(4); // a read and a cas, with their replies
+  });
+
+  test("a broken program fails, and its diagram ends at the violation", async () => {
+    const result = await tested(["workloads.mjs", workload, "broken"], { workload });
+    expect(resultEntry(result), resultText(result)).toMatchObject({
+      outcome: "invalid",
+      test: { problem: null },
+    });
+    expect(/The diagram [^,.]*/.exec(resultPage(result))?.[0]).toBe("The diagram ends at the violation");
+  });
+});
+
+test.each([
+  ["stray", "stray-output", /not JSON: got a request\n.*standard error/, {}],
+  ["indented", "stray-output", /single line/, {}],
+  ["bodyOnly", "stray-output", /"src" is missing/, {}],
+  ["unflushed", "no-init", /a flush is probably missing/, { initTimeoutMs: 1 }],
+  ["noNewline", "no-init", /End each message with a newline/, { initTimeoutMs: 1 }],
+  ["wrongType", "malformed-reply", /must be "echo_ok"/, {}],
+  ["missingField", "malformed-reply", /"echo" is missing/, {}],
+  ["throws", "crash", /exited with status 1.*out of cheese/s, {}],
+  ["longLine", "flood", /more than 16 MB on one line/, {}],
+  ["storm", "flood", /in transit.*gossip/, { latencyMs: neverMs }],
+  ["refuses", "no-progress", /n1 makes no progress.*error 11/s, {}],
+  ["silent", "no-progress", /no reply/, { timeoutMs: 1, operationLimit: 3 }],
+])("the node %s fails with the cause %s", async (name, cause, message, settings) => {
+  const result = await tested(["behaviors.mjs", name], settings);
+  expect(resultEntry(result)).toMatchObject({
+    outcome: "invalid",
+    message: expect.stringMatching(message),
+    test: { problem: { cause } },
+  });
+  expect(resultPage(result)).not.toMatch(/<b>out of cheese|NaN/);
+});
+
+test.each([
+  ["another node may reply", "forwards", "echo"],
+  ["lines may have a byte order mark and a carriage return", "windows", "echo"],
+  ["ids beyond 2^53 stay distinct", "longIds", "unique-ids"],
+  ["a follower may refuse requests", "follower", "lin-kv"],
+] as const)("%s", async (_, name, workload) => {
+  const result = await tested(["behaviors.mjs", name], { workload });
+  expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
+});
+
+test("every fault has healed before the final requests", async () => {
+  const faults = ["partition", "pause", "loss", "duplicate", "kill"] as const;
+  const result = await tested(["behaviors.mjs", "windows"], {
+    faults,
+    faultIntervalMs: 1,
+    timeLimitMs: 10,
+    ratePerSecond: 100,
+    timeoutMs: 500,
+    recoveryMs: neverMs,
+  });
+  const before = result.history.slice(
+    0,
+    result.history.findIndex((line) => line.includes("final?")),
+  );
+  const count = (text: string) => before.filter((line) => line.includes(text)).length;
+  expect(count("start-kill")).toBeGreaterThan(0);
+  expect(count("stop-")).toBe(count("start-"));
+  expect(resultEntry(result).outcome).toBe("valid");
+});

@@ -1,0 +1,101 @@
+import { z } from "zod";
+import type { Random } from "../random.ts";
+import type { Settings } from "../settings.ts";
+import { keyPool } from "./keys.ts";
+import { anyValue, type Call, listOf, update, type Workload } from "./workload.ts";
+
+type Offsets = Record<string, number>;
+
+const byKey = <Item>(item: z.ZodType<Item>) =>
+  z
+    .record(z.string(), item)
+    .nullable()
+    .transform((items) => items ?? {});
+
+const replies = {
+  send: z.object({ offset: z.int() }),
+  poll: z
+    .object({ msgs: byKey(listOf(z.tuple([z.int(), anyValue]))) })
+    .transform(({ msgs }) => [["poll", msgs]] as const),
+  list: z.object({ offsets: byKey(z.int()) }).transform(({ offsets }) => offsets),
+};
+
+const keysPerFinalPoll = 8;
+
+/** A poll may return nothing although there are messages, so the final polls try this often. */
+const emptyPolls = 10;
+
+/** Producers, and consumers that commit what they have polled. At the end, each node must return every log. */
+export function kafka(settings: Settings, random: Random): Workload {
+  const keys = keyPool(settings, random);
+  /** The next offset to poll, for each client and each of its keys. */
+  const positions = new Map<number, Offsets>();
+  /** The highest acknowledged offset of each key that a message was sent to. */
+  const ends: Offsets = {};
+
+  async function send(call: Call) {
+    const [number, msg] = keys.forWrite();
+    const key = String(number);
+    const reply = replies.send.transform(({ offset }) => [["send", key, [offset, msg]]] as const);
+    const sent = await call({ f: "send", fields: { key, msg }, value: [["send", key, msg]], reply });
+    ends[key] = Math.max(ends[key] ?? -1, sent?.[0][2][0] ?? -1);
+  }
+
+  async function assign(call: Call, client: number) {
+    const chosen = [...new Set([keys.forRead(), keys.forRead()].map(String))];
+    const committed = await call({
+      f: "list_committed_offsets",
+      fields: { keys: chosen },
+      value: chosen,
+      reply: replies.list,
+      isRead: true,
+    });
+    positions.set(client, Object.fromEntries(chosen.map((key) => [key, Math.max(0, committed?.[key] ?? 0)])));
+  }
+
+  async function drain(call: Call, batch: readonly string[]) {
+    const next = Object.fromEntries(batch.map((key) => [key, 0]));
+    let empty = 0;
+    // The bound stops a node that invents messages forever.
+    for (let left = 2 * batch.length * settings.maxWritesPerKey + emptyPolls; left > 0; left--) {
+      if (await poll(call, next)) empty = 0;
+      else if (++empty === emptyPolls || batch.every((key) => next[key]! > ends[key]!)) return;
+    }
+  }
+
+  return {
+    async step(call, client) {
+      if (random.chance(0.5)) return send(call);
+      const next = positions.get(client);
+      if (next === undefined || random.chance(0.25)) return assign(call, client);
+      const offsets = await poll(call, next);
+      return offsets && call(update("commit_offsets", { offsets }, offsets));
+    },
+    async finish(call) {
+      const rest = Object.keys(ends);
+      while (rest.length > 0) await drain(call, rest.splice(0, keysPerFinalPoll));
+    },
+    isEventual: true,
+    allowsFollowers: true,
+  };
+}
+
+/** Polls from `next` and advances it. Returns the last offset of each key with new messages; null if there are none. */
+async function poll(call: Call, next: Offsets): Promise<Offsets | null> {
+  const offsets = { ...next };
+  const polled = await call({
+    f: "poll",
+    fields: { offsets },
+    value: [["poll", offsets]],
+    reply: replies.poll,
+    isRead: true,
+  });
+  const reached: Offsets = {};
+  for (const key of Object.keys(next))
+    for (const [offset] of polled?.[0][1][key] ?? []) {
+      if (offset < next[key]!) continue;
+      reached[key] = offset;
+      next[key] = offset + 1;
+    }
+  return Object.keys(reached).length > 0 ? reached : null;
+}
