@@ -47,6 +47,7 @@ export const guideGroups = [
       "check-history",
       "history-files",
       "transactions",
+      "real-processes",
       "real-databases",
       "package",
       "checking",
