@@ -32,6 +32,7 @@ const optionsOf: Readonly<Record<string, readonly string[]>> = {
   "": ["port"],
   new: [],
   copy: [],
+  import: [],
   dev: ["port"],
   build: Object.keys(buildOptions),
   start: ["out", "port"],
@@ -89,6 +90,7 @@ function read(args: readonly string[]): Command | string {
   if (foreign !== undefined) return `The command "${name || "lightcone"}" has no option --${foreign}.`;
   if (name === "check-history") return historyCommand(rest, values);
   if (name === "copy") return readCopy(rest);
+  if (name === "import") return readImport(rest);
   if (name === "new") return readNew(rest);
   if (name === "receipt") return readReceipt(rest);
   if (name === "grade") return readGrade(rest, values);
@@ -154,6 +156,13 @@ function readBuild({ out = "out", base = "", origin, ...values }: Values): Comma
     origin: origin?.replace(/\/$/, "") ?? null,
     ...(values["no-compress"] && { compress: false }),
   };
+}
+
+function readImport([path, ...more]: readonly string[]): Command | string {
+  if (!path) return "The folder is missing: write import FOLDER.";
+  return more.length > 0
+    ? `Unexpected argument "${more.join(" ")}": the command imports one folder. Put a name with spaces in quotes.`
+    : { name: "import", path };
 }
 
 function readNew([first, ...names]: readonly string[]): Command | string {

@@ -71,6 +71,7 @@ type SiteCommand =
   /** Adds a course to a site with several courses. */
   | { readonly name: "add-course"; readonly title: string }
   | { readonly name: "new-lesson"; readonly title: string }
+  | { readonly name: "import"; readonly path: string }
   | { readonly name: "new-lab"; readonly title: string }
   | { readonly name: "new-exercise"; readonly lesson: string; readonly title: string }
   /** Shows the course that comes with Lightcone. */

@@ -81,6 +81,7 @@ export const help = `Writes, checks and publishes courses whose code runs in the
   lightcone new lab NAME                 adds a lab to the course
   lightcone copy SLUG                    makes an editable copy of a lesson that comes with Lightcone
   lightcone copy lab NAME                does the same for a lab
+  lightcone import FOLDER                copies a folder of Markdown notes into the course, as lessons
   lightcone dev                          shows the course while you write it
   lightcone check                        checks all lessons and labs
   lightcone record                       runs all lessons, and records the outputs of their cells

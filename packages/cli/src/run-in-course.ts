@@ -22,6 +22,8 @@ export async function runInCourse(command: CourseCommand, here: InCourse): Promi
       return (await import("./new/new-lesson.ts")).newLesson(command, here);
     case "copy":
       return (await import("./new/copy.ts")).copy(command, here);
+    case "import":
+      return (await import("./import/import-notes.ts")).importNotes(command, here);
     case "new-lab":
       return (await import("./new/new-lab.ts")).newLab(command, here);
     case "new-exercise":

@@ -1,0 +1,125 @@
+/** The second pass: walks through lists and quotes, and converts the blocks in them. */
+import { callout, colonBox, mkdocsBoxes, slashBox } from "./boxes.ts";
+import type { BlockRule, Context } from "./context.ts";
+import {
+  endOf,
+  endOfIndented,
+  heading,
+  indentOf,
+  interrupts,
+  isBlank,
+  itemAt,
+  quoteMarker,
+  rule,
+} from "./lines.ts";
+import { alertOf, anchor, box, quote } from "./markdown.ts";
+import { blockPlaceholder } from "./placeholders.ts";
+import { moduleLines, taggedBlock } from "./tags.ts";
+
+export function convertBlocks(lines: readonly string[], context: Context): string[] {
+  const result: string[] = [];
+  for (let at = 0; at < lines.length;) {
+    const { output, next } = convertBlock(lines, at, context);
+    // Only empty lines that were written one after the other are kept, since they may be in indented code.
+    const isRepeated =
+      output[0] === "" && result.at(-1) === "" && !(isBlank(lines[at]!) && isBlank(lines[at - 1]!));
+    for (const line of output.slice(isRepeated ? 1 : 0)) result.push(line);
+    at = next;
+  }
+  return result;
+}
+
+function convertBlock(lines: readonly string[], at: number, context: Context) {
+  if (isBlank(lines[at]!)) return { output: [""], next: at + 1 };
+  if (rule.test(lines[at]!)) return { output: [lines[at]!], next: at + 1 };
+  for (const convert of rules) {
+    const converted = convert(lines, at, context);
+    if (converted) return converted;
+  }
+  return paragraph(lines, at, context);
+}
+
+/** Every lesson has a table of contents already, and no page breaks or pauses. */
+const layoutMarker: BlockRule = (lines, at) => {
+  if (itemAt(lines[at]!) && /^\s*\{: *toc *\}/.test(lines[at + 1] ?? "")) return { output: [], next: at + 2 };
+  const marker = /^\s*(?:\[toc\]|\[\[_?toc_?\]\]|\\newpage|\\pagebreak|\. \. \.|\+\+\+(?: \{.*)?)\s*$/i;
+  return marker.test(lines[at]!) ? { output: [], next: at + 1 } : null;
+};
+
+const blockQuote: BlockRule = (lines, at, context) => {
+  const next = endOf(lines, at, (line) => quoteMarker.test(line));
+  if (next === at) return null;
+  const body = lines.slice(at, next).map((line) => line.replace(quoteMarker, ""));
+  return { output: callout(body, context) ?? quote(context.blocks(body)), next };
+};
+
+const listItem: BlockRule = (lines, at, context) => {
+  const item = itemAt(lines[at]!);
+  if (!item) return null;
+  const next = endOfIndented(lines, at + 1, item.width);
+  const body = lines.slice(at, next).map((line, i) => line.slice(i === 0 ? item.marker.length : item.width));
+  const [first = "", ...others] = context.blocks(body);
+  return {
+    output: [item.marker + first, ...others.map((line) => line && " ".repeat(item.width) + line)],
+    next,
+  };
+};
+
+const definition = /^ {0,2}: +(?=[^\s|])/;
+
+const definitionList: BlockRule = (lines, at, context) => {
+  const skipBlank = (index: number) => (lines[index] === "" ? index + 1 : index);
+  const isDefinition = (index: number) => definition.test(lines[skipBlank(index)] ?? "");
+  if (!isDefinition(at + 1) || /^\s*[|#]/.test(lines[at]!) || blockPlaceholder.test(lines[at]!)) return null;
+  const output = ["", "<dl>", "<dt>", "", context.inline(lines[at]!.trim()), "", "</dt>"];
+  let next = at + 1;
+  while (isDefinition(next)) {
+    const start = skipBlank(next);
+    const width = definition.exec(lines[start]!)![0].length;
+    next = endOfIndented(lines, start + 1, 2);
+    const body = lines
+      .slice(start, next)
+      .map((line, i) => line.slice(i === 0 ? width : Math.min(width, indentOf(line))));
+    output.push("<dd>", "", ...context.blocks(body), "", "</dd>");
+  }
+  return { output: [...output, "</dl>", ""], next };
+};
+
+const mystLabel: BlockRule = (lines, at) => {
+  const [, label] = /^ *\(([^()]+)\)=\s*$/.exec(lines[at]!) ?? [];
+  return label === undefined ? null : { output: ["", anchor(label), ""], next: at + 1 };
+};
+
+/** Python-Markdown needs no space after the marker of a heading. */
+const tightHeading: BlockRule = (lines, at, { page, inline }) =>
+  page.tool === "mkdocs" && /^#{1,6}\p{L}/u.test(lines[at]!)
+    ? { output: [inline(lines[at]!.replace(/^#+/, "$& "))], next: at + 1 }
+    : null;
+
+const rules = [
+  layoutMarker,
+  blockQuote,
+  listItem,
+  mkdocsBoxes,
+  colonBox,
+  slashBox,
+  moduleLines,
+  taggedBlock,
+  mystLabel,
+  tightHeading,
+  definitionList,
+];
+
+function paragraph(lines: readonly string[], at: number, context: Context) {
+  const isWhole = (line: string) => heading.test(line) || isBlank(line.replace(blockPlaceholder, ""));
+  const next = isWhole(lines[at]!)
+    ? at + 1
+    : endOf(lines, at + 1, (line) => !interrupts(line) && !isWhole(line));
+  const text = lines.slice(at, next).join("\n").replace(/^ +/, "");
+  const output = context.inline(text).split("\n");
+  // Jekyll's themes make a box of a paragraph that has a class such as `{: .box-note}`.
+  const [, kind = ""] = /^\{: *\.(?:\w+-+)?(\w+) *\}\s*$/m.exec(text) ?? [];
+  if (/^(?:solution|answer|spoiler)$/.test(kind))
+    return { output: box({ kind, fold: "closed" }, output), next };
+  return { output: alertOf(kind) && !output.every(isBlank) ? box({ kind }, output) : output, next };
+}

@@ -1,0 +1,75 @@
+/** Converts the first line of a fence, and the cells of Quarto. The code itself stays as it is. */
+import type { Context } from "./context.ts";
+import { cellsDoNotRun, convertDirective } from "./directives.ts";
+import { endOf, trimLines } from "./lines.ts";
+import { readLinked } from "./links.ts";
+import { anchor, attribute, box, codeBlock } from "./markdown.ts";
+import type { Fence } from "./placeholders.ts";
+
+export function convertFence({ marker, info, body }: Fence, context: Context): string[] {
+  if (info === "mdx-code-block" || info === "{=html}") return context.convert(body.join("\n"));
+  if (info.startsWith("{=")) return []; // for another format, or a comment
+  const [, name, rest = ""] = /^\{(\w[\w:-]*)(.*)$/.exec(info) ?? [];
+  if (name !== undefined) {
+    const isCell = context.page.tool === "quarto" || /^(?:r|python|julia|bash|sql)$/.test(name);
+    return isCell
+      ? quartoCell(name, info, body, context)
+      : convertDirective(name, rest.slice(1).trim(), body, context);
+  }
+  if (info.startsWith("ad-")) return obsidianAdmonition(info.slice(3), body, context);
+  if (/^(?:dataview(?:js)?|query|tasks|tikz|plantuml|puml)$/.test(info))
+    context.report(
+      marker + info,
+      `a plugin drew this ${info} block, which is now shown as code. Replace it with its result.`,
+    );
+  const raw = context.page.tool === "jekyll" && body.find((line) => /\{% *raw *%\}/.test(line));
+  if (raw) context.report(raw, "code is never changed, so this tag is visible. Remove it and its end.");
+
+  const [, snippet] = /^\s*-+8<-+ +"(.+)"\s*$/.exec(body.join("\n")) ?? [];
+  const included = snippet && context.page.tool === "mkdocs" ? readLinked(snippet, snippet, context) : null;
+  const hasOptions =
+    /[{}]|\b(?:title|linenums|hl_lines)=|showLineNumbers/.test(info) && !/^\w+\s+cell\b/.test(info);
+  if (marker !== "" && !hasOptions && !included) return [marker + info, ...body, marker];
+  const [, language = ""] = /^(?:\{ *\.)?([\w+#-]+)(?![\w=])/.exec(info) ?? [];
+  return codeBlock(
+    language,
+    included ? trimLines(included.text.split("\n")) : body,
+    attribute(info, "(?:title|filename)"),
+  );
+}
+
+function quartoCell(language: string, info: string, body: readonly string[], context: Context): string[] {
+  const start = endOf(body, 0, (line) => /^\s*(?:#|\/\/|%%|--) ?\|/.test(line));
+  const option = (name: string) =>
+    new RegExp(`\\| *${name}: *["']?(.*?)["']? *$`, "m").exec(body.slice(0, start).join("\n"))?.[1] ??
+    attribute(info, name) ??
+    String(context.page.cellOptions[name] ?? "");
+  const isOff = (name: string) => /^f(?:alse)?$/i.test(option(name));
+  const label = option("label") ? [anchor(option("label")), ""] : [];
+  const code = codeBlock(language, trimLines(body.slice(start)), option("filename"));
+  if (isOff("include")) return [];
+  if (language === "mermaid") return [...label, ...code];
+  if (!isOff("eval")) context.report(info, cellsDoNotRun);
+  if (isOff("echo")) return label;
+  const isFolded = /^true$/i.test(option("code-fold"));
+  return [
+    ...label,
+    ...(isFolded ? box({ kind: "code", title: option("code-summary"), fold: "closed" }, code) : code),
+  ];
+}
+
+function obsidianAdmonition(kind: string, body: readonly string[], { convert }: Context): string[] {
+  const start = endOf(body, 0, (line) => /^(?:title|collapse|icon|color):/.test(line));
+  const option = (name: string) =>
+    body
+      .slice(0, start)
+      .find((line) => line.startsWith(name))
+      ?.slice(name.length + 1)
+      .trim();
+  const collapse = option("collapse") ?? "none";
+  const fold = collapse === "none" ? undefined : collapse === "open" ? "open" : "closed";
+  return box(
+    { kind, title: convert(option("title") ?? "").join(" "), fold },
+    convert(body.slice(start).join("\n")),
+  );
+}

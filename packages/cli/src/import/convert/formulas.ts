@@ -1,0 +1,66 @@
+/** Converts the formulas of LaTeX, kramdown and Pandoc to `$...$` and `$$...$$`. */
+import type { Context } from "./context.ts";
+import { isBlank } from "./lines.ts";
+import type { Span } from "./spans.ts";
+
+const inParagraph = String.raw`(?:[^\n\x60]|\n(?![ \t>]*\n))`;
+export const formula = new RegExp(
+  [
+    String.raw`\$\$[ \t]*\n[^\x60]{1,8000}?\$\$`,
+    String.raw`\$\$${inParagraph}{1,8000}?\$\$`,
+    String.raw`\$(?![\s$])(?:(?!\$|%%|<!--|\]\(|\n[ \t>]*[-*] )${inParagraph}){1,1000}(?<![\s\\])\$(?!\d)`,
+    String.raw`\\?\\\(${inParagraph}{1,1000}?\\\)`,
+    String.raw`\\?\\\[${inParagraph}{1,8000}?\\\]`,
+    String.raw`\\begin\{((?:equation|align|alignat|aligned|gather|multline|eqnarray)\*?)\}[^]{1,8000}?\\end\{\1\}`,
+  ].join("|"),
+  "y",
+);
+
+export const displayFormula = (tex: string) => [
+  "$$",
+  ...tex.split("\n").filter((line) => !isBlank(line)),
+  "$$",
+];
+
+export function convertFormula(
+  { source, before, after }: Span,
+  { page, site, placeholders }: Context,
+): string | null {
+  const [opening = ""] = /^(?:\$\$?|\\+[([])/.exec(source) ?? [];
+  let tex = source.slice(opening.length, source.length - opening.length).trim();
+  if (opening.length === 3) tex = tex.replace(/\\([\\_*])/g, "$1"); // the author has escaped it for Markdown
+  else if (page.tool === "jekyll") tex = tex.replace(/\\\\([%#])/g, "\\$1");
+  const [, label] = /^\s*(?:\{#|\()([\w:-]+)[})]\s*$/.exec(after) ?? [];
+  const isAlone = before === "" && (isBlank(after) || label !== undefined);
+  if (opening.startsWith("\\") && !isTex(tex, page.tool !== "gitbook" && (isAlone || opening.endsWith("("))))
+    return null;
+  const isInline =
+    opening === "$" ||
+    opening.endsWith("(") ||
+    /^[|#]/.test(before) ||
+    (opening === "$$" &&
+      !isAlone &&
+      !/^\$\$\s*\n|\\begin\{(?:align|equation)\*?\}/.test(source) &&
+      [null, "jekyll", "gitbook"].includes(page.tool));
+  if (isInline) return placeholders.inline(`$${tex.replace(/\s*\n\s*/g, " ")}$`);
+  const number = site.labelOf(label ?? "", page)?.number;
+  return placeholders.block(() => displayFormula(number ? `${tex} \\tag{${number}}` : tex));
+}
+
+/** A backslash before a bracket is also Markdown's way to write the bracket itself, as in `\[1\]` or `\(see below\)`. */
+const isTex = (text: string, isLikely: boolean) =>
+  /\\[a-zA-Z]{2}|\^|_\{/.test(text) ||
+  (isLikely && (/[=<>+_(]/.test(text) || !/\p{L}{4}|\p{Lo}/u.test(text)));
+
+/** Defines those macros from the settings of the site that a page uses. */
+export function macroDefinitions(text: string, macros: ReadonlyMap<string, string>): string[] {
+  const namesIn = (tex: string) =>
+    [...tex.matchAll(/\\([a-zA-Z]+)/g)].map(([, name]) => name!).filter((name) => macros.has(name));
+  const used = new Set(namesIn(text));
+  for (const name of used) for (const inner of namesIn(macros.get(name)!)) used.add(inner);
+  const definitions = [...used].map((name) => {
+    const parameters = [...new Set(macros.get(name)!.match(/#\d/g))].sort().join("");
+    return `\\gdef\\${name}${parameters}{${macros.get(name)}}`;
+  });
+  return used.size === 0 ? [] : [...displayFormula(definitions.join("\n")), ""];
+}

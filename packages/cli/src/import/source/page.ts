@@ -1,0 +1,111 @@
+import { posix } from "node:path";
+import type { Project, Tool } from "./project.ts";
+import { asData, asText, type Data, readYaml } from "./yaml.ts";
+
+export type Page = {
+  readonly file: string;
+  /** Its front matter, and the text after it. */
+  readonly data: Data;
+  readonly body: string;
+  readonly tool: Tool | null;
+  readonly isMdx: boolean;
+  /** Whether it is the first page of its folder. */
+  readonly isIndex: boolean;
+  readonly title: string;
+  /** Whether the title is not in the text. */
+  readonly hasOwnTitle: boolean;
+  readonly summary: string;
+  /** Why the page must not be published; null if it is public. */
+  readonly draftReason: string | null;
+  /** The defaults of Quarto's cells. */
+  readonly cellOptions: Data;
+};
+
+const extension = /\.(?:md|mdx|markdown|mdown|mkd|qmd|rmd)$/i;
+export const isNote = (file: string) => extension.test(file);
+export const withoutExtension = (file: string) => file.replace(extension, "");
+export const stemOf = (file: string) => posix.basename(withoutExtension(file));
+export const isIndexName = (file: string) => /^(?:_?index|readme)$/i.test(stemOf(file));
+
+export function splitFrontMatter(text: string): { data: Data; body: string } {
+  const [whole, yaml = ""] = /^\s*---[ \t]*\n((?:.*\n)*?)(?:---|\.\.\.)[ \t]*(?:\n|$)/.exec(text) ?? [];
+  if (whole === undefined || !/^(?:[ \t]*(?:#.*)?\n)*(?:\s*["']?[\p{L}\w -]+["']?:|$)/u.test(yaml))
+    return { data: {}, body: text };
+  const { data, errorLine } = readYaml(yaml);
+  // A mistake such as a colon in the title must not hide `draft: true`.
+  const byLine = [...yaml.matchAll(/^([\w-]+):[ \t]*["']?(.*?)["']?(?: #.*| *)$/gm)].map(
+    ([, key, value]) => [key!, value] as const,
+  );
+  const isRead = errorLine === null && Object.keys(data).length > 0;
+  return { data: isRead ? data : Object.fromEntries(byLine), body: text.slice(whole.length) };
+}
+
+/** A text without its comments and fences, for a look at its headings and labels. */
+export const withoutComments = (text: string) =>
+  text.replace(
+    /^ *(`{3,}|~{3,})(?![`~{])[^]*?^ *\1|<!--[^]*?(?:-->|$(?![^]))|(?<!`|^)%%[^]*?%%|^%%(?!\w+(?: \S+)?$)[^]*?%%|\{%-? *comment[^]*?endcomment *-?%\}|\{\/\*[^]*?\*\/\}/gm,
+    "",
+  );
+
+export const plainHeading = (text: string) =>
+  text
+    .replace(/\{\w+\}`([^`<]*)[^`]*`/g, "$1")
+    .replace(/\{[:#.].*?\}|\]\(.*?\)|<\/?[a-z][^<>]*>|[*`[\]]| #+\s*$/g, "")
+    .trim();
+
+export function readPage(file: string, text: string, project: Project, listedTitle = ""): Page {
+  const { data, body } = splitFrontMatter(text);
+  const prose = withoutComments(body);
+  const tool = toolOf(file, data, prose, project);
+  const [, atx, setext] = /^# +(.+)|^(.+)\n=+ *$/m.exec(prose.replace(/^```\{[^]*?^```/gm, "")) ?? [];
+  const first = plainHeading(atx ?? setext ?? "");
+  const folder = posix.basename(posix.dirname(file));
+  const name = isIndexName(file) && folder !== "." ? folder : stemOf(file);
+  const isNamedByFile = tool === "obsidian" && !/^\s*# /.test(prose);
+  const own = asText(data["title"]) || (isNamedByFile ? name : first ? "" : listedTitle);
+  return {
+    file,
+    data,
+    body,
+    tool,
+    isMdx: tool === "docusaurus" || /\.mdx$/i.test(file),
+    isIndex: isIndexName(file) || stemOf(file) === folder,
+    title: own || first || name,
+    hasOwnTitle: own !== "",
+    summary: ["summary", "description", "subtitle"].map((key) => asText(data[key])).find(Boolean) ?? "",
+    draftReason: draftReason(file, data, project),
+    cellOptions: Object.assign(
+      {},
+      ...[project.settings, data].flatMap((each) =>
+        [each, asData(each["format"])["html"], each["execute"]].map(asData),
+      ),
+    ),
+  };
+}
+
+/** Some forms mean different things in different tools. Without settings, the page itself may show its tool. */
+function toolOf(file: string, data: Data, prose: string, { tool, home }: Project): Tool | null {
+  if (data["marp"]) return "marp";
+  if (/\.[qr]md$/i.test(file)) return "quarto";
+  if (tool && (home === "." || file.startsWith(`${home}/`))) return tool;
+  if (data["jupytext"] || /^(?:`{3,}|:{3,})\{(?!r\b|python)[a-z:-]+\}|^\([\w-]+\)=$/m.test(prose))
+    return "myst";
+  if (/^import .* from ['"]@|^<Tabs\b/m.test(prose)) return "docusaurus";
+  if (/^(?:!!!|\?\?\?\+?) ?[a-z]+(?: ".*")? *\n+ {4}|^=== "/m.test(prose)) return "mkdocs";
+  if (/\{% (?:hint|tabs|embed)|\.gitbook\//.test(prose)) return "gitbook";
+  if (data["layout"]) return "jekyll";
+  return /(?:^|\s)!?\[\[\p{L}[^[\],\n]+\]\](?!\()/u.test(prose) ? "obsidian" : null;
+}
+
+function draftReason(file: string, data: Data, project: Project): string | null {
+  const says = (keys: readonly string[], value: RegExp) =>
+    keys.find((key) => value.test(String(data[key] ?? "").trim()));
+  const key =
+    says(["draft", "private", "hidden", "unlisted"], /^(?:true|yes|on|1)$/i) ??
+    says(["published", "publish", "dg-publish", "share"], /^(?:false|no|off|0)$/i) ??
+    says(["password"], /./);
+  if (key) return `its front matter has "${key}"`;
+  const [, folder] = /(?:^|\/)(_?(?:drafts?|private))\//i.exec(file) ?? [];
+  if (folder) return `it is in the folder "${folder}"`;
+  return project.isDraft(file) ? "the settings do not publish it" : null;
+}

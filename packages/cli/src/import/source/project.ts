@@ -1,0 +1,127 @@
+/** Reads the settings of the tool that the notes were written for. Settings in JavaScript are searched, never run. */
+import { existsSync } from "node:fs";
+import { dirname, join, posix } from "node:path";
+import ignore from "ignore";
+import type { Files } from "./files.ts";
+import { asData, asText, asTexts, type Data, readYaml } from "./yaml.ts";
+
+export type Tool = "mkdocs" | "docusaurus" | "obsidian" | "myst" | "quarto" | "jekyll" | "gitbook" | "marp";
+
+const settingsFiles: Readonly<Record<string, Tool>> = {
+  "mkdocs.yml": "mkdocs",
+  "mkdocs.yaml": "mkdocs",
+  "docusaurus.config.js": "docusaurus",
+  "docusaurus.config.ts": "docusaurus",
+  "docusaurus.config.mjs": "docusaurus",
+  "_quarto.yml": "quarto",
+  "_toc.yml": "myst",
+  "myst.yml": "myst",
+  "_config.yml": "jekyll",
+  "quartz.config.ts": "obsidian",
+  ".gitbook.yaml": "gitbook",
+  "SUMMARY.md": "gitbook",
+  ".gitbook": "gitbook",
+  ".obsidian": "obsidian",
+};
+
+const settingsIn = (folder: string) =>
+  Object.keys(settingsFiles).find((name) => existsSync(join(folder, name)));
+
+/** The nearest folder with settings, up to three levels above the notes and within their repository; or else the folder itself. */
+export function findRoot(folder: string): string {
+  for (let path = folder, level = 0; level <= 3; path = dirname(path), level++) {
+    if (settingsIn(path)) return path;
+    if (existsSync(join(path, ".git"))) break;
+  }
+  return folder;
+}
+
+export type Project = ReturnType<typeof readProject>;
+
+export function readProject(root: string, files: Files) {
+  const below = [...new Set([...files.paths].map((path) => path.split("/")[0]!))].filter((name) =>
+    settingsIn(join(root, name)),
+  );
+  /** The folder with the settings, such as `docs` or `book` in a repository. */
+  const home = !settingsIn(root) && below.length === 1 ? below[0]! : ".";
+  const name = settingsIn(join(root, home)) ?? "";
+  const tool = settingsFiles[name] ?? null;
+  const text = (path: string) => files.text(posix.join(home, path)) ?? "";
+  const yaml = (path: string): Data => {
+    const { data, errorLine } = readYaml(text(path));
+    if (errorLine === null) return data;
+    throw new Error(
+      `${join(root, home, path)}:${errorLine} is not valid YAML. Correct it: it may say which pages are private.`,
+    );
+  };
+  const settings = /\.ya?ml$/.test(name) ? yaml(name) : {};
+  const config = tool === "myst" ? yaml("_config.yml") : settings;
+  const usual =
+    tool === "mkdocs" || tool === "docusaurus" ? "docs" : name === "quartz.config.ts" ? "content" : ".";
+  const named = posix.join(home, asText(settings[tool === "gitbook" ? "root" : "docs_dir"]) || usual, ".");
+  const content = [...files.paths].some((path) => path.startsWith(`${named}/`)) ? named : home;
+
+  const matcher = (folder: string, patterns: readonly string[]) => {
+    const rules = ignore().add(patterns.join("\n"));
+    return (file: string) =>
+      folder === "."
+        ? rules.ignores(file)
+        : file.startsWith(`${folder}/`) && rules.ignores(file.slice(folder.length + 1));
+  };
+  const inScript = /\.m?[jt]s$/.test(name)
+    ? (text(name).match(/\b(?:ignorePatterns|exclude): *\[[^\]]*/g) ?? [])
+    : [];
+  const isExcluded = matcher(content, [
+    ...["exclude_docs", "exclude_patterns"].flatMap((key) => asTexts(config[key])),
+    ...asTexts(config["exclude"]).map((pattern) =>
+      pattern.startsWith("*") ? pattern : posix.join("/", pattern),
+    ),
+    ...asTexts(asData(settings["project"])["exclude"]),
+    ...[settings["plugins"]].flat().flatMap((plugin) => asTexts(asData(asData(plugin)["exclude"])["glob"])),
+    ...[...inScript.join().matchAll(/["'](.+?)["']/g)].map(([, pattern]) => pattern!),
+  ]);
+  const gitignores = [...files.paths]
+    .filter((path) => posix.basename(path) === ".gitignore")
+    .map((path) => matcher(posix.dirname(path), [files.text(path) ?? ""]));
+  const render = asTexts(asData(settings["project"])["render"]);
+  const isUnrendered = matcher(
+    content,
+    render.filter((pattern) => pattern.startsWith("!")).map((pattern) => pattern.slice(1)),
+  );
+  const chosen = render.filter((pattern) => !pattern.startsWith("!"));
+  const isChosen = matcher(content, chosen.length > 0 ? chosen : ["*"]);
+  const isListedDraft = matcher(content, [
+    ...asTexts(settings["draft_docs"]),
+    ...asTexts(asData(settings["website"])["drafts"]),
+  ]);
+  return {
+    tool,
+    settings,
+    home,
+    /** The folder of the pages. */
+    content,
+    title: [
+      settings["site_name"],
+      ...[config, settings["website"], settings["book"]].map((each) => asData(each)["title"]),
+    ]
+      .map(asText)
+      .find(Boolean),
+    variables: tool === "quarto" ? yaml("_variables.yml") : {},
+    macros: readMacros(files, config),
+    isExcluded,
+    isIgnoredByGit: (file: string) => gitignores.some((matches) => matches(file)),
+    isDraft: (file: string) =>
+      isListedDraft(file) || isUnrendered(file) || (chosen.length > 0 && !isChosen(file)),
+  };
+}
+
+/** The macros in the configuration of MathJax, which is in the settings or in a script of the theme. */
+function readMacros(files: Files, settings: Data): ReadonlyMap<string, string> {
+  const scripts = [...files.paths].filter((path) =>
+    /(?:^|\/)_(?:layouts|includes)\/.*\.html$|(?:^|\/)mathjax[\w-]*\.js$/.test(path),
+  );
+  const texts = [JSON.stringify(settings), ...scripts.map((path) => files.text(path) ?? "")];
+  const lists = texts.flatMap((text) => text.match(/(?<=macros"?: ?\{)(?:"[^"]*"|'[^']*'|[^"'}])*/gi) ?? []);
+  const entries = lists.join().matchAll(/([a-zA-Z]+)["']?\s*:\s*\[?\s*(["'])(.*?)\2/g);
+  return new Map([...entries].map(([, name, , tex]) => [name!, tex!.replaceAll("\\\\", "\\")]));
+}
