@@ -71,7 +71,7 @@ test("private seeds replace the public ones, unless a test names its seeds", asy
   const service = `${imports}
     import { register } from "lightcone/checkers";
     import { abd } from "lightcone/protocols/abd";
-    judge(serviceChecks(abd(), { specification: register, seeds: 1, harsh: ["loss"], ${wrong} }));`;
+    judge(serviceChecks(abd(), { specification: register, seeds: 0, scenarios: { calm: {} }, ${wrong} }));`;
   requests.push({ ...requests[0], chain: [{ id: "task/test", source: service }] });
   const seeds = async (seedOffset) =>
     (await outcomes(requests.map((each) => ({ ...each, seedOffset })))).map(
