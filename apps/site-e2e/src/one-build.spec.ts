@@ -62,7 +62,7 @@ test("the served course has its own address, its headers and its modules, and wo
     expect(await (await get("search.json")).text()).toContain("Half");
     expect((await get("lessons/unknown/")).status()).toBe(404);
     expect((await page.goto(`${url}lessons/half`))!.headers()).toMatchObject({
-      "content-encoding": "br",
+      "content-encoding": expect.stringMatching(/^(?:br|gzip)$/),
       "content-security-policy": expect.stringMatching(/sha256.*frame-ancestors 'none'/),
     });
     await expect(page.locator("script[data-offline]")).toHaveAttribute("data-state", "stored");

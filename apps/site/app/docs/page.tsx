@@ -9,7 +9,7 @@ import "../../styles/docs.css";
 export const metadata = {
   title: "Docs",
   description:
-    "Guides, and a reference of everything that cells can import, with examples that run in the page.",
+    "Guides, and a reference of the modules that cells import, with examples that run in the page.",
 };
 
 /** The first guide, all guides by audience, and the entry points. */
@@ -18,6 +18,7 @@ export default async function Docs() {
   const first = guides.find(({ slug }) => slug === firstGuide);
   const isProtocol = ({ slug }: EntryPoint) => slug.startsWith("protocols/");
   const rowOf = (own: EntryPoint) => ({ slug: own.slug, title: titleOf(own), summary: own.comment });
+  const protocols = entryPoints.filter(isProtocol).map(rowOf);
   const named = (slug: string) => guides.filter((guide) => guide.slug === slug && guide !== first);
   const groups = guideGroups
     .map((group) => ({ ...group, rows: group.slugs.flatMap(named) }))
@@ -35,9 +36,14 @@ export default async function Docs() {
           </section>
         )}
         <p>
-          The <a href="#api">API reference</a> describes everything that cells can import, including{" "}
-          <a href="#protocols">the protocols</a>. The <a href="#guides">guides</a> explain how the parts work
-          together. To find a name, use the search.
+          The <a href="#api">API reference</a> describes the modules that cells import
+          {protocols.length > 0 && (
+            <>
+              , including <a href="#protocols">the protocols</a>
+            </>
+          )}
+          . The <a href="#guides">guides</a> explain how the parts work together. To find a name, use the
+          search.
         </p>
         <div id="guides">
           {groups.map(({ id, title, rows }) => (
@@ -49,8 +55,12 @@ export default async function Docs() {
         </div>
         <h2 id="api">API reference</h2>
         <Pages rows={entryPoints.filter((own) => !isProtocol(own)).map(rowOf)} />
-        <h2 id="protocols">API reference of the protocols</h2>
-        <Pages rows={entryPoints.filter(isProtocol).map(rowOf)} />
+        {protocols.length > 0 && (
+          <>
+            <h2 id="protocols">API reference of the protocols</h2>
+            <Pages rows={protocols} />
+          </>
+        )}
       </div>
     </Frame>
   );

@@ -42,7 +42,7 @@ async function blockOf(block: GuideBlock, key: number, slug: string): Promise<Re
     return <Cell key={key} id={block.id} recorded={null} highlighted={await highlight(block.source)} />;
   if (block.kind === "element") {
     const { tag, id, start, html } = block;
-    const content = { dangerouslySetInnerHTML: { __html: html } };
+    const content = { dangerouslySetInnerHTML: { __html: html.replaceAll("<code", '<code translate="no"') } };
     return tag === "table" ? (
       <Table key={key} {...content} />
     ) : (

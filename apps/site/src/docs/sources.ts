@@ -4,9 +4,11 @@ import { readdir, readFile } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { cache } from "react";
 import { address } from "../address.ts";
+import { course } from "../content.ts";
 import { memory } from "../memory.ts";
 import { inRepository } from "../this-repository.ts";
 import type { EntryPoint } from "@lightcone/site-builder/reference";
+import { neededDocs } from "./needed.ts";
 
 export type Docs = {
   readonly entryPoints: readonly EntryPoint[];
@@ -34,27 +36,42 @@ async function read(): Promise<Docs> {
   const entryPoints = JSON.parse(await readFile(/* turbopackIgnore: true */ file, "utf8")) as EntryPoint[];
   // The sites for tests are exported often, so they have only a few pages.
   const only = process.env["LIGHTCONE_DOCS"]?.split(",");
-  const isShown = (slug: string) => only?.includes(slug) ?? true;
+  const shown = await course();
+  const needed = shown.builtIn || only ? null : neededDocs(shown);
+  const isLinked = (slug: string) => needed?.has(slug) ?? true;
+  const isShown = (slug: string) => only?.includes(slug) ?? isLinked(slug);
   const folder = process.env["LIGHTCONE_GUIDES"] ?? here("../../docs");
   return {
-    entryPoints: entryPoints.filter(({ slug }) => isShown(slug)),
-    guides: await readGuides(folder, entryPoints, isShown),
+    entryPoints: entryPoints.filter(({ slug }) => isShown(slug)).map((own) => withLinksTo(own, isLinked)),
+    guides: await readGuides(folder, entryPoints, isShown, isLinked),
   };
 }
+
+const withLinksTo = (own: EntryPoint, isLinked: (slug: string) => boolean): EntryPoint => ({
+  ...own,
+  items: own.items.map((item) => ({
+    ...item,
+    links: Object.fromEntries(
+      Object.entries(item.links).filter(([, place]) => isLinked(place.split("/#")[0]!)),
+    ),
+  })),
+});
 
 /** The Markdown files of a folder: the first guide, and then the others by their titles. */
 export async function readGuides(
   folder: string,
   entryPoints: readonly EntryPoint[],
   isShown: (slug: string) => boolean = () => true,
+  isLinked = isShown,
 ): Promise<Docs["guides"]> {
   const files = (await readdir(/* turbopackIgnore: true */ folder)).filter((name) => name.endsWith(".md"));
+  const linked = files.filter((name) => isLinked(name.slice(0, -".md".length)));
   const addressOf = (link: string) => {
     if (/^(?:[a-z][a-z\d+.-]*:|#|\/\/)/i.test(link)) return link;
     const [, path = "", anchor = ""] = /^([^#]*)(.*)$/.exec(link) ?? [];
     const file = posix.join("docs", path);
     const name = posix.relative("docs", file);
-    const page = files.includes(name) ? address(docsPath(name.slice(0, -".md".length))) : inRepository(file);
+    const page = linked.includes(name) ? address(docsPath(name.slice(0, -".md".length))) : inRepository(file);
     return page === null ? null : page + anchor;
   };
   const canImport = (name: string) => entryPoints.some(({ module }) => module === name.replace(/^@/, ""));
@@ -68,7 +85,7 @@ export async function readGuides(
         /* turbopackIgnore: true */ join(/* turbopackIgnore: true */ folder, name),
         "utf8",
       );
-      return { slug, ...parsed(slug, text + files.join(), () => readGuide(text, { addressOf, canImport })) };
+      return { slug, ...parsed(slug, text + linked.join(), () => readGuide(text, { addressOf, canImport })) };
     }),
   );
   const isFirst = ({ slug }: { slug: string }) => Number(slug === firstGuide);

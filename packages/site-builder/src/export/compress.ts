@@ -14,17 +14,20 @@ export const qualities = { good: 9, quick: 5 };
 /** A course has hundreds of these small pages. */
 const embedPage = /(?:^|[\\/])embed[\\/][^\\/]+[\\/][^\\/]+[\\/]index\.html$/;
 
+/** A copy that saves less than one packet is not worth another file. */
+const packetBytes = 1400;
+
 const encodings = [
+  {
+    ending: ".gz",
+    encode: (text: Buffer) => promisify(gzip)(text),
+    decode: (copy: Buffer) => promisify(gunzip)(copy),
+  },
   {
     ending: ".br",
     encode: (text: Buffer, quality: number) =>
       promisify(brotliCompress)(text, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } }),
     decode: (copy: Buffer) => promisify(brotliDecompress)(copy),
-  },
-  {
-    ending: ".gz",
-    encode: (text: Buffer) => promisify(gzip)(text),
-    decode: (copy: Buffer) => promisify(gunzip)(copy),
   },
 ];
 
@@ -36,7 +39,7 @@ const encodings = [
 export async function compressFolder(folder: string, similar: readonly string[] = []): Promise<void> {
   const files = await readdir(folder, { recursive: true });
   const known = new Set(files);
-  const waiting = files.filter((file) => isWorthCompressing(file) && !known.has(`${file}.br`));
+  const waiting = files.filter((file) => isWorthCompressing(file) && !known.has(`${file}.gz`));
   // Node compresses in four threads. More files at once would only need more memory.
   await inParallel(waiting, 4, (file) =>
     compressFile(
@@ -47,7 +50,7 @@ export async function compressFolder(folder: string, similar: readonly string[] 
   );
 }
 
-/** Writes the compressed copies of a file. It takes those of a `similar` file if they contain the same text. */
+/** Writes a gzip copy of a file, and a Brotli copy if that saves more. It takes the copies of a `similar` file if they contain the same text. */
 export async function compressFile(
   file: string,
   quality: number,
@@ -65,5 +68,11 @@ export async function compressFile(
     }
     return encode(text, quality);
   };
-  await Promise.all(encodings.map(async (each) => writeFile(file + each.ending, await compressed(each))));
+  let smallest = text.length;
+  for (const encoding of encodings) {
+    const copy = await compressed(encoding);
+    if (smallest - copy.length < packetBytes) return;
+    await writeFile(file + encoding.ending, copy);
+    smallest = copy.length;
+  }
 }

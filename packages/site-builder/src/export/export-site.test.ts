@@ -58,13 +58,14 @@ test("titles stay text on the front page", () => {
 
 test("only an unchanged file gets the intact compressed copies of an earlier build", async () => {
   await mkdir(join(folder, "out"));
-  const stored = gzipSync("text", { level: 0 });
+  const text = "text".repeat(1000);
+  const stored = gzipSync(text, { level: 1 });
   const earlier = { "same.js": stored, "changed.js": gzipSync("old"), "damaged.js": stored.subarray(0, 15) };
   for (const [name, copy] of Object.entries(earlier)) {
     await writeFile(join(folder, `${name}.gz`), copy);
-    await writeFile(join(folder, "out", name), "text");
+    await writeFile(join(folder, "out", name), text);
   }
   await compressFolder(join(folder, "out"), [folder]);
   expect(await read("same.js.gz")).toEqual(stored);
-  for (const name of Object.keys(earlier)) expect(String(gunzipSync(await read(`${name}.gz`)))).toBe("text");
+  for (const name of Object.keys(earlier)) expect(String(gunzipSync(await read(`${name}.gz`)))).toBe(text);
 });

@@ -6,12 +6,13 @@ import { frontPage, missingPage } from "../html/front-page.ts";
 import { compressFolder } from "./compress.ts";
 import { headerRules, type Rule } from "./headers.ts";
 import { openBuild, type BuildOptions } from "./open-build.ts";
+import { pruneCompiled } from "./prune.ts";
 import { replaceSite } from "./site-folder.ts";
 
 type Export = BuildOptions & {
   /** This folder is replaced, but only if the build succeeds. */
   readonly out: string;
-  /** Whether each text gets a Brotli and a gzip copy; true by default. */
+  /** Whether texts get Brotli and gzip copies; true by default. */
   readonly compress?: boolean;
 };
 
@@ -59,6 +60,7 @@ export const exportCourses = (
 async function writeCourse(course: BuildOptions, folder: string): Promise<Rule[]> {
   const build = await openBuild(course, folder);
   await build.writeAll().finally(build.close);
+  await pruneCompiled(folder);
   return build.rules();
 }
 

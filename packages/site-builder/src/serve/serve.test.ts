@@ -6,6 +6,11 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { compressFolder } from "../export/compress.ts";
 import { serve } from "./serve.ts";
 
+/** It repeats itself at a distance that Brotli sees, and gzip does not. */
+const long = Array.from({ length: 9000 }, (_, i) => i * i)
+  .join()
+  .repeat(2);
+
 let dir = "";
 
 beforeAll(async () => {
@@ -14,6 +19,8 @@ beforeAll(async () => {
   await writeFile(join(dir, "index.html"), "home");
   await writeFile(join(dir, "lessons/a b/index.html"), "lesson");
   await writeFile(join(dir, "404.html"), "no such page");
+  await writeFile(join(dir, "long.txt"), long);
+  await writeFile(join(dir, "plain.txt"), "a".repeat(2000));
   await compressFolder(dir);
   await writeFile(join(dir, "_headers"), "/*\n  X-Everywhere: yes\n/lessons/a%20b/\n  X-Lesson: yes\n");
 });
@@ -40,13 +47,15 @@ describe("serving an export", () => {
   test("sends compressed pages to clients that accept them", async () => {
     const server = await serve({ dir, port: 0 });
     onTestFinished(() => server.close());
-    const encodingFor = async (accepted: string) => {
-      const response = await fetch(server.url, { headers: { "Accept-Encoding": accepted } });
+    const encodingFor = async (accepted: string, file = "long.txt") => {
+      const response = await fetch(server.url + file, { headers: { "Accept-Encoding": accepted } });
       return [response.headers.get("content-encoding"), await response.text()];
     };
-    expect(await encodingFor("gzip")).toEqual(["gzip", "home"]);
-    expect(await encodingFor("gzip, br")).toEqual(["br", "home"]);
-    expect(await encodingFor("identity")).toEqual([null, "home"]);
+    expect(await encodingFor("gzip")).toEqual(["gzip", long]);
+    expect(await encodingFor("gzip, br")).toEqual(["br", long]);
+    expect(await encodingFor("identity")).toEqual([null, long]);
+    expect(await encodingFor("gzip, br", "plain.txt")).toEqual(["gzip", "a".repeat(2000)]);
+    expect(await encodingFor("gzip, br", "")).toEqual([null, "home"]);
   });
 
   test("a page has one address, with the slash at its end", async () => {
