@@ -9,6 +9,7 @@ import { mediaType } from "../src/media-type.ts";
 import { origin, previewImages } from "../src/origin.ts";
 import { themeScript } from "../src/theme-script.ts";
 import { themeStyle } from "../src/theme-style.ts";
+import { inLanguage } from "../src/language.ts";
 import "@lightcone/components/styles.css";
 import "../styles/theme.css";
 import "../styles/fonts.css";
@@ -66,7 +67,7 @@ export async function generateViewport(): Promise<Viewport> {
 }
 
 export default async function Layout({ children }: { children: ReactNode }) {
-  const { id, allowedHosts, theme } = await course();
+  const { id, allowedHosts, language, theme } = await course();
   for (const [role, { pathname }] of Object.entries(firstFonts)) {
     const own = theme.fonts.find((font) => font.role === role && font.face === "regular");
     const at = own ? assetAddress(own.file) : pathname;
@@ -75,7 +76,7 @@ export default async function Layout({ children }: { children: ReactNode }) {
   const style = themeStyle(theme);
   return (
     // The script in the head changes this element before React does.
-    <html lang="en" data-course={id} data-base={address("/")} suppressHydrationWarning>
+    <html {...inLanguage(language)} data-course={id} data-base={address("/")} suppressHydrationWarning>
       <head>
         <script dangerouslySetInnerHTML={{ __html: themeScript }} />
         {/* The site builder adds these to the policy of the page. */}
@@ -86,7 +87,9 @@ export default async function Layout({ children }: { children: ReactNode }) {
           <script dangerouslySetInnerHTML={{ __html: layoutScript }} />
         )}
       </head>
-      <body>{children}</body>
+      <body lang="en" dir="ltr">
+        {children}
+      </body>
     </html>
   );
 }

@@ -6,6 +6,7 @@ import { entriesFor, type ListEntry } from "../src/list-entries.ts";
 import { formerLessons } from "../src/moved.tsx";
 import { Paths, PathsNote } from "../src/paths.tsx";
 import { Begin, HereMark, ListedProgress, Returning, TotalProgress } from "../src/returning/returning.tsx";
+import { inLanguage } from "../src/language.ts";
 
 export default async function Home() {
   const read = await courseFor("/");
@@ -16,12 +17,14 @@ export default async function Home() {
     <Frame path="/" title={read.title}>
       <Returning className="home-page" lessons={entriesFor(read, lessons).map(({ listed }) => listed)}>
         <header className="home-head">
-          <h1 id={opening?.titleId}>{opening?.title ?? read.title}</h1>
-          <p>{opening?.summary || read.description}</p>
+          <h1 id={opening?.titleId} {...inLanguage((opening ?? read).language)}>
+            {opening?.title ?? read.title}
+          </h1>
+          <p {...inLanguage((opening ?? read).language)}>{opening?.summary || read.description}</p>
           {first && (
             <Begin home={address("/")}>
               <a className="begin" href={address(`/lessons/${first.slug}/`)}>
-                Start with “{first.title}”
+                Start with “<span {...inLanguage(first.language)}>{first.title}</span>”
               </a>
               {paths.length > 0 && (
                 <>
@@ -51,7 +54,7 @@ export default async function Home() {
               these paths. Each contains everything that it needs.
             </p>
             <div>
-              <Paths paths={paths} lessons={lessons} labs={read.labs} />
+              <Paths language={read.language} paths={paths} lessons={lessons} labs={read.labs} />
             </div>
             <PathsNote course={read} />
           </section>
@@ -60,7 +63,12 @@ export default async function Home() {
           <h2 id="contents-title">Contents</h2>
           <TotalProgress />
           {parts.map((part) => (
-            <Part key={part.title} {...part} entries={entriesFor(read, part.lessons)} />
+            <Part
+              key={part.title}
+              {...part}
+              language={read.language}
+              entries={entriesFor(read, part.lessons)}
+            />
           ))}
           {(read.assignments ?? []).length > 0 && (
             <p className="paths-note">
@@ -74,19 +82,26 @@ export default async function Home() {
   );
 }
 
-function Part({ title, summary, entries }: ReadPart & { readonly entries: readonly ListEntry[] }) {
+function Part({
+  title,
+  summary,
+  entries,
+  language,
+}: ReadPart & { readonly language: string | undefined; readonly entries: readonly ListEntry[] }) {
   return (
-    <section className="part">
+    <section className="part" {...inLanguage(language)}>
       <div>
         <h3>{title}</h3>
         <p>{summary}</p>
       </div>
       <ol>
         {entries.map(({ listed, ...entry }) => (
-          <li key={listed.slug}>
+          <li key={listed.slug} {...inLanguage(entry.language)}>
             <HereMark slug={listed.slug} />
             <a href={address(entry.path)}>{listed.title}</a>
-            <span className="minutes">{entry.time}</span>
+            <span className="minutes" lang="en" dir="ltr">
+              {entry.time}
+            </span>
             <ListedProgress lesson={listed} />
             <p>{entry.summary}</p>
           </li>

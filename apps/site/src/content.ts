@@ -13,6 +13,7 @@ import { cache } from "react";
 import { memory } from "./memory.ts";
 import { report } from "./report.ts";
 import { defaultLinks } from "./this-repository.ts";
+import { withLanguages } from "./course-languages.ts";
 
 /**
  * `tasks/dev.ts` rewrites this file after each change of the course or of the code in the sandbox. Next then sees a changed
@@ -80,7 +81,7 @@ async function read(): Promise<ReadCourse> {
     process.env.NODE_ENV === "development" || "LIGHTCONE_PREVIEW" in process.env,
   );
   if (!loaded.ok) throw new Error(report(loaded.problems));
-  const { course, texts, labs, references, theme, bundles, broken } = loaded.value;
+  const { course, texts, labs, references, theme, bundles, broken } = withLanguages(loaded.value);
   const textOf = ({ slug }: { readonly slug: string }) => texts.find((text) => text.slug === slug)!;
   return {
     ...defaultLinks(course),

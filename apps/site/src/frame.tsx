@@ -5,6 +5,7 @@ import { Logo } from "./logo.tsx";
 import { otherPages, otherPagesOf } from "./pages.ts";
 import { Search } from "./search/search.tsx";
 import { ThemeChoice } from "./theme-choice.tsx";
+import { inLanguage } from "./language.ts";
 
 /** The frame of every page: a link that skips the header, the header, and the footer. `path` is the address of the page. */
 export async function Frame({
@@ -33,7 +34,7 @@ export async function Frame({
       <header className="site-header">
         <a className="home" href={address("/")}>
           <Logo {...theme} />
-          <span>{name}</span>
+          <span {...inLanguage(read.language)}>{name}</span>
         </a>
         <Search base={address("/").slice(0, -1)} />
         <nav aria-label="Course">

@@ -39,7 +39,9 @@ export function LessonReferences({ mentions, data }: { mentions: readonly Mentio
     <>
       {heading && (
         <>
-          <h2 id={heading.id}>{heading.text}</h2>
+          <h2 id={heading.id} lang="en">
+            {heading.text}
+          </h2>
           <grammar.References works={inListOrder(named("Cite").map((id) => data.works.get(id)!))} />
         </>
       )}

@@ -1,4 +1,5 @@
 import * as grammar from "@lightcone/components";
+import { TextLanguage } from "@lightcone/components/language";
 import type { FormerLesson, LessonIR } from "@lightcone/lessons";
 import { compileLesson } from "@lightcone/lessons/compile";
 import { getMDXComponent } from "mdx-bundler/client/index.js";
@@ -13,6 +14,7 @@ import { listing } from "./listings.ts";
 import { ownElements } from "./own-components/own-elements.tsx";
 import { packageVersions } from "./package-versions.ts";
 import { textElements } from "./text-elements.tsx";
+import { inLanguage } from "./language.ts";
 
 /**
  * The text of a lesson, with the code and the recorded output of its cells. The MDX is compiled and evaluated here, on the server, so
@@ -64,47 +66,53 @@ export async function LessonText({
   const own = await ownElements(lesson);
   const Text = getMDXComponent(code);
   return (
-    <grammar.Notebook
-      key={sandbox} // a new sandbox needs a new notebook
-      lesson={{
-        slug: lesson.slug,
-        cells: lesson.cells,
-        inputs: lesson.inputs,
-        exercises,
-        questions: lesson.questions.map((question) => questionData(question, data, lesson)),
-        formerLessons: former,
-        packages,
-        course,
-      }}
-      urls={{ sandbox, entryPoints }}
-      tellsOfWork={!isOpening && hasWork(lesson)}
-    >
-      {own.style}
-      {!isOpening && <grammar.Slides />}
-      <div className={isOpening ? "opening" : "prose"} data-format={lesson.format}>
-        {!isOpening && lesson.objectives.length > 0 && (
-          <grammar.Objectives>
-            <ul>
-              {lesson.objectives.map((objective) => (
-                <li key={objective}>{objective}</li>
-              ))}
-            </ul>
-          </grammar.Objectives>
-        )}
-        <Text
-          components={
-            {
-              ...textElements(data),
-              ...own.elements,
-              Cell: BoundCell,
-              Choice: isOpening ? grammar.ChoiceButtons : grammar.Choice,
-              Exercise: BoundExercise,
-            } satisfies Record<TextElement | "Cell" | "a" | "img" | "table", unknown>
-          }
-        />
-        <LessonReferences mentions={lesson.mentions} data={data} />
-        <Attribution reuse={lesson.reuse} />
-      </div>
-    </grammar.Notebook>
+    <TextLanguage value={inLanguage(lesson.language)}>
+      <grammar.Notebook
+        key={sandbox} // a new sandbox needs a new notebook
+        lesson={{
+          slug: lesson.slug,
+          cells: lesson.cells,
+          inputs: lesson.inputs,
+          exercises,
+          questions: lesson.questions.map((question) => questionData(question, data, lesson)),
+          formerLessons: former,
+          packages,
+          course,
+        }}
+        urls={{ sandbox, entryPoints }}
+        tellsOfWork={!isOpening && hasWork(lesson)}
+      >
+        {own.style}
+        {!isOpening && <grammar.Slides />}
+        <div
+          className={isOpening ? "opening" : "prose"}
+          data-format={lesson.format}
+          {...inLanguage(lesson.language)}
+        >
+          {!isOpening && lesson.objectives.length > 0 && (
+            <grammar.Objectives>
+              <ul>
+                {lesson.objectives.map((objective) => (
+                  <li key={objective}>{objective}</li>
+                ))}
+              </ul>
+            </grammar.Objectives>
+          )}
+          <Text
+            components={
+              {
+                ...textElements(data),
+                ...own.elements,
+                Cell: BoundCell,
+                Choice: isOpening ? grammar.ChoiceButtons : grammar.Choice,
+                Exercise: BoundExercise,
+              } satisfies Record<TextElement | "Cell" | "a" | "img" | "table", unknown>
+            }
+          />
+          <LessonReferences mentions={lesson.mentions} data={data} />
+          <Attribution reuse={lesson.reuse} />
+        </div>
+      </grammar.Notebook>
+    </TextLanguage>
   );
 }

@@ -10,6 +10,7 @@ export type ListEntry = {
   readonly path: `/${string}`;
   readonly summary: string;
   readonly time: string;
+  readonly language?: string | undefined;
   /** The slugs of the lessons that it builds on. */
   readonly needs: readonly string[];
 };
@@ -25,7 +26,7 @@ function labsAfter({ parts, labs }: ReadCourse, slug: string): readonly Lab[] {
 /** These lessons, each followed by its labs. */
 export const entriesFor = (course: ReadCourse, lessons: readonly LessonIR[]): ListEntry[] =>
   lessons.flatMap((lesson) => {
-    const { slug, title, summary, needs, exercises, readingMinutes } = lesson;
+    const { slug, title, summary, needs, exercises, readingMinutes, language } = lesson;
     const listed = {
       slug,
       title,
@@ -33,15 +34,19 @@ export const entriesFor = (course: ReadCourse, lessons: readonly LessonIR[]): Li
       former: formerSlugs(course, lesson),
     };
     const labs = labsAfter(course, slug).map((lab) => labEntry(lab, course));
-    return [{ listed, path: lessonPath(slug), summary, time: `${readingMinutes} min`, needs }, ...labs];
+    return [
+      { listed, path: lessonPath(slug), summary, time: `${readingMinutes} min`, needs, language },
+      ...labs,
+    ];
   });
 
 const labEntry = (
-  { name, title, summary, hours, lessons, stages }: Lab,
+  { name, title, summary, hours, lessons, stages, language }: Lab,
   { parts }: ReadCourse,
 ): ListEntry => ({
   listed: { slug: labSlug(name), title: `Lab: ${title}`, exercises: stages.map(({ id }) => id), isLab: true },
   path: labPath(name),
+  language,
   summary,
   time: hours === null ? "" : `${hours} h`,
   needs: parts

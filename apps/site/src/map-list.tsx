@@ -3,10 +3,12 @@ import { useMemo, useState, type CSSProperties, type PointerEvent } from "react"
 import { pathTo, segmentsOf, type Segment, type Stop } from "./course-map.ts";
 import type { Listed } from "./returning/place.ts";
 import { ListedProgress } from "./returning/returning.tsx";
+import { inLanguage } from "./language.ts";
 
 export type MapStop = Stop &
   Listed & {
     readonly time: string;
+    readonly language?: string | undefined;
     readonly address: string;
     /** The title of the part that begins with this lesson; null for other lessons. */
     readonly part: string | null;
@@ -16,7 +18,13 @@ export type MapStop = Stop &
  * The lessons in order, with lines from each lesson to those that build on it. When the pointer or the focus is on a lesson, the lines
  * and lessons that lead to it are emphasized.
  */
-export function MapList({ stops }: { readonly stops: readonly MapStop[] }) {
+export function MapList({
+  stops,
+  language,
+}: {
+  readonly language: string | undefined;
+  readonly stops: readonly MapStop[];
+}) {
   const [current, setCurrent] = useState<string | null>(null);
   const rows = useMemo(() => segmentsOf(stops), [stops]);
   const path = useMemo(() => (current === null ? null : pathTo(current, stops)), [current, stops]);
@@ -38,10 +46,16 @@ export function MapList({ stops }: { readonly stops: readonly MapStop[] }) {
               <Piece key={`${segment.kind} ${segment.lane}`} segment={segment} path={path} />
             ))}
           </span>
-          {part && <p className="part">{part}</p>}
+          {part && (
+            <p className="part" lang={language}>
+              {part}
+            </p>
+          )}
           <p>
-            <a href={address}>{title}</a> <span className="minutes">{time}</span>{" "}
-            <ListedProgress lesson={stops[row]!} />
+            <a href={address} {...inLanguage(stops[row]!.language)}>
+              {title}
+            </a>{" "}
+            <span className="minutes">{time}</span> <ListedProgress lesson={stops[row]!} />
           </p>
           {needs.length > 0 && (
             <p className="map-needs">

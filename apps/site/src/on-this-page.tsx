@@ -27,11 +27,11 @@ export function OnThisPage({ headings, mark }: Props) {
   return (
     <>
       <details className="contents-fold">
-        <summary>On this page</summary>
+        <summary lang="en">On this page</summary>
         <nav aria-label="On this page">{list}</nav>
       </details>
       <nav className="contents-rail" aria-label="On this page">
-        <p>On this page</p>
+        <p lang="en">On this page</p>
         {list}
       </nav>
     </>

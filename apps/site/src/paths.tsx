@@ -4,35 +4,41 @@ import type { ReadCourse } from "./content.ts";
 import { LabLinks } from "./labs/lab-links.tsx";
 import { counted, duration, readingTime, roughly, studyTime, studyTimeRule } from "./study-time.ts";
 import { otherPagesOf } from "./pages.ts";
+import { inLanguage } from "./language.ts";
 
 export type PathsProps = {
   readonly paths: readonly Omit<ReadCourse["paths"][number], "minutes">[];
   /** All lessons of the course, in order. */
   readonly lessons: readonly LessonIR[];
   readonly labs: ReadCourse["labs"];
+  readonly language?: string | undefined;
 };
 
 /** Paths through the course with their purpose and the time that they take. Each unfolds to its lessons. */
-export function Paths({ paths, lessons, labs }: PathsProps) {
+export function Paths({ paths, lessons, labs, language }: PathsProps) {
   return paths.map(({ title, summary, lessons: chosen, labs: names = [] }) => {
     const steps = lessons.filter(({ slug }) => chosen.includes(slug));
     const exercises = steps.flatMap((step) => step.exercises).length;
     return (
       <details key={title} className="path">
         <summary>
-          <b>{title}</b>{" "}
+          <b {...inLanguage(language)}>{title}</b>{" "}
           <span className="minutes">
             {counted(steps.length, "lesson")}, {duration(readingTime(steps))} to read
             {exercises > 0 &&
               `, ${roughly(studyTime(steps, exercises))} with ${counted(exercises, "exercise")}`}
             {names.length > 0 && `, plus ${counted(names.length, "lab")}`}
           </span>{" "}
-          <span className="about">{summary}</span>
+          <span className="about" {...inLanguage(language)}>
+            {summary}
+          </span>
         </summary>
         <ol>
-          {steps.map(({ slug, title: name }) => (
+          {steps.map(({ slug, title: name, language }) => (
             <li key={slug}>
-              <a href={address(`/lessons/${slug}/`)}>{name}</a>
+              <a href={address(`/lessons/${slug}/`)} {...inLanguage(language)}>
+                {name}
+              </a>
             </li>
           ))}
         </ol>

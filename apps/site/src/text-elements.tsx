@@ -12,6 +12,7 @@ const mermaidScript = new URL("mermaid/dist/mermaid.min.js", import.meta.url).pa
 export const textElements = (data: ReferenceData) => ({
   ...grammar,
   ...boundTo(data),
+  code: (props: ComponentProps<"code">) => <code translate="no" {...props} />,
   table: grammar.Table,
   a: ({ href, ...rest }: ComponentProps<"a">) => <a href={served(href)} {...rest} />,
   img: ({ src, alt = "", ...rest }: ComponentProps<"img">) => (

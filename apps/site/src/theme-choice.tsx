@@ -18,8 +18,10 @@ export function ThemeChoice() {
   const [choice, setChoice] = useState<Choice>("system");
 
   useEffect(() => {
-    const known = document.documentElement.dataset.themeChoice;
-    setChoice(choices.find((name) => name === known) ?? "system");
+    // If a browser translates the page before React starts, React renders it anew and removes the attributes of the root.
+    const known = storedChoice();
+    setChoice(known);
+    apply(known, matchMedia("(prefers-color-scheme: dark)").matches);
   }, []);
 
   useEffect(() => {
@@ -55,6 +57,14 @@ export function ThemeChoice() {
       ))}
     </fieldset>
   );
+}
+
+function storedChoice(): Choice {
+  try {
+    return choices.find((name) => name === localStorage.getItem("theme")) ?? "system";
+  } catch {
+    return "system";
+  }
 }
 
 function apply(choice: Choice, systemIsDark: boolean) {

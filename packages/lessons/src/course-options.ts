@@ -19,9 +19,11 @@ function isLanguageTag(tag: string): boolean {
   }
 }
 
+export const languageTag = z.string({ error: language }).refine(isLanguageTag, { error: language });
+
 export const courseOptions = z.object({
   /** The language of the course's own texts; English by default. */
-  language: z.string({ error: language }).refine(isLanguageTag, { error: language }).optional(),
+  language: languageTag.optional(),
   /** The editorial rules that `check` enforces. All are off by default. */
   rules: z
     .strictObject(

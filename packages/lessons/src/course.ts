@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseOptions } from "./course-options.ts";
+import { courseOptions, languageTag } from "./course-options.ts";
 import { assignmentsSchema } from "./assignments/schema.ts";
 import { from, isIncluded, labEntries, labFolders, withPath } from "./included/entries.ts";
 import type { Course, LessonProblem } from "./ir.ts";
@@ -28,6 +28,7 @@ const lesson = z
         formerSlugs,
       ).optional(),
       from: from.optional(),
+      language: languageTag.optional(),
     },
     { error: 'Write `{ "slug": ..., "path": ... }`.' },
   )

@@ -15,6 +15,8 @@ export type Definition = {
   readonly definition: string;
   /** The id of the work that the definition follows; null for common knowledge. */
   readonly source: string | null;
+  /** English if it is missing. */
+  readonly language?: string | undefined;
 };
 
 const text = (hint: string) => z.string({ error: hint }).min(1, { error: hint });

@@ -105,6 +105,8 @@ export type LessonIR = Linked & {
   readonly notebook?: boolean | undefined;
   /** Missing unless the course takes the lesson from Lightcone. */
   readonly reuse?: Reuse;
+  /** English if it is missing. */
+  readonly language?: string | undefined;
   /** `draft: true`: only `lightcone dev` shows the lesson. */
   readonly draft?: boolean | undefined;
   /** Marks a note. Other lessons are MDX. */
@@ -158,6 +160,8 @@ type CourseText = {
   readonly path: string;
   /** Marks a lesson that comes with Lightcone, or a copy of one. */
   readonly from?: "lightcone" | undefined;
+  /** By default, a lesson from Lightcone is English, and any other has the language of the course. */
+  readonly language?: string | undefined;
   /** Earlier slugs, also of a lesson that was split. Old addresses, saved work and receipts contain them. */
   readonly formerSlugs?: readonly string[] | undefined;
 };

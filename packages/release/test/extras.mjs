@@ -15,7 +15,7 @@ const secret = "Only the instructor reads this";
 /** @param {Terminal} terminal */
 export async function proveExtras(terminal) {
   addExtras(terminal);
-  for (const command of ["record", "check", "build --base /course"])
+  for (const command of ["copy end-to-end", "record", "check", "build --base /course"])
     await terminal.run(`npx --no lightcone ${command}`);
   const folder = terminal.path("out");
   await withHost({ folder, under: "/course", missing: "/course/404.html" }, async (origin) => {
@@ -24,6 +24,8 @@ export async function proveExtras(terminal) {
     await visit(withComponent, useComponent);
     await visit(`${origin}/course/lessons/own-modules/`, useModule);
   });
+  for (const page of ["lessons/two-generals", "lessons/end-to-end", "labs/store", "licenses"])
+    assert.match(readFileSync(join(folder, page, "index.html"), "utf8"), /© The Lightcone authors/);
   await readOffline(folder);
   assert.match(readFileSync(join(folder, "licenses.txt"), "utf8"), /The license of tiny-sum/);
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
@@ -68,6 +70,8 @@ function addExtras({ path }) {
     const course = JSON.parse(text);
     for (const slug of ["own-components", "own-modules"])
       course.parts[0].lessons.push({ slug, path: `lessons/${slug}/lesson.mdx` });
+    course.parts[0].lessons.push({ from: "lightcone", slug: "two-generals" });
+    course.labs = [...(course.labs ?? []), { from: "lightcone", slug: "store" }];
     return JSON.stringify(course);
   });
   edit("lessons/first-lesson/lesson.mdx", (text) => text.replace("<Exercise ", "<Exercise graded "));

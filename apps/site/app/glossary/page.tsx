@@ -4,6 +4,7 @@ import { address } from "../../src/address.ts";
 import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
 import { otherPages, termPath } from "../../src/pages.ts";
+import { inLanguage } from "../../src/language.ts";
 
 export const metadata = otherPages["/glossary/"];
 
@@ -17,8 +18,8 @@ export default async function Glossary() {
         <h1>Glossary</h1>
         <p>Each term has a page of its own, with its source and the lessons that use it.</p>
         <dl>
-          {[...data.definitions.values()].map(({ id, term, definition }) => (
-            <div key={id} id={definitionAnchor(id)}>
+          {[...data.definitions.values()].map(({ id, term, definition, language }) => (
+            <div key={id} {...inLanguage(language)} id={definitionAnchor(id)}>
               <dt>
                 <a href={address(termPath(id))}>{term}</a>
               </dt>{" "}

@@ -28,15 +28,17 @@ export default async function CourseMap() {
         </p>
         <section aria-labelledby="paths">
           <h2 id="paths">Paths through the course</h2>
-          <Paths paths={[...read.paths, wholeCourse]} lessons={lessons} labs={read.labs} />
+          <Paths paths={read.paths} lessons={lessons} labs={read.labs} language={read.language} />
+          <Paths paths={[wholeCourse]} lessons={lessons} labs={read.labs} />
           <PathsNote course={read} />
         </section>
         <h2 id="all">How the lessons build on each other</h2>
         <TotalProgress />
         <MapList
+          language={read.language}
           stops={read.parts.flatMap((part) =>
-            entriesFor(read, part.lessons).map(({ listed, needs, time, path }, place) => ({
-              ...{ ...listed, needs, time, address: address(path) },
+            entriesFor(read, part.lessons).map(({ listed, needs, time, path, language }, place) => ({
+              ...{ ...listed, needs, time, language, address: address(path) },
               part: place === 0 ? part.title : null,
             })),
           )}

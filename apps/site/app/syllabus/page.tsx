@@ -8,11 +8,12 @@ import { LabLinks } from "../../src/labs/lab-links.tsx";
 import { LessonLinks } from "../../src/lesson-links.tsx";
 import { assignmentPath, lessonPath, otherPages } from "../../src/pages.ts";
 import { duration, readingTime, roughly, studyTime, studyTimeRule } from "../../src/study-time.ts";
+import { inLanguage } from "../../src/language.ts";
 
 export const metadata = otherPages["/syllabus/"];
 
 export default async function Syllabus() {
-  const { assignments, syllabus, textbooks, parts, labs, data } = await course();
+  const { assignments, syllabus, textbooks, parts, labs, data, builtIn, language } = await course();
   if (syllabus === undefined) notFound();
   const lessons = new Map(parts.flatMap((part) => part.lessons).map((lesson) => [lesson.slug, lesson]));
   const taught = new Set(syllabus.weeks.flatMap((week) => week.lessons));
@@ -21,10 +22,15 @@ export default async function Syllabus() {
     <Frame path="/syllabus/" title="Syllabus">
       <div className="plain teaching">
         <h1>Syllabus</h1>
-        <p>{syllabus.summary}</p>
+        <p {...inLanguage(language)}>{syllabus.summary}</p>
         <p>
-          Students hand in their answers as a receipt, and{" "}
-          <a href={address("/docs/classes/")}>one command grades a class</a>.
+          Students hand in their answers as a receipt
+          {builtIn && (
+            <>
+              , and <a href={address("/docs/classes/")}>one command grades a class</a>
+            </>
+          )}
+          .
           {textbooks !== undefined && (
             <>
               {" "}
@@ -38,6 +44,7 @@ export default async function Syllabus() {
             key={index}
             number={index + 1}
             week={week}
+            language={language}
             assignment={assignments?.find(({ id }) => id === week.assignment)}
             lessons={lessons}
             labs={labs}
@@ -58,6 +65,7 @@ export default async function Syllabus() {
 type WeekProps = {
   readonly number: number;
   readonly week: Week;
+  readonly language: string | undefined;
   readonly assignment: Assignment | undefined;
   /** All lessons by their slugs. The loader has checked the names in the week. */
   readonly lessons: ReadonlyMap<string, LessonIR>;
@@ -65,7 +73,7 @@ type WeekProps = {
   readonly works: ReadonlyMap<string, Work>;
 };
 
-function OneWeek({ number, week, assignment, lessons, labs, works }: WeekProps) {
+function OneWeek({ number, week, language, assignment, lessons, labs, works }: WeekProps) {
   const paper = week.paper === undefined ? undefined : works.get(week.paper);
   const tasks = assignment ? tasksOf(assignment, [...lessons.values()], labs) : [];
   // A week names only the furthest stage of each lab.
@@ -84,13 +92,14 @@ function OneWeek({ number, week, assignment, lessons, labs, works }: WeekProps) 
   const read = week.lessons.map((slug) => lessons.get(slug)!);
   const homework = [...exercises].map((name) => {
     const [slug = "", id] = name.split("/");
-    const { title } = lessons.get(slug)!.exercises.find((exercise) => exercise.id === id)!;
-    return { title, href: `${address(lessonPath(slug))}#exercise-${id}` };
+    const lesson = lessons.get(slug)!;
+    const { title } = lesson.exercises.find((exercise) => exercise.id === id)!;
+    return { lesson, title, href: `${address(lessonPath(slug))}#exercise-${id}` };
   });
   return (
     <section>
       <h2 id={`week-${number}`}>
-        Week {number}: {week.title}
+        Week {number}: <span {...inLanguage(language)}>{week.title}</span>
       </h2>
       <p className="source">
         {duration(readingTime(read))} to read, {roughly(studyTime(read, homework.length))}{" "}
@@ -117,9 +126,11 @@ function OneWeek({ number, week, assignment, lessons, labs, works }: WeekProps) 
             <dt>Homework</dt>
             <dd>
               <ul>
-                {homework.map(({ title, href }) => (
+                {homework.map(({ lesson, title, href }) => (
                   <li key={href}>
-                    <a href={href}>{title}</a>
+                    <a href={href} {...inLanguage(lesson.language)}>
+                      {title}
+                    </a>
                   </li>
                 ))}
                 <LabLinks names={[...goals]} labs={labs} />
@@ -131,7 +142,10 @@ function OneWeek({ number, week, assignment, lessons, labs, works }: WeekProps) 
           <div>
             <dt>Hand in</dt>
             <dd>
-              <a href={address(assignmentPath(assignment.id))}>{assignment.title}</a>, {worthOf(assignment)}
+              <a href={address(assignmentPath(assignment.id))} {...inLanguage(language)}>
+                {assignment.title}
+              </a>
+              , {worthOf(assignment)}
             </dd>
           </div>
         )}
@@ -140,11 +154,13 @@ function OneWeek({ number, week, assignment, lessons, labs, works }: WeekProps) 
             <dt>
               Problem {number}.{place + 1}
             </dt>
-            <dd>
+            <dd {...inLanguage(language)}>
               {question}
               {notes !== undefined && (
                 <details>
-                  <summary>Answer notes</summary>
+                  <summary lang="en" dir="ltr">
+                    Answer notes
+                  </summary>
                   {notes}
                 </details>
               )}
@@ -154,7 +170,7 @@ function OneWeek({ number, week, assignment, lessons, labs, works }: WeekProps) 
         {week.discussion !== undefined && (
           <div>
             <dt>Discuss in class</dt>
-            <dd>{week.discussion}</dd>
+            <dd {...inLanguage(language)}>{week.discussion}</dd>
           </div>
         )}
       </dl>

@@ -3,11 +3,12 @@ import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
 import { LessonLinks } from "../../src/lesson-links.tsx";
 import { otherPages } from "../../src/pages.ts";
+import { inLanguage } from "../../src/language.ts";
 
 export const metadata = otherPages["/textbooks/"];
 
 export default async function Textbooks() {
-  const { textbooks, parts } = await course();
+  const { textbooks, parts, language } = await course();
   if (textbooks === undefined) notFound();
   const lessons = new Map(parts.flatMap((part) => part.lessons).map((lesson) => [lesson.slug, lesson]));
   return (
@@ -22,19 +23,25 @@ export default async function Textbooks() {
           <ul>
             {textbooks.map(({ title }, index) => (
               <li key={index}>
-                <a href={`#book-${index + 1}`}>{title}</a>
+                <a href={`#book-${index + 1}`} {...inLanguage(language)}>
+                  {title}
+                </a>
               </li>
             ))}
           </ul>
         </nav>
         {textbooks.map(({ title, summary, chapters }, index) => (
           <section key={index}>
-            <h2 id={`book-${index + 1}`}>{title}</h2>
-            <p className="source">{summary}</p>
+            <h2 id={`book-${index + 1}`} {...inLanguage(language)}>
+              {title}
+            </h2>
+            <p className="source" {...inLanguage(language)}>
+              {summary}
+            </p>
             <dl className="chapters">
               {chapters.map((chapter, place) => (
                 <div key={place}>
-                  <dt>{chapter.title}</dt>
+                  <dt {...inLanguage(language)}>{chapter.title}</dt>
                   <dd>
                     {chapter.lessons.length === 0 ? (
                       <span className="coverage">Not covered</span>

@@ -1,4 +1,5 @@
 import { Choice, Editors, Exercise, Notebook, SeedStepper, Slider, Toggle } from "@lightcone/components";
+import { TextLanguage } from "@lightcone/components/language";
 import { EmbeddedCell, embedsOf, OpenInCourse, type EmbeddedLesson } from "@lightcone/components/embed";
 import { publishedSolution, type LessonIR, type LessonInput } from "@lightcone/lessons";
 import { compileLesson } from "@lightcone/lessons/compile";
@@ -17,6 +18,7 @@ import { lessonPath } from "../pages.ts";
 import { textElements } from "../text-elements.tsx";
 import type { Embed } from "./pages.ts";
 import { taskOf } from "./task.ts";
+import { inLanguage } from "../language.ts";
 
 /** A cell or an exercise with its inputs and its footer. The cells that it depends on are in the page, but not shown. */
 export async function Embedded({ embed, course }: { readonly embed: Embed; readonly course: ReadCourse }) {
@@ -40,27 +42,29 @@ export async function Embedded({ embed, course }: { readonly embed: Embed; reado
   );
   const ofExercise = exercises.length > 0 && { exercises, packages: await packageVersions() };
   return (
-    <Notebook
-      key={sandbox} // a new sandbox needs a new notebook
-      lesson={{ slug: lesson.slug, course: course.title, cells, inputs, ...ofExercise }}
-      urls={{ sandbox, entryPoints }}
-      tellsOfWork={false}
-      keepsWork={false}
-    >
-      {exercise === undefined ? (
-        <LessonCell lesson={lesson} id={id}>
-          {controls.length === 0 ? undefined : controls.map(controlOf)}
-        </LessonCell>
-      ) : (
-        <LessonExercise lesson={lesson} exercise={exercise} controls={controls} data={course.data} />
-      )}
-      <OpenInCourse
-        id={id}
-        lesson={address(lessonPath(lesson.slug))}
-        source={`${lesson.title} · ${course.title}`}
-      />
-      <Attribution reuse={lesson.reuse} />
-    </Notebook>
+    <TextLanguage value={inLanguage(lesson.language)}>
+      <Notebook
+        key={sandbox} // a new sandbox needs a new notebook
+        lesson={{ slug: lesson.slug, course: course.title, cells, inputs, ...ofExercise }}
+        urls={{ sandbox, entryPoints }}
+        tellsOfWork={false}
+        keepsWork={false}
+      >
+        {exercise === undefined ? (
+          <LessonCell lesson={lesson} id={id}>
+            {controls.length === 0 ? undefined : controls.map(controlOf)}
+          </LessonCell>
+        ) : (
+          <LessonExercise lesson={lesson} exercise={exercise} controls={controls} data={course.data} />
+        )}
+        <OpenInCourse
+          id={id}
+          lesson={address(lessonPath(lesson.slug))}
+          source={`${lesson.title} · ${course.title}`}
+        />
+        <Attribution reuse={lesson.reuse} />
+      </Notebook>
+    </TextLanguage>
   );
 }
 

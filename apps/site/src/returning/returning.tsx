@@ -51,7 +51,13 @@ export function Begin({ home, children }: { readonly home: string; readonly chil
 
 /** Marks the lesson in a list with which the reader continues. It takes no space. */
 export function HereMark({ slug }: { readonly slug: string }) {
-  return use(PlaceContext)?.slug === slug && <span className="here">Continue here</span>;
+  return (
+    use(PlaceContext)?.slug === slug && (
+      <span className="here" lang="en">
+        Continue here
+      </span>
+    )
+  );
 }
 
 /** The reader's progress in a lesson of a list. The page reads the saved work once for all lessons. */

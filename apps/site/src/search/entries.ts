@@ -12,10 +12,10 @@ export function entriesOf(
   course: Pick<ReadCourse, "parts" | "labs" | "data" | "assignments" | "syllabus" | "textbooks">,
 ): Entry[] {
   const { parts, data } = course;
-  const terms = [...data.definitions.values()].map(({ id, term, definition, source }): Entry => {
+  const terms = [...data.definitions.values()].map(({ id, term, definition, source, language }): Entry => {
     const work = source === null ? undefined : data.works.get(source);
     const texts = work ? [definition, `${work.authors.join(", ")}: ${work.title}`] : [definition];
-    return { kind: "term", url: address(termPath(id)), title: term, within: "Glossary", texts };
+    return { kind: "term", url: address(termPath(id)), title: term, within: "Glossary", texts, language };
   });
   const claims = [...data.claims.values()].map(({ id, sentence, source }): Entry => {
     const url = address(`/claims/#claim-${id}`);
@@ -29,10 +29,15 @@ export function entriesOf(
   const assignments = (course.assignments ?? []).map(({ id, title, summary = "" }): Entry => {
     return { kind: "page", url: address(assignmentPath(id)), title, within: "Assignments", texts: [summary] };
   });
-  const lessons = parts.flatMap(({ title, lessons: own }) =>
-    own.flatMap((lesson) => entriesIn(lesson, title, data)),
+  const labs = course.labs.flatMap((lab) =>
+    entriesInLab(lab).map((entry) => ({ ...entry, language: lab.language })),
   );
-  return [...terms, ...lessons, ...course.labs.flatMap(entriesInLab), ...claims, ...pages, ...assignments];
+  const lessons = parts.flatMap(({ title, lessons: own }) =>
+    own.flatMap((lesson) =>
+      entriesIn(lesson, title, data).map((entry) => ({ ...entry, language: lesson.language })),
+    ),
+  );
+  return [...terms, ...lessons, ...labs, ...claims, ...pages, ...assignments];
 }
 
 function entriesIn(lesson: LessonIR, part: string, data: ReadCourse["data"]): Entry[] {

@@ -10,6 +10,8 @@ export type Entry = {
   readonly texts: readonly string[];
   /** More words that find the entry, although the page does not show them. */
   readonly keywords?: string;
+  /** English if it is missing. */
+  readonly language?: string | undefined;
 };
 
 /** The same character as in `passagesOf`. */

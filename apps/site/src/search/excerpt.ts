@@ -19,7 +19,9 @@ export function excerptOf({ entry, match }: Found): Piece[] {
       ? 0
       : (ends.find((word) => word.from >= first - before)?.from ?? 0);
   const to =
-    text.length - from <= length ? text.length : ends.findLast((word) => word.to <= from + length)!.to;
+    text.length - from <= length
+      ? text.length
+      : (ends.findLast((word) => word.to <= from + length)?.to ?? from + length);
   const pieces: Piece[] = [];
   const add = (start: number, end: number, isMatch: boolean) => {
     const part = text.slice(start, end).replaceAll(gap, "");
@@ -29,7 +31,7 @@ export function excerptOf({ entry, match }: Found): Piece[] {
   if (from > 0) pieces.push({ text: "… ", isMatch: false });
   for (const word of words.filter((each) => each.from >= from && each.to <= to)) {
     add(last, word.from, false);
-    add(word.from, word.to, true);
+    add(Math.max(last, word.from), word.to, true); // pairs of letters overlap
     last = word.to;
   }
   add(last, to, false);

@@ -4,6 +4,7 @@ import { createDocsSearch, withDocs } from "./docs-search.ts";
 import type { Entry } from "./entry.ts";
 import { addressOf, excerptOf } from "./excerpt.ts";
 import { createSearch, type Found, type Search } from "./search-entries.ts";
+import { inLanguage } from "../language.ts";
 
 export type SearchDialogProps = {
   /** The folder of the host in which the site is served. */
@@ -76,6 +77,7 @@ export function SearchDialog({ base, onClose }: SearchDialogProps) {
             choose(0);
           }}
           onKeyDown={onKeyDown}
+          dir="auto"
         />
         <button type="button" onClick={close}>
           Close
@@ -120,6 +122,7 @@ function Result({ id, found, isChosen, onPoint, onOpen }: ResultProps) {
     <a
       id={id}
       role="option"
+      {...inLanguage(found.entry.language)}
       aria-selected={isChosen}
       aria-label={`${title}, ${within}`}
       tabIndex={-1}
@@ -128,7 +131,9 @@ function Result({ id, found, isChosen, onPoint, onOpen }: ResultProps) {
       onClick={onOpen}
     >
       <span className="search-title">{title}</span> <span className="search-within">{within}</span>
-      <span className="search-excerpt">{kind === "code" ? <code>{pieces}</code> : pieces}</span>
+      <span className="search-excerpt">
+        {kind === "code" ? <code translate="no">{pieces}</code> : pieces}
+      </span>
     </a>
   );
 }

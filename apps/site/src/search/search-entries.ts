@@ -25,6 +25,9 @@ const order = { term: 0, lesson: 0, claim: 1, page: 1, code: 2 };
 
 const stemsOf = (text: string) => wordsOf(text).map((word) => stemmer(word.text));
 
+/** A word of a question finds at most this many longer words. */
+const mostForms = 30;
+
 export function createSearch(entries: readonly Entry[]): Search {
   const known = new Set<string>();
   const index = new MiniSearch({
@@ -45,11 +48,19 @@ export function createSearch(entries: readonly Entry[]): Search {
     })),
   );
 
+  // The stemmer knows only English. In other languages, a word also finds its compounds and its forms with prefixes or endings.
+  const isEnglish = entries.every(({ language = "en" }) => /^en\b/i.test(language));
+  function formsOf(stem: string): string[] {
+    if (isEnglish || stem.length < 3) return [stem];
+    const longer = [...known].filter((word) => word !== stem && word.includes(stem));
+    return [...longer.sort((a, b) => a.length - b.length).slice(0, mostForms), stem];
+  }
+
   const options = (question: string): SearchOptions => {
     const isOpen = /[\p{L}\p{N}]$/u.test(question); // the reader may still be typing the last word
     return {
       tokenize: (text) => topicOf(text).map((word) => stemmer(word)),
-      processTerm: (stem) => stem,
+      processTerm: formsOf,
       prefix: (stem, place, stems) => isOpen && place === stems.length - 1 && stem.length > 1,
       fuzzy: (stem) => (known.has(stem) || stem.length < 4 ? false : stem.length < 7 ? 1 : 2),
       boost: { title: 4, within: 0.5, keywords: 0.5 },

@@ -38,7 +38,7 @@ export function CellOutput({ id, recorded }: CellOutputProps) {
     <Hints cell={id} chain={run.chain} result={run.result} />
   );
   return (
-    <div className="lc-output" ref={box} data-waiting={isRunning} data-old={old !== null}>
+    <div className="lc-output" translate="no" ref={box} data-waiting={isRunning} data-old={old !== null}>
       {old !== null && <p className="lc-old-output">{old}</p>}
       <PredictFirst id={id}>
         {isRunning && run.work !== null && <SweepUnderWay texts={run.work.texts} />}

@@ -12,6 +12,7 @@ import { CellOutput } from "./cell-output.tsx";
 import { CellTools, useCellTools } from "./cell-tools.tsx";
 import { Code } from "./code.tsx";
 import { Announcement } from "./status.tsx";
+import { useTextLanguage } from "../language.tsx";
 
 export type CellProps = {
   readonly id: string;
@@ -41,6 +42,7 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
   const { actions, name, focus } = tools;
   const prefetch = () => prefetchDrawing(cell.source);
 
+  const language = useTextLanguage();
   const program = (
     <>
       <Code id={id} name={name} highlighted={highlighted} onLeave={() => focus(".lc-run")} />
@@ -69,6 +71,8 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
       <section
         ref={section}
         className="lc-cell"
+        lang="en"
+        dir="ltr"
         id={cellAnchor(id)}
         aria-label={`Cell: ${name}`}
         aria-busy={cell.run.phase === "running"}
@@ -77,7 +81,11 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
         onPointerEnter={prefetch}
         onFocus={prefetch}
       >
-        {title !== null && <p className="lc-title">{title}</p>}
+        {title !== null && (
+          <p className="lc-title" {...language}>
+            {title}
+          </p>
+        )}
         {(isFolded ?? written?.isFolded) ? (
           <>
             {workbench.Dialog === null && output}

@@ -20,7 +20,7 @@ export const CodeLines = memo(function CodeLines({ source, marks, mayScroll = fa
   const scrolls = mayScroll && lines.length > mostLines;
   return (
     <div className="lc-listing lc-numbered">
-      <pre tabIndex={scrolls ? 0 : -1} data-scrolls={scrolls}>
+      <pre translate="no" tabIndex={scrolls ? 0 : -1} data-scrolls={scrolls}>
         <code>
           {lines.map((line, place) => {
             const own = marks.filter((mark) => mark.line === place + 1);

@@ -36,7 +36,7 @@ export function Code({ id, name, highlighted, onLeave }: CodeProps) {
   const slot = useLoaded(cell.editing && (isEditorReady || !isCovered), () => import("./editor-slot.tsx"));
   const marks = useMemo(() => marksOf(state.cells, id), [state.cells, id]);
   return (
-    <div className="lc-code" ref={root}>
+    <div className="lc-code" translate="no" ref={root}>
       {!isEditorReady && (
         <Listing source={source} highlighted={isEdited(cell) ? null : highlighted} marks={marks} />
       )}

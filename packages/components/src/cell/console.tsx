@@ -113,6 +113,7 @@ export function Printed({ label, text, startsAtEnd = false, children }: PrintedP
   }, [startsAtEnd, text]);
   return (
     <pre
+      translate="no"
       ref={box}
       className={isLong ? "lc-printed lc-printed-long" : "lc-printed"}
       tabIndex={isLong ? 0 : undefined}

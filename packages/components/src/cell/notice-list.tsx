@@ -70,11 +70,15 @@ function Notice({ text, children }: { readonly text: string; readonly children?:
   return (
     <div className="lc-notice">
       <p>
-        {text
-          .split("`")
-          .map((part, place) =>
-            place % 2 === 1 ? <code key={place}>{part}</code> : <WithLinks key={place} text={part} />,
-          )}
+        {text.split("`").map((part, place) =>
+          place % 2 === 1 ? (
+            <code translate="no" key={place}>
+              {part}
+            </code>
+          ) : (
+            <WithLinks key={place} text={part} />
+          ),
+        )}
       </p>
       {children !== undefined && <p className="lc-choices">{children}</p>}
     </div>

@@ -3,11 +3,15 @@ import { useNotebook } from "../notebook/context.ts";
 
 /** A message with its code between backticks set as code, and with links to the cells that it names. */
 export const WithLinks = ({ text }: { readonly text: string }) =>
-  text
-    .split(/`([^`\n]+)`/)
-    .map((part, place) =>
-      place % 2 === 1 ? <code key={place}>{part}</code> : <CellLinks key={place} text={part} />,
-    );
+  text.split(/`([^`\n]+)`/).map((part, place) =>
+    place % 2 === 1 ? (
+      <code translate="no" key={place}>
+        {part}
+      </code>
+    ) : (
+      <CellLinks key={place} text={part} />
+    ),
+  );
 
 /** Text in which quoted cell ids link to their cells: the page shows titles, not ids. */
 function CellLinks({ text }: { readonly text: string }) {

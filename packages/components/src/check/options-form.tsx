@@ -42,7 +42,7 @@ export function OptionsForm({ form, wrong, onChange, onSubmit }: OptionsFormProp
             return (
               <div key={name}>
                 <label htmlFor={control.id}>
-                  {field.label} <code>{field.flag}</code>
+                  {field.label} <code translate="no">{field.flag}</code>
                 </label>
                 {"choices" in field ? (
                   <select {...control}>

@@ -32,6 +32,7 @@ export function Inspector({ execution, event, orientation }: InspectorProps) {
     // A click in the card must not take the focus: the card would disappear.
     <div
       className={`lc-inspector lc-inspector-${orientation}`}
+      translate="no"
       ref={card}
       onMouseDown={(press) => press.preventDefault()}
     >

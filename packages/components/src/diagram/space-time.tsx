@@ -49,6 +49,7 @@ export const SpaceTime = memo(function SpaceTime({ execution, caption }: SpaceTi
     <figure
       ref={figure}
       className="lc-space-time"
+      translate="no"
       aria-labelledby={caption === undefined ? undefined : captionId}
       onFocus={({ target }) => !isLive && setFocused(eventAt(target))}
       onBlur={() => !isLive && setFocused(null)}

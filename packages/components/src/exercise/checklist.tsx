@@ -39,7 +39,7 @@ export function Checklist({ judgment: { findings }, result, cell }: ChecklistPro
   const isInPane = useContext(StatePaneContext) !== null;
   const others = isInPane && firstFailure ? findings.filter(({ passes, skipped }) => passes || skipped) : [];
   const listOf = (listed: readonly Finding[]) => (
-    <ul className="lc-findings">
+    <ul className="lc-findings" translate="no">
       {listed.map((finding, place) => {
         const isRepeat =
           finding.thrown !== undefined && findings.find(({ says }) => says === finding.says) !== finding;

@@ -12,6 +12,7 @@ import { words as loadingWords } from "../words.ts";
 import { useWorkbenchDialog } from "../workbench/opener.tsx";
 import { Html } from "./html.tsx";
 import { words } from "./words.ts";
+import { useTextLanguage } from "../language.tsx";
 
 export type ExerciseProps = {
   readonly id: string;
@@ -41,7 +42,12 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
   const isChangedSince = own !== null && own !== answer;
   const isChecking = test.run.phase === "running";
   const all = exercise.hintsHtml.length;
-  const task = <div className="lc-task">{children}</div>;
+  const language = useTextLanguage();
+  const task = (
+    <div className="lc-task" {...language}>
+      {children}
+    </div>
+  );
   const help = (
     <>
       <div className="lc-exercise-bar">
@@ -134,10 +140,10 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
   );
   return (
     <>
-      <section className="lc-exercise" id={exerciseAnchor(id)} aria-labelledby={titleId}>
+      <section className="lc-exercise" lang="en" dir="ltr" id={exerciseAnchor(id)} aria-labelledby={titleId}>
         <header className="lc-exercise-head">
           <p id={titleId}>
-            <span className="lc-kind">{words.exercise}</span> {exercise.title}
+            <span className="lc-kind">{words.exercise}</span> <span {...language}>{exercise.title}</span>
           </p>
           {/* Always in the page, so that nothing moves when the reader solves the exercise. */}
           <p className="lc-solved" data-solved={done !== undefined}>

@@ -27,7 +27,7 @@ export function Quiz({ id }: { readonly id: string }) {
   const common = { question, isOpen: isOpen && isAlive, onChange: setDraft };
 
   return (
-    <section className="lc-quiz" id={questionAnchor(id)} aria-labelledby={askId}>
+    <section className="lc-quiz" lang="en" dir="ltr" id={questionAnchor(id)} aria-labelledby={askId}>
       <p className="lc-kind">{isPrediction ? words.predict : words.quiz}</p>
       <div id={askId}>
         <Html html={question.askHtml} />

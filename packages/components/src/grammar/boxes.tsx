@@ -6,7 +6,9 @@ type WithChildren = { readonly children: ReactNode };
 export function Objectives({ children }: WithChildren) {
   return (
     <section className="lc-box lc-objectives">
-      <p className="lc-box-title">After this lesson you can</p>
+      <p className="lc-box-title" lang="en">
+        After this lesson you can
+      </p>
       {children}
     </section>
   );
@@ -16,7 +18,9 @@ export function Objectives({ children }: WithChildren) {
 export function Takeaways({ children }: WithChildren) {
   return (
     <section className="lc-box lc-takeaways">
-      <p className="lc-box-title">Key points</p>
+      <p className="lc-box-title" lang="en">
+        Key points
+      </p>
       {children}
     </section>
   );
@@ -26,7 +30,9 @@ export function Takeaways({ children }: WithChildren) {
 export function Misconception({ wrong, children }: WithChildren & { readonly wrong: string }) {
   return (
     <section className="lc-box lc-misconception">
-      <p className="lc-box-title">Common misconception</p>
+      <p className="lc-box-title" lang="en">
+        Common misconception
+      </p>
       <p className="lc-wrong">
         <q>{wrong}</q>
       </p>
@@ -39,10 +45,12 @@ export function Misconception({ wrong, children }: WithChildren & { readonly wro
 export function Question({ ask, children }: WithChildren & { readonly ask: string }) {
   return (
     <section className="lc-box lc-question">
-      <p className="lc-box-title">Think first</p>
+      <p className="lc-box-title" lang="en">
+        Think first
+      </p>
       <p>{ask}</p>
       <details>
-        <summary>Answer</summary>
+        <summary lang="en">Answer</summary>
         <div>{children}</div>
       </details>
     </section>
@@ -56,7 +64,9 @@ export function Question({ ask, children }: WithChildren & { readonly ask: strin
 export function Experiment({ ask, children }: WithChildren & { readonly ask: string }) {
   return (
     <section className="lc-experiment">
-      <p className="lc-box-title">Experiment</p>
+      <p className="lc-box-title" lang="en">
+        Experiment
+      </p>
       <p className="lc-ask">{ask}</p>
       {children}
     </section>
@@ -67,22 +77,28 @@ export function Experiment({ ask, children }: WithChildren & { readonly ask: str
 export function Finding({ children }: WithChildren) {
   return (
     <details className="lc-finding">
-      <summary>Result</summary>
+      <summary lang="en">Result</summary>
       <div>{children}</div>
     </details>
   );
 }
 
-export type Needed = { readonly title: string; readonly address: string };
+export type Needed = {
+  readonly title: string;
+  readonly address: string;
+  readonly language?: string | undefined;
+};
 
 export function Needs({ lessons }: { readonly lessons: readonly Needed[] }) {
   return (
-    <p className="lc-needs">
+    <p className="lc-needs" lang="en" dir="ltr">
       Builds on{" "}
-      {lessons.map(({ title, address }, place) => (
+      {lessons.map(({ title, address, language }, place) => (
         <span key={address}>
           {place === 0 ? "" : place === lessons.length - 1 ? " and " : ", "}
-          <a href={address}>{title}</a>
+          <a href={address} lang={language} dir="auto">
+            {title}
+          </a>
         </span>
       ))}
       .

@@ -25,5 +25,5 @@ export function Cards() {
     };
   }, []);
   // Hidden from screen readers: they already read the link and its description.
-  return <div ref={card} className="lc-card" popover="manual" aria-hidden="true" />;
+  return <div ref={card} className="lc-card" dir="auto" popover="manual" aria-hidden="true" />;
 }

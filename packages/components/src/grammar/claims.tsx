@@ -26,7 +26,7 @@ export function Claim({ claim, claims, children }: ClaimProps) {
   return (
     <span className="lc-claim">
       {children}{" "}
-      <a className="lc-claim-mark" href={`${claims}#${anchor}`} data-card={anchor}>
+      <a className="lc-claim-mark" lang="en" href={`${claims}#${anchor}`} data-card={anchor}>
         {claim.doesNotReproduce ? "does not reproduce" : "checked"}: {howChecked(claim)}
       </a>
     </span>

@@ -15,7 +15,7 @@ export type CiteProps = {
 export function Cite({ work: { id, by, when }, at, inText = false }: CiteProps) {
   const place = at === undefined ? "" : `, ${at}`;
   return (
-    <a className="lc-cite" href={`#${referenceAnchor(id)}`} data-card={referenceAnchor(id)}>
+    <a className="lc-cite" dir="auto" href={`#${referenceAnchor(id)}`} data-card={referenceAnchor(id)}>
       {inText ? `${by} (${when}${place})` : `(${by} ${when}${place})`}
     </a>
   );
@@ -24,7 +24,7 @@ export function Cite({ work: { id, by, when }, at, inText = false }: CiteProps) 
 /** The works that a lesson cites, in the given order. */
 export function References({ works }: { readonly works: readonly Work[] }) {
   return (
-    <ul className="lc-references">
+    <ul className="lc-references" dir="auto">
       {works.map((work) => (
         <li key={work.id} id={referenceAnchor(work.id)}>
           <WorkEntry work={work} />

@@ -26,8 +26,8 @@ export function Term({ definition: { id, term }, glossary, children }: TermProps
 export function Definitions({ definitions }: { readonly definitions: readonly Definition[] }) {
   return (
     <section className="lc-definitions" aria-label="Terms in this lesson" hidden>
-      {definitions.map(({ id, term, definition }) => (
-        <p key={id} id={definitionAnchor(id)}>
+      {definitions.map(({ id, term, definition, language }) => (
+        <p key={id} lang={language} dir="auto" id={definitionAnchor(id)}>
           <strong>{term}</strong>: {definition}
         </p>
       ))}

@@ -4,6 +4,7 @@ import { type ReactNode, useId } from "react";
 import { useNotebook } from "../notebook/context.ts";
 import { useIsHydrated } from "../hydration.ts";
 import { valueText, valueOf } from "../notebook/inputs.ts";
+import { useTextLanguage } from "../language.tsx";
 
 export type InputLineProps = {
   /** The id of the control. */
@@ -18,9 +19,12 @@ export type InputLineProps = {
 /** An input with its label, value and reset button. On paper and without scripts, the value replaces the control. */
 export function InputLine({ id, input, value, onReset, children }: InputLineProps) {
   const isAlive = useIsHydrated();
+  const language = useTextLanguage();
   return (
     <div className={`lc-input lc-input-${input.kind}`}>
-      <label htmlFor={id}>{input.label}</label>
+      <label htmlFor={id} {...language}>
+        {input.label}
+      </label>
       <span className="lc-input-control">{children}</span>
       {/* Screen readers already announce the control's own value. */}
       <output htmlFor={id} aria-live="off">

@@ -15,7 +15,7 @@ export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
       {isExplained && <SavedWork {...downloads} />}
       {state.storageTrouble !== null && (
         // Stays at the edge of the window: nothing matters more to the reader.
-        <div className="lc-trouble">
+        <div className="lc-trouble" lang="en" dir="ltr">
           <p role="alert">{state.storageTrouble}</p>
           <button type="button" className="lc-button" onClick={downloads.exportWork}>
             {words.exportAll}
@@ -33,7 +33,7 @@ function SavedWork({ trouble, downloadLesson, exportWork }: ReturnType<typeof us
   const [file, setFile] = useState<File | null>(null);
   const form = useLoaded(file !== null, () => import("../saved-work/import-form.tsx"));
   return (
-    <section className="lc-your-work" aria-label={words.yourWork}>
+    <section className="lc-your-work" lang="en" dir="ltr" aria-label={words.yourWork}>
       <p>
         <b>{words.yourWork}.</b> {words.yourWorkLead}
       </p>

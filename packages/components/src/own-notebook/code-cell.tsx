@@ -144,7 +144,7 @@ function Fingerprint({ id }: { readonly id: string }) {
       </div>
       {fingerprint !== null && (
         <p>
-          Fingerprint <code>{fingerprint}</code>
+          Fingerprint <code translate="no">{fingerprint}</code>
         </p>
       )}
     </div>

@@ -110,7 +110,7 @@ function InputInPlace({ input }: Pick<InputBlock, "input">) {
     <>
       {shown !== undefined && cell === undefined && <InputControl input={shown} />}
       <p className="lc-input-note">
-        Cells read “{input.label}” as <code>{input.name}</code>.{" "}
+        Cells read “{input.label}” as <code translate="no">{input.name}</code>.{" "}
         {cell !== undefined && (
           <>
             Its control is in <a href={`#${cellAnchor(cell.id)}`}>{cell.title ?? cell.id}</a>.

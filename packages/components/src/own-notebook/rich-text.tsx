@@ -51,7 +51,7 @@ const components = new Map<string, ElementType>(
 function elementOf(node: TextNode, key: number): ReactNode {
   if (typeof node === "string") return node;
   const { tag, props, children } = node;
-  const more = tag === "a" ? linkTo(String(props["href"] ?? "")) : {};
+  const more = tag === "a" ? linkTo(String(props["href"] ?? "")) : tag === "code" ? { translate: "no" } : {};
   const content = children.length === 0 ? undefined : children.map(elementOf);
   return createElement(components.get(tag) ?? tag, { ...props, ...more, key }, content);
 }

@@ -18,7 +18,7 @@ export function SlideBar({
   );
   const item = (command: Command, label: string) => ({ label, onChoose: () => onCommand(command) });
   return (
-    <nav className="lc-slide-bar" aria-label="Slides">
+    <nav className="lc-slide-bar" lang="en" dir="ltr" aria-label="Slides">
       {isLost && <span role="alert">This lesson has no slide with that address.</span>}
       {index === 0 && !isLost && <span>Use the arrow keys or a clicker. Escape returns to the lesson.</span>}
       {hasCell(slide) && button("edit", isEditing ? "Back to the slide" : "Code")}

@@ -4,7 +4,7 @@ import { panelWords } from "./panel-words.ts";
 /** Shows a difference line by line. Signs, colors and HTML elements mark added and removed lines. */
 export function DiffView({ lines, label }: { readonly lines: readonly DiffLine[]; readonly label: string }) {
   return (
-    <pre className="lc-diff" tabIndex={0} role="group" aria-label={label}>
+    <pre translate="no" className="lc-diff" tabIndex={0} role="group" aria-label={label}>
       {lines.map(({ sign, text }, place) => {
         const line = `${sign} ${text}\n`;
         if (sign === " ") return <span key={place}>{line}</span>;

@@ -84,7 +84,7 @@ function Conflict({ number, part, names, side, onSide }: ConflictProps) {
             {names[each]}
           </label>
           {each !== "both" && (
-            <pre tabIndex={0} role="group" aria-label={names[each]}>
+            <pre translate="no" tabIndex={0} role="group" aria-label={names[each]}>
               {part[each].length === 0 ? panelWords.noLines : part[each].join("\n")}
             </pre>
           )}

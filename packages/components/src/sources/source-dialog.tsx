@@ -42,6 +42,8 @@ export function SourceDialog({ opened, onClose }: SourceDialogProps) {
   const text = path === null ? undefined : files[path];
   return (
     <dialog
+      lang="en"
+      dir="ltr"
       ref={dialog}
       className="lc-source"
       aria-labelledby={title}
@@ -98,7 +100,14 @@ function Listing({ text, line, label }: ListingProps) {
   }, []);
   const count = text.trimEnd().split("\n").length;
   return (
-    <pre ref={listing} className="lc-source-text" tabIndex={0} role="region" aria-label={label}>
+    <pre
+      translate="no"
+      ref={listing}
+      className="lc-source-text"
+      tabIndex={0}
+      role="region"
+      aria-label={label}
+    >
       {line !== null && (
         <span
           className="lc-line-mark lc-line-shown lc-source-line"

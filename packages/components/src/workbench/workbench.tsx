@@ -125,7 +125,7 @@ export function Workbench({
         </div>
         <Divider name="result" label="Height of the result" orientation="horizontal" usual={60} />
         <div {...pane("state")}>
-          <div className="lc-space-time" ref={setElement} />
+          <div className="lc-space-time" translate="no" ref={setElement} />
           <p className="lc-remark lc-state-hint">
             Select an event in a picture to see its handler, its messages and the state of every node.
           </p>

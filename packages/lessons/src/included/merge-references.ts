@@ -51,6 +51,7 @@ export function mergeReferences(both: BothReferences, texts: readonly string[]):
     );
   const definitions = taken("Term", builtIn.definitions).map((entry) => ({
     ...entry,
+    language: "en",
     source: entry.source && freeId(both, "Cite", entry.source),
   }));
   for (const { source } of definitions) if (source !== null) wanted.Cite.add(source);

@@ -26,6 +26,8 @@ export type Lab = Linked & {
   readonly stages: readonly LabStage[];
   /** Missing unless the course takes the lab from Lightcone. */
   readonly reuse?: Reuse;
+  /** English if it is missing. */
+  readonly language?: string | undefined;
   readonly warnings?: readonly LessonProblem[];
 };
 

@@ -9,8 +9,9 @@ import { inlineScripts, pagePolicy, withPolicy } from "./policy.ts";
 export function frontPage({ title, description, courses }: CourseList, home: string, basePath: string) {
   const entries = courses.map(({ name, course }) => {
     const count = course.parts.flatMap(({ lessons }) => lessons).length;
-    return `<h2><a href="${basePath}/${name}/">${escaped(course.title)}</a></h2>
-<p>${escaped(course.description)}</p><p class="source">${count} ${count === 1 ? "lesson" : "lessons"}</p>`;
+    const language = `lang="${course.language ?? "en"}" dir="auto"`;
+    return `<h2 ${language}><a href="${basePath}/${name}/">${escaped(course.title)}</a></h2>
+<p ${language}>${escaped(course.description)}</p><p class="source">${count} ${count === 1 ? "lesson" : "lessons"}</p>`;
   });
   const page = `<!doctype html><html lang="en"><head><meta charset="utf-8"/>
 <meta name="viewport" content="width=device-width, initial-scale=1"/>

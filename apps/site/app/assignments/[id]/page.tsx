@@ -8,6 +8,7 @@ import { course } from "../../../src/content.ts";
 import { Frame } from "../../../src/frame.tsx";
 import { generated } from "../../../src/generated.ts";
 import { assignmentPath } from "../../../src/pages.ts";
+import { inLanguage } from "../../../src/language.ts";
 
 type Props = { params: Promise<{ id: string }> };
 
@@ -27,6 +28,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 export default async function Assignment(props: Props) {
   const assignment = await assignmentOf(props);
   const { id, title, summary } = assignment;
+  const { language } = await course();
   const [sandbox, entryPoints] = await Promise.all([
     generated("sandbox/index.html"),
     generated("doors.json"),
@@ -34,8 +36,8 @@ export default async function Assignment(props: Props) {
   return (
     <Frame path={assignmentPath(id)} title={title}>
       <div className="plain">
-        <h1>{title}</h1>
-        {summary !== undefined && <p>{summary}</p>}
+        <h1 {...inLanguage(language)}>{title}</h1>
+        {summary !== undefined && <p {...inLanguage(language)}>{summary}</p>}
         <AssignmentPage
           assignment={await assignmentData(assignment, await course())}
           urls={{ sandbox, entryPoints }}

@@ -1,6 +1,7 @@
 import { ImageResponse } from "next/og";
 import { course } from "../../../src/content.ts";
 import { cardLogo } from "../../../src/card-logo.tsx";
+import { cardText } from "../../../src/card-text.ts";
 
 export const dynamic = "force-dynamic";
 
@@ -16,6 +17,8 @@ export async function GET(_request: Request, { params }: Props): Promise<Respons
   const lesson = lessons.find((each) => each.slug === slug);
   if (!lesson && slug !== home) return new Response("No such card", { status: 404 });
   const { paper, ink, inkSoft, accent } = theme.colors.light;
+  const heading = cardText(lesson?.title ?? opening?.title ?? title);
+  const summary = cardText(lesson?.summary ?? description);
   return new ImageResponse(
     <div
       style={{
@@ -24,6 +27,7 @@ export async function GET(_request: Request, { params }: Props): Promise<Respons
         display: "flex",
         flexDirection: "column",
         justifyContent: "space-between",
+        ...(!heading && !summary && { justifyContent: "center", alignItems: "center" }),
         padding: 72,
         background: paper,
         color: ink,
@@ -31,11 +35,11 @@ export async function GET(_request: Request, { params }: Props): Promise<Respons
     >
       <div style={{ display: "flex", alignItems: "center", gap: 20, fontSize: 36, color: accent }}>
         {await cardLogo(theme)}
-        {title}
+        {cardText(title)}
       </div>
       <div style={{ display: "flex", flexDirection: "column", gap: 24 }}>
-        <div style={{ fontSize: 76, lineHeight: 1.1 }}>{lesson?.title ?? opening?.title ?? title}</div>
-        <div style={{ fontSize: 34, lineHeight: 1.35, color: inkSoft }}>{lesson?.summary ?? description}</div>
+        <div style={{ fontSize: 76, lineHeight: 1.1 }}>{heading}</div>
+        <div style={{ fontSize: 34, lineHeight: 1.35, color: inkSoft }}>{summary}</div>
       </div>
     </div>,
     { width: 1200, height: 630 },

@@ -6,6 +6,7 @@ import { course, type ReadCourse } from "../../../src/content.ts";
 import { Frame } from "../../../src/frame.tsx";
 import { lessonPath, termPath } from "../../../src/pages.ts";
 import { type TermUse, usesOf } from "../../../src/passages.ts";
+import { inLanguage } from "../../../src/language.ts";
 
 type Props = { params: Promise<{ term: string }> };
 
@@ -18,7 +19,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
 export default async function TermPage({ params }: Props) {
   const read = await course();
-  const { id, term, definition, source } = find(read, (await params).term);
+  const { id, term, definition, source, language } = find(read, (await params).term);
   const work = source === null ? undefined : read.data.works.get(source);
   const [first, ...others] = usesOf(id, read);
   return (
@@ -27,8 +28,8 @@ export default async function TermPage({ params }: Props) {
         <p className="part">
           <a href={address("/glossary/")}>Glossary</a>
         </p>
-        <h1>{term}</h1>
-        <p>{definition}</p>
+        <h1 {...inLanguage(language)}>{term}</h1>
+        <p {...inLanguage(language)}>{definition}</p>
         {work && (
           <p className="source">
             Source: <WorkEntry work={work} />
@@ -59,7 +60,9 @@ function Place({ use: { lesson, section } }: { use: TermUse }) {
   const path = address(lessonPath(lesson.slug));
   return (
     <>
-      <a href={section ? `${path}#${section.id}` : path}>{lesson.title}</a>
+      <a href={section ? `${path}#${section.id}` : path} {...inLanguage(lesson.language)}>
+        {lesson.title}
+      </a>
       {section && <span className="source">, “{section.text}”</span>}
     </>
   );

@@ -1,4 +1,5 @@
 import { LabPage } from "@lightcone/components/lab";
+import { TextLanguage } from "@lightcone/components/language";
 import "katex/dist/katex.min.css";
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
@@ -7,6 +8,7 @@ import { Frame } from "../../../src/frame.tsx";
 import { generated } from "../../../src/generated.ts";
 import { labData } from "../../../src/labs/lab-data.ts";
 import { labPath } from "../../../src/pages.ts";
+import { inLanguage } from "../../../src/language.ts";
 import "../../../styles/lab.css";
 
 type Props = { params: Promise<{ name: string }> };
@@ -30,7 +32,9 @@ export default async function Lab(props: Props) {
   return (
     <Frame path={labPath(lab.name)} title={lab.title}>
       <div className="lab-page">
-        <LabPage lab={await labData(lab, await course())} urls={{ sandbox, entryPoints }} />
+        <TextLanguage value={inLanguage(lab.language)}>
+          <LabPage lab={await labData(lab, await course())} urls={{ sandbox, entryPoints }} />
+        </TextLanguage>
       </div>
     </Frame>
   );

@@ -11,6 +11,7 @@ import { formerLessons, formerSlugs, movedLesson, MovedParts } from "../../../sr
 import { LessonText } from "../../../src/lesson-text.tsx";
 import { LessonContents } from "../../../src/lesson-contents.tsx";
 import { previewImages } from "../../../src/origin.ts";
+import { inLanguage } from "../../../src/language.ts";
 
 type Props = { params: Promise<{ slug: string }> };
 
@@ -37,12 +38,14 @@ export default async function LessonPage({ params }: Props) {
   return (
     <Frame path={`/lessons/${slug}/`} title={title}>
       <MovedParts course={all} slug={slug} />
-      <article className="lesson">
+      <article className="lesson" {...inLanguage(lesson.language)}>
         <header className="lesson-head">
-          <p className="part">{part}</p>
+          <p className="part" lang={all.language}>
+            {part}
+          </p>
           <h1 id={lesson.titleId}>{title}</h1>
           {summary !== "" && <p className="summary">{summary}</p>}
-          <p className="facts">
+          <p className="facts" lang="en" dir="ltr">
             {lesson.draft && <strong>Draft, not in the build · </strong>}
             {readingMinutes} min read
             {cells.length > 0 && ` · ${cells.length} live ${cells.length === 1 ? "cell" : "cells"}`}
@@ -61,6 +64,7 @@ export default async function LessonPage({ params }: Props) {
             <Needs
               lessons={needs.map((needed) => ({
                 title: find(all, needed).lesson.title,
+                language: find(all, needed).lesson.language,
                 address: address(`/lessons/${needed}/`),
               }))}
             />
@@ -108,17 +112,17 @@ function Neighbors({ course, slug }: { course: ReadCourse; slug: string }) {
   const { previous, next } = neighbors(course, slug);
   if (!previous && !next) return null;
   return (
-    <nav className="neighbors" aria-label="Previous and next lesson">
+    <nav className="neighbors" lang="en" aria-label="Previous and next lesson">
       {previous && (
         <a rel="prev" href={address(`/lessons/${previous.slug}/`)}>
           <span>Previous</span>
-          <strong>{previous.title}</strong>
+          <strong {...inLanguage(previous.language)}>{previous.title}</strong>
         </a>
       )}
       {next && (
         <a rel="next" href={address(`/lessons/${next.slug}/`)}>
           <span>Next</span>
-          <strong>{next.title}</strong>
+          <strong {...inLanguage(next.language)}>{next.title}</strong>
         </a>
       )}
       {next && <script type="speculationrules" dangerouslySetInnerHTML={{ __html: prepareNext }} />}

@@ -73,7 +73,7 @@ function CodeToCopy({ code }: { readonly code: string }) {
   };
   return (
     <>
-      <pre ref={block} tabIndex={0} role="group" aria-label="Your faults as code">
+      <pre translate="no" ref={block} tabIndex={0} role="group" aria-label="Your faults as code">
         {code}
       </pre>
       <p aria-live="polite">{outcome}</p>

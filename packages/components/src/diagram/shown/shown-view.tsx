@@ -24,7 +24,11 @@ export const ShownView = memo(function ShownView({ kind, data, caption }: ShownV
   const isLive = live !== null && live !== "failed";
   const run = kind === "exploration" ? counterexampleIn(data) : null;
   return (
-    <figure className="lc-shown" aria-labelledby={caption === undefined ? undefined : captionId}>
+    <figure
+      className="lc-shown"
+      translate="no"
+      aria-labelledby={caption === undefined ? undefined : captionId}
+    >
       {caption !== undefined && <figcaption id={captionId}>{caption}</figcaption>}
       {isLive ? <live.View kind={kind} data={data} isLive /> : <StillView kind={kind} data={data} />}
       {live === "failed" && !wasServed && <p>{words.drawingNotLoaded}</p>}
@@ -48,7 +52,7 @@ export function SweepUnderWay({ texts }: { readonly texts: readonly string[] }) 
   const live = useLive(views, false);
   if (live === null || live === "failed") return null; // the final result reports the failure
   return (
-    <div className="lc-shown" aria-live="off">
+    <div className="lc-shown" translate="no" aria-live="off">
       <live.PartsOfSweep texts={texts} />
     </div>
   );
