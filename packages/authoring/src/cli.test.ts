@@ -82,7 +82,7 @@ describe("check", () => {
       "✗ broken-front-matter  2 problems",
       "",
       "content/lessons/broken-front-matter/lesson.mdx:3:1  unknown key `sumary`",
-      "  Did you mean `summary`? Possible names are title, summary, objectives, needs and formerAnchors.",
+      "  Did you mean `summary`? Possible names are title, summary, objectives, needs, formerAnchors and draft.",
       "",
       "content/lessons/broken-front-matter/lesson.mdx:4:1  `objectives` cannot be empty",
       "  Write `objectives:` and under it one line `  - ...` for each thing that the reader will be able to do.",

@@ -1,4 +1,4 @@
-import { cp, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { looseBlocks, writeNotebook } from "@lightcone/lessons/notebook";
@@ -12,6 +12,9 @@ test("a saved notebook passes the check, and the rules of style apply when its a
   onTestFinished(() => rm(root, { recursive: true }));
   await cp(original, root, { recursive: true });
   await writeFile(join(root, "package.json"), '{ "type": "module" }');
+  const table = join(root, "content/course.json");
+  const rules = { numberSources: true, objectives: true, takeaways: true };
+  await writeFile(table, JSON.stringify({ ...JSON.parse(await readFile(table, "utf8")), rules }));
   const slug = "broken-throws"; // the notebook takes the place of a lesson without recordings
   const save = (text: string) => writeFile(join(root, "content/lessons", slug, "lesson.mdx"), text);
   const run = (command: string) => courseIn(root, [command, "--lesson", slug], { original });
@@ -32,4 +35,10 @@ test("a saved notebook passes the check, and the rules of style apply when its a
   const { status, printed } = await run("check");
   expect(status).toBe(1);
   expect(printed.join("\n")).toMatch(/the lesson has no takeaways[^]*the number 37 has no source/);
+
+  await save("---\ntitle: Office hours\nsummary: Where to ask.\n---\n\nRoom 214.\n");
+  await run("record");
+  expect((await run("check")).printed.join("\n")).toContain("the lesson has no objectives");
+  await cp(join(original, "content/course.json"), table);
+  expect(await run("check")).toMatchObject({ status: 0 });
 });

@@ -103,10 +103,10 @@ test("a reader keeps what it has read, and a new one sees later changes", async 
   expect(await openCourse(folder).lesson(entry)).toMatchObject({ value: { body: "New.\n" } });
 });
 
-test("a picture must be in the folder of its lesson", async () => {
+test("a picture must exist", async () => {
   const files = { "course.json": table(["a"]), "lessons/a/lesson.mdx": lesson("![A ring](my%20ring.png)") };
   expect(await problemsOf(files)).toEqual([
-    "my-course/lessons/a/lesson.mdx:7:1 there is no picture `my ring.png` in the folder of the lesson",
+    "my-course/lessons/a/lesson.mdx:7:1 there is no picture `my ring.png`",
   ]);
   expect(await problemsOf({ ...files, "lessons/a/my ring.png": "" })).toEqual([]);
 });

@@ -130,10 +130,12 @@ export function openCourse(
     const { slug, path } = entry;
     const file = folder.nameOf(path);
     const base = path.replace(/[^/]+$/, "");
-    const [lesson, exercises] = await Promise.all([
-      readText(folder, path),
-      readTexts(folder, `${base}exercises`),
-    ]);
+    const lesson = await readText(folder, path);
+    // A folder `exercises` beside notes holds more notes.
+    const isPlain = !path.endsWith(".mdx") && lesson.ok && !lesson.value?.includes("<Exercise");
+    const exercises = isPlain
+      ? { ok: true as const, value: {} }
+      : await readTexts(folder, `${base}exercises`);
     if (!lesson.ok || !exercises.ok)
       return { ok: false, problems: [lesson, exercises].flatMap((part) => (part.ok ? [] : part.problems)) };
     const text = lesson.value;

@@ -43,7 +43,7 @@ describe("front matter", () => {
     expect(
       problemsOf(["---", "title: Clocks", "summary: Why.", "objective: x", "objectives: [x]", "---"]),
     ).toEqual([
-      "lesson.mdx:4:1 unknown key `objective` — Did you mean `objectives`? Possible names are title, summary, objectives, needs and formerAnchors.",
+      "lesson.mdx:4:1 unknown key `objective` — Did you mean `objectives`? Possible names are title, summary, objectives, needs, formerAnchors and draft.",
     ]);
   });
 

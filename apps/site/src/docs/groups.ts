@@ -29,6 +29,7 @@ export const guideGroups = [
     slugs: [
       "your-own-course",
       "writing-lessons",
+      "markdown-notes",
       "judging",
       "writing-labs",
       "claims",

@@ -33,6 +33,11 @@ export async function newExercise(
   if (id === "") return refuse(needsLetters(title));
   const file = join(folder, lesson.path);
   if (!existsSync(file)) return refuse(`There is no file ${reader.nameOf(lesson.path)}.`);
+  const read = await reader.lesson(lesson);
+  if (read.ok && read.value.format === "markdown")
+    return refuse(
+      "A Markdown note cannot have exercises. Make it an .mdx file, or use `lightcone new lesson`.",
+    );
   const text = await readFile(file, "utf8");
   const home = join(dirname(file), "exercises", id);
   if (existsSync(home) || new RegExp(`\\bid="?${id}(?![\\w-])`).test(text))

@@ -1,6 +1,6 @@
 /** A course may take any lessons in any order, so an unmet prerequisite is only a warning, and the page does not list it. */
 import { textsOf, type CourseLesson } from "../course.ts";
-import type { LessonIR, LessonProblem } from "../ir.ts";
+import type { LessonIR } from "../ir.ts";
 import type { Lab } from "../labs/types.ts";
 import { placeOf, remember } from "../places.ts";
 import { asWarning } from "../problem.ts";
@@ -41,7 +41,7 @@ export function reusedLesson(
 
 export function reusedLab(lab: Lab, path: string, selection: Selection, file: string): Lab {
   const reuse = reuseOf(path);
-  const warnings: LessonProblem[] = [];
+  const warnings = [...(lab.warnings ?? [])];
   const lessons = lab.lessons.flatMap((needed) => {
     const slug = targetOf(selection, reuse, "lessons", needed);
     if (slug !== null) return [slug];

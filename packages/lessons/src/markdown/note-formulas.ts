@@ -55,6 +55,9 @@ function forKatex(formula: string, labels: readonly string[]): string {
   return formula
     .replace(/\\(?:re)?newcommand\s*(\{\\[a-z]+\}|\\[a-z]+)/gi, "\\providecommand$1{}\\renewcommand$1")
     .replace(/\\DeclareMathOperator(\*?)\{(\\[a-z]+)\}(\{[^{}]*\})/gi, "\\def$2{\\operatorname$1$3}")
+    .replace(/\\begin\{eqnarray\*?\}[^]*/, (rest) =>
+      rest.replace(/&([^&\n]{1,12})&/g, "&$1 ").replaceAll("{eqnarray", "{align"),
+    )
     .replace(/\\mbox\b/g, "\\text")
     .replace(/\{(align|equation|gather)\}/g, labels.length > 0 ? "{$1*}" : "$&")
     .replace(label, (_, name: string) => `\\tag{${numberOf(name)}}`)

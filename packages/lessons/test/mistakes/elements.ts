@@ -236,21 +236,18 @@ export const elements: readonly Mistake[] = [
       "lessons/clocks/ring.png": new Uint8Array([137, 80, 78, 71]),
     },
     message:
-      "7:1 there is no picture `ring.png` in the folder of the lesson — Copy it beside the lesson's file, or correct its name.",
+      "7:1 there is no picture `ring.png` — Correct the path, which begins at the folder of this file.",
   },
   {
     name: "a picture without alternative text",
-    broken: "![](ring.png)",
+    broken: {
+      "lessons/clocks/lesson.mdx":
+        "---\ntitle: Clocks\nsummary: S\nobjectives: [one]\n---\n\n![](ring.png)\n",
+      "lessons/clocks/ring.png": new Uint8Array([137, 80, 78, 71]),
+    },
     fixed: "Text.",
     message:
       "7:1 this picture has no text for readers who cannot see it — Describe the picture in the brackets: `![A ring of four nodes](ring.png)`.",
-  },
-  {
-    name: "a picture of another site",
-    broken: "![A ring](https://example.org/ring.png)",
-    fixed: "[A ring](https://example.org/ring.png)",
-    message:
-      "7:1 a page cannot load pictures from other sites — Copy the picture into the folder of the lesson, and write its name here.",
   },
   {
     name: "a picture in HTML",

@@ -2,11 +2,11 @@ import type { Mistake } from "./mistake.ts";
 
 export const links: readonly Mistake[] = [
   {
-    name: "a link to a folder beside the lesson",
-    broken: "[Raft](../raft)",
+    name: "a link to a folder that is not beside the lesson",
+    broken: "[Raft](../../raft)",
     fixed: "[Raft](/lessons/raft/)",
     message:
-      "7:1 `../raft` is not the address of a page — For a lesson, write `/lessons/raft/`, with its slug in course.json. For another site, write `https://...`.",
+      "7:1 `../../raft` is not the address of a page — For a lesson, write `/lessons/raft/`, with its slug in course.json. For another site, write `https://...`.",
   },
   {
     name: "a link to the file of a lesson",

@@ -76,28 +76,28 @@ export const metadata: readonly Mistake[] = [
     broken: frontMatter(title, "sumary: Why clocks lie.", objectives),
     fixed: soundLesson,
     message:
-      "3:1 unknown key `sumary` — Did you mean `summary`? Possible names are title, summary, objectives, needs and formerAnchors.",
+      "3:1 unknown key `sumary` — Did you mean `summary`? Possible names are title, summary, objectives, needs, formerAnchors and draft.",
   },
   {
     name: "`description` in place of `summary`",
     broken: frontMatter(title, "description: Why clocks lie.", objectives),
     fixed: soundLesson,
     message:
-      "3:1 unknown key `description` — Did you mean `summary`? Possible names are title, summary, objectives, needs and formerAnchors.",
+      "3:1 unknown key `description` — Did you mean `summary`? Possible names are title, summary, objectives, needs, formerAnchors and draft.",
   },
   {
     name: "`title` with a capital letter",
     broken: frontMatter("Title: Clocks", summary, objectives),
     fixed: soundLesson,
     message:
-      "2:1 unknown key `Title` — Did you mean `title`? Possible names are title, summary, objectives, needs and formerAnchors.",
+      "2:1 unknown key `Title` — Did you mean `title`? Possible names are title, summary, objectives, needs, formerAnchors and draft.",
   },
   {
     name: "a key that does not exist",
-    broken: frontMatter(title, summary, objectives, "draft: true"),
+    broken: frontMatter(title, summary, objectives, "layout: post"),
     fixed: soundLesson,
     message:
-      "5:1 unknown key `draft` — Possible names are title, summary, objectives, needs and formerAnchors.",
+      "5:1 unknown key `layout` — Possible names are title, summary, objectives, needs, formerAnchors and draft.",
   },
   {
     name: "a missing key",

@@ -35,7 +35,7 @@ const inBrowser = [
   "simulation",
 ];
 /** Dependencies of this package that reach the browser. Of `next` only the client does. */
-const own = ["next", "react", "react-dom"];
+const own = ["mermaid", "next", "react", "react-dom"];
 const fonts = /^@fontsource/;
 
 /**
@@ -46,7 +46,7 @@ const fonts = /^@fontsource/;
 export function noticesOf(site: string): Notice[] {
   const found = new Map<string, Notice>();
   const visit = (name: string, from: string) => {
-    if (name.startsWith("@lightcone/") || found.has(name)) return;
+    if (/^@(?:lightcone|types)\//.test(name) || found.has(name)) return;
     const folder = findPackage(name, from);
     const manifest = readManifest(folder);
     found.set(name, noticeOf(folder));
@@ -80,9 +80,10 @@ export function noticeOf(folder: string): Notice {
   const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice|third-?party)/i.test(file));
   const other = sameRepository.get(name);
   const holder = typeof author === "string" ? author : author?.name;
-  if (license !== undefined && files.length > 0) {
+  if (files.length > 0) {
     const text = files.map((file) => readFileSync(join(folder, file), "utf8").trim()).join("\n\n");
-    return { name, version, license, text };
+    const named = license ?? /^(?:The )?(MIT) License/.exec(text)?.[1];
+    if (named !== undefined) return { name, version, license: named, text };
   }
   if (license === "MIT" && other !== undefined)
     return { name, version, license, text: noticeOf(findPackage(other, folder)).text };

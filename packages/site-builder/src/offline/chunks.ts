@@ -7,6 +7,8 @@ const chunkName = /static\/chunks\/[\w.~-]+\.(?:js|css)/g;
 
 const workerName = /static\/media\/\w+-worker\.[\w.~-]+\.js/g;
 
+const mermaidName = /static\/media\/mermaid[\w.~-]+\.js/;
+
 /** One `import()` loads the chunks of one such list. */
 const chunkList = /\[(?:"static\/chunks\/[^"]+",?)+\]/g;
 
@@ -49,7 +51,7 @@ export async function readChunks(out: string) {
     of(html: string) {
       const first = namedIn(html.replace(/<script\b[^>]*\snoModule[^>]*>/gi, ""));
       if (first.length === 0) throw nextHasChanged("This page names no chunks", "chunks.ts");
-      const others = reachable(first, otherLinks);
+      const others = reachable([...first, ...(html.match(mermaidName) ?? [])], otherLinks);
       const editor = reachable(first, allLinks).filter((path) => !others.includes(path));
       return { others, editor };
     },

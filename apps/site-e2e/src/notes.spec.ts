@@ -1,0 +1,101 @@
+/** A course of Markdown notes, from the command to the page. */
+import { execFile } from "node:child_process";
+import { appendFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { serve, serveCourse } from "@lightcone/site-builder";
+import { Course, expect, test as base } from "./course.ts";
+
+const command = join(import.meta.dirname, "../../../packages/cli/bin/lightcone.mjs");
+const lightcone = (cwd: string, ...args: string[]) =>
+  promisify(execFile)(process.execPath, [command, ...args], { cwd });
+
+const fence = (info: string, code: string) => `~~~${info}\n${code}\n~~~\n\n`;
+const notes = {
+  votes: `# Votes\n\nRoom 214. <!-- PRIVATE --> [Exam](exam.md), [sums](sums.md)\n\n![A ring](<../ring ü.svg>)\n\n${fence("mermaid", "sequenceDiagram\nClient->>Leader: Append")}`,
+  sums: `<!-- PRIVATE -->\n\n![A map](https://example.org/map.svg)\n\n${fence("ts cell id=sum", "6 * 7")}`,
+  more: fence("ts cell id=sum", "1 + 1"),
+  exam: "---\ndraft: true\n---\n# PRIVATE exam\n",
+};
+const drawing =
+  '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="20"><script>window.ran = 1</script></svg>';
+
+const test = base.extend<{ folder: string }>({
+  folder: async ({}, use) => {
+    const folder = await mkdtemp(join(tmpdir(), "notes-"));
+    await lightcone(folder, "new", ".");
+    await mkdir(join(folder, "notes"));
+    for (const [slug, text] of Object.entries(notes)) await writeFile(join(folder, `notes/${slug}.md`), text);
+    await writeFile(join(folder, "ring ü.svg"), drawing);
+    const table = JSON.parse(await readFile(join(folder, "course.json"), "utf8"));
+    table.parts[0].lessons.push(...Object.keys(notes).map((slug) => ({ slug, path: `notes/${slug}.md` })));
+    await writeFile(join(folder, "course.json"), JSON.stringify({ ...table, allowedHosts: ["example.org"] }));
+    await use(folder);
+    await rm(folder, { recursive: true });
+  },
+});
+test.use({ isLight: true });
+
+test("notes pass the check, and work under a base path", async ({ folder, page }) => {
+  test.slow();
+  await writeFile(join(folder, "sheet.csv"), "a,b");
+  const first = join(folder, "lessons/first-lesson");
+  await appendFile(join(first, "exercises/patient-enough/hints.md"), "\n[Sheet](../../../../sheet.csv)\n");
+  await appendFile(
+    join(first, "lesson.mdx"),
+    '\n<Quiz id="q">\n\nRead [votes](../../notes/votes.md)?\n\n- [x] Yes\n\n  Good.\n\n- [ ] No\n\n  Do.\n\n</Quiz>\n',
+  );
+  await lightcone(folder, "record");
+  expect((await lightcone(folder, "check")).stdout).toContain("warning: the lesson `exam` is a draft");
+  await lightcone(folder, "build", "--base=/ds", "--no-compress");
+  const dir = join(folder, "out");
+  for (const file of await readdir(dir, { recursive: true }))
+    if (/^(?!_next|generated|docs).*\.(?:html|json)$/.test(file))
+      expect((await readFile(join(dir, file), "utf8")).includes("PRIVATE"), file).toBe(false);
+  expect(await readFile(join(dir, "files/sheet.csv"), "utf8")).toBe("a,b");
+
+  const served = await serve({ dir, port: 0, basePath: "/ds" });
+  const course = new Course(page, served.url);
+  await page.route("https://example.org/**", (route) =>
+    route.fulfill({ contentType: "image/svg+xml", body: drawing }),
+  );
+  try {
+    await course.open("lessons/first-lesson/");
+    expect(await page.content()).toContain("/ds/files/sheet.csv");
+    expect(await page.content()).not.toContain("mermaid.min");
+    await page.getByRole("link", { name: "votes", exact: true }).click();
+    await expect(page.locator(".mermaid-diagram svg")).toContainText("Append");
+    await expect(page.getByRole("heading", { level: 1 })).toHaveText("Votes");
+    await expect(page.getByAltText("A ring")).toHaveJSProperty("naturalWidth", 40);
+    await expect(page.locator("article")).not.toContainText(/live cell|Download/);
+    await course.open("lessons/sums/");
+    await expect(page.getByAltText("A map")).toHaveJSProperty("naturalWidth", 40);
+    const cell = course.cell("sum");
+    await expect(cell.value).toHaveText("42");
+    await cell.write("7 * 7");
+    await cell.run();
+    await expect(cell.value).toHaveText("49");
+    expect(course.messages).toEqual([]);
+    await page.goto(`${served.url}files/ring ü.svg`);
+    expect(await page.evaluate(() => "ran" in window)).toBe(false);
+  } finally {
+    await served.close();
+  }
+});
+
+test("while a lesson is broken, a draft still follows its file", async ({ folder, page }) => {
+  const served = await serveCourse({ folder, live: true });
+  try {
+    await page.goto(`${served.url}lessons/exam/`);
+    await appendFile(join(folder, "lessons/first-lesson/lesson.mdx"), "\nf<n/2\n");
+    await appendFile(join(folder, "notes/exam.md"), "\nA new sentence.\n");
+    expect(await served.update()).toContain("first-lesson/lesson.mdx");
+    await expect(page.getByText("A new sentence.")).toBeVisible();
+    const broken = await fetch(`${served.url}lessons/first-lesson/`);
+    expect([broken.status, await broken.text()]).toEqual([500, expect.stringContaining("lesson.mdx:")]);
+  } finally {
+    await page.close();
+    await served.close();
+  }
+});

@@ -1,0 +1,116 @@
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, dirname, join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { rendered } from "../../test/rendered.ts";
+import { loadWhole, openCourse, passiveSvg } from "../load.ts";
+
+type Files = Record<string, string>;
+
+function courseWith(texts: Files, files: readonly string[] = [], options = {}) {
+  const top = mkdtempSync(join(tmpdir(), "notes-"));
+  onTestFinished(() => rmSync(top, { recursive: true }));
+  const folder = join(top, "course");
+  const lessons = Object.keys(texts).map((path) => ({ slug: basename(path)[0], path }));
+  const table = { title: "T", description: "D", parts: [{ title: "P", summary: "S", lessons }], ...options };
+  const all: Files = { ...texts, "course.json": JSON.stringify(table) };
+  for (const path of [...Object.keys(all), ...files]) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), all[path] ?? "");
+  }
+  return folder;
+}
+
+async function load(folder: string, isPreview = false) {
+  const loaded = await loadWhole(openCourse(folder), Infinity, isPreview);
+  if (!loaded.ok) throw new Error(loaded.problems.map(({ message }) => message).join());
+  return loaded.value;
+}
+const first = async (folder: string) => (await load(folder)).texts[0]!;
+const mdx = "---\ntitle: T\nsummary: S\n---\n\n";
+
+test.each([
+  ["[b](<../b c.md#rule>)", '<a href="/lessons/b/#rule">'],
+  ["![A ring][r]\n\n[r]: ../img/ring.png", '<img src="/files/img/ring.png" alt="A ring"/>'],
+  ['<a href="/Q%26A%20ü.pdf#page=2">a</a>', 'href="/files/Q~26A%20%C3%BC.pdf#page=2"'],
+  ["[a](demo.html)", 'href="/files/notes/demo~2ehtml.txt" download="demo.html"'],
+  ["![A talk](../talk.mp4)", /<video src="\/files\/talk.mp4"[^>]* controls/],
+  ["![A map](https://example.org/a.png)", '<a href="https://example.org/a.png">A map</a>'],
+  ["![A map](http://example.com/a.png)", '<img src="https://example.com/a.png"'],
+  ["[![A map](https://example.org/a.png)](/map/)", '<a href="/map/"><span>A map</span></a>'],
+  ['<a name="x"></a>[a](#x)', 'href="#x"'],
+])("%j works in Markdown and in MDX", async (text, expected) => {
+  for (const own of [{ "notes/a.md": text }, { "notes/a.mdx": mdx + text }]) {
+    const files = ["img/ring.png", "Q&A ü.pdf", "notes/demo.html", "talk.mp4"];
+    const lesson = await first(
+      courseWith({ ...own, "b c.md": "# Rule" }, files, { allowedHosts: ["example.com"] }),
+    );
+    expect(await rendered(lesson)).toMatch(expected);
+    expect(lesson.warnings).toEqual([]);
+  }
+});
+
+test("a picture beside an MDX lesson keeps its released address", async () => {
+  const lesson = await first(courseWith({ "x/a.mdx": `${mdx}![A](./my%20ring.png)` }, ["x/my ring.png"]));
+  expect(lesson.published).toEqual([{ path: "x/my ring.png", address: "/lessons/a/my%20ring.png" }]);
+});
+
+test.each(["[a](b.md)", "[a](/lessons/b/)", "[a](#b%)", "![a](b.png)", "![](ring.png)", "[a](%00)"])(
+  "%j is a warning in Markdown and an error in MDX",
+  async (text) => {
+    expect((await first(courseWith({ "a.md": text }, ["ring.png"]))).warnings).toHaveLength(1);
+    await expect(load(courseWith({ "a.mdx": mdx + text }, ["ring.png"]))).rejects.toThrow();
+  },
+);
+
+test("no link publishes a private file, not even through a symbolic link", async () => {
+  const secrets = [
+    ...[
+      "../outside.txt",
+      ".env",
+      ".git/config",
+      "node_modules/x/a.png",
+      "exam.md",
+      "a.md.bak",
+      "course.json",
+    ],
+    ...["x/exercises/e/solution.ts", "x/exercises/e/final-test.ts", "x/recorded/exercises/e.json"],
+    ...["lab/solution.ts", "lab/right-b.ts", "lab/stages/01-a/reference.ts", "lab/stages/01-a/bugs.md"],
+  ];
+  const names = [...secrets, ...secrets.map((_, i) => `${i}.png`), "%2e%2e/outside.txt", "/../outside.txt"];
+  const text = [...names, "lab/start.ts"].map((name) => `[a](${name}) ![a](${name})`).join("\n");
+  const folder = courseWith({ "a.md": text }, [...secrets, "lab/start.ts"]);
+  secrets.forEach((path, i) => symlinkSync(path, join(folder, `${i}.png`)));
+  const { published, warnings } = await first(folder);
+  expect(published).toEqual([{ path: "lab/start.ts", address: "/files/lab/start.ts" }]);
+  expect(warnings).toHaveLength(2 * names.length);
+  await expect(load(courseWith({ "../a.md": "" }))).rejects.toThrow("outside the folder");
+});
+
+test("an SVG file that may run code becomes a picture of itself", () => {
+  const served = (text: string) => String(passiveSvg(Buffer.from(text)));
+  expect(served("<svg><path/></svg>")).toBe("<svg><path/></svg>");
+  for (const inner of ["<script/>", '<g onload="f()"/>', '<a href="java&#115;cript:f()"/>'])
+    expect(served(`<svg viewBox="1 1 8 4">${inner}</svg>`)).toMatch(
+      /^<svg [^>]*viewBox="0 0 8 4"><image [^>]*><\/svg>$/,
+    );
+});
+
+test("a build leaves out drafts, even broken ones, and a preview leaves out only broken lessons", async () => {
+  const folder = courseWith(
+    {
+      "a.md": "---\ndraft: true\n---\nSoon",
+      "b.mdx": "---\ndraft: true\n---\n<",
+      "c.mdx": "---\ntitle: T\nsummary: S\nneeds: [a]\n---\n[a](a.md) [b](/lessons/b/)",
+    },
+    [],
+    { syllabus: { summary: "S", weeks: [{ title: "W", lessons: ["a", "b", "c"], exercises: ["b/e"] }] } },
+  );
+  const { texts, course } = await load(folder);
+  expect(texts).toMatchObject([{ slug: "c", needs: [] }]);
+  expect(await rendered(texts[0]!)).toBe("<p><span>a</span> <span>b</span></p>");
+  expect(course.syllabus?.weeks).toMatchObject([{ lessons: ["c"], exercises: [] }]);
+  const preview = await load(folder, true);
+  expect(preview.texts.map(({ slug }) => slug)).toEqual(["a", "c"]);
+  expect([...preview.broken.keys()]).toEqual(["/lessons/b/"]);
+});
