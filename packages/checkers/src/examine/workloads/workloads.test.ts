@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { type Call, final, flaws, judged, linesOf, refused, timeout } from "../fixtures/maelstrom.ts";
 import { checked } from "../fixtures/recorded.ts";
 import { entryOf, examine, reportText, workloadNames } from "../index.ts";
+import { workloads } from "./workloads.ts";
 
 const last = (value: Value, node = "n1"): Call => ["read", null, value, { ...final, node }];
 const echo: Call = ["echo", "a", { type: "echo_ok", echo: "a" }];
@@ -180,10 +181,10 @@ test("no value in a request or reply crashes a judge", () => {
     [["poll", { k: [1] }]],
     [["send", "k", 1]],
   ];
-  const names = "echo read add cas txn send poll assign commit_offsets list_committed_offsets".split(" ");
-  const texts = names.flatMap((f) => values.flatMap((a) => values.map((b) => linesOf([[f, a, b, final]]))));
   const kinds = workloadNames.flatMap((workload) =>
-    texts.map((text) => examine(text, { file: "h", workload }).kind),
+    Object.keys(workloads[workload].requests)
+      .flatMap((f) => values.flatMap((a) => values.map((b) => linesOf([[f, a, b, final]]))))
+      .map((text) => examine(text, { file: "h", workload }).kind),
   );
   expect(new Set(kinds)).toEqual(new Set(["checked", "unreadable"]));
 });
