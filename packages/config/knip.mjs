@@ -11,6 +11,7 @@ const notImported = {
   authoring: {
     entry: [
       "src/contained/answer-*.ts",
+      "src/grade/gradescope/autograder.ts",
       "src/execute/{thread,parts}.ts",
       "src/**/compute{,-entry}.ts",
       "test/fixtures/divided/*",

@@ -24,6 +24,24 @@ export type GradeCommand = {
   readonly path: string;
   /** The file for the results; null for the standard output. */
   readonly out: string | null;
+  /** The id of the assignment, if the receipts do not name it. */
+  readonly assignment?: string | undefined;
+  /** The secret from which private seeds are derived. */
+  readonly seeds?: string | undefined;
+  /** The file for the table with one row for each student. */
+  readonly marks?: string | undefined;
+  /** The folder for the students' pages. */
+  readonly feedback?: string | undefined;
+  readonly gradebook?: { readonly file: string; readonly column: string } | undefined;
+};
+
+export type GradescopeCommand = {
+  readonly name: "gradescope";
+  readonly assignment: string;
+  readonly out: string;
+  readonly seeds: string | undefined;
+  /** The time limit that is set in Gradescope. */
+  readonly minutes: number;
 };
 
 export type ReproduceCommand = {

@@ -60,6 +60,7 @@ export const inside = {
   parts: "packages/authoring/src/execute/parts.ts",
   "answer-process": "packages/authoring/src/contained/answer-process.ts",
   "answer-realm": "packages/authoring/src/contained/answer-realm.ts",
+  autograder: "packages/authoring/src/grade/gradescope/autograder.ts",
   compute: "packages/authoring/src/reproduce/compute.ts",
   "compute-entry": "packages/authoring/src/matrix/compute-entry.ts",
   server: "packages/site-builder/src/render/server.mjs",

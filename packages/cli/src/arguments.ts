@@ -1,6 +1,7 @@
 /** Reads the arguments of `lightcone`. It imports little, so the help and the errors appear at once. */
 import { parseArgs } from "node:util";
 import type { Command, Reply } from "./commands.ts";
+import { gradeOptions, readGrade, readGradescope } from "./grade-arguments.ts";
 import { help, labHelp } from "./help.ts";
 import { historyCommand, historyOptions, refusalAsJson } from "./histories/history-arguments.ts";
 import { readNode } from "./host/node-arguments.ts";
@@ -18,6 +19,8 @@ const options = {
   ...recordOptions,
   ...buildOptions,
   ...historyOptions,
+  ...gradeOptions,
+  minutes: text,
   quick: flag,
   mutants: flag,
   record: flag,
@@ -41,7 +44,8 @@ const optionsOf: Readonly<Record<string, readonly string[]>> = {
   "check-history": Object.keys(historyOptions),
   matrix: ["record"],
   receipt: [],
-  grade: ["out"],
+  grade: Object.keys(gradeOptions),
+  gradescope: ["out", "seeds", "minutes"],
 };
 
 /** Separates the option `--course`, which every command has, from the other arguments. Its value is empty if the name is missing. */
@@ -93,6 +97,7 @@ function read(args: readonly string[]): Command | string {
   if (name === "import") return readImport(rest);
   if (name === "new") return readNew(rest);
   if (name === "receipt") return readReceipt(rest);
+  if (name === "gradescope") return readGradescope(rest, values);
   if (name === "grade") return readGrade(rest, values);
   if (name === "check" || name === "record") return readLessons(name, rest, values);
   if (rest.length > 0) return `Unexpected argument "${rest.join(" ")}".`;
@@ -126,13 +131,6 @@ function readReceipt([path, ...more]: readonly string[]): Command | string {
   return more.length > 0
     ? `Unexpected argument "${more.join(" ")}": the command judges one receipt.`
     : { name: "receipt", path };
-}
-
-function readGrade([path, ...more]: readonly string[], { out }: Values): Command | string {
-  if (path === undefined) return "The folder is missing: write grade FOLDER.";
-  return more.length > 0
-    ? `Unexpected argument "${more.join(" ")}": the command judges the receipts in one folder. Put a name with spaces in quotes.`
-    : { name: "grade", path, out: out ?? null };
 }
 
 function readServer(

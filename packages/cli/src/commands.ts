@@ -1,5 +1,6 @@
 import type {
   GradeCommand,
+  GradescopeCommand,
   LessonCommand,
   MatrixCommand,
   ReceiptCommand,
@@ -23,6 +24,7 @@ export type Command =
   | NodeCommand
   | ReceiptCommand
   | GradeCommand
+  | GradescopeCommand
   | ReproduceCommand
   | SweepCommand
   | MergeCommand

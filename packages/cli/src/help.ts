@@ -88,11 +88,10 @@ export const help = `Writes, checks and publishes courses whose code runs in the
   lightcone build                        writes the site of the course to the folder "out"
   lightcone start                        shows the site in that folder
   lightcone receipt FILE                 judges the answer in the receipt of an exercise again
-  lightcone grade FOLDER                 judges all receipts in a folder, and prints a table (CSV)
   lightcone help                         shows this text
 
   --port NUMBER     the first port to try (lightcone, dev and start; default 4321)
-  --out FOLDER      another folder than "out" (build and start), or the file for the table (grade)
+  --out FOLDER      another folder than "out" (build and start)
   --base /PATH      the folder of the host under which the site will be served (build)
   --origin ADDRESS  the address of the host, such as https://example.org, for search engines and previews (build)
   --no-compress     leaves out the Brotli and gzip copies, for hosts that compress by themselves (build)
@@ -107,6 +106,20 @@ export const help = `Writes, checks and publishes courses whose code runs in the
 
 The exit status is 0 if everything is right, 1 if there are problems, and 2 if the arguments are wrong or a file is
 unreadable.
+
+Grading. FOLDER is a folder or zip with receipts, such as the download of Canvas, Moodle, Blackboard or Brightspace.
+
+  lightcone grade FOLDER                       judges all receipts, and prints a table (CSV) with a row for each answer
+  lightcone gradescope ASSIGNMENT              writes an autograder for Gradescope
+
+  --out FILE            the file for that table (grade), or for the zip (gradescope; default autograder.zip)
+  --marks FILE          writes a table with the points of each student (grade)
+  --gradebook FILE      the platform's table. The command fills in a copy, whose name ends in "-graded" (grade)
+  --column NAME         the column to fill in (grade)
+  --feedback FOLDER     writes a page for each student (grade)
+  --assignment ID       the assignment in course.json. By default, it is the one that most receipts name (grade)
+  --seeds SECRET        also runs each test with private seeds, which are derived from this text
+  --minutes NUMBER      the time limit that you set in Gradescope (gradescope; default 10)
 
 ${labHelp}
 Published results. The command computes them again and prints both values.

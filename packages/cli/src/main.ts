@@ -51,7 +51,7 @@ export async function main(args: readonly string[], given: Partial<Surroundings>
 
 /** Outside of a course, these commands use the one that comes with Lightcone. */
 const worksAnywhere = (command: Command) =>
-  ["lab", "reproduce", "receipt", "grade"].includes(command.name) ||
+  ["lab", "reproduce", "receipt", "grade", "gradescope"].includes(command.name) ||
   (command.name === "check" && command.only === "claims");
 
 type Several = {

@@ -42,6 +42,8 @@ export async function runInCourse(command: CourseCommand, here: InCourse): Promi
       return (await import("@lightcone/authoring/exercises/receipt")).checkReceipt(command.path, options);
     case "grade":
       return (await import("@lightcone/authoring/grade/grade")).grade(command, options);
+    case "gradescope":
+      return (await import("@lightcone/authoring/grade/gradescope")).writeAutograder(command, options);
     case "check":
     case "record":
       return (await import("@lightcone/authoring/check-or-record")).checkOrRecord(command, options);

@@ -2,9 +2,12 @@
 import { executeChain, type Library } from "@lightcone/runtime";
 import { judgmentIn } from "../exercises/judgment.ts";
 import { webGlobals } from "./web-globals.ts";
-import type { FullRequest } from "../modules/with-modules.ts";
+import type { TestRequest } from "./run-bundled.ts";
 
 const { parse, stringify } = JSON;
+
+/** The characters of all evidence in a result. Quoted again, they still fit the limit of the process. */
+const mostEvidence = 2_000_000;
 
 /** Loads the library, and defines the global `takeJudge`, which the process calls once before any code of the answer runs. */
 export async function offerJudge(load: () => Promise<Library>) {
@@ -30,7 +33,7 @@ function judge(standard: Library, json: string, report: () => void) {
       // The answer has filled the stack.
     }
   };
-  const request: FullRequest = parse(json);
+  const request: TestRequest = parse(json);
   const scripts = Object.entries(request.scripts ?? {}).map(([name, { code }]) => [
     name,
     new Function(`return (${code})`)(),
@@ -44,6 +47,13 @@ function judge(standard: Library, json: string, report: () => void) {
   });
   const judgment = judgmentIn({ outputs, error });
   if (judgment === null) return stringify({ error: error?.message ?? "the test returns no judgment." });
-  const findings = judgment.findings.map(({ check, passes, says }) => ({ check, passes, says }));
+  let room = mostEvidence;
+  const findings = judgment.findings.map((finding) => {
+    const { check, passes, says } = finding;
+    const evidence = request.withEvidence && !passes ? stringify(finding) : null;
+    if (evidence === null || evidence.length > room) return { check, passes, says };
+    room -= evidence.length;
+    return { check, passes, says, evidence };
+  });
   return stringify({ passes: judgment.passes, verdict: judgment.verdict, findings });
 }

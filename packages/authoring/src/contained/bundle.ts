@@ -6,9 +6,7 @@ import { build, type BuildOptions } from "esbuild";
 import { builtFile } from "../built.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
 import { mayUse, type FullRequest } from "../modules/with-modules.ts";
-
-/** The program of the process, and the script for the realm of an answer. */
-export type Bundle = { readonly program: string; readonly realm: string };
+import { realmScript, type Bundle } from "./realm-script.ts";
 
 /** Gives the code for a request, or rejects with a `LibraryError`. Requests with the same imports share their code. */
 export function openBundles(library: string): (request: FullRequest) => Promise<Bundle> {
@@ -16,14 +14,22 @@ export function openBundles(library: string): (request: FullRequest) => Promise<
   let program: Promise<string> | undefined;
   return async (request) => {
     try {
-      const entryPoints = await entryPointsFor(library, request);
-      const realm = realms.get(entryPoints.join()) ?? realmCode(library, entryPoints);
+      const entryPoints = (await entryPointsOf(library)).filter((name) => mayUse(request, name));
+      const realm =
+        realms.get(entryPoints.join()) ??
+        realmCode(library, entryPoints).then((code) => realmScript(code, entryPoints));
       realms.set(entryPoints.join(), realm);
       return { realm: await realm, program: await (program ??= processCode()) };
     } catch (cause) {
       throw new LibraryError((cause as Error).message, { cause });
     }
   };
+}
+
+/** The code for every possible request, for a computer without a compiler. */
+export async function wholeBundle(library: string) {
+  const entryPoints = await entryPointsOf(library);
+  return { entryPoints, code: await realmCode(library, entryPoints), program: await processCode() };
 }
 
 async function bundled(options: BuildOptions): Promise<string> {
@@ -40,11 +46,10 @@ const processCode = async (): Promise<string> =>
   `"use strict";${await bundled({ entryPoints: [builtFile("answer-process")], platform: "node", format: "iife" })}`;
 
 /** The modules of the library that a chain may import. No other name in an answer is ever looked up on the disk. */
-async function entryPointsFor(path: string, request: FullRequest): Promise<readonly string[]> {
+async function entryPointsOf(path: string): Promise<readonly string[]> {
   const { library } = (await import(pathToFileURL(path).href)) as { library?: Library };
   if (library === undefined) throw new Error("it does not export `library`");
-  const names = library.load === undefined ? [] : (library.names ?? []);
-  return names.filter((name) => mayUse(request, name));
+  return library.load === undefined ? [] : (library.names ?? []);
 }
 
 /** The script for the realm of an answer: the runtime, the library, and some of its modules. */
@@ -53,15 +58,14 @@ async function realmCode(library: string, entryPoints: readonly string[]): Promi
   const contents = `
     import { offerJudge } from ${quoted(builtFile("answer-realm"))};
     offerJudge(async () => {
-      ${entryPoints.map((name) => `loadedEntryPoints.set(${quoted(name)}, await import(${quoted(name)}));`).join("\n")}
+      ${entryPoints.map((name) => `if (wantedEntryPoints.includes(${quoted(name)})) loadedEntryPoints.set(${quoted(name)}, await import(${quoted(name)}));`).join("\n")}
       const { library } = await import(${quoted(library)});
-      await library.load?.(${quoted(entryPoints)});
+      await library.load?.(wantedEntryPoints);
       return library;
     });`;
-  const code = await bundled({
+  return bundled({
     stdin: { contents, resolveDir: dirname(library) },
     format: "esm",
     supported: { "dynamic-import": false }, // `import(name)` in the library becomes a call of `require`
   });
-  return `(() => { "use strict"; const loadedEntryPoints = new Map(), require = (name) => loadedEntryPoints.get(name);\n${code}\n})();`;
 }

@@ -1,4 +1,5 @@
-import { spawn } from "node:child_process";
+import { spawn, type ChildProcess } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { mostMegabytes } from "../execute/limits.ts";
 import { openPatience } from "../execute/patience.ts";
@@ -19,7 +20,6 @@ const barrier = [
   process.allowedNodeEnvironmentFlags.has("--permission") ? "--permission" : "--experimental-permission",
   "--disallow-code-generation-from-strings",
   "--experimental-vm-modules", // without it, the process cannot choose how `import()` fails
-  `--max-old-space-size=${mostMegabytes}`,
   "--no-warnings",
 ];
 
@@ -28,6 +28,13 @@ const speed = optimizeLater ? [optimizeLater, "--min-semi-space-size=16", "--sin
 
 /** An answer that makes progress is stopped after this multiple of the time that it may stall. */
 const mostStalls = 10;
+
+export type ProcessLimits = {
+  /** The memory for objects. */
+  readonly megabytes?: number;
+  /** The value of `performance.now()` at which every test ends. */
+  readonly deadlineMs?: number;
+};
 
 export type JudgingProcess = {
   /**
@@ -40,11 +47,17 @@ export type JudgingProcess = {
 };
 
 /** Starts `answer-process.ts`, given as text, without permissions and with an empty environment. */
-export function startJudgingProcess(program: string, stallSeconds: number): JudgingProcess {
-  const child = spawn(process.execPath, [...barrier, ...speed, "--eval", program], {
+export function startJudgingProcess(
+  program: string,
+  stallSeconds: number,
+  { megabytes = mostMegabytes, deadlineMs = Infinity }: ProcessLimits = {},
+): JudgingProcess {
+  const flags = [...barrier, `--max-old-space-size=${megabytes}`, ...speed];
+  const child = spawn(process.execPath, [...flags, "--eval", program], {
     env: {},
     windowsHide: true,
   });
+  if (process.platform === "linux") limitMemory(child, 1.5 * megabytes);
   let errors = "";
   child.on("error", ({ message }) => (errors += message));
   child.stderr.setEncoding("utf8").on("data", (text: string) => (errors += text));
@@ -71,10 +84,24 @@ export function startJudgingProcess(program: string, stallSeconds: number): Judg
       const script = scripts.includes(code)
         ? { script: scripts.indexOf(code) }
         : { script: scripts.push(code) - 1, code };
-      const task: Task = { ...script, request, mostMs: Math.ceil(mostStalls * stallSeconds * 1000) };
+      const mostMs = Math.min(mostStalls * stallSeconds * 1000, deadlineMs - performance.now());
+      const task: Task = { ...script, request, mostMs: Math.max(1, Math.ceil(mostMs)) };
       child.stdin.write(`${JSON.stringify(task)}\n`);
       const patience = openPatience(stallSeconds);
       return Promise.race([result(patience.renew), patience.lost]).finally(patience.end);
     },
   };
+}
+
+/** V8's own limit does not count typed arrays. */
+function limitMemory(child: ChildProcess, megabytes: number) {
+  const timer = setInterval(() => {
+    try {
+      const [, kilobytes] = /VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, "latin1")) ?? [];
+      if (Number(kilobytes) > megabytes * 1024) child.kill("SIGKILL");
+    } catch {
+      clearInterval(timer); // the system does not tell
+    }
+  }, 20).unref();
+  child.once("exit", () => clearInterval(timer));
 }

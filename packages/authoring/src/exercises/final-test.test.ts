@@ -52,8 +52,8 @@ test("grade and receipt reject an answer that passes only in the page", async ()
       JSON.stringify(await receiptFor(root, "sound", answer, recorded.solution)),
     );
   expect((await run("grade", "class")).printed.slice(1)).toEqual([
-    "ada,double,passes,,sound,,ada.json\r",
-    "bob,double,fails,Final test: it doubles fifty: This does not hold.,sound,,bob.json\r",
+    "ada,double,passes,,sound,,ada.json,,,,\r",
+    "bob,double,fails,Final test: it doubles fifty: This does not hold.,sound,,bob.json,,,,\r",
   ]);
   expect(await run("receipt", "class/bob.json")).toEqual({
     status: 1,

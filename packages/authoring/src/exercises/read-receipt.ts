@@ -1,7 +1,7 @@
 import type { PathLike } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { z } from "zod";
-import { encodingOf } from "@lightcone/lessons/load";
+import { encodingOf } from "@lightcone/lessons/decode-text";
 import {
   receiptFormat,
   type Receipt,
@@ -37,6 +37,7 @@ const fields = {
 };
 const answers = z
   .array(z.object(answer))
+  .max(500)
   .refine((all) => new Set(all.map(({ lesson, exercise }) => `${lesson}/${exercise}`)).size === all.length, {
     error: "one exercise has two answers",
   });

@@ -1,5 +1,5 @@
 import type { Receipt } from "@lightcone/notebook/exercises";
-import type { TestResult } from "../contained/run-contained.ts";
+import type { TestResult } from "../contained/run-bundled.ts";
 import { complaintsOf, type Findings } from "./judgment.ts";
 import type { Changes } from "./receipt-changes.ts";
 

@@ -1,6 +1,8 @@
 import { resolve } from "node:path";
 import { LibraryError } from "../execute/run-in-thread.ts";
-import { judgeReceipts } from "../grade/judge-receipts.ts";
+import { judgeAnswers } from "../grade/judge-answers.ts";
+import { openRun, subjectFinder } from "../grade/subjects.ts";
+import { verdictsOf } from "../grade/verdicts.ts";
 import { openCourseAt } from "../load.ts";
 import type { Locate } from "../locate.ts";
 import { readReceipt } from "./read-receipt.ts";
@@ -24,13 +26,15 @@ export async function checkReceipt(file: string, surroundings: Surroundings): Pr
   const receipt = await readReceipt(resolve(cwd, file));
   if (typeof receipt === "string") return refuse(receipt);
   try {
-    const context = { course: openCourseAt(course, { cwd }), stallSeconds, locate, cache: undefined };
-    const judged = (await judgeReceipts([receipt], context))[0]!;
-    if (typeof judged === "string") return refuse(judged);
+    const reader = openCourseAt(course, { cwd });
+    const subject = await subjectFinder(reader)(receipt);
+    if (typeof subject === "string") return refuse(subject);
+    const run = await openRun(reader, { stallSeconds, locate, cache: undefined });
+    const judged = (await judgeAnswers([{ subject, given: receipt }], run)).flatMap(verdictsOf);
     for (const { lesson, exercise, changes, verdict } of judged) {
       const { isSame, text, details } = verdict;
       const lines = [...details, ...changes.sentences].map((line) => `  ${line}\n`);
-      const answer = `the answer to "${exercise.id}" of "${lesson.slug}"`;
+      const answer = `the answer to "${exercise}" of "${lesson}"`;
       print(`${isSame ? "✓" : "✗"} ${file}: ${answer} ${text}\n${lines.join("")}`);
     }
     return judged.every(({ verdict }) => verdict.isSame) ? 0 : 1;

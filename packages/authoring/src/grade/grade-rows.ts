@@ -1,18 +1,12 @@
-/** What the table says about each receipt of a class. */
-import type { HandedIn } from "./handed-in.ts";
-import type { JudgedReceipt } from "./judge-receipts.ts";
+/** The instructor's tables: one with a row for each answer and each other file, and one with a row for each student. */
+import type { Enrolled } from "./gradebook/gradebook.ts";
+import { ownAnswer, pointsOf } from "./judge-answers.ts";
+import { compare, type Attempt, type GradedClass, type Unjudged } from "./judge-class.ts";
+import { sentence } from "./sentence.ts";
+import { isReceipt } from "./submissions/handed-in.ts";
+import { seedWarnings, verdictsOf } from "./verdicts.ts";
 
-export type Row = {
-  readonly student: string;
-  readonly exercise: string;
-  /** `repeated`: the answer passes, and another receipt of the student for the exercise counts. */
-  readonly result: "passes" | "repeated" | "fails" | "not judged";
-  readonly reason: string;
-  readonly lesson: string;
-  readonly date: string;
-  readonly file: string;
-};
-
+/** Programs read the columns by position, so new ones go at the end. */
 export const columns = [
   "student",
   "exercise",
@@ -21,88 +15,125 @@ export const columns = [
   "lesson",
   "date",
   "file",
-] as const satisfies readonly (keyof Row)[];
+  "id",
+  "late",
+  "points",
+  "possible",
+] as const;
 
-/** A file with the result of judging it; an error message if it was not judged. */
-export type Graded = HandedIn & { readonly judged: JudgedReceipt | string };
+/** `repeated`: the answer passes, and another receipt of the student for the exercise counts. */
+export const results = ["passes", "repeated", "fails", "not judged", "ignored"] as const;
 
-/** One row for each file, or for each stage of a lab, by student and exercise. `course` is the title of the course here. */
-export function gradeRows(graded: readonly Graded[], course: string): Row[] {
-  const all = graded
-    .map((each) => ({ ...each, row: rowOf(each, course) }))
-    .sort((a, b) => byRow(a.row, b.row));
-  /** The file that was first, by the student and the exercise, by the whole receipt, or by the answer. */
+export type Row = Readonly<Record<(typeof columns)[number], string>> & {
+  readonly result: (typeof results)[number];
+};
+
+/** A lab has a row for each stage. `course` is the title of the course here. */
+export function gradeRows({ students, unjudged }: GradedClass, course: string): Row[] {
+  const withCopies = copyFinder();
+  const judged = students.flatMap(({ attempts, best }) =>
+    attempts.flatMap((attempt) =>
+      rowsOf(attempt, best.get(attempt.subject) === attempt, course).map((row) => withCopies(row, attempt)),
+    ),
+  );
+  const others = unjudged.map((each) => ({
+    ...fieldsOf(each),
+    result: each.result,
+    reason: [...foreignCourse(each, course), sentence(each.reason)].join(" "),
+  }));
+  return [...judged, ...others].sort(byRow);
+}
+
+const fieldsOf = ({ file, owner, receipt, given }: Attempt | Unjudged) => ({
+  student: owner?.name ?? "",
+  id: owner?.id ?? "",
+  late: owner?.label?.isLate ? "late" : "",
+  date: isReceipt(receipt) ? (receipt.date ?? "") : "",
+  lesson: given?.lesson ?? "",
+  exercise: given?.exercise ?? "",
+  file,
+  points: "",
+  possible: "",
+});
+
+const foreignCourse = ({ receipt }: Attempt | Unjudged, course: string) =>
+  isReceipt(receipt) && (receipt.course ?? course) !== course
+    ? [`The receipt is from the course "${receipt.course}".`]
+    : [];
+
+const rowsOf = (attempt: Attempt, counts: boolean, course: string): Row[] =>
+  verdictsOf(attempt).map(({ lesson, exercise, task, verdict: { passes, details, text }, changes }) => ({
+    ...fieldsOf(attempt),
+    lesson,
+    exercise,
+    result: passes ? "passes" : "fails",
+    reason: [
+      ...(isOwn(attempt, "start") ? ["The answer is the unchanged starter."] : []),
+      ...(details.length === 0 && !passes ? [`the answer ${text}`] : details).map(sentence),
+      ...foreignCourse(attempt, course),
+      ...(changes.isAnswerEdited ? ["The answer was edited after the receipt was made."] : []),
+      ...seedWarnings(attempt.subject),
+    ].join(" "),
+    ...(task && counts && { points: String(pointsOf(task, attempt)), possible: String(task.points) }),
+  }));
+
+const isOwn = ({ subject, given }: Attempt, which: "start" | "solution") =>
+  given.answer.trim() === ownAnswer(subject, which).given.answer.trim();
+
+/** Marks a passing row if an earlier one has the same student, the same receipt or the same answer. */
+function copyFinder(): (row: Row, attempt: Attempt) => Row {
   const firsts = new Map<string, string>();
-  const firstWith = (file: string, ...key: readonly unknown[]) => {
-    const name = JSON.stringify(key);
-    const first = firsts.get(name);
-    if (first === undefined) firsts.set(name, file);
-    return first;
-  };
-  return all.map(({ row, receipt, judged }) => {
-    if (row.result !== "passes" || typeof receipt === "string" || typeof judged === "string") return row;
-    const { student, lesson, exercise, file } = row;
+  return (row, attempt) => {
+    if (row.result !== "passes") return row;
+    const { owner, receipt, given } = attempt;
+    const firstWith = (...key: readonly unknown[]) => {
+      const name = JSON.stringify([row.lesson, row.exercise, key]);
+      const first = firsts.get(name);
+      if (first === undefined) firsts.set(name, row.file);
+      return first;
+    };
     const noted = (note: string): Row => ({ ...row, reason: `${note} ${row.reason}`.trim() });
-    const original = receipt.student ? firstWith(file, "receipt", exercise, receipt) : undefined;
-    // Two students may have the same name, so their folders count, too.
-    const counted = firstWith(file, "student", student, ownerOf(file), lesson, exercise);
+    const original = receipt.student ? firstWith("receipt", receipt.student, receipt.date, given) : undefined;
+    const counted = firstWith("student", owner.key);
     if (counted !== undefined)
       return { ...noted(`Another receipt of the student counts: ${counted}.`), result: "repeated" };
     if (original !== undefined) return noted(`The same receipt is in ${original}.`);
-    const answer = receipt.answer.trim();
-    if (answer === judged.exercise.solution.text.trim())
-      return noted("The answer is the reference solution.");
-    const same = firstWith(file, "answer", lesson, exercise, answer);
+    if (isOwn(attempt, "solution")) return noted("The answer is the reference solution.");
+    const same = firstWith("answer", given.answer.trim());
     return same === undefined ? row : noted(`The answer is the same as in ${same}.`);
-  });
-}
-
-function rowOf({ file, receipt, judged }: Graded, course: string): Row {
-  const nobody = { student: nameIn(ownerOf(file)), exercise: "", lesson: "", date: "", file };
-  if (typeof receipt === "string") return { ...nobody, result: "not judged", reason: sentence(receipt) };
-  const { student = "", date = "", lesson, exercise } = receipt;
-  const row = { ...nobody, student: nameIn(student) || nobody.student, date, lesson, exercise };
-  const isForeign = receipt.course !== undefined && receipt.course !== course;
-  const notes = isForeign ? [`The receipt is from the course "${receipt.course}".`] : [];
-  if (typeof judged === "string")
-    return { ...row, result: "not judged", reason: [...notes, sentence(judged)].join(" ") };
-  const { verdict, changes } = judged;
-  const complaints =
-    verdict.details.length === 0 && !verdict.passes ? [`the answer ${verdict.text}`] : verdict.details;
-  if (changes.isAnswerEdited) notes.push("The answer was edited after the receipt was made.");
-  return {
-    ...row,
-    lesson: judged.lesson.slug,
-    exercise: judged.exercise.id,
-    result: verdict.passes ? "passes" : "fails",
-    reason: [...complaints.map(sentence), ...notes].join(" "),
   };
 }
 
-/**
- * The student to whom a file without a name belongs: the first folder in its path. A file in no folder may begin with the name, as in
- * `ada_12_receipt-method-sell-once.json`.
- */
-function ownerOf(file: string): string {
-  const [first, ...rest] = file.split("/");
-  if (rest.length > 0) return first!;
-  const name = file.replace(/\.\w+$/, "");
-  return name.replace(/[\s_.-]*receipt.*$/i, "") || name;
-}
-
-/** Platforms and students write accents and spaces in different ways. */
-const nameIn = (text: string) => text.normalize("NFC").replace(/\s+/g, " ").trim();
-
-/** An error message of the command as a sentence, without the advice for a single file. */
-function sentence(message: string): string {
-  const text = message.replace(/^✗ /, "").replace(" Name the file of the receipt.", "").trim();
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.!?]$/.test(text) ? "" : "."}`;
-}
-
-const { compare } = new Intl.Collator("en", { numeric: true });
-const order = ["student", "lesson", "exercise", "date", "file"] as const satisfies readonly (keyof Row)[];
+const order = ["student", "id", "lesson", "exercise", "date", "file"] as const;
 
 function byRow(a: Row, b: Row): number {
   const differing = order.find((column) => compare(a[column], b[column]) !== 0);
-  return differing === undefined ? 0 : compare(a[differing], b[differing]);
+  const ignoredLast = Number(a.result === "ignored") - Number(b.result === "ignored");
+  return ignoredLast || (differing === undefined ? 0 : compare(a[differing], b[differing]));
+}
+
+/** The points of each student for each task, with a header. `absent` are the students of a gradebook without files. */
+export function markRows(
+  { subjects, students, possible }: GradedClass,
+  absent: readonly Enrolled[],
+): string[][] {
+  const tasks = subjects.flatMap((subject) => subject.tasks.map((task) => ({ subject, task })));
+  return [
+    ["student", "id", "late", ...tasks.map(({ task }) => task.name), "total", "possible", "note"],
+    ...students.map(({ owner, isLate, best, points, unjudged }) => [
+      ...[owner.name, owner.id, isLate ? "late" : ""],
+      ...tasks.map(({ subject, task }) => (best.has(subject) ? pointsOf(task, best.get(subject)) : "")),
+      ...[points ?? "", possible],
+      [...new Set(unjudged.map(({ file }) => `Not judged: ${file}.`))].join(" "),
+    ]),
+    ...absent.map(({ name, id }) => [
+      name,
+      id,
+      "",
+      ...tasks.map(() => ""),
+      "",
+      possible,
+      "No file was found.",
+    ]),
+  ].map((row) => row.map(String));
 }

@@ -10,7 +10,7 @@ import { receiptFor } from "../../test/receipt-for.ts";
 
 const root = join(import.meta.dirname, "../../test/fixtures/arithmetic");
 const answer = "const double = (n: number): number => n + n;\n";
-const header = "student,exercise,result,reason,lesson,date,file";
+const header = "student,exercise,result,reason,lesson,date,file,id,late,points,possible";
 
 let folder: string;
 let receipt: Receipt2;
@@ -52,10 +52,14 @@ describe("grade", () => {
       status: 0,
       lines: [
         header,
-        "Ada Lovelace,double,passes,,sound,2026-12-24,Ada Lovelace_17_file/receipt-sound-double.json",
-        "grace_19,double,passes,The answer was edited after the receipt was made.,sound,,grace_19_receipt-sound-double.json",
-        "linus,double,passes,The answer was edited after the receipt was made.,sound,,linus.txt",
-        "Zoë Ångström_18_file,double,passes,The answer is the same as in Ada Lovelace_17_file/receipt-sound-double.json.,sound,,Zoe\u0308 Ångström_18_file/week 1/my receipt (1).json",
+        "Ada Lovelace,double,passes,,sound,2026-12-24,Ada Lovelace_17_file/receipt-sound-double.json,,,,",
+        "grace_19,double,passes,The answer was edited after the receipt was made.,sound,,grace_19_receipt-sound-double.json,,,,",
+        "linus,double,passes,The answer was edited after the receipt was made.,sound,,linus.txt,,,,",
+        "Zoë Ångström_18_file,double,passes,The answer is the same as in Ada Lovelace_17_file/receipt-sound-double.json.,sound,,Zoe\u0308 Ångström_18_file/week 1/my receipt (1).json,,,,",
+        ...["essay.pdf", "notes.json"].map(
+          (name) =>
+            `Zoë Ångström_18_file,,ignored,This file is not a receipt.,,,Zoe\u0308 Ångström_18_file/${name},,,,`,
+        ),
       ],
     });
   });
@@ -69,7 +73,7 @@ describe("grade", () => {
     await writeFile(Buffer.concat([student, Buffer.from("/receipt.json")]), JSON.stringify(receipt));
     const { status, printed } = await courseIn(root, ["grade", handedIn]);
     expect(status).toBe(0);
-    expect(printed[1]).toBe("Zo\uFFFD,double,passes,,sound,,Zo\uFFFD/receipt.json\r");
+    expect(printed[1]).toBe("Zo\uFFFD,double,passes,,sound,,Zo\uFFFD/receipt.json,,,,\r");
   });
 
   test("gives every file that was meant as a receipt a row with the reason", async () => {
@@ -80,7 +84,7 @@ describe("grade", () => {
       "d/receipt.json": JSON.stringify(receipt).slice(0, 90),
       "e/work.json": '{"format":"lightcone-saved-work","version":1}',
       "f/receipt.json": "",
-      "g/receipt.json": { version: 3 },
+      "g/receipt.json": { version: 4 },
       "h/receipt.json": { answer: "(".repeat(50_000) },
     });
     expect(status).toBe(1);
@@ -104,7 +108,7 @@ describe("grade", () => {
     expect(d).toContain("This is not JSON, so the file is incomplete or was edited");
     expect(e).toContain("This file contains saved work, not a receipt.");
     expect(f).toContain("This file is empty.");
-    expect(g).toContain("This receipt has version 3");
+    expect(g).toContain("This receipt has version 4");
   });
 
   test("counts one of a student's attempts, and names copies", async () => {

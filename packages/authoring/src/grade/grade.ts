@@ -1,73 +1,103 @@
-import { stat, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import type { GradeCommand } from "../commands.ts";
-import { LibraryError } from "../execute/run-in-thread.ts";
 import { openCourseAt } from "../load.ts";
-import { formatProblem } from "../problem.ts";
+import { refuse, type Surroundings } from "./command.ts";
 import { csvOf } from "./csv.ts";
-import { columns, gradeRows, type Row } from "./grade-rows.ts";
-import { readHandedIn } from "./handed-in.ts";
-import { judgeReceipts, type GradingContext } from "./judge-receipts.ts";
-
-type Surroundings = Omit<GradingContext, "course"> & {
-  /** The folder of the course. */
-  readonly course: string;
-  readonly cwd: string;
-  readonly print: (text: string) => void;
-};
+import { columns, gradeRows, markRows, results, type Row } from "./grade-rows.ts";
+import { fillGradebook, type Filled } from "./gradebook/fill.ts";
+import { checkOutputs, chooseAssignment, copyOf, openGradebook, readClass } from "./inputs.ts";
+import { judgeClass, type GradedClass } from "./judge-class.ts";
+import { counted } from "./sentence.ts";
+import { loaded, openRun } from "./subjects.ts";
+import { fullName } from "./submissions/owners.ts";
+import { seedWarnings } from "./verdicts.ts";
 
 /**
- * Judges all receipts of a class and writes a table. The exit status is 0 if all answers pass, 1 if one fails, and 2 if a receipt
- * could not be judged or the table could not be made.
+ * Judges all receipts of a class, and writes tables and feedback. The exit status is 0 if all answers pass, 1 if one fails, and 2 if
+ * a file could not be judged, a student is not in the gradebook, or the tables could not be made.
  */
-export async function grade({ path, out }: GradeCommand, surroundings: Surroundings): Promise<number> {
-  const { course: place, cwd, print, cache } = surroundings;
-  const refuse = (reason: string) => (print(`✗ ${reason}\n`), 2);
-  const folder = resolve(cwd, path);
-  const found = await stat(folder).catch(() => null);
-  if (found === null) return refuse(`There is no folder ${path}.`);
-  if (!found.isDirectory())
-    return refuse(`${path} is not a folder. To judge one receipt, write receipt FILE.`);
-  const reader = openCourseAt(place, { cache, cwd });
-  const course = await reader.course();
-  if (!course.ok)
-    return refuse(`The course cannot be read.\n${course.problems.map(formatProblem).join("\n")}`);
+export const grade = (command: GradeCommand, surroundings: Surroundings): Promise<number> =>
+  gradeClass(command, surroundings).catch((error: unknown) => refuse(error, surroundings));
 
-  try {
-    const files = await readHandedIn(folder);
-    if (files.length === 0) return refuse(`There are no receipts in ${path}.`);
-    const receipts = files.flatMap(({ receipt }) => (typeof receipt === "string" ? [] : [receipt]));
-    const judged = await judgeReceipts(receipts, { ...surroundings, course: reader });
-    const results = new Map(receipts.map((receipt, place) => [receipt, judged[place]!]));
-    const graded = files.flatMap((file) => {
-      const { receipt } = file;
-      const result = typeof receipt === "string" ? receipt : results.get(receipt)!;
-      return [result].flat().map((each) => ({ ...file, judged: each }));
-    });
-    const rows = gradeRows(graded, course.value.title);
-    const table = csvOf([columns, ...rows.map((row) => columns.map((column) => row[column]))]);
-    if (out === null) print(table);
-    else {
-      await writeFile(resolve(cwd, out), `\uFEFF${table}`); // without this mark, Excel misreads accents
-      print(`${out} has ${totals(rows)}.\n`);
-    }
-    return statusOf(rows);
-  } catch (error) {
-    if (error instanceof LibraryError)
-      return refuse(`The library of the cells cannot be loaded: ${error.message}`);
-    const { syscall, message } = error as NodeJS.ErrnoException;
-    if (syscall === undefined) throw error;
-    return refuse(`${message}.`); // a spreadsheet program may have locked the file
+async function gradeClass(command: GradeCommand, surroundings: Surroundings): Promise<number> {
+  const { out, marks, feedback, gradebook, seeds } = command;
+  const { cwd, print } = surroundings;
+  await checkOutputs(command, cwd);
+  const book = await openGradebook(command, cwd);
+  const files = await readClass(command, cwd);
+  const reader = openCourseAt(surroundings.course, surroundings);
+  const course = loaded(await reader.course());
+  const assignment = chooseAssignment(command, course, files);
+  const run = await openRun(reader, surroundings);
+  const graded = await judgeClass(files, {
+    reader,
+    run,
+    assignment,
+    seeds,
+    withEvidence: feedback !== undefined,
+  });
+  const { students, possible } = graded;
+  const rows = gradeRows(graded, course.title);
+  const table = csvOf([columns, ...rows.map((row) => columns.map((column) => row[column]))]);
+  if (!out && !marks && !feedback && !gradebook) return (print(table), statusOf(rows));
+
+  const say = (line: string) => print(`${line.replace(/\p{Cc}/gu, " ")}\n`);
+  // Without the byte order mark, Excel misreads accents.
+  const writeTable = (file: string, text: string) => writeFile(resolve(cwd, file), `\uFEFF${text}`);
+  if (out) await writeTable(out, table);
+  say(`${out ?? "The class"} has ${totals(rows)}.`);
+  if (assignment) say(`The assignment "${assignment.id}" has ${counted(possible, "point")}.`);
+  const filled = book && fillGradebook(book, students, possible);
+  if (filled && gradebook) {
+    await writeFile(resolve(cwd, copyOf(gradebook.file)), filled.bytes);
+    const scale = [0, possible].includes(book.possible)
+      ? ""
+      : `, scaled to the column's ${counted(book.possible, "point")}`;
+    say(`${copyOf(gradebook.file)} has ${counted(filled.count, "mark")} for ${book.platform}${scale}.`);
   }
+  if (marks) {
+    await writeTable(marks, csvOf(markRows(graded, filled?.absent ?? [])));
+    say(`${marks} has the points of ${counted(students.length, "student")}.`);
+  }
+  if (feedback) {
+    const { writeFeedback } = await import("./feedback-pages.ts");
+    await writeFeedback(resolve(cwd, feedback), (assignment ?? course).title, graded);
+    say(`${feedback} has ${counted(students.length, "page")}.`);
+  }
+  remarksOn(graded, rows, filled).forEach(say);
+  return statusOf(rows) || (filled?.unmatched.length ? 2 : 0);
+}
+
+/** Everything that the instructor should look at before the marks go out. */
+function remarksOn(
+  { students, subjects }: GradedClass,
+  rows: readonly Row[],
+  filled: Filled | null,
+): string[] {
+  const lists = {
+    "Not judged": rows
+      .filter(({ result }) => result === "not judged")
+      .map(({ file, reason }) => `${file}: ${reason}`),
+    "Not matched with a row of the gradebook": filled?.unmatched ?? [],
+    "In the gradebook without a file, and left unchanged": filled?.absent.map(fullName) ?? [],
+    "Already marked in the gradebook": filled?.occupied ?? [],
+    "Late, with no points deducted": students
+      .filter(({ isLate }) => isLate)
+      .map(({ owner }) => fullName(owner)),
+    "Private seeds": subjects.flatMap(seedWarnings),
+  };
+  return Object.entries(lists).flatMap(([title, lines]) =>
+    lines.length === 0 ? [] : ["", `${title}:`, ...lines.map((line) => `  ${line}`)],
+  );
 }
 
 function totals(rows: readonly Row[]): string {
-  const results = ["passes", "repeated", "fails", "not judged"] as const;
   const counts = results
     .map((result) => [rows.filter((row) => row.result === result).length, result] as const)
     .filter(([count]) => count > 0);
-  const files = new Set(rows.map(({ file }) => file)).size;
-  return `${files === rows.length ? "" : `${rows.length} rows for `}${files} receipts: ${counts.map(([count, result]) => `${count} "${result}"`).join(", ")}`;
+  const files = new Set(rows.filter(({ result }) => result !== "ignored").map(({ file }) => file)).size;
+  return `${files === rows.length ? "" : `${rows.length} rows for `}${counted(files, "receipt")}: ${counts.map(([count, result]) => `${count} "${result}"`).join(", ")}`;
 }
 
 function statusOf(rows: readonly Row[]): number {

@@ -1,6 +1,6 @@
 import { isIncluded, type Course } from "@lightcone/lessons";
 import { isCheckedByRelease } from "../course-files.ts";
-import type { GradingContext } from "../grade/judge-receipts.ts";
+import type { GradingContext } from "../grade/command.ts";
 import type { Problem } from "../problem.ts";
 import { labTypeProblems } from "./lab-types.ts";
 import { runTrials, sampleOf, trialsOf } from "./verify-lab.ts";

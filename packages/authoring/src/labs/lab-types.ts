@@ -2,7 +2,7 @@ import { sep } from "node:path";
 import type { Lab } from "@lightcone/lessons";
 import { missingAnnotations, untypedProtocols } from "@lightcone/lessons/lenient-types";
 import { cachedTypes } from "../cache/cached-types.ts";
-import type { GradingContext } from "../grade/judge-receipts.ts";
+import type { GradingContext } from "../grade/command.ts";
 import { loadCompiler } from "../load-compiler.ts";
 import { entriesOf } from "../modules/module-files.ts";
 import type { Problem } from "../problem.ts";

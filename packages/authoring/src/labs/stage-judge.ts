@@ -8,7 +8,7 @@ import type { CellError } from "@lightcone/runtime";
 import { libraryFile } from "../course-files.ts";
 import { Runner } from "../execute/execute.ts";
 import { judgmentIn } from "../exercises/judgment.ts";
-import type { GradingContext } from "../grade/judge-receipts.ts";
+import type { GradingContext } from "../grade/command.ts";
 import { modulesOf } from "../modules/course-modules.ts";
 import { withModules } from "../modules/with-modules.ts";
 

@@ -1,7 +1,7 @@
 /** Tests the checks of a lab: they must accept its solutions, and reject its starter and its bugs at the right stage. */
 import { plantedBugs, type Lab, type LabStage } from "@lightcone/lessons";
 import type { SeedChoice } from "@lightcone/notebook/exercises";
-import type { GradingContext } from "../grade/judge-receipts.ts";
+import type { GradingContext } from "../grade/command.ts";
 import { modulesOf } from "../modules/course-modules.ts";
 import type { Problem } from "../problem.ts";
 import { openStageJudge, type StageJudge, type StageResult } from "./stage-judge.ts";

@@ -46,5 +46,7 @@ const namesOf = (courses: Courses) => courses.map(({ name }) => name).join(", ")
 async function titlesIn(command: "receipt" | "grade", path: string): Promise<(string | undefined)[]> {
   const files =
     command === "receipt" ? [{ receipt: await readReceipt(path) }] : await readHandedIn(path).catch(() => []);
-  return files.flatMap(({ receipt }) => (typeof receipt === "string" ? [] : [receipt.course]));
+  return files.flatMap(({ receipt }) =>
+    receipt === null || typeof receipt === "string" ? [] : [receipt.course],
+  );
 }

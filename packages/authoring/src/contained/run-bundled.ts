@@ -1,0 +1,92 @@
+/** Gives requests to contained processes. It needs no compiler, so the autograder for Gradescope uses it too. */
+import { availableParallelism } from "node:os";
+import { z } from "zod";
+import type { ExecuteOptions } from "../execute/execute.ts";
+import { Stall } from "../execute/patience.ts";
+import type { FullRequest } from "../modules/with-modules.ts";
+import type { Bundle } from "./realm-script.ts";
+import { startJudgingProcess, type JudgingProcess, type ProcessLimits } from "./judging-process.ts";
+
+/** An answer may have written these texts, so they must not control or flood a terminal. */
+const line = z.string().transform((text) => text.slice(0, 2000).replace(/\p{Cc}+/gu, " "));
+const findings = z.array(
+  z.object({ check: line, passes: z.boolean(), says: line.nullable(), evidence: z.string().optional() }),
+);
+const schema = z.union([
+  z.object({ passes: z.boolean(), verdict: line, findings }),
+  z.object({ error: line }),
+]);
+
+/** With `withEvidence`, each failed check also has its whole `Finding` as JSON. */
+export type TestRequest = FullRequest & { readonly withEvidence?: true };
+
+/** The judgment of a test, or the reason why there is none. */
+export type TestResult = z.infer<typeof schema>;
+
+type Options = Pick<ExecuteOptions, "stallSeconds" | "cache" | "division"> & {
+  readonly limits?: ProcessLimits;
+};
+
+/**
+ * Runs tests on all cores, and equal ones only once. The results are in the order of the requests.
+ * @throws {LibraryError} if the library does not load.
+ */
+export async function runBundled(
+  requests: readonly TestRequest[],
+  bundleFor: (request: TestRequest) => Bundle | Promise<Bundle>,
+  { stallSeconds, cache, division, limits = {} }: Options,
+): Promise<TestResult[]> {
+  const run = async (request: TestRequest, runner: Runner): Promise<TestResult> => {
+    const cached = cache?.get({ contained: request }) as TestResult | undefined;
+    if (cached !== undefined) return cached;
+    const result = await runner.run(await bundleFor(request), JSON.stringify(request));
+    if (!("error" in result)) cache?.set({ contained: request }, result); // an error may depend on the machine
+    return result;
+  };
+
+  const results = new Map<string, TestResult>();
+  const waiting = [...new Map(requests.map((request) => [JSON.stringify(request), request]))];
+  const work = async () => {
+    const runner = openLane(stallSeconds, limits);
+    try {
+      for (let next = waiting.shift(); next; next = waiting.shift())
+        results.set(next[0], await run(next[1], runner));
+    } finally {
+      waiting.length = 0; // after an error, the other runners end too
+      runner.end();
+    }
+  };
+  await Promise.all(Array.from({ length: division?.sideBySide ?? availableParallelism() }, work));
+  return requests.map((request) => results.get(JSON.stringify(request))!);
+}
+
+type Runner = ReturnType<typeof openLane>;
+
+/** Runs answers one after another, and replaces its process when an answer has broken it. */
+function openLane(stallSeconds: number, limits: ProcessLimits) {
+  let current: JudgingProcess | null = null;
+  function end() {
+    current?.end();
+    current = null;
+  }
+  async function run(bundle: Bundle, request: string): Promise<TestResult> {
+    if (performance.now() >= (limits.deadlineMs ?? Infinity))
+      return { error: "The time for grading has run out." };
+    const isFirst = current === null;
+    current ??= startJudgingProcess(bundle.program, stallSeconds, limits);
+    try {
+      const result = schema.safeParse(JSON.parse((await current.run(bundle.realm, request)) ?? "null"));
+      if (result.success) return result.data;
+    } catch (error) {
+      if (!(error instanceof Stall)) throw error;
+      end();
+      return { error: `The cell ran for ${stallSeconds} s without a simulated event and was stopped.` };
+    }
+    end();
+    // An earlier answer may be the cause, so only a failure in a new process counts.
+    return isFirst
+      ? { error: "It ended without a result. It may have used too much memory or time." }
+      : run(bundle, request);
+  }
+  return { run, end };
+}

@@ -1,0 +1,30 @@
+/** What the commands `grade` and `gradescope` share. */
+import type { CourseReader } from "@lightcone/lessons/load";
+import type { ResultCache } from "../cache/result-cache.ts";
+import { LibraryError } from "../execute/run-in-thread.ts";
+import type { Locate } from "../locate.ts";
+import { Refusal } from "./refusal.ts";
+
+export type GradingContext = {
+  readonly course: CourseReader;
+  readonly stallSeconds: number;
+  readonly locate: Locate;
+  readonly cache: ResultCache | undefined;
+};
+
+export type Surroundings = Omit<GradingContext, "course"> & {
+  /** The folder of the course. */
+  readonly course: string;
+  readonly cwd: string;
+  readonly print: (text: string) => void;
+};
+
+/** Prints an error that the instructor can correct, and gives the exit status. It throws all others again. */
+export function refuse(error: unknown, { print }: Surroundings): number {
+  const { syscall, message } = error as NodeJS.ErrnoException;
+  if (error instanceof Refusal) print(`✗ ${message.replace(/(?!\n)\p{Cc}/gu, "?")}\n`);
+  else if (error instanceof LibraryError) print(`✗ The library of the cells cannot be loaded: ${message}\n`);
+  else if (syscall !== undefined) print(`✗ ${message}.\n`); // a spreadsheet program may have locked the file
+  else throw error;
+  return 2;
+}

@@ -1,0 +1,70 @@
+/** What a student may read about an answer: the public checks in full, and of the hidden ones only whether they pass. */
+import { judgmentText, type Finding } from "@lightcone/checkers/judge";
+import type { TestResult } from "../contained/run-bundled.ts";
+import { countTests, passes, type GradedTask, type Judged, type Subject } from "./judge-answers.ts";
+
+export type Part = { readonly text: string; readonly shows: Finding["shows"] };
+
+export const plain = (text: string): Part => ({ text, shows: null });
+
+/** The public results that decide a task, or a whole subject. */
+function publicResults({ subject, results }: Judged, task: GradedTask | undefined) {
+  return results.slice(0, "lab" in subject ? task?.stages?.at(-1)?.number : 1);
+}
+
+export const passesPublicly = (judged: Judged, task: GradedTask): boolean =>
+  publicResults(judged, task).every(passes);
+
+/** The public checks of a task. A failed earlier stage is shown in full only if no other task shows it. */
+export function publicParts(judged: Judged, task: GradedTask | undefined): Part[] {
+  const { subject } = judged;
+  return publicResults(judged, task).flatMap((result, index) => {
+    if (!("lab" in subject)) return partsOf(result);
+    const { number, title } = subject.lab.stages[index]!;
+    const owner = subject.tasks.find(({ stages }) => stages?.some((stage) => stage.number === number));
+    if (owner === task)
+      return [
+        ...(task?.stages?.length === 1 ? [] : [plain(`Stage ${number}: ${title}`)]),
+        ...partsOf(result),
+      ];
+    return passes(result)
+      ? []
+      : [plain(`Stage ${number} must pass first.`), ...(owner ? [] : partsOf(result))];
+  });
+}
+
+function partsOf(result: TestResult): Part[] {
+  if ("error" in result) return [plain(`✗ ${result.error.replace(/^The cell|^It\b/, "The code")}`)];
+  return result.findings.map(({ check, passes, says, evidence = "" }) => {
+    if (passes) return plain(`✓ ${check}`);
+    try {
+      const finding = JSON.parse(evidence) as Finding;
+      return { text: judgmentText({ findings: [finding] }).slice(0, 10_000), shows: finding.shows };
+    } catch {
+      return plain(`✗ ${check}\n  ${says ?? ""}`); // the evidence was too large, or the answer has damaged it
+    }
+  });
+}
+
+export const hasHiddenTests = (subject: Subject): boolean =>
+  ("exercise" in subject && countTests(subject) > 1) || (subject.seedOffsets ?? []).some(Boolean);
+
+/** Sentences about private seeds and the final test. They quote nothing, because even an error message could reveal a test. */
+export function hiddenLines(judged: Judged, task: GradedTask | undefined): string[] {
+  const { subject, counted } = judged;
+  const passed = (result: TestResult) =>
+    "error" in result ? 0 : result.findings.filter((each) => each.passes).length;
+  const isLucky = publicResults(judged, task).some(
+    (result, index) => passed(counted[index]!) < passed(result),
+  );
+  const lines = isLucky
+    ? ["✗ A check that passes in the page fails with the instructor's private seeds."]
+    : [];
+  const final = "lab" in subject ? undefined : counted[1];
+  if (final === undefined) return lines;
+  if ("error" in final) return [...lines, "✗ The answer does not finish the hidden checks."];
+  return [
+    ...lines,
+    `${final.passes ? "✓" : "✗"} Hidden checks passed: ${passed(final)} of ${final.findings.length}.`,
+  ];
+}

@@ -1,0 +1,169 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { ownersOf } from "../submissions/owners.ts";
+import { fillGradebook } from "./fill.ts";
+import { readGradebook } from "./gradebook.ts";
+import { readSheet } from "./sheet.ts";
+
+const encodings = [
+  (text) => Buffer.from(text),
+  (text) => Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}\r\n`),
+  (text) => Buffer.from(`\uFEFF${text}`, "utf16le"),
+  (text) => Buffer.from(`\uFEFF${text}`, "utf16le").swap16(),
+  (text) => Buffer.from(text, "latin1"),
+];
+
+/** Checks in every encoding that exactly the cells `{BEFORE>AFTER}` change. The points of each file are out of 10. */
+function fills(lines: readonly string[], column: string, points: Record<string, number | null>) {
+  const owners = ownersOf(
+    Object.keys(points).map((file) => ({ file, typed: "", answered: ["a"], heading: "" })),
+  );
+  const marks = Object.values(points).map((points, index) => ({ owner: owners[index], points }));
+  const [before, after] = ["$1", "$2"].map((side) => lines.join("\n").replace(/\{(.*?)>(.*?)\}/g, side));
+  return encodings.map((encode) => {
+    const filled = fillGradebook(readGradebook(encode(before), column), marks, 10);
+    expect(Buffer.from(filled.bytes).toString("latin1")).toBe(encode(after).toString("latin1"));
+    return { ...filled, absent: filled.absent.map(({ id }) => id) };
+  })[0];
+}
+
+describe("Canvas", () => {
+  const header = "Student,ID,SIS User ID,SIS Login ID,Section,Quiz (7),HW (8),Current Score";
+
+  test("ids decide, and excused students stay excused", () => {
+    const table = [
+      header,
+      ",,,,,,Manual Posting,",
+      "    Points Possible,,,,,5.00,10.00,(read only)",
+      '"Li, Wei",1,007,a,"A\nand B",4.00,{>7.5},80.00',
+      '"Li, Wei",2,1,b,A,,{3.00>0},',
+      '"=""=Zoë""",3,,c,A,,EX,',
+      '"Other, Section",4,,d,A,,N/A,',
+      '"Broken, File",5,,e,A,,,',
+      '"No, File",6,,f,A,,,',
+    ];
+    const points = {
+      liwei_2_9_r: 0,
+      liwei_1_9_r: 7.5,
+      zoë_3_9_r: 1,
+      other_4_9_r: 1,
+      broken_5_9_r: null,
+      nofile_66_9_r: 2,
+      anon_abcde_9_r: 3,
+    };
+    expect(fills(table, "hw", points)).toMatchObject({
+      absent: ["6"],
+      unmatched: ["nofile (66), mark 2: no row has this id.", expect.stringContaining("no anonymous ids")],
+      occupied: [
+        "Li, Wei (2) had 3.00 and now has 0.",
+        expect.stringContaining('keeps "EX"'),
+        expect.stringContaining('keeps "N/A"'),
+      ],
+    });
+  });
+
+  test("semicolons, decimal commas, thousands, split names and short rows", () => {
+    const table = [
+      "LastName;FirstName;ID;Section;A (1);HW (8)",
+      "    Points Possible;;;;1,00;1.005,00",
+      "Li;Wei;1;A{>;;753,75}",
+    ];
+    expect(fills(table, "HW (8)", { liwei_1_9_r: 7.5 }).count).toBe(1);
+  });
+
+  test("the number of another platform matches no row", () => {
+    expect(
+      fills([header, "Ada,1,,,A,,,"], "HW", { Ada_1_assignsubmission_file_r: 1 }).unmatched,
+    ).toHaveLength(1);
+  });
+
+  test.each([
+    [header, "Current Score", 'Write one of "Quiz (7)", "HW (8)".'],
+    [header, "ID", "no column for points"],
+    [`${header},HW (9)`, "HW", 'several columns are named "HW"'],
+    [`${header}\n"Ada,1`, "HW", "not a valid CSV file"],
+    [`${header}\nLi, Wei,1,,,A,,,80`, "HW", "row 2 has more cells"],
+    ["First name,Last name,HW\nAda,L,", "HW", "nor the grading worksheet"],
+    ["", "HW", "not a table"],
+    ["PK\x03\x04", "HW", "this is a workbook"],
+  ])("%j with the column %s is refused", (table, column, message) => {
+    expect(() => readGradebook(Buffer.from(table), column)).toThrow(message);
+  });
+});
+
+describe("Moodle", () => {
+  test("a translated worksheet gets decimal commas, and a group is not taken for the participant with its number", () => {
+    const table = [
+      'ID,"Vollständiger Name",ID-Nummer,Status,Bewertung,Bestwertung,"Bewertung kann geändert werden","Zuletzt geändert (Bewertung)"',
+      `Teilnehmer/in501,"Zoë O'Neil",502,Abgegeben,{>"72,5"},"100,00",Ja,-`,
+      'Teilnehmer/in502,"Bo Li",501,Abgegeben,,"100,00",Ja,-',
+    ];
+    const points = {
+      "ONeil Zoë_501_assignsubmission_file/r": 7.25,
+      "Gruppe A_502_assignsubmission_file/r": 1,
+    };
+    expect(fills(table, "Bewertung", points).unmatched).toEqual([expect.stringContaining("Gruppe A (502)")]);
+  });
+
+  test("anonymous marking matches the participant's number", () => {
+    const table = [
+      "Identifier,Status,Grade,Maximum grade,Grade can be changed",
+      '"Participant 503",Submitted,{>2.5},10.00,Yes',
+    ];
+    expect(fills(table, "Grade", { "Participant_503_assignsubmission_file/r": 2.5 }).count).toBe(1);
+    expect(() => fills(table, "Maximum grade", {})).toThrow('Write one of "Grade".');
+  });
+});
+
+test("Blackboard matches usernames, unless an underscore allows two", () => {
+  const table = [
+    '"Last Name"\t"First Name"\t"Username"\t"HW [Total Pts: 20 Score] |1672899"',
+    '"Li"\t"Zoë"\t"ZLi"\t"{Needs Grading>15}"',
+    '"de Vries"\t"Jo"\t"de_vries"\t""',
+    '"Vries"\t"Al"\t"vries"\t""',
+  ];
+  const file = (user) => `HW_1_${user}_attempt_2026-12-01-09-30-00_r`;
+  expect(fills(table, "HW", { [file("zli")]: 7.5, [file("de_vries")]: 1 }).unmatched).toEqual([
+    expect.stringContaining("could be de Vries, Jo (de_vries) or Vries, Al (vries)"),
+  ]);
+});
+
+test("Brightspace matches only names that are unique in both files", () => {
+  const table = [
+    "OrgDefinedId,Username,Last Name,First Name,HW Points Grade <Numeric MaxPoints:10 Weight:5>,End-of-Line Indicator",
+    "#2,#zoe,Ång,Zoë,{>9},#",
+    "#1,#wli1,Li,Wei,,#",
+    "#3,#wli2,Li,Wei,,#",
+    "#4,#bo,Ek,Bo,,#",
+  ];
+  const names = ["Zoë Ång", "Wei Li", "Bo Ek", "Bo Ek"];
+  const points = Object.fromEntries(
+    names.map((name, at) => [`${at + 1}-77 - ${name} - Dec 1, 2026 930 AM - r`, 9]),
+  );
+  expect(fills(table, "HW", points).unmatched).toHaveLength(3);
+});
+
+test("filling a cell changes no other byte, whatever the other cells contain", () => {
+  const text = fc.string({ unit: fc.constantFrom(...'a ,;\t"\n\ré=') });
+  const cell = fc.oneof(
+    fc.constantFrom("", " é ", "007"),
+    text.map((each) => `"${each.replaceAll('"', '""')}"`),
+  );
+  const table = fc.array(fc.tuple(cell, cell, cell), { minLength: 1 });
+  fc.assert(
+    fc.property(
+      table,
+      fc.nat(),
+      fc.constantFrom(1, 2),
+      fc.constantFrom(...",;\t"),
+      fc.constantFrom(...encodings),
+      (rows, any, column, delimiter, encode) => {
+        const bytesOf = (some) =>
+          encode([["a", "b", "c"], ...some].map((row) => row.join(delimiter)).join("\n"));
+        const at = any % rows.length;
+        const wanted = rows.with(at, rows[at].with(column, rows[at][column].startsWith('"') ? '"5"' : "5"));
+        expect(readSheet(bytesOf(rows)).filled(column, new Map([[at + 1, "5"]]))).toEqual(bytesOf(wanted));
+      },
+    ),
+  );
+});

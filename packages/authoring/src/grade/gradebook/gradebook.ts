@@ -1,0 +1,88 @@
+/** The table of a learning platform, with the column to fill. */
+import { Refusal } from "../refusal.ts";
+import type { Platform } from "../submissions/platforms.ts";
+import { isNumber, layoutOf, type Layout } from "./layouts.ts";
+import { readSheet, type Sheet } from "./sheet.ts";
+
+/** A student of the table. `cell` is their present mark. */
+export type Enrolled = NonNullable<ReturnType<Layout["studentIn"]>> & {
+  readonly row: number;
+  readonly cell: string;
+};
+
+export type Gradebook = {
+  readonly platform: Platform;
+  readonly students: readonly Enrolled[];
+  /** The possible points of the column; 0 if the table has none. */
+  readonly possible: number;
+  /** The file with these marks in the column. */
+  filled(marks: ReadonlyMap<Enrolled, number>): Uint8Array;
+};
+
+/** People add titles and empty rows above the header. */
+const mostRowsAbove = 10;
+
+/** @throws {Refusal} if the file is not the table of a platform, or if the name does not fit exactly one column. */
+export function readGradebook(bytes: Buffer, columnName: string): Gradebook {
+  const sheet = readSheet(bytes);
+  for (const [top, header] of sheet.rows.slice(0, mostRowsAbove).entries()) {
+    const layout = layoutOf(header, sheet.rows.slice(top + 1));
+    if (layout === null) continue;
+    const column = findColumn(header, layout, columnName);
+    const students = sheet.rows.flatMap((cells, row) => {
+      const student = row > top && cells.join() !== header.join() ? layout.studentIn(cells) : null;
+      if (student !== null && cells.slice(header.length).some(Boolean))
+        throw new Refusal(`row ${row + 1} has more cells than the header. Export the table again.`);
+      return student === null ? [] : [{ ...student, row, cell: cells[column.index] ?? "" }];
+    });
+    const point = decimalPointOf(sheet, column.possible);
+    return {
+      platform: layout.platform,
+      students,
+      possible: numberIn(column.possible),
+      filled: (marks) =>
+        sheet.filled(
+          column.index,
+          new Map([...marks].map(([{ row }, mark]) => [row, String(mark).replace(".", point)])),
+        ),
+    };
+  }
+  throw new Refusal(
+    "this is not a table of Canvas, Blackboard or Brightspace, nor the grading worksheet of a Moodle assignment. Export it again, and do not edit it.",
+  );
+}
+
+function findColumn(header: readonly string[], layout: Layout, name: string) {
+  const columns = header.flatMap((text, index) => {
+    const column = layout.columnAt(index);
+    return column === null ? [] : [{ ...column, text, index }];
+  });
+  const wanted = name.normalize("NFC").replace(/\s+/g, " ").trim().toLowerCase();
+  const found = columns.filter(({ text, title }) =>
+    [text, title].some((each) => each.toLowerCase() === wanted),
+  );
+  const listed = (some: typeof columns) => some.map(({ text }) => `"${text}"`).join(", ");
+  if (found.length === 1) return found[0]!;
+  if (found.length > 1)
+    throw new Refusal(`several columns are named "${name}". Write one of ${listed(found)}.`);
+  const advice =
+    columns.length === 0
+      ? `Create an assignment with points in ${layout.platform}, and export the table again.`
+      : `Write one of ${listed(columns)}.`;
+  throw new Refusal(`no column for points is named "${name}". ${advice}`);
+}
+
+/** A separator before exactly three digits groups thousands, unless it is the only one and follows several digits, as in `100.000`. */
+export function numberIn(text: string): number {
+  const ungrouped = text.replace(/[., ](?=\d{3}[.,])|(?<=^[1-9])[., ](?=\d{3}$)/g, "");
+  return Number(ungrouped.replace(",", "."));
+}
+
+/** The platform reads numbers in the language in which it wrote them. */
+function decimalPointOf({ rows, delimiter }: Sheet, possible: string): string {
+  const decimals = /[.,](?=(\d\d?|\d{4,})$)/;
+  const example = [possible, ...rows.flat()].find(
+    (cell) => isNumber(cell) && decimals.test(cell) && !Number.isNaN(numberIn(cell)),
+  );
+  return decimals.exec(example ?? "")?.[0] ?? (delimiter === ";" ? "," : ".");
+}

@@ -1,0 +1,116 @@
+/** Where the table of each platform has its students, its columns for marks, and their possible points. */
+import type { Platform } from "../submissions/platforms.ts";
+
+type Row = readonly string[];
+
+export type Layout = {
+  readonly platform: Platform;
+  /** The student in a row, with all keys under which a download may name them. Null for another kind of row. */
+  studentIn(
+    row: Row,
+  ): { readonly id: string; readonly name: string; readonly keys: readonly string[] } | null;
+  /** The title of a column without the platform's additions, and its possible points, if known. Null if it takes no points. */
+  columnAt(index: number): { readonly title: string; readonly possible: string } | null;
+};
+
+/** The layout of a table with this header, or null if no platform writes it. */
+export const layoutOf = (header: Row, rows: readonly Row[]): Layout | null =>
+  canvas(header, rows) ?? brightspace(header) ?? blackboard(header) ?? moodle(header, rows);
+
+export const isNumber = (text: string): boolean => /^-?\d+([., ]\d+)*$/.test(text);
+
+/** The words of a name in a fixed order, because sites put either the first or the last name first. */
+export const wordsOf = (name: string): string[] =>
+  (
+    name
+      .toLowerCase()
+      .replace(/['’/]/g, "")
+      .match(/[\p{L}\p{M}\p{N}]+/gu) ?? []
+  ).sort();
+
+const indexOf = (header: Row, name: string) => header.findIndex((cell) => cell.toLowerCase() === name);
+
+function canvas(header: Row, rows: readonly Row[]): Layout | null {
+  const [idAt, sectionAt] = [indexOf(header, "id"), indexOf(header, "section")];
+  if (idAt < 1 || sectionAt < idAt) return null;
+  const possible = rows.find((row) => row[idAt] === "" && indexOf(row, "points possible") >= 0);
+  return {
+    platform: "Canvas",
+    studentIn(row) {
+      const id = row[idAt];
+      return id ? { id, name: row.slice(0, idAt).filter(Boolean).join(", "), keys: [id] } : null;
+    },
+    columnAt(index) {
+      const [title, points] = [header[index]!.replace(/ \(\d+\)$/, ""), possible?.[index] ?? ""];
+      const takesPoints = points === "" ? title !== header[index] : isNumber(points);
+      return index > sectionAt && takesPoints ? { title, possible: points } : null;
+    },
+  };
+}
+
+/** The headers are translated. The first column has `Participant 17`, and the maximum follows the grade. */
+function moodle(header: Row, rows: readonly Row[]): Layout | null {
+  const identifier = /^(\D+?) ?(\d+)$/;
+  const [first] = rows.filter((row) => identifier.test(row[0]!));
+  if (first === undefined || !header[1] || identifier.test(header[0]!)) return null;
+  // The column after the maximum says yes or no. An id number may come before these columns, and free text after them.
+  const maximumAt = first.findIndex(
+    (cell, at) =>
+      at > 1 &&
+      isNumber(cell) &&
+      /^[-\d.,]*$/.test(first[at - 1]!) &&
+      /^\D{0,5}$/.test(first[at + 1] ?? "") &&
+      rows.every((row) => !identifier.test(row[0]!) || row[at] === cell),
+  );
+  return {
+    platform: "Moodle",
+    studentIn(row) {
+      const [, word, id] = identifier.exec(row[0]!) ?? [];
+      if (word === undefined || id === undefined) return null;
+      const name = maximumAt > 3 ? row[1]! : word; // anonymous marking leaves out the names
+      return { id, name, keys: [row[1] ?? "", word].map((each) => `${id} ${wordsOf(each).join(" ")}`) };
+    },
+    columnAt: (index) =>
+      index === maximumAt - 1 ? { title: header[index]!, possible: first[maximumAt]! } : null,
+  };
+}
+
+/** A column is named like `Homework [Total Pts: 20 Score] |1672899`. The third one has the username in every language. */
+function blackboard(header: Row): Layout | null {
+  const column = /^(.*?) ?(?:\[[^[\]\d]*([\d.,]+) ?([^[\]]*)\])? ?\|\d+$/;
+  if (!header.some((cell) => column.test(cell))) return null;
+  const named = indexOf(header, "username");
+  const idAt = named < 0 ? 2 : named;
+  return {
+    platform: "Blackboard",
+    studentIn(row) {
+      const id = row[idAt];
+      return id ? { id, name: row.slice(0, idAt).join(", ") || id, keys: [id.toLowerCase()] } : null;
+    },
+    columnAt(index) {
+      const [, title, possible = "", display = ""] = column.exec(header[index]!) ?? [];
+      const takesPoints = index > idAt && !/Percentage|Letter|Text|Complete/i.test(display);
+      return title !== undefined && takesPoints ? { title, possible } : null;
+    },
+  };
+}
+
+/** The number in a download is not in the table, so only the name connects the two. Some sites add an id to the name. */
+function brightspace(header: Row): Layout | null {
+  if (indexOf(header, "end-of-line indicator") < 0) return null;
+  const places = ["orgdefinedid", "username", "first name", "last name"].map((name) => indexOf(header, name));
+  return {
+    platform: "Brightspace",
+    studentIn(row) {
+      const [number = "", username = "", ...names] = places.map((at) => (row[at] ?? "").replace(/^#/, ""));
+      const [id, name] = [number || username, names.join(" ").trim()];
+      const keys = ["", number, username].map((more) => wordsOf(`${name} ${more}`).join(" "));
+      return id === "" ? null : { id, name: name || id, keys };
+    },
+    columnAt(index) {
+      const [, title, possible = ""] =
+        /^(.*) Points Grade(?: <.*MaxPoints:([\d.,]+).*>)?$/i.exec(header[index]!) ?? [];
+      return title === undefined || index === 0 ? null : { title, possible };
+    },
+  };
+}

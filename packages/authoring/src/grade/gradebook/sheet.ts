@@ -1,0 +1,81 @@
+/** A CSV file in which single cells can be replaced. All other bytes stay as they are. */
+import { isUtf8 } from "node:buffer";
+import { encodingOf } from "@lightcone/lessons/decode-text";
+import { CsvError, parse } from "csv-parse/sync";
+import { Refusal } from "../refusal.ts";
+
+export type Sheet = {
+  /** The texts of the cells, without spaces around them. */
+  readonly rows: readonly (readonly string[])[];
+  readonly delimiter: string;
+  /** The file with new numbers in one column, by the index of their row. */
+  filled(column: number, numbers: ReadonlyMap<number, string>): Uint8Array;
+};
+
+/** `end` is the offset of the first byte after the cell. */
+type Cell = { readonly text: string; readonly end: number; readonly isQuoted: boolean };
+
+/** @throws {Refusal} if the file is not a table. */
+export function readSheet(bytes: Buffer): Sheet {
+  if (/^(504b0304|d0cf11e0)/.test(bytes.toString("hex", 0, 4)))
+    throw new Refusal("this is a workbook. Export the table as CSV.");
+  const { text, encode } = decoded(bytes);
+  const mark = text.startsWith("\uFEFF") ? "\uFEFF" : "";
+  const source = Buffer.from(text.slice(mark.length));
+  const delimiter = delimiterOf(text);
+  const cells = cellsOf(source, delimiter);
+  return {
+    rows: cells.map((row) => row.map((cell) => cell.text.normalize("NFC").replace(/\s+/g, " ").trim())),
+    delimiter,
+    filled(column, numbers) {
+      let [result, from] = [mark, 0];
+      for (const [index, row] of cells.entries()) {
+        const [number, cell] = [numbers.get(index), row[column]];
+        if (number === undefined) continue;
+        // Some programs leave out the empty cells at the end of a row.
+        const before = Math.min(column, row.length) - 1;
+        result += source.toString("utf8", from, row[before]!.end) + delimiter.repeat(column - before);
+        result += cell?.isQuoted || number.includes(delimiter) ? `"${number}"` : number;
+        from = (cell ?? row[before]!).end;
+      }
+      return encode(result + source.toString("utf8", from));
+    },
+  };
+}
+
+/** Latin-1 stands in for every old encoding, because it writes each byte back unchanged. */
+function decoded(bytes: Buffer) {
+  const found = encodingOf(bytes);
+  if (found !== "utf-8" && bytes.length % 2 === 1)
+    throw new Refusal("the file is incomplete. Export it again.");
+  const encoding = found !== "utf-8" ? "utf16le" : isUtf8(bytes) ? "utf8" : "latin1";
+  const ordered = (some: Buffer) => (found === "utf-16be" ? Buffer.from(some).swap16() : some);
+  return {
+    text: ordered(bytes).toString(encoding),
+    encode: (text: string) => ordered(Buffer.from(text, encoding)),
+  };
+}
+
+/** The delimiter that separates the most cells in the first lines. A comma inside a number or before a space is weaker evidence. */
+function delimiterOf(text: string): string {
+  const start = text.slice(0, 20_000).replace(/"[^"]*"/g, "");
+  const count = (delimiter: string | RegExp) => start.split(delimiter).length - 1;
+  const commas = count(",") - 0.9 * count(/(?<=\d),(?=\d)|, /);
+  return ["\t", ";"].find((delimiter) => count(delimiter) > commas) ?? ",";
+}
+
+function cellsOf(source: Buffer, delimiter: string): Cell[][] {
+  try {
+    const rows: unknown = parse(source, {
+      delimiter,
+      record_delimiter: ["\r\n", "\n", "\r"],
+      relax_quotes: true,
+      relax_column_count: true,
+      cast: (text, { bytes, quoting }): Cell => ({ text, end: bytes, isQuoted: quoting }),
+    });
+    return rows as Cell[][];
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error;
+    throw new Refusal(`this is not a valid CSV file (${error.message}). Export it again.`);
+  }
+}

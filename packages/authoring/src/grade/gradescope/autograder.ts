@@ -1,0 +1,67 @@
+/** The program in the zip for Gradescope. Its argument is the folder with `source`, `submission` and `results`. */
+import { readFile, rename, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { labSlug, type ReceiptAnswer } from "@lightcone/notebook/exercises";
+import { bestFirst, judgeAnswers, type Judged, type Subject } from "../judge-answers.ts";
+import { sentence } from "../sentence.ts";
+import { readClassFiles } from "../submissions/class-files.ts";
+import { answersIn, contentOf, isReceipt, notReceipt } from "../submissions/handed-in.ts";
+import { Refusal } from "../refusal.ts";
+import { runOf, type Plan } from "./plan.ts";
+import { resultsOf } from "./results.ts";
+
+const root = process.argv[2]!;
+const plan = JSON.parse(await readFile(join(root, "source/plan.json"), "utf8")) as Plan;
+const run = runOf(plan);
+const remarks: string[] = [];
+const answers = await readAnswers();
+const outcomes = new Map<Subject, Judged | string>(
+  plan.subjects.map((subject) => [subject, "The autograder was stopped before it had judged this answer."]),
+);
+for (const subject of plan.subjects) {
+  await save();
+  const own = answers.filter((answer) => answer.subject === subject);
+  const [best] = (await judgeAnswers(own, run, { withEvidence: true })).sort(bestFirst);
+  outcomes.set(subject, best ?? "No answer was handed in.");
+}
+await save();
+
+async function readAnswers() {
+  const files = await readClassFiles(join(root, "submission"), contentOf, {
+    files: 5000,
+    megabytes: 20,
+  }).catch((error: unknown) => {
+    if (!(error instanceof Refusal)) throw error;
+    remarks.push(`The submission cannot be read: ${error.message}. Upload only the receipt.`);
+    return [];
+  });
+  return files.flatMap(({ file, receipt }) => {
+    if (!isReceipt(receipt)) remarks.push(`${file}: ${sentence(receipt ?? notReceipt)}`);
+    return answersIn(receipt).flatMap((given) => {
+      const subject = subjectOf(given);
+      // Without `uses`, an answer could print the reference solution of an earlier exercise.
+      if (subject !== undefined) return [{ subject, given: { uses: {}, ...given } }];
+      remarks.push(
+        `${file}: The answer to ${given.lesson}/${given.exercise} is not part of this assignment.`,
+      );
+      return [];
+    });
+  });
+}
+
+/** An exercise may have had another id, or have been in another lesson. */
+function subjectOf({ lesson, exercise }: ReceiptAnswer): Subject | undefined {
+  const named = plan.subjects.filter((each) =>
+    "lab" in each
+      ? labSlug(each.lab.name) === lesson
+      : [each.exercise.id, ...each.exercise.formerIds].includes(exercise),
+  );
+  return named.length === 1 ? named[0] : named.find((each) => "lab" in each || each.lesson.slug === lesson);
+}
+
+/** The file is complete at every moment, so the points so far survive if the system ends this process. */
+async function save() {
+  const file = join(root, "results/results.json");
+  await writeFile(`${file}.new`, JSON.stringify(resultsOf(outcomes, remarks), null, 2));
+  await rename(`${file}.new`, file);
+}

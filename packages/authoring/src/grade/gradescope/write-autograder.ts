@@ -1,0 +1,80 @@
+import { writeFile } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { sumOfPoints } from "@lightcone/notebook/exercises";
+import { TextReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
+import { build } from "esbuild";
+import { builtFile } from "../../built.ts";
+import type { GradescopeCommand } from "../../commands.ts";
+import { wholeBundle } from "../../contained/bundle.ts";
+import { libraryFile } from "../../course-files.ts";
+import { openCourseAt } from "../../load.ts";
+import { modulesOf } from "../../modules/course-modules.ts";
+import { refuse, type Surroundings } from "../command.ts";
+import { judgeAnswers, ownAnswer, pointsOf } from "../judge-answers.ts";
+import { Refusal } from "../refusal.ts";
+import { counted } from "../sentence.ts";
+import { assignedSubjects, findAssignment, loaded, openRun, withSeeds } from "../subjects.ts";
+import { seedWarnings, verdictsOf } from "../verdicts.ts";
+import { runOf, type Plan } from "./plan.ts";
+import { scripts } from "./scripts.ts";
+
+/** Writes the zip for Gradescope. The exit status is 0, or 2 if it cannot be made. */
+export const writeAutograder = (command: GradescopeCommand, surroundings: Surroundings): Promise<number> =>
+  write(command, surroundings).catch((error: unknown) => refuse(error, surroundings));
+
+async function write({ assignment, out, seeds, minutes }: GradescopeCommand, surroundings: Surroundings) {
+  const { course, cwd, print, locate, stallSeconds } = surroundings;
+  const reader = openCourseAt(course, surroundings);
+  const assigned = await assignedSubjects(reader, findAssignment(loaded(await reader.course()), assignment));
+  const subjects = await withSeeds(assigned, await openRun(reader, surroundings), seeds);
+  const library = await wholeBundle(locate(join(reader.folder, libraryFile)));
+  const modules = [...(await modulesOf(reader)).scripts];
+  const plan = JSON.stringify({ subjects, library, modules, stallSeconds, minutes } satisfies Plan);
+  const seconds = await trySolutions(JSON.parse(plan) as Plan);
+
+  const zip = new ZipWriter(new Uint8ArrayWriter(), { useWebWorkers: false });
+  const files = { ...scripts, "autograder.mjs": await program(), "plan.json": plan };
+  for (const [name, text] of Object.entries(files))
+    await zip.add(name, new TextReader(text), { executable: name in scripts });
+  await writeFile(resolve(cwd, out), await zip.close());
+  const points = sumOfPoints(subjects.flatMap(({ tasks }) => tasks.map((task) => task.points)));
+  const lines = [
+    `${out} grades "${assignment}". Keep it private: it contains the hidden tests and the solutions.`,
+    `In Gradescope, give the autograder ${counted(points, "point")} and ${counted(minutes, "minute")}.`,
+    `The reference solutions took ${Math.ceil(seconds)} s here. Gradescope's default of half a CPU doubles that.`,
+    ...subjects.flatMap(seedWarnings),
+  ];
+  print(`${lines.join("\n")}\n`);
+  return 0;
+}
+
+/**
+ * Judges the reference solutions under the autograder's limits, and returns the seconds that they took.
+ * @throws {Refusal} if they do not earn all points.
+ */
+async function trySolutions(plan: Plan): Promise<number> {
+  const begunMs = performance.now();
+  const solutions = plan.subjects.map((subject) => ownAnswer(subject, "solution"));
+  for (const judged of await judgeAnswers(solutions, runOf(plan))) {
+    const task = judged.subject.tasks.find((each) => pointsOf(each, judged) < each.points);
+    if (task === undefined) continue;
+    const [reason = "The starter passes too."] = verdictsOf(judged).flatMap(({ verdict }) => verdict.details);
+    throw new Refusal(
+      `The reference solution does not earn the points of ${task.name} in the autograder: ${reason}\nRun \`lightcone check\`. If that passes, raise --minutes or make the test smaller.`,
+    );
+  }
+  return (performance.now() - begunMs) / 1000;
+}
+
+async function program(): Promise<string> {
+  const { outputFiles } = await build({
+    entryPoints: [builtFile("autograder")],
+    bundle: true,
+    platform: "node",
+    format: "esm",
+    tsconfigRaw: {},
+    write: false,
+    logLevel: "silent",
+  });
+  return outputFiles[0]!.text;
+}

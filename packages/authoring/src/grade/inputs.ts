@@ -1,0 +1,98 @@
+/** Reads and checks the input of `grade`. Each function throws a `Refusal`, before any answer runs. */
+import { readFile, realpath, stat } from "node:fs/promises";
+import { dirname, extname, resolve, sep } from "node:path";
+import type { Assignment, Course } from "@lightcone/lessons";
+import type { GradeCommand } from "../commands.ts";
+import { readGradebook, type Gradebook } from "./gradebook/gradebook.ts";
+import { groupBy } from "./group-by.ts";
+import { isCode } from "./judge-class.ts";
+import { Refusal } from "./refusal.ts";
+import { findAssignment } from "./subjects.ts";
+import { isReceipt, readHandedIn, type HandedIn } from "./submissions/handed-in.ts";
+
+const mostTableBytes = 10_000_000;
+
+const statOf = (path: string) => stat(path).catch(() => null);
+
+export async function readClass({ path }: GradeCommand, cwd: string): Promise<HandedIn[]> {
+  const found = await statOf(resolve(cwd, path));
+  const isZip = /\.zip$/i.test(path);
+  if (found === null) throw new Refusal(`There is no ${isZip ? "file" : "folder"} ${path}.`);
+  const files = await readHandedIn(resolve(cwd, path)).catch((error: unknown) => {
+    if (!(error instanceof Refusal)) throw error;
+    throw new Refusal(
+      `${path} cannot be read: ${error.message}. Download the files of one assignment again.`,
+    );
+  });
+  if (files.some(({ file, receipt }) => receipt !== null || isCode(file))) return files;
+  throw new Refusal(
+    found.isDirectory() || isZip
+      ? `There are no receipts in ${path}.`
+      : `${path} is not a folder. Name a folder, a zip or a receipt.`,
+  );
+}
+
+export async function openGradebook({ gradebook }: GradeCommand, cwd: string): Promise<Gradebook | null> {
+  if (gradebook === undefined) return null;
+  const path = resolve(cwd, gradebook.file);
+  try {
+    const found = await statOf(path);
+    if (!found?.isFile()) throw new Refusal("there is no such file.");
+    if (found.size > mostTableBytes)
+      throw new Refusal(
+        `it has more than ${mostTableBytes / 1e6} MB. Export only the column of this assignment.`,
+      );
+    return readGradebook(await readFile(path), gradebook.column);
+  } catch (error) {
+    throw error instanceof Refusal ? new Refusal(`${gradebook.file}: ${error.message}`) : error;
+  }
+}
+
+/** The name of a gradebook's filled copy. */
+export const copyOf = (file: string): string =>
+  `${file.slice(0, file.length - extname(file).length)}-graded${extname(file)}`;
+
+/** No output may replace an input or another output, or be taken for a student's work in the next call. */
+export async function checkOutputs({ path, out, marks, feedback, gradebook }: GradeCommand, cwd: string) {
+  const real = (name: string) => realpath(resolve(cwd, name)).catch(() => resolve(cwd, name));
+  const taken = await Promise.all(
+    [path, ...(gradebook ? [gradebook.file, copyOf(gradebook.file)] : [])].map(real),
+  );
+  for (const [option, name] of Object.entries({ out, marks, feedback })) {
+    if (!name) continue;
+    const target = await real(name);
+    const refusal = (why: string) =>
+      new Refusal(`--${option} cannot write ${name}: ${why}. Choose another name.`);
+    if (taken.includes(target)) throw refusal("the command already reads or writes it");
+    if (option === "feedback" && target.startsWith(taken[0] + sep))
+      throw refusal("it is among the files of the class");
+    if (option !== "feedback" && (await statOf(dirname(target))) === null)
+      throw refusal("its folder does not exist");
+    taken.push(target);
+  }
+}
+
+/** The assignment to grade; null for verdicts without points. A few students always hand in the file of another week. */
+export function chooseAssignment(
+  command: GradeCommand,
+  course: Course,
+  files: readonly HandedIn[],
+): Assignment | null {
+  if (command.assignment !== undefined) return findAssignment(course, command.assignment);
+  const { assignments = [] } = course;
+  const byStudent = groupBy(files, ({ owner }) => (typeof owner === "string" ? owner : owner.key));
+  const votes = [...byStudent.values()].flatMap((own) => [
+    ...new Set(
+      own.flatMap(({ receipt }) => (isReceipt(receipt) && receipt.version === 3 ? [receipt.assignment] : [])),
+    ),
+  ]);
+  const named = assignments.find(({ id }) => 2 * votes.filter((vote) => vote === id).length > votes.length);
+  if (named !== undefined) return named;
+  if (command.marks === undefined && command.gradebook === undefined) return null;
+  if (assignments.length === 1) return assignments[0]!;
+  throw new Refusal(
+    assignments.length === 0
+      ? 'Marks need points. Add "assignments" to course.json.'
+      : `The receipts do not name one assignment. Add --assignment ID, with one of ${assignments.map(({ id }) => id).join(", ")}.`,
+  );
+}

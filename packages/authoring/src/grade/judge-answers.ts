@@ -1,0 +1,171 @@
+/** Runs the tests of exercises and labs on answers, and gives them points. `grade`, `receipt` and the autograder all use it. */
+import { exerciseTest, publishedCode, type Lab } from "@lightcone/lessons";
+import { judgingPlan, type JudgingPlan } from "@lightcone/notebook";
+import { labAnswer, labSlug, score, type Receipt, type ReceiptAnswer } from "@lightcone/notebook/exercises";
+import { stageRequest } from "@lightcone/notebook/labs";
+import type { TestRequest, TestResult } from "../contained/run-bundled.ts";
+import { withFinalTest } from "../exercises/final-test.ts";
+import type { FoundExercise } from "../exercises/find-exercise.ts";
+import { judgeRequest } from "../exercises/judge-request.ts";
+
+export type GradedTask = {
+  readonly name: string;
+  readonly title: string;
+  readonly points: number;
+  readonly stages?: readonly { readonly number: number }[];
+};
+
+/**
+ * The exercise or lab that an answer belongs to, as plain data. The tests of an exercise are that of the page and the final one,
+ * and those of a lab are its stages.
+ */
+export type Subject = (FoundExercise | { readonly lab: Lab }) & {
+  /** Empty without an assignment. */
+  readonly tasks: readonly GradedTask[];
+  /** The offset of the private seeds for each test; null if the reference solution fails with it. */
+  readonly seedOffsets?: readonly (number | null)[];
+};
+
+export type Answer = { readonly subject: Subject; readonly given: Receipt | ReceiptAnswer };
+
+export type Judged = Answer & {
+  /** The result of each test that ran, with the seeds of the page. */
+  readonly results: readonly TestResult[];
+  /** The same, but a check also fails if it fails with private seeds. */
+  readonly counted: readonly TestResult[];
+  /** The same for the starter. Points count from there. */
+  readonly starter: readonly TestResult[];
+};
+
+export type Run = (requests: readonly TestRequest[]) => Promise<TestResult[]>;
+
+/** Judges answers side by side. With `withEvidence`, the public tests also return their failing runs. */
+export async function judgeAnswers<T extends Answer>(
+  answers: readonly T[],
+  run: Run,
+  { withEvidence = false } = {},
+): Promise<(T & Judged)[]> {
+  // The starter builds on the same earlier answers as the student's code.
+  const keyOf = ({ subject, given }: Answer) => JSON.stringify([nameOf(subject), given.uses]);
+  const scored = new Map(
+    answers.filter(({ subject }) => subject.tasks.length > 0).map((each) => [keyOf(each), each]),
+  );
+  const unchanged = [...scored.values()].map(({ subject, given: { uses } }) => ({
+    subject,
+    given: { ...ownAnswer(subject, "start").given, uses },
+  }));
+  const starters = new Map(
+    (await runTests(unchanged, run, false)).map((each) => [keyOf(each), each.counted]),
+  );
+  const judged = await runTests(answers, run, withEvidence);
+  return judged.map((each) => ({ ...each, starter: starters.get(keyOf(each)) ?? [] }));
+}
+
+async function runTests<T extends Answer>(answers: readonly T[], run: Run, withEvidence: boolean) {
+  const all = answers.map((each) => ({ ...each, results: [] as TestResult[], counted: [] as TestResult[] }));
+  for (let [open, test] = [all, 0]; open.length > 0; test++) {
+    const results = await runTest(open, test, run, (subject) =>
+      withEvidence && (test === 0 || "lab" in subject) ? { withEvidence } : {},
+    );
+    for (const [index, each] of open.entries()) each.results[test] = each.counted[test] = results[index]!;
+    open = open.filter((each) => mayEarnMore(each.subject, each.results[test]!));
+    const seeded = open.filter(({ subject }) => subject.seedOffsets?.[test]);
+    const again = await runTest(seeded, test, run, ({ seedOffsets }) => ({
+      seedOffset: seedOffsets![test]!,
+    }));
+    for (const [index, each] of seeded.entries())
+      each.counted[test] = both(each.results[test]!, again[index]!);
+    open = open.filter(({ subject }) => test + 1 < countTests(subject));
+  }
+  return all;
+}
+
+/** Runs the test with this index on each answer. `more` adds to its request. */
+export async function runTest(
+  answers: readonly Answer[],
+  test: number,
+  run: Run,
+  more: (subject: Subject) => Partial<TestRequest>,
+): Promise<TestResult[]> {
+  const plans = answers.map((answer) => planOf(answer, test));
+  const requests = plans.flatMap((plan, index) =>
+    "error" in plan
+      ? []
+      : [
+          ...plan.earlier.map(({ request }) => request),
+          { ...plan.request, ...more(answers[index]!.subject) },
+        ],
+  );
+  const results = (await run(requests)).values();
+  return plans.map((plan) => {
+    if ("error" in plan) return plan;
+    const [failed] = plan.earlier.filter(() => !passes(results.next().value));
+    const result = results.next().value!;
+    return failed === undefined ? result : { error: failed.error };
+  });
+}
+
+/** An answer without `uses` builds on the reference solutions, as receipts did before that field existed. */
+export function planOf(
+  { subject, given: { answer, uses } }: Answer,
+  test: number,
+): JudgingPlan | { readonly error: string } {
+  if ("lab" in subject) {
+    const request = stageRequest(subject.lab.tests, subject.lab.stages[test]!.checks, answer);
+    return "error" in request
+      ? { error: `Line ${request.error.line}: ${request.error.message}` }
+      : { request, earlier: [] };
+  }
+  const exercise = test === 0 ? subject.exercise : withFinalTest(subject.exercise)!;
+  return uses === undefined
+    ? { request: judgeRequest(subject.lesson, exercise, answer), earlier: [] }
+    : judgingPlan(publishedCode(subject.lesson), exerciseTest(exercise), answer, uses);
+}
+
+/** Only an exercise with points gives partial credit. */
+const mayEarnMore = (subject: Subject, result: TestResult) =>
+  passes(result) || ("exercise" in subject && subject.tasks.length > 0 && !("error" in result));
+
+function both(open: TestResult, secret: TestResult): TestResult {
+  if ("error" in open || passes(secret)) return open;
+  if ("error" in secret) return { error: `With private seeds: ${secret.error}` };
+  const marked = secret.findings.map((finding) => ({
+    ...finding,
+    check: `with private seeds: ${finding.check}`,
+  }));
+  const findings = open.findings.map((finding, index) =>
+    finding.passes ? (marked[index] ?? finding) : finding,
+  );
+  return { ...open, passes: false, findings: [...findings, ...marked.slice(findings.length)] };
+}
+
+export const passes = (result: TestResult | undefined): boolean =>
+  result !== undefined && "passes" in result && result.passes;
+
+export const countTests = (subject: Subject): number =>
+  "lab" in subject ? subject.lab.stages.length : subject.exercise.finalTest ? 2 : 1;
+
+export const pointsOf = (task: GradedTask, judged: Judged | undefined): number =>
+  judged === undefined ? 0 : score(task, judged.counted, judged.starter);
+
+/** Sorts the answers to one subject, the best first. */
+export function bestFirst(a: Judged, b: Judged): number {
+  const total = (each: Judged) => each.subject.tasks.reduce((sum, task) => sum + pointsOf(task, each), 0);
+  const passed = ({ counted }: Judged) => [...counted.map(passes), false].indexOf(false);
+  return total(b) - total(a) || passed(b) - passed(a);
+}
+
+/** The starter or the reference solution as an answer. */
+export function ownAnswer(subject: Subject, which: "start" | "solution"): Answer {
+  if ("exercise" in subject) {
+    const { lesson, exercise } = subject;
+    return { subject, given: { lesson: lesson.slug, exercise: exercise.id, answer: exercise[which].text } };
+  }
+  const { name, start, solutions } = subject.lab;
+  const answer = (which === "start" ? start : solutions[0]!).text;
+  return { subject, given: { lesson: labSlug(name), exercise: labAnswer, answer } };
+}
+
+/** Identifies a subject in its course. */
+export const nameOf = (subject: Subject): string =>
+  "lab" in subject ? labSlug(subject.lab.name) : `${subject.lesson.slug}/${subject.exercise.id}`;

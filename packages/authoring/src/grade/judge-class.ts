@@ -1,0 +1,156 @@
+/** Judges the files of a class, and sorts the results by student. */
+import type { Assignment } from "@lightcone/lessons";
+import type { CourseReader } from "@lightcone/lessons/load";
+import { sumOfPoints, type Receipt, type Receipt3, type ReceiptAnswer } from "@lightcone/notebook/exercises";
+import { groupBy } from "./group-by.ts";
+import {
+  bestFirst,
+  judgeAnswers,
+  nameOf,
+  pointsOf,
+  type Answer,
+  type Judged,
+  type Run,
+  type Subject,
+} from "./judge-answers.ts";
+import { assignedSubjects, withSeeds, subjectFinder } from "./subjects.ts";
+import { answersIn, isReceipt, notReceipt, type HandedIn } from "./submissions/handed-in.ts";
+import type { Owner } from "./submissions/owners.ts";
+
+type Source = { readonly file: string; readonly owner: Owner; readonly receipt: Receipt | Receipt3 };
+export type Attempt = Source & Judged;
+
+/** A file, or one answer in it, that has no verdict. An ignored one needs no attention. */
+export type Unjudged = Omit<HandedIn, "owner"> & {
+  readonly owner: Owner | null;
+  readonly given?: ReceiptAnswer;
+  readonly result: "not judged" | "ignored";
+  readonly reason: string;
+};
+
+export type Student = {
+  readonly owner: Owner;
+  /** For each subject, the one that counts comes first. */
+  readonly attempts: readonly Attempt[];
+  readonly best: ReadonlyMap<Subject, Attempt>;
+  readonly unjudged: readonly Unjudged[];
+  /** Null if no answer was judged. */
+  readonly points: number | null;
+  readonly isLate: boolean;
+};
+
+export type GradedClass = {
+  readonly subjects: readonly Subject[];
+  readonly students: readonly Student[];
+  readonly unjudged: readonly Unjudged[];
+  /** The points of the whole assignment. */
+  readonly possible: number;
+};
+
+type Options = {
+  readonly reader: CourseReader;
+  readonly run: Run;
+  readonly assignment: Assignment | null;
+  readonly seeds: string | undefined;
+  readonly withEvidence: boolean;
+};
+
+export async function judgeClass(files: readonly HandedIn[], options: Options): Promise<GradedClass> {
+  const { reader, run, assignment, seeds } = options;
+  const assigned = assignment === null ? [] : await assignedSubjects(reader, assignment);
+  const known = new Map(assigned.map((subject) => [nameOf(subject), subject]));
+  const find = subjectFinder(reader);
+  const unjudged = otherFiles(files);
+  const answers: (Source & Answer)[] = [];
+  for (const { file, receipt, owner } of files) {
+    if (!isReceipt(receipt) || typeof owner === "string") continue;
+    for (const given of answersIn(receipt)) {
+      const subject = await find(given);
+      const refuse = (reason: string) =>
+        unjudged.push({ file, receipt, owner, given, result: "not judged", reason });
+      if (typeof subject === "string") refuse(subject);
+      else if (assignment !== null && !known.has(nameOf(subject)))
+        refuse(`the answer to ${nameOf(subject)} is not part of the assignment "${assignment.id}".`);
+      else {
+        if (assignment === null) known.set(nameOf(subject), subject);
+        answers.push({ file, receipt, owner, given, subject });
+      }
+    }
+  }
+  const subjects = await withSeeds([...known.values()], run, seeds);
+  for (const subject of subjects) known.set(nameOf(subject), subject);
+  const prepared = answers.map((answer) => ({ ...answer, subject: known.get(nameOf(answer.subject))! }));
+  const students = studentsOf(await judgeAnswers(prepared, run, options), unjudged);
+  const possible = sumOfPoints(subjects.flatMap(({ tasks }) => tasks.map(({ points }) => points)));
+  return { subjects, students, unjudged, possible };
+}
+
+export const isCode = (file: string): boolean => /\.[cm]?[jt]s$/i.test(file);
+
+/** The files without a valid receipt or without an owner. */
+function otherFiles(files: readonly HandedIn[]): Unjudged[] {
+  const placeOf = ({ owner }: HandedIn) => (typeof owner === "string" ? null : owner.place);
+  const placesWith = (has: (receipt: HandedIn["receipt"]) => boolean) =>
+    new Set(files.filter(({ receipt }) => has(receipt)).map(placeOf));
+  const withReceipt = placesWith((receipt) => receipt !== null);
+  const withAllAnswers = placesWith((receipt) => isReceipt(receipt) && receipt.version === 3);
+  return files.flatMap((each): Unjudged[] => {
+    const { file, receipt, owner } = each;
+    const row = {
+      file,
+      receipt,
+      owner: typeof owner === "string" ? null : owner,
+      result: "not judged",
+    } as const;
+    if (isReceipt(receipt)) return typeof owner === "string" ? [{ ...row, reason: owner }] : [];
+    if (receipt !== null) return [{ ...row, reason: receipt }];
+    // Code may be one more answer. Any other file matters only if its student has handed in no receipt.
+    const isStudents =
+      row.owner !== null && (row.owner.label !== null || `/${file}`.includes(`/${row.owner.place}/`));
+    const matters = isCode(file)
+      ? !withAllAnswers.has(placeOf(each))
+      : isStudents && !withReceipt.has(placeOf(each));
+    if (matters) return [{ ...row, reason: notReceipt }];
+    return [
+      {
+        ...row,
+        owner: isStudents ? row.owner : null,
+        result: "ignored",
+        reason: "this file is not a receipt.",
+      },
+    ];
+  });
+}
+
+export const { compare } = new Intl.Collator("en", { numeric: true });
+
+const isLate = ({ owner }: Attempt) => owner.label?.isLate ?? false;
+
+function studentsOf(attempts: readonly Attempt[], unjudged: readonly Unjudged[]): Student[] {
+  const owned = unjudged.filter(({ owner, result }) => owner !== null && result === "not judged");
+  const students = [...groupBy([...attempts, ...owned], ({ owner }) => owner!.key).values()].map((all) => {
+    const bySubject = [
+      ...groupBy(
+        all.filter((each) => "subject" in each),
+        ({ subject }) => subject,
+      ).values(),
+    ];
+    const best = bySubject.map((group) => group.sort(countingFirst)[0]!);
+    const points = best.flatMap((each) => each.subject.tasks.map((task) => pointsOf(task, each)));
+    return {
+      owner: (best[0] ?? all[0]!).owner!,
+      attempts: bySubject.flat(),
+      best: new Map(best.map((each) => [each.subject, each])),
+      unjudged: all.filter((each) => "reason" in each),
+      points: best.length === 0 ? null : sumOfPoints(points),
+      isLate: best.some(isLate),
+    };
+  });
+  return students.sort((a, b) => compare(a.owner.name, b.owner.name) || compare(a.owner.key, b.owner.key));
+}
+
+const countingFirst = (a: Attempt, b: Attempt) =>
+  bestFirst(a, b) ||
+  Number(isLate(a)) - Number(isLate(b)) ||
+  compare(a.receipt.date ?? "", b.receipt.date ?? "") ||
+  compare(a.file, b.file);

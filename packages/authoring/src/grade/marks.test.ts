@@ -1,0 +1,184 @@
+/** An instructor turns the download of a platform into marks and feedback. */
+import { readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "csv-parse/sync";
+import { afterAll, expect, test } from "vitest";
+import { openClassroom, patience, receiptWith } from "../../test/classroom.ts";
+import { zipOf } from "../../test/zip-of.ts";
+
+const { folder, read, write, lightcone, code, exercise } = await openClassroom();
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const grade = (line: string) => lightcone("grade", ...line.split(" "));
+const rowsIn = (text: string) => parse(text.trim(), { columns: true });
+const canvas = (...marks) =>
+  `Student,ID,Section,Week 1 (8)\n    Points Possible,,,10.00\n${["Adams", "Brown", "Clark", "Davis", "Evans"].map((name, at) => `${name},${at + 1},A,${marks[at] ?? ""}\n`).join("")}`;
+
+write({
+  "export.csv": canvas(),
+  "canvas.zip": await zipOf({
+    "adams_1_90_receipt.json": receiptWith(code.half),
+    "adams_1_91_receipt-1.json": receiptWith(code.full),
+    "adams_1_92_essay.pdf": "%PDF",
+    "brown_LATE_2_93_work.zip": await zipOf({
+      "work/mine.json": receiptWith(code.half, { student: "adams" }),
+    }),
+    "clark_3_94_receipt.json": Buffer.from(`\uFEFF${receiptWith(code.start)}`, "utf16le"),
+    "davis_4_95_book.ts": code.full[0],
+    "guest_9_96_receipt.json": receiptWith(code.full, { assignment: "week-2" }),
+  }),
+});
+
+test("a Canvas download becomes rows, marks, a gradebook and feedback", async () => {
+  const { status, text } = await lightcone(
+    ..."grade canvas.zip --out rows.csv --marks marks.csv --feedback pages --gradebook export.csv --column".split(
+      " ",
+    ),
+    "Week 1",
+  );
+  expect(text).toMatchInlineSnapshot(`
+    "rows.csv has 17 rows for 6 receipts: 7 "passes", 1 "repeated", 7 "fails", 1 "not judged", 1 "ignored".
+    The assignment "week-1" has 10 points.
+    export-graded.csv has 3 marks for Canvas.
+    marks.csv has the points of 5 students.
+    pages has 5 pages.
+
+    Not judged:
+      davis_4_95_book.ts: This file is not a receipt. The page of the assignment or exercise has a button that downloads one.
+
+    Not matched with a row of the gradebook:
+      guest (9), mark 10: no row has this id.
+
+    In the gradebook without a file, and left unchanged:
+      Evans (5)
+
+    Late, with no points deducted:
+      brown (2)"
+  `);
+  expect(status).toBe(1);
+  expect([read("export.csv"), read("export-graded.csv")]).toEqual([canvas(), canvas(10, 5, 0)]);
+  expect(read("marks.csv").trim().split("\r\n")).toEqual([
+    "student,id,late,first-lesson/patient-enough,set/requests,set/restarts,total,possible,note",
+    "adams,1,,4,3,3,10,10,",
+    "brown,2,late,2,3,0,5,10,",
+    "clark,3,,0,0,0,0,10,",
+    "davis,4,,,,,,10,Not judged: davis_4_95_book.ts.",
+    "guest,9,,4,3,3,10,10,",
+    "Evans,5,,,,,,10,No file was found.",
+  ]);
+  const rows = rowsIn(read("rows.csv"));
+  expect(new Set(rows.map(({ file }) => file)).size).toBe(7);
+  expect(
+    rows.filter(({ id }) => id === "1").map(({ result, points }) => `${result} ${points}`.trim()),
+  ).toEqual(["fails", "passes 4", "repeated", "passes 3", "fails", "passes 3", "ignored"]);
+  expect(read("rows.csv")).toMatch(/SECRET advice.*same as in adams/s);
+
+  const pages = readdirSync(join(folder, "pages"));
+  expect(pages).toHaveLength(5);
+  for (const page of pages)
+    expect(new Set(read(`pages/${page}`).match(/SECRET|adams|brown|clark|davis|guest/g))).toEqual(
+      new Set([page.split("_")[0]]),
+    );
+  expect(read("pages/brown_LATE_2_93_feedback.html")).toMatch(
+    /5 of 10 points.*Hidden checks passed: 0 of 1.*<svg/s,
+  );
+});
+
+test("anonymous marking shows no typed name, and an unmatched student gives status 2", async () => {
+  const worksheet = (mark) =>
+    `Identifier,Status,Grade,Maximum grade,Grade can be changed\nParticipant 1,Submitted,${mark},100.00,Yes\n`;
+  write({ "sheet.csv": worksheet("") });
+  for (const id of [1, 2, 3])
+    write({
+      [`moodle/outer/Participant_${id}_assignsubmission_file/r.json`]: receiptWith(code.full, {
+        student: "Typed",
+      }),
+    });
+  const { status, text } = await grade("moodle --gradebook sheet.csv --column Grade --out moodle.csv");
+  expect([status, read("sheet-graded.csv")]).toEqual([2, worksheet(100)]);
+  expect(text).toMatch(/9 "passes"\..*scaled to the column's 100 points.*Participant \(3\), mark 100/s);
+  expect(read("moodle.csv")).not.toContain("Typed");
+});
+
+test("a student's text stays text in tables, pages and file names", async () => {
+  const answer = patience('{ throw new Error("<script>" + delayMs); }');
+  write({ "texts/receipt.json": receiptWith([answer], { student: "=1+1/../<b>" }) });
+  await grade("texts --marks texts.csv --feedback text-pages");
+  expect(read("texts.csv")).toContain("\n'=1+1");
+  const page = read("text-pages/=1+1_..__b__feedback.html");
+  expect(page).toMatch(/script(&\S+;|>)20/);
+  expect(page).not.toMatch(/<script|<b>|script(&\S+;|>)1000/); // 1000 is the input of the final test
+});
+
+test("a whole lab shares its points among its stages, and other answers earn none", async () => {
+  write({ "one.json": receiptWith(code.half) });
+  expect(rowsIn((await grade("one.json --assignment week-2")).text)).toMatchObject([
+    { result: "not judged", reason: expect.stringContaining("not part of the assignment") },
+    { result: "passes", points: "" },
+    { result: "fails", points: "2.5", possible: "5" },
+  ]);
+});
+
+test("private seeds catch a tailored answer, unless the reference solution fails with them too", async () => {
+  const tailored = patience("Math.min(2.5 * delayMs, 5000)");
+  write({ "lucky.json": receiptWith([tailored]) });
+  const row = async (options) => rowsIn((await grade(`lucky.json${options}`)).text)[0];
+  expect(await row("")).toMatchObject({ result: "passes", points: "4" });
+  expect(await row(" --seeds owl")).toMatchObject({
+    result: "fails",
+    points: "2",
+    reason: expect.stringContaining("with private seeds"),
+  });
+  write({ [`${exercise}/solution.ts`]: tailored });
+  expect(await row(" --seeds owl")).toMatchObject({
+    points: "4",
+    reason: expect.stringContaining("without the private seeds"),
+  });
+});
+
+test("an exercise builds on the student's own earlier answer, and its starter still earns nothing", async () => {
+  const [lesson, later] = ["lessons/first-lesson/lesson.mdx", `${exercise}/../later`];
+  const course = JSON.parse(read("course.json"));
+  course.assignments.push({ id: "later", title: "Later", exercises: { "first-lesson/later": 2 } });
+  const [start, solution] = ["const wait = patienceFor(1);", "const wait = patienceFor(100);"];
+  write({
+    "course.json": JSON.stringify(course),
+    [lesson]: read(lesson).replace(
+      "</Exercise>",
+      '$&\n\n<Exercise id="later" title="Later">\n\nWait.\n\n</Exercise>',
+    ),
+    [`${later}/start.ts`]: start,
+    [`${later}/solution.ts`]: solution,
+    [`${later}/test.ts`]:
+      'import { judge } from "lightcone/checkers/judge";\njudge({ a: () => wait > 0, b: () => wait > 50 });',
+  });
+  const uses = { "patient-enough": code.full[0] };
+  for (const [name, answer] of Object.entries({
+    a: { answer: solution, uses },
+    b: { answer: start, uses },
+    c: { answer: solution },
+  }))
+    write({
+      [`later/${name}.json`]: receiptWith([], {
+        assignment: "later",
+        answers: [{ lesson: "first-lesson", exercise: "later", ...answer }],
+      }),
+    });
+  expect(rowsIn((await grade("later")).text)).toMatchObject([
+    { points: "2" },
+    { points: "0" },
+    { points: "0", reason: expect.stringContaining("must pass first") },
+  ]);
+});
+
+test.each([
+  ["canvas.zip --gradebook export.csv", "need each other"],
+  ["canvas.zip --seeds=", "--seeds is empty"],
+  ["canvas.zip --assignment week1", "Did you mean"],
+  ["canvas.zip --gradebook none.csv --column A", "none.csv: there is no such file"],
+  ["canvas.zip --gradebook export.csv --column A", 'Write one of "Week 1 (8)"'],
+  ["canvas.zip --gradebook export.csv --column A --out ./export.csv", "already reads or writes it"],
+  [". --feedback pages", "among the files of the class"],
+])("grade %s is refused", async (line, message) => {
+  expect(await grade(line)).toEqual({ status: 2, text: expect.stringContaining(message) });
+});

@@ -1,0 +1,91 @@
+/** Finds in a course the exercises and labs to grade, and prepares them. */
+import { createHash } from "node:crypto";
+import { join } from "node:path";
+import { didYouMean, type Assignment, type Course } from "@lightcone/lessons";
+import { loadTasks, type CourseReader, type Loaded } from "@lightcone/lessons/load";
+import { labOfSlug, type ReceiptAnswer } from "@lightcone/notebook/exercises";
+import { openBundles } from "../contained/bundle.ts";
+import { runContained } from "../contained/run-contained.ts";
+import { libraryFile } from "../course-files.ts";
+import { findExercise } from "../exercises/find-exercise.ts";
+import { findLab } from "../labs/find-lab.ts";
+import { modulesOf } from "../modules/course-modules.ts";
+import { formatProblem } from "../problem.ts";
+import type { GradingContext } from "./command.ts";
+import { groupBy } from "./group-by.ts";
+import { countTests, ownAnswer, passes, runTest, type Run, type Subject } from "./judge-answers.ts";
+import { Refusal } from "./refusal.ts";
+
+/** Runs tests with the library and the modules of a course. */
+export async function openRun(
+  reader: CourseReader,
+  { stallSeconds, cache, locate }: Omit<GradingContext, "course">,
+): Promise<Run> {
+  const library = locate(join(reader.folder, libraryFile));
+  const options = { library, stallSeconds, cache, modules: await modulesOf(reader) };
+  const bundles = openBundles(library);
+  return (requests) => runContained(requests, options, bundles);
+}
+
+/** Gives the subject of an answer, which may use old names, or an error message. */
+export function subjectFinder(reader: CourseReader): (answer: ReceiptAnswer) => Promise<Subject | string> {
+  const known = new Map<string, Subject | string>();
+  return async ({ lesson, exercise }) => {
+    const [key, lab] = [JSON.stringify([lesson, exercise]), labOfSlug(lesson)];
+    if (!known.has(key)) {
+      const found = await (lab === null ? findExercise(reader, lesson, exercise) : findLab([reader], lab));
+      known.set(key, typeof found === "string" ? found : { ...found, tasks: [] });
+    }
+    return known.get(key)!;
+  };
+}
+
+/** @throws {Refusal} with the problems. */
+export function loaded<Value>(result: Loaded<Value>): Value {
+  if (result.ok) return result.value;
+  throw new Refusal(`The course cannot be read.\n${result.problems.map(formatProblem).join("\n")}`);
+}
+
+/** @throws {Refusal} if the course has no such assignment. */
+export function findAssignment({ assignments = [] }: Course, id: string): Assignment {
+  const found = assignments.find((each) => each.id === id);
+  if (found !== undefined) return found;
+  const ids = assignments.map((each) => each.id);
+  const choice =
+    ids.length === 0 ? 'Add "assignments" to course.json.' : `The assignments are ${ids.join(", ")}.`;
+  throw new Refusal(`There is no assignment "${id}". ${didYouMean(id, ids)}${choice}`);
+}
+
+/** The subjects of an assignment. A lab ends with its last assigned stage. */
+export async function assignedSubjects(reader: CourseReader, assignment: Assignment): Promise<Subject[]> {
+  const groups = groupBy(loaded(await loadTasks(reader, assignment)), ({ answer }) => JSON.stringify(answer));
+  return [...groups.values()].map((group) => {
+    const tasks = group.map(({ name, title, points, ...task }) => ({
+      ...{ name, title, points },
+      ...("stages" in task && { stages: task.stages.map(({ number }) => ({ number })) }),
+    }));
+    const first = group[0]!;
+    if ("exercise" in first) return { lesson: first.lesson, exercise: first.exercise, tasks };
+    const last = Math.max(...tasks.map(({ stages }) => stages!.at(-1)!.number));
+    return { lab: { ...first.lab, stages: first.lab.stages.slice(0, last) }, tasks };
+  });
+}
+
+/** Adds the private seeds of a secret to every test in which the reference solution passes with them. */
+export async function withSeeds(
+  subjects: readonly Subject[],
+  run: Run,
+  secret: string | undefined,
+): Promise<readonly Subject[]> {
+  if (secret === undefined) return subjects;
+  const seedOffset =
+    2 ** 29 + (createHash("sha256").update(secret.normalize()).digest().readUInt32BE() % 2 ** 29);
+  const seeded = subjects.map((subject) => ({ ...subject, seedOffsets: [] as (number | null)[] }));
+  for (let [open, test] = [seeded, 0]; open.length > 0; test++) {
+    const solutions = open.map((subject) => ownAnswer(subject, "solution"));
+    const results = await runTest(solutions, test, run, () => ({ seedOffset }));
+    open.forEach(({ seedOffsets }, index) => seedOffsets.push(passes(results[index]) ? seedOffset : null));
+    open = open.filter((subject) => test + 1 < countTests(subject));
+  }
+  return seeded;
+}

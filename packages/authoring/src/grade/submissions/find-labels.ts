@@ -1,0 +1,48 @@
+/** Finds the platform's label in each path. Students choose the rest of a path, so the outermost label counts. */
+import { groupBy } from "../group-by.ts";
+import { labelsOf, type Label } from "./platforms.ts";
+
+/** `folder` is empty or ends with a slash, and directly contains the file or folder with the label. */
+export type Labeled = Label & { readonly file: string; readonly folder: string };
+
+/** The files that have a label. `withAnswers` are those of the files that contain answers. */
+export function findLabels(files: readonly string[], withAnswers: readonly string[]): Labeled[] {
+  const found = labelsIn("", files);
+  // Ordinary names, such as `hw_2026_12_final.json`, also fit Canvas's pattern, so the other files must confirm it.
+  const canvas = found.filter(({ platform }) => platform === "Canvas");
+  const isDownload = [...groupBy(canvas, ({ folder }) => folder)].some(
+    ([folder, labels]) => countOf(labels, "id") > 1 || withAnswers.every((file) => file.startsWith(folder)),
+  );
+  const byId = [...groupBy(canvas, ({ id }) => id).values()];
+  const confirmed = isDownload ? byId.filter((labels) => countOf(labels, "name") === 1).flat() : [];
+  return [...found.filter(({ platform }) => platform !== "Canvas"), ...confirmed];
+}
+
+const countOf = (labels: readonly Label[], field: "id" | "name") =>
+  new Set(labels.map((label) => label[field])).size;
+
+function labelsIn(folder: string, files: readonly string[]): Labeled[] {
+  const children = [...groupBy(files, (file) => file.slice(folder.length).split("/", 1)[0]!)].map(
+    ([name, inside]) => ({ path: folder + name, inside, labels: labelsOf(name) }),
+  );
+  const votes = groupBy(
+    children.flatMap(({ labels }) => labels),
+    ({ platform }) => platform,
+  );
+  const hasOneCanvasId = countOf(votes.get("Canvas") ?? [], "id") === 1;
+  return children.flatMap(({ path, inside, labels }) => {
+    const [label] = labels.sort((a, b) => votes.get(b.platform)!.length - votes.get(a.platform)!.length);
+    const below = inside.filter((file) => file !== path);
+    if (label === undefined) return labelsIn(`${path}/`, below);
+    if (label.platform === "Canvas" && below.length > 0) {
+      // An outer folder or zip may have a name such as `cs_425_2026_fall`. Canvas itself makes no folders.
+      const inner = labelsIn(`${path}/`, below);
+      const holdsClass = countOf(inner, "id") > 1;
+      const isOuter = /\.(zip|json)$/i.test(path)
+        ? hasOneCanvasId && holdsClass
+        : hasOneCanvasId || holdsClass;
+      if (isOuter) return inner;
+    }
+    return inside.map((file) => ({ ...label, file, folder }));
+  });
+}

@@ -1,0 +1,66 @@
+/** The files that a class has handed in, each with its receipt and its owner. */
+import { encodingOf } from "@lightcone/lessons/decode-text";
+import type { Receipt, Receipt3, ReceiptAnswer } from "@lightcone/notebook/exercises";
+import { receiptIn } from "../../exercises/read-receipt.ts";
+import { mostFileBytes, readClassFiles, type ClassFile } from "./class-files.ts";
+import { ownersOf, type Owner } from "./owners.ts";
+
+export type HandedIn = {
+  /** The path from the folder of the class, with slashes. */
+  readonly file: string;
+  /** The receipt, or the reason why the file is not a valid one. Null if it was not meant as one. */
+  readonly receipt: Receipt | Receipt3 | string | null;
+  /** The student, or the reason why the owner is unclear. */
+  readonly owner: Owner | string;
+};
+
+/**
+ * Reads all files in a folder or zip.
+ * @throws {Refusal} if the whole is unreadable or too large.
+ */
+export async function readHandedIn(path: string): Promise<HandedIn[]> {
+  const files = await readClassFiles(path, contentOf);
+  const owners = ownersOf(
+    files.map(({ file, heading, receipt }) => ({
+      file,
+      heading,
+      typed: isReceipt(receipt) ? (receipt.student ?? "") : "",
+      answered: answersIn(receipt).map(({ lesson, exercise }) => `${lesson}/${exercise}`),
+    })),
+  );
+  return files.map(({ file, receipt }, index) => ({ file, receipt, owner: owners[index]! }));
+}
+
+export const isReceipt = (receipt: HandedIn["receipt"]): receipt is Receipt | Receipt3 =>
+  receipt !== null && typeof receipt !== "string";
+
+export const answersIn = (receipt: HandedIn["receipt"]): readonly ReceiptAnswer[] =>
+  !isReceipt(receipt)
+    ? []
+    : receipt.version === 3
+      ? receipt.answers.map((answer) => ({ uses: {}, ...answer }))
+      : [receipt];
+
+export function contentOf(found: ClassFile): Omit<HandedIn, "owner"> & { readonly heading: string } {
+  const { file } = found;
+  if ("problem" in found) return { file, heading: "", receipt: found.problem };
+  const { bytes } = found;
+  const start = bytes === null ? "" : new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, 1000));
+  const other = { file, heading: start.split("\n", 1)[0]!, receipt: null };
+  if (/\.(rar|7z|tar|t?gz|bz2|xz)$/i.test(file))
+    return { ...other, receipt: "this archive is not a zip. Replace it with the receipt in it." };
+  // A student may have renamed the receipt, or taken saved work for one.
+  if (!/receipt[^/]*\.json$/i.test(file) && !/"format"\s*:\s*"lightcone-(receipt|saved-work)"/.test(start))
+    return other;
+  if (bytes === null)
+    return {
+      ...other,
+      receipt: `this file has more than ${mostFileBytes / 1e6} MB, but a receipt has only a few kB.`,
+    };
+  const receipt = receiptIn(bytes);
+  const isEmpty = isReceipt(receipt) && answersIn(receipt).length === 0;
+  return { ...other, receipt: isEmpty ? "this receipt has no answers." : receipt };
+}
+
+export const notReceipt =
+  "this file is not a receipt. The page of the assignment or exercise has a button that downloads one.";

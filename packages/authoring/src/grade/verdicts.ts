@@ -1,0 +1,75 @@
+/** The results of an answer in words for the instructor. They quote hidden tests. */
+import { hashOf, labAnswer, labSlug, passedStages } from "@lightcone/notebook/exercises";
+import type { TestResult } from "../contained/run-bundled.ts";
+import { complaintsOf } from "../exercises/judgment.ts";
+import { packageVersions } from "../exercises/package-versions.ts";
+import { changesSince, type Changes } from "../exercises/receipt-changes.ts";
+import { finalVerdict, verdictOn, type ReceiptVerdict } from "../exercises/receipt-verdict.ts";
+import { nameOf, passes, planOf, type GradedTask, type Judged, type Subject } from "./judge-answers.ts";
+
+type Verdict = {
+  readonly lesson: string;
+  readonly exercise: string;
+  /** The task that ends with this exercise or stage. */
+  readonly task: GradedTask | undefined;
+  readonly verdict: ReceiptVerdict;
+  readonly changes: Pick<Changes, "isAnswerEdited" | "sentences">;
+};
+
+/** One verdict for an exercise, or one for each stage of a lab. */
+export function verdictsOf({ subject, given, results, counted }: Judged): Verdict[] {
+  const receipt = "cells" in given ? given : null;
+  if ("lab" in subject) {
+    const isAnswerEdited =
+      receipt !== null &&
+      !receipt.cells.some(({ id, hash }) => id === labAnswer && hash === hashOf(given.answer));
+    const passed = passedStages(counted);
+    return subject.lab.stages.map(({ id, number }, index) => ({
+      lesson: labSlug(subject.lab.name),
+      exercise: `${number}-${id}`,
+      task: subject.tasks.find(({ stages }) => stages?.at(-1)?.number === number),
+      // The checks after the first failure have not run.
+      verdict: plainVerdict(
+        index > passed ? { error: `Stage ${passed + 1} must pass first.` } : counted[index]!,
+        1,
+      ),
+      changes: { isAnswerEdited, sentences: [] },
+    }));
+  }
+  const { lesson, exercise, tasks } = subject;
+  const [first, final] = [counted[0]!, counted[1]];
+  const plan = receipt && planOf({ subject, given }, 0);
+  const changes =
+    receipt && plan && "request" in plan
+      ? changesSince(receipt, subject, plan.request, packageVersions)
+      : null;
+  const isAsInPage = passes(first) === passes(results[0]);
+  const before = receipt && changes && isAsInPage ? verdictOn(receipt, first, changes) : plainVerdict(first);
+  const after = final === undefined ? null : finalVerdict({ ...before, details: [] }, final);
+  return [
+    {
+      lesson: lesson.slug,
+      exercise: exercise.id,
+      task: tasks[0],
+      verdict: after === null ? before : { ...after, details: [...before.details, ...after.details] },
+      changes: changes ?? { isAnswerEdited: false, sentences: [] },
+    },
+  ];
+}
+
+function plainVerdict(result: TestResult, mostDetails = Infinity): ReceiptVerdict {
+  if (passes(result)) return { passes: true, isSame: true, text: "passes.", details: [] };
+  const details = "error" in result ? [result.error] : complaintsOf(result).slice(0, mostDetails);
+  return { passes: false, isSame: false, text: "fails.", details };
+}
+
+/** One sentence for each test that does not use the private seeds. */
+export const seedWarnings = (subject: Subject): string[] =>
+  (subject.seedOffsets ?? []).flatMap((offset, index) => {
+    const test = "lab" in subject ? `Stage ${index + 1}` : index === 0 ? "The test" : "The final test";
+    return offset === null
+      ? [
+          `${test} of ${nameOf(subject)} runs without the private seeds, because the reference solution fails with them.`,
+        ]
+      : [];
+  });
