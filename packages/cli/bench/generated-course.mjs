@@ -88,10 +88,11 @@ export const lessonFile = (number) => `lessons/ring-${number}/lesson.mdx`;
 export async function writeCourse(folder, count) {
   const numbers = Array.from({ length: count }, (_, place) => place + 1);
   const lessons = numbers.map((number) => ({ slug: `ring-${number}`, path: lessonFile(number) }));
+  const assignments = [{ id: "laps", title: "Laps", exercises: { "ring-1/laps": 10 } }];
   const parts = [{ title: "Rings", summary: "Tokens travel.", lessons }];
   await save(
     join(folder, "course.json"),
-    JSON.stringify({ title: "Rings", description: "Generated.", parts }),
+    JSON.stringify({ title: "Rings", description: "Generated.", parts, assignments }),
   );
   await mkdir(join(folder, "node_modules")); // an installed command keeps its results here
   const files = { start: answer("laps"), solution: answer("3 * laps"), test: test(2), "final-test": test(5) };
@@ -103,18 +104,25 @@ export async function writeCourse(folder, count) {
   }
 }
 
-/** Writes receipts whose answers are all right and all different. @param {string} folder @param {number} count */
-export async function writeReceipts(folder, count) {
-  const shared = {
-    format: "lightcone-receipt",
-    version: 1,
-    lesson: "ring-1",
-    exercise: "laps",
-    fingerprint: "",
-  };
-  const run = { cells: [], seed: 1, budget: 1_000_000, packages: {} };
-  for (let student = 1; student <= count; student++) {
-    const receipt = { ...shared, ...run, answer: answer(`${student + 3} * laps - ${student} * laps`) };
-    await save(join(folder, `student-${student}/receipt.json`), JSON.stringify(receipt));
+/**
+ * Writes the download and the gradebook of Canvas. All answers differ, and every fifth passes only the public test.
+ * @param {string} folder @param {number} count
+ * @returns {Promise<string>} The gradebook with the right marks.
+ */
+export async function writeClass(folder, count) {
+  const ids = Array.from({ length: count }, (_, place) => place + 1);
+  for (const id of ids) {
+    const hops = id % 5 === 0 ? `${id + 6} - ${id}` : `${id + 3} * laps - ${id} * laps`;
+    const answers = [{ lesson: "ring-1", exercise: "laps", answer: answer(hops) }];
+    const receipt = { format: "lightcone-receipt", version: 3, assignment: "laps", packages: {}, answers };
+    await save(join(folder, `handed-in/student_${id}_${9000 + id}_receipt.json`), JSON.stringify(receipt));
   }
+  /** @param {(id: number) => string} markOf */
+  const table = (markOf) =>
+    `Student,ID,Section,Laps (1)\n${ids.map((id) => `Student,${id},A,${markOf(id)}\n`).join("")}`;
+  await save(
+    join(folder, "export.csv"),
+    table(() => ""),
+  );
+  return table((id) => (id % 5 === 0 ? "5" : "10"));
 }

@@ -1,11 +1,11 @@
 // @ts-check
 /** Measures an installed `lightcone` command on generated courses. The exit status is 1 if a figure misses its limit. */
 import { existsSync } from "node:fs";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { lessonFile, lessonText, writeCourse, writeReceipts } from "./generated-course.mjs";
+import { lessonFile, lessonText, writeClass, writeCourse } from "./generated-course.mjs";
 import { measureCommand } from "./measure-command.mjs";
 import { measureDev } from "./measure-dev.mjs";
 
@@ -14,7 +14,7 @@ const usage = `node packages/cli/bench/lightcone.bench.mjs PATH_OF_LIGHTCONE [OP
 
   --parts ${allParts.join()}   all parts except grade first measure \`record\`
   --lessons 30,300                     the sizes of the courses; each lesson has ten cells
-  --receipts 200
+  --receipts 300
   --keep                               keeps the courses, and prints their folder`;
 
 function readArguments() {
@@ -24,7 +24,7 @@ function readArguments() {
       options: {
         parts: { type: "string", default: allParts.join() },
         lessons: { type: "string", default: "30,300" },
-        receipts: { type: "string", default: "200" },
+        receipts: { type: "string", default: "300" },
         keep: { type: "boolean", default: false },
       },
     });
@@ -94,8 +94,16 @@ async function measureCourse(folder, size) {
 /** @param {string} folder */
 async function measureClass(folder) {
   await writeCourse(folder, 1);
-  await writeReceipts(join(folder, "handed-in"), receipts);
-  report(`grade ${receipts} receipts`, await measureCommand([...command, "grade", "handed-in"], folder), 60);
+  const expected = await writeClass(folder, receipts);
+  const grade = [
+    ...command,
+    ..."grade handed-in --gradebook export.csv --column Laps --feedback pages".split(" "),
+  ];
+  for (const name of [`grade ${receipts} receipts`, "grade them again"]) {
+    report(name, await measureCommand(grade, folder, 1), Math.max(60, 0.3 * receipts));
+    if ((await readFile(join(folder, "export-graded.csv"), "utf8")) !== expected)
+      throw new Error("The marks are wrong.");
+  }
 }
 
 const root = await mkdtemp(join(tmpdir(), "lightcone-bench-"));

@@ -16,14 +16,16 @@ async function megabytesOf(root) {
 }
 
 /**
- * Runs a command, and looks at its memory four times a second. Rejects if the command fails.
+ * Runs a command, and looks at its memory four times a second. Rejects if its exit status is above `mostStatus`.
  * @param {readonly string[]} command
  * @param {string} cwd
  * @returns {Promise<Cost>}
  */
-export async function measureCommand(command, cwd) {
+export async function measureCommand(command, cwd, mostStatus = 0) {
   const begun = performance.now();
-  const child = spawn("sh", ["-c", '"$@" 2>&1 && times', "sh", ...command], { cwd });
+  const child = spawn("sh", ["-c", `"$@" 2>&1; test $? -le ${mostStatus} && times`, "sh", ...command], {
+    cwd,
+  });
   let [printed, megabytes] = ["", 0];
   child.stdout.on("data", (text) => (printed += text));
   const look = () => void megabytesOf(child.pid).then((now) => (megabytes = Math.max(megabytes, now)));

@@ -17,6 +17,7 @@ export async function proveCommands({ path, run }) {
   cpSync(join(receipts, "receipt-system-models-vote-once.json"), path("class/receipt.json"));
   assert.match(await lightcone("receipt class/receipt.json"), /passes, with the same verdict/);
   assert.match(await lightcone("grade class"), /vote-once,passes/);
+  assert.match(await lightcone("gradescope week-1"), /autograder.zip grades "week-1"/);
 
   await lightcone("lab new store store.ts --stage 2");
   assert.match(await lightcone("lab check store store.ts --stage 1"), /Stage 1 passes/);

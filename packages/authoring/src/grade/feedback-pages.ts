@@ -22,7 +22,10 @@ export async function writeFeedback(folder: string, title: string, graded: Grade
 
 /** The name begins like the student's own file, by which platforms assign uploaded feedback. */
 function stemOf({ label, place, name }: Owner): string {
-  const start = (label?.text ?? (place || name)).replace(/[\p{Cc}/\\:*?"<>|]|^\./gu, "_");
+  const start = (label?.text ?? [...new Set([place, name])].filter(Boolean).join("_")).replace(
+    /[\p{Cc}/\\:*?"<>|]|^\./gu,
+    "_",
+  );
   const short = Buffer.from(start).subarray(-200).toString();
   return `${short}${/(_|- )$/.test(short) ? "" : label?.platform === "Brightspace" ? " - " : "_"}feedback`;
 }

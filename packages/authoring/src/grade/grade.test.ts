@@ -131,7 +131,12 @@ describe("grade", () => {
   test("writes the table to a file that Excel reads with its accents", async () => {
     const out = join(folder, "grades.csv");
     const { status, lines } = await graded({ "Zoë/receipt.json": {}, "Bo/receipt.json": "" }, "--out", out);
-    expect(lines).toEqual([`${out} has 2 receipts: 1 "passes", 1 "not judged".`]);
+    expect(lines).toEqual([
+      `${out} has 2 receipts: 1 "passes", 1 "not judged".`,
+      "",
+      "Not judged:",
+      expect.stringContaining("Bo/receipt.json: This file is empty."),
+    ]);
     expect(status).toBe(2);
     expect(await readFile(out, "utf8")).toMatch(/^\uFEFFstudent,.+\r\nBo,.+\r\nZoë,double,passes,.+\r\n$/);
   });

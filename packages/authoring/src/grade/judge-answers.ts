@@ -54,15 +54,21 @@ export async function judgeAnswers<T extends Answer>(
     subject,
     given: { ...ownAnswer(subject, "start").given, uses },
   }));
-  const starters = new Map(
-    (await runTests(unchanged, run, false)).map((each) => [keyOf(each), each.counted]),
-  );
-  const judged = await runTests(answers, run, withEvidence);
-  return judged.map((each) => ({ ...each, starter: starters.get(keyOf(each)) ?? [] }));
+  const begin = <Each>(each: Each) => ({ ...each, results: [], counted: [] });
+  const [judged, starters] = [
+    answers.map(begin),
+    new Map(unchanged.map((each) => [keyOf(each), begin(each)])),
+  ];
+  await runTests([...judged, ...starters.values()], run, withEvidence);
+  return judged.map((each) => ({ ...each, starter: starters.get(keyOf(each))?.counted ?? [] }));
 }
 
-async function runTests<T extends Answer>(answers: readonly T[], run: Run, withEvidence: boolean) {
-  const all = answers.map((each) => ({ ...each, results: [] as TestResult[], counted: [] as TestResult[] }));
+/** Fills in the results, one test after another. */
+async function runTests(
+  all: readonly (Answer & Record<"results" | "counted", TestResult[]>)[],
+  run: Run,
+  withEvidence: boolean,
+) {
   for (let [open, test] = [all, 0]; open.length > 0; test++) {
     const results = await runTest(open, test, run, (subject) =>
       withEvidence && (test === 0 || "lab" in subject) ? { withEvidence } : {},
@@ -77,7 +83,6 @@ async function runTests<T extends Answer>(answers: readonly T[], run: Run, withE
       each.counted[test] = both(each.results[test]!, again[index]!);
     open = open.filter(({ subject }) => test + 1 < countTests(subject));
   }
-  return all;
 }
 
 /** Runs the test with this index on each answer. `more` adds to its request. */

@@ -105,7 +105,7 @@ test("a student's text stays text in tables, pages and file names", async () => 
   write({ "texts/receipt.json": receiptWith([answer], { student: "=1+1/../<b>" }) });
   await grade("texts --marks texts.csv --feedback text-pages");
   expect(read("texts.csv")).toContain("\n'=1+1");
-  const page = read("text-pages/=1+1_..__b__feedback.html");
+  const page = read("text-pages/=1+1_..__b_feedback.html");
   expect(page).toMatch(/script(&\S+;|>)20/);
   expect(page).not.toMatch(/<script|<b>|script(&\S+;|>)1000/); // 1000 is the input of the final test
 });

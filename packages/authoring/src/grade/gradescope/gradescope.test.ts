@@ -11,7 +11,10 @@ import { openClassroom, patience, receiptWith } from "../../../test/classroom.ts
 const { folder, read, write, lightcone, code, exercise } = await openClassroom();
 afterAll(() => rmSync(folder, { recursive: true }));
 const root = join(folder, "autograder");
-const options = { cwd: root, env: { PATH: process.env.PATH, AUTOGRADER_ROOT: root } };
+const options = {
+  cwd: root,
+  env: { PATH: process.env.PATH, AUTOGRADER_ROOT: root, NODE_MIRROR: "file:///none" },
+};
 
 /** The resident memory of all processes in a group. */
 function megabytesOf(group: number): number {
@@ -95,13 +98,12 @@ describe.runIf(process.platform === "linux")("the autograder", { timeout: 300_00
   const hog = (piece) =>
     patience(`{ const all = []; while (all.length < 300) all.push(${piece}); return 2.5 * delayMs; }`);
 
-  test.each(["new Array(1e6).fill(0.5)", "new Uint8Array(8e6).fill(1)"])(
+  test.each(["new Uint8Array(8e6).fill(1)", ...deep([], ["new Array(1e6).fill(0.5)"])])(
     "stays within 768 MB if an answer hoards %s",
     async (piece) => {
       const { status, score, tests, peak } = await submit({
         "receipt.json": receiptWith([hog(piece), code.full[1]]),
       });
-      console.log("PEAK", peak);
       expect([status, score, tests[0].output]).toEqual([0, 6, expect.stringContaining("too much memory")]);
       expect(peak).toBeGreaterThan(320);
     },

@@ -90,6 +90,7 @@ test.each([
   ],
   ["one student's folder", ["ada/receipt.json", "ada/receipt (1).json"], ["ada"]],
   ["namesakes in plain folders", ["1/r.json|Li", "2/r.json|Li"], ["Li", "Li"]],
+  ["namesakes without folders", ["receipt.json|Li", "receipt (1).json|Li"], ["Li", "Li"]],
   ["sections", ["a/ada/r.json", "a/bo/r.json", "b/cy/r.json|Cy"], ["unclear", "Cy"]],
   ["numbers in students' folders", ["ada/hw_1_2_r.json", "bo/hw_1_2_r.json"], ["ada", "bo"]],
   ["dates in plain names", ["ada_2026_12_r.json|Ada", "bo_2026_12_r.json|Bo"], ["Ada", "Bo"]],

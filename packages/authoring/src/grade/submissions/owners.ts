@@ -34,6 +34,7 @@ export function ownersOf(files: readonly Clues[]): (Owner | string)[] {
   const people = blackboardPeople(files, labels);
   const outer = outerFolder(paths(withAnswers));
   const shared = sharedFolders(withAnswers, outer);
+  const repeated = repeatedNames(withAnswers);
   return files.map(({ file, typed }) => {
     const label = labels.get(file);
     if (label !== undefined) return ownerWith(label, people.get(label.id));
@@ -45,7 +46,8 @@ export function ownersOf(files: readonly Clues[]): (Owner | string)[] {
     if (tidy(typed) === "" && shared.has(place))
       return `the owner is unclear, because several folders in ${place} answer the same exercise without a name. Give each student one folder at the top.`;
     const name = tidy(typed) || tidy(place || path.replace(/\.\w+$/, ""));
-    return { key: JSON.stringify([place, name]), place, name, id: "", label: null };
+    const mayBeNamesake = place === "" && repeated.has(name);
+    return { key: JSON.stringify([mayBeNamesake ? file : place, name]), place, name, id: "", label: null };
   });
 }
 
@@ -98,6 +100,15 @@ function sharedFolders(files: readonly Clues[], outer: string): Set<string> {
   const groups = [...groupBy(unnamed, ({ place, task }) => `${place}/${task}`).values()];
   const shared = groups.filter((group) => group.some(({ folder }) => folder !== group[0]!.folder));
   return new Set(shared.map(([first]) => first!.place));
+}
+
+/** The typed names under which several files answer the same exercise. */
+function repeatedNames(files: readonly Clues[]): Set<string> {
+  const repeated = [...groupBy(files, ({ typed }) => tidy(typed))].filter(([, group]) => {
+    const tasks = group.flatMap(({ answered }) => answered);
+    return new Set(tasks).size < tasks.length;
+  });
+  return new Set(repeated.map(([name]) => name));
 }
 
 /** Platforms and students write accents and spaces in different ways. */
