@@ -8,6 +8,7 @@ import { promisify } from "node:util";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { serve } from "@lightcone/site-builder";
 import { Course, expect, saveData, test } from "./course.ts";
+import { button, downloaded } from "./notebook/notebook.ts";
 
 const command = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
 const judging = (check: string) =>
@@ -19,12 +20,19 @@ const files = {
     title: "Arithmetic",
     description: "Numbers.",
     parts: [{ title: "All", summary: "All.", lessons: [{ slug: "twice", path: "twice/lesson.mdx" }] }],
+    assignments: [{ id: "halves", title: "Halves", exercises: { "twice/half": 3 } }],
   }),
   "twice/lesson.mdx": [
     "---\ntitle: Twice\nsummary: Doubling.\nobjectives: [double]\n---",
     '<Exercise id="double" title="Double" graded>\n\nDouble every number.\n\n</Exercise>',
+    '<Exercise id="half" title="Half">\n\nHalve every number.\n\n</Exercise>',
+    "```ts cell id=later\nhalf(84);\n```",
     "<Takeaways>\n\n- A double is even.\n\n</Takeaways>\n",
   ].join("\n\n"),
+  "twice/exercises/half/start.ts": "const half = (n: number) => n;\n",
+  "twice/exercises/half/test.ts": judging("undoes: () => half(double(3)) === 3, halves: () => half(2) === 1"),
+  "twice/exercises/half/solution.ts":
+    'console.log("canaryprint");\nconst half = (canaryhalf: number) => canaryhalf / 2;\n',
   "twice/exercises/double/start.ts": "const double = (canarystart: number) => canarystart;\n",
   "twice/exercises/double/test.ts": judging("canarytest: () => double(1) === 2"),
   "twice/exercises/double/final-test.ts": judging("canaryfinal: () => double(50) === 100"),
@@ -85,6 +93,23 @@ test(
     expect((await lightcone("grade", "class")).stdout).toMatch(
       /^Zoë Ångström,double,passes,,twice,\d{4}-\d\d-\d\d,/m,
     );
+
+    const later = course.cell("later");
+    for (const path of ["embed/twice/later/", "lessons/twice/"]) {
+      await course.open(path);
+      await expect(later.button("Edit")).toBeEnabled();
+      await expect(later.button("Run")).toBeDisabled();
+      await expect(later.locator).toContainText("once your answer to “Half” passes");
+      await expect(later.value).toContainText("42");
+    }
+    await course.cell("half").write("const half = (n: number) => Math.min(n / 2, 17);");
+    await page.locator("#exercise-half").getByRole("button", { name: "Check" }).click();
+    await later.run();
+    await expect(later.value).toContainText("17");
+    await page.getByRole("link", { name: "Halves" }).click();
+    await expect(page.locator(".lc-assignment-total")).toHaveText("3 of 3 points");
+    await writeFile(receipt, (await downloaded(page, () => button(page, "Download").click())).buffer);
+    expect((await lightcone("grade", "class")).stdout).toMatch(/^Zoë Ångström,half,passes,.*,3,3\r?$/m);
     await served.close();
     await rm(cwd, { recursive: true });
   },

@@ -4,10 +4,10 @@ import { runInNewContext } from "node:vm";
 import { failure } from "./examples/lesson.ts";
 import type { CellResult, RunRequest } from "../src/result.ts";
 
-/** Cells in these tests may roll a die, which costs one event. */
+/** Cells in these tests may roll a die, which costs one event. An object with `findings` is a judgment. */
 const library: Library = {
   doors: (meter) => ({ dice: { roll: () => (meter.spend(1), 4) } }),
-  present: () => null,
+  present: (value) => ("findings" in Object(value) ? { type: "judgment", data: value } : null),
 };
 
 /**

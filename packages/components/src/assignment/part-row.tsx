@@ -1,5 +1,4 @@
 import { passedStages, passesAll, score, sumOfPoints, type ScoredTask } from "@lightcone/notebook/exercises";
-import { WithLinks } from "../cell/with-links.tsx";
 import type { Part } from "./assignment.ts";
 import type { AssignmentSession, Row } from "./assignment-session.ts";
 import type { Outcome } from "./results.ts";
@@ -35,7 +34,10 @@ export function PartRow({ part, row, session }: Props) {
         })}
       <p className="lc-assignment-line lc-assignment-status lc-remark">
         <span>
-          {row && <WithLinks text={statusText(row)} />}
+          {row &&
+            statusText(row)
+              .split("`")
+              .map((text, place) => (place % 2 === 0 ? text : <code key={place}>{text}</code>))}
           {"test" in part && part.hasFinalTest && " More tests follow after you hand in."}
         </span>
         {row && row.status !== "untouched" && (

@@ -62,7 +62,7 @@ function problemsOf(
         "Give points to the whole lab or to its stages, not to both.",
       ),
     );
-  const isRepeated = course.assignments?.some((other) => other !== assignment && other.id === assignment.id);
+  const isRepeated = course.assignments?.find(({ id }) => id === assignment.id) !== assignment;
   const repeated = isRepeated
     ? [problem(["id"], "shares its id with another", "Give each assignment its own id.")]
     : [];

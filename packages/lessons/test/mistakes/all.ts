@@ -1,4 +1,5 @@
 /** All mistakes, by the part of a course in which they are. */
+import { assignments } from "./assignments.ts";
 import { cells } from "./cells.ts";
 import { components } from "./components.ts";
 import { course } from "./course.ts";
@@ -15,6 +16,7 @@ import { syntax } from "./syntax.ts";
 import { theme } from "./theme.ts";
 
 export const mistakes = {
+  assignments,
   syntax,
   elements,
   markdown,

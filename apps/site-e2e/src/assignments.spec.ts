@@ -1,0 +1,76 @@
+import { execFile } from "node:child_process";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { barriersInBothPalettes } from "./barriers.ts";
+import { Course, expect, saveData, test } from "./course.ts";
+import { button, downloaded } from "./notebook/notebook.ts";
+
+const cwd = join(import.meta.dirname, "../course");
+const read = (path: string) => readFileSync(join(cwd, "content", path), "utf8");
+
+const lightcone = (...args: readonly string[]) =>
+  new Promise<string>((resolve) => {
+    execFile("node", ["../../../packages/cli/bin/lightcone.mjs", ...args], { cwd }, (_, printed) =>
+      resolve(printed),
+    );
+  });
+
+test.use({ isLight: true });
+
+test("a student hands in unfinished work, and `grade` gives the points that the page shows", async ({
+  course,
+  page,
+  context,
+  site,
+}, info) => {
+  await course.open("");
+  await page.getByRole("link", { name: "assignments", exact: true }).click();
+  await page.getByRole("link", { name: "Homework on <models>" }).click();
+  const total = page.locator(".lc-assignment-total");
+  const rows = page.locator(".lc-assignment li");
+  await expect(total).toHaveText("0 of 20 points");
+
+  const work = new Course(await context.newPage(), site.url);
+  await work.page.addInitScript(saveData);
+  await work.open();
+  await expect(work.page.locator("#exercise-vote-once")).toContainText(
+    "Part of the assignment Homework on <models>.",
+  );
+  await work
+    .cell("vote-once")
+    .write(`// my answer\n${read("lessons/system-models/exercises/vote-once/start.ts")}`);
+  await expect(rows.nth(1)).toContainText("Your code passes 1 of 3 checks, and the starter code 1.");
+  await expect(total).toHaveText("0 of 20 points");
+  await work.cell("tight-timeout").write("const settings = { periodMs: 500, timeoutMs: 80 };");
+  await expect(total).toHaveText("4 of 20 points");
+  await work.cell("tight-timeout").write("const settings = { periodMs: 100, timeoutMs: 80 };");
+  await expect(total).toHaveText("2 of 20 points");
+  await work.open("labs/set/");
+  await work.page
+    .locator(".lc-editor textarea")
+    .fill(read("labs/set/solution.ts").replace("[saved]", "[{ values: [] }]"));
+  await expect(rows.nth(2)).toContainText("Stage 2 fails.");
+  await work.page.close();
+
+  await page.reload();
+  await expect(total).toHaveText("4.5 of 20 points");
+  expect(await barriersInBothPalettes(page)).toEqual([]);
+  await page.getByLabel("Your name").fill("Student Ä");
+  const { name, buffer } = await downloaded(page, () => button(page, "Download").click());
+  expect(name).toBe("receipt-assignment-models.json");
+  mkdirSync(info.outputPath("class"));
+  writeFileSync(info.outputPath("class", name), buffer);
+  await lightcone("grade", info.outputPath("class"), "--marks", info.outputPath("marks.csv"));
+  expect(readFileSync(info.outputPath("marks.csv"), "utf8")).toContain("Student Ä,,,2,0,2.5,0,4.5,20,");
+});
+
+test("an endless loop does not keep a student from handing in", async ({ course, page }) => {
+  await course.open();
+  await course.cell("vote-once").write("while (true);");
+  await page.locator("#exercise-vote-once").getByRole("link", { name: "Homework on <models>" }).click();
+  await button(page, /^Stop/).click();
+  await page.reload();
+  await expect(page.locator(".lc-assignment-total")).toHaveText("0 of 20 points, 1 answer not checked");
+  const { buffer } = await downloaded(page, () => button(page, "Download").click());
+  expect(buffer.toString()).toContain("while (true);");
+});

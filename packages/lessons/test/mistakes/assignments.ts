@@ -1,0 +1,82 @@
+import type { Mistake } from "./mistake.ts";
+import { exercise, inCourse } from "./texts.ts";
+
+const one = { id: "one", title: "One", exercises: { "clocks/vote": 2.5 } };
+const course = (keys: object, files = {}) => ({
+  ...exercise(files),
+  ...inCourse('"parts"', `${JSON.stringify(keys).slice(1, -1)},\n  "parts"`),
+});
+const changed = (change: object, files = {}) => course({ assignments: [{ ...one, ...change }] }, files);
+const inWeek = (lesson: string, assignment: string) =>
+  course({
+    assignments: [one],
+    syllabus: { summary: "S", weeks: [{ title: "W", lessons: [lesson], assignment }] },
+  });
+const fixed = changed({});
+const finalTest = { "final-test.ts": "judge({});\n" };
+
+export const assignments: readonly Mistake[] = [
+  {
+    name: "an unknown exercise",
+    broken: changed({ exercises: { "clocks/vot": 1 } }),
+    fixed,
+    message:
+      "course.json:6:57 the assignment `one` has `clocks/vot`, which is not an exercise of the course — Did you mean `clocks/vote`? Write the slug of a lesson, a slash, and the `id` of its exercise.",
+  },
+  {
+    name: "an unknown lab",
+    broken: changed({ labs: { raft: 1 } }),
+    fixed,
+    message:
+      "course.json:6:84 the assignment `one` has `raft`, which is not a lab of the course or a stage of one — Write the name of a lab, or `NAME/STAGE` with the id of a stage.",
+  },
+  {
+    name: "exercises without points",
+    broken: changed({ exercises: ["clocks/vote"] }),
+    fixed,
+    message:
+      'course.json:6:44 `assignments[0].exercises` must be keys with values, but it is a list — Write `"exercises"` with their points, such as `{ "clocks/drift": 10 }`.',
+  },
+  {
+    name: "negative points",
+    broken: changed({ exercises: { "clocks/vote": -1 } }),
+    fixed,
+    message:
+      "course.json:6:57 `assignments[0].exercises.clocks/vote` cannot be -1 — Write the points as a number from 0.01 to 10000, with at most two decimals.",
+  },
+  {
+    name: "no tasks",
+    broken: changed({ exercises: {} }),
+    fixed,
+    message:
+      'course.json:6:18 `assignments[0]` cannot be empty — Give the assignment `"exercises"` or `"labs"`, such as `"exercises": { "clocks/drift": 10 }`.',
+  },
+  {
+    name: "a repeated id",
+    broken: course({ assignments: [one, one] }),
+    fixed,
+    message:
+      "course.json:6:78 the assignment `one` shares its id with another — Give each assignment its own id.",
+  },
+  {
+    name: "a final test beside a public solution",
+    broken: changed({ showSolutions: true }, finalTest),
+    fixed: changed({}, finalTest),
+    message:
+      "7:1 the exercise `vote` has a final test, but the site would show its solution — Write `<Exercise graded ...>`, or move the checks of final-test.ts to test.ts.",
+  },
+  {
+    name: "a week with an unknown assignment",
+    broken: inWeek("clocks", "ones"),
+    fixed: inWeek("clocks", "one"),
+    message:
+      'course.json:6:147 week 1 of the syllabus has `ones`, which is not an assignment of the course — Did you mean `one`? Write the `id` of one of the `"assignments"`.',
+  },
+  {
+    name: "an assignment before its lesson",
+    broken: inWeek("raft", "one"),
+    fixed: inWeek("clocks", "one"),
+    message:
+      "course.json:6:145 week 1 of the syllabus has the assignment `one` before its lesson `clocks` — Put `clocks` into this week or an earlier one.",
+  },
+];
