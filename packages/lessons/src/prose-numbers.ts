@@ -89,7 +89,7 @@ function numbersIn(block: Block): ProseNumber[] {
   const text = block.map((piece) => piece.text).join("");
   const ends = [...text.matchAll(sentenceEnd)].map((match) => match.index + 1);
   return [...text.matchAll(number)].flatMap(({ 0: written, index }) => {
-    if (isExempt(written, text.slice(0, index))) return [];
+    if (isExempt(written, text.slice(Math.max(0, index - 80), index))) return [];
     const from = ends.findLast((end) => end <= index) ?? 0;
     const to = ends.find((end) => end > index) ?? text.length;
     const isCited = text.slice(from, to).includes(citation);

@@ -1,6 +1,6 @@
 /** Finds out where one address of a text leads. */
 import { posix } from "node:path";
-import { addressMistake, decoded } from "../addresses.ts";
+import { addressMistake, decoded, sitePages } from "../addresses.ts";
 import type { CourseFolder } from "../course-folder.ts";
 import { isMedium, isOutside, isPassive, publishedName, reasonToHide } from "./publishable.ts";
 import type { PublishedFile, Target, WrittenAddress } from "./types.ts";
@@ -40,7 +40,8 @@ export async function resolveAddress(address: WrittenAddress, around: Surroundin
   const name = decoded(written).replaceAll("\\", "/");
   const from = name.startsWith("/") ? "." : posix.dirname(file.slice(folder.nameOf("").length));
   const path = posix.join(from, name);
-  const isPage = /^\/(?:$|(?:lessons|labs)\/[^/.]+\/?$)/.test(name);
+  const isPage =
+    (address.isStrict && sitePages.includes(name)) || /^\/(?:$|(?:lessons|labs)\/[^/.]+\/?$)/.test(name);
   const page = isPage
     ? undefined
     : textsAt(path)

@@ -4,7 +4,7 @@ import { z } from "zod";
 
 /** YAML between `---`, or TOML between `+++`. */
 const block = /^\s*(---|\+\+\+)[ \t]*\n((?:.*\n)*?)(?:\1|\.\.\.)[ \t]*(?=\n|$)/;
-const entry = /^["']?([\p{L}\d_.-]+)["']?[ \t]*(?::(?!\S)|=)(.*)$/gmu;
+const entry = /^["']?([\p{L}\d_.-]+(?: [\p{L}\d]+){0,2})["']?[ \t]*(?::(?!\S)|=)(.*)$/gmu;
 
 const line = z.string().trim().min(1).optional().catch(undefined);
 const list = z.array(z.string()).catch([]);
@@ -30,7 +30,7 @@ export function readNoteHead(text: string) {
 
 function valuesIn(content: string): z.infer<typeof schema> {
   try {
-    return schema.parse(parse(content, { schema: "failsafe", logLevel: "error" }));
+    return schema.parse(parse(content, { schema: "failsafe", logLevel: "error", uniqueKeys: false }));
   } catch {
     // TOML, or invalid YAML such as `title: Raft: elections`.
     const entries = [...content.matchAll(entry)].map(([, key, value]) => [

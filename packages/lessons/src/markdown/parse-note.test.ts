@@ -17,6 +17,7 @@ test.each([
     "List&lt;Entry&gt;, Set&lt;A&gt;, &lt;source&gt;, &lt;script&gt;",
   ],
   ["<div>a <key, value></div>", "a &lt;key, value&gt;"],
+  ["---\ndate created: today\n---\n<aside>a</aside>", /^<p>a<\/p>$/],
   ["<b>Alone</b>", "<p><b>Alone</b></p>"],
   ["|a|\n|-:|\n|b<br>c|", '<td style="text-align:right">b<br/>c</td>'],
   ["<table>\n<tr><td colspan=2>a</table>", '<tbody><tr><td colSpan="2">a</td></tr></tbody>'],

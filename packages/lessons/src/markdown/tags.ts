@@ -36,6 +36,8 @@ export const schema = {
 
 export const comments = /<!--(?:-?>|[^]*?(?:-->|$))/g;
 const active = /<(script|style|svg)[\s>][^]*?(?:<\/\1>|$)|<(?:link|meta)\s[^<>]*>/gi;
+/** The sanitizer removes these tags and keeps their content. */
+const wrappers = /^(?:article|aside|body|button|footer|form|header|html|label|main|nav|nobr|noscript|time)$/;
 const brackets = /<(?:\/?([a-z][a-z\d-]*)(\s(?:"[^"]*"|'[^']*'|[^<>"'])*)?\/?>)?/gi;
 
 /** Leaves only the allowed tags in the HTML of a tree. Comments and scripts disappear, and all other tags become text. */
@@ -66,6 +68,7 @@ export function escapeUnknownTags(tree: Tree, text: string, warn: Warn): void {
         return lineBreaksOf(element);
       })
       .replace(brackets, (tag, name = "", attributes = "") => {
+        if (wrappers.test(name) && closed.has(name)) return tag;
         if (isHtml(name, attributes))
           return /^(?:a|audio|iframe|video)$/i.test(name)
             ? tag.replace(/(["'\s])\/>$/, `$1></${name}>`)
