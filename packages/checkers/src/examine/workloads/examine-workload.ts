@@ -58,6 +58,7 @@ export function examineWorkload(
   const [worst, shown] = [worstOf(checks), worstOf(reports) ?? reports[0] ?? plain];
   return {
     ...shown,
+    source: plain.source,
     outcome: worst?.outcome ?? "valid",
     why: worst?.text ?? null,
     workload: {

@@ -37,8 +37,12 @@ export function checkProgress(
   return checkOf("progress", stuck.slice(0, 1), `${shareOf(requests, succeeded)}.`, doubt);
 }
 
-const shareOf = (requests: readonly Request[], succeeded: Succeeded) =>
-  `${grouped(requests.filter(succeeded).length)} of ${counted(requests.length, "request")} succeeded`;
+function shareOf(requests: readonly Request[], succeeded: Succeeded): string {
+  const count = requests.filter(succeeded).length;
+  const errors = count - requests.filter(isOk).length;
+  const including = errors === 0 ? "" : ` (including ${grouped(errors)} that found no key or another value)`;
+  return `${grouped(count)} of ${counted(requests.length, "request")} succeeded${including}`;
+}
 
 export function checkAvailability(
   requests: readonly Request[],
