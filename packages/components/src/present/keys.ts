@@ -22,7 +22,11 @@ export function commandOf(press: KeyboardEvent): Command | undefined {
   if (press.ctrlKey || press.metaKey || press.altKey || press.isComposing) return undefined;
   if (!(target instanceof Element) || document.querySelector("dialog[open]")) return undefined;
   if (key in ofClickers) return ofClickers[key];
-  if (target.closest(".lc-editor, .lc-panel, [role=menu], [aria-haspopup], .lc-filter[open]"))
+  if (
+    target.closest(
+      ".lc-editor, .lc-panel, [role=menu], .lc-menu-button[aria-expanded=true], .lc-filter[open]",
+    )
+  )
     return undefined;
   if (key === "Escape") return "leave";
   if (isTyping(target) && !target.matches("[type=checkbox]")) return undefined;

@@ -17,7 +17,7 @@ const questions = ".lc-quiz, .lc-question, .lc-misconception";
 const live = ".lc-cell, .lc-exercise";
 const alone = `${questions}, ${live}, .lc-box, .lc-finding, .lc-figure`;
 const leftOut = `[data-slide=skip], [hidden], [popover], script, style, link, :is(a, span, div, p):empty,
-  .lc-references, h2:has(+ .lc-references), [data-footnotes]`;
+  .lc-sidenote, .lc-references, h2:has(+ .lc-references), [data-footnotes]`;
 
 export function outline(lesson: Element, asked: readonly QuestionData[]): Slide[] {
   const blocks = blocksIn(lesson.querySelector(".prose")!);
@@ -104,10 +104,16 @@ function slidesOfSection(section: readonly Element[], lessonTitle: Element | nul
 function isSpoken(block: Element, next: Element | undefined): boolean {
   if (block.matches(".lc-experiment > .lc-box-title")) return true;
   if (!block.matches("p:not(.lc-ask)") || markedSlideOf(block) !== null) return false;
-  const leadsIn =
-    next?.matches("ul, ol, blockquote, .katex-display") && block.textContent.trim().endsWith(":");
-  return !leadsIn && block.querySelector("strong, img, .katex-display") === null;
+  const leadsIn = next?.matches("ul, ol, blockquote, .katex-display") && isLeadIn(block);
+  const defines = [...block.querySelectorAll("strong")].some(({ textContent }) => !buttons.test(textContent));
+  return !leadsIn && !defines && !next?.matches(".lc-quiz") && !block.querySelector("img, .katex-display");
 }
+
+/** Lessons also use bold type for the names of buttons. */
+const buttons = /^(?:Run|Edit|Check|Reset|Cluster|Workbench|Break it|Step through|Next|Play)$/;
+
+export const isLeadIn = (block: Element): boolean =>
+  block.matches("p") && block.textContent.trim().endsWith(":");
 
 function viewsOf(block: Element): View[] {
   if (block.matches(questions)) return ["question", "answer"];

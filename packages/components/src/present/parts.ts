@@ -1,16 +1,29 @@
 /** Divides a slide that is too tall into parts, between its pictures, paragraphs, items, rows or lines of code. */
-import { hasOwnText } from "./outline.ts";
+import { hasOwnText, isLeadIn } from "./outline.ts";
 import { paginate } from "./paginate.ts";
 
 /** These appear again on every part of their parent. */
-const repeated = "thead, figcaption, summary, .lc-controls, .lc-measure-name, .lc-old-output, .lc-wrong";
+const repeated = `thead, figcaption, summary, .lc-controls, .lc-measure-name, .lc-old-output, .lc-wrong,
+  .lc-verdict:has(+ .lc-space-time)`;
 const undivided = `p, tr, svg, .line, [data-line], .katex-display, .lc-figure, .lc-viewer-picture, .lc-stage,
-  .lc-chart-view, .lc-cluster, .lc-editor, .lc-print`;
+  .lc-chart-view, .lc-cluster, .lc-editor, .lc-print, .lc-cycle`;
+
+/** A screen full of sentences is hard to read, so prose fills only this share of the room. */
+const proseShare = 0.8;
 
 /** `room` is the available height in pixels of the screen. There is always at least one part. */
 export function partsOf(blocks: readonly Element[], room: number): Element[][] {
   const pieces = blocks.flatMap((block) => piecesOf(block, room, 0));
-  return paginate(pieces, room).map((page) => page.map(({ element }) => element));
+  const isProse = pieces.every(
+    ({ element }) => element.matches("p, li") && !element.closest("section, [data-slide]"),
+  );
+  const parts = paginate(pieces, isProse ? proseShare * room : room).map((page) =>
+    page.map(({ element }) => element),
+  );
+  parts.forEach((part, place) => {
+    if (part.length > 1 && isLeadIn(part.at(-1)!)) parts[place + 1]?.unshift(part.pop()!);
+  });
+  return parts;
 }
 
 type Piece = { element: Element; top: number; bottom: number; overhead: number };
@@ -21,8 +34,8 @@ function piecesOf(element: Element, room: number, overhead: number): Piece[] {
   const { top, bottom, height } = element.getBoundingClientRect();
   const whole = [{ element, top, bottom, overhead }];
   // The captions of a guided run often speak of the states below its diagram, which is worth smaller type.
-  const limit = element.matches(".lc-viewer:has(.lc-guide)") ? 1.1 * room : room;
-  const fits = height + overhead <= limit && !element.matches("ul, ol");
+  const limit = element.matches(".lc-viewer:has(.lc-guide)") ? 1.2 * room : room;
+  const fits = height + overhead <= (element.matches("ul, ol") ? proseShare * room : limit);
   if (fits || element.matches(undivided) || hasOwnText(element)) return whole;
   const children = [...element.children].filter(
     (child) => !child.matches(".lc-unseen") && heightOf(child) > 0,

@@ -26,13 +26,17 @@ export function sheetsOf(screen: Screen, slides: readonly Slide[]): Element {
 export const numberOf = (index: number, slides: number, part: number, parts: number): string =>
   `${index + 1} / ${slides}${parts > 1 ? ` · part ${part + 1} of ${parts}` : ""}`;
 
-/** Leaves out the hidden elements, which are most of the lesson. */
+/** Leaves out the hidden elements, which are most of the lesson. A missing summary would become "Details". */
 function copyOf(node: Node): Node {
   if (!(node instanceof HTMLElement)) return node.cloneNode(true);
   const copy = node.cloneNode() as HTMLElement;
   copy.removeAttribute("name"); // a copied radio button would uncheck its original
   for (const child of node.childNodes)
-    if (!(child instanceof HTMLElement) || getComputedStyle(child).display !== "none")
+    if (
+      !(child instanceof HTMLElement) ||
+      child.matches("summary") ||
+      getComputedStyle(child).display !== "none"
+    )
       copy.append(copyOf(child));
   if (node.matches(".lc-long > .lc-canvas")) copy.style.marginLeft = `${-node.parentElement!.scrollLeft}px`;
   if (node instanceof HTMLCanvasElement && node.width * node.height > 0)

@@ -11,7 +11,7 @@ export type Size = { readonly width: number; readonly height: number };
 const base: Size = { width: 768, height: 432 };
 
 /** A slide may shrink to this share of its size before it is divided. */
-const leastUndivided = 0.92;
+const leastUndivided = { automatic: 0.92, byAuthor: 0.76 };
 
 export type Screen = ReturnType<typeof openScreen>;
 
@@ -51,7 +51,11 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
       ofPart.clear();
       shrinkTo(1);
       if (view === "edit" || view === "title" || view === "question") return [[...blocks]];
-      return partsOf(blocks, body.getBoundingClientRect().height / leastUndivided);
+      const isByAuthor = view === "text" && blocks[0]!.closest("[data-slide]") !== null;
+      return partsOf(
+        blocks,
+        body.getBoundingClientRect().height / leastUndivided[isByAuthor ? "byAuthor" : "automatic"],
+      );
     },
     /** Shrinks the part until it fits, but not below the share `least`. The rest scrolls. */
     showPart(parts: readonly Element[][], part: number, least: number): void {

@@ -29,6 +29,7 @@ export function startShow(screen: Screen, readSlides: () => Slide[], onChange: (
   let at: Position = { slides: readSlides(), index: 0, part: 0, parts: 1, isEditing: false, isLost: false };
   let sheets: Element | null = null;
   let frame = 0;
+  let isDragging = false;
   const current = (): Slide => ({ ...at.slides[at.index]!, ...(at.isEditing && { view: "edit" }) });
 
   function layOut(): void {
@@ -46,7 +47,13 @@ export function startShow(screen: Screen, readSlides: () => Slide[], onChange: (
   }
   function layOutSoon(): void {
     cancelAnimationFrame(frame);
-    frame = requestAnimationFrame(layOut);
+    // Another size would move a slider away from the pointer that drags it.
+    if (!isDragging) frame = requestAnimationFrame(layOut);
+  }
+  function endDrag(): void {
+    if (!isDragging) return;
+    isDragging = false;
+    layOutSoon();
   }
   const sizes = new ResizeObserver(layOutSoon);
 
@@ -120,6 +127,9 @@ export function startShow(screen: Screen, readSlides: () => Slide[], onChange: (
   changes.observe(body, { childList: true, subtree: true });
   const ended = new AbortController();
   const listeners = {
+    pointerdown: ({ target }: Event) => void (isDragging = target instanceof HTMLInputElement),
+    pointerup: endDrag,
+    pointercancel: endDrag,
     resize: layOutSoon,
     hashchange: followAddress,
     beforeprint: beforePrint,

@@ -1,5 +1,6 @@
 import { duration, type Layout } from "@lightcone/diagrams/executions";
 import { useState, type KeyboardEvent } from "react";
+import { flushSync } from "react-dom";
 import { stepEvent, stepsOf } from "./steps.ts";
 
 export type GuideProps = {
@@ -37,7 +38,8 @@ export function Guide({ layout, event, onGo, startsFolded = false }: GuideProps)
   const listen = (guide: HTMLDivElement) => {
     const onStep = (request: Event) => {
       request.preventDefault();
-      go((request as CustomEvent<number>).detail);
+      // React would render later than after a click, and a quick second key would repeat the step.
+      queueMicrotask(() => flushSync(() => go((request as CustomEvent<number>).detail)));
     };
     guide.addEventListener(stepEvent, onStep);
     return () => guide.removeEventListener(stepEvent, onStep);

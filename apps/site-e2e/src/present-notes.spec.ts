@@ -1,0 +1,68 @@
+/** The slides of an instructor's notes, which have no cells. */
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { serveCourse } from "@lightcone/site-builder";
+import { expect, test as base } from "./course.ts";
+import { eachSlide, projector } from "./slides.ts";
+
+const rules = Array.from({ length: 30 }, (_, n) => `Rule ${n}`);
+const lines = Array.from({ length: 50 }, (_, n) => `send(${n})`);
+const notes = [
+  "---\ntitle: Clocks\nsummary: Week two\n---",
+  "## Drift\n\nClocks drift.\n\n- Heat\n- Age\n\n---\n\nSo we set them.",
+  '<div data-slide="skip">\n\nBring a pencil.\n\n</div>',
+  "<div data-slide>\n\n## Skew\n\n- On both\n\n</div>",
+  '<div data-slide="only">\n\n## Recap\n\n- For the room\n\n</div>',
+  `## Rules\n\n${rules.map((rule) => `1. ${rule}`).join("\n")}`,
+  `## Code\n\n\`\`\`ts\n${lines.join("\n")}\n\`\`\``,
+].join("\n\n");
+const lessons = ["md", "mdx"].map((slug) => ({ slug, path: `${slug}/lesson.${slug}` }));
+
+const test = base.extend<{ url: string }>({
+  url: async ({}, use) => {
+    const folder = await mkdtemp(join(tmpdir(), "notes-"));
+    const course = {
+      title: "Notes",
+      description: "Notes.",
+      parts: [{ title: "Time", summary: "All.", lessons }],
+    };
+    await writeFile(join(folder, "course.json"), JSON.stringify(course));
+    for (const { slug, path } of lessons) {
+      await mkdir(join(folder, slug));
+      await writeFile(join(folder, path), notes);
+    }
+    const served = await serveCourse({ folder, shownAs: "", live: true });
+    await use(served.url);
+    await served.close();
+    await rm(folder, { recursive: true });
+  },
+});
+
+test.use({ viewport: projector });
+
+test("notes in Markdown and MDX show every line once, and follow the author's marks", async ({
+  page,
+  url,
+}) => {
+  for (const { slug } of lessons) {
+    await page.goto(`${url}lessons/${slug}/`);
+    expect(await page.locator("article").innerText()).not.toMatch(/Recap|For the room/);
+    await expect(page.getByText("Bring a pencil.")).toBeVisible();
+    await page.getByRole("button", { name: "Present" }).click();
+    const slides: string[][] = [];
+    for await (const { id, overflowPx, typePx } of eachSlide(page)) {
+      expect(overflowPx, id).toBeLessThanOrEqual(1);
+      expect(typePx, id).toBeGreaterThanOrEqual(20);
+      const texts = await page.locator(".lc-slide-title, .prose").allInnerTexts();
+      slides.push(texts.join("\n").trim().split(/\n+/));
+    }
+    expect(slides.slice(1, 5)).toEqual([
+      ["Drift", "Clocks drift.", "Heat", "Age"],
+      ["Drift", "So we set them."],
+      ["Skew", "On both"],
+      ["Recap", "For the room"],
+    ]);
+    expect(slides.slice(5).flatMap((slide) => slide.slice(1))).toEqual([...rules, ...lines]);
+  }
+});

@@ -1,0 +1,118 @@
+import type { Page } from "@playwright/test";
+import { barriersInBothPalettes } from "./barriers.ts";
+import { type Course, expect, test } from "./course.ts";
+import { eachSlide, projector } from "./slides.ts";
+
+test.use({ viewport: projector });
+
+async function present(course: Course, slide: string, lesson = "system-models") {
+  await course.arrive(`lessons/${lesson}/#slide=${slide}`);
+  await expect(course.page.locator(".lc-slide-bar")).toBeVisible();
+}
+
+const expectSlide = (page: Page, id: string) =>
+  expect.poll(() => new URL(page.url()).hash).toBe(`#slide=${id}`);
+
+test("the slides load on demand, and Escape returns to their place in the lesson", async ({
+  course,
+  page,
+}) => {
+  const texts: Promise<string>[] = [];
+  page.on("response", (response) => /\.(js|css)$/.test(response.url()) && texts.push(response.text()));
+  const hasSlides = async () => (await Promise.all(texts)).some((text) => text.includes("data-screen"));
+  await course.arrive();
+  const button = page.getByRole("button", { name: "Present" });
+  await expect(button).toBeEnabled();
+  expect(await hasSlides()).toBe(false);
+  await button.click();
+  await expect(page.locator(".site-header")).toBeHidden();
+  expect(await hasSlides()).toBe(true);
+  await page.keyboard.press("End");
+  await expect(page.locator(".lc-slide-title")).toHaveText("Key points");
+  await page.keyboard.press("b");
+  await expect(page.locator(".lc-slide-blank")).toBeVisible();
+  await page.keyboard.press("PageUp"); // only ends the black screen
+  await page.keyboard.press("Escape");
+  await expect(page.locator("[data-screen], [data-on-slide], [data-other-part]")).toHaveCount(0);
+  await expect(page.locator(".lc-takeaways")).toBeInViewport();
+  await page.goBack();
+  await expect(page.locator(".lc-slide-title")).toHaveText("Key points");
+});
+
+test("every slide fits in large type, has its own address, and prints on one page", async ({
+  course,
+  page,
+}) => {
+  await present(course, "title");
+  const ids: string[] = [];
+  for await (const { id, overflowPx, typePx } of eachSlide(page)) {
+    ids.push(id);
+    expect(overflowPx, id).toBeLessThanOrEqual(1);
+    expect(typePx, id).toBeGreaterThanOrEqual(20);
+  }
+  expect(new Set(ids).size).toBe(ids.length);
+  const pdf = (await page.pdf({ preferCSSPageSize: true })).toString("latin1");
+  expect(pdf.match(/\/MediaBox \[0 0 960 540\]/g)).toHaveLength(ids.length);
+  await expect(page.locator(".lc-slide-title")).toHaveText("Key points");
+  await present(course, "cell-three-networks/2");
+  await page.reload();
+  await expect(page.locator(".lc-slide-bar")).toContainText("part 2 of");
+  await present(course, "gone");
+  await expect(page.locator(".lc-slide-bar")).toContainText("no slide with that address");
+});
+
+for (const isAnswered of [false, true])
+  test(`a prediction's answer waits for a key ${isAnswered ? "with" : "without"} a saved one`, async ({
+    course,
+    page,
+  }) => {
+    const question = page.locator("#question-who-errs");
+    await course.open();
+    if (isAnswered) {
+      await question.getByRole("radio").first().check();
+      await question.locator(".lc-check").click();
+    }
+    await present(course, "question-who-errs");
+    await expect(question.locator("> :visible")).toHaveClass(["lc-room-question"]);
+    await expect(course.cell("three-networks").locator).toBeHidden();
+    await page.keyboard.press("Space");
+    await expect(question.locator("li:visible")).toHaveText([/second and in the third/]);
+    if (isAnswered) expect(await barriersInBothPalettes(page)).toEqual([]);
+    await page.keyboard.press("ArrowRight");
+    await expect(page.locator("#cell-three-networks .lc-canvas:visible")).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press("Escape");
+    await expect(page.locator(".lc-cover:visible")).toHaveCount(isAnswered ? 0 : 1);
+  });
+
+test("a clicker steps through a guided run, even from its slider", async ({ course, page }) => {
+  await present(course, "cell-register", "first-run");
+  const caption = page.locator(".lc-guide li:visible");
+  await expect(caption).toContainText("Ann asks A");
+  await page.locator("#cell-register .lc-slider input").focus();
+  await page.keyboard.press("PageDown");
+  await expect(caption).toContainText("hears from A first");
+  expect(await barriersInBothPalettes(page)).toEqual([]);
+  await page.keyboard.press("PageDown");
+  await page.keyboard.press("PageDown");
+  await expect(page.locator(".lc-slide-title")).toHaveText("Key points");
+  await page.keyboard.press("PageUp");
+  await expect(caption).toContainText("A majority has the value");
+});
+
+test("inputs and the editor stay live, and keep their own keys", async ({ course, page }) => {
+  await present(course, "cell-gst");
+  const cell = course.cell("gst");
+  await page.getByRole("slider", { name: "GST" }).press("ArrowLeft");
+  await expect(cell.locator.locator(".lc-canvas:visible")).toContainText("425");
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("e");
+  await cell.write("for (let n = 1; n <= 25; n++) console.log(`line ${n}.`); //");
+  for (const key of ["b", "Space", "ArrowLeft", "Home"]) await page.keyboard.press(key);
+  await expectSlide(page, "cell-gst");
+  await cell.button("Run").click();
+  await expect(cell.console).toContainText("line 25.");
+  await page.getByRole("button", { name: "Back to the slide" }).click();
+  await expect(cell.console.getByText("line 1.")).toBeInViewport();
+  await page.keyboard.press("PageDown");
+  await expect(cell.console.getByText("line 25.")).toBeInViewport();
+});
