@@ -7,6 +7,7 @@ describe.each(workloadNames)("%s", (workload) => {
   test("a correct program passes", async () => {
     const result = await tested(["workloads.mjs", workload], { workload });
     expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
+    expect(result.statistics.operations.ok).toBe(resultEntry(result).workload!.succeeded);
     expect(result.statistics.messagesPerOperation!.servers).toBeGreaterThan(4); // a read and a cas, with their replies
   });
 

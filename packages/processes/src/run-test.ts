@@ -41,7 +41,7 @@ export async function runTest(settings: Settings, surroundings: Surroundings): P
   const { problem } = context;
   const { network, nodes } = cluster;
   const statistics = statisticsOf(history, network.counts);
-  if (network.counts.all > 100_000 + 1000 * history.counts.invoke)
+  if (problem?.cause !== "flood" && network.counts.all > 100_000 + 1000 * history.counts.invoke)
     context.note(
       "flood",
       "The nodes flooded the network with over 1,000 messages per operation. Look for a loop that sends without waiting.",

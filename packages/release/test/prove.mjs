@@ -14,6 +14,7 @@ import { writeBranch } from "../src/write-branch.mjs";
 import { closeBrowser, readCourse, runCell, visit } from "./browser.mjs";
 import { checkManifest, checkTypes, compileProgram, runProgram } from "./entry-points.mjs";
 import { proveCheckHistory } from "./check-history.mjs";
+import { proveRealProcesses } from "./real-processes.mjs";
 import { proveCommands } from "./commands.mjs";
 import { untriedCommands } from "./help.mjs";
 import { proveExtras } from "./extras.mjs";
@@ -106,6 +107,7 @@ const parts = {
       visit(`${url}lessons/system-models/`, (page) => runCell(page, "timeouts"));
     await step("`npx --no lightcone` shows this course", () => terminal.serve("npx --no lightcone", read));
     await step("`npx --no lightcone check-history` checks a file", () => proveCheckHistory(terminal));
+    await step("`npx --no lightcone test` tests real processes", () => proveRealProcesses(terminal));
     await step("this course is built like any other", async () => {
       cpSync(made.course, terminal.path("own"), { recursive: true });
       await terminal.run("cd own");

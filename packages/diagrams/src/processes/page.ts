@@ -21,8 +21,8 @@ export type ProcessesPage = {
   readonly report: Report | null;
   readonly facts: readonly (readonly [label: string, text: string])[];
   readonly trace: ProcessTrace;
-  /** The index of the operation that shows the violation. Without one, the page shows the end of the test. */
-  readonly violation: number | null;
+  /** The operation that shows the violation. Without one, the page shows the end of the test. */
+  readonly violation: TracedOperation | null;
 };
 
 const most = { operations: 2000, faults: 1000, linesOfAllLogs: 6000, lineLength: 1000 };
@@ -44,9 +44,8 @@ export function standaloneProcessesPage({
   report,
   facts,
   trace,
-  violation,
+  violation: focus,
 }: ProcessesPage): string {
-  const focus = trace.operations[violation ?? -1] ?? null;
   const [gist, ...details] = problem;
   const logLines = Math.floor(most.linesOfAllLogs / trace.nodes.length);
   const content = html(
@@ -59,10 +58,10 @@ export function standaloneProcessesPage({
         html("p", "lc-gist", gist),
         html("p", { style: "white-space: pre-wrap" }, details.join("\n")),
       ),
-    report !== null && reportView(report),
+    report !== null && reportView(report, { namesSource: false }),
     html("ul", {}, ...facts.map(([label, text]) => html("li", {}, html("b", {}, `${label}: `), text))),
     section("Messages", messagesView(trace, focus)),
-    section("History", historyView(trace, violation)),
+    section("History", historyView(trace, focus)),
     section(
       "Logs",
       trace.nodes.map((node) => logView(node, focus?.untilMs ?? Infinity, logLines)),
@@ -93,6 +92,8 @@ function messagesView(trace: ProcessTrace, focus: TracedOperation | null): Child
     return [
       html("p", {}, "The test had too many messages to keep those around the violation. Run a shorter one."),
     ];
+  const fault = trace.faults.findLast(({ sinceMs }) => sinceMs <= endMs);
+  const lastFault = fault ? ` The last fault began after ${seconds(fault.sinceMs)} s: ${fault.text}.` : "";
   const end = focus
     ? `The diagram ends at the violation, after ${seconds(endMs)} s: ${focus.client} sent ${focus.request} to ${focus.node} and got ${focus.result}.`
     : "The diagram shows the end of the test.";
@@ -100,7 +101,7 @@ function messagesView(trace: ProcessTrace, focus: TracedOperation | null): Child
     html(
       "p",
       {},
-      `${end} It has the latest messages among the participants in it. Scroll left for earlier ones.`,
+      `${end}${lastFault} Scroll left for earlier messages. Those of participants without a lane are left out.`,
     ),
     diagram(executionOfMessages(trace, messages, endMs, focus)),
     foldedTable(
@@ -133,7 +134,7 @@ function diagram(execution: Execution): Markup {
   };
   return html(
     "div",
-    { style: "position: relative" },
+    { style: "position: relative; margin-block: 0.5rem" },
     html(
       "div",
       {
@@ -162,18 +163,18 @@ const withoutRoles = ({ tag, attributes, children }: Markup): Markup => ({
   children: children.map((child) => (typeof child === "string" ? child : withoutRoles(child))),
 });
 
-function historyView({ operations, faults }: ProcessTrace, violation: number | null): Child[] {
-  const [shown, range] = around(operations, violation ?? Infinity, most.operations);
+function historyView({ operations, faults }: ProcessTrace, focus: TracedOperation | null): Child[] {
+  const [shown, range] = around(operations, focus ? operations.indexOf(focus) : Infinity, most.operations);
   const rows = shown.map((operation) => {
-    const { sinceMs, untilMs, client, node, request, type, result } = operation;
-    const outcome = operation === operations[violation ?? -1] ? "✗ violation" : outcomes[type];
-    return [seconds(sinceMs), seconds(untilMs), client, node, request, outcome, result];
+    const { lines, sinceMs, untilMs, client, node, request, type, result } = operation;
+    const outcome = operation === focus ? "✗ violation" : outcomes[type];
+    return [lines.join(", "), seconds(sinceMs), seconds(untilMs), client, node, request, outcome, result];
   });
   const [shownFaults, faultRange] = around(faults, 0, most.faults);
   return [
     foldedTable(
       `Operations (${range})`,
-      ["Start (s)", "End (s)", "Client", "Node", "Request", "Outcome", "Result"],
+      ["Lines", "Start (s)", "End (s)", "Client", "Node", "Request", "Outcome", "Result"],
       rows,
     ),
     faults.length > 0 &&

@@ -31,6 +31,8 @@ export type TracedOperation = {
   readonly request: string;
   readonly type: "ok" | "fail" | "info";
   readonly result: string;
+  /** The lines of its invocation and its completion in the history, which explanations cite. */
+  readonly lines: readonly [number, number];
   readonly sinceMs: number;
   readonly untilMs: number;
 };

@@ -16,6 +16,8 @@ export type ReportViewOptions = {
   readonly listsChoices?: boolean;
   /** Whether the view has pictures and tables. Without them, it has only a few sentences. */
   readonly draws?: boolean;
+  /** Whether the view says which file was read, and how. */
+  readonly namesSource?: boolean;
 };
 
 const tones = { "✓": "good", "✗": "bad", "?": "open", "!": "open" };
@@ -33,7 +35,7 @@ export function reportGist(report: Report): string {
 /** A report of `examine` as a part of a page. The page needs the three style sheets of drawings, histories and reports, and no script. */
 export function reportView(
   report: Report,
-  { listsChoices = true, draws = true }: ReportViewOptions = {},
+  { listsChoices = true, draws = true, namesSource = true }: ReportViewOptions = {},
 ): Markup {
   const words = wordsOf(report);
   const { mark, headline, details, notes, choices } = words;
@@ -41,7 +43,7 @@ export function reportView(
     "div",
     `lc-report lc-tone-${tones[mark]}`,
     html("p", "lc-gist", html("span", { "aria-hidden": "true" }, `${mark} `), reportGist(report)),
-    html("p", "lc-aside", displayed(headline)),
+    namesSource && html("p", "lc-aside", displayed(headline)),
     ...firstOf(details).map((text) => html("p", "lc-reason", text)),
     ...(draws && report.kind === "checked" ? evidenceOf(report, words) : []),
     listsChoices && sentences("lc-notes", firstOf(choices)),

@@ -27,6 +27,10 @@ const definiteErrors: Readonly<Record<number, string>> = {
 };
 const errorNames: Readonly<Record<number, string>> = { ...definiteErrors, 0: "timeout", 13: "crash" };
 
+/** The history records an expected error as a failure, as Maelstrom does, but the node has done its job. */
+export const isServed = ({ expectedErrors = [] }: Operation, outcome: Outcome<unknown>): boolean =>
+  outcome.type === "ok" || expectedErrors.some((code) => code === outcome.code);
+
 /** Sends one request at a time to one node, and records each in the history. */
 export class Client {
   readonly node: Node;
@@ -54,17 +58,26 @@ export class Client {
       ...(isFinal && { "final?": true }),
     };
     const sinceMs = cluster.context.nowMs();
-    history.add(entry, sinceMs);
+    const firstLine = history.add(entry, sinceMs);
     const outcome = await this.ask(operation);
     const untilMs = cluster.context.nowMs();
     const { type } = outcome;
-    history.add(
+    const lastLine = history.add(
       { ...entry, type, ...(type === "ok" ? { value: outcome.value } : { error: outcome.error }) },
       untilMs,
     );
     const result = quoted(toJson(type === "ok" ? outcome.value : outcome.error));
     const request = `${f} ${toJson(fields)}`.replace(/ \{\}$/, "");
-    history.operations.push({ client: `c${number}`, node, request, type, result, sinceMs, untilMs });
+    history.complete({
+      client: `c${number}`,
+      node,
+      request,
+      type: isServed(operation, outcome) ? "ok" : type,
+      result,
+      lines: [firstLine, lastLine],
+      sinceMs,
+      untilMs,
+    });
     return outcome;
   }
 

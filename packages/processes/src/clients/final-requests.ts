@@ -1,7 +1,7 @@
 import type { Cluster } from "../cluster/cluster.ts";
 import { type Context, sleep } from "../context.ts";
 import type { Call, Workload } from "../workloads/workload.ts";
-import { Client, type Outcome } from "./client.ts";
+import { Client, isServed, type Outcome } from "./client.ts";
 import type { History } from "./history.ts";
 
 type Failure = Exclude<Outcome<unknown>, { type: "ok" }> & { readonly f: string; readonly attempts: number };
@@ -28,7 +28,7 @@ export async function finalRequests(cluster: Cluster, history: History, workload
     }
     const why =
       typeof error === "string"
-        ? `The last one got no reply within ${context.settings.timeoutMs / 1000} s (--timeout). It may wait for a message that never comes. ${await cluster.explainSilence(node)}`
+        ? `The last one got no reply within ${context.settings.timeoutMs / 1000} s (--timeout). ${cluster.misdirectedReply() ?? "The node may wait for a message that never comes, or it does not flush its reply."}`
         : `The last one got the error ${code} (${error.filter(Boolean).join(": ")}).`;
     const message = `${node.name} makes no progress: at the end, without any fault, ${attempts} "${f}" requests in a row failed.\n${why}`;
     context.fail("no-progress", node.name, message);
@@ -44,7 +44,7 @@ async function finishAt(client: Client, workload: Workload, context: Context): P
     for (let attempts = 1; failure === null && !context.signal.aborted; attempts++) {
       const outcome = await client.perform(operation, true);
       if (outcome.type === "ok") return outcome.value;
-      if (operation.expectedErrors?.some((code) => code === outcome.code)) break;
+      if (isServed(operation, outcome)) break;
       if (attempts >= minAttempts && context.nowMs() >= deadlineMs)
         failure = { ...outcome, f: operation.f, attempts };
       else await sleep(Math.min(10 * 2 ** attempts, 1000, recoveryMs), context.signal);

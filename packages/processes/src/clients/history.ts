@@ -23,9 +23,16 @@ export class History {
   readonly faults: TracedFault[] = [];
   bytes = 0;
 
-  add(entry: Entry, atMs: number): void {
-    this.counts[entry.type]++;
+  /** Returns the number of the entry's line. */
+  add(entry: Entry, atMs: number): number {
+    if (entry.type === "invoke") this.counts.invoke++;
     this.write(entry, atMs);
+    return this.lines.length;
+  }
+
+  complete(operation: TracedOperation): void {
+    this.counts[operation.type]++;
+    this.operations.push(operation);
   }
 
   startFault(fault: TracedFault): void {

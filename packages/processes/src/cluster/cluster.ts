@@ -94,7 +94,7 @@ export class Cluster {
       const message = `${node.name} must answer "${type}" with the type "${type}_ok", but it sent ${quoted(toJson(reply.body))}`;
       return context.fail("malformed-reply", node.name, message);
     }
-    const why = await this.explainSilence(node);
+    const why = this.misdirectedReply() ?? (await node.explainSilence());
     context.fail(
       "no-init",
       node.name,
@@ -102,9 +102,9 @@ export class Cluster {
     );
   }
 
-  /** The most likely reason why a node does not answer. The node is of no use afterward. */
-  async explainSilence(node: Node): Promise<string> {
+  /** The note about a message that reached no client, which may be why one got no reply. */
+  misdirectedReply(): string | undefined {
     const { notes } = this.context;
-    return notes.get("in_reply_to") ?? notes.get("dest") ?? node.explainSilence();
+    return notes.get("in_reply_to") ?? notes.get("dest");
   }
 }

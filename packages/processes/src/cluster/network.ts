@@ -152,7 +152,13 @@ export class Network {
   }
 }
 
-const summaryOf = ({ type }: Body, line: string): Body => ({
-  type: typeof type === "string" && type.length < 100 ? structuredClone(type) : "message", // a slice would keep the line in memory
-  size: `${Buffer.byteLength(line)} bytes`,
-});
+/** The first short fields of a long message, such as its type and term. */
+function summaryOf(body: Body, line: string): Body {
+  const isShort = (value: unknown) => typeof value !== "object" && String(value).length < 40;
+  const fields = Object.entries({ type: "message", ...body }).filter((field) => field.every(isShort));
+  // Without the copy, a slice of the line would keep all of it in memory.
+  return {
+    ...Object.fromEntries(structuredClone(fields.slice(0, 6))),
+    size: `${Buffer.byteLength(line)} bytes`,
+  };
+}

@@ -99,7 +99,7 @@ export class Node {
     if (!late.includes("in_reply_to"))
       return "Check that it reads its input line by line, replies, and flushes its standard output after each message.";
     return late.includes("\n")
-      ? "Its reply appeared only after its input was closed, so a flush is probably missing. Flush the standard output after each message, as in Python's print(line, flush=True)."
+      ? "Its reply appeared only after its input was closed, so a flush is probably missing. Flush the standard output after each message, as in Python's print(line, flush=True). If the program only starts slowly, raise --init-timeout."
       : "Its reply has no line ending. End each message with a newline, and then flush.";
   }
 

@@ -1,6 +1,6 @@
 /** The result of a test for the terminal, for `--json` and for `--html`. */
 import { type Entry, entryOf, printable, type Report, reportText } from "@lightcone/checkers/examine";
-import { standaloneProcessesPage } from "@lightcone/diagrams/reports";
+import { standaloneProcessesPage, type TracedOperation } from "@lightcone/diagrams/reports";
 import { quoted } from "../cluster/wire.ts";
 import type { Recording } from "../run-test.ts";
 import { statisticsRows } from "./statistics.ts";
@@ -43,22 +43,26 @@ function rowsOf({ settings, statistics, trace }: Result): [string, string][] {
 
 export function resultText(result: Result): string {
   const report = shownReport(result);
+  const { outcome } = resultEntry(result);
+  const verdict =
+    outcome === "valid" ? "✓ the program passes" : outcome === "invalid" ? "✗ the program fails" : "? none";
   const parts = [
-    rowsOf(result)
-      .map(([label, text]) => label.padEnd(12) + text)
-      .join("\n"),
-    report === null ? "" : reportText(withoutOrder(report)).trimEnd(),
+    report === null ? "" : judgmentText(report).trimEnd(),
     problemLines(result).join("\n  "),
     result.notes.map((note) => `Note: ${printable(note)}`).join("\n"),
+    [...rowsOf(result), ["Verdict", verdict] as const]
+      .map(([label, text]) => label.padEnd(12) + text)
+      .join("\n"),
   ];
   return `${parts.filter((part) => part !== "").join("\n\n")}\n`;
 }
 
-/** The order that explains a valid history would push the verdict off the screen. */
-const withoutOrder = (report: Report): Report =>
-  report.kind === "checked" && report.linearizability?.kind !== "illegal" && report.transactions === null
-    ? { ...report, linearizability: null }
-    : report;
+/** Leaves out the first line, which says how a file was read, and the order that explains a valid history. */
+function judgmentText(report: Report): string {
+  if (report.kind !== "checked") return reportText(report);
+  const needsOrder = report.linearizability?.kind === "illegal" || report.transactions !== null;
+  return reportText(needsOrder ? report : { ...report, linearizability: null }).replace(/^.*\n/, "");
+}
 
 /** The entry of `check-history --json`, with the field `test`. */
 export function resultEntry(result: Result) {
@@ -89,22 +93,17 @@ export function resultPage(result: Result): string {
   });
 }
 
-/** The index of the operation whose result shows the violation; null if no single one does. */
-function violationOf({ report, history, trace: { operations } }: Result): number | null {
+/** The operation whose result shows the violation; null if no single one does. */
+function violationOf({ report, trace: { operations } }: Result): TracedOperation | null {
   if (report?.kind !== "checked" || report.outcome !== "invalid") return null;
   const line = report.workload?.line;
-  if (line) {
-    const { time } = JSON.parse(history[line - 1]!) as { time: number };
-    return operations.findIndex(({ sinceMs, untilMs }) =>
-      [sinceMs, untilMs].some((ms) => Math.round(ms * 1e6) === time),
-    );
-  }
+  if (line) return operations.find(({ lines }) => lines.includes(line)) ?? null;
   const isOfLevel =
     report.workload?.checks.find(({ outcome }) => outcome === "invalid")?.name === report.property;
   const anomaly = report.transactions?.anomalies[0];
   if (!isOfLevel || !anomaly) return null;
   // The checker names transactions in the order of their invocations, from T1.
-  const invoked = operations.toSorted((a, b) => a.sinceMs - b.sinceMs);
+  const invoked = operations.toSorted((a, b) => a.lines[0] - b.lines[0]);
   const involved = new Set(anomaly.transactions.map(({ name }) => invoked[Number(name.slice(1)) - 1]));
-  return operations.findLastIndex((operation) => involved.has(operation));
+  return operations.findLast((operation) => involved.has(operation)) ?? null;
 }
