@@ -54,6 +54,11 @@ test.each([
   expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
 });
 
+test("a program that reads a missing key as 0, as a map of Go does, is told to return null", async () => {
+  const result = await tested(["behaviors.mjs", "zeros"], { workload: "txn-rw-register", nodes: ["n0"] });
+  expect(resultText(result)).toMatch(/must read as null, not as 0.*the program fails/s);
+});
+
 test("every fault has healed before the final requests", async () => {
   const faults = ["partition", "pause", "loss", "duplicate", "kill"] as const;
   const result = await tested(["behaviors.mjs", "windows"], {

@@ -27,7 +27,7 @@ export type ProcessesPage = {
 
 const most = { operations: 2000, faults: 1000, linesOfAllLogs: 6000, lineLength: 1000 };
 
-const outcomes = { ok: "succeeded", fail: "failed", info: "unknown" };
+const outcomes = { ok: "served", fail: "failed", info: "unknown" };
 const fates = {
   delivered: "delivered",
   lost: "lost",

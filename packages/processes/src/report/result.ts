@@ -84,7 +84,7 @@ export function resultEntry(result: Result) {
 
 export function resultPage(result: Result): string {
   return standaloneProcessesPage({
-    title: `Test of ${printable(titleOf(result), 200)}`,
+    title: `Test of ${printable(titleOf(result), 80)}`,
     problem: problemLines(result),
     report: shownReport(result),
     facts: [...rowsOf(result), ...result.notes.map((note) => ["Note", note] as const)],

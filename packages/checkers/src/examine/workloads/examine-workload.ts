@@ -147,6 +147,11 @@ function optionNotes(report: CheckedReport, options: ExamineOptions): string[] {
       isTransactional(model) &&
       outcome === "invalid" &&
       "Strict serializability is the default. If the program promises less, add --consistency-models.",
+    model === "rw-register" &&
+      (report.transactions?.anomalies ?? []).some(
+        ({ kind, value }) => kind === "unwritten-value" && value === 0,
+      ) &&
+      "In this workload, a key that was never written must read as null, not as 0.",
     (blocking?.result === false || blocking?.result === null) &&
       options.failMeans === undefined &&
       'The error "key does not exist" counts as a read of null, and "precondition failed" as a cas that returned false. Maelstrom ignores both, and so does check-history with --fail-means not.',
