@@ -33,6 +33,7 @@ export const guideGroups = [
       "judging",
       "writing-labs",
       "claims",
+      "presenting",
       "classes",
       "grading",
       "themes-and-components",
