@@ -38,7 +38,6 @@ const test = base.extend<{ folder: string }>({
 test.use({ isLight: true });
 
 test("notes pass the check, and work under a base path", async ({ folder, page }) => {
-  test.slow();
   await writeFile(join(folder, "sheet.csv"), "a,b");
   const first = join(folder, "lessons/first-lesson");
   await appendFile(join(first, "exercises/patient-enough/hints.md"), "\n[Sheet](../../../../sheet.csv)\n");

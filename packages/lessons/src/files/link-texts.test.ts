@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { rendered } from "../../test/rendered.ts";
+import { labHtml } from "../compile.ts";
 import { loadWhole, openCourse, passiveSvg } from "../load.ts";
 
 type Files = Record<string, string>;
@@ -48,6 +49,34 @@ test.each([
     expect(await rendered(lesson)).toMatch(expected);
     expect(lesson.warnings).toEqual([]);
   }
+});
+
+test("frames and videos of a note load only from the course and from allowed hosts", async () => {
+  const frames = ["org", "com"].map((end) => `<iframe src="https://example.${end}/v" title="Talk"></iframe>`);
+  const text = `${frames.join("")}\n\n<video><source src="a.mp4"><track src="a.vtt"></video>`;
+  const html = await rendered(
+    await first(courseWith({ "a.md": text }, ["a.mp4", "a.vtt"], { allowedHosts: ["example.com"] })),
+  );
+  expect(html).toContain('<a href="https://example.org/v">Talk</a><iframe src="https://example.com/v"');
+  expect(html).toMatch(/<video src="\/files\/a.mp4"[^>]*><track src="\/files\/a.vtt"/);
+});
+
+test("the text of a lab links to lessons and handouts", async () => {
+  const folder = courseWith({ "a.md": "" }, ["lab/start.ts", "lab/solution.ts", "lab/stages/01-a/a.pdf"], {
+    labs: ["lab"],
+  });
+  writeFileSync(join(folder, "lab/lab.md"), mdx);
+  writeFileSync(join(folder, "lab/stages/01-a/checks.ts"), "export const checks = () => ({});");
+  writeFileSync(
+    join(folder, "lab/stages/01-a/stage.md"),
+    "# A\n[a](/a.md)[b](a.pdf)[c](../../solution.ts)<!-- d -->",
+  );
+  const lab = (await load(folder)).labs[0]!;
+  const { text, file } = lab.stages[0]!.task;
+  expect(await labHtml(text, { ...lab, file, address: (path) => `/ds${path}` })).toBe(
+    '<p><a href="/ds/lessons/a/">a</a><a href="/ds/files/lab/stages/01-a/a.pdf">b</a><span>c</span></p>',
+  );
+  expect(lab.warnings).toHaveLength(1);
 });
 
 test("a picture beside an MDX lesson keeps its released address", async () => {

@@ -15,7 +15,7 @@ import { dead, resolveAddress, type Resolution, type Surroundings } from "./reso
 import { targetKey, type PublishedFile, type Target, type WrittenAddress } from "./types.ts";
 import { readAddresses } from "./written-addresses.ts";
 
-export type Linker = {
+type Linker = {
   lesson(lesson: LessonIR): Promise<Loaded<LessonIR>>;
   lab(lab: Lab): Promise<Lab>;
 };
