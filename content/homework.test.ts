@@ -45,8 +45,8 @@ async function grade(assignment, students) {
   for (const [student, answers] of Object.entries(students))
     write(`class/${student}.json`, { ...receipt, student, answers });
   const { code, errors } = await new Promise((resolve) => {
-    execFile("node", [command, "grade", "class", "--marks", "marks.csv"], { cwd }, (error, _, errors) =>
-      resolve({ code: error?.code, errors }),
+    execFile("node", [command, "grade", "class", "--marks", "marks.csv"], { cwd }, (error, printed, errors) =>
+      resolve({ code: error?.code, errors: printed + errors }),
     );
   });
   expect(code, errors).toBe(1); // each class has a failing answer

@@ -1,9 +1,6 @@
 /** The folders of a clone. The package has its own version of this module. */
-import { createRequire } from "node:module";
 import { join } from "node:path";
+import { findRoot } from "./course-files.ts";
 
-/** The course that comes with Lightcone. */
-export const course = join(
-  createRequire(import.meta.url).resolve("@lightcone/authoring"),
-  "../../../../content",
-);
+/** The course that comes with Lightcone. This module runs from the sources and from the built command, at different depths. */
+export const course = join(findRoot(import.meta.dirname) ?? "", "content");

@@ -137,6 +137,10 @@ test("cells and exercises that use a graded exercise run only with its passing a
   await write("half", "const half = () => 3;", "check");
   expect(resultOf("half/test")?.error?.message).toBe("This code needs your passing answer to “double”.");
   expect(await points()).toEqual([0, 0]);
+  await write("double", "const double = (n) => n * n;");
+  expect(await points()).toEqual([5, 0]);
+  await write("double", right.double);
+  expect(await points()).toEqual([10, 10]);
 
   await write("double", right.double, "check");
   await write("half", right.half, "check");

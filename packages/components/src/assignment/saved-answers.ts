@@ -3,7 +3,7 @@ import { initialState } from "../notebook/lesson-state.ts";
 import { createSavedWork, storageTrouble } from "../notebook/saved-work.ts";
 import type { SessionParts } from "../notebook/session.ts";
 import { createStore } from "../notebook/store.ts";
-import { rivals } from "../saved-work/cell-work.ts";
+import { isEdited, rivals } from "../saved-work/cell-work.ts";
 import type { AssignmentData, Part } from "./assignment.ts";
 
 export type SavedAnswer = Pick<ReceiptAnswer, "uses"> & {
@@ -35,12 +35,18 @@ export function openSavedAnswers({ parts, lessons }: AssignmentData, slug: strin
     return typeof answer === "string" ? [answer] : [];
   }
 
+  /** An answer may pass although the reader has never checked it in the lesson. */
+  function usableCode(id: string): string[] {
+    const work = store.get().cells[id]!;
+    return [...passedCode(id), ...(isEdited(work) ? [work.source] : [])].slice(0, 1);
+  }
+
   function answerTo(part: Part): SavedAnswer {
     const work = store.get().cells[part.exercise]!;
     const passed =
       ("test" in part ? [part.test] : part.stages).flatMap(({ id }) => passedCode(id)).at(-1) ?? null;
     const others = graded.filter(({ id }) => id !== part.exercise);
-    const uses = Object.fromEntries(others.flatMap(({ id }) => passedCode(id).map((code) => [id, code])));
+    const uses = Object.fromEntries(others.flatMap(({ id }) => usableCode(id).map((code) => [id, code])));
     return {
       current: work.source,
       passed: passed === work.source ? null : passed,

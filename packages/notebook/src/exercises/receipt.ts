@@ -4,7 +4,7 @@ export type ReceiptAnswer = {
   readonly exercise: string;
   /** The code of the answer. All other cells and the test come from the lesson. */
   readonly answer: string;
-  /** The reader's passing answers to the graded exercises that this one builds on, by their ids. */
+  /** The reader's answers to other graded exercises, by their ids. Those that this one builds on must pass. */
   readonly uses?: Readonly<Record<string, string>> | undefined;
 };
 
