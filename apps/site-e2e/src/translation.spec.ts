@@ -53,7 +53,8 @@ for (const [name, skipped] of [
     const exercise = page.locator("#exercise-vote-once");
     await exercise.locator(".lc-check").click();
     await expect(exercise.locator(".lc-findings")).toBeVisible();
-    if (skipped === marked) await expect(page.locator(":is(pre, code, .lc-diagram) font")).toHaveCount(0);
+    if (skipped === marked)
+      expect(await page.locator(":is(pre, code, .lc-diagram) font").allTextContents()).toEqual([]);
 
     // React changes and removes single text nodes in the excerpts.
     await page.getByRole("button", { name: "Search" }).click();

@@ -1,20 +1,18 @@
-import { findLesson } from "@lightcone/lessons";
+import { findLesson, languageOf } from "@lightcone/lessons";
 import type { WholeCourse } from "@lightcone/lessons/load";
 
 /** Gives each lesson, lab and term its language. Those that come with Lightcone stay English. */
 export function withLanguages(whole: WholeCourse): WholeCourse {
   const { course, texts, labs, references } = whole;
-  const marked = <Text extends object>(text: Text, own?: string): Text => {
-    const language = own ?? ("reuse" in text ? undefined : course.language);
-    return language === undefined ? text : { ...text, language };
-  };
+  const marked = <Text>(text: Text, language: string | undefined): Text =>
+    language === undefined ? text : { ...text, language };
   return {
     ...whole,
-    texts: texts.map((text) => marked(text, findLesson(course, text.slug)?.language)),
-    labs: labs.map((lab) => marked(lab)),
+    texts: texts.map((text) => marked(text, languageOf(course, findLesson(course, text.slug)!))),
+    labs: labs.map((lab) => (lab.reuse ? lab : marked(lab, course.language))),
     references: {
       ...references,
-      definitions: references.definitions.map((term) => marked(term, term.language)),
+      definitions: references.definitions.map((term) => marked(term, term.language ?? course.language)),
     },
   };
 }

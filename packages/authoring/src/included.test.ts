@@ -131,7 +131,17 @@ test("a lesson that a release has renamed keeps its address in the course", asyn
   expect([renamed!.slug, ...next!.needs, next!.links[0]!.slug]).toEqual(["logs", "logs", "logs"]);
 });
 
+test("only English lessons get English quotation marks", async () => {
+  const files = { "own.mdx": lessonWith('Sag "ja".') };
+  const treeIn = async (language: string) =>
+    JSON.stringify((await load([{ ...own(language), language }], { files })).texts[0]!.tree);
+  expect(await treeIn("en")).toContain("“ja”");
+  expect(await treeIn("de")).not.toContain("“");
+});
+
 test.each([
+  [[{ ...own("own"), language: "German" }], [], /language tag/],
+  [[{ ...own("own"), language: "pt_BR" }], [], /language tag/],
   [[from("paxoss")], [], /course.json:11:6 {2}Lightcone has no lesson `paxoss`\s+Did you mean `paxos`/],
   [[{ from: "elsewhere", slug: "cap" }], [], /Write `"from": "lightcone"`/],
   [[{ slug: "cap" }], [], /path` is missing/],

@@ -238,3 +238,7 @@ export function neighbors<Lesson extends { readonly slug: string }>(
   if (place < 0) return { previous: null, next: null };
   return { previous: lessons[place - 1] ?? null, next: lessons[place + 1] ?? null };
 }
+
+/** The language of a text; undefined for the default, English. */
+export const languageOf = (course: Course, { language, from }: CourseLesson): string | undefined =>
+  language ?? (from === undefined ? course.language : undefined);

@@ -6,6 +6,7 @@ export {
   findLesson,
   findRenamedLesson,
   findSuccessors,
+  languageOf,
   neighbors,
   readCourse,
   textsOf,

@@ -6,7 +6,7 @@ import { assignmentProblems } from "./assignments/assignment-problems.ts";
 import { markGradedExercises, markGradedLab } from "./assignments/mark-graded.ts";
 import type { Bundle } from "./components/bundle.ts";
 import { courseProblems, nameProblems } from "./course-problems.ts";
-import { textsOf, type CourseLesson, readCourse } from "./course.ts";
+import { languageOf, textsOf, type CourseLesson, readCourse } from "./course.ts";
 import { openFolder, type CourseFolder } from "./course-folder.ts";
 import { readText, readTexts } from "./course-texts.ts";
 import type { ExerciseFiles } from "./exercises/exercise-files.ts";
@@ -51,6 +51,7 @@ export type LessonTexts = {
   readonly file: string;
   readonly text: string;
   readonly files: ExerciseFiles;
+  readonly language?: string | undefined;
 };
 
 /** Parses a lesson, or gives the result from an earlier time when the texts were the same. */
@@ -143,8 +144,9 @@ export function openCourse(
     const files = Object.fromEntries(
       Object.entries(exercises.value).map(([name, content]) => [name.slice(base.length), content]),
     );
-    const reading = parseOnce({ slug, file, text, files }, () =>
-      parseLesson(text, { slug, file, files, elements: textElements }),
+    const language = languageOf(await contents(), entry);
+    const reading = parseOnce({ slug, file, text, files, language }, () =>
+      parseLesson(text, { slug, file, files, language, elements: textElements }),
     );
     if (!reading.ok) return reading;
     const { format, components } = reading.lesson;

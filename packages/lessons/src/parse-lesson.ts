@@ -37,6 +37,8 @@ export type LessonSource = {
   readonly files?: ExerciseFiles;
   /** The elements that the page has, such as `Cite`. Other elements are problems; null allows all. */
   readonly elements?: readonly string[] | null;
+  /** Only English, the default, gets typographic quotation marks. */
+  readonly language?: string | undefined;
 };
 
 /**
@@ -68,7 +70,10 @@ export function parseLesson(text: string, source: LessonSource): LessonReading {
   return parseNote(withoutMdxComments(normal, prose.padStart(normal.length)), source, warnings);
 }
 
-function parseMdx(normal: string, { file, slug, files = {}, elements = null }: LessonSource): LessonReading {
+function parseMdx(
+  normal: string,
+  { file, slug, files = {}, elements = null, language = "en" }: LessonSource,
+): LessonReading {
   const { frontMatter, problems: inFrontMatter, rest, body } = splitFrontMatter(normal, file);
   const { tree, problem: inSyntax } = parseTree(rest, file);
   const { cells, problems: inFences, isClosed } = readCells(tree, rest, file);
@@ -114,6 +119,7 @@ function parseMdx(normal: string, { file, slug, files = {}, elements = null }: L
     body,
     tree,
   };
-  quotes()(tree); // last, because everything above reads the text as it was written
+  // This comes last, because everything above reads the text as it was written.
+  if (/^en\b/i.test(language)) quotes()(tree);
   return { ok: true, lesson };
 }

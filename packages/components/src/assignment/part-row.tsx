@@ -37,7 +37,15 @@ export function PartRow({ part, row, session }: Props) {
           {row &&
             statusText(row)
               .split("`")
-              .map((text, place) => (place % 2 === 0 ? text : <code key={place}>{text}</code>))}
+              .map((text, place) =>
+                place % 2 === 0 ? (
+                  text
+                ) : (
+                  <code translate="no" key={place}>
+                    {text}
+                  </code>
+                ),
+              )}
           {"test" in part && part.hasFinalTest && " More tests follow after you hand in."}
         </span>
         {row && row.status !== "untouched" && (

@@ -20,8 +20,9 @@ export function Exception({ callers = [], during, cell }: ExceptionProps) {
     <div className="lc-exception">
       {during && (
         <p>
-          Thrown in {during.handler.includes(" ") ? during.handler : <code>{during.handler}</code>} at node{" "}
-          {during.node},{" "}
+          Thrown in{" "}
+          {during.handler.includes(" ") ? during.handler : <code translate="no">{during.handler}</code>} at
+          node {during.node},{" "}
           {during.timeMs === undefined
             ? "during the exploration"
             : `at ${during.timeMs.toFixed(1)} ms with seed ${during.seed}`}
@@ -37,7 +38,7 @@ export function Exception({ callers = [], during, cell }: ExceptionProps) {
                 line {caller.line}
                 {caller.cell !== cell && ` of “${caller.cell}”`}
               </LineLink>
-              : <code>{caller.code}</code>
+              : <code translate="no">{caller.code}</code>
             </li>
           ))}
         </ol>

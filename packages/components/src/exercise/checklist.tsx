@@ -98,7 +98,7 @@ function Evidence({ finding }: { readonly finding: Finding }) {
   const lines = linesOf(prints, shows?.data);
   const title = lines[0]?.event === undefined ? "Printed during this check" : "Printed in this run";
   return (
-    <div className="lc-evidence" role="group" aria-labelledby={id}>
+    <div className="lc-evidence" translate="no" role="group" aria-labelledby={id}>
       <p id={id}>
         Smallest failing execution found: {check}
         {seed !== undefined && ` (from seed ${seed})`}
