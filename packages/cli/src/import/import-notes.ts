@@ -114,10 +114,11 @@ function copyNotes(job: Import) {
     return outcome;
   };
 
+  const isListed = [...slugs.keys()].some((path) => path.startsWith(`${destination}/`));
   for (const page of site.pages.values()) {
     const { file } = page;
     const path = `${destination}/${site.copyOf(file)}`;
-    if (site.copyOf(file) in record.files && !slugs.has(path)) {
+    if (isListed && site.copyOf(file) in record.files && !slugs.has(path)) {
       notices.push({
         file,
         message: `its lesson was removed from course.json, and stays out. To bring it back, list "${path}" there.`,
@@ -128,6 +129,13 @@ function copyNotes(job: Import) {
     if (converted === null) continue;
     const outcome = write(file, Buffer.from(converted.text));
     counts[outcome]++;
+    if (page.draftReason) {
+      const advice =
+        outcome === "edited"
+          ? 'Its edited copy is public unless it has "draft: true".'
+          : 'To publish it, remove "draft: true" from the copy.';
+      notices.push({ file, message: `a draft, because ${page.draftReason}. ${advice}` });
+    }
     if (outcome !== "edited") for (const notice of converted.notices) notices.push(notice);
     for (const attachment of converted.attachments) attachments.add(attachment);
     const slug = slugs.get(path) ?? slugFor(path, taken);

@@ -18,6 +18,7 @@ import { publicText } from "./private-text.ts";
 import { withSafeHtml } from "./safe-html.ts";
 import { parseGitHubMarkdown } from "./syntax.ts";
 import { escapeUnknownTags } from "./tags.ts";
+import { unconvertedWarnings } from "./unconverted.ts";
 import { sizeProblem, tooDeep, isTooDeep } from "./limits.ts";
 
 export function parseNote(
@@ -53,6 +54,7 @@ function readNote(text: string, { file, slug }: LessonSource, problems: LessonPr
       /\bts\s+cell\b|\bcell\s+id=/.test(lines[problem.line - 1]!) ? problem : asWarning(problem),
     ),
   );
+  problems.push(...unconvertedWarnings(written, rest, file));
   prepareFormulas(written, rest, warn);
   escapeUnknownTags(written, rest, warn);
   const tree = withSafeHtml(written, warn);

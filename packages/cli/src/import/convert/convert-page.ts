@@ -85,7 +85,11 @@ export function convertPage(page: Page, site: Site) {
 
 /** Finds the line of a piece of the text. If a piece is asked for again, the answer is its next occurrence. */
 function lineFinder(text: string): (source: string) => number {
-  const lines = text.split("\n");
+  const lines = text
+    .replace(/^ *(`{3,}|~{3,})(.*)(\n[^]*?^ *\1)/gm, (fence, marker: string, info: string, code: string) =>
+      /^(?:\{|ad-|mdx-)/.test(info) ? fence : marker + info + code.replace(/.+/g, ""),
+    )
+    .split("\n");
   const found = new Map<string, { lines: number[]; used: number }>();
   return (source) => {
     const piece = source.trim().split("\n")[0]!.split(reserved)[0]!;
@@ -95,7 +99,8 @@ function lineFinder(text: string): (source: string) => number {
       const places = forms.map((each) =>
         lines.flatMap((line, at) => (each.some((form) => line.includes(form)) ? [at + 1] : [])),
       );
-      found.set(piece, { lines: places.find((each) => each.length > 0) ?? [1], used: 0 });
+      const inCode = () => [text.slice(0, Math.max(0, text.indexOf(piece))).split("\n").length];
+      found.set(piece, { lines: places.find((each) => each.length > 0) ?? inCode(), used: 0 });
     }
     const entry = found.get(piece)!;
     return entry.lines[Math.min(entry.used++, entry.lines.length - 1)]!;

@@ -56,7 +56,7 @@ const converters: readonly (readonly [
   ["mermaid", ({ body }) => codeBlock("mermaid", body)],
   ["math", math],
   ["figure image", figure],
-  ["raw only", (directive, context) => (directive.argument === "html" ? content(directive, context) : [])],
+  ["raw only", forOneFormat],
   ["tab-set grid grid-item div container glossary figure-md", content],
   ["table rubric card grid-item-card", (...given) => [...caption(...given), ...content(...given)]],
   ["list-table", listTable],
@@ -71,6 +71,17 @@ const converters: readonly (readonly [
   ["solution-start", () => openDetails("Solution", "closed")],
   ["solution-end", () => ["</details>"]],
 ];
+
+function forOneFormat(directive: Directive, context: Context): string[] {
+  const { name, argument } = directive;
+  if (argument === "html" || argument === "not latex") return content(directive, context);
+  if (argument !== "latex" && argument !== "jupyter")
+    context.report(
+      `{${name}} ${argument}`,
+      "this part depends on a setting, so it was left out. Copy it if everyone may read it.",
+    );
+  return [];
+}
 
 function titleOf({ argument, options }: Directive, { site, page, convert }: Context): string {
   const label = site.labelOf(options["label"] ?? "", page);

@@ -9,6 +9,7 @@ export const formula = new RegExp(
     String.raw`\$\$[ \t]*\n[^\x60]{1,8000}?\$\$`,
     String.raw`\$\$${inParagraph}{1,8000}?\$\$`,
     String.raw`\$(?![\s$])(?:(?!\$|%%|<!--|\]\(|\n[ \t>]*[-*] )${inParagraph}){1,1000}(?<![\s\\])\$(?!\d)`,
+    String.raw`\$(?=[^$\n]{0,200}[\\^_])(?:(?!%%|<!--|\]\()[^$\n\x60]){1,1000}(?<!\\)\$(?![\w{($])`,
     String.raw`\\?\\\(${inParagraph}{1,1000}?\\\)`,
     String.raw`\\?\\\[${inParagraph}{1,8000}?\\\]`,
     String.raw`\\begin\{((?:equation|align|alignat|aligned|gather|multline|eqnarray)\*?)\}[^]{1,8000}?\\end\{\1\}`,

@@ -24,7 +24,7 @@ export function convertInline(text: string, context: Context): string {
   );
   for (const [pattern, message] of leftovers)
     for (const [source] of converted.matchAll(pattern)) context.report(source, message);
-  const parts = converted.split(blockPlaceholder);
+  const parts = converted.replace(/(?<=<\/iframe>) *\n/g, "\n\n").split(blockPlaceholder);
   const lines = parts.length === 1 ? parts : parts.map((part) => part.trim()).filter(Boolean);
   // A tag alone on the first line would turn the whole paragraph into HTML.
   return lines
@@ -33,6 +33,11 @@ export function convertInline(text: string, context: Context): string {
 }
 
 const leftovers = [
+  [
+    /\[\[\p{L}[^[\],\n]{2,200}\]\](?![([])/gu,
+    "no note has this name, so the brackets are shown. Write a link in their place.",
+  ],
+  [/(?<!\S)%%.*/g, "this text is public. If it is a comment, write <!-- ... -->."],
   [
     /\{%.{0,200}?%\}|\{\{.{1,200}?\}\}|^ *(?::::|-+8<-).*|\{::?[ .\w].{0,200}?\}/gm,
     "this marker is shown as text. Write its result in Markdown.",

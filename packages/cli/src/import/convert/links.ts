@@ -44,6 +44,9 @@ export function link(text: string, address: string, context: Context, title = ""
   const target = newAddress(address, context);
   const page = text || isRemote(address) ? undefined : site.pages.get(site.find(address, context.file) ?? "");
   const label = text || escapeText(page && !page.draftReason ? page.title : address);
+  // A picture that has become a link cannot be inside another link.
+  if (target !== null && /^\uFDD0\d+\uFDD2$/.test(label) && placeholders.restore(label).startsWith("["))
+    return `${label} (${link("source", address, context)})`;
   return target === null
     ? label
     : placeholders.inline("[") + label + placeholders.inline(`](${target}${title})`);

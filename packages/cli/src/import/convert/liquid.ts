@@ -36,7 +36,8 @@ export function renderLiquid(text: string, context: Context): string {
     .replace(/\{%-?\s*raw\s*-?%\}([^]*?)(?:\{%-?\s*endraw\s*-?%\}|$)/g, (_, raw: string) =>
       raw.replace(/\{(?=[{%])/g, placeholders.inline("{")),
     )
-    .replace(/\{%\s*(?:link|post_url)\s+\/?(\S+)\s*%\}/g, "/$1")
+    .replace(/\{%\s*link\s+\/?(\S+)\s*%\}/g, "/$1")
+    .replace(/\{%\s*post_url\s+\/?(\S+)\s*%\}/g, "/_posts/$1")
     .replace(/\{%\s*include_relative\s+(\S+)\s*%\}/g, (source, path: string) =>
       placeholders.block(() => context.include(source, path)),
     );

@@ -30,10 +30,25 @@ export function protect(text: string, context: Context): string {
     const entered = enter(line, open);
     let { rest } = entered;
     const left = open.slice(entered.depth);
+    // Markdown has no lists with letters, so Pandoc's become lists with bullets.
+    const [letter] =
+      (page.tool === "quarto" &&
+        (open.length > 0 || !isInParagraph) &&
+        /^ {0,3}\(?[a-z][.)] {1,2}(?=\S)/.exec(rest)) ||
+      [];
     const isLazy =
-      isInParagraph && !interrupts(rest) && !itemAt(rest) && left.every(({ kind }) => kind !== "box");
+      isInParagraph &&
+      !letter &&
+      !interrupts(rest) &&
+      !itemAt(rest) &&
+      left.every(({ kind }) => kind !== "box");
     if (left.length > 0 && !isLazy) [open, isInParagraph] = [open.slice(0, entered.depth), false];
     let prefix = open.map(({ kind, width }) => (kind === "quote" ? "> " : " ".repeat(width))).join("");
+    if (letter) {
+      open.push({ kind: "item", width: letter.length });
+      prefix += `${letter.replace(/\S+/, ({ length }) => "-".padEnd(length))}${letter.trim()} `;
+      [rest, isInParagraph] = [rest.slice(letter.length), true];
+    }
     for (let begun; (begun = begin(rest, isInParagraph)); isInParagraph = false) {
       open.push(begun);
       prefix += begun.marker;

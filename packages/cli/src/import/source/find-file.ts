@@ -26,7 +26,7 @@ const keyOf = (path: string) =>
 /** Jekyll drops the underscore of a collection and the date of a post, and Docusaurus the numbers that order its pages. */
 const published = (path: string) => path.replace(isNote(path) ? /(?<=^|\/)(?:_|(?:\d+[-_])+)/g : /^_/, "");
 
-export function fileFinder(files: Files, { home, content, settings, isExcluded }: Project): FindFile {
+export function fileFinder(files: Files, { tool, home, content, settings, isExcluded }: Project): FindFile {
   const byPath = new Map<string, string>();
   const byEnding = new Map<string, string>();
   const add = (index: Map<string, string>, path: string, file: string) =>
@@ -59,7 +59,9 @@ export function fileFinder(files: Files, { home, content, settings, isExcluded }
     const found = places.map((place) =>
       allowed.has(place) && !/\.html?$/.test(place) ? place : byPath.get(keyOf(place)),
     );
-    return found.find(Boolean) ?? byEnding.get(keyOf(path.replace(/^\/+/, "")));
+    // Only Obsidian and wiki links find a file anywhere. For other addresses, a namesake would be the wrong file.
+    const isName = () => tool === "obsidian" || files.text(from)?.includes(`[[${path}`);
+    return found.find(Boolean) ?? (isName() ? byEnding.get(keyOf(path.replace(/^\/+/, ""))) : undefined);
   }
   return (address, from) => {
     const written = address

@@ -28,7 +28,9 @@ export const stemOf = (file: string) => posix.basename(withoutExtension(file));
 export const isIndexName = (file: string) => /^(?:_?index|readme)$/i.test(stemOf(file));
 
 export function splitFrontMatter(text: string): { data: Data; body: string } {
-  const [whole, yaml = ""] = /^\s*---[ \t]*\n((?:.*\n)*?)(?:---|\.\.\.)[ \t]*(?:\n|$)/.exec(text) ?? [];
+  const [whole, marker, head = ""] =
+    /^\s*(---|\+\+\+)[ \t]*\n((?:.*\n)*?)(?:\1|\.\.\.)[ \t]*(?:\n|$)/.exec(text) ?? [];
+  const yaml = marker === "+++" ? head.replace(/^([\w-]+) *= */gm, "$1: ") : head; // enough of TOML for a title and a draft
   if (whole === undefined || !/^(?:[ \t]*(?:#.*)?\n)*(?:\s*["']?[\p{L}\w -]+["']?:|$)/u.test(yaml))
     return { data: {}, body: text };
   const { data, errorLine } = readYaml(yaml);
@@ -40,11 +42,11 @@ export function splitFrontMatter(text: string): { data: Data; body: string } {
   return { data: isRead ? data : Object.fromEntries(byLine), body: text.slice(whole.length) };
 }
 
-/** A text without its comments and fences, for a look at its headings and labels. */
+/** A text without its comments, and with only the first line of each fence. It serves to find headings and to guess the tool. */
 export const withoutComments = (text: string) =>
   text.replace(
-    /^ *(`{3,}|~{3,})(?![`~{])[^]*?^ *\1|<!--[^]*?(?:-->|$(?![^]))|(?<!`|^)%%[^]*?%%|^%%(?!\w+(?: \S+)?$)[^]*?%%|\{%-? *comment[^]*?endcomment *-?%\}|\{\/\*[^]*?\*\/\}/gm,
-    "",
+    /^ *((`{3,}|~{3,})[^`\n]*)\n[^]*?^ *\2|(`[^`\n]+`)|<!--[^]*?(?:-->|(?![^]))|%%[^]*?(?:%%|(?![^]))|\{%-? *comment[^]*?endcomment *-?%\}|\{\/\*[^]*?\*\/\}|^:{3,} *\{?\.?(?:notes|(?:content-)?hidden)[^]*?^:::/gm,
+    "$1$3",
   );
 
 export const plainHeading = (text: string) =>
@@ -57,7 +59,7 @@ export function readPage(file: string, text: string, project: Project, listedTit
   const { data, body } = splitFrontMatter(text);
   const prose = withoutComments(body);
   const tool = toolOf(file, data, prose, project);
-  const [, atx, setext] = /^# +(.+)|^(.+)\n=+ *$/m.exec(prose.replace(/^```\{[^]*?^```/gm, "")) ?? [];
+  const [, atx, setext] = /^# +(.+)|^(.+)\n=+ *$/m.exec(prose) ?? [];
   const first = plainHeading(atx ?? setext ?? "");
   const folder = posix.basename(posix.dirname(file));
   const name = isIndexName(file) && folder !== "." ? folder : stemOf(file);

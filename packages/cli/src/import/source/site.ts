@@ -39,13 +39,9 @@ export function readSite(files: Files, project: Project, folder: string, notices
     const isUnlisted =
       isBook &&
       !listed.has(file) &&
+      page.tool === project.tool &&
       (project.tool !== "gitbook" || file !== posix.join(project.content, "README.md"));
     const draftReason = page.draftReason ?? (isUnlisted ? "the table of contents does not list it" : null);
-    if (draftReason)
-      notices.push({
-        file,
-        message: `a draft, because ${draftReason}. To publish it, remove "draft: true" from the copy.`,
-      });
     return [{ ...page, draftReason }];
   });
   const ranks = new Map([...new Set(listed.values())].map((entry, rank) => [entry, rank]));
@@ -152,14 +148,12 @@ function liquidVariables(pages: readonly Page[], files: Files, { settings, home 
   for (const { file, data, title } of pages.filter(({ draftReason }) => !draftReason)) {
     const name = /(?:^|\/)_([^/]+)\//.exec(file)?.[1] ?? "pages";
     if (!lists.has(name)) lists.set(name, []);
-    lists
-      .get(name)!
-      .push({
-        date: /^\d+-\d+-\d+/.exec(stemOf(file))?.[0],
-        ...data,
-        title,
-        url: `/${withoutExtension(file)}`,
-      });
+    lists.get(name)!.push({
+      date: /^\d+-\d+-\d+/.exec(stemOf(file))?.[0],
+      ...data,
+      title,
+      url: `/${withoutExtension(file)}`,
+    });
   }
   const tables = [...files.paths].filter(
     (file) => posix.dirname(file) === posix.join(home, "_data") && /\.(?:ya?ml|json)$/.test(file),

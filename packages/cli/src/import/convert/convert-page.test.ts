@@ -1,0 +1,148 @@
+import { describe, expect, test } from "vitest";
+import { notesWith } from "../../../test/notes.ts";
+
+const neighbors = {
+  "week/Other page.md": "# Other\n\n## Two Phases\n\nVote.\n\n## End\n\nDone. ^last",
+  "img/ring.png": "",
+  "code.py": "one\ntwo\nthree",
+  "_includes/greeting.html": "<b>{{ include.name }}</b>",
+  "_part.md": "![Ring](img/ring.png)",
+};
+
+async function convert(settings: string, text: string) {
+  const notes = notesWith({ ...neighbors, [settings]: "", "page.md": `# Page\n\n${text}\n` });
+  const { printed } = await notes.import();
+  return { text: notes.copy("page.md").replace(/^# Page\n+|\n$/g, ""), printed };
+}
+
+const folded = (title: string, body: string, open = "") =>
+  `<details${open}>\n<summary>${title}</summary>\n\n${body}\n\n</details>`;
+const tabs = `${folded("A", "One.", " open")}\n\n${folded("B", "Two.")}`;
+const tip = "> [!TIP]\n> **Rule**\n>\n> Retry.";
+const answer = folded("Why?", "Because.");
+const other = "week/Other%20page.md";
+
+/** For the settings file of each tool: what its authors write, and what that becomes. */
+const forms: Record<string, [string, string][]> = {
+  "mkdocs.yml": [
+    ['!!!tip inline end "Rule"\n    Retry.', tip],
+    ['??? question "Why?"\n\n\tBecause.\nAfter.', `${answer}\n\nAfter.`],
+    ['??? note "A"\n    ???- note "Why?"\n        Because.', folded("A", answer)],
+    ["/// details | Why?\nBecause.\n///", answer],
+    ['=== "A"\n    One.\n\n=== "B"\n    Two.', tabs],
+    ['![R](../img/Ring.PNG){: style="width:50px"}', '<img src="img/ring.png" alt="R" width="50">'],
+    ['--8<-- "_part.md"', "![Ring](img/ring.png)"],
+    ["## Logs {#log}", '## Logs<a id="log"></a>'],
+    ["[TOC]\n\nPress ++ctrl+c++.", "Press <kbd>Ctrl</kbd>+<kbd>C</kbd>."],
+  ],
+  "docusaurus.config.js": [
+    [":::tip[Rule]\n\nRetry.\n\n:::", tip],
+    [":::tip Rule\nRetry. :::", tip],
+    [
+      '<Tabs>\n  <TabItem label="A">One.</TabItem>\n  <TabItem\n    value="B">\n\n    Two.\n\n  </TabItem>\n</Tabs>',
+      tabs,
+    ],
+    ["import Part from './_part.md';\n\n<Part />{/* exam */}", "![Ring](img/ring.png)"],
+    ['```go title="a.go" {1}\n\tx\n```', "**a.go**\n\n```go\n\tx\n```"],
+  ],
+  ".obsidian/app.json": [
+    ["> [!faq]- Why?\nBecause.", answer],
+    ["```ad-faq\ntitle: Why?\ncollapse: true\nBecause.\n```", answer],
+    ["[[other page#Two Phases|see]] ==now==", `[see](${other}#two-phases) <mark>now</mark>`],
+    ["![[Other page#Two Phases]]", "## Two Phases\n\nVote."],
+    ["![[Other page#^last]]", "Done."],
+    ["![[ring.png|R|50]]", '<img src="img/ring.png" alt="R" width="50">'],
+    ["For $5 %%exam\n\n```\n\n    $x%%only.", "For $5 only."],
+    ["Yes^[In most runs.]", "Yes[^inline-1]\n\n[^inline-1]: In most runs."],
+  ],
+  "_toc.yml": [
+    [":::{admonition} Rule\n:class: tip\nRetry.\n:::", tip],
+    ["% exam\n```{dropdown} Why?\nBecause.\n```", answer],
+    ["```{solution-start} a\n```\n\nTwo.\n\n```{solution-end}\n```", folded("Solution", "Two.")],
+    ["```{math}\n:label: q\nq\n```\nSee {eq}`q`.", '<a id="q"></a>\n\n$$\nq \\tag{1}\n$$\n\nSee [(1)](#q).'],
+    ["{doc}`week/Other page`", `[Other](${other})`],
+    ["```{literalinclude} code.py\n:lines: 2\n```", "```py\ntwo\n```"],
+    ["```{list-table}\n* - a\n  - b\n* - c\n  - d\n```", "| a | b |\n| --- | --- |\n| c | d |"],
+  ],
+  "_quarto.yml": [
+    ['::: {.callout-tip collapse="true"}\n## Why?\nBecause.\n:::', answer],
+    ["::: panel-tabset\n## A\nOne.\n\n## B\nTwo.\n:::", tabs],
+    ["::: notes\n::: {.x}\nexam\n:::\nexam\n:::\na %% b %% c", "a %% b %% c"],
+    [
+      "1. Ask\n    a. Why\n\n       ```{r}\n       #| echo: false\n       exam\n       ```",
+      "1. Ask\n    -  a. Why",
+    ],
+    [
+      "![R](img/ring.png){#fig-r}\n\n@fig-r",
+      '<a id="fig-r"></a>![R](img/ring.png)<br>R\n\n[Figure 1](#fig-r)',
+    ],
+    ["{{< include _part.md >}}", "![Ring](img/ring.png)"],
+  ],
+  "_config.yml": [
+    ['{% include greeting.html name="$$x$$" %}{% comment %}exam{% endcomment %}', "<b>$x$</b>"],
+    ["{% if site.answers %}exam{% endif %}{% raw %}{{ page }}{% endraw %}", "{{ page }}"],
+    [
+      "![R]({{ '/img/ring.png' | relative_url }}) [o]({{site.baseurl}}/week/other-page.html)",
+      `![R](img/ring.png) [o](${other})`,
+    ],
+    ["{% highlight go %}\n{{ page }}\n{% endhighlight %}", "```go\n{{ page }}\n```"],
+    ["> ## Why?\n> Because.\n{: .solution}", answer],
+  ],
+  ".gitbook.yaml": [
+    ['{% hint style="danger" %}\n- Stop.\n{% endhint %}', "> [!CAUTION]\n> - Stop."],
+    [
+      '{% tabs %}\n{% tab title="A" %}\nOne.\n{% endtab %}\n{% tab title="B" %}\nTwo.\n{% endtab %}\n{% endtabs %}',
+      tabs,
+    ],
+    ['{% file src="code.py" %}', "[code.py](code.py)"],
+  ],
+  "no-settings.txt": [
+    ["<!-- _class: lead -->\n![bg right:40% Ring](img/ring.png)", "![Ring](img/ring.png)"],
+    ["If \\(q > 1\\),\n\n\\[ r \\geq 1 \\]", "If $q > 1$,\n\n$$\nr \\geq 1\n$$"],
+    ["> \\begin{align}\n> a\n> \\end{align}", "> $$\n> \\begin{align}\n> a\n> \\end{align}\n> $$"],
+    ["Safe\n: Good.", "<dl>\n<dt>\n\nSafe\n\n</dt>\n<dd>\n\nGood.\n\n</dd>\n</dl>"],
+    ["Yes <!-- one\n\ntwo -->", "Yes <!-- one  two -->"],
+  ],
+};
+const allForms = Object.values(forms)
+  .flatMap((pairs) => pairs.map(([written]) => written))
+  .join("\n");
+
+describe.each(Object.entries(forms))("with %s", (settings, pairs) => {
+  test.each(pairs)("converts %j", async (written, expected) => {
+    expect((await convert(settings, written)).text).toBe(expected);
+  });
+
+  test("leaves code and ordinary Markdown as they are", async () => {
+    const fence = `~~~~md\n${allForms}\n~~~~`;
+    const text = [
+      fence,
+      `- Item\n\n${fence.replace(/^(?=.)/gm, "    ").replaceAll("\t", "")}`,
+      ...allForms.split("\n").flatMap((line) => (line ? [`See \`\`\`\` ${line} \`\`\`\`.`] : [])),
+      "From {0, 1}, a == b == c, List<Entry>, \\[1\\] \\(see below\\), $5 or $10, and $[[a]] ==b== {{c}}$.",
+      "??? nobody knows why",
+      "```ts cell id=first\nconst a = [[b]];\n```",
+    ].join("\n\n");
+    expect((await convert(settings, text)).text).toBe(text);
+  });
+});
+
+test("leaves indented code as it is", async () => {
+  const text = allForms.replace(/^(?=.)/gm, "    ");
+  expect((await convert("no-settings.txt", text)).text).toBe(text);
+});
+
+test.each([
+  ["_toc.yml", "```{glue} a\n```", "the directive {glue} is unknown"],
+  ["_quarto.yml", "See [@flp].", "this citation"],
+  ["_quarto.yml", "{{< include page.md >}}", '"page.md" includes itself'],
+  ["_config.yml", "{% gist 1 %}", "this marker"],
+  ["_config.yml", "{% if a %}", "the template fails"],
+  ["docusaurus.config.js", "<Chart />", "the component <Chart>"],
+  [".obsidian/app.json", "[[Page two]]", '"Page two" was not found'],
+  ["no-settings.txt", "![R](ring.png)", '"ring.png" was not found'],
+  ["no-settings.txt", "%% exam", "this comment never ends"],
+])("with %s, reports the line of %j", async (settings, text, message) => {
+  const { printed } = await convert(settings, `~~~\n${text}\n~~~\n\n${text}`);
+  expect(printed).toContain(`page.md:7 ${message}`);
+});
