@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, wr
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { onTestFinished } from "vitest";
+import "../src/import/import-notes.ts"; // compiled before the first test begins
 import { main } from "../src/main.ts";
 
 type Contents = Record<string, string | Buffer>;
@@ -43,7 +44,6 @@ export function notesWith(files: Contents) {
     pathOf,
     read,
     write,
-    lightcone,
     import: (folder = "../notes") => lightcone("import", folder),
     copy: (name: string) => read(`../course/imported/notes/${name}`),
     /** The text of all files in a folder. */

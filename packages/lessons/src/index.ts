@@ -16,7 +16,6 @@ export {
 export { anchorsOf, formerLessonsOf, movedAnchors, successorsIn, type FormerLesson } from "./successors.ts";
 export { inListOrder, readBibliography, type BibliographyReading, type Work } from "./bibliography.ts";
 export { readGlossary, type Definition, type GlossaryReading } from "./glossary.ts";
-export { slugOf } from "./headings.ts";
 export { linkProblems } from "./links.ts";
 export { unknownMentions, type Known } from "./mentions.ts";
 export { readClaims, type ClaimsReading, type RecordedClaim } from "./recorded-claims.ts";

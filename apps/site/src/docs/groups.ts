@@ -30,6 +30,7 @@ export const guideGroups = [
       "your-own-course",
       "writing-lessons",
       "markdown-notes",
+      "importing-notes",
       "judging",
       "writing-labs",
       "claims",

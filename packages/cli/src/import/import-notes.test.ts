@@ -1,11 +1,12 @@
 import { renameSync, rmSync, symlinkSync } from "node:fs";
+import { loadWhole, openCourse } from "@lightcone/lessons/load";
 import { expect, test } from "vitest";
 import { notesWith } from "../../test/notes.ts";
 
 const pages = (...names: string[]) => Object.fromEntries(names.map((name) => [name, "Text."]));
 const [table, copies] = ["../course/course.json", "../course/imported/notes"];
 
-test("imported notes pass `check` without a warning, and the originals stay as they are", async () => {
+test("imported notes load without a warning, and the originals stay as they are", async () => {
   const notes = notesWith({
     "a b.qmd": Buffer.from(
       "\uFEFF# É\r\n\r\n[Next](c.html#uber) ![Ring](<.gitbook/assets/r (1).png>)",
@@ -19,7 +20,11 @@ test("imported notes pass `check` without a warning, and the originals stay as t
     status: 0,
     printed: expect.stringMatching(/^Lessons .* 2 new\. Pictures and handouts: 1/),
   });
-  expect(await notes.lightcone("check")).toEqual({ status: 0, printed: expect.stringMatching(/^(✓.*\n)+$/) });
+  expect(await loadWhole(openCourse(notes.pathOf("../course")))).toMatchObject({
+    ok: true,
+    value: { texts: [{}, { title: "É", warnings: [], files: [{}] }, { title: "C", warnings: [] }] },
+  });
+  expect(notes.copy("a b.md")).toContain("[Next](c.md#über)");
   expect(notes.everythingIn(".")).toBe(before);
 });
 
@@ -29,7 +34,7 @@ test.each([
     pages("1.md", "2PC.md", "Часы.md", "共识.md", "_.md"),
     ["Notes: lesson lesson-1 lesson-2pc chasy gong-shi"],
   ],
-  [pages("x/start.md", "x/start.qmd", "y/index.md"), ["X: x-start x-start-2", "Y: y"]],
+  [pages("x/start.md", "x/start.qmd", "y/index.md"), ["X: x-start start-2", "Y: y"]],
   [{ ...pages("a.md"), "b.md": "---\nsidebar_position: 1\n---" }, ["Notes: b a"]],
   [
     { ...pages("docs/a.md", "docs/b.md"), "mkdocs.yml": "nav:\n- Time:\n  - B: b.md\n  - a.md" },

@@ -29,7 +29,7 @@ export const mkdocsBoxes: BlockRule = (lines, at, { blocks, inline }) => {
     const name = inline(title ?? more.join(" "));
     const fold = marker === "!!!" ? undefined : marker === "???+" ? "open" : "closed";
     if (!marker.startsWith("===")) return { output: box({ kind, title: name, fold }, body), next };
-    output.push(tab(name, start === at, body).slice(start === at ? 0 : 1));
+    output.push(tab(name, start === at, body));
   }
   return next === at ? null : { output: output.flat(), next };
 };

@@ -76,7 +76,7 @@ const forms: Record<string, [string, string][]> = {
       "![R](img/ring.png){#fig-r}\n\n@fig-r",
       '<a id="fig-r"></a>![R](img/ring.png)<br>R\n\n[Figure 1](#fig-r)',
     ],
-    ["{{< include _part.md >}}", "![Ring](img/ring.png)"],
+    ["{{< include _part.md >}}", "![Ring](img/ring.png)<br>Ring"],
   ],
   "_config.yml": [
     ['{% include greeting.html name="$$x$$" %}{% comment %}exam{% endcomment %}', "<b>$x$</b>"],
@@ -100,6 +100,7 @@ const forms: Record<string, [string, string][]> = {
     ["<!-- _class: lead -->\n![bg right:40% Ring](img/ring.png)", "![Ring](img/ring.png)"],
     ["If \\(q > 1\\),\n\n\\[ r \\geq 1 \\]", "If $q > 1$,\n\n$$\nr \\geq 1\n$$"],
     ["> \\begin{align}\n> a\n> \\end{align}", "> $$\n> \\begin{align}\n> a\n> \\end{align}\n> $$"],
+    ["If $$\\text{# of $x$}$$, $a$$b$", "If $\\text{\\# of \\(x\\)}$, $a$ $b$"],
     ["Safe\n: Good.", "<dl>\n<dt>\n\nSafe\n\n</dt>\n<dd>\n\nGood.\n\n</dd>\n</dl>"],
     ["Yes <!-- one\n\ntwo -->", "Yes <!-- one  two -->"],
   ],
@@ -117,7 +118,7 @@ describe.each(Object.entries(forms))("with %s", (settings, pairs) => {
     const fence = `~~~~md\n${allForms}\n~~~~`;
     const text = [
       fence,
-      `- Item\n\n${fence.replace(/^(?=.)/gm, "    ").replaceAll("\t", "")}`,
+      `- Item\n\n${fence.replace(/^(?=.)/gm, "  ").replaceAll("\t", "")}`,
       ...allForms.split("\n").flatMap((line) => (line ? [`See \`\`\`\` ${line} \`\`\`\`.`] : [])),
       "From {0, 1}, a == b == c, List<Entry>, \\[1\\] \\(see below\\), $5 or $10, and $[[a]] ==b== {{c}}$.",
       "??? nobody knows why",
@@ -144,5 +145,5 @@ test.each([
   ["no-settings.txt", "%% exam", "this comment never ends"],
 ])("with %s, reports the line of %j", async (settings, text, message) => {
   const { printed } = await convert(settings, `~~~\n${text}\n~~~\n\n${text}`);
-  expect(printed).toContain(`page.md:7 ${message}`);
+  expect(printed).toContain(`page.md:${6 + text.split("\n").length} ${message}`);
 });

@@ -31,6 +31,8 @@ export function convertFormula(
   let tex = source.slice(opening.length, source.length - opening.length).trim();
   if (opening.length === 3) tex = tex.replace(/\\([\\_*])/g, "$1"); // the author has escaped it for Markdown
   else if (page.tool === "jekyll") tex = tex.replace(/\\\\([%#])/g, "\\$1");
+  // MathJax forgives these missing backslashes.
+  tex = tex.replace(/(?<=\\text\{[^{}\\]*)#(?!\d)/g, "\\#").replace(/\\newcommand\{(?=\w)/g, "$&\\");
   const [, label] = /^\s*(?:\{#|\()([\w:-]+)[})]\s*$/.exec(after) ?? [];
   const isAlone = before === "" && (isBlank(after) || label !== undefined);
   if (opening.startsWith("\\") && !isTex(tex, page.tool !== "gitbook" && (isAlone || opening.endsWith("("))))
@@ -43,7 +45,11 @@ export function convertFormula(
       !isAlone &&
       !/^\$\$\s*\n|\\begin\{(?:align|equation)\*?\}/.test(source) &&
       [null, "jekyll", "gitbook"].includes(page.tool));
-  if (isInline) return placeholders.inline(`$${tex.replace(/\s*\n\s*/g, " ")}$`);
+  if (isInline) {
+    // A dollar sign inside the formula or directly after it would move its end.
+    const line = tex.replace(/\s*\n\s*/g, " ").replace(/(?<!\\)\$([^$]+)\$/g, "\\($1\\)");
+    return placeholders.inline(`$${line}$${after.startsWith("$") ? " " : ""}`);
+  }
   const number = site.labelOf(label ?? "", page)?.number;
   return placeholders.block(() => displayFormula(number ? `${tex} \\tag{${number}}` : tex));
 }

@@ -1,6 +1,6 @@
 /** Turns the addresses that other tools understand into relative ones. The functions return placeholders. */
 import { posix } from "node:path";
-import { slugOf } from "@lightcone/lessons";
+import { lettersOf } from "../source/labels.ts";
 import { isNote, splitFrontMatter } from "../source/page.ts";
 import type { Context } from "./context.ts";
 import { endOf, heading, isBlank, itemAt } from "./lines.ts";
@@ -132,14 +132,14 @@ function section(text: string, fragment: string | undefined): string | null {
   if (fragment.startsWith("^")) {
     const end = lines.findIndex((line) => line.trimEnd().endsWith(fragment));
     if (end < 0) return null;
-    const last = lines[end]!.trimEnd().slice(0, -fragment.length);
+    const last = lines[end]!.trimEnd().slice(0, -fragment.length).trimEnd();
     if (itemAt(last.trim())) return last.trim();
     const start = lines.slice(0, last === "" ? end - 1 : end).findLastIndex(isBlank) + 1;
     return [...lines.slice(start, end), last].join("\n");
   }
   let isCode = false;
   const outline = lines.map((line) => ((isCode = isCode !== /^\s*(?:```|~~~)/.test(line)) ? "" : line));
-  const start = outline.findIndex((line) => heading.test(line) && slugOf(line) === slugOf(fragment));
+  const start = outline.findIndex((line) => heading.test(line) && lettersOf(line) === lettersOf(fragment));
   const level = (line: string) => heading.exec(line)?.[1]?.length ?? Infinity;
   if (start < 0) return null;
   return lines

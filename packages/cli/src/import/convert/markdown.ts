@@ -37,7 +37,7 @@ export function openDetails(title: string, fold: Box["fold"]): string[] {
 
 /** Only the first tab of a group is open, because the others often contain the answer. */
 export const tab = (title: string, isFirst: boolean, body: readonly string[]) =>
-  box({ kind: "tab", title, fold: isFirst ? "open" : "closed" }, body);
+  box({ kind: "tab", title, fold: isFirst ? "open" : "closed" }, body).slice(isFirst ? 0 : 1);
 
 export function codeBlock(language: string, body: readonly string[], title?: string): string[] {
   const longest = body.reduce((most, line) => Math.max(most, /^\s*(`*)/.exec(line)![1]!.length), 2);

@@ -50,13 +50,12 @@ export const taggedBlock: BlockRule = (lines, at, { page, blocks, inline }) => {
   const kind = first(element.attributes, "type", "style") ?? name;
   const fold = name === "hint" || name === "Admonition" ? undefined : "closed";
   const tabs = /^tabs$/i.test(name) ? elements(element.body.join("\n"), "(?:TabItem|Tab|tab)") : [];
-  const shown = Math.max(
-    0,
-    tabs.findIndex((each) => /\sdefault(?:\s|$)/.test(each.attributes)),
-  );
+  const isDefault = (each: typeof element) =>
+    /\sdefault(?:\s|$)/.test(each.attributes.replace(/"[^"]*"/g, ""));
+  tabs.sort((a, b) => +isDefault(b) - +isDefault(a));
   const output =
     tabs.length > 0
-      ? tabs.flatMap((each, i) => tab(titleOf(each.attributes), i === shown, blocks(each.body)).slice(i && 1))
+      ? tabs.flatMap((each, i) => tab(titleOf(each.attributes), i === 0, blocks(each.body)))
       : box({ kind, title: titleOf(element.attributes), fold }, blocks(element.body));
   const after = text.slice(element.after ?? text.length);
   return { output: isBlank(after) ? output : [...output, ...blocks([after])], next: last + 1 };

@@ -1,5 +1,5 @@
 /** The places in a page that links can lead to. */
-import { slugOf } from "@lightcone/lessons";
+import { slug } from "github-slugger";
 import anyAscii from "any-ascii";
 import { capitalize } from "../convert/markdown.ts";
 import { type Page, plainHeading, withoutComments } from "./page.ts";
@@ -56,10 +56,15 @@ export const lettersOf = (text: string) =>
     .toLowerCase()
     .replace(/[^a-z\d]/g, "");
 
-/** The anchors that the headings will have, by their letters. */
+/** The anchors that the headings will have, by themselves and by their letters. */
 export function headingAnchors({ body }: Page): ReadonlyMap<string, string> {
   const headings = [...withoutComments(body).matchAll(/^#{1,6} +(.+)/gm)].map(([, text]) =>
     plainHeading(text!.replace(/\[\[[^\]]*[|/]/g, "")),
   );
-  return new Map(headings.reverse().map((text) => [lettersOf(text), slugOf(text)]));
+  const withoutNumber = (text: string) => lettersOf(text).replace(/^\d+/, ""); // as in Pandoc
+  return new Map(
+    [withoutNumber, lettersOf, slug].flatMap((keyOf) =>
+      headings.toReversed().map((text) => [keyOf(text), slug(text)] as const),
+    ),
+  );
 }

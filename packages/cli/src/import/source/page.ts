@@ -52,7 +52,7 @@ export const withoutComments = (text: string) =>
 export const plainHeading = (text: string) =>
   text
     .replace(/\{\w+\}`([^`<]*)[^`]*`/g, "$1")
-    .replace(/\{[:#.].*?\}|\]\(.*?\)|<\/?[a-z][^<>]*>|[*`[\]]| #+\s*$/g, "")
+    .replace(/\{[:#.].*?\}|\]\(.*?\)|<\/?[a-z][^<>]*>|[*`[\]]|\b_(?=[^_]+_\b)|(?<=\b_[^_]+)_\b| #+\s*$/g, "")
     .trim();
 
 export function readPage(file: string, text: string, project: Project, listedTitle = ""): Page {

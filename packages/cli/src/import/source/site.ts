@@ -76,7 +76,12 @@ export function readSite(files: Files, project: Project, folder: string, notices
       labelsIn(page).get(name.toLowerCase()) ?? labels.get(name.toLowerCase()),
     anchorIn(page: Page, fragment: string) {
       const id = decodeAddress(fragment).replace(/^\^/, "");
-      return labelsIn(page).get(id.toLowerCase())?.id ?? anchorsIn(page).get(lettersOf(id)) ?? id;
+      return (
+        labelsIn(page).get(id.toLowerCase())?.id ??
+        anchorsIn(page).get(id) ??
+        anchorsIn(page).get(lettersOf(id)) ??
+        id
+      );
     },
     /** The title of the section or the folder that a page is in; empty if it is in neither. */
     partOf({ file }: Page): string {
