@@ -22,7 +22,7 @@ test("imported notes load without a warning, and the originals stay as they are"
   });
   expect(await loadWhole(openCourse(notes.pathOf("../course")))).toMatchObject({
     ok: true,
-    value: { texts: [{}, { title: "É", warnings: [], files: [{}] }, { title: "C", warnings: [] }] },
+    value: { texts: [{}, { title: "É", warnings: [], published: [{}] }, { title: "C", warnings: [] }] },
   });
   expect(notes.copy("a b.md")).toContain("[Next](c.md#über)");
   expect(notes.everythingIn(".")).toBe(before);
