@@ -65,7 +65,12 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
         const outermost = around(piece, lesson).findLast((element) => !needed.has(element));
         if (outermost) ofPart.set(outermost, "data-other-part");
       }
-      const boxes = [body, ...body.querySelectorAll("[data-on-slide].lc-table, [data-on-slide] .lc-table")];
+      const boxes = [
+        body,
+        ...body.querySelectorAll(
+          "[data-on-slide].lc-table, [data-on-slide] :is(.lc-table, pre[data-language])",
+        ),
+      ];
       const overflows = (box: Element) =>
         box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1;
       shrinkTo(1);
