@@ -8,7 +8,8 @@
 export function untriedCommands(help, lines) {
   const listed = help.match(/(?<=^ {2})lightcone(?: [a-z][a-z-]*)*/gm);
   if (listed === null) throw new Error("The help lists no command.");
-  const tried = lines.map((line) => {
+  const commands = lines.flatMap((line) => line.split(/ --(?= lightcone )/)); // `test` runs the command after --
+  const tried = commands.map((line) => {
     const call = / (lightcone(?: .*)?)$/.exec(line)?.[1] ?? "";
     const matching = listed.filter(
       (name) => call === name || (name !== "lightcone" && call.startsWith(`${name} `)),

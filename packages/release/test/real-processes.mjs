@@ -11,6 +11,16 @@ for await (const line of createInterface(process.stdin)) {
 }
 `;
 
+const protocol = `import { defineProtocol, effects } from "lightcone/simulation";
+export const server = defineProtocol({
+  name: "echo",
+  init: () => [null],
+  onRequest: (state, { id, operation }) => [state, effects().reply(id, { echo: operation.echo })],
+  onMessage: {},
+  onTimer: {},
+});
+`;
+
 const options = "--node-count 1 --operations 5 --timeout 60 --init-timeout 60";
 
 /** @param {import("./terminal.mjs").Terminal} terminal */
@@ -21,5 +31,8 @@ export async function proveRealProcesses({ path, run }) {
   );
   assert.match(printed, /the program passes/);
   assert.match(readFileSync(path("report.html"), "utf8"), /Space-time diagram/);
-  for (const file of ["echo.mjs", "report.html"]) rmSync(path(file));
+  writeFileSync(path("echo.ts"), protocol);
+  const hosted = await run(`npx --no lightcone test --workload echo ${options} -- lightcone node echo.ts`);
+  assert.match(hosted, /the program passes/);
+  for (const file of ["echo.mjs", "echo.ts", "report.html"]) rmSync(path(file));
 }

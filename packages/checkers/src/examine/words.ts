@@ -55,7 +55,14 @@ const [mostSteps, mostLines] = [40, 60];
 
 const marks = { valid: "✓", holds: "✓", invalid: "✗", violated: "✗", unknown: "?", empty: "?" } as const;
 
-/** Puts a report into words. */
+/**
+ * Puts a report into words.
+ *
+ * @example
+ * const _echoed = `{:process 0, :type :invoke, :f :echo, :value "hello"}
+ * {:process 0, :type :ok, :f :echo, :value {:echo "bye"}}`;
+ * wordsOf(examine(_echoed, { file: "history.edn", workload: "echo" })).details;
+ */
 export function wordsOf(report: Report): ReportWords {
   const nothing = { details: [], levels: [], anomalies: [], order: null, notes: [], choices: [] };
   if (report.kind === "stopped") {
