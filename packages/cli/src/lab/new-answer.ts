@@ -1,5 +1,5 @@
 import { mkdir } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { suppliedFiles } from "@lightcone/notebook/exercises";
 import { writeNew } from "../new/new-course.ts";
 import { checkCommand, type LabContext } from "./context.ts";
@@ -21,10 +21,11 @@ export async function newAnswer({ file }: NewAnswer, context: LabContext): Promi
   if (!(await write(file, before?.reference ?? lab.start.text)))
     return refuse(`${file} exists already. Choose another name.`);
   for (const [path, text] of suppliedFiles(lab.tests)) await write(join(dirname(file), path), text);
+  const onDisk = (name: string) => relative(cwd, context.course.pathOf(name)).replaceAll(sep, "/");
   print(`
 Read the overview and the task on the lab's page, /labs/${lab.name}/, or in these files:
-  ${lab.overview.file}
-  ${stage.task.file}
+  ${onDisk(lab.overview.file)}
+  ${onDisk(stage.task.file)}
 Then check your work:
   ${checkCommand(lab, file, stage)}
 `);

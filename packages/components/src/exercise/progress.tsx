@@ -74,7 +74,7 @@ export function SectionProgress({ exercises, solved }: SolvedProps) {
   if (exercises.length === 0) return null;
   const count = exercises.filter((id) => solved.includes(id)).length;
   return (
-    <span className="lc-section-progress" lang="en" dir="ltr" data-done={count === exercises.length}>
+    <span className="lc-section-progress" lang="en" data-done={count === exercises.length}>
       <span aria-hidden="true">{exercises.map((id) => (solved.includes(id) ? "●" : "○")).join("")}</span>
       <span className="lc-unseen">
         {" "}
