@@ -76,7 +76,7 @@ for (const isAnswered of [false, true])
     await expect(question.locator("> :visible")).toHaveClass(["lc-room-question"]);
     await expect(course.cell("three-networks").locator).toBeHidden();
     await page.keyboard.press("Space");
-    await expect(question.locator("li:visible")).toHaveText([/second and in the third/]);
+    await expect(question.locator("li:visible")).toHaveText([/In the asynchronous and in the partially/]);
     if (isAnswered) expect(await barriersInBothPalettes(page)).toEqual([]);
     await page.keyboard.press("ArrowRight");
     await expect(page.locator("#cell-three-networks .lc-canvas:visible")).toBeInViewport({ ratio: 1 });

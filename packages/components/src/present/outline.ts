@@ -103,7 +103,7 @@ function slidesOfSection(section: readonly Element[], lessonTitle: Element | nul
 /** The teacher tells the story between the cells. Definitions, pictures and lead-ins stay on the slides. */
 function isSpoken(block: Element, next: Element | undefined): boolean {
   if (block.matches(".lc-experiment > .lc-box-title")) return true;
-  if (!block.matches("p:not(.lc-ask)") || markedSlideOf(block) !== null) return false;
+  if (!block.matches("p:not(.lc-ask, .attribution)") || markedSlideOf(block) !== null) return false;
   const leadsIn = next?.matches("ul, ol, blockquote, .katex-display") && isLeadIn(block);
   const defines = [...block.querySelectorAll("strong")].some(({ textContent }) => !buttons.test(textContent));
   return !leadsIn && !defines && !next?.matches(".lc-quiz") && !block.querySelector("img, .katex-display");

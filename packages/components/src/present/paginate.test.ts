@@ -19,3 +19,9 @@ test("a repeated table head takes room on every page", () => {
 test("a piece that is too tall gets its own page, and no page is empty", () => {
   expect(pagesOf([300, 10, 300])).toEqual([[300], [10], [300]]);
 });
+
+test("the rest of a divided picture does not share its page with the next one", () => {
+  const rest = { top: 0, bottom: 10, overhead: 0, endsPage: true };
+  const next = { top: 10, bottom: 20, overhead: 0 };
+  expect(paginate([rest, next], 100)).toEqual([[rest], [next]]);
+});

@@ -1,6 +1,6 @@
 /** Divides a slide that is too tall into parts, between its pictures, paragraphs, items, rows or lines of code. */
 import { hasOwnText, isLeadIn } from "./outline.ts";
-import { paginate } from "./paginate.ts";
+import { type Extent, paginate } from "./paginate.ts";
 
 /** These appear again on every part of their parent. */
 const repeated = `thead, figcaption, summary, .lc-controls, .lc-measure-name, .lc-old-output, .lc-wrong,
@@ -26,7 +26,7 @@ export function partsOf(blocks: readonly Element[], room: number): Element[][] {
   return parts;
 }
 
-type Piece = { element: Element; top: number; bottom: number; overhead: number };
+type Piece = Extent & { readonly element: Element };
 
 const heightOf = (element: Element) => element.getBoundingClientRect().height;
 
@@ -45,5 +45,7 @@ function piecesOf(element: Element, room: number, overhead: number): Piece[] {
     overhead,
   );
   const pieces = children.flatMap((child) => (child.matches(repeated) ? [] : piecesOf(child, room, more)));
-  return pieces.length > 0 ? pieces : whole;
+  if (pieces.length === 0) return whole;
+  // Above the next picture, the rest of this one would seem to belong to it.
+  return element.matches("figure") ? pieces.with(-1, { ...pieces.at(-1)!, endsPage: true }) : pieces;
 }

@@ -68,7 +68,7 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
       const boxes = [
         body,
         ...body.querySelectorAll(
-          "[data-on-slide].lc-table, [data-on-slide] :is(.lc-table, pre[data-language])",
+          "[data-on-slide].lc-table, [data-on-slide] :is(.lc-table, pre[data-language], div:has(> svg[id^=mermaid]))",
         ),
       ];
       const overflows = (box: Element) =>
