@@ -50,13 +50,19 @@ function pageOf(student: Student, title: string, { subjects, possible }: GradedC
       : possible > 0
         ? `: ${points} of ${counted(possible, "point")}`
         : "";
-  const summary = `${fullName(owner)}${total}.${isLate ? " The work was late; these points include no penalty." : ""}`;
+  const summary = [
+    `${fullName(owner)}${total}.`,
+    ...(points !== null && points < possible
+      ? ["Checks that the starter already passes earn no points, and a stage of a lab must pass completely."]
+      : []),
+    ...(isLate ? ["The work was late; these points include no penalty."] : []),
+  ].join("\n");
   try {
-    return standaloneChecksPage(`Feedback: ${title}`, summary, all);
+    return standaloneChecksPage(`Feedback on ${title}`, summary, all);
   } catch {
     // An answer can make up evidence that cannot be drawn. That must not stop the pages of the others.
     const texts = all.map((section) => ({ ...section, parts: section.parts.map(({ text }) => plain(text)) }));
-    return standaloneChecksPage(`Feedback: ${title}`, summary, texts);
+    return standaloneChecksPage(`Feedback on ${title}`, summary, texts);
   }
 }
 

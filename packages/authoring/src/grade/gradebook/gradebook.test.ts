@@ -65,8 +65,8 @@ describe("Canvas", () => {
   test("semicolons, decimal commas, thousands, split names and short rows", () => {
     const table = [
       "LastName;FirstName;ID;Section;A (1);HW (8)",
-      "    Points Possible;;;;1,00;1.005,00",
-      "Li;Wei;1;A{>;;753,75}",
+      "Punkte;;;;1,00;1.005,00",
+      "Li;Wei;1,0;A{>;;753,75}",
     ];
     expect(fills(table, "HW (8)", { liwei_1_9_r: 7.5 }).count).toBe(1);
   });

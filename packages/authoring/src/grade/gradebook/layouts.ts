@@ -33,11 +33,11 @@ const indexOf = (header: Row, name: string) => header.findIndex((cell) => cell.t
 function canvas(header: Row, rows: readonly Row[]): Layout | null {
   const [idAt, sectionAt] = [indexOf(header, "id"), indexOf(header, "section")];
   if (idAt < 1 || sectionAt < idAt) return null;
-  const possible = rows.find((row) => row[idAt] === "" && indexOf(row, "points possible") >= 0);
+  const possible = rows.slice(0, 4).find((row) => row[idAt] === "" && row.some(isNumber));
   return {
     platform: "Canvas",
     studentIn(row) {
-      const id = row[idAt];
+      const id = row[idAt]?.replace(/[.,]0+$/, ""); // a spreadsheet may have formatted it
       return id ? { id, name: row.slice(0, idAt).filter(Boolean).join(", "), keys: [id] } : null;
     },
     columnAt(index) {

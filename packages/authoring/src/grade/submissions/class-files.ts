@@ -100,8 +100,11 @@ const isSystemFile = (name: string) =>
 async function entriesOfZip(zip: Blob, folder: string, spend: Spend): Promise<Entry[]> {
   const reader = new ZipReader(new BlobReader(zip), { useWebWorkers: false, checkCrc32: true });
   const entries: Entry[] = [];
-  for await (const entry of reader.getEntriesGenerator({ filenameValidation: "tolerant" })) {
-    spend(1, 0);
+  let [total, spent] = [0, 0];
+  const onprogress = (_: number, all: number) => void (total = all);
+  for await (const entry of reader.getEntriesGenerator({ filenameValidation: "tolerant", onprogress })) {
+    spend(total - spent, 0); // all entries at once, before they are listed
+    spent = total;
     const names = entry.filename.split(/[/\\]/).filter((name) => !/^\.{0,2}$/.test(name));
     if (entry.directory || entry.filename.endsWith("\\") || names.some(isSystemFile)) continue;
     if (names.length > mostFolders)
