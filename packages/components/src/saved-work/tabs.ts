@@ -15,9 +15,10 @@ export function broadcastTabs(name = `${databaseName}-saved-work`): Tabs {
   return {
     tell: (lessons) => channel().postMessage(lessons),
     listen(heard) {
-      channel().onmessage = ({ data }: MessageEvent<unknown>) => {
+      // The page of an assignment has a listener for each lesson. They all end together.
+      channel().addEventListener("message", ({ data }: MessageEvent<unknown>) => {
         if (Array.isArray(data) && data.every((each) => typeof each === "string")) heard(data);
-      };
+      });
       return () => {
         open?.close();
         open = null;
