@@ -36,7 +36,7 @@ const hashOf = (path: string, content: Buffer) =>
     .digest("hex")
     .slice(0, 32);
 
-export type Outcome = "new" | "updated" | "unchanged" | "edited";
+type Outcome = "new" | "updated" | "unchanged" | "edited";
 
 export function writeCopy(folder: string, path: string, content: Buffer, { files }: ImportRecord): Outcome {
   const file = join(folder, path);

@@ -29,7 +29,7 @@ test("imported notes load without a warning, and the originals stay as they are"
 });
 
 test.each([
-  [pages("10-a.md", "2-b.md", "README.md"), ["Notes: notes b a"]],
+  [pages("10-a.md", "2-b.MD", "README.md"), ["Notes: notes b a"]],
   [
     pages("1.md", "2PC.md", "Часы.md", "共识.md", "_.md"),
     ["Notes: lesson lesson-1 lesson-2pc chasy gong-shi"],
@@ -165,10 +165,11 @@ test("an unreadable note is reported, and the others are imported", async () => 
     "a.md": Buffer.from("\nCafé", "latin1"),
     "b.md": "x".repeat(2_000_001),
     "c.md": "",
+    "d.md": "> ".repeat(200),
   });
   expect(await notes.import()).toEqual({
     status: 1,
-    printed: expect.stringMatching(/a\.md:2 .*UTF-8[^]*b\.md: .*2 MB/),
+    printed: expect.stringMatching(/a\.md:2 .*UTF-8[^]*b\.md: .*2 MB[^]*d\.md: .*100 levels/),
   });
   expect(notes.outline()).toEqual(["Notes: c"]);
 });

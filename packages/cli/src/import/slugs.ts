@@ -22,7 +22,7 @@ export function slugFor(path: string, taken: ReadonlySet<string>): string {
   const names = withoutExtension(path)
     .split("/")
     .map((name) => latinName(name).replace(/^(?:\d+-)+(?=\d*[a-z])/, ""));
-  const [name = "", folder = ""] = names.reverse().slice(isIndexName(path) ? 1 : 0);
+  const [name = "", folder = ""] = new Set(names.slice(0, isIndexName(path) ? -1 : undefined).reverse());
   const slug = (...words: string[]) =>
     words
       .filter(Boolean)

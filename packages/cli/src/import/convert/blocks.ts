@@ -117,6 +117,14 @@ function paragraph(lines: readonly string[], at: number, context: Context) {
     : endOf(lines, at + 1, (line) => !interrupts(line) && !isWhole(line));
   const text = lines.slice(at, next).join("\n").replace(/^ +/, "");
   const output = context.inline(text).split("\n");
+  // A table of kramdown needs no head.
+  if (
+    context.page.tool === "jekyll" &&
+    output.every((line) => /^\|.*\|\s*$/.test(line) && !/^[-|:\s]+$/.test(line))
+  ) {
+    const columns = output[0]!.split(/(?<!\\)\|/).length - 2;
+    output.unshift(`${"| ".repeat(columns)}|`, `${"| --- ".repeat(columns)}|`);
+  }
   // Jekyll's themes make a box of a paragraph that has a class such as `{: .box-note}`.
   const [, kind = ""] = /^\{: *\.(?:\w+-+)?(\w+) *\}\s*$/m.exec(text) ?? [];
   if (/^(?:solution|answer|spoiler)$/.test(kind))

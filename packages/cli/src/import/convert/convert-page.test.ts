@@ -60,6 +60,7 @@ const forms: Record<string, [string, string][]> = {
     ["% exam\n```{dropdown} Why?\nBecause.\n```", answer],
     ["```{solution-start} a\n```\n\nTwo.\n\n```{solution-end}\n```", folded("Solution", "Two.")],
     ["```{math}\n:label: q\nq\n```\nSee {eq}`q`.", '<a id="q"></a>\n\n$$\nq \\tag{1}\n$$\n\nSee [(1)](#q).'],
+    ["One.%%exam%%\n%% exam\nTwo.", "One.\nTwo."],
     ["{doc}`week/Other page`", `[Other](${other})`],
     ["```{literalinclude} code.py\n:lines: 2\n```", "```py\ntwo\n```"],
     ["```{list-table}\n* - a\n  - b\n* - c\n  - d\n```", "| a | b |\n| --- | --- |\n| c | d |"],
@@ -84,6 +85,11 @@ const forms: Record<string, [string, string][]> = {
     [
       "![R]({{ '/img/ring.png' | relative_url }}) [o]({{site.baseurl}}/week/other-page.html)",
       `![R](img/ring.png) [o](${other})`,
+    ],
+    ["| a | $$|Q|$$ |", "| | |\n| --- | --- |\n| a | $\\vert Q\\vert $ |"],
+    [
+      "<figure><figcaption>$$x$$</figcaption></figure>\n*b*",
+      "<figure><figcaption>\n\n$x$\n\n</figcaption></figure>\n\n*b*",
     ],
     ["{% highlight go %}\n{{ page }}\n{% endhighlight %}", "```go\n{{ page }}\n```"],
     ["> ## Why?\n> Because.\n{: .solution}", answer],

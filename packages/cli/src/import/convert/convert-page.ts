@@ -8,6 +8,7 @@ import { convertBlocks } from "./blocks.ts";
 import type { Context } from "./context.ts";
 import { macroDefinitions } from "./formulas.ts";
 import { convertInline } from "./inline.ts";
+import { lineFinder } from "./line-finder.ts";
 import { heading, isBlank, trimLines } from "./lines.ts";
 import { childLinks, encodeAddress, readLinked } from "./links.ts";
 import { renderLiquid } from "./liquid.ts";
@@ -15,6 +16,7 @@ import { Placeholders, reserved } from "./placeholders.ts";
 import { protect } from "./protect.ts";
 
 const maxIncludes = 200;
+const maxDepth = 100;
 
 /** The text of the lesson, the files that it refers to, and whatever could not be converted. */
 export function convertPage(page: Page, site: Site) {
@@ -24,6 +26,7 @@ export function convertPage(page: Page, site: Site) {
   const footnotes: string[] = [];
   let isDraft = page.draftReason !== null;
   let includes = 0;
+  let depth = 0;
 
   function contextOf(file: string, ancestors: readonly string[]): Context {
     const lineOf = lineFinder(site.files.text(file) ?? "");
@@ -59,7 +62,13 @@ export function convertPage(page: Page, site: Site) {
         );
         return [];
       },
-      blocks: (lines) => convertBlocks(lines, context),
+      blocks(lines) {
+        if (++depth > maxDepth)
+          throw new Error(`it nests lists, quotes or boxes more than ${maxDepth} levels deep`);
+        const converted = convertBlocks(lines, context);
+        depth--;
+        return converted;
+      },
       inline: (text) => convertInline(text, context),
     };
     return context;
@@ -67,6 +76,7 @@ export function convertPage(page: Page, site: Site) {
 
   const context = contextOf(page.file, [page.body]);
   const lines = trimLines(context.convert(page.body));
+  if (page.tool === "marp" && heading.exec(lines[0] ?? "")?.[2] === page.title) lines[0] = `# ${page.title}`; // or it would appear twice
   // GitBook fills an empty page with links to the pages below it.
   if (page.isIndex && lines.every((line) => isBlank(line) || heading.test(line)))
     lines.push("", ...childLinks(context));
@@ -81,28 +91,4 @@ export function convertPage(page: Page, site: Site) {
   const frontMatter =
     Object.keys(data).length === 0 ? "" : `---\n${stringify(data, { lineWidth: 0 })}---\n\n`;
   return { text: `${frontMatter}${body}\n`, attachments, notices };
-}
-
-/** Finds the line of a piece of the text. If a piece is asked for again, the answer is its next occurrence. */
-function lineFinder(text: string): (source: string) => number {
-  const lines = text
-    .replace(/^ *(`{3,}|~{3,})(.*)(\n[^]*?^ *\1)/gm, (fence, marker: string, info: string, code: string) =>
-      /^(?:\{|ad-|mdx-)/.test(info) ? fence : marker + info + code.replace(/.+/g, ""),
-    )
-    .split("\n");
-  const found = new Map<string, { lines: number[]; used: number }>();
-  return (source) => {
-    const piece = source.trim().split("\n")[0]!.split(reserved)[0]!;
-    if (!found.has(piece)) {
-      // The name of a page is often also a word of the text, so an occurrence as an address comes first.
-      const forms = [["[[", "](", '="'].map((start) => start + piece), [piece], [posix.basename(piece)]];
-      const places = forms.map((each) =>
-        lines.flatMap((line, at) => (each.some((form) => line.includes(form)) ? [at + 1] : [])),
-      );
-      const inCode = () => [text.slice(0, Math.max(0, text.indexOf(piece))).split("\n").length];
-      found.set(piece, { lines: places.find((each) => each.length > 0) ?? inCode(), used: 0 });
-    }
-    const entry = found.get(piece)!;
-    return entry.lines[Math.min(entry.used++, entry.lines.length - 1)]!;
-  };
 }

@@ -10,6 +10,7 @@ export const formula = new RegExp(
     String.raw`\$\$${inParagraph}{1,8000}?\$\$`,
     String.raw`\$(?![\s$])(?:(?!\$|%%|<!--|\]\(|\n[ \t>]*[-*] )${inParagraph}){1,1000}(?<![\s\\])\$(?!\d)`,
     String.raw`\$(?=[^$\n]{0,200}[\\^_])(?:(?!%%|<!--|\]\()[^$\n\x60]){1,1000}(?<!\\)\$(?![\w{($])`,
+    String.raw`\$\\[a-zA-Z]+\$`,
     String.raw`\\?\\\(${inParagraph}{1,1000}?\\\)`,
     String.raw`\\?\\\[${inParagraph}{1,8000}?\\\]`,
     String.raw`\\begin\{((?:equation|align|alignat|aligned|gather|multline|eqnarray)\*?)\}[^]{1,8000}?\\end\{\1\}`,
@@ -48,7 +49,8 @@ export function convertFormula(
   if (isInline) {
     // A dollar sign inside the formula or directly after it would move its end.
     const line = tex.replace(/\s*\n\s*/g, " ").replace(/(?<!\\)\$([^$]+)\$/g, "\\($1\\)");
-    return placeholders.inline(`$${line}$${after.startsWith("$") ? " " : ""}`);
+    const inCell = before.startsWith("|") ? line.replace(/(?<!\\)\|/g, "\\vert ") : line;
+    return placeholders.inline(`$${inCell}$${/^[$\d]/.test(after) ? " " : ""}`);
   }
   const number = site.labelOf(label ?? "", page)?.number;
   return placeholders.block(() => displayFormula(number ? `${tex} \\tag{${number}}` : tex));

@@ -24,12 +24,26 @@ export function convertInline(text: string, context: Context): string {
   );
   for (const [pattern, message] of leftovers)
     for (const [source] of converted.matchAll(pattern)) context.report(source, message);
-  const parts = converted.replace(/(?<=<\/iframe>) *\n/g, "\n\n").split(blockPlaceholder);
+  const parts = separateHtml(converted, context).split(blockPlaceholder);
   const lines = parts.length === 1 ? parts : parts.map((part) => part.trim()).filter(Boolean);
   // A tag alone on the first line would turn the whole paragraph into HTML.
   return lines
     .map((line) => context.placeholders.restore(line).replace(/^(<img [^>]*>) *\n/, "$1 "))
     .join("\n");
+}
+
+/** Other tools read Markdown right beside HTML. GitHub needs an empty line between them. */
+function separateHtml(text: string, { page }: Context): string {
+  if (page.tool === null) return text;
+  return text
+    .replace(
+      /(<\/(?:iframe|figure|summary|details|div|center)>|^<(?:div|center)\b[^<>]*>) *\n *(?=[^\s<])/gm,
+      "$1\n\n",
+    )
+    .replace(
+      /(<figcaption[^<>]*>)([^<>]*\uFDD0[^<>]*)(?=<\/figcaption>)/g,
+      (_, tag: string, words: string) => `${tag}\n\n${words.trim()}\n\n`,
+    );
 }
 
 const leftovers = [
@@ -43,7 +57,7 @@ const leftovers = [
     "this marker is shown as text. Write its result in Markdown.",
   ],
   [
-    /^ *\\(?:begin|(?:sub)*section|href|includegraphics)\b.*/gm,
+    /^ *\\(?:begin|(?:sub)*section|href|includegraphics)\b.*|\\(?:emph|textbf|cite)\{/gm,
     "this LaTeX is shown as text. Write it in Markdown.",
   ],
   [/\[-?@[\w:-]+[^[\]\n]*\](?![([:])/g, citationsStay],

@@ -36,6 +36,7 @@ export function renderLiquid(text: string, context: Context): string {
     .replace(/\{%-?\s*raw\s*-?%\}([^]*?)(?:\{%-?\s*endraw\s*-?%\}|$)/g, (_, raw: string) =>
       raw.replace(/\{(?=[{%])/g, placeholders.inline("{")),
     )
+    .replace(/^ +(\{% *(?:end|if|els|for|unless|assign)[^{}\n]*\}) *\n/gm, "$1") // an empty line would end the HTML around it
     .replace(/\{%\s*link\s+\/?(\S+)\s*%\}/g, "/$1")
     .replace(/\{%\s*post_url\s+\/?(\S+)\s*%\}/g, "/_posts/$1")
     .replace(/\{%\s*include_relative\s+(\S+)\s*%\}/g, (source, path: string) =>
@@ -82,5 +83,5 @@ const withoutMargins = (text: string) =>
   text
     .replace(/<label [^<>]*margin-toggle[^<>]*>[^<]*<\/label>\s*<input [^<>]*>\s*/g, "")
     .replace(/<span class=["'](?:side|margin)note["']>([^]{0,4000}?)<\/span>/g, (_, note: string) =>
-      note.includes("<img") ? `<br>${note.trim()}<br>` : `^[${note.replace(/\s+/g, " ")} ]`,
+      note.includes("<img") ? `<br><small>${note.trim()}</small><br>` : `^[${note.replace(/\s+/g, " ")} ]`,
     );

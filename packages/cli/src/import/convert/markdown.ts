@@ -12,7 +12,7 @@ const alerts = {
 export const alertOf = (kind: string) =>
   Object.entries(alerts).find(([, kinds]) => kinds.includes(kind.toLowerCase()))?.[0];
 
-export type Box = {
+type Box = {
   readonly kind: string;
   readonly title?: string | undefined;
   readonly fold?: "open" | "closed" | undefined;

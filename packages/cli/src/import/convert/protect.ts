@@ -31,7 +31,7 @@ export function protect(text: string, context: Context): string {
     let { rest } = entered;
     const left = open.slice(entered.depth);
     // Markdown has no lists with letters, so Pandoc's become lists with bullets.
-    const [letter] =
+    const [letter]: readonly string[] =
       (page.tool === "quarto" &&
         (open.length > 0 || !isInParagraph) &&
         /^ {0,3}\(?[a-z][.)] {1,2}(?=\S)/.exec(rest)) ||

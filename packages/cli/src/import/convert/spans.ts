@@ -88,7 +88,8 @@ function htmlComment(span: Span, context: Context): string | null {
 
 function obsidianComment(span: Span, context: Context): string | null {
   const { tool } = context.page;
-  if (tool === "quarto" || tool === "myst") return null; // an operator of R, or a command of Jupyter
+  if (tool === "quarto" && /[\w)] ?$/.test(span.before) && /^%% ?\w+(?:\W|$)/.test(span.source)) return null; // an operator of R
+  if (tool === "myst" && span.before === "" && !/^%%\s*\n/.test(span.source)) return null; // a comment of one line
   if (span.source.length > 3 && span.source.endsWith("%%")) {
     if (tool !== "obsidian" && span.before !== "" && span.source.includes("\n\n"))
       context.report(

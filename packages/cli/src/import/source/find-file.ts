@@ -5,7 +5,7 @@ import type { Files } from "./files.ts";
 import type { Project } from "./project.ts";
 import { asText, asTexts } from "./yaml.ts";
 
-export type FindFile = (address: string, from: string) => string | null;
+type FindFile = (address: string, from: string) => string | null;
 
 export function decodeAddress(address: string): string {
   try {
@@ -61,7 +61,8 @@ export function fileFinder(files: Files, { tool, home, content, settings, isExcl
     );
     // Only Obsidian and wiki links find a file anywhere. For other addresses, a namesake would be the wrong file.
     const isName = () => tool === "obsidian" || files.text(from)?.includes(`[[${path}`);
-    return found.find(Boolean) ?? (isName() ? byEnding.get(keyOf(path.replace(/^\/+/, ""))) : undefined);
+    const named = byEnding.get(keyOf(path.replace(/^\/+/, "")));
+    return found.find(Boolean) ?? (named && isName() ? named : undefined);
   }
   return (address, from) => {
     const written = address

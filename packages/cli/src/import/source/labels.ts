@@ -4,7 +4,7 @@ import anyAscii from "any-ascii";
 import { capitalize } from "../convert/markdown.ts";
 import { type Page, plainHeading, withoutComments } from "./page.ts";
 
-export type Label = {
+type Label = {
   readonly file: string;
   readonly id: string;
   readonly text: string;

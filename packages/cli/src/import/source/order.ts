@@ -81,7 +81,7 @@ export function inFolderOrder(pages: readonly Page[], files: Files): Page[] {
       const path = names.slice(0, at + 1).join("/");
       if (path !== page.file)
         return { name, date: "", position: positionOf({ ...indexes.get(path), ...categoryOf(path, files) }) };
-      const date = page.tool === "jekyll" ? asText(page.data["date"]) : "";
+      const date = page.tool === "jekyll" && /(?:^|\/)_/.test(path) ? asText(page.data["date"]) : "";
       return {
         name: posix.parse(name).name,
         date,
