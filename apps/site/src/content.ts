@@ -49,7 +49,7 @@ const shared = globalThis as { lightconeCourse?: Promise<ReadCourse> };
 export const course = (): Promise<ReadCourse> =>
   process.env["LIGHTCONE_COURSE_STAYS"] === undefined ? readAgain() : (shared.lightconeCourse ??= read());
 
-/** The course for the page of one lesson. In a preview, only the page of a broken lesson fails. */
+/** The course for the page of one lesson or lab. In a preview, only the page of a broken one fails. */
 export async function courseFor(page: string): Promise<ReadCourse> {
   const all = await course();
   const problems = all.broken.get(page);

@@ -1,9 +1,9 @@
-/** The lessons that a site leaves out: drafts, and broken lessons while their author writes. */
+/** The lessons that a site leaves out: drafts, and broken lessons and labs while their author writes. */
 import { ownerOf } from "./assignments/tasks.ts";
 import type { CourseFolder } from "./course-folder.ts";
 import { readText } from "./course-texts.ts";
 import { textsOf } from "./course.ts";
-import type { Course } from "./ir.ts";
+import type { Course, Week } from "./ir.ts";
 import type { WholeCourse } from "./load.ts";
 import { readNoteHead } from "./markdown/note-head.ts";
 
@@ -12,28 +12,36 @@ export async function readDrafts(folder: CourseFolder, course: Course): Promise<
   const found = textsOf(course).map(async ({ slug, path }) => {
     const read = await readText(folder, path);
     const text = (read.ok && read.value) || "";
-    return text.includes("draft") && readNoteHead(text.replace(/\r\n?/g, "\n")).isDraft ? [slug] : [];
+    return /draft/i.test(text) && readNoteHead(text.replace(/\r\n?/g, "\n")).isDraft ? [slug] : [];
   });
   return (await Promise.all(found)).flat();
 }
 
-/** The course without these lessons. An assignment leaves with any of its exercises, because its points would change. */
-export function withoutLessons(whole: WholeCourse, slugs: readonly string[]): WholeCourse {
-  if (slugs.length === 0) return whole;
+/** The course without these lessons and labs. An assignment leaves with any of its tasks, because its points would change. */
+export function leaveOut(
+  whole: WholeCourse,
+  slugs: readonly string[],
+  labNames: readonly string[],
+): WholeCourse {
+  if (slugs.length + labNames.length === 0) return whole;
   const { course, texts, labs, bundles } = whole;
   const stays = (name: string) => !slugs.includes(ownerOf(name));
-  const shortened = <Plan extends { readonly lessons: readonly string[] }>(plan: Plan) => ({
+  const labStays = (name: string) => !labNames.includes(ownerOf(name));
+  const shortened = <Plan extends Pick<Week, "lessons" | "labs">>(plan: Plan) => ({
     ...plan,
     lessons: plan.lessons.filter(stays),
+    ...(plan.labs && { labs: plan.labs.filter(labStays) }),
   });
   const hasLessons = ({ lessons }: { readonly lessons: readonly unknown[] }) => lessons.length > 0;
-  const assignments = course.assignments?.filter(({ exercises }) => Object.keys(exercises).every(stays));
+  const assignments = course.assignments?.filter(
+    (each) => Object.keys(each.exercises).every(stays) && Object.keys(each.labs).every(labStays),
+  );
   return {
     ...whole,
     texts: texts
       .filter(({ slug }) => stays(slug))
       .map((text) => ({ ...text, needs: text.needs.filter(stays) })),
-    labs: labs.map(shortened),
+    labs: labs.filter(({ name }) => labStays(name)).map(shortened),
     bundles: new Map([...bundles].filter(([slug]) => stays(slug))),
     course: {
       ...course,

@@ -131,7 +131,7 @@ export type LessonIR = Linked & {
   readonly numbers: readonly ProseNumber[];
   /** The problems of its text that do not keep the page from being shown. */
   readonly warnings?: readonly LessonProblem[];
-  /** The text without front matter. That of a note also lacks its comments. */
+  /** The text without front matter and comments. */
   readonly body: string;
   /**
    * The parsed text as the page shows it: headings and cells have their ids, and prose has typographic quotation marks. Null if the

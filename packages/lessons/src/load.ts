@@ -11,13 +11,14 @@ import { openFolder, type CourseFolder } from "./course-folder.ts";
 import { readText, readTexts } from "./course-texts.ts";
 import type { ExerciseFiles } from "./exercises/exercise-files.ts";
 import { textElements } from "./element-names.ts";
-import { readDrafts, withoutLessons } from "./drafts.ts";
+import { leaveOut, readDrafts } from "./drafts.ts";
 import { openLinker } from "./files/link-texts.ts";
 import { isOutside, realPathOf } from "./files/publishable.ts";
 import { firstLessons } from "./first-lessons.ts";
 import { withIncluded } from "./included/with-included.ts";
 import type { Course, LessonIR, LessonProblem } from "./ir.ts";
 import { labProblems } from "./labs/lab-problems.ts";
+import { labNames } from "./labs/names.ts";
 import { loadLab } from "./labs/read-lab.ts";
 import type { Lab } from "./labs/types.ts";
 import { missingLesson } from "./missing-lesson.ts";
@@ -94,7 +95,7 @@ export type WholeCourse = {
   readonly references: References;
   readonly theme: Theme;
   readonly bundles: CourseReader["bundles"];
-  /** The errors of the lessons that a preview leaves out, by the addresses of their pages. */
+  /** The errors of the lessons and labs that a preview leaves out, by the addresses of their pages. */
   readonly broken: ReadonlyMap<string, readonly LessonProblem[]>;
 };
 
@@ -115,14 +116,12 @@ export function openCourse(
   const lessons = new Map<string, Promise<Loaded<LessonIR>>>();
   const labs = new Map<string, Promise<Loaded<Lab>>>();
   const bundles = new Map<string, Bundle>();
-  let theme: Promise<Loaded<Theme>> | undefined;
-  let course: Promise<Loaded<Course>> | undefined;
-  let references: Promise<Loaded<References>> | undefined;
 
   async function loadTable(): Promise<Loaded<Course>> {
     const json = await readText(folder, "course.json");
     if (!json.ok) return json;
-    if (json.value === null) return missing(table, "Write it: it is the table of contents.");
+    if (json.value === null)
+      return refused(table, "there is no such file", "Write it: it is the table of contents.");
     const reading = readCourse(json.value, table);
     return reading.ok ? { ok: true, value: reading.course } : reading;
   }
@@ -150,7 +149,8 @@ export function openCourse(
     );
     if (!reading.ok) return reading;
     const { format, components } = reading.lesson;
-    if (format === "markdown" && isOutside(await realPathOf(folder, path))) return outside(file);
+    if (format === "markdown" && isOutside(await realPathOf(folder, path)))
+      return refused(file, "this note is outside the folder of the course", "Copy it into the course.");
     const linked = await (await linker()).lesson(reading.lesson);
     if (linked.ok) placeNeeds(linked.value, text);
     const problems = linked.ok ? [] : [...linked.problems];
@@ -168,14 +168,14 @@ export function openCourse(
     return lab.ok ? { ok: true, value: await (await linker()).lab(lab.value) } : lab;
   }
 
+  const readTable = once(loadTable);
   const contents = once(async () => {
-    const read = await (course ??= loadTable());
+    const read = await readTable();
     return read.ok ? read.value : { title: "", description: "", opening: null, parts: [], paths: [] };
   });
   const drafts = once(async () => readDrafts(folder, await contents()));
   const linker = once(async () => openLinker(folder, await contents(), await drafts()));
 
-  const readTable = () => (course ??= loadTable());
   return {
     course: readTable,
     lesson(entry) {
@@ -191,8 +191,8 @@ export function openCourse(
       labs.set(path, lab);
       return lab;
     },
-    references: () => (references ??= readReferences(folder)),
-    theme: () => (theme ??= readTheme(folder)),
+    references: once(() => readReferences(folder)),
+    theme: once(() => readTheme(folder)),
     drafts,
     bundles,
     folder: folder.path,
@@ -213,28 +213,15 @@ function once<T>(compute: () => T): () => T {
   return () => (result ??= compute());
 }
 
-const outside = (file: string): Loaded<never> => ({
+const refused = (file: string, message: string, hint: string): Loaded<never> => ({
   ok: false,
-  problems: [
-    {
-      file,
-      line: 1,
-      column: 1,
-      message: "this note is outside the folder of the course",
-      hint: "Copy it into the course.",
-    },
-  ],
-});
-
-const missing = (file: string, hint: string): Loaded<never> => ({
-  ok: false,
-  problems: [{ file, line: 1, column: 1, message: "there is no such file", hint }],
+  problems: [{ file, line: 1, column: 1, message, hint }],
 });
 
 /**
  * Reads the whole course, or reports all its problems at once. With `count`, the course ends after that number of lessons.
  * If `course.json` or the references cannot be read, only their problems are reported: most others would follow from them.
- * A preview includes the drafts, and leaves out broken lessons instead of failing.
+ * A preview includes the drafts, and leaves out broken lessons and labs instead of failing.
  */
 export async function loadWhole(
   reader: CourseReader,
@@ -261,15 +248,17 @@ export async function loadWhole(
     ...courseProblems(course, texts, references.value, reader.nameOf),
   ];
   const errors = problems.filter(isError);
-  const broken = (isPreview ? entries : []).flatMap(({ slug }, place) => {
-    const lesson = loaded[place]!;
-    const own = lesson.ok
-      ? errors.filter(({ file }) => file === lesson.value.file)
-      : lesson.problems.filter(isError);
+  const brokenLessons = entries.flatMap(({ slug }, place) => {
+    const own = errorsOf(loaded[place]!, errors);
     return own.length === 0
       ? []
       : { slug, own, page: slug === course.opening?.slug ? "/" : `/lessons/${slug}/` };
   });
+  const brokenLabs = labNames(course).flatMap((name, place) => {
+    const own = errorsOf(loadedLabs[place]!, errors);
+    return own.length === 0 ? [] : { name, own, page: `/labs/${name}/` };
+  });
+  const broken = isPreview ? [...brokenLessons, ...brokenLabs] : [];
   const tolerated = new Set(broken.flatMap(({ own }) => own));
   // Lessons that share a component share its problems too.
   const distinct = new Map(errors.map((problem) => [JSON.stringify(problem), problem]));
@@ -279,5 +268,13 @@ export async function loadWhole(
     ...{ course, texts, labs, references: references.value, theme: theme.value, bundles: reader.bundles },
     broken: new Map(broken.map(({ page, own }) => [page, own])),
   };
-  return { ok: true, value: withoutLessons(whole, [...drafts, ...broken.map(({ slug }) => slug)]) };
+  const slugs = [...drafts, ...brokenLessons.map(({ slug }) => slug)];
+  const names = brokenLabs.map(({ name }) => name);
+  return { ok: true, value: leaveOut(whole, slugs, names) };
+}
+
+function errorsOf(text: Loaded<LessonIR | Lab>, all: readonly LessonProblem[]): LessonProblem[] {
+  if (!text.ok) return text.problems.filter(isError);
+  const { value } = text;
+  return all.filter(({ file }) => ("folder" in value ? file.startsWith(value.folder) : file === value.file));
 }

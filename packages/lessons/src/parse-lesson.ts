@@ -14,7 +14,7 @@ import { readLinks } from "./links.ts";
 import { sizeProblem } from "./markdown/limits.ts";
 import { readNoteHead } from "./markdown/note-head.ts";
 import { parseNote } from "./markdown/parse-note.ts";
-import { withoutCode, withoutMdxComments } from "./markdown/private-text.ts";
+import { publicMdx, withoutCode, withoutMdxComments } from "./markdown/private-text.ts";
 import { readMentions } from "./mentions.ts";
 import { pageProblems } from "./page-problems.ts";
 import { asWarning, inFileOrder } from "./problem.ts";
@@ -49,13 +49,13 @@ export function parseLesson(text: string, source: LessonSource): LessonReading {
   const normal = text.replace(/^\uFEFF+/, "").replace(/\r\n?/g, "\n");
   const { file } = source;
   if (!/\.(?:md|markdown)$/i.test(file)) return parseMdx(normal, source);
-  const { objectives, summary, rest } = readNoteHead(normal);
-  if ((objectives.length === 0 && summary === "") || sizeProblem(normal)) return parseNote(normal, source);
+  const { objectives, rest } = readNoteHead(normal);
+  if (objectives.length === 0 || sizeProblem(normal)) return parseNote(normal, source);
 
   const { tree, problem } = parseTree(rest, file);
-  const isOurs = objectives.length > 0 && splitFrontMatter(normal, file).frontMatter !== null;
+  const isOurs = splitFrontMatter(normal, file).frontMatter !== null;
   const prose = withoutCode(tree, rest);
-  // After a slip in such a lesson, Markdown would show its answers as text.
+  // After a slip in such a lesson, Markdown would show its answers as text, so the slip stays an error.
   const hasAnswers = /<(?:Exercise|Quiz|Predict|Question)\s[^<>]*\b(?:id|ask)=/.test(prose);
   if (hasAnswers || (isOurs && problem === null)) return parseMdx(normal, source);
   const warnings =
@@ -116,7 +116,7 @@ function parseMdx(
     addresses: readAddresses(tree, file, true),
     ...(components && { components }),
     numbers: proseNumbers(tree),
-    body,
+    body: publicMdx(tree, rest).slice(rest.length - body.length),
     tree,
   };
   // This comes last, because everything above reads the text as it was written.

@@ -87,28 +87,31 @@ const sentenceEnd = /[.!?]["”’)]*\s+(?=["“‘(]*\p{Lu})/gu;
 
 function numbersIn(block: Block): ProseNumber[] {
   const text = block.map((piece) => piece.text).join("");
-  const ends = [...text.matchAll(sentenceEnd)].map((match) => match.index + 1);
+  const ends = [0, ...[...text.matchAll(sentenceEnd)].map((match) => match.index + 1), text.length];
+  const cited = ends.map((from, sentence) => text.slice(from, ends[sentence + 1]).includes(citation));
+  const lines = linesOf(block);
+  let [sentence, at] = [0, 0]; // they only move forward, because one table may have thousands of numbers
   return [...text.matchAll(number)].flatMap(({ 0: written, index }) => {
     if (isExempt(written, text.slice(Math.max(0, index - 80), index))) return [];
-    const from = ends.findLast((end) => end <= index) ?? 0;
-    const to = ends.find((end) => end > index) ?? text.length;
-    const isCited = text.slice(from, to).includes(citation);
-    const { piece, within } = pieceAt(block, index);
-    const before = piece.text.slice(0, within).split("\n");
-    const line = piece.line + before.length - 1;
-    const column = before.length === 1 ? piece.column + within : before.at(-1)!.length + 1;
-    return [{ written, isCited, claim: piece.claim, position: { line, column } }];
+    while (ends[sentence + 1]! <= index) sentence++;
+    while ((lines[at + 1]?.begin ?? Infinity) <= index) at++;
+    const { line, column, begin, claim } = lines[at]!;
+    return [
+      { written, isCited: cited[sentence]!, claim, position: { line, column: column + index - begin } },
+    ];
   });
 }
 
 const isExempt = (written: string, before: string): boolean =>
   ["0", "1"].includes(written) || /^(?:1[89]|20)\d\d$/.test(written) || place.test(before);
 
-function pieceAt(block: Block, index: number): { readonly piece: Piece; readonly within: number } {
-  let begin = 0;
-  for (const piece of block) {
-    if (index < begin + piece.text.length) return { piece, within: index - begin };
-    begin += piece.text.length;
-  }
-  throw new RangeError("the index is beyond the block");
+/** The lines of all pieces, each with the index at which it begins in the block's text. */
+function linesOf(block: Block) {
+  let end = 0;
+  return block.flatMap(({ text, line, column, claim }) =>
+    text.split(/(?<=\n)/).map(({ length }, down) => {
+      end += length;
+      return { begin: end - length, line: line + down, column: down === 0 ? column : 1, claim };
+    }),
+  );
 }

@@ -77,6 +77,7 @@ test("the text of a lab links to lessons and handouts", async () => {
     '<p><a href="/ds/lessons/a/">a</a><a href="/ds/files/lab/stages/01-a/a.pdf">b</a><span>c</span></p>',
   );
   expect(lab.warnings).toHaveLength(1);
+  expect(text).not.toContain("<!--"); // the search reads it too
 });
 
 test("a picture beside an MDX lesson keeps its released address", async () => {
@@ -142,4 +143,35 @@ test("a build leaves out drafts, even broken ones, and a preview leaves out only
   const preview = await load(folder, true);
   expect(preview.texts.map(({ slug }) => slug)).toEqual(["a", "c"]);
   expect([...preview.broken.keys()]).toEqual(["/lessons/b/"]);
+});
+
+test("a preview leaves out a broken lab, and the plans that name it still work", async () => {
+  const folder = courseWith({ "a.md": "" }, ["lab/start.ts"], {
+    labs: ["lab"],
+    assignments: [{ id: "one", title: "One", labs: { lab: 1 } }],
+    syllabus: { summary: "S", weeks: [{ title: "W", lessons: ["a"], labs: ["lab/a"], assignment: "one" }] },
+  });
+  await expect(load(folder)).rejects.toThrow("no such file");
+  const { broken, course } = await load(folder, true);
+  expect([...broken.keys()]).toEqual(["/labs/lab/"]);
+  expect(course).toMatchObject({
+    assignments: [],
+    syllabus: { weeks: [{ labs: [], assignment: undefined }] },
+  });
+});
+
+test("links to labs and assignments that the site lacks become text", async () => {
+  const texts = {
+    "a.md": "[a](/labs/x/)[b](/assignments/x/)[c](/assignments/one/)",
+    "b.md": "---\ndraft: true\n---",
+  };
+  const assignments = [{ id: "one", title: "One", exercises: { "b/e": 1 } }];
+  const lesson = await first(courseWith(texts, [], { assignments }));
+  expect(await rendered(lesson)).toBe("<p><span>a</span><span>b</span><span>c</span></p>");
+  expect(lesson.warnings).toHaveLength(3);
+});
+
+test("a tag in MDX still leads to other pages of the host", async () => {
+  const links = 'See <a href="/staff/">a</a><a href="../../../slides.pdf">b</a>';
+  expect(await rendered(await first(courseWith({ "a.mdx": mdx + links })))).toBe(`<p>${links}</p>`);
 });

@@ -1,12 +1,13 @@
 /** Connects the texts of lessons and labs with the other pages and the files of their course. */
 import { posix } from "node:path";
 import { addressMistake } from "../addresses.ts";
+import { ownerOf } from "../assignments/tasks.ts";
 import type { CourseFolder } from "../course-folder.ts";
 import { textsOf } from "../course.ts";
 import { markdown } from "../exercises/markdown-html.ts";
 import type { ExerciseSource } from "../exercises/types.ts";
 import type { Course, LessonIR, LessonLink, LessonProblem } from "../ir.ts";
-import { labName } from "../labs/names.ts";
+import { labName, labNames } from "../labs/names.ts";
 import type { Lab } from "../labs/types.ts";
 import { lessonLinkOf, linkProblems } from "../links.ts";
 import { asWarning, inFileOrder, isError, type Loaded } from "../problem.ts";
@@ -50,20 +51,16 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
         problems.push({ file, ...position, ...words, ...(isWarning && { severity: "warning" as const }) });
       let found = await resolveAddress(address, around);
       const to = found.published ? null : lessonLinkOf(found.url ?? "", position);
-      const isDraft = to !== null && drafts.includes(to.slug);
+      const absent = found.published ? null : absentPage(found.url ?? "", course, drafts);
       // Other checks know the links that MDX and labs write as `/lessons/SLUG/`.
       const isNew = to !== null && (isNote || found.url !== address.url);
-      if (isDraft)
-        found = dead(
-          `the lesson \`${to.slug}\` is a draft, so this link is plain text`,
-          "Remove its `draft: true` when it is ready.",
-        );
+      if (absent !== null) found = absent;
       else if (isNew && !slugs.includes(to.slug))
         found = { url: null, mistake: linkProblems([{ slug: "", file, links: [to] }], slugs)[0]! };
       else if (isNew && (isNote || isStrict)) links.push(to);
       const { published, mistake, ...target } = found;
       if (address.lacksDescription) report(undescribed(address.url));
-      report(mistake, isDraft || !isStrict);
+      report(mistake, absent !== null || !isStrict);
       if (published) files.set(published.address, published);
       if (target.url !== address.url || target.isLink) targets[targetKey(address)] = target;
     }
@@ -102,6 +99,21 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
       return { ...lab, targets, published, warnings: problems };
     },
   };
+}
+
+/** A dead end if the address names a draft, or a lab or an assignment that the site will not have. */
+function absentPage(url: string, course: Course, drafts: readonly string[]): Resolution | null {
+  const [, kind, name = ""] = /^\/(lesson|lab|assignment)s\/([^/#?]+)/.exec(url) ?? [];
+  const assignment = kind === "assignment" ? course.assignments?.find(({ id }) => id === name) : undefined;
+  if (kind === "lab" ? !labNames(course).includes(name) : kind === "assignment" && !assignment)
+    return dead(`the course has no ${kind} \`${name}\``, "Correct the name, or add it to course.json.");
+  const lessons = kind === "lesson" ? [name] : Object.keys(assignment?.exercises ?? {}).map(ownerOf);
+  const draft = lessons.find((slug) => drafts.includes(slug));
+  if (draft === undefined) return null;
+  return dead(
+    `the lesson \`${draft}\` is a draft, so this link is plain text`,
+    "Remove its `draft: true` when it is ready.",
+  );
 }
 
 const undescribed = (url: string) => ({

@@ -50,7 +50,8 @@ export async function resolveAddress(address: WrittenAddress, around: Surroundin
   if (page !== undefined) return { url: page + rest, ...(kind !== "link" && { isLink: true }) };
   for (const spelling of new Set([path, path.normalize("NFC"), path.normalize("NFD")]))
     if (await folder.hasFile(spelling)) return publish(spelling, kind, { name, rest }, around);
-  return missing(address, name, around.page);
+  const found = missing(address, name, around.page);
+  return address.isMdxTag ? { ...found, url: found.url ?? url } : found;
 }
 
 function remote(url: string, kind: WrittenAddress["kind"], allowedHosts: readonly string[]): Resolution {
@@ -104,9 +105,9 @@ async function publish(
 }
 
 /** An address that names no file may still name a page of the site. */
-function missing({ url, kind, isStrict }: WrittenAddress, name: string, page: string): Resolution {
+function missing({ url, kind, isStrict, isMdxTag }: WrittenAddress, name: string, page: string): Resolution {
   const isRelative = !name.startsWith("/");
-  if (isStrict && !isRelative) return { url }; // the parser has checked it
+  if ((isStrict || isMdxTag) && !isRelative) return { url }; // the parser has checked a strict one
   const hint = "Correct the path, which begins at the folder of this file.";
   if (kind !== "link") return dead(`there is no picture \`${name}\``, hint);
   const inSite = isRelative && !isStrict ? posix.join(page, url) : url;

@@ -11,6 +11,8 @@ export type WrittenAddress = {
   readonly lacksDescription?: true;
   /** Whether a mistake in it is an error. */
   readonly isStrict?: true;
+  /** `<a href>` in MDX may lead to other pages of the host, which the course does not know. */
+  readonly isMdxTag?: true;
 };
 
 /** A file of the course that the site serves. */

@@ -16,6 +16,7 @@ export const readAddresses = (tree: Tree, file: string, isStrict = false): Writt
     ...{ url, kind, file, position: startOf(node) },
     ...("alt" in node && !node.alt && elementOf(node, url) === "img" && { lacksDescription: true }),
     ...(isStrict && /^(?:link|linkReference|image)$/.test(node.type) && { isStrict }),
+    ...("attributes" in node && { isMdxTag: true }),
   }));
 
 /** Where a text is from. `address` adapts addresses within the site. */
@@ -52,6 +53,7 @@ function addressesIn(tree: Tree): Found[] {
       const href = node.attributes.find((one) => "name" in one && one.name === "href");
       if (typeof href?.value !== "string") return;
       const replace = ({ url }: Target) => {
+        if (url === href.value && !/^\/(?:lessons|labs)\//.test(url!)) return;
         href.value = url;
         // Without the compiler's mark in `data`, the page renders it like a link of Markdown.
         Object.assign(node, url === null ? plain : { data: {} });

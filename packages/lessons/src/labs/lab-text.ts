@@ -4,7 +4,6 @@ import { visit } from "unist-util-visit";
 import { markdown } from "../exercises/markdown-html.ts";
 import { withTargets, type Origin } from "../files/written-addresses.ts";
 import { loadHighlighter } from "../highlighter.ts";
-import { comments } from "../markdown/tags.ts";
 import { themes } from "../themes.ts";
 import { textOf } from "../tree.ts";
 
@@ -14,7 +13,7 @@ export async function labHtml(text: string, origin: Origin): Promise<string> {
   const tree = markdown.parse(text);
   withTargets(origin)(tree);
   visit(tree, (node) => {
-    if (node.type === "html") Object.assign(node, { type: "text", value: node.value.replace(comments, "") }); // as in List<Entry>
+    if (node.type === "html") Object.assign(node, { type: "text" }); // as in List<Entry>
     if (node.type !== "code" || !highlighter.getLoadedLanguages().includes(node.lang ?? "")) return;
     const colored = highlighter.codeToHast(node.value, {
       lang: node.lang!,

@@ -2,7 +2,9 @@ import { filesNeededBy, readModule, type FileProblem } from "@lightcone/notebook
 import type { CourseFolder } from "../course-folder.ts";
 import { readTexts } from "../course-texts.ts";
 import { hintProblems } from "../exercises/hint-problems.ts";
+import { markdown } from "../exercises/markdown-html.ts";
 import type { LessonProblem } from "../ir.ts";
+import { withoutComments } from "../markdown/private-text.ts";
 import { isKebabCase } from "../names.ts";
 import { didYouMean } from "../nearest.ts";
 import type { Loaded } from "../problem.ts";
@@ -29,10 +31,14 @@ const isAnswer = (path: string) => /^(start|solution|right-[^/]+|stages\/[^/]+\/
 
 export function readLab(name: string, folder: string, files: Files): Loaded<Lab> {
   const sourceOf = (path: string) => ({ file: folder + path, text: files[path] ?? "" });
+  const shown = (path: string) => {
+    const { file, text } = sourceOf(path);
+    return { file, text: text.includes("<!--") ? withoutComments(markdown.parse(text), text) : text };
+  };
   const stages = stageFolders(files);
   const problems = layoutProblems(files, stages).map((each) => ({ ...each, file: folder + each.file }));
   if (problems.length > 0) return { ok: false, problems };
-  const settings = readOverview(sourceOf("lab.md"));
+  const settings = readOverview(shown("lab.md"));
   if (!settings.ok) return settings;
   const versions = referenceVersions(sourceOf("solution.ts"), stages.length);
   if (!versions.ok) return versions;
@@ -52,12 +58,12 @@ export function readLab(name: string, folder: string, files: Files): Loaded<Lab>
     ],
     tests: { imports, budget, ...code },
     stages: stages.map(({ path, id }, place) => {
-      const { file, text } = sourceOf(`${path}/stage.md`);
-      const hints = sourceOf(`${path}/hints.md`).text.split(/^---[ \t]*$/m);
+      const { file, text } = shown(`${path}/stage.md`);
+      const hints = shown(`${path}/hints.md`).text.split(/^---[ \t]*$/m);
       return {
         id,
         number: place + 1,
-        title: heading.exec(text)![2]!.trim(),
+        title: heading.exec(text)?.[2]!.trim() ?? id,
         task: { file, text: text.replace(heading, "$1") },
         hints: hints.map((hint) => hint.trim()).filter((hint) => hint !== ""),
         checks: `${path}/checks.ts`,

@@ -1,5 +1,6 @@
 /** Turns sanitized HTML into the kind of tree that an MDX lesson has, so that pages, slides and the search read both alike. */
 import type rehypeRaw from "rehype-raw";
+import { visit } from "unist-util-visit";
 import type { Tree } from "../tree.ts";
 
 export type Html = ReturnType<ReturnType<typeof rehypeRaw>>;
@@ -10,7 +11,7 @@ export type Content = Tree["children"][number];
 
 const containers = /^(?:details|div|figure|section)$/;
 const structures = /^(?:col|colgroup|dl|ol|table|tbody|tfoot|thead|tr|ul)$/;
-const textBlocks = /^(?:caption|dd|dt|figcaption|li|pre|summary|td|th)$/;
+const textBlocks = /^(?:caption|dd|dt|figcaption|li|summary|td|th)$/;
 const blockTypes = /^(?:blockquote|code|heading|list|math|mdxJsxFlowElement|paragraph|table|thematicBreak)$/;
 
 const isBlock = (node: Content): boolean =>
@@ -19,7 +20,7 @@ const isFilled = (node: Content | HtmlNode) => node.type !== "text" || /[^ \t\n]
 const named = ({ children }: HtmlElement, name: string) =>
   children.filter((child): child is HtmlElement => child.type === "element" && child.tagName === name);
 
-/** `kept` has the nodes whose numbers are in the attribute `data-node`. */
+/** `kept` has the nodes whose numbers are in the attribute `data-kept-node`. */
 export function fromHtml(html: Html, kept: readonly Content[]): Tree {
   const inside = ({ children }: Html | HtmlElement): Content[] => children.flatMap(convert);
 
@@ -27,12 +28,12 @@ export function fromHtml(html: Html, kept: readonly Content[]): Tree {
     if (node.type === "text") return { type: "text", value: node.value, position: node.position };
     if (node.type !== "element") return [];
     const { tagName: name, properties } = node;
-    if ("dataNode" in properties) return kept[Number(properties["dataNode"])] ?? [];
+    if ("dataKeptNode" in properties) return kept[Number(properties["dataKeptNode"])] ?? [];
     if (/^(?:audio|iframe|img|video)$/.test(name)) return medium(node);
     if (/^[ou]l$/.test(name) && named(node, "li").length === node.children.filter(isFilled).length)
       return list(node);
     if (name === "table") return table(node);
-    return other(node, inside(node));
+    return (name === "pre" ? preformatted : other)(node, inside(node));
   }
 
   function list(element: HtmlElement): Content {
@@ -102,6 +103,15 @@ function other(element: HtmlElement, children: Content[]): Content | Content[] {
     children,
     data: { hName: name, hProperties },
   });
+}
+
+/** The compiler removes the indentation of lines in ordinary text. */
+function preformatted(element: HtmlElement, children: Content[]): Content {
+  const block = tagOf(element, children);
+  visit(block, "text", (node) => {
+    node.data = { hName: "span", hChildren: [{ type: "text", value: node.value }] };
+  });
+  return block;
 }
 
 /** A picture, a video, a sound or a frame. */

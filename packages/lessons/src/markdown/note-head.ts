@@ -20,7 +20,8 @@ const schema = z.object({
 
 /** The known values, and the text with empty lines in place of the front matter. */
 export function readNoteHead(text: string) {
-  const [whole = "", , content = ""] = block.exec(text) ?? [];
+  const [whole = "", , written = ""] = block.exec(text) ?? [];
+  const content = written.replace(/^draft:/im, "draft: "); // a slip such as `Draft:true` must not publish it
   // Otherwise the note begins with a rule.
   const isHead = content.trim() === "" || content.replace(/^#.*/gm, "").trim().search(entry) === 0;
   const { draft = "", description, summary = description ?? "", ...values } = valuesIn(isHead ? content : "");

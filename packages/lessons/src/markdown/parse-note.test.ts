@@ -18,6 +18,11 @@ test.each([
   ],
   ["<div>a <key, value></div>", "a &lt;key, value&gt;"],
   ["---\ndate created: today\n---\n<aside>a</aside>", /^<p>a<\/p>$/],
+  ["a<b and c>d, <b>e</b>", "a&lt;b and c&gt;d, <b>e</b>"],
+  ["user:100:name, a:b:c :100::tada:", "user:100:name, a:b:c 💯🎉"],
+  ['<div data-node="1">a</div>', "<div><p>a</p></div>"],
+  ["<pre>\n<b>if</b> a\n    b\n</pre>", " a    b"],
+  ['<video src="a.mp4">\n\nNext', "</video></p><p>Next</p>"],
   ["<b>Alone</b>", "<p><b>Alone</b></p>"],
   ["|a|\n|-:|\n|b<br>c|", '<td style="text-align:right">b<br/>c</td>'],
   ["<table>\n<tr><td colspan=2>a</table>", '<tbody><tr><td colSpan="2">a</td></tr></tbody>'],
@@ -79,6 +84,27 @@ test("nothing of a note contains its comments", () => {
   expect(note(text).body).toContain("<!-- code -->");
 });
 
+test.each([
+  "<details><summary>Why?</summary>\n<!--\n\nsecret\n\n```ts cell id=a\nsecret\n```\n-->\n</details>",
+  "- a\n  <!-- b\n- secret -->\n- c",
+  "It costs $5 <!-- secret: it was 4$ -->",
+  "[1]\n\n[1]: /a\n\n[^1]: secret",
+])("%j keeps its secret, and the lines after it", (text) => {
+  const read = note(`${text}\n\n$\\nonsense$`);
+  expect(JSON.stringify(read)).not.toContain("secret");
+  expect(read.warnings).toMatchObject([{ line: text.split("\n").length + 2 }]);
+});
+
+test.each(["draft:true", "Draft: True", "draft = true"])("%j marks a draft", (line) => {
+  expect(note(`---\ntitle: T\n${line}\n---\n`).draft).toBe(true);
+});
+
+test("the front matter of another tool never makes a note MDX", async () => {
+  const text = '---\ndescription: D\n---\nSee <Quiz id="q" />';
+  expect(await html(text)).toContain("See &lt;Quiz");
+  expect(note(text).warnings).toHaveLength(1);
+});
+
 test("broken cells, and notes beyond the limits, are errors", () => {
   const texts = ["```ts cell\n1\n```", ">".repeat(50_000), "<div>".repeat(200), "a".repeat(2_000_001)];
   expect(texts.map((text) => parse(text).ok)).toEqual([false, false, false, false]);
@@ -89,6 +115,10 @@ describe("with the front matter of the first releases", () => {
 
   test("valid MDX stays MDX", async () => {
     expect(await html(`${head}It is {1 + 1}.`)).toBe("<p>It is 2.</p>");
+  });
+
+  test("the text for notebooks lacks a cell that is in a comment", () => {
+    expect(note(`${head}a{/* b */}\n\n{/*\n\n~~~ts cell id=c\n1\n~~~\n\n*/}`).body.trim()).toBe("a");
   });
 
   test("other text is Markdown, without the comments of MDX", async () => {

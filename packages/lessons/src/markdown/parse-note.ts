@@ -10,11 +10,11 @@ import type { LessonReading, LessonSource } from "../parse-lesson.ts";
 import { asWarning, inFileOrder, isError, startOf, type Warn } from "../problem.ts";
 import { proseNumbers } from "../prose-numbers.ts";
 import { readingMinutes } from "../reading-time.ts";
-import { idOf, type Tree } from "../tree.ts";
+import { idOf, textOf, type Tree } from "../tree.ts";
 import { prepareFormulas } from "./note-formulas.ts";
 import { readNoteHead } from "./note-head.ts";
 import { readOutline } from "./outline.ts";
-import { publicText } from "./private-text.ts";
+import { publicText, withoutSplitComments } from "./private-text.ts";
 import { withSafeHtml } from "./safe-html.ts";
 import { parseGitHubMarkdown } from "./syntax.ts";
 import { escapeUnknownTags } from "./tags.ts";
@@ -44,8 +44,8 @@ export function parseNote(
 function readNote(text: string, { file, slug }: LessonSource, problems: LessonProblem[]): LessonReading {
   const warn: Warn = (node, message, hint) =>
     void problems.push(asWarning({ file, ...startOf(node), message, hint }));
-  const { rest, isDraft, ...head } = readNoteHead(text);
-  const written = parseGitHubMarkdown(rest);
+  const { rest: belowHead, isDraft, ...head } = readNoteHead(text);
+  const { written, rest } = parseText(belowHead);
   const body = publicText(written, rest);
   const { cells, problems: inFences } = readCells(written, rest, file);
   const lines = rest.split("\n");
@@ -58,7 +58,7 @@ function readNote(text: string, { file, slug }: LessonSource, problems: LessonPr
   prepareFormulas(written, rest, warn);
   escapeUnknownTags(written, rest, warn);
   const tree = withSafeHtml(written, warn);
-  remarkGemoji()(tree);
+  showEmoji(tree);
   const { title, ...outline } = readOutline(tree, head.title);
   showAlerts(tree);
   visit(tree, "code", (node) => {
@@ -80,6 +80,24 @@ function readNote(text: string, { file, slug }: LessonSource, problems: LessonPr
       warnings: inFileOrder(problems),
     },
   };
+}
+
+function parseText(text: string): { written: Tree; rest: string } {
+  const written = parseGitHubMarkdown(text);
+  const rest = withoutSplitComments(written, text);
+  return rest === text ? { written, rest } : parseText(rest);
+}
+
+/** The plugin gets only whole words. It would also find an emoji in the key `user:100:name`. */
+function showEmoji(tree: Tree): void {
+  const convert = remarkGemoji();
+  visit(tree, "text", (node) => {
+    node.value = node.value.replace(/(?<![\w:])(?::[\w+-]+:)+(?!\w)/g, (value) => {
+      const word: Tree = { type: "root", children: [{ type: "text", value }] };
+      convert(word);
+      return textOf(word);
+    });
+  });
 }
 
 function showAlerts(tree: Tree): void {

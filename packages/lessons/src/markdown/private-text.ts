@@ -1,45 +1,82 @@
-/** The parts of a note that its readers must never get. */
+/** The parts of a text that its readers must never get. */
 import { visit } from "unist-util-visit";
 import type { Tree, TreeNode } from "../tree.ts";
 import { comments, lineBreaksOf } from "./tags.ts";
 
-const rangeOf = ({ position }: TreeNode) => [position!.start.offset!, position!.end.offset!] as const;
+type Range = { readonly start: number; readonly end: number };
+
+const rangeOf = ({ position }: TreeNode): Range => ({
+  start: position!.start.offset!,
+  end: position!.end.offset!,
+});
+
+function rangesOf(tree: Tree, isWanted: (node: TreeNode) => boolean): Range[] {
+  const ranges: Range[] = [];
+  visit(tree, (node) => void (isWanted(node) && ranges.push(rangeOf(node))));
+  return ranges;
+}
+
+/** Replaces parts of a text, by default without moving the lines after them. */
+function without(text: string, ranges: Range[], replace = lineBreaksOf): string {
+  let [kept, from] = ["", 0];
+  for (const { start, end } of ranges.sort((a, b) => a.start - b.start)) {
+    if (start < from) continue;
+    kept += text.slice(from, start) + replace(text.slice(start, end));
+    from = end;
+  }
+  return kept + text.slice(from);
+}
+
+/** A split comment begins in one block of Markdown and ends in another, for example after a blank line in `<details>`. */
+const commentsIn = (tree: Tree, text: string) =>
+  rangesOf(tree, ({ type }) => type === "html").flatMap((block) =>
+    [...text.slice(block.start, block.end).matchAll(comments)].map(({ 0: comment, index }) => {
+      const start = block.start + index;
+      const close = comment.endsWith("-->") ? -1 : text.indexOf("-->", block.end);
+      return { start, end: close < 0 ? start + comment.length : close + "-->".length, isSplit: close >= 0 };
+    }),
+  );
+
+export const withoutComments = (tree: Tree, text: string): string => without(text, commentsIn(tree, text));
+
+/** The parser takes the later parts of a split comment for ordinary text. */
+export const withoutSplitComments = (tree: Tree, text: string): string =>
+  without(
+    text,
+    commentsIn(tree, text).filter(({ isSplit }) => isSplit),
+  );
 
 /** The text without comments, and without unused definitions, which serve as comments too: `[//]: # (ask the room)`. */
 export function publicText(tree: Tree, text: string): string {
+  const labelOf = ({ type, identifier }: { type: string; identifier: string }) =>
+    type.startsWith("footnote") ? `^${identifier}` : identifier;
   const used = new Set<string>();
   visit(tree, (node) => {
-    if ("identifier" in node && node.type.endsWith("Reference")) used.add(node.identifier);
+    if ("identifier" in node && node.type.endsWith("Reference")) used.add(labelOf(node));
   });
-  let [kept, from] = ["", 0];
-  visit(tree, (node) => {
-    const isUnused = "identifier" in node && !used.has(node.identifier);
-    if (node.type !== "html" && !isUnused) return;
-    const [start, end] = rangeOf(node);
-    if (start < from) return;
-    kept += text.slice(from, start) + (isUnused ? "" : text.slice(start, end).replace(comments, ""));
-    from = end;
-  });
-  return kept + text.slice(from);
+  const unused = rangesOf(tree, (node) => "identifier" in node && !used.has(labelOf(node)));
+  return without(text, [...unused, ...commentsIn(tree, text)], () => "");
+}
+
+/** The text of valid MDX without its comments. */
+export function publicMdx(tree: Tree, text: string): string {
+  const isComment = (node: TreeNode) =>
+    (node.type === "mdxFlowExpression" || node.type === "mdxTextExpression") &&
+    node.data?.estree?.body.length === 0;
+  return without(text, rangesOf(tree, isComment), () => "");
 }
 
 /** The text with spaces in place of its code. */
 export function withoutCode(tree: Tree, text: string): string {
-  let [kept, from] = ["", 0];
-  visit(tree, ["code", "inlineCode"], (node) => {
-    const [start, end] = rangeOf(node);
-    kept += text.slice(from, start) + " ".repeat(end - start);
-    from = end;
-  });
-  return kept + text.slice(from);
+  const code = rangesOf(tree, ({ type }) => type === "code" || type === "inlineCode");
+  return without(text, code, ({ length }) => " ".repeat(length));
 }
 
-/** Removes the comments of a text that was meant as MDX. `prose` is the text without its code. */
+/** Removes the comments of a text that was meant as MDX, but is not valid. `prose` is the text without its code. */
 export function withoutMdxComments(text: string, prose: string): string {
-  let [kept, from] = ["", 0];
-  for (const { 0: comment, index } of prose.matchAll(/\{\s*\/\*[^]*?(?:\*\/\s*\}|$)/g)) {
-    kept += text.slice(from, index) + lineBreaksOf(text.slice(index, index + comment.length));
-    from = index + comment.length;
-  }
-  return kept + text.slice(from);
+  const found = [...prose.matchAll(/\{\s*\/\*[^]*?(?:\*\/\s*\}|$)/g)];
+  return without(
+    text,
+    found.map(({ 0: comment, index }) => ({ start: index, end: index + comment.length })),
+  );
 }

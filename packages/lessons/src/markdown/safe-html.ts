@@ -19,7 +19,7 @@ export function withSafeHtml(tree: Tree, warn: Warn): Tree {
     (_: unknown, node: Content): HtmlElement => ({
       type: "element",
       tagName,
-      properties: { dataNode: kept.push(node) - 1 },
+      properties: { dataKeptNode: kept.push(node) - 1 },
       children: [],
     });
   const html = unified()

@@ -45,7 +45,7 @@ function withPlainDollars(this: Processor, text: string): void {
 function isFormula(written: string, next: string): boolean {
   if (/^\$(?:\$|`[^]+`\$$)/.test(written)) return true;
   const inner = written.slice(1, -1);
-  if (/\d/.test(next) || inner.includes("`")) return false;
+  if (/\d/.test(next) || /`|<!--/.test(inner)) return false;
   if (/[\s/:("]$/.test(inner) && /[\w{(]/.test(next)) return false; // variables of a shell
   return inner === inner.trim() || /[\\^_=<>]|^\s*\S\s*$/.test(inner);
 }

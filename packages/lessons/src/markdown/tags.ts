@@ -18,7 +18,7 @@ export const schema = {
       ..."align alt checked colSpan dir height hidden lang open rowSpan scope span start title width".split(
         " ",
       ),
-      "dataNode",
+      "dataKeptNode",
       ["id", /^(?!__)/], // an id becomes a global name, and Next's own begin like this
     ],
     div: [["dataSlide", "", "only", "skip"]],
@@ -43,13 +43,18 @@ const brackets = /<(?:\/?([a-z][a-z\d-]*)(\s(?:"[^"]*"|'[^']*'|[^<>"'])*)?\/?>)?
 /** Leaves only the allowed tags in the HTML of a tree. Comments and scripts disappear, and all other tags become text. */
 export function escapeUnknownTags(tree: Tree, text: string, warn: Warn): void {
   const closed = new Set(text.match(/(?<=<\/)\w+/g));
-  /** `Set<A>` and `<source>` are placeholders, although HTML has such elements. */
+  /** `Set<A>`, `<source>` and `a<b and c>d` are text, although HTML has such elements. */
   const isHtml = (name: string, attributes: string) =>
     schema.tagNames.includes(name.toLowerCase()) &&
+    !(name.length === 1 && /\w/.test(attributes) && !attributes.includes("=")) &&
     (attributes.includes("=") ||
       (closed.has(name) && !isVoid(name)) ||
       /^(?:br|hr|wbr|details)$/i.test(name) ||
       /^(?:center|div|p|li|t[rdh]|d[dt]|tbody|thead)$/.test(name));
+  /** These elements would contain the rest of the note. */
+  const lacksEnd = (tag: string, name: string) =>
+    /^(?:a|audio|iframe|video)$/i.test(name) &&
+    (/["'\s]\/>$/.test(tag) || (/\ssrc=/.test(tag) && !closed.has(name)));
 
   visit(tree, (node, _, parent) => {
     if (node.type === "text" && node.value.includes("<!--"))
@@ -69,10 +74,7 @@ export function escapeUnknownTags(tree: Tree, text: string, warn: Warn): void {
       })
       .replace(brackets, (tag, name = "", attributes = "") => {
         if (wrappers.test(name) && closed.has(name)) return tag;
-        if (isHtml(name, attributes))
-          return /^(?:a|audio|iframe|video)$/i.test(name)
-            ? tag.replace(/(["'\s])\/>$/, `$1></${name}>`)
-            : tag;
+        if (isHtml(name, attributes)) return lacksEnd(tag, name) ? tag.replace(/\/?>$/, `></${name}>`) : tag;
         if (allElements.includes(name) && attributes.includes("="))
           warn(
             node,

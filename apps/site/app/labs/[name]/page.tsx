@@ -3,7 +3,7 @@ import { TextLanguage } from "@lightcone/components/language";
 import "katex/dist/katex.min.css";
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
-import { course } from "../../../src/content.ts";
+import { course, courseFor } from "../../../src/content.ts";
 import { Frame } from "../../../src/frame.tsx";
 import { generated } from "../../../src/generated.ts";
 import { labData } from "../../../src/labs/lab-data.ts";
@@ -15,7 +15,7 @@ type Props = { params: Promise<{ name: string }> };
 
 async function labOf({ params }: Props) {
   const { name } = await params;
-  return (await course()).labs.find((lab) => lab.name === name) ?? notFound();
+  return (await courseFor(labPath(name))).labs.find((lab) => lab.name === name) ?? notFound();
 }
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
