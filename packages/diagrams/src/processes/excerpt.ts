@@ -3,24 +3,20 @@ import type { ProcessTrace, TracedFault, TracedMessage, TracedOperation } from "
 
 const most = { messages: 60, lanes: 12 };
 
-const micros = (ms: number) => Math.round(ms * 1000);
-
-/** The last messages up to a time, among as many participants as fit in a picture. The most recent ones get the lanes. */
-export function messagesBefore(
-  { messages }: ProcessTrace,
-  endMs: number,
+/** The first messages of a list, among as many participants as fit in a picture. */
+export function fittingMessages(
+  messages: readonly TracedMessage[],
   focus: TracedOperation | null,
 ): TracedMessage[] {
   const lanes = new Set(focus ? [focus.client, focus.node] : []);
   const chosen: TracedMessage[] = [];
-  for (const message of messages.toReversed()) {
-    const { from, to, sentAtMs } = message;
-    if (sentAtMs > endMs || lanes.size + Number(!lanes.has(from)) + Number(!lanes.has(to)) > most.lanes)
-      continue;
+  for (const message of messages) {
+    const { from, to } = message;
+    if (lanes.size + Number(!lanes.has(from)) + Number(!lanes.has(to)) > most.lanes) continue;
     lanes.add(from).add(to);
     if (chosen.push(message) === most.messages) break;
   }
-  return chosen.reverse();
+  return chosen;
 }
 
 type Step = {
@@ -31,13 +27,19 @@ type Step = {
   readonly receives?: number;
 };
 
+/** Real messages come in bursts, which would overlap on a linear axis. So all events are this far apart. */
+export const stepMicros = 1000;
+
+/** An execution with evenly spaced events, and the real time of each one. */
+export type Excerpt = Execution & { readonly timesMs: readonly number[] };
+
 /** Messages as an execution without states. Nobody knows why a process sent one, so each send is an event of its own. */
 export function executionOfMessages(
   trace: ProcessTrace,
   messages: readonly TracedMessage[],
   endMs: number,
   focus: TracedOperation | null,
-): Execution {
+): Excerpt {
   const startMs = messages[0]!.sentAtMs;
   const names = new Set(messages.flatMap(({ from, to }) => [from, to]));
   const servers = trace.nodes
@@ -58,6 +60,7 @@ export function executionOfMessages(
   ]
     .filter(({ atMs, name }) => atMs <= endMs && nodes.includes(name))
     .sort((a, b) => a.atMs - b.atMs);
+  const micros = (ms: number) => stepMicros * steps.filter(({ atMs }) => atMs < ms).length;
   const envelopes = messages.map(
     ({ from, to, isCopy, sentAtMs, arrivedAtMs, fate }, message): ExecutionEnvelope => {
       const delivery = steps.findIndex(({ receives }) => receives === message);
@@ -77,6 +80,7 @@ export function executionOfMessages(
   );
   const violating = steps.findLastIndex(({ name, atMs }) => name === focus?.client && atMs >= focus.sinceMs);
   return {
+    timesMs: steps.map(({ atMs }) => atMs),
     protocol: "real processes",
     seed: 0,
     model: "real time",
@@ -95,7 +99,7 @@ export function executionOfMessages(
     })),
     envelopes,
     timers: [],
-    cuts: faults.flatMap((fault) => cutOf(fault, nodes, startMs, endMs)),
+    cuts: faults.flatMap((fault) => cutOf(fault, nodes, micros, endMs)),
     violations: violating < 0 ? [] : [{ property: "the result is allowed", event: violating }],
     endedAt: micros(steps.at(-1)!.atMs),
     skipped: 0,
@@ -125,7 +129,7 @@ function stepsOfFault(
 function cutOf(
   { groups, sinceMs, untilMs }: TracedFault,
   nodes: readonly string[],
-  startMs: number,
+  micros: (ms: number) => number,
   endMs: number,
 ): ExecutionCut[] {
   const [from = [], to = []] = groups.map((group) =>
@@ -133,5 +137,5 @@ function cutOf(
   );
   if (from.length === 0 || to.length === 0) return [];
   const until = untilMs === null || untilMs > endMs ? null : micros(untilMs);
-  return [{ from, to, both: true, since: micros(Math.max(sinceMs, startMs)), until }];
+  return [{ from, to, both: true, since: micros(sinceMs), until }];
 }

@@ -1,18 +1,19 @@
 import type { Report } from "@lightcone/checkers/examine";
-import type { Execution, Value } from "@lightcone/simulation";
+import type { Value } from "@lightcone/simulation";
 import { type Child, folded, foldedTable, html, type Markup } from "../markup/markup.ts";
 import { renderHtml } from "../markup/render-html.ts";
 import { standalonePage } from "../report/report-page.ts";
 import { reportView } from "../report/report-view.ts";
 import { grouped } from "../shown/numbers.ts";
 import { layOut } from "../space-time/layout.ts";
+import { momentAt } from "../space-time/scale.ts";
 import { draw } from "../space-time/space-time.ts";
 import { headerSvg } from "../svg/header.ts";
 import { svg } from "../svg/svg.ts";
 import { messageText } from "../words/message.ts";
 import { brief } from "../words/visible.ts";
-import { executionOfMessages, messagesBefore } from "./excerpt.ts";
-import type { ProcessTrace, TracedOperation } from "./trace.ts";
+import { type Excerpt, executionOfMessages, fittingMessages, stepMicros } from "./excerpt.ts";
+import type { ProcessTrace, TracedMessage, TracedOperation } from "./trace.ts";
 
 export type ProcessesPage = {
   readonly title: string;
@@ -23,6 +24,8 @@ export type ProcessesPage = {
   readonly trace: ProcessTrace;
   /** The operation that shows the violation. Without one, the page shows the end of the test. */
   readonly violation: TracedOperation | null;
+  /** An earlier operation that the verdict cites. The cause of the violation is often near it. */
+  readonly origin: TracedOperation | null;
 };
 
 const most = { operations: 2000, faults: 1000, linesOfAllLogs: 6000, lineLength: 1000 };
@@ -45,6 +48,7 @@ export function standaloneProcessesPage({
   facts,
   trace,
   violation: focus,
+  origin,
 }: ProcessesPage): string {
   const [gist, ...details] = problem;
   const logLines = Math.floor(most.linesOfAllLogs / trace.nodes.length);
@@ -60,7 +64,15 @@ export function standaloneProcessesPage({
       ),
     report !== null && reportView(report, { namesSource: false }),
     html("ul", {}, ...facts.map(([label, text]) => html("li", {}, html("b", {}, `${label}: `), text))),
-    section("Messages", messagesView(trace, focus)),
+    section("Messages", [
+      html(
+        "p",
+        "lc-aside",
+        "Events are evenly spaced, whatever the time between them. Messages of participants without a lane are left out.",
+      ),
+      ...(origin === null ? [] : originView(trace, origin)),
+      ...messagesView(trace, focus),
+    ]),
     section("History", historyView(trace, focus)),
     section(
       "Logs",
@@ -83,10 +95,42 @@ function around<T>(items: readonly T[], index: number, count: number): [readonly
   ];
 }
 
+function originView(trace: ProcessTrace, origin: TracedOperation): Child[] {
+  const { client, request, node, sinceMs, untilMs } = origin;
+  const messages = fittingMessages(
+    trace.messages.filter(({ sentAtMs }) => sentAtMs >= sinceMs),
+    origin,
+  );
+  if (messages.length === 0 || messages[0]!.sentAtMs > untilMs) return []; // the trace has dropped that part
+  const { arrivedAtMs, sentAtMs } = messages.at(-1)!;
+  const faults = trace.faults
+    .filter((fault) => fault.sinceMs <= untilMs && (fault.untilMs ?? Infinity) >= sinceMs)
+    .map(({ text }) => text);
+  return [
+    html(
+      "p",
+      "lc-reason",
+      `This diagram begins at the earlier request in the verdict, after ${seconds(sinceMs)} s: ${client} sent ${request} to ${node}. Faults at that time: ${faults.join("; ") || "none"}. Scroll right for later messages.`,
+    ),
+    diagram(
+      "Space-time diagram of the earlier request",
+      "ltr",
+      executionOfMessages(trace, messages, arrivedAtMs ?? sentAtMs, null),
+    ),
+    messageTable("The messages after that request as a table", messages),
+  ];
+}
+
 function messagesView(trace: ProcessTrace, focus: TracedOperation | null): Child[] {
-  const last = trace.messages.at(-1);
-  const endMs = focus?.untilMs ?? last?.arrivedAtMs ?? last?.sentAtMs ?? 0;
-  const messages = messagesBefore(trace, endMs, focus);
+  const last = trace.messages.findLast(
+    ({ to, sentAtMs }) =>
+      focus === null || (to === focus.client && sentAtMs >= focus.sinceMs && sentAtMs <= focus.untilMs),
+  );
+  const endMs = last?.arrivedAtMs ?? last?.sentAtMs ?? focus?.untilMs ?? 0;
+  const messages = fittingMessages(
+    trace.messages.filter(({ sentAtMs }) => sentAtMs <= endMs).reverse(),
+    focus,
+  ).reverse();
   if (messages.length === 0) return [html("p", {}, "No message was sent.")];
   if (focus && !trace.hasAllMessages && messages.at(-1)!.sentAtMs < focus.sinceMs)
     return [
@@ -98,37 +142,43 @@ function messagesView(trace: ProcessTrace, focus: TracedOperation | null): Child
     ? `The diagram ends at the violation, after ${seconds(endMs)} s: ${focus.client} sent ${focus.request} to ${focus.node} and got ${focus.result}.`
     : "The diagram shows the end of the test.";
   return [
-    html(
-      "p",
-      {},
-      `${end}${lastFault} Scroll left for earlier messages. Those of participants without a lane are left out.`,
-    ),
-    diagram(executionOfMessages(trace, messages, endMs, focus)),
-    foldedTable(
-      "The drawn messages as a table",
-      ["Sent (s)", "From", "To", "Message", "Fate", "Arrived (s)"],
-      messages.map(({ sentAtMs, from, to, body, fate, arrivedAtMs }) => [
-        seconds(sentAtMs),
-        from,
-        to,
-        messageText(body as Value),
-        fates[fate],
-        seconds(arrivedAtMs),
-      ]),
-    ),
+    html("p", "lc-reason", `${end}${lastFault} Scroll left for earlier messages.`),
+    diagram("Space-time diagram", "rtl", executionOfMessages(trace, messages, endMs, focus)),
+    messageTable("The drawn messages as a table", messages),
   ];
 }
 
+const messageTable = (title: string, messages: readonly TracedMessage[]) =>
+  foldedTable(
+    title,
+    ["Sent (s)", "From", "To", "Message", "Fate", "Arrived (s)"],
+    messages.map(({ sentAtMs, from, to, body, fate, arrivedAtMs }) => [
+      seconds(sentAtMs),
+      from,
+      to,
+      messageText(body as Value),
+      fates[fate],
+      seconds(arrivedAtMs),
+    ]),
+  );
+
 /** A box that runs from right to left begins scrolled to the end of time. The names of the lanes lie on top of it. */
-function diagram(execution: Execution): Markup {
+function diagram(label: string, dir: "ltr" | "rtl", execution: Excerpt): Markup {
   const layout = layOut(execution, {
     orientation: "horizontal",
     width: Math.max(1120, 36 * execution.events.length),
   });
-  const drawing = draw(layout);
+  const even = draw(layout);
+  // The names of the lanes would cover the first number.
+  const ticks = even.axis.ticks.slice(1).flatMap((tick) => {
+    const step = momentAt(layout.frame.scale, tick.from.x) / stepMicros;
+    const atMs = execution.timesMs[Number(step.toFixed(1))]; // a tick between two events has no time
+    return atMs === undefined ? [] : [{ ...tick, text: seconds(atMs) }];
+  });
+  const drawing = { ...even, axis: { ...even.axis, ticks, unit: "s" } };
   const picture = {
     role: "img",
-    "aria-label": drawing.summary,
+    "aria-label": `Messages among ${execution.nodes.join(", ")}. The table below lists them.`,
     dir: "ltr",
     style: `width: ${drawing.width}px`,
   };
@@ -139,9 +189,9 @@ function diagram(execution: Execution): Markup {
       "div",
       {
         role: "group",
-        "aria-label": "Space-time diagram",
+        "aria-label": label,
         tabindex: 0,
-        dir: "rtl",
+        dir,
         style: "overflow-x: auto",
       },
       html("div", picture, withoutRoles(svg(drawing))),
@@ -154,13 +204,15 @@ function diagram(execution: Execution): Markup {
   );
 }
 
-/** The labels of events speak of states and handlers, which are unknown here. The table takes their place. */
+/** The labels of events speak of states, handlers and simulated times, which do not apply here. The table takes their place. */
 const withoutRoles = ({ tag, attributes, children }: Markup): Markup => ({
   tag,
   attributes: Object.fromEntries(
     Object.entries(attributes).filter(([name]) => !/^(role|tabindex|aria-)/.test(name)),
   ),
-  children: children.map((child) => (typeof child === "string" ? child : withoutRoles(child))),
+  children: children
+    .filter((child) => typeof child === "string" || child.tag !== "title")
+    .map((child) => (typeof child === "string" ? child : withoutRoles(child))),
 });
 
 function historyView({ operations, faults }: ProcessTrace, focus: TracedOperation | null): Child[] {

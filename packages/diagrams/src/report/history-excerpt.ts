@@ -2,7 +2,7 @@ import { describeCall, type Verdict } from "@lightcone/checkers";
 import type { HistoryEvent, Value } from "@lightcone/simulation";
 import type { HistoryDrawing } from "../history/drawing.ts";
 import { historyDiagram } from "../history/history-diagram.ts";
-import { historySvg } from "../history/history-svg.ts";
+import { historyHeaderSvg, historySvg } from "../history/history-svg.ts";
 import { historyTable } from "../history/words.ts";
 import { folded, foldedTable, html, type Markup } from "../markup/markup.ts";
 import { mostInspected } from "./style-sheet.ts";
@@ -48,16 +48,21 @@ export function historyExcerpt(
 }
 
 /** A diagram at its natural size. If it ends at a violation, it begins scrolled to that end. */
-const scrolling = (label: string, { refutation }: HistoryDrawing, picture: Markup): Markup =>
+const scrolling = (label: string, drawing: HistoryDrawing, picture: Markup): Markup =>
   html(
     "div",
-    {
-      class: `lc-scrolls lc-excerpt${refutation === null ? "" : " lc-excerpt-end"}`,
-      role: "group",
-      "aria-label": label,
-      tabindex: 0,
-    },
-    picture,
+    "lc-excerpt-frame",
+    html(
+      "div",
+      {
+        class: `lc-scrolls lc-excerpt${drawing.refutation === null ? "" : " lc-excerpt-end"}`,
+        role: "group",
+        "aria-label": label,
+        tabindex: 0,
+      },
+      picture,
+      historyHeaderSvg(drawing),
+    ),
   );
 
 const withTabStops = ({ tag, attributes, children }: Markup): Markup => ({

@@ -59,6 +59,8 @@ export const reportStyleSheet = `
 .lc-levels .lc-is-unknown b::before { content: "? " / ""; }
 .lc-scrolls { max-height: 26rem; overflow: auto; overflow-wrap: normal; contain: inline-size; }
 .lc-excerpt { max-height: none; margin-block: 0.5rem; }
+.lc-excerpt-frame { position: relative; }
+.lc-excerpt .lc-clients { position: absolute; top: 0; left: 0; }
 .lc-excerpt-end { direction: rtl; }
 .lc-excerpt .lc-diagram { --lc-paper: var(--paper, #fff); --lc-ink: var(--ink, #1f2328); --lc-quiet: var(--ink-soft, #5b636d); --lc-hair: var(--rule, #e4e7eb); --lc-trouble: var(--danger, #b3123f); --lc-font: var(--sans, sans-serif); display: block; max-width: none; margin-right: auto; direction: ltr; }
 .lc-excerpt .lc-operation:is(:hover, :focus) .lc-bar { opacity: 0.6; }

@@ -90,7 +90,15 @@ export function resultPage(result: Result): string {
     facts: [...rowsOf(result), ...result.notes.map((note) => ["Note", note] as const)],
     trace: result.trace,
     violation: violationOf(result),
+    origin: originOf(result),
   });
+}
+
+/** The first of several operations that the verdict cites, such as the broadcast that a final read lacks. */
+function originOf({ report, trace }: Result): TracedOperation | null {
+  if (report?.kind !== "checked" || report.outcome !== "invalid") return null;
+  const cited = trace.operations.filter(({ lines }) => report.why?.includes(`(line ${lines[1]})`));
+  return cited.length > 1 ? cited[0]! : null;
 }
 
 /** The operation whose result shows the violation; null if no single one does. */
