@@ -48,6 +48,7 @@ test.each([
   ["another node may reply", "forwards", "echo"],
   ["lines may have a byte order mark and a carriage return", "windows", "echo"],
   ["ids beyond 2^53 stay distinct", "longIds", "unique-ids"],
+  ["offsets may be beyond 2^53", "longOffsets", "kafka"],
   ["a follower may refuse requests", "follower", "lin-kv"],
 ] as const)("%s", async (_, name, workload) => {
   const result = await tested(["behaviors.mjs", name], { workload });
@@ -59,12 +60,26 @@ test("a program that reads a missing key as 0, as a map of Go does, is told to r
   expect(resultText(result)).toMatch(/must read as null, not as 0.*the program fails/s);
 });
 
+test("the page also draws the broadcast that a final read lacks", async () => {
+  const result = await tested(["workloads.mjs", "broadcast", "broken"], { workload: "broadcast" });
+  expect(/This diagram begins[^<]*/.exec(resultPage(result))?.[0]).toMatch(/sent broadcast \S+:0\} to n0/);
+});
+
+test("nodes may wait for each other before they confirm the topology", async () => {
+  const result = await tested(["behaviors.mjs", "ring"], {
+    workload: "broadcast",
+    nodes: ["n0", "n1", "n2"],
+    operationLimit: 0,
+  });
+  expect([result.problem, result.statistics.messages.servers]).toEqual([null, 6]);
+});
+
 test("every fault has healed before the final requests", async () => {
   const faults = ["partition", "pause", "loss", "duplicate", "kill"] as const;
   const result = await tested(["behaviors.mjs", "windows"], {
     faults,
     faultIntervalMs: 1,
-    timeLimitMs: 10,
+    operationLimit: 20,
     ratePerSecond: 100,
     timeoutMs: 500,
     recoveryMs: neverMs,

@@ -33,6 +33,7 @@ export async function runTest(settings: Settings, surroundings: Surroundings): P
   const { cluster, history } = test;
   const watcher = setInterval(() => watch(test), 100);
   try {
+    watch(test);
     await runPhases(test);
   } finally {
     clearInterval(watcher);
@@ -90,7 +91,9 @@ function watch({ cluster: { context }, history, phase }: Test): void {
   const { ok, fail, info } = history.counts;
   const active = history.faults.filter(({ untilMs }) => untilMs === null).map(({ text }) => `; ${text}`);
   context.surroundings.onStatus(
-    `${phase}: ${ok} succeeded, ${fail} failed, ${info} unknown${active.join("")}`,
+    history.counts.invoke === 0
+      ? phase
+      : `${phase}: ${ok} succeeded, ${fail} failed, ${info} unknown${active.join("")}`,
   );
   const heap = getHeapStatistics();
   if (heap.used_heap_size > 0.7 * heap.heap_size_limit)

@@ -143,7 +143,10 @@ function examineReading(
   const readerNotes = (reading.notes ?? []).map(({ text, option }) =>
     option === undefined ? text : `${text} The option for that is ${flags[option]}.`,
   );
-  if (isBroadcast) readerNotes.push("A broadcast counts as adding its message to a set.");
+  if (isBroadcast)
+    readerNotes.push(
+      "A broadcast counts as adding its message to a set. Maelstrom's broadcast allows stale reads: to judge it that way, use check-history --workload broadcast.",
+    );
   const report = (findings: Findings, isPartial: boolean): CheckedReport => {
     const assumed = events.length === 0 ? [] : assumptionsOf(findings, recognized.because, options);
     const notes = [...failureNotes(findings, source), ...findings.notes, ...assumed, ...readerNotes];

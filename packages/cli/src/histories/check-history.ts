@@ -4,7 +4,7 @@ import { jsonOf, printable, statusOf, totalsOf } from "@lightcone/checkers/exami
 import type { HistoryCommand } from "../commands.ts";
 import { untilInterrupted } from "../interruption.ts";
 import { type Examiner, startExaminer } from "./examiner.ts";
-import { findHistories, hintBeside, historyOfRun } from "./find-histories.ts";
+import { findHistories, hintBeside, historyOfRun, historyOfTest } from "./find-histories.ts";
 import { explain, readInput } from "./input.ts";
 import { outputProblem } from "./outputs.ts";
 import { present, type Presented } from "./present.ts";
@@ -47,7 +47,7 @@ async function planOf({ path: name, isSummary }: HistoryCommand, cwd: string): P
   const isFolder = (await stat(path).catch(() => null))?.isDirectory() ?? false;
   if (!isFolder) return { inputs: [{ file: name, path }], skipped: [] };
   if (!isSummary) {
-    const history = await historyOfRun(path);
+    const history = (await historyOfRun(path)) ?? (await historyOfTest(path));
     if (history === null) return `${name} is a folder. To check all files in it, add --summary.`;
     return { inputs: [{ file: join(name, relative(path, history)), path: history }], skipped: [] };
   }

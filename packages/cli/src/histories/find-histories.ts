@@ -23,6 +23,12 @@ export async function historyOfRun(folder: string): Promise<string | null> {
   return null;
 }
 
+/** The history in a folder that `lightcone test --out` wrote; null if the folder has none. */
+export async function historyOfTest(folder: string): Promise<string | null> {
+  const path = join(folder, "history.jsonl");
+  return (await isFile(path)) ? path : null;
+}
+
 /** A sentence that points to the `history.edn` beside another file of a run; null if there is none. */
 export async function hintBeside(path: string): Promise<string | null> {
   if (

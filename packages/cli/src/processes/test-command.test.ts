@@ -74,7 +74,20 @@ test("the first failure writes a page, and a history on which check-history agre
   );
   expect([exit, reports.length]).toEqual([1, 1]);
   expect(readFileSync(join(cwd, "run/a.html"), "utf8")).toContain("Space-time diagram");
-  expect(run("check-history run/history.jsonl -w lin-kv").reports[0].message).toBe(reports[0].message);
+  expect(run("check-history run -w lin-kv").reports[0].message).toBe(reports[0].message);
+});
+
+test("the program lightcone is the running command", () => {
+  const { stdout } = spawnSync(
+    process.execPath,
+    [bin, ...`${patient} -- lightcone node raft.ts`.split(" ")],
+    {
+      cwd,
+      encoding: "utf8",
+      env: { ...process.env, PATH: "" },
+    },
+  );
+  expect(stdout).toContain("There is no file raft.ts");
 });
 
 test.each([

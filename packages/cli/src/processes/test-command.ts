@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
+import { builtFile } from "@lightcone/authoring/built";
 import { type Entry, jsonOf, printable, type Report, statusOf } from "@lightcone/checkers/examine";
 import { type Recording, type Result, resultEntry, resultText, runTest, titleOf } from "@lightcone/processes";
 import { startExaminer } from "../histories/examiner.ts";
@@ -47,9 +48,7 @@ async function testOnce(
   cwd: string,
   signal: AbortSignal,
 ): Promise<Result> {
-  const { settings, isBin, testCount } = command;
-  const { program, seed } = settings;
-  const isLocal = isBin && basename(program) === program && existsSync(resolve(cwd, program));
+  const { settings, testCount } = command;
   const progress = progressLine(process.stderr);
   const onStatus = (status: string) =>
     progress.set(testCount > 1 ? `Test ${index + 1} of ${testCount}. ${status}` : status);
@@ -60,16 +59,23 @@ async function testOnce(
   };
   try {
     const recording = await runTest(
-      { ...settings, program: isLocal ? `./${program}` : program, seed: seed + index },
+      { ...settings, ...programOf(command, cwd), seed: settings.seed + index },
       { cwd, signal, onStatus, onLog },
     );
-    return {
-      ...recording,
-      report: recording.isComplete ? await judge(recording, command, signal, onStatus) : null,
-    };
+    const named = { ...recording, settings: { ...settings, seed: recording.settings.seed } }; // as the user wrote it
+    return { ...named, report: named.isComplete ? await judge(named, command, signal, onStatus) : null };
   } finally {
     progress.end();
   }
+}
+
+/** `lightcone` means this very command, which need not be on the PATH. */
+function programOf({ settings: { program, args }, isBin }: TestCommand, cwd: string) {
+  if (isBin && basename(program) === program && existsSync(resolve(cwd, program)))
+    return { program: `./${program}`, args };
+  return program === "lightcone"
+    ? { program: process.execPath, args: [builtFile("lightcone"), ...args] }
+    : { program, args };
 }
 
 async function judge(

@@ -29,6 +29,13 @@ export async function writeOutputs(
   cwd: string,
   say: (text: string) => void,
 ): Promise<string | null> {
+  if (
+    html === null &&
+    out === null &&
+    result.report?.kind === "checked" &&
+    result.report.outcome === "invalid"
+  )
+    say("To see the messages, the logs and the cited lines of the history, add --html report.html.\n");
   try {
     if (out !== null) {
       const write = (name: string, lines: readonly string[]) =>

@@ -84,10 +84,14 @@ export class Client {
   private async ask<Result>(operation: Operation<Result>): Promise<Outcome<Result>> {
     const { cluster, node } = this;
     if (node.state === "down" || node.state === "starting")
-      return { type: "fail", code: null, error: ["node-not-found", `${node.name} is down`] };
+      return { type: "fail", code: null, error: ["node-down", `${node.name} was killed`] };
     const body = { type: operation.f, ...operation.fields };
+    const { state, outages } = node;
     const reply = await cluster.request(`c${this.number}`, node, body, cluster.context.settings.timeoutMs);
-    const outcome = outcomeOf(operation, reply);
+    const outcome: Outcome<Result> | string =
+      reply === null && (state === "paused" || node.outages > outages)
+        ? { type: "info", code: null, error: ["node-down", `${node.name} was killed or paused`] }
+        : outcomeOf(operation, reply);
     if (typeof outcome === "string") {
       const message = `${reply!.from} sent a malformed reply: ${outcome}.\nRequest: ${quoted(toJson(body))}\nReply: ${quoted(toJson(reply!.body))}`;
       cluster.context.fail("malformed-reply", reply!.from, message);

@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import type { Cluster } from "../cluster/cluster.ts";
-import { sleep } from "../context.ts";
+import { type Context, sleep } from "../context.ts";
 import { randomOf } from "../random.ts";
 import type { Call, Workload } from "../workloads/workload.ts";
 import { Client } from "./client.ts";
@@ -39,6 +39,18 @@ export async function generateLoad(
     if (idle.length === 0) await nextIdle();
   }
   while (idle.length < calls.length) await nextIdle();
+  if (signal.aborted && !context.signal.aborted) noteLowRate(context, history.counts.invoke);
+}
+
+/** A lower rate changes the messages per operation. Under faults, or by chance in a short test, it is no surprise. */
+function noteLowRate(context: Context, sent: number): void {
+  const { ratePerSecond, timeLimitMs, faults } = context.settings;
+  const planned = Math.round((ratePerSecond * timeLimitMs) / 1000);
+  if (faults.length === 0 && planned >= 100 && sent < 0.75 * planned)
+    context.note(
+      "rate",
+      `The clients sent only ${sent} of the ${planned} requests that --rate asks for. Each one waits for its reply, so raise --concurrency, unless the machine is too busy.`,
+    );
 }
 
 const callOf =

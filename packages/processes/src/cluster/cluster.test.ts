@@ -2,15 +2,18 @@ import { existsSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { neverMs, settingsOf, surroundings } from "../../test/programs.ts";
 import { BoundedList } from "../bounded-list.ts";
+import { Client } from "../clients/client.ts";
+import { History } from "../clients/history.ts";
 import { Context } from "../context.ts";
 import { randomOf } from "../random.ts";
+import { update } from "../workloads/workload.ts";
 import { Cluster } from "./cluster.ts";
 import { faults } from "./faults.ts";
 import { neighborsOf } from "./topology.ts";
 import { readMessage, toJson } from "./wire.ts";
 
-async function started(behavior: string) {
-  const cluster = new Cluster(new Context(settingsOf(["behaviors.mjs", behavior]), surroundings));
+async function started(behavior: string, changes = {}) {
+  const cluster = new Cluster(new Context(settingsOf(["behaviors.mjs", behavior], changes), surroundings));
   onTestFinished(() => cluster.stop());
   await cluster.start();
   const ask = async (node: number, timeoutMs = neverMs) =>
@@ -36,6 +39,22 @@ test("a paused node handles its messages only when it resumes", async () => {
   expect(await ask(paused, 50)).toBeUndefined();
   heal();
   expect(await ask(paused)).toMatchObject({ inMemory: 2 });
+});
+
+test("the history says which requests a kill or a pause has hit", async () => {
+  const { cluster, strike } = await started("silent", { nodes: ["n0"], timeoutMs: 1 });
+  const perform = () =>
+    new Client(cluster, new History(), cluster.nodes[0]!).perform(update("echo", {}, null));
+  const error = ["node-down", expect.any(String)];
+  expect(await perform()).toMatchObject({ error: "net-timeout" });
+  const underWay = perform();
+  strike("pause");
+  expect([await underWay, await perform()]).toMatchObject([
+    { type: "info", error },
+    { type: "info", error },
+  ]);
+  strike("kill");
+  expect(await perform()).toMatchObject({ type: "fail", error });
 });
 
 test.each([

@@ -42,6 +42,8 @@ export class Cluster {
     const topology = settings.workload === "broadcast" ? neighborsOf(settings) : null;
     const prepare = async (node: Node) => {
       await this.setUp(node, "init", { node_id: node.name, node_ids: settings.nodes });
+      // As in Maelstrom, nodes may consult each other about their first topology.
+      if (node.outages === 0) this.network.release(node.name);
       if (topology) await this.setUp(node, "topology", { topology });
       if (signal.aborted) return;
       node.state = "running";

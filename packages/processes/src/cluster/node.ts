@@ -20,6 +20,8 @@ const lineOverhead = 80;
 export class Node {
   state: "down" | "starting" | "running" | "paused" = "down";
   wasPaused = false;
+  /** How often the node has been killed or paused. */
+  outages = 0;
   onMessage: (message: Message, line: string) => void = () => {};
   readonly name: string;
   readonly log: BoundedList<LogLine>;
@@ -71,6 +73,7 @@ export class Node {
   pause(): void {
     this.state = "paused";
     this.wasPaused = true;
+    this.outages++;
     this.group?.signal("SIGSTOP");
   }
 
@@ -82,6 +85,7 @@ export class Node {
 
   async kill(): Promise<void> {
     this.state = "down";
+    this.outages++;
     await this.group?.kill();
   }
 

@@ -16,7 +16,9 @@ export const quoted = (text: string): string => printable(text, 300);
 
 /** The first mistake that a schema has found. */
 export function mistakeIn({ issues: [issue] }: z.ZodError): string {
-  const text = issue!.message.replace("Invalid input: ", "");
+  const text = issue!.message
+    .replace("Invalid input: ", "")
+    .replace("number, received LosslessNumber", "a whole number below 2^53, without a decimal point");
   if (issue!.path.length === 0) return text;
   const field = `the field "${quoted(issue!.path.join("."))}"`;
   return text.endsWith("received undefined") ? `${field} is missing` : `${field} is wrong (${text})`;
@@ -42,9 +44,13 @@ const isDeeperThan = (depth: number, value: unknown): boolean =>
   value !== null &&
   (depth === 0 || Object.values(value).some((part) => isDeeperThan(depth - 1, part)));
 
+/** A number that `toJson` writes with exactly these digits. */
+export const exactNumber = (text: string): number | LosslessNumber =>
+  String(Number(text)) === text ? Number(text) : new LosslessNumber(text);
+
 const parseExactly = (line: string) =>
   parse(line, null, {
-    parseNumber: (text) => (String(Number(text)) === text ? Number(text) : new LosslessNumber(text)),
+    parseNumber: exactNumber,
     onDuplicateKey: ({ newValue }) => newValue,
   });
 

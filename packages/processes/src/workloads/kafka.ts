@@ -1,10 +1,22 @@
 import { z } from "zod";
+import { exactNumber, toJson } from "../cluster/wire.ts";
 import type { Random } from "../random.ts";
 import type { Settings } from "../settings.ts";
 import { keyPool } from "./keys.ts";
 import { anyValue, type Call, listOf, update, type Workload } from "./workload.ts";
 
-type Offsets = Record<string, number>;
+type Offsets = Record<string, bigint>;
+
+/** Some programs use nanoseconds as offsets, which exceed 2^53. */
+const anOffset = anyValue
+  .transform(toJson)
+  .pipe(z.string().regex(/^-?\d{1,40}$/, "expected a whole number"))
+  .transform(BigInt);
+
+const larger = (a: bigint, b = a) => (a > b ? a : b);
+
+const written = (offsets: Offsets) =>
+  Object.fromEntries(Object.entries(offsets).map(([key, offset]) => [key, exactNumber(String(offset))]));
 
 const byKey = <Item>(item: z.ZodType<Item>) =>
   z
@@ -13,11 +25,11 @@ const byKey = <Item>(item: z.ZodType<Item>) =>
     .transform((items) => items ?? {});
 
 const replies = {
-  send: z.object({ offset: z.int() }),
+  send: z.object({ offset: anOffset }),
   poll: z
-    .object({ msgs: byKey(listOf(z.tuple([z.int(), anyValue]))) })
+    .object({ msgs: byKey(listOf(z.tuple([anOffset, anyValue]))) })
     .transform(({ msgs }) => [["poll", msgs]] as const),
-  list: z.object({ offsets: byKey(z.int()) }).transform(({ offsets }) => offsets),
+  list: z.object({ offsets: byKey(anOffset) }).transform(({ offsets }) => offsets),
 };
 
 const keysPerFinalPoll = 8;
@@ -25,7 +37,7 @@ const keysPerFinalPoll = 8;
 /** A poll may return nothing although there are messages, so the final polls try this often. */
 const emptyPolls = 10;
 
-/** Producers, and consumers that commit what they have polled. At the end, each node must return every log. */
+/** Producers, and consumers that commit what they have polled. At the end, they read every log at each node. */
 export function kafka(settings: Settings, random: Random): Workload {
   const keys = keyPool(settings, random);
   /** The next offset to poll, for each client and each of its keys. */
@@ -38,7 +50,7 @@ export function kafka(settings: Settings, random: Random): Workload {
     const key = String(number);
     const reply = replies.send.transform(({ offset }) => [["send", key, [offset, msg]]] as const);
     const sent = await call({ f: "send", fields: { key, msg }, value: [["send", key, msg]], reply });
-    ends[key] = Math.max(ends[key] ?? -1, sent?.[0][2][0] ?? -1);
+    ends[key] = larger(ends[key] ?? -1n, sent?.[0][2][0]);
   }
 
   async function assign(call: Call, client: number) {
@@ -50,11 +62,11 @@ export function kafka(settings: Settings, random: Random): Workload {
       reply: replies.list,
       isRead: true,
     });
-    positions.set(client, Object.fromEntries(chosen.map((key) => [key, Math.max(0, committed?.[key] ?? 0)])));
+    positions.set(client, Object.fromEntries(chosen.map((key) => [key, larger(0n, committed?.[key])])));
   }
 
   async function drain(call: Call, batch: readonly string[]) {
-    const next = Object.fromEntries(batch.map((key) => [key, 0]));
+    const next = Object.fromEntries(batch.map((key) => [key, 0n]));
     let empty = 0;
     // The bound stops a node that invents messages forever.
     for (let left = 2 * batch.length * settings.maxWritesPerKey + emptyPolls; left > 0; left--) {
@@ -69,7 +81,7 @@ export function kafka(settings: Settings, random: Random): Workload {
       const next = positions.get(client);
       if (next === undefined || random.chance(0.25)) return assign(call, client);
       const offsets = await poll(call, next);
-      return offsets && call(update("commit_offsets", { offsets }, offsets));
+      return offsets && call(update("commit_offsets", { offsets: written(offsets) }, offsets));
     },
     async finish(call) {
       const rest = Object.keys(ends);
@@ -82,7 +94,7 @@ export function kafka(settings: Settings, random: Random): Workload {
 
 /** Polls from `next` and advances it. Returns the last offset of each key with new messages; null if there are none. */
 async function poll(call: Call, next: Offsets): Promise<Offsets | null> {
-  const offsets = { ...next };
+  const offsets = written(next);
   const polled = await call({
     f: "poll",
     fields: { offsets },
@@ -95,7 +107,7 @@ async function poll(call: Call, next: Offsets): Promise<Offsets | null> {
     for (const [offset] of polled?.[0][1][key] ?? []) {
       if (offset < next[key]!) continue;
       reached[key] = offset;
-      next[key] = offset + 1;
+      next[key] = offset + 1n;
     }
   return Object.keys(reached).length > 0 ? reached : null;
 }

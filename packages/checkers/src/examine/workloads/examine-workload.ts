@@ -46,13 +46,16 @@ export function examineWorkload(
   }
   const own: Judged = (canJudge ? workload.judge?.(requests) : undefined) ?? { checks: [] };
   const succeeded = name === "lin-kv" && options.failMeans !== "not" ? isAnswered : isOk;
-  // An echo needs no other node, so only an action of the nemesis, which the reader skips, excuses a missing one.
-  const availability = options.availability ?? (name === "echo" && reading.skipped === 0 ? 1 : undefined);
+  const hasFaults = reading.skipped > 0; // the reader skips the actions of the nemesis
+  // An echo needs no other node, so only a fault excuses a missing one.
+  const availability = options.availability ?? (name === "echo" && !hasFaults ? 1 : undefined);
   const checks: WorkloadCheck[] = [
     ...(replies.outcome === "valid" ? [] : [replies]),
     ...reports.map((report) => asCheck(report, requests)),
     ...own.checks,
-    isCut ? checkOf("progress", [], "", cutOff.why) : checkProgress(requests, workload.needed, succeeded),
+    isCut
+      ? checkOf("progress", [], "", cutOff.why)
+      : checkProgress(requests, workload.needed, succeeded, hasFaults),
     ...(availability === undefined || isCut ? [] : [checkAvailability(requests, availability, succeeded)]),
   ];
   const [worst, shown] = [worstOf(checks), worstOf(reports) ?? reports[0] ?? plain];

@@ -32,11 +32,22 @@ export function judgeKafka(requests: readonly Request[]): Judged {
       [...find(pollJumps), ...find(sendJumps)],
       "Each client's offsets increase, and no poll skips a message.",
     ),
-    checkDelivery(logs, named(requests, "poll").filter(isOk), find(losses)),
+    checkDelivery(logs, named(requests, "poll").filter(isOk), [...find(losses), ...find(disappearances)]),
   ];
   if (logs.some(({ listings }) => listings.length > 0))
     checks.push(checkOf("commits", find(earlyCommits), "No committed offset skips an uncommitted message."));
-  return { checks };
+  return { checks, notes: commitNotes(logs, named(requests, "list_committed_offsets")) };
+}
+
+/** Committed offsets may be stale for any time, so a program that drops them breaks no promise. */
+function commitNotes(logs: readonly Log[], listings: readonly Request[]): string[] {
+  const hasCommits = logs.some(({ commits }) => commits.some(({ offset, by }) => offset > 0n && isOk(by)));
+  const showsCommits = logs.some((log) => log.listings.some(({ offset }) => offset > 0n));
+  return hasCommits && !showsCommits && listings.filter(isOk).length >= enoughReads
+    ? [
+        "list_committed_offsets never returned an offset above 0, although clients committed some. The workload allows stale offsets, but check that the program stores them.",
+      ]
+    : [];
 }
 
 function checkDelivery(logs: readonly Indexed[], polls: readonly Request[], lost: readonly string[]) {
@@ -142,6 +153,17 @@ function* losses(log: Indexed): Iterable<string> {
     else if (empty !== undefined && (empty.from ?? offset) <= offset)
       yield `${lost}, not even the final ${cite(empty.by)}`;
   }
+}
+
+/** A message that a poll once returned is lost too if the log ends before it in all final polls. */
+function* disappearances({ polls, sorted }: Indexed): Iterable<string> {
+  const last = sorted.findLast(({ by }) => by.f === "poll");
+  if (last === undefined || sorted.some(({ by, offset }) => by.isFinal && offset >= last.offset)) return;
+  const empty = polls.findLast(
+    ({ by, from, entries }) => by.isFinal && entries.length === 0 && from !== null && from <= last.offset,
+  );
+  if (empty !== undefined)
+    yield `${cite(last.by)} returned ${placed(last)}, but the final ${cite(empty.by)} no longer found it`;
 }
 
 /** A committed offset may be stale, but a client that starts there must miss no message that is still unprocessed. */

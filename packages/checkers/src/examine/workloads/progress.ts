@@ -14,11 +14,18 @@ type Succeeded = (request: Request) => boolean;
 const fateOf = (request: Request): string =>
   `${cite(request)} ${request.error === undefined ? "did not succeed" : `ended with ${brief(request.error)}`}`;
 
+/** `lightcone test` records this error if it had killed or paused the node, so that no program could have answered. */
+const isExcused = ({ error = null }: Request): boolean => isList(error) && error[0] === "node-down";
+
+/** Faults may hit all attempts of a rare kind of request, if there are fewer than this. */
+const enoughAttempts = 10;
+
 /** Each kind of request must succeed once, and so must a final request. The `needed` kinds must occur. */
 export function checkProgress(
   requests: readonly Request[],
   needed: readonly string[],
   succeeded: Succeeded,
+  hasFaults: boolean,
 ): WorkloadCheck {
   const names = [...new Set(requests.map(({ f }) => f))];
   const groups = [
@@ -29,12 +36,27 @@ export function checkProgress(
     ] as const,
     ["final request", requests.filter(({ isFinal }) => isFinal)] as const,
   ];
+  const hasRecovered = hasFaults && requests.some((request) => request.isFinal && succeeded(request));
   const stuck = groups
     .filter(([, own]) => own.length > 0 && !own.some(succeeded))
-    .map(([kind, own]) => `No ${kind} succeeded in ${counted(own.length, "attempt")}: ${fateOf(own[0]!)}.`);
+    .map(([kind, own]) => ({
+      text: `No ${kind} succeeded in ${counted(own.length, "attempt")}: ${fateOf(own[0]!)}.`,
+      mayBeBadLuck:
+        hasRecovered &&
+        !own.some(({ isFinal }) => isFinal) &&
+        own.filter((request) => !isExcused(request)).length < enoughAttempts,
+    }));
+  const proven = stuck.find(({ mayBeBadLuck }) => !mayBeBadLuck);
   const absent = needed.find((f) => !names.includes(f));
-  const doubt = absent && `No client sent a ${absent} request. Run the test for longer.`;
-  return checkOf("progress", stuck.slice(0, 1), `${shareOf(requests, succeeded)}.`, doubt);
+  const doubt = stuck[0]
+    ? `${stuck[0].text} The faults may explain that.`
+    : absent && `No client sent a ${absent} request.`;
+  return checkOf(
+    "progress",
+    proven ? [proven.text] : [],
+    `${shareOf(requests, succeeded)}.`,
+    doubt && `${doubt} Run the test for longer.`,
+  );
 }
 
 function shareOf(requests: readonly Request[], succeeded: Succeeded): string {
@@ -45,17 +67,20 @@ function shareOf(requests: readonly Request[], succeeded: Succeeded): string {
 }
 
 export function checkAvailability(
-  requests: readonly Request[],
+  all: readonly Request[],
   least: number,
   succeeded: Succeeded,
 ): WorkloadCheck {
+  const requests = all.filter((request) => !isExcused(request));
+  const aside =
+    requests.length === all.length ? "" : " Requests that a killed or paused node missed do not count.";
   const goal = least === 1 ? "all" : `at least ${Number((100 * least).toPrecision(12))}%`;
   const failures = requests.filter((request) => !succeeded(request));
-  const isMet = (requests.length - failures.length) / requests.length >= least;
+  const isMet = failures.length === 0 || (requests.length - failures.length) / requests.length >= least;
   const violations = isMet
     ? []
-    : [`${shareOf(requests, succeeded)}, but ${goal} must: ${fateOf(failures[0]!)}.`];
-  return checkOf("availability", violations, `As required, ${goal} of the requests succeeded.`);
+    : [`${shareOf(requests, succeeded)}, but ${goal} must: ${fateOf(failures[0]!)}.${aside}`];
+  return checkOf("availability", violations, `As required, ${goal} of the requests succeeded.${aside}`);
 }
 
 /** A long silence at the end proves nothing, because a fault may explain it. */

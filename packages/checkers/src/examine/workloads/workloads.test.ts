@@ -18,6 +18,18 @@ test("every echo must come back unchanged, unless a fault excuses it", () => {
   expect(flaws("echo", unanswered, { availability: 0.51 })).toBe("availability invalid");
 });
 
+test("the test's own faults do not count against the program", () => {
+  const fault: Call = ["kill", null, null, { process: "nemesis" }];
+  const adds = (count: number, error?: string): Call[] => Array(count).fill(["add", 1, 1, refused(error)]);
+  expect(flaws("g-counter", [...adds(1), last(0)])).toBe("progress invalid");
+  expect(flaws("g-counter", [fault, ...adds(9), last(0)])).toBe("progress unknown");
+  expect(flaws("g-counter", [fault, ...adds(10), last(0)])).toBe("progress invalid");
+  expect(flaws("g-counter", [fault, ...adds(10, "node-down"), last(0)])).toBe("progress unknown");
+  const total = (error?: string) =>
+    flaws("g-counter", [fault, ["add", 1], ...adds(1, error), last(1)], { availability: 1 });
+  expect([total("node-down"), total()]).toEqual(["", "availability invalid"]);
+});
+
 test("ids are compared exactly, also beyond 2^53", () => {
   const text = linesOf([
     ["generate", null, "X"],
@@ -129,6 +141,7 @@ describe("kafka", () => {
     [9, "c"],
   ];
   const all = poll([a, b, c]);
+  const reread = (k: Value[]): Call => ["poll", [["poll", { k: 0 }]], [["poll", { k }]], final];
   const commit: Call = ["commit_offsets", { k: 0 }];
   const list = (k: number): Call => ["list_committed_offsets", ["k"], { k }];
 
@@ -149,6 +162,8 @@ describe("kafka", () => {
     ["an invented message", [poll([a, b, c, [10, "x"]])], "integrity invalid"],
     ["a lost beginning", [poll([b, c])], "delivery invalid"],
     ["a lost end", [poll([a, b]), poll([], final)], "delivery invalid"],
+    ["a log that vanishes after it was polled", [all, reread([])], "delivery invalid"],
+    ["one stale final poll", [all, reread([a, b, c]), reread([])], ""],
     ["only empty polls", Array(20).fill(poll([])), "delivery invalid"],
     ["no final poll", [poll([a])], "delivery unknown"],
     ["a right commit", [all, commit, list(1)], ""],
@@ -156,6 +171,12 @@ describe("kafka", () => {
   ])("%s", (_, calls, expected) =>
     expect(flaws("kafka", [send(0, "a"), send(5, "b"), send(9, "c"), ...calls])).toBe(expected),
   );
+
+  test("a program that drops all commits gets a note", () => {
+    const notes = (k: number) =>
+      judged("kafka", [["commit_offsets", { k: 5 }], ...Array(20).fill(list(k))]).notes;
+    expect([notes(0), notes(5)]).toEqual([[expect.stringContaining("stores them")], []]);
+  });
 });
 
 test("a file or an option that does not fit gets advice", () => {
