@@ -15,6 +15,11 @@ const load = (src: string) =>
 /** Draws a diagram into an element, and again when the page's colors change. Returns a function that stops this. */
 export function keepDrawn(element: HTMLElement, source: string, script: string): () => void {
   const page = document.documentElement;
+  // Authors choose colors for white paper, and the dark theme's text is invisible on them.
+  const hasOwnColors = /\bfill\s*:|^\s*(?:rect|box)\s|\btheme["']?\s*:(?!\s*["']?dark)|themeVariables/m.test(
+    source,
+  );
+  element.classList.toggle("on-white", hasOwnColors);
   async function draw() {
     try {
       const [mermaid] = await Promise.all([(loading ??= load(script)), document.fonts.ready]);
@@ -22,7 +27,7 @@ export function keepDrawn(element: HTMLElement, source: string, script: string):
         startOnLoad: false,
         securityLevel: "strict",
         suppressErrorRendering: true,
-        theme: page.dataset["theme"] === "dark" ? "dark" : "neutral",
+        theme: page.dataset["theme"] === "dark" && !hasOwnColors ? "dark" : "neutral",
         fontFamily: getComputedStyle(page).getPropertyValue("--sans"),
       });
       element.innerHTML = (await mermaid.render(`mermaid-diagram-${++count}`, source)).svg;

@@ -20,4 +20,7 @@ export type ToRecorder = readonly string[] | null;
 export type Unrecorded = readonly (readonly [slug: string, problems: string])[];
 
 /** The current problems, the warnings of a saved lesson, or a new version of the course's own modules. */
-export type FromRecorder = { readonly problems: Unrecorded } | { readonly warnings: readonly string[] } | { readonly modules: SiteModules | null };
+export type FromRecorder =
+  | { readonly problems: Unrecorded }
+  | { readonly warnings: readonly string[] }
+  | { readonly modules: SiteModules | null };

@@ -35,6 +35,7 @@ test.each([
   ["![A ring][r]\n\n[r]: ../img/ring.png", '<img src="/files/img/ring.png" alt="A ring"/>'],
   ['<a href="/Q%26A%20ü.pdf#page=2">a</a>', 'href="/files/Q~26A%20%C3%BC.pdf#page=2"'],
   ["[a](demo.html)", 'href="/files/notes/demo~2ehtml.txt" download="demo.html"'],
+  ["[a](/lab.tar.gz)", 'href="/files/lab~2etar~2egz.bin" download="lab.tar.gz"'],
   ["![A talk](../talk.mp4)", /<video src="\/files\/talk.mp4"[^>]* controls/],
   ["![A map](https://example.org/a.png)", '<a href="https://example.org/a.png">A map</a>'],
   ["![A map](http://example.com/a.png)", '<img src="https://example.com/a.png"'],
@@ -42,7 +43,7 @@ test.each([
   ['<a name="x"></a>[a](#x)', 'href="#x"'],
 ])("%j works in Markdown and in MDX", async (text, expected) => {
   for (const own of [{ "notes/a.md": text }, { "notes/a.mdx": mdx + text }]) {
-    const files = ["img/ring.png", "Q&A ü.pdf", "notes/demo.html", "talk.mp4"];
+    const files = ["img/ring.png", "Q&A ü.pdf", "notes/demo.html", "talk.mp4", "lab.tar.gz"];
     const lesson = await first(
       courseWith({ ...own, "b c.md": "# Rule" }, files, { allowedHosts: ["example.com"] }),
     );
@@ -85,13 +86,18 @@ test("a picture beside an MDX lesson keeps its released address", async () => {
   expect(lesson.published).toEqual([{ path: "x/my ring.png", address: "/lessons/a/my%20ring.png" }]);
 });
 
-test.each(["[a](b.md)", "[a](/lessons/b/)", "[a](#b%)", "![a](b.png)", "![](ring.png)", "[a](%00)"])(
-  "%j is a warning in Markdown and an error in MDX",
-  async (text) => {
-    expect((await first(courseWith({ "a.md": text }, ["ring.png"]))).warnings).toHaveLength(1);
-    await expect(load(courseWith({ "a.mdx": mdx + text }, ["ring.png"]))).rejects.toThrow();
-  },
-);
+test.each([
+  "[a](b.md)",
+  "[a](/lessons/b/)",
+  "[a](../../docs/b/)",
+  "[a](#b%)",
+  "![a](b.png)",
+  "![](ring.png)",
+  "[a](%00)",
+])("%j is a warning in Markdown and an error in MDX", async (text) => {
+  expect((await first(courseWith({ "a.md": text }, ["ring.png"]))).warnings).toHaveLength(1);
+  await expect(load(courseWith({ "a.mdx": mdx + text }, ["ring.png"]))).rejects.toThrow();
+});
 
 test("no link publishes a private file, not even through a symbolic link", async () => {
   const secrets = [

@@ -7,7 +7,7 @@ const mostMegabytes = 200;
 const media =
   /\.(?:apng|avif|bmp|gif|ico|jfif|jpe?g|png|svg|webp|m4v|mov|mp4|ogv|webm|flac|m4a|mp3|og[ag]|opus|wav|vtt)$/i;
 const documents =
-  /\.(?:pdf|e?ps|epub|rtf|docx?|pp[st]x?|xlsx?|od[pst]|key|tiff?|7z|bz2|t?gz|jar|rar|tar|xz|zip)$/i;
+  /\.(?:pdf|e?ps|epub|rtf|docx?|pp[st]x?|xlsx?|od[pst]|key|tiff?|7z|bz2|tgz|jar|rar|tar|xz|zip)$/i;
 const texts =
   /\.(?:txt|[ct]sv|jsonl?|edn|log|ya?ml|toml|ipynb|tex|bib|tla|cfg|proto|sql|[ch]|cc|[ch]pp|cs|clj|erl|exs?|go|hs|java|kt|ml|py|r|rb|rs|scala|sh|ts)$/i;
 
@@ -21,7 +21,8 @@ export const isPassive = (path: string): boolean => [media, documents, texts].so
 export function publishedName(path: string): string {
   const code = (character: string) => `~${character.charCodeAt(0).toString(16)}`;
   const plain = path.replace(/[~#$%&'"*+,:;<=>?@\\|]/g, code);
-  return encodeURI(isPassive(path) ? plain : `${plain.replace(/\.(?!.*\/)/g, code)}.txt`);
+  const ending = /\.gz$/i.test(path) ? "bin" : "txt"; // servers take a `.gz` file for a copy that the browser should unpack
+  return encodeURI(isPassive(path) ? plain : `${plain.replace(/\.(?!.*\/)/g, code)}.${ending}`);
 }
 
 export const isOutside = (path: string): boolean => /^(?:\.\.(?:\/|$)|\/|[a-z]:\/)/i.test(path);

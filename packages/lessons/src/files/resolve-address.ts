@@ -113,7 +113,7 @@ function missing({ url, kind, isStrict, isMdxTag }: WrittenAddress, name: string
   const inSite = isRelative && !isStrict ? posix.join(page, url) : url;
   const mistake = addressMistake(inSite, new Set());
   if (isStrict && !/^`.*\.(?!mdx?`)\w+`/.test(mistake!.message)) return { url: null, mistake: mistake! };
-  return mistake === null && !/\.\w+$/.test(name)
-    ? { url: inSite }
-    : dead(`there is no file or page \`${name}\``, hint);
+  // Many repositories have a folder `docs`, and a path into it does not mean our manual.
+  const isFile = /\.\w+$/.test(name) || (isRelative && inSite.startsWith("/docs/"));
+  return mistake === null && !isFile ? { url: inSite } : dead(`there is no file or page \`${name}\``, hint);
 }
