@@ -102,7 +102,9 @@ test("a clicker steps through a guided run, even from its slider", async ({ cour
 test("inputs and the editor stay live, and keep their own keys", async ({ course, page }) => {
   await present(course, "cell-gst");
   const cell = course.cell("gst");
-  await page.getByRole("slider", { name: "GST" }).press("ArrowLeft");
+  const slider = page.getByRole("slider", { name: "GST" });
+  await expect(slider).toBeEnabled();
+  await slider.press("ArrowLeft");
   await expect(cell.locator.locator(".lc-canvas:visible")).toContainText("425");
   await page.keyboard.press("Escape");
   await page.keyboard.press("e");
