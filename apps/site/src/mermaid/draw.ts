@@ -2,6 +2,8 @@ import type { Mermaid } from "mermaid";
 
 let loading: Promise<Mermaid> | undefined;
 let count = 0;
+/** Mermaid has one theme for all diagrams, so they take turns. */
+let queue = Promise.resolve();
 
 /** The build of Mermaid for bundlers would add a hundred files to every site, so a script element loads the one-file build. */
 const load = (src: string) =>
@@ -39,8 +41,9 @@ export function keepDrawn(element: HTMLElement, source: string, script: string):
       element.textContent = `This diagram cannot be drawn. ${(error as Error).message}`;
     }
   }
-  const colors = new MutationObserver(() => void draw());
+  const drawInTurn = () => void (queue = queue.then(draw));
+  const colors = new MutationObserver(drawInTurn);
   colors.observe(page, { attributeFilter: ["data-theme"] });
-  void draw();
+  drawInTurn();
   return () => colors.disconnect();
 }
