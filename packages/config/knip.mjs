@@ -31,7 +31,6 @@ const notImported = {
     ignoreDependencies: ["@nx/js", "@oxc-node/core", "typescript-native"],
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix"] },
-  lessons: { ignoreDependencies: ["react", "react-dom"] },
   protocols: { entry: ["bench/five-servers.ts"] },
   release: {
     entry: ["src/build.mjs", "src/installed/*", "test/prove.mjs"],

@@ -3,6 +3,7 @@ export {
   type CheckedReport,
   type Choice,
   dataTypes,
+  workloadNames,
   decodeText,
   defaultLevel,
   entryOf,

@@ -1,5 +1,11 @@
 /** The fields of the form of options. They have the names of the options of `examine`, and are empty by default. */
-import { dataTypes, defaultLevel, levelNames, strongLevels } from "@lightcone/diagrams/reports";
+import {
+  dataTypes,
+  defaultLevel,
+  levelNames,
+  strongLevels,
+  workloadNames,
+} from "@lightcone/diagrams/reports";
 import type { Options } from "./use-checks.ts";
 
 export type FieldName = keyof Options;
@@ -97,6 +103,12 @@ export const fields: Readonly<Record<FieldName, Field>> = {
     read: asIs,
     example: "client=id,f=op,start=call,end=return",
     wanted: "pairs with =",
+  },
+  workload: {
+    label: "Maelstrom workload",
+    flag: "--workload",
+    read: asIs,
+    choices: { "": "none", ...named(workloadNames) },
   },
   run: { label: "Run in a log", flag: "--run", read: count, example: "1", wanted: "a whole number from 1" },
   total: { label: "Total of a bank", flag: "--total", read: number, example: "100", wanted: "a number" },

@@ -39,7 +39,7 @@ async function submit(files, mostMegabytes = 768) {
     mkdirSync(join(root, name));
   }
   for (const [name, content] of Object.entries(files)) write({ [`autograder/submission/${name}`]: content });
-  const child = spawn("./run_autograder", { ...options, detached: true, stdio: "inherit" });
+  const child = spawn(join(root, "run_autograder"), { ...options, detached: true, stdio: "inherit" });
   let peak = 0;
   const timer = setInterval(() => {
     peak = Math.max(peak, megabytesOf(child.pid));
@@ -72,7 +72,7 @@ describe.runIf(process.platform === "linux")("the autograder", { timeout: 300_00
         mode: entry.executable ? 0o755 : 0o644,
       });
     copyFileSync(join(root, "source/run_autograder"), join(root, "run_autograder"));
-    execFileSync("source/setup.sh", options);
+    execFileSync(join(root, "source/setup.sh"), options);
   }, 300_000);
 
   test("gives partial credit with private seeds, and hides it until the grades are published", async () => {
