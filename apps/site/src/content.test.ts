@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { course, recorded } from "./content.ts";
 import { pagesOf } from "./pages.ts";
-import { pictureIn, picturesOf } from "./pictures.ts";
+import { publishedFile, publishedFiles } from "./published-files.ts";
 
 const table = (...slugs: readonly string[]) =>
   JSON.stringify({
@@ -99,8 +99,8 @@ test("a course has pages about terms and claims only if it has any, and the pict
   });
   const read = await course();
   expect(pagesOf(read)).toEqual(["/", "/lessons/a/", "/map/", "/notebook/", "/check/", "/licenses/"]);
-  expect(picturesOf(read)).toEqual(["/lessons/a/figures/my%20ring.png"]);
-  const picture = await pictureIn(read, "a", "figures/my ring.png");
-  expect([picture?.type, String(picture?.content)]).toEqual(["image/png", "picture"]);
-  expect(await pictureIn(read, "a", "secret.txt")).toBeNull();
+  expect([...publishedFiles(read).keys()]).toEqual(["/lessons/a/figures/my%20ring.png"]);
+  const picture = await publishedFile(["lessons", "a", "figures", "my ring.png"]);
+  expect([picture.headers.get("Content-Type"), await picture.text()]).toEqual(["image/png", "picture"]);
+  expect((await publishedFile(["lessons", "a", "secret.txt"])).status).toBe(404);
 });

@@ -44,7 +44,7 @@ function prepare(element: HtmlElement, warn: Warn): void {
     const scheme = /^[^/?#:]*(?=:)/.exec(url)?.[0].toLowerCase();
     if (scheme === undefined) continue;
     properties[key] = scheme + url.slice(scheme.length);
-    if (!schema.protocols[key].includes(scheme))
+    if (!schema.protocols![key]!.includes(scheme))
       warn(
         element,
         `a page cannot use an address with \`${scheme}:\``,

@@ -9,7 +9,7 @@ const more =
   "abbr audio big caption center cite col colgroup dfn figcaption figure font iframe mark small track u video wbr";
 
 /** GitHub's safe HTML, with videos and a few harmless elements. */
-export const schema = {
+export const schema: Options = {
   ...defaultSchema,
   tagNames: [...defaultSchema.tagNames!, ...more.split(" ")],
   attributes: {
@@ -32,7 +32,7 @@ export const schema = {
     href: [...defaultSchema.protocols!["href"]!, "ftp", "tel"],
     src: ["http", "https", "data"],
   },
-} satisfies Options;
+};
 
 export const comments = /<!--(?:-?>|[^]*?(?:-->|$))/g;
 const active = /<(script|style|svg)[\s>][^]*?(?:<\/\1>|$)|<(?:link|meta)\s[^<>]*>/gi;
@@ -45,7 +45,7 @@ export function escapeUnknownTags(tree: Tree, text: string, warn: Warn): void {
   const closed = new Set(text.match(/(?<=<\/)\w+/g));
   /** `Set<A>`, `<source>` and `a<b and c>d` are text, although HTML has such elements. */
   const isHtml = (name: string, attributes: string) =>
-    schema.tagNames.includes(name.toLowerCase()) &&
+    schema.tagNames!.includes(name.toLowerCase()) &&
     !(name.length === 1 && /\w/.test(attributes) && !attributes.includes("=")) &&
     (attributes.includes("=") ||
       (closed.has(name) && !isVoid(name)) ||
