@@ -127,6 +127,9 @@ test.each([
   ["exam.md", "---\ndraft: true\n---\n", {}],
   ["exam.md", "+++\ndraft = true\n+++\n", {}],
   ["private/exam.md", "", {}],
+  ["keys/exam.md", "", { "keys/_metadata.yml": "draft: true" }],
+  ["keys/exam.md", "", { "_config.yml": "defaults:\n- scope: {path: keys}\n  values: {published: false}" }],
+  ["_keys/exam.md", "", { "_config.yml": "collections: {keys: {output: false}}" }],
   ["exam.md", "", { "SUMMARY.md": "* [A](a.md)\n<!--\n* [E](exam.md)\n-->" }],
   ["exam.md", "", { "mkdocs.yml": "draft_docs: exam.md" }],
 ])("%s with %j and %j is a draft that no other page shows", async (name, head, settings) => {

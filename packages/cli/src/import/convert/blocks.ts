@@ -1,7 +1,8 @@
 /** The second pass: walks through lists and quotes, and converts the blocks in them. */
-import { callout, colonBox, mkdocsBoxes, slashBox } from "./boxes.ts";
+import { callout, colonBox, mkdocsBoxes, slashBox, takeHeading } from "./boxes.ts";
 import type { BlockRule, Context } from "./context.ts";
 import {
+  classLine,
   endOf,
   endOfIndented,
   heading,
@@ -15,6 +16,7 @@ import {
 import { alertOf, anchor, box, quote } from "./markdown.ts";
 import { blockPlaceholder } from "./placeholders.ts";
 import { moduleLines, taggedBlock } from "./tags.ts";
+import { classesIn, foldsContent, hiddenSection, taggedCell } from "./visibility.ts";
 
 export function convertBlocks(lines: readonly string[], context: Context): string[] {
   const result: string[] = [];
@@ -96,8 +98,42 @@ const tightHeading: BlockRule = (lines, at, { page, inline }) =>
     ? { output: [inline(lines[at]!.replace(/^#+/, "$& "))], next: at + 1 }
     : null;
 
+/** Jekyll's themes make a box of a block that has a class such as `{: .box-note}` or `{: .solution}`. */
+const classedBlock: BlockRule = (lines, at, context) => {
+  const start = classLine.test(lines[at]!) ? at + 1 : at;
+  if (isBlank(lines[start] ?? "")) return null;
+  const end = endOfBlock(lines, start);
+  const [attributes = "", next] = start > at ? [lines[at], end] : [lines[end], end + 1];
+  if (!classLine.test(attributes)) return null;
+  const classes = classesIn(attributes);
+  if (classes.includes("hidden") || classes.includes("instructor")) return { output: [], next };
+  const kinds = classes.map((name) => name.replace(/-title$/, "").replace(/^\w+-+/, ""));
+  const kind = kinds.find(foldsContent) ?? kinds.find(alertOf);
+  if (kind === undefined || heading.test(lines[start]!)) return null;
+  const { title, body } = takeHeading(lines.slice(start, end).map((line) => line.replace(quoteMarker, "")));
+  const fold = foldsContent(kind) ? "closed" : undefined;
+  return { output: box({ kind, title: context.inline(title), fold }, context.blocks(body)), next };
+};
+
+function endOfBlock(lines: readonly string[], at: number): number {
+  if (quoteMarker.test(lines[at]!)) return endOf(lines, at, (line) => quoteMarker.test(line));
+  if (!itemAt(lines[at]!)) {
+    const end = endOfParagraph(lines, at);
+    return end > at + 1 && classLine.test(lines[end - 1]!) ? end - 1 : end;
+  }
+  const isInList = (line = "") => itemAt(line) !== null || indentOf(line) > 0;
+  // Only the first item looks for the end of its list.
+  if (isInList(lines[at - 1] || lines[at - 2])) return at + 1;
+  let end = endOf(lines, at, (line) => isBlank(line) || isInList(line));
+  while (isBlank(lines[end - 1]!)) end--;
+  return end;
+}
+
 const rules = [
+  taggedCell,
+  hiddenSection,
   layoutMarker,
+  classedBlock,
   blockQuote,
   listItem,
   mkdocsBoxes,
@@ -110,11 +146,19 @@ const rules = [
   definitionList,
 ];
 
-function paragraph(lines: readonly string[], at: number, context: Context) {
+function endOfParagraph(lines: readonly string[], at: number): number {
   const isWhole = (line: string) => heading.test(line) || isBlank(line.replace(blockPlaceholder, ""));
-  const next = isWhole(lines[at]!)
-    ? at + 1
-    : endOf(lines, at + 1, (line) => !interrupts(line) && !isWhole(line));
+  if (isWhole(lines[at]!)) return at + 1;
+  const end = endOf(
+    lines,
+    at + 1,
+    (line) => !interrupts(line) && !isWhole(line) && !classLine.test(line) && !line.startsWith("+++"),
+  );
+  return classLine.test(lines[end] ?? "") ? end + 1 : end;
+}
+
+function paragraph(lines: readonly string[], at: number, context: Context) {
+  const next = endOfParagraph(lines, at);
   const text = lines.slice(at, next).join("\n").replace(/^ +/, "");
   const output = context.inline(text).split("\n");
   // A table of kramdown needs no head.
@@ -125,9 +169,5 @@ function paragraph(lines: readonly string[], at: number, context: Context) {
     const columns = output[0]!.split(/(?<!\\)\|/).length - 2;
     output.unshift(`${"| ".repeat(columns)}|`, `${"| --- ".repeat(columns)}|`);
   }
-  // Jekyll's themes make a box of a paragraph that has a class such as `{: .box-note}`.
-  const [, kind = ""] = /^\{: *\.(?:\w+-+)?(\w+) *\}\s*$/m.exec(text) ?? [];
-  if (/^(?:solution|answer|spoiler)$/.test(kind))
-    return { output: box({ kind, fold: "closed" }, output), next };
-  return { output: alertOf(kind) && !output.every(isBlank) ? box({ kind }, output) : output, next };
+  return { output, next };
 }

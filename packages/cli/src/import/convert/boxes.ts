@@ -12,26 +12,29 @@ import {
   trimLines,
 } from "./lines.ts";
 import { alertOf, anchor, attribute, box, tab } from "./markdown.ts";
-
-const foldedKinds = /^(?:details|spoiler|solution|answer|dropdown|toggle|collapse)$/;
+import { classesIn, foldsContent, isHidden } from "./visibility.ts";
 
 /** `!!! note "Title"`, `??? note`, or a group of `=== "Tab"`. */
 export const mkdocsBoxes: BlockRule = (lines, at, { blocks, inline }) => {
-  const output: string[][] = [];
+  const tabs: { name: string; body: string[]; isSelected: boolean }[] = [];
   let next = at;
   for (let start = at; ; start = endOf(lines, next, isBlank)) {
     const [, marker, words = "", title] = indentedBox.exec(lines[start] ?? "") ?? [];
     if (marker === undefined || (start > at && !/^===\+?$/.test(marker))) break;
     next = endOfIndented(lines, start + 1, indentOf(lines[start]!) + 2);
-    const [kind = "note", ...more] = words.split(" ").filter((word) => !["", "inline", "end"].includes(word));
+    const [kind = "note", ...more] = words
+      .split(/\s/)
+      .filter((word) => !["", "inline", "end"].includes(word));
     if (next === start + 1 && title === undefined && (more.length > 0 || !alertOf(kind))) return null; // an exclamation
     const body = blocks(dedent(lines.slice(start + 1, next)));
-    const name = inline(title ?? more.join(" "));
+    const isSentence = !alertOf(kind) && !/^[a-z-]+$/.test(kind);
+    const name = inline(title ?? (isSentence ? words : more.join(" ")));
     const fold = marker === "!!!" ? undefined : marker === "???+" ? "open" : "closed";
     if (!marker.startsWith("===")) return { output: box({ kind, title: name, fold }, body), next };
-    output.push(tab(name, start === at, body));
+    tabs.push({ name, body, isSelected: marker.includes("+") });
   }
-  return next === at ? null : { output: output.flat(), next };
+  tabs.sort((a, b) => +b.isSelected - +a.isSelected);
+  return next === at ? null : { output: tabs.flatMap(({ name, body }, i) => tab(name, i === 0, body)), next };
 };
 
 /** `/// details | Title` of PyMdown. */
@@ -41,42 +44,41 @@ export const slashBox: BlockRule = (lines, at, { blocks, inline }) => {
   const { body, next } = enclosed(lines, at, /^ *\/{3,} *\w/, /^ *\/{3,}\s*$/);
   const content = blocks(body.slice(endOf(body, 0, (line) => /^ {4}\w+:/.test(line))));
   if (kind === "caption" || kind === "html") return { output: ["", ...content], next };
-  const fold = kind === "tab" || foldedKinds.test(kind) ? "closed" : undefined;
+  const fold = kind === "tab" || foldsContent(kind) ? "closed" : undefined;
   return { output: box({ kind, title: inline(title), fold }, content), next };
 };
 
-/** The content of a quote that begins with `[!kind]- Title`, or ends with a class such as `{: .solution}`. */
+/** The content of a quote that begins with `[!kind]- Title`. */
 export function callout(lines: readonly string[], { blocks, inline }: Context): string[] | null {
   const [, kind, sign, title = ""] =
-    /^ *\[!([\p{L}\d -]+)(?:\|[^\]]*)?\]([-+]?)(?!\()(.*)$/u.exec(lines[0]!) ?? [];
+    /^ *\[!([^[\]|]+)(?:\|[^\]]*)?\](?!\()([-+]?)(.*)$/u.exec(lines[0]!) ?? [];
+  if (kind === undefined) return null;
   const fold = sign === "-" ? "closed" : sign === "+" ? "open" : undefined;
-  if (kind !== undefined)
-    return box({ kind: kind.toLowerCase(), title: inline(title), fold }, blocks(lines.slice(1)));
-  const [, name] = /^\{: *\.(?:\w+-+)?(\w+) *\}\s*$/.exec(lines.at(-1)!) ?? [];
-  if (name === undefined || !(alertOf(name) || foldedKinds.test(name))) return null;
-  const content = takeHeading(lines.slice(0, -1));
-  return box(
-    { kind: name, title: inline(content.title), fold: alertOf(name) ? undefined : "closed" },
-    blocks(content.body),
-  );
+  return box({ kind: kind.toLowerCase(), title: inline(title), fold }, blocks(lines.slice(1)));
 }
+
+/** Pandoc also allows colons at the end of an opening line. */
+const closingColons = /(?:^| ):{3,}\s*$(?<!^ *:{3,} *(?:[\w-]+|\{.*\}) +:+\s*)/;
 
 /** `:::tip[Title]` of Docusaurus, or `::: {.callout-tip}` and the other divisions of Quarto. */
 export const colonBox: BlockRule = (lines, at, context) => {
-  const [, rest] = /^ *:{3,} *([^\s:].*)$/.exec(lines[at]!) ?? [];
-  if (rest === undefined) return null;
-  const [, word = "", words = "", attributes = ""] = /^([\w-]*)(.*?)(\{[^{}]*\})?[\s:]*$/.exec(rest)!;
+  const [, first] = /^ *:{3,} *([^\s:].*)$/.exec(lines[at]!) ?? [];
+  if (first === undefined || /^\w+\.\w/.test(first)) return null; // mkdocstrings names a module in this way
+  const goesOn = (line: string) => /^[^}]+$/.test(line.replace(/"[^"]*"/g, '""'));
+  const end = first.startsWith("{") ? endOf(lines, at, goesOn) : at;
+  const last = lines[end]?.includes("}") ? end : at;
+  const rest = [first, ...lines.slice(at + 1, last + 1)].join(" ");
+  const [, word = "", words = "", attributes = ""] = /^([\w-]*)(.*?)(\{(?:"[^"]*"|[^"{}])*\})?$/s.exec(
+    rest.replace(/(?<![\s:])[\s:]+$/, ""),
+  )!;
   const isOneLine = / :::\s*$/.test(rest) && !isBlank(words);
   const { body, next } = isOneLine
     ? { body: [words], next: at + 1 }
-    : enclosed(lines, at, /^ *:{3,} *[^\s:]/, /(?:^| ):{3,}\s*$/);
-  const classes = [word, ...(attributes.match(/(?<=[{ ]\.)[\w-]+/g) ?? [])].filter(Boolean);
-  if (isHidden(classes, attributes)) {
-    if (/-(?:profile|meta)/.test(attributes))
-      context.report(
-        rest,
-        "this part depends on a setting of Quarto, so it was left out. Copy it if everyone may read it.",
-      );
+    : enclosed(lines, last, /^ *:{3,} *[^\s:]/, closingColons);
+  const classes = [word, ...classesIn(attributes)].filter(Boolean);
+  if (isHidden(attributes, context, classes)) {
+    if (next > lines.length)
+      context.report(lines[at]!, "this hidden part never ends, so the text after it was left out. Close it.");
     return { output: [], next };
   }
   if (classes.includes("panel-tabset")) return { output: headingTabs(body, context), next };
@@ -87,7 +89,7 @@ export const colonBox: BlockRule = (lines, at, context) => {
     word === "" || context.page.tool === "quarto" || /^(?:columns?|incremental|callout-.*)$/.test(word);
   const kind = isDivision
     ? (classes
-        .find((name) => /^callout|^proof$/.test(name) || alertOf(name) || foldedKinds.test(name))
+        .find((name) => /^callout|^proof$/.test(name) || alertOf(name) || foldsContent(name))
         ?.replace("callout-", "") ??
       (/^(?:thm|lem|cor|prp|def|exm|exr)-/.test(id ?? "")
         ? context.site.labelOf(id!, context.page)?.text
@@ -97,7 +99,8 @@ export const colonBox: BlockRule = (lines, at, context) => {
   const given = attribute(attributes, "title") ?? (isOneLine ? "" : words.trim().replace(/^\[(.*)\]$/, "$1"));
   const content = isDivision && given === "" ? takeHeading(body) : { title: given, body };
   const collapse = attribute(attributes, "collapse")?.toLowerCase();
-  const fold = collapse === "false" ? "open" : collapse || foldedKinds.test(kind) ? "closed" : undefined;
+  const fold =
+    collapse === "false" ? "open" : collapse || [kind, ...classes].some(foldsContent) ? "closed" : undefined;
   return {
     output: [
       ...start,
@@ -107,18 +110,7 @@ export const colonBox: BlockRule = (lines, at, context) => {
   };
 };
 
-/** Speaker notes, and parts for other formats or other readers. */
-function isHidden(classes: readonly string[], attributes: string): boolean {
-  if (classes.some((name) => ["notes", "hidden", "comment", "instructor"].includes(name))) return true;
-  if (/(?:when|unless)-(?:profile|meta)/.test(attributes)) return true;
-  const isWeb = (format: string) => /html|revealjs/.test(format);
-  const applies =
-    isWeb(attribute(attributes, "when-format") ?? "html") &&
-    !isWeb(attribute(attributes, "unless-format") ?? "");
-  return classes.includes(applies ? "content-hidden" : "content-visible");
-}
-
-function takeHeading(lines: readonly string[]) {
+export function takeHeading(lines: readonly string[]) {
   const [first = "", ...body] = trimLines(lines);
   const title = heading.exec(first)?.[2];
   return title === undefined ? { title: "", body: lines } : { title, body };

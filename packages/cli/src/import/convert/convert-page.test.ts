@@ -32,11 +32,14 @@ const forms: Record<string, [string, string][]> = {
     ['=== "A"\n    One.\n\n=== "B"\n    Two.', tabs],
     ['![R](../img/Ring.PNG){: style="width:50px"}', '<img src="img/ring.png" alt="R" width="50">'],
     ['--8<-- "_part.md"', "![Ring](img/ring.png)"],
+    ['```py\nzero\n--8<-- "code.py:2:2"\n```', "```py\nzero\ntwo\n```"],
     ["## Logs {#log}", '## Logs<a id="log"></a>'],
     ["[TOC]\n\nPress ++ctrl+c++.", "Press <kbd>Ctrl</kbd>+<kbd>C</kbd>."],
   ],
   "docusaurus.config.js": [
     [":::tip[Rule]\n\nRetry.\n\n:::", tip],
+    ["## Logs {/* #log */}", '## Logs<a id="log"></a>'],
+    ["<Details summary={<summary>Why?</summary>}>\nBecause.\n</Details>", answer],
     [":::tip Rule\nRetry. :::", tip],
     [
       '<Tabs>\n  <TabItem label="A">One.</TabItem>\n  <TabItem\n    value="B">\n\n    Two.\n\n  </TabItem>\n</Tabs>',
@@ -63,6 +66,9 @@ const forms: Record<string, [string, string][]> = {
     ["One.%%exam%%\n%% exam\nTwo.", "One.\nTwo."],
     ["{doc}`week/Other page`", `[Other](${other})`],
     ["```{literalinclude} code.py\n:lines: 2\n```", "```py\ntwo\n```"],
+    ["```{include} code.py\n:literal:\n:lines: 2\n```", "```py\ntwo\n```"],
+    ["```{mermaid} code.py\n```", "```mermaid\none\ntwo\nthree\n```"],
+    ["```{list-table}\n  * - a\n  * - c\n```", "| a |\n| --- |\n| c |"],
     ["```{list-table}\n* - a\n  - b\n* - c\n  - d\n```", "| a | b |\n| --- | --- |\n| c | d |"],
   ],
   "_quarto.yml": [
@@ -128,10 +134,17 @@ describe.each(Object.entries(forms))("with %s", (settings, pairs) => {
       ...allForms.split("\n").flatMap((line) => (line ? [`See \`\`\`\` ${line} \`\`\`\`.`] : [])),
       "From {0, 1}, a == b == c, List<Entry>, \\[1\\] \\(see below\\), $5 or $10, and $[[a]] ==b== {{c}}$.",
       "??? nobody knows why",
+      '!!! Please, never say "exactly once"',
+      "Take {# of nodes} and {a, #}.",
       "```ts cell id=first\nconst a = [[b]];\n```",
     ].join("\n\n");
     expect((await convert(settings, text)).text).toBe(text);
   });
+});
+
+test("padded tables and long comments cause no endless backtracking", async () => {
+  const text = `| [a](${" ".repeat(30_000)}|\n\n<!--\n${"class: a  \n  ".repeat(40)}Speak up.\n-->`;
+  expect((await convert("no-settings.txt", text)).text).toBe(text);
 });
 
 test("leaves indented code as it is", async () => {
@@ -143,6 +156,10 @@ test.each([
   ["_toc.yml", "```{glue} a\n```", "the directive {glue} is unknown"],
   ["_quarto.yml", "See [@flp].", "this citation"],
   ["_quarto.yml", "{{< include page.md >}}", '"page.md" includes itself'],
+  ["_quarto.yml", "::: notes", "this hidden part never ends"],
+  ["_quarto.yml", "+---+\n| a |\n+---+", "this grid"],
+  ["mkdocs.yml", "::: raft.Node", "this marker"],
+  ["_config.yml", "{% comment %}", "this comment never ends"],
   ["_config.yml", "{% gist 1 %}", "this marker"],
   ["_config.yml", "{% if a %}", "the template fails"],
   ["docusaurus.config.js", "<Chart />", "the component <Chart>"],

@@ -3,9 +3,10 @@ import { posix } from "node:path";
 import { readYaml } from "../source/yaml.ts";
 import type { Context } from "./context.ts";
 import { displayFormula } from "./formulas.ts";
-import { endOf, trimLines } from "./lines.ts";
+import { dedent, endOf, trimLines } from "./lines.ts";
 import { childLinks, link, picture, readLinked } from "./links.ts";
 import { alertOf, anchor, bold, box, capitalize, codeBlock, escapeText, openDetails } from "./markdown.ts";
+import { classesIn, dependsOnSetting, foldsContent, keepPrivate } from "./visibility.ts";
 
 export const cellsDoNotRun =
   "this cell is not run, so its output is missing. Paste the output if readers need it.";
@@ -14,32 +15,56 @@ type Directive = {
   readonly name: string;
   readonly argument: string;
   readonly options: Readonly<Record<string, string>>;
+  readonly classes: readonly string[];
   readonly body: readonly string[];
 };
 
+/** `rest` is the text after the name, such as ` .dropdown} Title`. */
 export function convertDirective(
   name: string,
-  argument: string,
+  rest: string,
   lines: readonly string[],
   context: Context,
 ): string[] {
-  const directive = { name, argument, ...splitOptions(lines) };
-  const label = directive.options["label"] ?? directive.options["name"];
+  const [, attributes = "", argument = ""] = /^([^}]*)\}? *(.*)$/.exec(rest)!;
+  const { options, body } = splitOptions(
+    /^:(?:class|tags|hidden|label|name):/.test(lines[1] ?? "") ? trimLines(lines) : lines,
+  );
+  const classes = [
+    ...classesIn(attributes.replaceAll(",", " .")),
+    ...(options["class"] ?? (name === "container" || name === "div" ? argument : "")).split(/[\s,]+/),
+  ];
+  if ("hidden" in options || classes.includes("hidden")) {
+    if (name.endsWith("-start")) keepPrivate(`{${name}${rest}`, context);
+    else if (name !== "toctree") return [];
+  }
+  const label = options["label"] ?? options["name"];
   const convert = converters.find(([names]) => names.split(" ").includes(name))?.[1] ?? admonition;
-  return ["", ...(label ? [anchor(label), ""] : []), ...trimLines(convert(directive, context)), ""];
+  const output = convert({ name, argument, options, classes, body }, context);
+  const needsFold = convert !== admonition && !name.endsWith("-start") && classes.some(foldsContent);
+  const shown = needsFold ? box({ kind: "details", fold: "closed" }, output) : output;
+  return ["", ...(label ? [anchor(label), ""] : []), ...trimLines(shown), ""];
 }
 
 function splitOptions(lines: readonly string[]): Pick<Directive, "options" | "body"> {
-  const isYaml = lines[0]?.trim() === "---";
-  const option = /^\s*:([\w-]+):(.*)$/;
-  const end = isYaml
-    ? endOf(lines, 1, (line) => line.trim() !== "---")
-    : endOf(lines, 0, (line) => option.test(line));
-  const entries = isYaml
-    ? Object.entries(readYaml(lines.slice(1, end).join("\n")).data)
-    : lines.slice(0, end).map((line) => option.exec(line)!.slice(1));
-  const options = Object.fromEntries(entries.map(([key, value]) => [String(key), String(value).trim()]));
-  return { options, body: trimLines(lines.slice(isYaml ? end + 1 : end)) };
+  const options: Record<string, string> = {};
+  if (lines[0]?.trim() === "---") {
+    const end = endOf(lines, 1, (line) => line.trim() !== "---");
+    for (const [key, value] of Object.entries(readYaml(lines.slice(1, end).join("\n")).data))
+      options[key] = String(value).trim();
+    return { options, body: trimLines(lines.slice(end + 1)) };
+  }
+  let last = "";
+  const end = endOf(lines, 0, (line) => {
+    const [, key, value = ""] = /^\s*(?::|#\| *)([\w-]+):(.*)$/.exec(line) ?? [];
+    const [, more] =
+      /^(?::|#\|) +(.*)$/.exec(line) ?? (last === "alt" ? /^ +(\S.*)$/.exec(line) : null) ?? [];
+    if (key !== undefined) options[(last = key)] = value.trim();
+    else if (last !== "" && more !== undefined) options[last] += ` ${more}`;
+    else return false;
+    return true;
+  });
+  return { options, body: trimLines(lines.slice(end)) };
 }
 
 const content = ({ body }: Directive, { convert }: Context) => convert(body.join("\n"));
@@ -53,19 +78,16 @@ const converters: readonly (readonly [
   ["index contents meta exercise-end comment todo", () => []],
   ["toctree tableofcontents", (_, context) => childLinks(context)],
   ["code code-block sourcecode code-cell", code],
-  ["mermaid", ({ body }) => codeBlock("mermaid", body)],
+  ["mermaid", mermaid],
   ["math", math],
   ["figure image", figure],
-  ["raw only", forOneFormat],
+  ["raw only ifconfig", forOneFormat],
   ["tab-set grid grid-item div container glossary figure-md", content],
   ["table rubric card grid-item-card", (...given) => [...caption(...given), ...content(...given)]],
   ["list-table", listTable],
   ["iframe video", ({ argument }, context) => [link(escapeText(argument), argument, context)]],
   ["youtube", ({ argument }) => [`<https://www.youtube.com/watch?v=${encodeURIComponent(argument)}>`]],
-  [
-    "include",
-    ({ argument, options }, { include }) => include(argument, argument, (text) => excerpt(text, options)),
-  ],
+  ["include", include],
   ["literalinclude", literalInclude],
   ["exercise-start", (directive, context) => [bold(titleOf(directive, context) || "Exercise")]],
   ["solution-start", () => openDetails("Solution", "closed")],
@@ -76,10 +98,7 @@ function forOneFormat(directive: Directive, context: Context): string[] {
   const { name, argument } = directive;
   if (argument === "html" || argument === "not latex") return content(directive, context);
   if (argument !== "latex" && argument !== "jupyter")
-    context.report(
-      `{${name}} ${argument}`,
-      "this part depends on a setting, so it was left out. Copy it if everyone may read it.",
-    );
+    context.report(`{${name}} ${argument}`, dependsOnSetting);
   return [];
 }
 
@@ -89,12 +108,11 @@ function titleOf({ argument, options }: Directive, { site, page, convert }: Cont
 }
 
 function admonition(directive: Directive, context: Context): string[] {
-  const { name, argument, options, body } = directive;
-  if ("hidden" in options) return [];
-  const classes = (options["class"] ?? "").split(/[\s,]+/);
+  const { name, argument, options, classes, body } = directive;
   const isFolded =
     "collapsible" in options ||
-    [name, ...classes].some((each) => /^(?:dropdown|toggle|solution|tab-item|tabbed|tab)$/.test(each));
+    [name, ...classes].some(foldsContent) ||
+    /^(?:tab-item|tabbed|tab)$/.test(name);
   const isKnown =
     isFolded ||
     alertOf(name) ||
@@ -114,7 +132,7 @@ function admonition(directive: Directive, context: Context): string[] {
       .replace("seealso", "see also")
       .replace(/^(?:margin|sidebar|aside)$/, "note");
   // In these, the text may begin on the first line.
-  if (alertOf(name) && name !== "admonition")
+  if (alertOf(name) && name !== "admonition" && !(isFolded && body.length > 0))
     return box({ kind, fold }, context.convert([argument, ...body].join("\n")));
   const title = name === "solution" ? capitalize(name) : titleOf(directive, context);
   return box({ kind, title, fold }, content(directive, context));
@@ -152,7 +170,7 @@ function figure(directive: Directive, context: Context): string[] {
 function listTable(directive: Directive, context: Context): string[] {
   const cell = (text: string) =>
     context.convert(text.trim().replace(/\n\s*/g, " ")).join(" ").replaceAll("|", "\\|");
-  const rows = directive.body
+  const rows = dedent(directive.body)
     .join("\n")
     .split(/^[*-](?=\s)/m)
     .slice(1);
@@ -166,6 +184,18 @@ function listTable(directive: Directive, context: Context): string[] {
     ...caption(directive, context),
     ...[head, head.map(() => "---"), ...others].map((cells) => `| ${cells.join(" | ")} |`),
   ];
+}
+
+function mermaid(directive: Directive, context: Context): string[] {
+  if (directive.body.length > 0) return codeBlock("mermaid", directive.body);
+  return literalInclude({ ...directive, options: { language: "mermaid" } }, context);
+}
+
+function include(directive: Directive, context: Context): string[] {
+  const { argument, options } = directive;
+  if (["literal", "code", "lang", "language"].some((key) => key in options))
+    return literalInclude(directive, context);
+  return context.include(argument, argument, (text) => excerpt(text, options));
 }
 
 function literalInclude({ argument, options }: Directive, context: Context): string[] {

@@ -5,6 +5,7 @@ import { endOf, trimLines } from "./lines.ts";
 import { readLinked } from "./links.ts";
 import { anchor, attribute, box, codeBlock } from "./markdown.ts";
 import type { Fence } from "./placeholders.ts";
+import { dependsOnSetting, isHidden } from "./visibility.ts";
 
 export function convertFence({ marker, info, body }: Fence, context: Context): string[] {
   if (info === "mdx-code-block" || info === "{=html}") return context.convert(body.join("\n"));
@@ -12,10 +13,9 @@ export function convertFence({ marker, info, body }: Fence, context: Context): s
   const [, name, rest = ""] = /^\{(\w[\w:-]*)(.*)$/.exec(info) ?? [];
   if (name !== undefined) {
     const isCell = context.page.tool === "quarto" || /^(?:r|python|julia|bash|sql)$/.test(name);
-    return isCell
-      ? quartoCell(name, info, body, context)
-      : convertDirective(name, rest.slice(1).trim(), body, context);
+    return isCell ? quartoCell(name, info, body, context) : convertDirective(name, rest, body, context);
   }
+  if (info.startsWith("{") && isHidden(info, context)) return [];
   if (info.startsWith("ad-")) return obsidianAdmonition(info.slice(3), body, context);
   if (/^(?:dataview(?:js)?|query|tasks|tikz|plantuml|puml)$/.test(info))
     context.report(
@@ -25,26 +25,38 @@ export function convertFence({ marker, info, body }: Fence, context: Context): s
   const raw = context.page.tool === "jekyll" && body.find((line) => /\{% *raw *%\}/.test(line));
   if (raw) context.report(raw, "code is never changed, so this tag is visible. Remove it and its end.");
 
-  const [, snippet] = /^\s*-+8<-+ +"(.+)"\s*$/.exec(body.join("\n")) ?? [];
-  const included = snippet && context.page.tool === "mkdocs" ? readLinked(snippet, snippet, context) : null;
+  const code =
+    context.page.tool === "mkdocs" && !/^(?:md|markdown)\b/.test(info) ? withSnippets(body, context) : null;
   const hasOptions =
     /[{}]|\b(?:title|linenums|hl_lines)=|showLineNumbers/.test(info) && !/^\w+\s+cell\b/.test(info);
-  if (marker !== "" && !hasOptions && !included) return [marker + info, ...body, marker];
+  if (marker !== "" && !hasOptions && !code) return [marker + info, ...body, marker];
   const [, language = ""] = /^(?:\{ *\.)?([\w+#-]+)(?![\w=])/.exec(info) ?? [];
-  return codeBlock(
-    language,
-    included ? trimLines(included.text.split("\n")) : body,
-    attribute(info, "(?:title|filename)"),
-  );
+  return codeBlock(language, code ?? body, attribute(info, "(?:title|filename)"));
+}
+
+/** Replaces the lines `--8<-- "file"` and `--8<-- "file:first:last"`. Null if the code has none. */
+function withSnippets(body: readonly string[], context: Context): string[] | null {
+  const snippet = /^(\s*)-+8<-+ +"(.+?)(?::(\d*)(?::(\d*))?)?"\s*$/;
+  if (!body.some((line) => snippet.test(line))) return null;
+  return body.flatMap((line) => {
+    const [, indent, path, first, last] = snippet.exec(line) ?? [];
+    const found = path === undefined ? null : readLinked(path, path, context);
+    const lines = found?.text.split("\n").slice(Number(first || 1) - 1, Number(last || Infinity));
+    return lines ? trimLines(lines).map((each) => indent + each) : [line];
+  });
 }
 
 function quartoCell(language: string, info: string, body: readonly string[], context: Context): string[] {
   const start = endOf(body, 0, (line) => /^\s*(?:#|\/\/|%%|--) ?\|/.test(line));
   const option = (name: string) =>
-    new RegExp(`\\| *${name}: *["']?(.*?)["']? *$`, "m").exec(body.slice(0, start).join("\n"))?.[1] ??
+    new RegExp(`\\| *${name}: *["']?(.*?)["']?(?: +#.*| *)$`, "m").exec(
+      body.slice(0, start).join("\n"),
+    )?.[1] ??
     attribute(info, name) ??
     String(context.page.cellOptions[name] ?? "");
-  const isOff = (name: string) => /^f(?:alse)?$/i.test(option(name));
+  const isOff = (name: string) => !/^(?:|t|true|yes|fenced)$/i.test(option(name));
+  if (["echo", "include"].some((name) => isOff(name) && !/^(?:f|false|no)$/i.test(option(name))))
+    context.report(info, dependsOnSetting);
   const label = option("label") ? [anchor(option("label")), ""] : [];
   const code = codeBlock(language, trimLines(body.slice(start)), option("filename"));
   if (isOff("include")) return [];

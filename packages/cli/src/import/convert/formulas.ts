@@ -29,7 +29,10 @@ export function convertFormula(
   { page, site, placeholders }: Context,
 ): string | null {
   const [opening = ""] = /^(?:\$\$?|\\+[([])/.exec(source) ?? [];
-  let tex = source.slice(opening.length, source.length - opening.length).trim();
+  let tex = source
+    .slice(opening.length, source.length - opening.length)
+    .replace(/%%.*?%%(?!%)/g, "")
+    .trim();
   if (opening.length === 3) tex = tex.replace(/\\([\\_*])/g, "$1"); // the author has escaped it for Markdown
   else if (page.tool === "jekyll") tex = tex.replace(/\\\\([%#])/g, "\\$1");
   // MathJax forgives these missing backslashes.

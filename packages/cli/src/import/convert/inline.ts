@@ -5,20 +5,22 @@ import { anchor, attribute, capitalize } from "./markdown.ts";
 import { blockPlaceholder } from "./placeholders.ts";
 import { citationsStay } from "./roles.ts";
 import { convertTags } from "./tags.ts";
+import { isHidden } from "./visibility.ts";
 
 const label = String.raw`\[((?:[^[\]]|\[[^[\]]{0,500}\]){0,1000})\]`;
-const target = String.raw`\(\s*(<[^<>\n]*>|(?:[^()\n]|\([^()\n]*\))*?)(\s+(?:"[^"]*"|'[^']*'))?\s*\)`;
+const target = String.raw`\(\s*(?!\s)(<[^<>\n]*>|(?:[^()\n]|\([^()\n]*\))*?(?<!\s)|)(\s+(?:"[^"]*"|'[^']*'))?\s*\)`;
 const attributeList = String.raw`\{:? *(?:(?:[.#][\p{L}\d_][\p{L}\d_:.-]*|[\w-]+ ?= ?(?:"[^"\n]*"|'[^'\n]*'|[^\s"'{}]+)|-)(?:[ ,;]+|(?=\})))+\}`;
 const pictures = new RegExp(`!${label}${target}(?: ?(${attributeList}))?`, "gu");
 const links = new RegExp(`${label}${target}(${attributeList})?`, "gu");
 const spans = new RegExp(`${label}(${attributeList})`, "gu");
+const withAttributes = new RegExp(`!?${label}(?:${target})?(${attributeList})`, "gu");
 const attributeLists = new RegExp(
   String.raw`(?:\n *| ?)(?=\{:[^:]|\{ ?[.#]\p{L}|\{-\})${attributeList}`,
   "gu",
 );
 
 export function convertInline(text: string, context: Context): string {
-  const converted = [convertTags, convertLinks, convertMarks].reduce(
+  const converted = [withoutHidden, convertTags, convertLinks, convertMarks].reduce(
     (rest, convert) => convert(rest, context),
     text,
   );
@@ -31,6 +33,12 @@ export function convertInline(text: string, context: Context): string {
     .map((line) => context.placeholders.restore(line).replace(/^(<img [^>]*>) *\n/, "$1 "))
     .join("\n");
 }
+
+/** This comes first, so that hidden parts bring no files along. An unused link definition is a common form of comment. */
+const withoutHidden = (text: string, context: Context) =>
+  text
+    .replace(/^ *\[(?:\/\/|comment)\]: *(?:#|<>) +["'(].*["')] *$/gm, "")
+    .replace(withAttributes, (source, ...groups: string[]) => (isHidden(groups[3]!, context) ? "" : source));
 
 /** Other tools read Markdown right beside HTML. GitHub needs an empty line between them. */
 function separateHtml(text: string, { page }: Context): string {
@@ -60,6 +68,7 @@ const leftovers = [
     /^ *\\(?:begin|(?:sub)*section|href|includegraphics)\b.*|\\(?:emph|textbf|cite)\{/gm,
     "this LaTeX is shown as text. Write it in Markdown.",
   ],
+  [/^\+(?:[-:]{3,}\+)+(?=\n\|)/g, "this grid is shown as text. Write it as a table or as code."],
   [/\[-?@[\w:-]+[^[\]\n]*\](?![([:])/g, citationsStay],
 ] as const;
 
@@ -91,7 +100,7 @@ function convertLinks(text: string, context: Context): string {
       return labeled ?? (address === "" ? words : link(words, plain(address), context, title));
     })
     .replace(
-      /^( *\[(?!\^)[^\]\n]+\]: *)(<[^>\n]+>|\S*[./]\S*)(?= *$| +["'(])/gm,
+      /^( *\[(?!\^)[^\]\n]+\]: *)(<[^>\n]+>|[^\s./]*[./]\S*)(?= *$| +["'(])/gm,
       (source, start: string, address: string) => {
         const moved = newAddress(plain(address), context);
         return placeholders.inline(moved === null ? source : start + moved);
@@ -113,7 +122,7 @@ function convertLinks(text: string, context: Context): string {
 }
 
 const marpOptions =
-  /(?<!\S)(?:(?:w|h|width|height|left|right|blur|opacity|brightness|contrast|grayscale|drop-shadow):\S+|bg|[\d.]+%)(?!\S)|(?:(?:^| )(?:left|right|center|fit|contain|cover|auto|vertical))+ *$/g;
+  /(?<!\S)(?:(?:w|h|width|height|left|right|blur|opacity|brightness|contrast|grayscale|sepia|invert|saturate|hue-rotate|drop-shadow):\S+|bg|[\d.]+%)(?!\S)|(?:(?:^| )(?:left|right|center|fit|contain|cover|auto|vertical|blur|grayscale|sepia|invert))+ *$/g;
 
 /** Obsidian and Marp write the size and the position of a picture into its description. */
 function splitDescription(words: string, isMarp: boolean) {
@@ -128,13 +137,14 @@ function splitDescription(words: string, isMarp: boolean) {
 function convertMarks(text: string, context: Context): string {
   const { tool } = context.page;
   const common = text
-    .replace(spans, (_, words: string, attributes: string) =>
-      /\.(?:content-)?hidden/.test(attributes) ? "" : idIn(attributes) + words,
-    )
+    .replace(spans, (_, words: string, attributes: string) => idIn(attributes) + words)
     .replace(attributeLists, (attributes) => idIn(attributes))
     .replace(/\{::options [^{}]*\}|\{::nomarkdown\}|\{:\/\w*\}|\{:toc\}/g, "")
-    .replace(/(<\w+[^<>]*?) markdown(?:=["']?(?:1|block)["']?)?((?: [^<>]*)?>)/g, "$1$2\n\n")
-    .replace(/(?<![\w=])\{?==(?![\s=>])([^=\n]{1,1000})(?<![\s<])==\}?(?![\w=])/g, "<mark>$1</mark>")
+    .replace(/(<\w[^<>]*?) markdown(?:=["']?(?:1|block)["']?)?((?: [^<>]*)?>)/g, "$1$2\n\n")
+    .replace(
+      /(?<![\w=])\{?==(?![\s=>])((?:[^=\n]|=(?!=)){1,1000})(?<![\s<])==\}?(?![\w=])/g,
+      "<mark>$1</mark>",
+    )
     .replace(
       /(?<![\w/])\[?@((?:fig|tbl|sec|eq|lst|thm|lem|cor|prp|def|exm|exr)-[\w-]*\w)\]?/gi,
       (source, name: string) => {
@@ -144,7 +154,9 @@ function convertMarks(text: string, context: Context): string {
       },
     )
     .replace(new RegExp(String.raw`(?<!\[)\^${label}`, "g"), (source, words: string) =>
-      words.includes(" ") ? context.footnote(words) : source,
+      words.includes(" ") || ((tool === "obsidian" || tool === "quarto") && /\p{L}{3}/u.test(words))
+        ? context.footnote(words)
+        : source,
     );
   if (tool === "obsidian") return common.replace(/(?:^| )\^([a-z\d-]+) *$/gim, (_, id: string) => anchor(id));
   if (tool === "myst")
@@ -155,6 +167,7 @@ function convertMarks(text: string, context: Context): string {
     .replace(/^\*\[([^\]\n]+)\]:/gm, "- **$1**:")
     .replace(/:(?:material|fontawesome|octicons|simple)-[\w-]+: ?/g, "")
     .replace(/\{\+\+(.{1,500}?)\+\+\}|\^\^([^\s^][^^\n]*)\^\^/g, "<ins>$1$2</ins>")
+    .replace(/\{~~(.{1,500}?)~>(.{1,500}?)~~\}/g, "<del>$1</del><ins>$2</ins>")
     .replace(/\{--(.{1,500}?)--\}/g, "<del>$1</del>")
     .replace(/(?<![\w+])\+\+(\w+(?:[+-]\w+)*)\+\+/g, (_, keys: string) =>
       keys.replace(/[^+]+/g, (key) => `<kbd>${capitalize(key)}</kbd>`),

@@ -4,7 +4,7 @@ import { reserved } from "./placeholders.ts";
 /** Finds the line of a piece of the text. If a piece is asked for again, the answer is its next occurrence. */
 export function lineFinder(text: string): (source: string) => number {
   const prose = text.replace(
-    /^( *(`{3,}|~{3,})(.*))(\n[^]*?^ *\2)/gm,
+    /^( *(`{3,}(?!`)|~{3,}(?!~))(.*))(\n[^]*?^ *\2)/gm,
     (fence, first: string, _, info: string, code: string) =>
       /^(?:\{|ad-|mdx-)/.test(info) ? fence : first + " ".repeat(code.length),
   );

@@ -6,9 +6,12 @@ export const rule = /^ {0,3}(?:([-*_])(?:[ \t]*\1){2,}|=+|--)[ \t]*$/;
 export const heading = /^ {0,3}(#{1,6})[ \t]+(.*)$/;
 /** The first line of a box or a tab of MkDocs. */
 export const indentedBox =
-  /^ *(!!!|\?\?\?[-+]?|===[!+]{0,2}(?= *"))[ \t]*(?=[\p{L}"])((?:[\p{L}\d_-]+(?: +|$|(?=["“'])))*)(?:["“'](.*)["”'])?\s*$/u;
+  /^ *(!!!|\?\?\?[-+]?|===[!+]{0,2}(?= *"))[ \t]*(?=[\p{L}"])([\p{L}\d_ -]*|.*)(?:["“'](.*)["”'](?: inline| end)*\s*)?$/u;
+/** The classes that kramdown gives to the block above or below this line. */
+export const classLine = /^ *\{: *(?:#[\w-]+ +)?\.[^{}]*\}\s*$/;
 
-const foreignStart = /^\s*(?::::|\/\/\/|\{%-? *(?:end)?(?:hint|tab)|<\/?(?:Tabs|TabItem|Admonition)\b)/;
+const foreignStart =
+  /^\s*(?::::|\/\/\/|\{%-? *(?:end)?(?:hint|tab|details)|<\/?(?:Tabs|TabItem|Admonition)\b)/;
 const usualStart =
   /^ {0,3}(?:>|#{1,6}(?:\s|$)|```[^`]*$|````|~~~|<!--|<\/?(?:div|details|table|p|figure|ul|ol)\b)/;
 

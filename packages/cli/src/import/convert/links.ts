@@ -1,7 +1,7 @@
 /** Turns the addresses that other tools understand into relative ones. The functions return placeholders. */
 import { posix } from "node:path";
 import { lettersOf } from "../source/labels.ts";
-import { isNote, splitFrontMatter } from "../source/page.ts";
+import { isNote, privateReason, splitFrontMatter, withoutComments } from "../source/page.ts";
 import type { Context } from "./context.ts";
 import { endOf, heading, isBlank, itemAt } from "./lines.ts";
 import { escapeAttribute, escapeText } from "./markdown.ts";
@@ -29,6 +29,12 @@ export function newAddress(address: string, context: Context): string | null {
     return null;
   }
   const target = site.pages.get(file);
+  const reason = target || page.draftReason ? null : privateReason(file, {});
+  if (reason)
+    context.report(
+      path,
+      `this link publishes "${path}", although ${reason}. Remove the link to keep it private.`,
+    );
   const id =
     target && fragment
       ? encodeAddress(site.anchorIn(target, fragment))
@@ -128,7 +134,7 @@ export function wikiLink(source: string, context: Context): string {
 /** The text under a heading, or the block that ends with `^id`. */
 function section(text: string, fragment: string | undefined): string | null {
   if (fragment === undefined) return text;
-  const lines = text.split("\n");
+  const lines = withoutComments(text, { keepsCode: true }).split("\n");
   if (fragment.startsWith("^")) {
     const end = lines.findIndex((line) => line.trimEnd().endsWith(fragment));
     if (end < 0) return null;
@@ -159,6 +165,17 @@ export function readLinked(
 ) {
   const file = context.site.find(path, context.file);
   const whole = file === null ? null : context.site.files.text(file);
+  if (whole !== null && isNote(file!) && context.page.draftReason === null) {
+    const isIgnored = context.site.project.isIgnoredByGit(file!);
+    const reason = isIgnored ? "Git ignores it" : privateReason(file!, splitFrontMatter(whole).data);
+    if (reason) {
+      context.report(
+        source,
+        `"${path}" is not included, because ${reason}. Paste its text if everyone may read it.`,
+      );
+      return null;
+    }
+  }
   const text = whole === null ? null : select(isNote(file!) ? splitFrontMatter(whole).body : whole);
   if (text !== null) return { file: file!, text };
   context.report(

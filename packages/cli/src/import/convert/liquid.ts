@@ -10,7 +10,7 @@ const knownTag =
 export function renderLiquid(text: string, context: Context): string {
   if (!/\{[{%]/.test(text)) return text;
   const { site, page, placeholders, report } = context;
-  const scope = { site: site.liquidVariables(), page: page.data };
+  const scope = { site: site.liquidVariables(), page: page.data, jekyll: { environment: "production" } };
   const liquid = new Liquid({
     fs: includes(context),
     jekyllInclude: true,

@@ -8,6 +8,7 @@ export const blockPlaceholder = /(\uFDD1\d+\uFDD2)/;
 
 export class Placeholders {
   readonly #values: (string | (() => readonly string[]))[] = [];
+  readonly #infos = new Map<string, string>();
 
   /** A placeholder for a part of one line. */
   inline(text: string): string {
@@ -15,8 +16,15 @@ export class Placeholders {
   }
 
   /** A placeholder for whole lines. They are computed only if the page shows them, so hidden parts bring no files along. */
-  block(lines: () => readonly string[]): string {
-    return `\uFDD1${this.#values.push(lines) - 1}\uFDD2`;
+  block(lines: () => readonly string[], info = ""): string {
+    const placeholder = `\uFDD1${this.#values.push(lines) - 1}\uFDD2`;
+    this.#infos.set(placeholder, info);
+    return placeholder;
+  }
+
+  /** The words after the opening marker, if the line stands for a fence. */
+  infoOf(line: string): string {
+    return this.#infos.get(line) ?? "";
   }
 
   restore(text: string): string {

@@ -2,6 +2,7 @@
 import type { Context } from "./context.ts";
 import { convertFence } from "./fences.ts";
 import {
+  classLine,
   expandTabs,
   heading,
   indentedBox,
@@ -41,6 +42,7 @@ export function protect(text: string, context: Context): string {
       !letter &&
       !interrupts(rest) &&
       !itemAt(rest) &&
+      !classLine.test(rest) &&
       left.every(({ kind }) => kind !== "box");
     if (left.length > 0 && !isLazy) [open, isInParagraph] = [open.slice(0, entered.depth), false];
     let prefix = open.map(({ kind, width }) => (kind === "quote" ? "> " : " ".repeat(width))).join("");
@@ -63,7 +65,9 @@ export function protect(text: string, context: Context): string {
       isInParagraph = false;
     } else if (fence) {
       output.push(
-        prefix + " ".repeat(indentOf(rest)) + placeholders.block(() => convertFence(fence, context)),
+        prefix +
+          " ".repeat(indentOf(rest)) +
+          placeholders.block(() => convertFence(fence, context), fence.info),
       );
       [next, isInParagraph] = [fence.next, false];
     } else if (isIndented && !isInParagraph) {
@@ -111,7 +115,7 @@ const fromColumn = (line: string, column: number) => expandTabs(line, column).sl
 function readFence(lines: readonly string[], at: number, first: string, open: readonly Container[]) {
   const tag = /^ *()\{%-? *highlight +([\w+#-]+)[^%]*%\}\s*$/.exec(first);
   const [, marker, info = ""] =
-    tag ?? /^ *(`{3,}(?=[^`]*$)|~{3,}|:{3,}(?= ?\{\w[\w:-]*\}))(.*)$/.exec(first) ?? [];
+    tag ?? /^ *(`{3,}(?!`)(?=[^`]*$)|~{3,}|:{3,}(?= ?\{\w[\w:-]*(?:[},]| [.#])))(.*)$/.exec(first) ?? [];
   if (marker === undefined) return null;
   const closing = tag ? /^ *\{%-? *endhighlight/ : new RegExp(`^ {0,${indentOf(first) + 3}}${marker}+\\s*$`);
   const body: string[] = [];

@@ -19,12 +19,15 @@ const rules: readonly SpanRule[] = [
   [/`+/y, keep],
   [/<!--[^]*?(?:-->|$)/y, htmlComment],
   [/%%[^]*?(?:%%|$)/y, obsidianComment],
-  [/\{%-?\s*comment\s*-?%\}[^]*?(?:\{%-?\s*endcomment\s*-?%\}|$)/y, () => ""],
+  [/\{%-?\s*comment\s*-?%\}[^]*?\{%-?\s*endcomment\s*-?%\}|\{::comment\}[^]*?\{:\/(?:comment)?\}/y, () => ""],
   [
-    /\{::comment\}[^]*?(?:\{:\/(?:comment)?\}|$)|\{\s*\/\*[^]*?\*\/\s*\}|\{>>[^]*?<<\}|\{#\s[^]*?#\}/y,
-    () => "",
-  ],
-  [/%.*/y, ({ before }, { page }) => (page.tool === "myst" && before === "" ? "" : null)],
+    /\{\/\* #[\w-]+ \*\/\}/y,
+    ({ source, before }) => (before.startsWith("#") ? `{${source.slice(4, -4)}}` : ""),
+  ], // an anchor of Docusaurus
+  [/\{\/\*[^]*?\*\/\s*\}|\{>>[^]*?<<\}|\{#(?![^{}\n]*[^#]\})[^]*?#\}/y, () => ""],
+  [/\{\s+\/\*[^]*?\*\/\s*\}/y, ({ before }, { page }) => (page.isMdx || before === "" ? "" : null)],
+  [/\{(?:%-?\s*comment\s*-?%\}|::comment\}|\/\*(?![^]*?\*\/))[^]*/y, unclosed],
+  [/(?<![^\s>])%.*/y, ({ before }, { page }) => (page.tool === "myst" && before === "" ? "" : null)],
   [/<(style|script)\b[^]{0,100000}?<\/\1>/iy, styleOrScript],
   [
     /<pre\b[^]{0,100000}?<\/pre>/iy,
@@ -71,16 +74,25 @@ export function protectSpans(
 function codeSpan(span: Span, context: Context): string {
   if (context.page.tool === "quarto" && /^`(?:r|\{\w+\}) /.test(span.source))
     context.report(span.source, "this code is shown in place of its value. Write the value.");
-  return keep(span, context);
+  return keep(
+    context.page.tool === "mkdocs" ? { ...span, source: span.source.replace(/^`#![\w+]+ /, "`") } : span,
+    context,
+  );
 }
 
-const marpDirectives =
-  /^<!--\s*(?:fit\s*|(?:_?(?:class|paginate|header|footer|theme|color|background\w+):.*\n?\s*)+)-->$/;
+const marpDirective = /^(?:$|fit$|_?(?:class|paginate|header|footer|theme|color|background\w+):)/;
 
 function htmlComment(span: Span, context: Context): string | null {
   const { source, before, after } = span;
   if (!source.endsWith("-->")) return before === "" ? unclosed(span, context) : null;
-  if (marpDirectives.test(source)) return "";
+  if (
+    /\w/.test(source) &&
+    source
+      .slice(4, -3)
+      .split("\n")
+      .every((line) => marpDirective.test(line.trim()))
+  )
+    return "";
   if (before !== "") return keep(span, context);
   // GitHub would take the rest of this line for HTML.
   return after.trim() === "" ? context.placeholders.block(() => [source]) : "";

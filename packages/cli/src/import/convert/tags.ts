@@ -2,7 +2,8 @@
 import type { BlockRule, Context } from "./context.ts";
 import { dedent, endOf, isBlank } from "./lines.ts";
 import { childLinks, link, picture } from "./links.ts";
-import { attribute, bold, box, escapeText, tab } from "./markdown.ts";
+import { attribute, bold, box, escapeText, openDetails, tab } from "./markdown.ts";
+import { keepPrivate } from "./visibility.ts";
 
 /** `import` and `export` of MDX. */
 export const moduleLines: BlockRule = (lines, at, { page, imports, report }) => {
@@ -16,8 +17,9 @@ export const moduleLines: BlockRule = (lines, at, { page, imports, report }) => 
   return { output: [], next };
 };
 
+const folding = /^(?:Details|Solution|Answer|Spoiler|Hint|Collapsible)$/;
 const opening =
-  /^\s*(?:<(Tabs|Admonition|Details|Solution|Answer|Spoiler|Hint|Collapsible)(?=[\s>]|$)|\{%-? *(tabs|hint)\b)/;
+  /^\s*(?:<(Tabs|Admonition|Details|Solution|Answer|Spoiler|Hint|Collapsible)(?=[\s>]|$)|\{%-? *(tabs|hint|details)\b)/;
 const attributes = String.raw`((?:"[^"]*"|[^">])*?)`;
 
 /** The outermost elements with this name, in the syntax of either tool. An element without an end takes the rest of the text. */
@@ -41,7 +43,10 @@ export const taggedBlock: BlockRule = (lines, at, { page, blocks, inline }) => {
     for (const [, closing] of line.matchAll(tags)) depth += closing ? -1 : 1;
     return depth > 0;
   });
-  const text = lines.slice(at, last + 1).join("\n");
+  const text = lines
+    .slice(at, last + 1)
+    .join("\n")
+    .replace(/=\{<summary>([^"\n]*?)<\/summary>\}/g, '="$1"');
   const [element] = elements(text, name);
   if (!element) return null;
   const first = (given: string, ...names: string[]) =>
@@ -50,13 +55,24 @@ export const taggedBlock: BlockRule = (lines, at, { page, blocks, inline }) => {
   const kind = first(element.attributes, "type", "style") ?? name;
   const fold = name === "hint" || name === "Admonition" ? undefined : "closed";
   const tabs = /^tabs$/i.test(name) ? elements(element.body.join("\n"), "(?:TabItem|Tab|tab)") : [];
+  const selected = attribute(element.attributes, "defaultValue");
   const isDefault = (each: typeof element) =>
+    (selected !== undefined && attribute(each.attributes, "value") === selected) ||
     /\sdefault(?:\s|$)/.test(each.attributes.replace(/"[^"]*"/g, ""));
   tabs.sort((a, b) => +isDefault(b) - +isDefault(a));
   const output =
     tabs.length > 0
-      ? tabs.flatMap((each, i) => tab(titleOf(each.attributes), i === 0, blocks(each.body)))
-      : box({ kind, title: titleOf(element.attributes), fold }, blocks(element.body));
+      ? tabs.flatMap((each, i) =>
+          tab(titleOf(each.attributes), i === 0 && selected !== "null", blocks(each.body)),
+        )
+      : box(
+          {
+            kind,
+            title: name === "details" ? inline(element.attributes) : titleOf(element.attributes),
+            fold,
+          },
+          blocks(element.body),
+        );
   const after = text.slice(element.after ?? text.length);
   return { output: isBlank(after) ? output : [...output, ...blocks([after])], next: last + 1 };
 };
@@ -94,6 +110,8 @@ export function convertTags(text: string, context: Context): string {
 
 function convertJsx(text: string, context: Context): string {
   const { imports, placeholders, report } = context;
+  for (const [source] of text.matchAll(/(?<!=)\{[^{}\n]{1,200}(?:&&|\?)\s*[(<]/g))
+    keepPrivate(source, context);
   return text
     .replace(/\{(?:require|useBaseUrl)\(['"]([^'"]+)['"]\)(?:\.default)?\}/g, '"$1"')
     .replace(/=\{(\w+)\}/g, (_, name: string) => `="${imports.get(name) ?? name}"`)
@@ -107,6 +125,8 @@ function convertJsx(text: string, context: Context): string {
         const path = imports.get(name);
         if (path === undefined && !/[=/]/.test(source) && !context.page.body.includes(`</${name}>`))
           return source;
+        if (folding.test(name) && !given.endsWith("/"))
+          return placeholders.block(() => (closing ? ["", "</details>", ""] : openDetails(name, "closed")));
         if (closing || name === "TOCInline") return "";
         if (name === "DocCardList") return placeholders.block(() => childLinks(context));
         if (path && /\.mdx?$/.test(path)) return placeholders.block(() => context.include(source, path));

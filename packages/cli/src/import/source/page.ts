@@ -35,28 +35,38 @@ export function splitFrontMatter(text: string): { data: Data; body: string } {
     return { data: {}, body: text };
   const { data, errorLine } = readYaml(yaml);
   // A mistake such as a colon in the title must not hide `draft: true`.
-  const byLine = [...yaml.matchAll(/^([\w-]+):[ \t]*["']?(.*?)["']?(?: #.*| *)$/gm)].map(
-    ([, key, value]) => [key!, value] as const,
+  const byLine = [...yaml.matchAll(/^([\w-]+):(.*)/gm)].map(
+    ([, key, value]) =>
+      [
+        key!,
+        value!
+          .replace(/ #.*/, "")
+          .trim()
+          .replace(/^["']|["']$/g, ""),
+      ] as const,
   );
   const isRead = errorLine === null && Object.keys(data).length > 0;
   return { data: isRead ? data : Object.fromEntries(byLine), body: text.slice(whole.length) };
 }
 
-/** A text without its comments, and with only the first line of each fence. It serves to find headings and to guess the tool. */
-export const withoutComments = (text: string) =>
+/** A text without its comments, and by default with only the first line of each fence. It serves to find headings and to guess the tool. */
+export const withoutComments = (text: string, { keepsCode = false } = {}) =>
   text.replace(
-    /^ *((`{3,}|~{3,})[^`\n]*)\n[^]*?^ *\2|(`[^`\n]+`)|<!--[^]*?(?:-->|(?![^]))|%%[^]*?(?:%%|(?![^]))|\{%-? *comment[^]*?endcomment *-?%\}|\{\/\*[^]*?\*\/\}|^:{3,} *\{?\.?(?:notes|(?:content-)?hidden)[^]*?^:::/gm,
-    "$1$3",
+    /^ *((`{3,}|~{3,})[^`\n]*)\n[^]*?^ *\2|(`[^`\n]+`)|<!--[^]*?(?:-->|(?![^]))|%%[^]*?(?:%%|(?![^]))|\{%-? *comment[^]*?endcomment *-?%\}|\{\/\*[^]*?(?:\*\/|(?![^]))\s*\}?|^:{3,} *\{?\.?(?:notes|(?:content-)?hidden)[^]*?^:::/gm,
+    (source, first?: string, _?: string, span?: string) =>
+      first && keepsCode ? source : (first ?? span ?? ""),
   );
 
 export const plainHeading = (text: string) =>
   text
     .replace(/\{\w+\}`([^`<]*)[^`]*`/g, "$1")
-    .replace(/\{[:#.].*?\}|\]\(.*?\)|<\/?[a-z][^<>]*>|[*`[\]]|\b_(?=[^_]+_\b)|(?<=\b_[^_]+)_\b| #+\s*$/g, "")
+    .replace(/\{[:#.].*?\}|\]\(.*?\)|<\/?[a-z][^<>]*>|[*`[\]]|\b_(?=[^_]+_\b)|_\b(?<=\b_[^_]+_)| #+\s*$/g, "")
     .trim();
 
 export function readPage(file: string, text: string, project: Project, listedTitle = ""): Page {
   const { data, body } = splitFrontMatter(text);
+  const inherited = project.defaultsOf(file);
+  const field = (key: string) => withoutComments(asText(data[key])).trim();
   const prose = withoutComments(body);
   const tool = toolOf(file, data, prose, project);
   const [, atx, setext] = /^# +(.+)|^(.+)\n=+ *$/m.exec(prose) ?? [];
@@ -64,7 +74,7 @@ export function readPage(file: string, text: string, project: Project, listedTit
   const folder = posix.basename(posix.dirname(file));
   const name = isIndexName(file) && folder !== "." ? folder : stemOf(file);
   const isNamedByFile = tool === "obsidian" && !/^\s*# /.test(prose);
-  const own = asText(data["title"]) || (isNamedByFile ? name : first ? "" : listedTitle);
+  const own = field("title") || (isNamedByFile ? name : first ? "" : listedTitle);
   return {
     file,
     data,
@@ -74,15 +84,30 @@ export function readPage(file: string, text: string, project: Project, listedTit
     isIndex: isIndexName(file) || stemOf(file) === folder,
     title: own || first || name,
     hasOwnTitle: own !== "",
-    summary: ["summary", "description", "subtitle"].map((key) => asText(data[key])).find(Boolean) ?? "",
-    draftReason: draftReason(file, data, project),
+    summary: ["summary", "description", "subtitle"].map(field).find(Boolean) ?? "",
+    draftReason:
+      privateReason(file, data) ??
+      (project.isDraft(file) || privateReason(file, Object.assign({}, ...inherited, data))
+        ? "the settings do not publish it"
+        : null),
     cellOptions: Object.assign(
       {},
-      ...[project.settings, data].flatMap((each) =>
-        [each, asData(each["format"])["html"], each["execute"]].map(asData),
+      ...[project.settings, ...inherited, data].flatMap((each) =>
+        [each, asData(each["format"])["html"], each["execute"], asData(each["knitr"])["opts_chunk"]].map(
+          asData,
+        ),
       ),
+      chunkOptions(body),
     ),
   };
+}
+
+/** R Markdown sets the defaults of its cells in the first cell. */
+function chunkOptions(body: string): Data {
+  const [call = ""] = /opts_chunk\$set\([^`]*/.exec(body) ?? [];
+  return Object.fromEntries(
+    [...call.matchAll(/\b(echo|include|eval) *= *([^\s,)]+)/g)].map(([, key, value]) => [key!, value]),
+  );
 }
 
 /** Some forms mean different things in different tools. Without settings, the page itself may show its tool. */
@@ -99,7 +124,8 @@ function toolOf(file: string, data: Data, prose: string, { tool, home }: Project
   return /(?:^|\s)!?\[\[\p{L}[^[\],\n]+\]\](?!\()/u.test(prose) ? "obsidian" : null;
 }
 
-function draftReason(file: string, data: Data, project: Project): string | null {
+/** How the front matter or the folder marks a file as private; null if neither does. */
+export function privateReason(file: string, data: Data): string | null {
   const says = (keys: readonly string[], value: RegExp) =>
     keys.find((key) => value.test(String(data[key] ?? "").trim()));
   const key =
@@ -108,6 +134,5 @@ function draftReason(file: string, data: Data, project: Project): string | null 
     says(["password"], /./);
   if (key) return `its front matter has "${key}"`;
   const [, folder] = /(?:^|\/)(_?(?:drafts?|private))\//i.exec(file) ?? [];
-  if (folder) return `it is in the folder "${folder}"`;
-  return project.isDraft(file) ? "the settings do not publish it" : null;
+  return folder ? `it is in the folder "${folder}"` : null;
 }

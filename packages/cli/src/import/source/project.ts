@@ -1,8 +1,8 @@
 /** Reads the settings of the tool that the notes were written for. Settings in JavaScript are searched, never run. */
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import ignore from "ignore";
-import type { Files } from "./files.ts";
+import { type Files, pathFrom } from "./files.ts";
 import { asData, asText, asTexts, type Data, readYaml } from "./yaml.ts";
 
 export type Tool = "mkdocs" | "docusaurus" | "obsidian" | "myst" | "quarto" | "jekyll" | "gitbook" | "marp";
@@ -14,9 +14,11 @@ const settingsFiles: Readonly<Record<string, Tool>> = {
   "docusaurus.config.ts": "docusaurus",
   "docusaurus.config.mjs": "docusaurus",
   "_quarto.yml": "quarto",
+  "_quarto.yaml": "quarto",
   "_toc.yml": "myst",
   "myst.yml": "myst",
   "_config.yml": "jekyll",
+  "_config.yaml": "jekyll",
   "quartz.config.ts": "obsidian",
   ".gitbook.yaml": "gitbook",
   "SUMMARY.md": "gitbook",
@@ -82,7 +84,8 @@ export function readProject(root: string, files: Files) {
   ]);
   const gitignores = [...files.paths]
     .filter((path) => posix.basename(path) === ".gitignore")
-    .map((path) => matcher(posix.dirname(path), [files.text(path) ?? ""]));
+    .map((path) => matcher(posix.dirname(path), [files.text(path) ?? ""]))
+    .concat(gitignoresAbove(root));
   const render = asTexts(asData(settings["project"])["render"]);
   const isUnrendered = matcher(
     content,
@@ -93,7 +96,27 @@ export function readProject(root: string, files: Files) {
   const isListedDraft = matcher(content, [
     ...asTexts(settings["draft_docs"]),
     ...asTexts(asData(settings["website"])["drafts"]),
+    ...Object.entries(asData(settings["collections"])).flatMap(([label, each]) =>
+      asData(each)["output"] === false ? [`_${label}/`] : [],
+    ),
   ]);
+  const defaults = [
+    ...[settings["defaults"] ?? []]
+      .flat()
+      .map(asData)
+      .map(({ scope, values }) => {
+        const [path, type] = [asText(asData(scope)["path"]), asText(asData(scope)["type"])];
+        const pattern = path ? posix.join("/", path) : type && type !== "pages" ? `_${type}/` : "*";
+        return { applies: matcher(home, [pattern]), values: asData(values) };
+      }),
+    ...[...files.paths]
+      .filter((path) => /(?:^|\/)_metadata\.ya?ml$/.test(path))
+      .sort((a, b) => a.length - b.length)
+      .map((path) => ({
+        applies: matcher(posix.dirname(path), ["*"]),
+        values: yaml(posix.relative(home, path)),
+      })),
+  ];
   return {
     tool,
     settings,
@@ -108,11 +131,27 @@ export function readProject(root: string, files: Files) {
       .find(Boolean),
     variables: tool === "quarto" ? yaml("_variables.yml") : {},
     macros: readMacros(files, config),
+    /** The front matter that Jekyll and Quarto give to whole folders. Later entries win. */
+    defaultsOf: (file: string) => defaults.filter(({ applies }) => applies(file)).map(({ values }) => values),
     isExcluded,
     isIgnoredByGit: (file: string) => gitignores.some((matches) => matches(file)),
     isDraft: (file: string) =>
       isListedDraft(file) || isUnrendered(file) || (chosen.length > 0 && !isChosen(file)),
   };
+}
+
+/** The rules of the repository around the notes. If they ignore the whole folder, the author has overruled them by naming it. */
+function gitignoresAbove(root: string): ((file: string) => boolean)[] {
+  const folders: string[] = [];
+  for (let folder = root; !existsSync(join(folder, ".git")); folder = dirname(folder)) {
+    if (folder === dirname(folder)) return [];
+    folders.push(dirname(folder));
+  }
+  return folders.flatMap((folder) => {
+    const [path, prefix] = [join(folder, ".gitignore"), `${pathFrom(folder, root)}/`];
+    const rules = ignore().add(existsSync(path) ? readFileSync(path, "utf8") : "");
+    return rules.ignores(prefix) ? [] : [(file: string) => rules.ignores(prefix + file)];
+  });
 }
 
 /** The macros in the configuration of MathJax, which is in the settings or in a script of the theme. */
