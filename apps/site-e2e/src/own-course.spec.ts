@@ -85,6 +85,9 @@ test("an Arabic course has an English interface, and credits the English lessons
   const file = join(folder, "course.json");
   const table = JSON.parse(await readFile(file, "utf8"));
   table.parts[0].lessons.push({ from: "lightcone", slug: "cap" });
+  table.assignments = [
+    { id: "one", title: "واجب", exercises: { "first-lesson/patient-enough": 1 }, labs: { store: 1 } },
+  ];
   await writeFile(
     file,
     JSON.stringify({ ...table, language: "ar", labs: [{ from: "lightcone", slug: "store" }] }),
@@ -115,6 +118,13 @@ test("an Arabic course has an English interface, and credits the English lessons
     ])
       expect(await languageOf(page.locator(ours)), ours).toBe("en ltr");
     await expect(page.locator(".attribution")).toHaveCount(0);
+
+    for (const path of ["assignments/", "assignments/one/"]) {
+      await page.goto(served.url + path);
+      const main = page.locator("main");
+      for (const own of ["واجب", "Patient enough"])
+        expect(await languageOf(main.getByText(own)), own).toBe("ar rtl");
+    }
 
     await course.open("lessons/cap/");
     expect(await languageOf(page.locator(".prose > p"))).toBe("en ltr");

@@ -1,4 +1,4 @@
-/** The slides of an instructor's notes, which have no cells. */
+/** The slides of an instructor's notes. */
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,6 +16,7 @@ const notes = [
   '<div data-slide="only">\n\n## Recap\n\n- For the room\n\n</div>',
   `## Rules\n\n${rules.map((rule) => `1. ${rule}`).join("\n")}`,
   `## Code\n\n\`\`\`ts\n${lines.join("\n")}\n\`\`\``,
+  "## Quiz\n\n<details>\n<summary>How many?</summary>\n\n```ts cell id=answer\n6 * 7\n```\n\n</details>",
 ].join("\n\n");
 const lessons = ["md", "mdx"].map((slug) => ({ slug, path: `${slug}/lesson.${slug}` }));
 
@@ -63,6 +64,9 @@ test("notes in Markdown and MDX show every line once, and follow the author's ma
       ["Skew", "On both"],
       ["Recap", "For the room"],
     ]);
+    const quiz = slides.splice(slides.findIndex(([title]) => title === "Quiz"));
+    expect(quiz).toContainEqual(["Quiz", "How many?"]);
+    expect(quiz).toContainEqual(["Quiz", "6 * 7"]);
     expect(slides.slice(5).flatMap((slide) => slide.slice(1))).toEqual([...rules, ...lines]);
   }
 });

@@ -3,6 +3,7 @@ import { address } from "../../src/address.ts";
 import { tasksIn, worthOf } from "../../src/assignments/assigned.ts";
 import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
+import { inLanguage } from "../../src/language.ts";
 import { assignmentPath, otherPages } from "../../src/pages.ts";
 
 export const metadata = otherPages["/assignments/"];
@@ -17,12 +18,18 @@ export default async function Assignments() {
         <p>The page of an assignment shows your points, and downloads your answers as one file to hand in.</p>
         {read.assignments.map((assignment) => (
           <section key={assignment.id}>
-            <h2>
+            <h2 {...inLanguage(read.language)}>
               <a href={address(assignmentPath(assignment.id))}>{assignment.title}</a>
             </h2>
-            {assignment.summary !== undefined && <p>{assignment.summary}</p>}
+            {assignment.summary !== undefined && <p {...inLanguage(read.language)}>{assignment.summary}</p>}
             <p className="source">
-              {[worthOf(assignment), ...tasksIn(assignment, read).map(({ title }) => title)].join(" · ")}
+              {worthOf(assignment)}
+              {tasksIn(assignment, read).map((task) => (
+                <span key={task.name}>
+                  {" · "}
+                  <span {...inLanguage(("lab" in task ? task.lab : task.lesson).language)}>{task.title}</span>
+                </span>
+              ))}
             </p>
           </section>
         ))}

@@ -3,6 +3,7 @@ import { exerciseTest, publishedCode, type Assignment, type LessonIR, type Task 
 import { inputId } from "@lightcone/notebook/inputs";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
+import { inLanguage } from "../language.ts";
 import { formerLessons } from "../moved.tsx";
 import { packageVersions } from "../package-versions.ts";
 import { labPath, lessonPath } from "../pages.ts";
@@ -27,6 +28,7 @@ export async function assignmentData(assignment: Assignment, course: ReadCourse)
       ...ofExercises.map(({ answer, title, points, lesson, exercise }) => ({
         ...answer,
         title,
+        language: inLanguage(lesson.language),
         href: `${address(lesson === course.opening ? "/" : lessonPath(lesson.slug))}#exercise-${exercise.id}`,
         start: exercise.start.text,
         tasks: [{ points }],
@@ -47,6 +49,7 @@ function labPart(tasks: readonly Extract<Task, { lab: unknown }>[]): Part {
   return {
     ...answer,
     title: `Lab: ${lab.title}`,
+    language: inLanguage(lab.language),
     href: address(labPath(lab.name)),
     start: lab.start.text,
     tasks: tasks.map(({ points, stages }) => ({ points, stages: stages.map(({ number }) => ({ number })) })),

@@ -1,5 +1,6 @@
 import type { Lab } from "@lightcone/lessons";
 import { address } from "../address.ts";
+import { inLanguage } from "../language.ts";
 import { labPath } from "../pages.ts";
 
 type Props = {
@@ -12,14 +13,20 @@ type Props = {
 export function LabLinks({ names = [], labs }: Props) {
   return names.map((listed) => {
     const [name, id] = listed.split("/");
-    const { title, hours, stages } = labs.find((lab) => lab.name === name)!;
+    const { title, hours, stages, language } = labs.find((lab) => lab.name === name)!;
     const stage = stages.find((each) => each.id === id);
     return (
       <li key={listed}>
-        <a href={address(labPath(name!))}>Lab: {title}</a>
-        {stage
-          ? `, up to stage ${stage.number} (${stage.title})`
-          : hours !== null && `, about ${hours} h more`}
+        <a href={address(labPath(name!))}>
+          Lab: <span {...inLanguage(language)}>{title}</span>
+        </a>
+        {stage ? (
+          <>
+            , up to stage {stage.number} (<span {...inLanguage(language)}>{stage.title}</span>)
+          </>
+        ) : (
+          hours !== null && `, about ${hours} h more`
+        )}
       </li>
     );
   });

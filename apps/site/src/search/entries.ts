@@ -9,7 +9,7 @@ import type { Entry } from "./entry.ts";
 
 /** Everything that the search can find: definitions, sections, exercises and cells of lessons, labs, claims, and other pages. */
 export function entriesOf(
-  course: Pick<ReadCourse, "parts" | "labs" | "data" | "assignments" | "syllabus" | "textbooks">,
+  course: Pick<ReadCourse, "parts" | "labs" | "data" | "assignments" | "syllabus" | "textbooks" | "language">,
 ): Entry[] {
   const { parts, data } = course;
   const terms = [...data.definitions.values()].map(({ id, term, definition, source, language }): Entry => {
@@ -27,7 +27,14 @@ export function entriesOf(
     return { kind: "page", url: address(path), title, within: "About the course", texts: [description] };
   });
   const assignments = (course.assignments ?? []).map(({ id, title, summary = "" }): Entry => {
-    return { kind: "page", url: address(assignmentPath(id)), title, within: "Assignments", texts: [summary] };
+    return {
+      kind: "page",
+      url: address(assignmentPath(id)),
+      title,
+      within: "Assignments",
+      texts: [summary],
+      language: course.language,
+    };
   });
   const labs = course.labs.flatMap((lab) =>
     entriesInLab(lab).map((entry) => ({ ...entry, language: lab.language })),

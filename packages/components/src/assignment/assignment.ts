@@ -2,6 +2,7 @@
 import type { FormerLesson } from "@lightcone/lessons";
 import type { ExerciseTest, PublishedCode } from "@lightcone/notebook";
 import type { LabTests, ScoredTask } from "@lightcone/notebook/exercises";
+import type { LanguageMark } from "../language.tsx";
 
 export type AssignmentData = {
   readonly id: string;
@@ -25,6 +26,8 @@ export type Part = {
   readonly lesson: string;
   readonly exercise: string;
   readonly title: string;
+  /** That of its title and of the titles of its stages. */
+  readonly language?: LanguageMark;
   readonly href: string;
   readonly start: string;
   readonly tasks: readonly ScoredTask[];

@@ -18,16 +18,24 @@ export function PartRow({ part, row, session }: Props) {
   return (
     <li>
       <p className="lc-assignment-line">
-        <a href={part.href}>{part.title}</a> <Points tasks={part.tasks} row={row} />
+        <a href={part.href} {...part.language}>
+          {part.title}
+        </a>{" "}
+        <Points tasks={part.tasks} row={row} />
       </p>
       {"stages" in part &&
         part.tasks.map((task) => {
           const [first, ...others] = task.stages!;
           return (
             <p key={first!.number} className="lc-assignment-line lc-remark">
-              {others.length > 0
-                ? `All ${part.stages.length} stages, in equal parts`
-                : `Stage ${first!.number}: ${part.stages[first!.number - 1]!.title}`}{" "}
+              {others.length > 0 ? (
+                `All ${part.stages.length} stages, in equal parts`
+              ) : (
+                <span>
+                  Stage {first!.number}:{" "}
+                  <span {...part.language}>{part.stages[first!.number - 1]!.title}</span>
+                </span>
+              )}{" "}
               {part.tasks.length > 1 && <Points tasks={[task]} row={row} />}
             </p>
           );

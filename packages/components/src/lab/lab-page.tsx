@@ -2,6 +2,7 @@
 /** Labs. This folder imports `workbench` and `exercise`, and no other folder imports it. */
 import { hashOf, labAnswer, suppliedFiles } from "@lightcone/notebook/exercises";
 import { useLayoutEffect, useState, useSyncExternalStore } from "react";
+import { useTextLanguage } from "../language.tsx";
 import { NotebookContext, useNotebook } from "../notebook/context.ts";
 import type { Urls } from "../notebook/lesson.ts";
 import { openSession } from "../notebook/open-notebook.ts";
@@ -68,6 +69,7 @@ function LabWorkbench({ lab, session }: { readonly lab: LabData; readonly sessio
     await session.checkStage(stage);
     setCheck((now) => (now === begun ? { ...begun, isRunning: false } : now));
   }
+  const language = useTextLanguage();
   const tools = (
     <div className="lc-lab-tools">
       <select
@@ -76,7 +78,11 @@ function LabWorkbench({ lab, session }: { readonly lab: LabData; readonly sessio
         onChange={({ currentTarget }) => go(stages[currentTarget.selectedIndex]!)}
       >
         {stages.map(({ id, number, title }) => (
-          <option key={id} value={id}>{`${number}. ${title}${state.done[id] ? " ✓" : ""}`}</option>
+          <option
+            key={id}
+            value={id}
+            {...language}
+          >{`${number}. ${title}${state.done[id] ? " ✓" : ""}`}</option>
         ))}
       </select>
       <span className="lc-progress" data-done={stages.every(({ id }) => state.done[id])}>
@@ -89,7 +95,7 @@ function LabWorkbench({ lab, session }: { readonly lab: LabData; readonly sessio
     <div className="lc-lab">
       <Workbench
         cell={labAnswer}
-        title={<h1>{lab.title}</h1>}
+        title={<h1 {...language}>{lab.title}</h1>}
         tools={tools}
         task={<Task lab={lab} stage={stage} />}
         taskKey={stage.id}

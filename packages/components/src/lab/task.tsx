@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Html } from "../exercise/html.tsx";
 import { words } from "../exercise/words.ts";
 import { useIsHydrated } from "../hydration.ts";
+import { useTextLanguage } from "../language.tsx";
 import { useNotebook } from "../notebook/context.ts";
 import { answerIn, passedVersion, type LabData, type StageData } from "./lab.ts";
 
@@ -11,6 +12,7 @@ type Props = { readonly lab: LabData; readonly stage: StageData };
 /** The overview of the lab, and the text, the hints and the versions of one stage. */
 export function Task({ lab, stage }: Props) {
   const { project } = useNotebook(null);
+  const language = useTextLanguage();
   const isAlive = useIsHydrated();
   const [hints, setHints] = useState(0);
   const all = stage.hintsHtml.length;
@@ -21,7 +23,7 @@ export function Task({ lab, stage }: Props) {
         <Html html={lab.overviewHtml} />
       </details>
       <h2>
-        Stage {stage.number}: {stage.title}
+        Stage {stage.number}: <span {...language}>{stage.title}</span>
       </h2>
       <Html html={stage.taskHtml} />
       <div role="status" className="lc-hints">

@@ -15,7 +15,7 @@ export type Slide = {
 const headings = "h1, h2, h3, h4";
 const questions = ".lc-quiz, .lc-question, .lc-misconception";
 const live = ".lc-cell, .lc-exercise";
-const alone = `${questions}, ${live}, .lc-box, .lc-finding, .lc-figure`;
+const alone = `${questions}, ${live}, .lc-box, .lc-finding, .lc-figure, summary`;
 const leftOut = `[data-slide=skip], [hidden], [popover], script, style, link, :is(a, span, div, p):empty,
   .lc-sidenote, .lc-references, h2:has(+ .lc-references), [data-footnotes]`;
 

@@ -41,7 +41,10 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
       title.replaceChildren(...(slide.title?.cloneNode(true).childNodes ?? []));
       for (const block of slide.blocks) {
         ofSlide.set(block, "data-on-slide");
-        for (const outer of around(block, lesson).slice(1)) ofSlide.set(outer, "data-around-slide");
+        for (const outer of around(block, lesson).slice(1)) {
+          ofSlide.set(outer, "data-around-slide");
+          if (outer.matches("details") && !block.matches("summary")) ofSlide.set(outer, "open");
+        }
         const folded = block.matches(".lc-finding") ? block : block.querySelector(":scope > details");
         if (folded && (folded === block || slide.view === "answer" || slide.view === "edit"))
           ofSlide.set(folded, "open");
