@@ -1,9 +1,11 @@
 /** The instructor's tables: one with a row for each answer and each other file, and one with a row for each student. */
 import type { Enrolled } from "./gradebook/gradebook.ts";
+import { groupBy } from "./group-by.ts";
 import { ownAnswer, pointsOf } from "./judge-answers.ts";
-import { compare, type Attempt, type GradedClass, type Unjudged } from "./judge-class.ts";
+import { compare, type Attempt, type GradedClass, type Student, type Unjudged } from "./judge-class.ts";
 import { sentence } from "./sentence.ts";
 import { isReceipt } from "./submissions/handed-in.ts";
+import { fullName } from "./submissions/owners.ts";
 import { seedWarnings, verdictsOf } from "./verdicts.ts";
 
 /** Programs read the columns by position, so new ones go at the end. */
@@ -112,19 +114,35 @@ function byRow(a: Row, b: Row): number {
   return ignoredLast || (differing === undefined ? 0 : compare(a[differing], b[differing]));
 }
 
+/** The students whom only their files tell apart, with these files. */
+export const namesakes = (students: readonly Student[]): Map<Student, string> =>
+  new Map(
+    [...groupBy(students, ({ owner }) => fullName(owner)).values()]
+      .filter((group) => group.length > 1)
+      .flat()
+      .map((each) => [each, filesOf([...each.attempts, ...each.unjudged]).join(", ")]),
+  );
+
+const filesOf = (all: readonly (Attempt | Unjudged)[]) => [...new Set(all.map(({ file }) => file))];
+
 /** The points of each student for each task, with a header. `absent` are the students of a gradebook without files. */
 export function markRows(
   { subjects, students, possible }: GradedClass,
   absent: readonly Enrolled[],
 ): string[][] {
   const tasks = subjects.flatMap((subject) => subject.tasks.map((task) => ({ subject, task })));
+  const alike = namesakes(students);
+  const notes = students.map((student) => [
+    ...(alike.has(student) ? [`Another row has the same name. This one is for ${alike.get(student)}.`] : []),
+    ...filesOf(student.unjudged).map((file) => `Not judged: ${file}.`),
+  ]);
   return [
     ["student", "id", "late", ...tasks.map(({ task }) => task.name), "total", "possible", "note"],
-    ...students.map(({ owner, isLate, best, points, unjudged }) => [
+    ...students.map(({ owner, isLate, best, points }, index) => [
       ...[owner.name, owner.id, isLate ? "late" : ""],
       ...tasks.map(({ subject, task }) => (best.has(subject) ? pointsOf(task, best.get(subject)) : "")),
       ...[points ?? "", possible],
-      [...new Set(unjudged.map(({ file }) => `Not judged: ${file}.`))].join(" "),
+      notes[index]!.join(" "),
     ]),
     ...absent.map(({ name, id }) => [
       name,

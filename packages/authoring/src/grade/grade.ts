@@ -4,12 +4,13 @@ import type { GradeCommand } from "../commands.ts";
 import { openCourseAt } from "../load.ts";
 import { refuse, type Surroundings } from "./command.ts";
 import { csvOf } from "./csv.ts";
-import { columns, gradeRows, markRows, results, type Row } from "./grade-rows.ts";
+import { columns, gradeRows, markRows, namesakes, results, type Row } from "./grade-rows.ts";
 import { fillGradebook, type Filled } from "./gradebook/fill.ts";
 import { checkOutputs, chooseAssignment, copyOf, openGradebook, readClass } from "./inputs.ts";
 import { judgeClass, type GradedClass } from "./judge-class.ts";
 import { counted } from "./sentence.ts";
 import { loaded, openRun } from "./subjects.ts";
+import { assignmentOf } from "./submissions/handed-in.ts";
 import { fullName } from "./submissions/owners.ts";
 import { seedWarnings } from "./verdicts.ts";
 
@@ -65,7 +66,7 @@ async function gradeClass(command: GradeCommand, surroundings: Surroundings): Pr
     await writeFeedback(resolve(cwd, feedback), (assignment ?? course).title, graded);
     say(`${feedback} has ${counted(students.length, "page")}.`);
   }
-  remarksOn(graded, rows, filled).forEach(say);
+  remarksOn(graded, rows, filled, assignment?.id).forEach(say);
   return statusOf(rows) || (filled?.unmatched.length ? 2 : 0);
 }
 
@@ -74,11 +75,23 @@ function remarksOn(
   { students, subjects }: GradedClass,
   rows: readonly Row[],
   filled: Filled | null,
+  assignment: string | undefined,
 ): string[] {
+  // Several assignments may share a lab, so last week's receipt is judged like any other.
+  const misplaced = students
+    .flatMap(({ best }) => [...best.values()])
+    .flatMap(({ file, receipt }) => {
+      const named = assignmentOf(receipt);
+      return assignment && named && named !== assignment ? [`${file}: "${named}"`] : [];
+    });
   const lists = {
     "Not judged": rows
       .filter(({ result }) => result === "not judged")
       .map(({ file, reason }) => `${file}: ${reason}`),
+    "Counted, although the receipt names another assignment": [...new Set(misplaced)],
+    "Counted as different students with the same name": [...namesakes(students)].map(
+      ([{ owner }, files]) => `${owner.name}: ${files}`,
+    ),
     "Not matched with a row of the gradebook": filled?.unmatched ?? [],
     "In the gradebook without a file, and left unchanged": filled?.absent.map(fullName) ?? [],
     "Already marked in the gradebook": filled?.occupied ?? [],

@@ -8,7 +8,7 @@ import { groupBy } from "./group-by.ts";
 import { isCode } from "./judge-class.ts";
 import { Refusal } from "./refusal.ts";
 import { findAssignment } from "./subjects.ts";
-import { isReceipt, readHandedIn, type HandedIn } from "./submissions/handed-in.ts";
+import { assignmentOf, isReceipt, readHandedIn, type HandedIn } from "./submissions/handed-in.ts";
 
 const mostTableBytes = 10_000_000;
 
@@ -81,13 +81,18 @@ export function chooseAssignment(
   if (command.assignment !== undefined) return findAssignment(course, command.assignment);
   const { assignments = [] } = course;
   const byStudent = groupBy(files, ({ owner }) => (typeof owner === "string" ? owner : owner.key));
-  const votes = [...byStudent.values()].flatMap((own) => [
-    ...new Set(
-      own.flatMap(({ receipt }) => (isReceipt(receipt) && receipt.version === 3 ? [receipt.assignment] : [])),
-    ),
-  ]);
-  const named = assignments.find(({ id }) => 2 * votes.filter((vote) => vote === id).length > votes.length);
-  if (named !== undefined) return named;
+  const votes = [...byStudent.values()]
+    .map((own) =>
+      own
+        .map(({ receipt }) => receipt)
+        .filter(isReceipt)
+        .map(assignmentOf),
+    )
+    .filter((ids) => ids.length > 0);
+  const named = assignments.filter(
+    ({ id }) => 2 * votes.filter((ids) => ids.includes(id)).length > votes.length,
+  );
+  if (named.length === 1) return named[0]!;
   if (command.marks === undefined && command.gradebook === undefined) return null;
   if (assignments.length === 1) return assignments[0]!;
   throw new Refusal(

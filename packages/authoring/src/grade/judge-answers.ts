@@ -59,7 +59,8 @@ export async function judgeAnswers<T extends Answer>(
     answers.map(begin),
     new Map(unchanged.map((each) => [keyOf(each), begin(each)])),
   ];
-  await runTests([...judged, ...starters.values()], run, withEvidence);
+  // If time runs out, an answer must not be compared with a starter that has not run.
+  await runTests([...starters.values(), ...judged], run, withEvidence);
   return judged.map((each) => ({ ...each, starter: starters.get(keyOf(each))?.counted ?? [] }));
 }
 

@@ -14,7 +14,7 @@ import {
   type Subject,
 } from "./judge-answers.ts";
 import { assignedSubjects, withSeeds, subjectFinder } from "./subjects.ts";
-import { answersIn, isReceipt, notReceipt, type HandedIn } from "./submissions/handed-in.ts";
+import { answersIn, isReceipt, notReceipt, withOwnUses, type HandedIn } from "./submissions/handed-in.ts";
 import type { Owner } from "./submissions/owners.ts";
 
 type Source = { readonly file: string; readonly owner: Owner; readonly receipt: Receipt | Receipt3 };
@@ -79,7 +79,14 @@ export async function judgeClass(files: readonly HandedIn[], options: Options): 
   }
   const subjects = await withSeeds([...known.values()], run, seeds);
   for (const subject of subjects) known.set(nameOf(subject), subject);
-  const prepared = answers.map((answer) => ({ ...answer, subject: known.get(nameOf(answer.subject))! }));
+  const prepared = [...groupBy(answers, ({ owner }) => owner.key).values()].flatMap((own) => {
+    const all = own.map(({ given }) => given);
+    return own.map(({ subject, given, ...source }) => ({
+      ...source,
+      subject: known.get(nameOf(subject))!,
+      given: assignment === null ? given : withOwnUses(given, all),
+    }));
+  });
   const students = studentsOf(await judgeAnswers(prepared, run, options), unjudged);
   const possible = sumOfPoints(subjects.flatMap(({ tasks }) => tasks.map(({ points }) => points)));
   return { subjects, students, unjudged, possible };

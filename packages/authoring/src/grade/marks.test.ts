@@ -11,6 +11,17 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const grade = (line: string) => lightcone("grade", ...line.split(" "));
 const rowsIn = (text: string) => parse(text.trim(), { columns: true });
+const single = (exercise, answer) =>
+  receiptWith([], {
+    version: 2,
+    lesson: "first-lesson",
+    exercise,
+    answer,
+    cells: [],
+    seed: 1,
+    budget: 1,
+    verdict: "",
+  });
 const canvas = (...marks) =>
   `Student,ID,Section,Week 1 (8)\n    Points Possible,,,10.00\n${["Adams", "Brown", "Clark", "Davis", "Evans"].map((name, at) => `${name},${at + 1},A,${marks[at] ?? ""}\n`).join("")}`;
 
@@ -45,6 +56,9 @@ test("a Canvas download becomes rows, marks, a gradebook and feedback", async ()
 
     Not judged:
       davis_4_95_book.ts: This file is not a receipt. The page of the assignment or exercise has a button that downloads one.
+
+    Counted, although the receipt names another assignment:
+      guest_9_96_receipt.json: "week-2"
 
     Not matched with a row of the gradebook:
       guest (9), mark 10: no row has this id.
@@ -110,6 +124,29 @@ test("a student's text stays text in tables, pages and file names", async () => 
   expect(page).not.toMatch(/<script|<b>|script(&\S+;|>)1000/); // 1000 is the input of the final test
 });
 
+test("the marks of namesakes name their files", async () => {
+  for (const name of ["full", "half"])
+    write({ [`twins/${name}/r.json`]: receiptWith(code[name], { student: "Li" }) });
+  expect((await grade("twins --marks twins.csv")).text).toContain("Li: half/r.json");
+  expect(rowsIn(read("twins.csv"))).toMatchObject([
+    { total: "10", note: expect.stringContaining("full/r.json") },
+    { total: "5", note: expect.stringContaining("half/r.json") },
+  ]);
+});
+
+test("one student's receipt does not choose the assignment for a class", async () => {
+  const usual = single("patient-enough", code.full[0]);
+  write({
+    "few/a.json": usual,
+    "few/b.json": usual,
+    "few/c.json": receiptWith(code.full, { assignment: "week-2" }),
+  });
+  expect(await grade("few --marks few.csv")).toEqual({
+    status: 2,
+    text: expect.stringContaining("Add --assignment"),
+  });
+});
+
 test("a whole lab shares its points among its stages, and other answers earn none", async () => {
   write({ "one.json": receiptWith(code.half) });
   expect(rowsIn((await grade("one.json --assignment week-2")).text)).toMatchObject([
@@ -169,6 +206,16 @@ test("an exercise builds on the student's own earlier answer, and its starter st
     { points: "0" },
     { points: "0", reason: expect.stringContaining("must pass first") },
   ]);
+
+  course.assignments.at(-1).exercises["first-lesson/patient-enough"] = 1;
+  write({
+    "course.json": JSON.stringify(course),
+    "singles/both/1.json": single("patient-enough", code.full[0]),
+    "singles/both/2.json": single("later", solution),
+    "singles/second/2.json": single("later", solution),
+  });
+  await grade("singles --assignment later --marks singles.csv");
+  expect(rowsIn(read("singles.csv")).map(({ total }) => total)).toEqual(["3", "0"]);
 });
 
 test.each([

@@ -5,7 +5,7 @@ import { labSlug, type ReceiptAnswer } from "@lightcone/notebook/exercises";
 import { bestFirst, judgeAnswers, type Judged, type Subject } from "../judge-answers.ts";
 import { sentence } from "../sentence.ts";
 import { readClassFiles } from "../submissions/class-files.ts";
-import { answersIn, contentOf, isReceipt, notReceipt } from "../submissions/handed-in.ts";
+import { answersIn, contentOf, isReceipt, notReceipt, withOwnUses } from "../submissions/handed-in.ts";
 import { Refusal } from "../refusal.ts";
 import { runOf, type Plan } from "./plan.ts";
 import { resultsOf } from "./results.ts";
@@ -35,12 +35,12 @@ async function readAnswers() {
     remarks.push(`The submission cannot be read: ${error.message}. Upload only the receipt.`);
     return [];
   });
+  const all = files.flatMap(({ receipt }) => answersIn(receipt));
   return files.flatMap(({ file, receipt }) => {
     if (!isReceipt(receipt)) remarks.push(`${file}: ${sentence(receipt ?? notReceipt)}`);
     return answersIn(receipt).flatMap((given) => {
       const subject = subjectOf(given);
-      // Without `uses`, an answer could print the reference solution of an earlier exercise.
-      if (subject !== undefined) return [{ subject, given: { uses: {}, ...given } }];
+      if (subject !== undefined) return [{ subject, given: withOwnUses(given, all) }];
       remarks.push(
         `${file}: The answer to ${given.lesson}/${given.exercise} is not part of this assignment.`,
       );

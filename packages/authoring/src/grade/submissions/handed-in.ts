@@ -34,12 +34,24 @@ export async function readHandedIn(path: string): Promise<HandedIn[]> {
 export const isReceipt = (receipt: HandedIn["receipt"]): receipt is Receipt | Receipt3 =>
   receipt !== null && typeof receipt !== "string";
 
+export const assignmentOf = (receipt: Receipt | Receipt3): string | null =>
+  receipt.version === 3 ? receipt.assignment : null;
+
 export const answersIn = (receipt: HandedIn["receipt"]): readonly ReceiptAnswer[] =>
   !isReceipt(receipt)
     ? []
     : receipt.version === 3
       ? receipt.answers.map((answer) => ({ uses: {}, ...answer }))
       : [receipt];
+
+/**
+ * The receipt of a single exercise may lack `uses`. For points, it builds on the other answers that the student has handed in,
+ * because a reference solution would solve the earlier exercise for them, and the answer could print it in the feedback.
+ */
+export function withOwnUses<Given extends ReceiptAnswer>(given: Given, own: readonly ReceiptAnswer[]): Given {
+  const others = own.filter(({ lesson, exercise }) => lesson === given.lesson && exercise !== given.exercise);
+  return { uses: Object.fromEntries(others.map(({ exercise, answer }) => [exercise, answer])), ...given };
+}
 
 export function contentOf(found: ClassFile): Omit<HandedIn, "owner"> & { readonly heading: string } {
   const { file } = found;

@@ -91,6 +91,21 @@ test.each([
   ["one student's folder", ["ada/receipt.json", "ada/receipt (1).json"], ["ada"]],
   ["namesakes in plain folders", ["1/r.json|Li", "2/r.json|Li"], ["Li", "Li"]],
   ["namesakes without folders", ["receipt.json|Li", "receipt (1).json|Li"], ["Li", "Li"]],
+  [
+    "namesakes in an outer folder",
+    ["all/receipt.json|Li", "all/receipt (1).json|Li", "all/receipt (2).json|Bo"],
+    ["Li", "Li", "Bo"],
+  ],
+  [
+    "namesakes in a section",
+    ["a/1/r.json|Li", "a/2/r.json|Li", "a/3/r.json|Bo", "b/4/r.json|Cy"],
+    ["Li", "Li", "Bo", "Cy"],
+  ],
+  [
+    "a stray receipt in an outer folder",
+    ["all/ada_receipt.json", "all/bo/receipt.json", "all/receipt.json"],
+    ["ada", "bo", "receipt"],
+  ],
   ["sections", ["a/ada/r.json", "a/bo/r.json", "b/cy/r.json|Cy"], ["unclear", "Cy"]],
   ["numbers in students' folders", ["ada/hw_1_2_r.json", "bo/hw_1_2_r.json"], ["ada", "bo"]],
   ["dates in plain names", ["ada_2026_12_r.json|Ada", "bo_2026_12_r.json|Bo"], ["Ada", "Bo"]],

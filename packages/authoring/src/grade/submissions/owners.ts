@@ -35,6 +35,7 @@ export function ownersOf(files: readonly Clues[]): (Owner | string)[] {
   const outer = outerFolder(paths(withAnswers));
   const shared = sharedFolders(withAnswers, outer);
   const repeated = repeatedNames(withAnswers);
+  const mixed = mixedFolders(withAnswers, outer);
   return files.map(({ file, typed }) => {
     const label = labels.get(file);
     if (label !== undefined) return ownerWith(label, people.get(label.id));
@@ -46,7 +47,7 @@ export function ownersOf(files: readonly Clues[]): (Owner | string)[] {
     if (tidy(typed) === "" && shared.has(place))
       return `the owner is unclear, because several folders in ${place} answer the same exercise without a name. Give each student one folder at the top.`;
     const name = tidy(typed) || tidy(place || path.replace(/\.\w+$/, ""));
-    const mayBeNamesake = place === "" && repeated.has(name);
+    const mayBeNamesake = place === "" ? repeated.has(name) : mixed.has(place) && repeated.has(tidy(typed));
     return { key: JSON.stringify([mayBeNamesake ? file : place, name]), place, name, id: "", label: null };
   });
 }
@@ -81,12 +82,16 @@ function placeOf(path: string): string {
   return path.replace(/\.\w+$/, "").replace(/[\s_.-]*receipt.*$/i, "");
 }
 
-/** The folders around the whole class. A folder that directly contains a file with its original name is a student's. */
+/**
+ * The folders around the whole class. A folder that directly contains a file with its original name is a student's,
+ * unless it also contains several other places.
+ */
 function outerFolder(files: readonly string[]): string {
   const [folder] = /^[^/]*\//.exec(files[0] ?? "") ?? [];
   if (folder === undefined || files.length < 2 || !files.every((file) => file.startsWith(folder))) return "";
   const inside = files.map((file) => file.slice(folder.length));
-  return inside.some((path) => placeOf(path) === "") ? "" : folder + outerFolder(inside);
+  const places = new Set(inside.map(placeOf));
+  return places.has("") && places.size <= 2 ? "" : folder + outerFolder(inside);
 }
 
 /** Folders that could belong to one student with several attempts, or to a section with several students. */
@@ -100,6 +105,15 @@ function sharedFolders(files: readonly Clues[], outer: string): Set<string> {
   const groups = [...groupBy(unnamed, ({ place, task }) => `${place}/${task}`).values()];
   const shared = groups.filter((group) => group.some(({ folder }) => folder !== group[0]!.folder));
   return new Set(shared.map(([first]) => first!.place));
+}
+
+/** Folders with several typed names. They may hold a section or the class, so they do not prove that two files have one owner. */
+function mixedFolders(files: readonly Clues[], outer: string): Set<string> {
+  const named = files.filter(({ typed }) => tidy(typed) !== "");
+  const mixed = [...groupBy(named, ({ file }) => placeOf(file.slice(outer.length)))].filter(
+    ([, group]) => new Set(group.map(({ typed }) => tidy(typed))).size > 1,
+  );
+  return new Set(mixed.map(([place]) => place));
 }
 
 /** The typed names under which several files answer the same exercise. */
