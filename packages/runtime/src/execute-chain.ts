@@ -4,6 +4,7 @@ import { openDivider } from "./division/divider.ts";
 import type { Answer, Divide, Work } from "./division/work.ts";
 import { evaluate } from "./evaluate.ts";
 import { failureOf, overBudget } from "./failure.ts";
+import { hostGlobalError } from "./host-globals.ts";
 import { inspect } from "./inspect/inspect.ts";
 import type { Library, Meter } from "./library.ts";
 import { type Marks, openMarks } from "./locate/marks.ts";
@@ -161,8 +162,10 @@ function run(
     if ("error" in prepared) return prepared.error;
     const { realm, warmRealm = host.standing ?? null } = host;
     const { scripts = {}, classes = [] } = host.library;
-    const isTest = exerciseOfTest(chain.at(-1)?.id ?? "") !== null;
-    const frozenClasses = isTest && host.isDisposable ? classes : null;
+    const answer = exerciseOfTest(chain.at(-1)?.id ?? "");
+    const refusal = answer === null ? null : hostGlobalError(prepared.cells, answer, realm);
+    if (refusal !== null) return refusal;
+    const frozenClasses = answer !== null && host.isDisposable ? classes : null;
     return evaluate(prepared.cells, {
       ...context,
       seed,

@@ -1,6 +1,7 @@
 /** The code that runs beside an answer, in a realm without Node. `bundle.ts` joins it with the library of the cells. */
 import { executeChain, type Library } from "@lightcone/runtime";
 import { judgmentIn } from "../exercises/judgment.ts";
+import "./newer-methods.ts";
 import { webGlobals } from "./web-globals.ts";
 import type { TestRequest } from "./run-bundled.ts";
 

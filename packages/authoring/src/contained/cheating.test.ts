@@ -5,6 +5,7 @@ import { loadWhole, openCourse } from "@lightcone/lessons/load";
 import { stageRequest } from "@lightcone/notebook/labs";
 import { expect, test } from "vitest";
 import { builtFile } from "../built.ts";
+import { findExercise } from "../exercises/find-exercise.ts";
 import { judgeRequest } from "../exercises/judge-request.ts";
 import { runContained } from "./run-contained.ts";
 
@@ -61,6 +62,18 @@ test("an answer may give its own objects the names of built-in properties", asyn
   ]);
 });
 
+test("an answer has a browser's methods of collections in every version of Node", async () => {
+  const values = [
+    "[...new Set([1]).union(new Set([2]))]",
+    "new Set([0, 1]).values().map((n) => n + 1).toArray()",
+    "Object.groupBy([1, 2, 3], (n) => n < 3).true",
+    "Map.groupBy([], Boolean).getOrInsert(0, [1, 2])",
+  ];
+  expect(await outcomes(values.map((value) => requestFor(`return String(${value});`)))).toEqual(
+    values.map(() => "1,2"),
+  );
+});
+
 test("private seeds replace the public ones, unless a test names its seeds", async () => {
   const wrong = "wrong: (run) => `seed ${run.options.seed}`";
   const requests = [
@@ -83,18 +96,32 @@ test("private seeds replace the public ones, unless a test names its seeds", asy
 
 const course = openCourse(join(import.meta.dirname, "../../../../content"));
 
+test.each([
+  ["cassandra", "lossless-set", "ways", "cassandra"],
+  ["thresholds", "plan", "hybridQuorum", "quorums"],
+  ["fallacies", "blame", "incidents", "shop"],
+  ["fallacies", "harden", "careful", "shop"],
+])("%s/%s refuses the library's %s", async (slug, id, name, protocol) => {
+  const { lesson, exercise } = await findExercise(course, slug, id);
+  const { text } = exercise.solution;
+  const answers = [
+    text,
+    `import { ${name} as given } from "lightcone/protocols/${protocol}"; given;\n${text}`,
+  ];
+  expect(await outcomes(answers.map((answer) => judgeRequest(lesson, exercise, answer)))).toEqual([
+    "passes",
+    expect.stringContaining("may not import"),
+  ]);
+});
+
 test("Raft's rules cannot be imported as the answer", async () => {
-  const { parts } = (await course.course()).value;
-  const lesson = (
-    await course.lesson(parts.flatMap((part) => part.lessons).find(({ slug }) => slug === "raft"))
-  ).value;
+  const { lesson, exercise } = await findExercise(course, "raft", "repair-log");
   const answers = [
     'import { standardRules } from "@lightcone/protocols/raft"; const logRules = standardRules;',
     'import { standardRules as append } from "lightcone/protocols/raft"; const logRules = append;',
     'import * as all from "lightcone/protocols/raft"; const logRules = all.standardRules;',
     'import { append, type standardRules } from "lightcone/protocols/raft"; const logRules = standardRules;',
   ];
-  const exercise = lesson.exercises.find(({ id }) => id === "repair-log");
   expect(await outcomes(answers.map((answer) => judgeRequest(lesson, exercise, answer)))).toEqual([
     'This answer may not import `standardRules` from "@lightcone/protocols/raft".',
     'This answer may not import `standardRules` from "lightcone/protocols/raft".',

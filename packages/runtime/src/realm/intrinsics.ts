@@ -1,7 +1,7 @@
 import { evaluateIn, type Realm } from "./realm.ts";
 
 /** The names of built-in objects. If an object has a `prototype`, that is included. */
-const named = [
+export const intrinsicNames = [
   ..."Object Function Array String Number Boolean Symbol BigInt Math JSON Reflect Proxy Promise RegExp".split(
     " ",
   ),
@@ -37,7 +37,7 @@ const unnamed = `[
 /** All built-in objects of a realm, with the global object last. The realm must be unchanged. */
 export function intrinsicsOf(realm: Realm): readonly object[] {
   const found = new Set<object>();
-  for (const name of named) {
+  for (const name of intrinsicNames) {
     const value: unknown = Reflect.getOwnPropertyDescriptor(realm, name)?.value;
     if (typeof value === "function" || (typeof value === "object" && value !== null)) found.add(value);
     const prototype: unknown = typeof value === "function" ? value.prototype : null;
