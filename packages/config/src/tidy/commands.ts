@@ -9,6 +9,8 @@ type Workspace = {
   readonly projects: ReadonlyMap<string, Manifest>;
   /** What `lightcone help` prints. */
   readonly help: string;
+  /** What `lightcone test --help` prints. */
+  readonly testHelp: string;
 };
 
 /**
@@ -20,6 +22,7 @@ export function commandProblems(files: readonly File[]): string[] {
     paths: new Set(files.map(({ path }) => path)),
     projects: manifests(files),
     help: files.find(({ path }) => path === "packages/cli/src/help.ts")?.text ?? "",
+    testHelp: files.find(({ path }) => path === "packages/cli/src/processes/test-help.ts")?.text ?? "",
   };
   return pagesOf(files).flatMap(({ path, text }) =>
     codeOf(text).flatMap((line) => {
@@ -82,10 +85,11 @@ function targetProblem(word: string, { projects }: Workspace): string | null {
   return exists ? null : `${name} has no target "${target}"`;
 }
 
-function lightconeProblem([subcommand = "", ...rest]: readonly string[], { help }: Workspace) {
+function lightconeProblem([subcommand = "", ...rest]: readonly string[], { help, testHelp }: Workspace) {
   if (subcommand === "reproduce") return null; // its options are the parameters of a model
   if (/^[a-z]/.test(subcommand) && !help.includes(`lightcone ${subcommand} `))
     return `\`lightcone help\` does not list "${subcommand}"`;
-  const unknown = rest.find((word) => word.startsWith("--") && !help.includes(word));
+  const options = subcommand === "test" ? `${testHelp} --help` : help;
+  const unknown = rest.find((word) => word.startsWith("--") && !options.includes(word));
   return unknown === undefined ? null : `\`lightcone help\` does not list "${unknown}"`;
 }
