@@ -14,6 +14,7 @@ const notes = [
   '<div data-slide="skip">\n\nBring a pencil.\n\n</div>',
   "<div data-slide>\n\n## Skew\n\n- On both\n\n</div>",
   '<div data-slide="only">\n\n## Recap\n\n- For the room\n\n</div>',
+  "## Ask\n\nWhy?\n\n<details>\n<summary>Answer</summary>\n\nHeat.\n\n</details>\n\nSo cool them.",
   `## Rules\n\n${rules.map((rule) => `1. ${rule}`).join("\n")}`,
   `## Code\n\n\`\`\`ts\n${lines.join("\n")}\n\`\`\``,
   "## Quiz\n\n<details>\n<summary>How many?</summary>\n\n```ts cell id=answer\n6 * 7\n```\n\n</details>",
@@ -58,15 +59,18 @@ test("notes in Markdown and MDX show every line once, and follow the author's ma
       const texts = await page.locator(".lc-slide-title, .prose").allInnerTexts();
       slides.push(texts.join("\n").trim().split(/\n+/));
     }
-    expect(slides.slice(1, 5)).toEqual([
+    expect(slides.slice(1, 8)).toEqual([
       ["Drift", "Clocks drift.", "Heat", "Age"],
       ["Drift", "So we set them."],
       ["Skew", "On both"],
       ["Recap", "For the room"],
+      ["Ask", "Why?", "Answer"],
+      ["Ask", "Why?", "Answer", "Heat."],
+      ["Ask", "So cool them."],
     ]);
     const quiz = slides.splice(slides.findIndex(([title]) => title === "Quiz"));
     expect(quiz).toContainEqual(["Quiz", "How many?"]);
     expect(quiz).toContainEqual(["Quiz", "6 * 7"]);
-    expect(slides.slice(5).flatMap((slide) => slide.slice(1))).toEqual([...rules, ...lines]);
+    expect(slides.slice(8).flatMap((slide) => slide.slice(1))).toEqual([...rules, ...lines]);
   }
 });

@@ -82,6 +82,7 @@ function slidesOfSection(section: readonly Element[], lessonTitle: Element | nul
   const isNew = (block: Element, previous: Element) =>
     block.matches(`${alone}, hr`) ||
     previous.matches(alone) ||
+    (markedSlideOf(previous) === null && foldsIn(previous).length > 0) ||
     markedSlideOf(block) !== markedSlideOf(previous);
   return runs(kept, isNew).flatMap((run): Slide[] => {
     const blocks = run.filter((block) => block !== heading && !block.matches("hr"));
@@ -93,11 +94,30 @@ function slidesOfSection(section: readonly Element[], lessonTitle: Element | nul
     );
     const title = ownTitle ?? heading ?? lessonTitle;
     const name = (first.matches(alone) && first.id) || id;
-    return viewsOf(first).map((view) => ({
+    const slides = viewsOf(first).map((view) => ({
       id: view === "code" || view === "answer" ? `${name}.${view}` : name,
       ...{ view, title, blocks },
     }));
+    const answers = blocks.flatMap(foldsIn).map((fold): Slide => {
+      const before = fold.previousElementSibling;
+      const question = before?.matches("p") && blocks.some((block) => block.contains(before)) ? [before] : [];
+      return { id: `${name}.answer`, view: "answer", title, blocks: [...question, fold] };
+    });
+    return [...slides, ...answers];
   });
+}
+
+/** A fold keeps its slide while that slide holds it open. */
+const seenClosed = new WeakSet<Element>();
+
+/** The author's own closed `<details>`, which a clicker could not open. */
+function foldsIn(block: Element): Element[] {
+  const folds = [block, ...block.querySelectorAll("details")].filter(
+    (each) =>
+      each.matches("details:not(.lc-finding)") && !each.closest(`${live}, ${questions}, figure, ${leftOut}`),
+  );
+  for (const fold of folds) if (!fold.hasAttribute("open")) seenClosed.add(fold);
+  return folds.filter((fold) => seenClosed.has(fold));
 }
 
 /** The teacher tells the story between the cells. Definitions, pictures and lead-ins stay on the slides. */

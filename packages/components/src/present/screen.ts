@@ -45,8 +45,8 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
           ofSlide.set(outer, "data-around-slide");
           if (outer.matches("details") && !block.matches("summary")) ofSlide.set(outer, "open");
         }
-        const folded = block.matches(".lc-finding") ? block : block.querySelector(":scope > details");
-        if (folded && (folded === block || slide.view === "answer" || slide.view === "edit"))
+        const folded = block.matches("details") ? block : block.querySelector(":scope > details");
+        if (folded && (block.matches(".lc-finding") || slide.view === "answer" || slide.view === "edit"))
           ofSlide.set(folded, "open");
       }
     },
