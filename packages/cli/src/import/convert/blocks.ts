@@ -160,7 +160,9 @@ function endOfParagraph(lines: readonly string[], at: number): number {
 function paragraph(lines: readonly string[], at: number, context: Context) {
   const next = endOfParagraph(lines, at);
   const text = lines.slice(at, next).join("\n").replace(/^ +/, "");
-  const output = context.inline(text).split("\n");
+  // Unlike a backslash, two spaces do no harm in tables and HTML.
+  const broken = context.site.project.keepsLineBreaks ? text.replace(/(?<![\\|]| {2})\n/g, "  \n") : text;
+  const output = context.inline(broken).split("\n");
   // A table of kramdown needs no head.
   if (
     context.page.tool === "jekyll" &&

@@ -170,3 +170,13 @@ test.each([
   const { printed } = await convert(settings, `~~~\n${text}\n~~~\n\n${text}`);
   expect(printed).toContain(`page.md:${6 + text.split("\n").length} ${message}`);
 });
+
+test.each([
+  ["{}", "Monday  \nRoom 2"],
+  ['{ "strictLineBreaks": true }', "Monday\nRoom 2"],
+])("lines break as they do in Obsidian with the settings %s", async (settings, lines) => {
+  const others = "\n\n| a |\n| - |\n\nOne\\\ntwo\n\n```\na\nb\n```\n\n$$\na\nb\n$$\n";
+  const notes = notesWith({ ".obsidian/app.json": settings, "page.md": `# Page\n\nMonday\nRoom 2${others}` });
+  await notes.import();
+  expect(notes.copy("page.md")).toBe(`# Page\n\n${lines}${others}`);
+});

@@ -158,7 +158,8 @@ function convertMarks(text: string, context: Context): string {
         ? context.footnote(words)
         : source,
     );
-  if (tool === "obsidian") return common.replace(/(?:^| )\^([a-z\d-]+) *$/gim, (_, id: string) => anchor(id));
+  if (tool === "obsidian")
+    return common.replace(/(?:^| )\^([a-z\d-]+)(?= *$)/gim, (_, id: string) => anchor(id));
   if (tool === "myst")
     return common.replace(/(?<=\uFDD1\d+\uFDD2) *\(([\w:-]+)\) *$/gm, (_, id: string) => anchor(id));
   if (tool !== "mkdocs" && tool !== "quarto") return common;

@@ -130,6 +130,7 @@ export function readProject(root: string, files: Files) {
       .map(asText)
       .find(Boolean),
     variables: tool === "quarto" ? yaml("_variables.yml") : {},
+    keepsLineBreaks: name === ".obsidian" && !hasStrictLineBreaks(join(root, home, name, "app.json")),
     macros: readMacros(files, config),
     /** The front matter that Jekyll and Quarto give to whole folders. Later entries win. */
     defaultsOf: (file: string) => defaults.filter(({ applies }) => applies(file)).map(({ values }) => values),
@@ -139,6 +140,10 @@ export function readProject(root: string, files: Files) {
       isListedDraft(file) || isUnrendered(file) || (chosen.length > 0 && !isChosen(file)),
   };
 }
+
+/** Without this setting, Obsidian shows each line of a paragraph on its own. */
+const hasStrictLineBreaks = (settings: string): boolean =>
+  existsSync(settings) && /"strictLineBreaks"\s*:\s*true/.test(readFileSync(settings, "utf8"));
 
 /** The rules of the repository around the notes. If they ignore the whole folder, the author has overruled them by naming it. */
 function gitignoresAbove(root: string): ((file: string) => boolean)[] {
