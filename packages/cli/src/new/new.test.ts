@@ -49,7 +49,9 @@ test("existing files stay as they are", async () => {
   const { status, printed } = await lightcone(folder, "new", ".");
   expect([status, printed]).toEqual([0, expect.stringContaining("stay as they are: package.json.")]);
   expect(await read("package.json")).toBe("{}");
-  expect(await read(".gitignore")).toContain("node_modules/");
+  expect((await read(".gitignore")).split(/\r?\n/)).toEqual(
+    expect.arrayContaining(["node_modules/", "/grading/", "autograder.zip"]),
+  );
 
   await writeFile(join(folder, "course.json"), (await read("course.json")).replace("first-lesson", "moved"));
   const before = await read("lessons/first-lesson/lesson.mdx");
