@@ -3,9 +3,16 @@ import { openCourse } from "@lightcone/lessons/load";
 import { expect, test } from "vitest";
 import { labData } from "./lab-data.ts";
 
+const lab = await openCourse(join(import.meta.dirname, "../../../../packages/cli/template")).lab("lab");
+if (!lab.ok) throw new Error(JSON.stringify(lab.problems));
+
+test("the overview links to the assignments of the lab", async () => {
+  const assignments = ["lab", "other"].map((id) => ({ id, title: id, exercises: {}, labs: { [id]: 5 } }));
+  const { overviewHtml } = await labData(lab.value, { title: "", parts: [], assignments });
+  expect(overviewHtml.match(/\/assignments\/\w+/g)).toEqual(["/assignments/lab"]);
+});
+
 test("the page gets the reference only if the lab is not graded, and never its bugs", async () => {
-  const lab = await openCourse(join(import.meta.dirname, "../../../../packages/cli/template")).lab("lab");
-  if (!lab.ok) throw new Error(JSON.stringify(lab.problems));
   const published = async (isGraded: boolean) =>
     JSON.stringify(await labData({ ...lab.value, isGraded }, { title: "", parts: [] }));
   expect(await published(false)).toContain("state.values");

@@ -19,9 +19,12 @@ export async function labData(
   const links = course.parts
     .flatMap(({ lessons }) => lessons.filter(({ slug }) => lab.lessons.includes(slug)))
     .map(({ slug, title }) => link(title, lessonPath(slug)));
-  const assignments = (course.assignments ?? [])
-    .filter(({ labs }) => Object.keys(labs).map(ownerOf).includes(lab.name))
-    .map(({ id, title }) => ({ title, href: address(assignmentPath(id)) }));
+  const assigned = (course.assignments ?? []).filter(({ labs }) =>
+    Object.keys(labs).map(ownerOf).includes(lab.name),
+  );
+  const partOf = assigned
+    .map(({ id, title }) => `Part of the assignment ${link(title, assignmentPath(id))}.\n\n`)
+    .join("");
   const reading = `Read first: ${[...links, "[How labs work](/docs/labs/)"].join(" · ")}`;
   const stages = lab.stages.map(async ({ id, number, title, checks, task, hints, reference }) => ({
     ...{ id, number, title, checks },
@@ -32,11 +35,11 @@ export async function labData(
   return {
     name: lab.name,
     title: lab.title,
-    overviewHtml: await html(`${reading}\n\n${lab.overview.text}${creditMarkdown(lab.reuse)}`),
+    overviewHtml: await html(`${reading}\n\n${partOf}${lab.overview.text}${creditMarkdown(lab.reuse)}`),
     start: lab.start.text,
     tests: lab.tests,
     stages: await Promise.all(stages),
-    assignments,
+    assignments: assigned.map(({ id, title }) => ({ title, href: address(assignmentPath(id)) })),
     course: course.title,
     packages: await packageVersions(),
   };

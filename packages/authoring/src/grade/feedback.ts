@@ -19,7 +19,7 @@ export const passesPublicly = (judged: Judged, task: GradedTask): boolean =>
 export function publicParts(judged: Judged, task: GradedTask | undefined): Part[] {
   const { subject } = judged;
   return publicResults(judged, task).flatMap((result, index) => {
-    if (!("lab" in subject)) return partsOf(result);
+    if (!("lab" in subject)) return [...partsOf(result), ...starterLines(judged).map(plain)];
     const { number, title } = subject.lab.stages[index]!;
     const owner = subject.tasks.find(({ stages }) => stages?.some((stage) => stage.number === number));
     if (owner === task)
@@ -46,14 +46,23 @@ function partsOf(result: TestResult): Part[] {
   });
 }
 
+/** Explains partial points for an exercise, by the counts that the page of the assignment shows too. */
+function starterLines({ subject, results: [own], starter: [given] }: Judged): string[] {
+  if ("lab" in subject || !own || !given || "error" in own || own.passes || passed(given) === 0) return [];
+  return [
+    `Your code passes ${passed(own)} of these ${own.findings.length} checks, and the starter code ${passed(given)}. Only the difference earns points.`,
+  ];
+}
+
+const passed = (result: TestResult) =>
+  "error" in result ? 0 : result.findings.filter((each) => each.passes).length;
+
 export const hasHiddenTests = (subject: Subject): boolean =>
   ("exercise" in subject && countTests(subject) > 1) || (subject.seedOffsets ?? []).some(Boolean);
 
 /** Sentences about private seeds and the final test. They quote nothing, because even an error message could reveal a test. */
 export function hiddenLines(judged: Judged, task: GradedTask | undefined): string[] {
   const { subject, counted } = judged;
-  const passed = (result: TestResult) =>
-    "error" in result ? 0 : result.findings.filter((each) => each.passes).length;
   const isLucky = publicResults(judged, task).some(
     (result, index) => passed(counted[index]!) < passed(result),
   );

@@ -229,3 +229,11 @@ test.each([
 ])("grade %s is refused", async (line, message) => {
   expect(await grade(line)).toEqual({ status: 2, text: expect.stringContaining(message) });
 });
+
+test("feedback explains why an answer that gains one check and breaks another earns nothing", async () => {
+  write({ "traded/receipt.json": receiptWith([patience("900 + 0 * delayMs")], { student: "Li" }) });
+  await grade("traded --feedback traded-pages");
+  expect(read("traded-pages/Li_feedback.html")).toMatch(
+    /0 of 4 points.*passes 1 of these 2 checks, and the starter code 1/s,
+  );
+});

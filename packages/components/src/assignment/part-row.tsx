@@ -29,7 +29,7 @@ export function PartRow({ part, row, session }: Props) {
           return (
             <p key={first!.number} className="lc-assignment-line lc-remark">
               {others.length > 0 ? (
-                `All ${part.stages.length} stages, in equal parts`
+                `The ${part.stages.length} stages count equally.`
               ) : (
                 <span>
                   Stage {first!.number}:{" "}
