@@ -64,13 +64,16 @@ const synonyms: Readonly<Record<string, string>> = {
   favicon: "icon",
 };
 
-/** The known name that was probably meant; null if every name differs in more than half of the letters. */
+/** The known name that was probably meant; null if none begins the word or shares half of its letters. */
 export function nearest(word: string, known: readonly string[]): string | null {
   const synonym = synonyms[word.toLowerCase()];
   if (synonym !== undefined && known.includes(synonym)) return synonym;
   const [best] = known
     .map((name) => ({ name, distance: editDistance(word, name) }))
     .sort((a, b) => a.distance - b.distance);
+  // Unless it is a small slip, `cap-theorem` means `cap` rather than `capstone`.
+  const shorter = known.find((name) => word.startsWith(`${name}-`));
+  if (shorter !== undefined && best!.distance > 2) return shorter;
   return best && best.distance <= Math.max(1, Math.floor(word.length / 2)) ? best.name : null;
 }
 

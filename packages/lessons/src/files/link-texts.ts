@@ -118,7 +118,7 @@ function absentPage(url: string, course: Course, drafts: readonly string[]): Res
 
 const undescribed = (url: string) => ({
   message: "this picture has no text for readers who cannot see it",
-  hint: `Describe the picture in the brackets: \`![A ring of four nodes](${url.length > 80 ? "..." : url})\`.`,
+  hint: `Describe the picture in the brackets: \`![A ring of four nodes](${url.length > 80 ? "..." : url})\`. In HTML, use \`alt\`.`,
 });
 
 function missingAnchors(note: LessonIR): LessonProblem[] {

@@ -247,7 +247,7 @@ export const elements: readonly Mistake[] = [
     },
     fixed: "Text.",
     message:
-      "7:1 this picture has no text for readers who cannot see it — Describe the picture in the brackets: `![A ring of four nodes](ring.png)`.",
+      "7:1 this picture has no text for readers who cannot see it — Describe the picture in the brackets: `![A ring of four nodes](ring.png)`. In HTML, use `alt`.",
   },
   {
     name: "a picture in HTML",
