@@ -1,5 +1,4 @@
-import { tasksOf, type Assignment, type Task } from "@lightcone/lessons";
-import { sumOfPoints } from "@lightcone/notebook/exercises";
+import { sumOfPoints, tasksOf, type Assignment, type Task } from "@lightcone/lessons";
 import type { ReadCourse } from "../content.ts";
 
 export const tasksIn = (assignment: Assignment, { opening, parts, labs }: ReadCourse): Task[] =>

@@ -1,6 +1,12 @@
 import type { AssignmentData, Part } from "@lightcone/components/assignment";
-import { exerciseTest, publishedCode, type Assignment, type LessonIR, type Task } from "@lightcone/lessons";
-import { inputId } from "@lightcone/notebook/inputs";
+import {
+  exerciseTest,
+  inputId,
+  publishedCode,
+  type Assignment,
+  type LessonIR,
+  type Task,
+} from "@lightcone/lessons";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
 import { inLanguage } from "../language.ts";

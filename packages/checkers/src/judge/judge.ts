@@ -90,8 +90,8 @@ export const judging = (verbs: Verbs) => ({
    * pass with any seed. `overSeeds` and the checks of a service do so on their own.
    *
    * @example
-   * const options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 500 } };
-   * judge({ "the properties hold": () => simulate(ping(), { ...options, seed: privateSeed(1) }) });
+   * const _options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 500 } };
+   * judge({ "the properties hold": () => simulate(ping(), { ..._options, seed: privateSeed(1) }) });
    */
   privateSeed: (seed: number): number => seed + (verbs.meter?.seedOffset?.() ?? 0),
 

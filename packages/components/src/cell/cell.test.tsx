@@ -86,7 +86,7 @@ describe("the served page", () => {
     const line = (level: "log" | "warn", text: string): Output => ({ kind: "console", level, text });
     const html = withOutputs(line("log", "one"), line("warn", "two"), { kind: "omitted", lines: 1234 });
     expect(html).toMatch(/one.*<b>warn: <\/b>two.*1,234 more lines were left out/s);
-    expect(html.match(/<pre class="lc-printed"/g)).toHaveLength(1);
+    expect(html.match(/<pre [^>]*class="lc-printed"/g)).toHaveLength(1);
   });
 
   test("scrolls long output in its own box, also by keyboard", () => {

@@ -35,7 +35,7 @@ test("components and drawings share one class prefix, but no class by accident",
   const drawn = names(withoutProperties(styleSheet + standaloneSvg(greeting)));
   const shared = [...names(withoutProperties(texts.join("\n")))].filter((name) => drawn.has(name));
   // Classes that the page styles on purpose: colors, the focus ring and the speed of dimming.
-  // An overlay also gives the arrows of each run their own look.
+  // An overlay also gives the arrows of each run their own look, and slides enlarge the labels.
   expect(shared.sort()).toEqual([
     "lc-arrow",
     "lc-diagram",
@@ -45,7 +45,10 @@ test("components and drawings share one class prefix, but no class by accident",
     "lc-label",
     "lc-leads",
     "lc-line",
+    "lc-name",
+    "lc-number",
     "lc-rail",
+    "lc-role-label",
     "lc-way",
   ]);
 });

@@ -70,7 +70,7 @@ test("a term links to the glossary and is described by its definition", () => {
     ),
   ).toContain(">bivalence</a>");
   expect(html(<Definitions definitions={[bivalent]} />)).toContain(
-    '<p id="term-bivalent"><strong>bivalent</strong>',
+    '<p dir="auto" id="term-bivalent"><strong>bivalent</strong>',
   );
 });
 
@@ -111,7 +111,7 @@ test("published figures are shown next to ours", () => {
 
 test("an answer is folded and works without scripts", () => {
   const question = html(<Question ask="Which?">The second.</Question>);
-  expect(question).toMatch(/Which\?.*<details><summary>Answer<\/summary>.*The second\./s);
+  expect(question).toMatch(/Which\?.*<details><summary lang="en">Answer<\/summary>.*The second\./s);
 });
 
 test("an experiment starts with its question and folds the result", () => {
@@ -121,7 +121,9 @@ test("an experiment starts with its question and folds the result", () => {
       <Finding>Seven.</Finding>
     </Experiment>,
   );
-  expect(experiment).toMatch(/How many\?.*cells.*<details[^>]*><summary>Result<\/summary>.*Seven\./s);
+  expect(experiment).toMatch(
+    /How many\?.*cells.*<details[^>]*><summary lang="en">Result<\/summary>.*Seven\./s,
+  );
 });
 
 test("the required lessons form a sentence", () => {

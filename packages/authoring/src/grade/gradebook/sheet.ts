@@ -43,7 +43,7 @@ export function readSheet(bytes: Buffer): Sheet {
   };
 }
 
-/** Latin-1 stands in for every old encoding, because it writes each byte back unchanged. */
+/** Reads any legacy encoding as Latin-1, which preserves every byte when the file is written again. */
 function decoded(bytes: Buffer) {
   const found = encodingOf(bytes);
   if (found !== "utf-8" && bytes.length % 2 === 1)

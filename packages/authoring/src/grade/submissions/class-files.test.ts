@@ -19,8 +19,8 @@ function declaring(zip: Buffer, size: number) {
 
 test("students' zips are opened, and the additions of systems are left out", async () => {
   const own = await zipOf({
-    "work\\r.json": "1",
-    "__MACOSX/work/._r.json": "",
+    "essay\\r.json": "1",
+    "__MACOSX/essay/._r.json": "",
     ".git/HEAD": "",
     "../up.json": "2",
   });
@@ -29,7 +29,7 @@ test("students' zips are opened, and the additions of systems are left out", asy
     { zip64: true },
   );
   expect(await filesIn(zip)).toEqual({
-    "a.zip/work/r.json": "1",
+    "a.zip/essay/r.json": "1",
     "a.zip/up.json": "2",
     "b.json/r": "3",
     ". Sri_4_assignsubmission_file/r": "4",
