@@ -11,7 +11,8 @@ test("every guide is in exactly one group", () => {
 
 test("the table in the README has the same groups and guides, in the same order", () => {
   const readme = readFileSync(join(compiled.guides, "../README.md"), "utf8");
-  const table = readme.split(/^## /m).find((section) => section.startsWith("Documentation"))!;
+  const section = readme.split(/^## /m).find((text) => text.startsWith("Documentation"))!;
+  const table = section.match(/^\|.*/gm)!.join("\n");
   const listed = [...table.matchAll(/\*\*(.+?)\*\*|\(docs\/([\w-]+)\.md\)/g)].map(
     ([, title, slug]) => title ?? slug,
   );
