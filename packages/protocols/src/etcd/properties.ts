@@ -1,4 +1,5 @@
 /** Properties of etcd's stores, in addition to all properties of Raft. */
+import { sharedPrefix } from "../changes.ts";
 import { ofEachNode } from "../each-node.ts";
 import { ofEachPair } from "../each-pair.ts";
 import { properties as raftsProperties } from "../raft/index.ts";
@@ -19,33 +20,55 @@ export const leasesLast = "a lease that was kept alive lasts for its time";
 const isSame = (a: KeyValue, b: KeyValue): boolean =>
   a.key === b.key && a.modRevision === b.modRevision && a.version === b.version && a.lease === b.lease;
 
+/** The number of changes that a store has kept in their places. */
+const kept = (earlier: Store | undefined, store: Store): number =>
+  earlier ? sharedPrefix(earlier.changes, store.changes) : 0;
+
+const isInOrder = (store: Store, earlier?: Store): boolean =>
+  store.changes
+    .slice(Math.max(0, kept(earlier, store) - 1))
+    .every(({ modRevision }, i, rest) => modRevision <= (rest[i + 1]?.modRevision ?? store.revision));
+
+/** The first revision at which a store may differ from an earlier one. */
+function firstNew(earlier: Store | undefined, store: Store): number {
+  if (earlier?.compacted !== store.compacted || kept(earlier, store) < earlier.changes.length) return 0;
+  return Math.min(earlier.revision + 1, store.changes[earlier.changes.length]?.modRevision ?? Infinity);
+}
+
+/** The changes from one revision to another. `inOrder` checks that they are sorted. */
+function between({ changes }: Store, from: number, to: number): readonly KeyValue[] {
+  let first = changes.length;
+  while (first > 0 && changes[first - 1]!.modRevision >= from) first--;
+  return changes.slice(first).filter(({ modRevision }) => modRevision <= to);
+}
+
 /** Whether two stores have the same changes at the revisions that both have reached and neither has compacted. */
-function agree(a: Store, b: Store): boolean {
-  if (a === b) return true;
-  const [from, to] = [Math.max(a.compacted, b.compacted), Math.min(a.revision, b.revision)];
-  const common = ({ changes }: Store) =>
-    changes.filter(({ modRevision }) => modRevision >= from && modRevision <= to);
-  const others = common(b);
-  const own = common(a);
+function agree(a: Store, b: Store, earlierA?: Store, earlierB?: Store): boolean {
+  const from = Math.max(a.compacted, b.compacted, Math.min(firstNew(earlierA, a), firstNew(earlierB, b)));
+  const to = Math.min(a.revision, b.revision);
+  if (a === b || from > to) return true;
+  const [own, others] = [between(a, from, to), between(b, from, to)];
   return own.length === others.length && own.every((change, i) => isSame(change, others[i]!));
 }
 
-const each = (holds: (store: Store) => boolean) =>
-  ofEachNode<Server>(storeOf, (server) => holds(storeOf(server)));
+function hasNoExpiredKey(store: Store, earlier?: Store): boolean {
+  const hasOnlyGrown = earlier?.leases === store.leases && kept(earlier, store) === earlier.changes.length;
+  return store.changes
+    .slice(hasOnlyGrown ? earlier.changes.length : 0)
+    .every(
+      (change) => change.lease === null || change.lease in store.leases || find(store, change.key) !== change,
+    );
+}
+
+const each = (holds: (store: Store, earlier?: Store) => boolean) =>
+  ofEachNode<Server>(storeOf, (server, earlier) => holds(storeOf(server), earlier && storeOf(earlier)));
 
 export const properties = {
   ...raftsProperties,
   always: {
     ...raftsProperties.always,
     [oneHistory]: ofEachPair(storeOf, agree),
-    [inOrder]: each(({ changes, revision }) =>
-      changes.every(({ modRevision }, i) => modRevision <= (changes[i + 1]?.modRevision ?? revision)),
-    ),
-    [leasesTakeTheirKeys]: each((store) =>
-      store.changes.every(
-        (change) =>
-          change.lease === null || change.lease in store.leases || find(store, change.key) !== change,
-      ),
-    ),
+    [inOrder]: each(isInOrder),
+    [leasesTakeTheirKeys]: each(hasNoExpiredKey),
   },
 };

@@ -50,7 +50,7 @@ export function perform(
       const change =
         operation.f === "put" ? written(operation, before, revision) : deleted(operation.key, revision);
       if (change.lease !== null && !(change.lease in store.leases)) return [store, noLease(change.lease)];
-      changes = [...changes, change];
+      changes = changes.concat([change]);
       results.push(null);
     } else results.push(null);
   }

@@ -3,6 +3,7 @@
  * Liskov 1999, §4.2 to §4.4).
  */
 import type { Context, NodeId } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
 import { digestOf } from "../digest.ts";
 import type { Certificate, Pbft, Phase, Proof, Proposal, Request, View, ViewChange, Vote } from "./state.ts";
 
@@ -13,8 +14,10 @@ export const primaryOf = (view: View, { cluster }: Cluster): NodeId => cluster[v
 export const quorumOf = ({ options, rules }: Pbft, { cluster }: Cluster): number =>
   rules.quorum(cluster.length, options.f);
 
+const digestOnce = cached<Request, [], string>(digestOf);
+
 export const digestOfRequest = (request: Request | null): string =>
-  request === null ? "null" : digestOf(request);
+  request === null ? "null" : digestOnce(request);
 
 /** The number of different replicas that have signed. */
 const signers = (signed: readonly { readonly by: NodeId }[], { cluster }: Cluster): number =>

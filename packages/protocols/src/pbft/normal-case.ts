@@ -65,10 +65,11 @@ export function receiveRequest(
 export function propose(pbft: Pbft, state: State, context: Context): Step {
   const { view, stable, service, log, waiting } = state;
   if (waiting.length === 0 || state.isChanging || primaryOf(view, context) !== context.self) return [state];
-  const seq = Math.max(stable.seq, service.seq, ...Object.keys(log).map(Number)) + 1;
   const ordered = Object.values(log).map(({ proposal }) => proposal?.vote.value.digest);
   const request = waiting.find((one) => !ordered.includes(digestOfRequest(one)));
-  if (!request || seq > stable.seq + pbft.options.window) return [state];
+  if (!request) return [state];
+  const seq = Math.max(stable.seq, service.seq, ...Object.keys(log).map(Number)) + 1;
+  if (seq > stable.seq + pbft.options.window) return [state];
   const digest = digestOfRequest(request);
   const proposal = { vote: context.sign({ view, seq, digest, phase: "pre-prepare" as const }), request };
   const proposed: Step = [

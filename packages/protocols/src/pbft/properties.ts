@@ -2,8 +2,9 @@
  * Properties of the correct replicas, which hold after every event whatever the faulty ones do (Castro and Liskov 1999,
  * §4).
  */
-import type { Monitor, Protocol } from "@lightcone/simulation";
+import type { Protocol } from "@lightcone/simulation";
 import { cached } from "../cached.ts";
+import { nodeMonitor } from "../changes.ts";
 import { ofEachPair } from "../each-pair.ts";
 import type { Digest, Message, Seq, Service, State, Timer, View } from "./state.ts";
 
@@ -18,59 +19,56 @@ export const linearizable = "clients see one register";
 export const live = "every client is answered, once messages arrive in time";
 
 type Committed = { readonly view: View; readonly seq: Seq; readonly digest: Digest };
-type Observed = { readonly key: Seq | string; readonly value: Committed };
 
-/** Observed values by key; null after a contradiction. */
-type Seen<Value> = Readonly<Record<string, Value>> | null;
+/** The proposals that a log has committed, except those that an earlier log had. */
+function committedIn(log: State["log"], earlier: State["log"] = {}): Committed[] {
+  if (log === earlier) return [];
+  return Object.values(log)
+    .filter((slot) => slot.stage === "committed" && slot !== earlier[slot.proposal!.vote.value.seq])
+    .map(({ proposal }) => proposal!.vote.value);
+}
 
-/** A monitor that records the digests in each new state. It fails if a key gets two different digests. */
-const neverChanges = (now: (state: State) => readonly Observed[]): Monitor<State> => {
-  const monitor: Monitor<State, Seen<Digest>> = {
-    init: {},
-    step(memory, { node }, nodes) {
-      const state = nodes.find(({ id }) => id === node)!.state;
-      return now(state).reduce<Seen<Digest>>((seen, { key, value: { digest } }) => {
-        if (seen === null) return null;
-        const known = seen[key];
-        if (known === undefined) return { ...seen, [key]: digest };
-        return known === digest ? seen : null;
-      }, memory);
-    },
-    holds: (memory) => memory !== null,
-  };
-  return monitor;
-};
-
-const listCommitted = (log: State["log"]) =>
-  Object.keys(log)
-    .map(Number)
-    .filter((seq) => log[seq]!.stage === "committed")
-    .map((seq) => ({ key: seq, value: log[seq]!.proposal!.vote.value }));
-const committedIn = cached(listCommitted);
-const listCertificates = (prepared: State["prepared"]) =>
+const certificatesIn = ({ prepared }: State): Committed[] =>
   Object.values(prepared).map(({ proposal }) => proposal.vote.value);
-const certificatesIn = cached(listCertificates);
-const listCertificatesByView = (prepared: State["prepared"]) =>
-  certificatesIn(prepared).map((value) => ({ key: `${value.view}/${value.seq}`, value }));
-const certificatesByView = cached(listCertificatesByView);
 
-const staysCommitted: Monitor<State, Seen<Committed>> = {
-  init: {},
-  step(memory, { node }, nodes) {
-    if (memory === null) return null;
-    const state = nodes.find(({ id }) => id === node)!.state;
-    const known = committedIn(state.log).reduce(
-      (seen, { key, value }) => (key in seen ? seen : { ...seen, [key]: value }),
-      memory,
-    );
-    const isKept = certificatesIn(state.prepared).every(({ view, seq, digest }) => {
-      const first = known[seq];
-      return !first || view <= first.view || digest === first.digest;
-    });
-    return isKept ? known : null;
+type BySeq<Value> = Readonly<Record<Seq, Value>>;
+
+/** Adds a digest. The result is null if its sequence number has another one. */
+function withDigest(seen: BySeq<Digest> | null, { seq, digest }: Committed): BySeq<Digest> | null {
+  if (seen === null || seen[seq] === digest) return seen;
+  return seq in seen ? null : { ...seen, [seq]: digest };
+}
+
+const sameCommits = nodeMonitor<State, BySeq<Digest>>({}, (seen, { log }, earlier) =>
+  committedIn(log, earlier?.state.log).reduce(withDigest, seen),
+);
+
+const sameCertificates = nodeMonitor<State, Readonly<Record<View, BySeq<Digest>>>>(
+  {},
+  (memory, state, earlier) => {
+    if (state.prepared === earlier?.state.prepared) return memory;
+    let views = memory;
+    for (const certificate of certificatesIn(state)) {
+      const seen = withDigest(views[certificate.view] ?? {}, certificate);
+      if (seen === null) return null;
+      if (seen !== views[certificate.view]) views = { ...views, [certificate.view]: seen };
+    }
+    return views;
   },
-  holds: (memory) => memory !== null,
-};
+);
+
+const staysCommitted = nodeMonitor<State, BySeq<Committed>>({}, (memory, state, earlier) => {
+  const known = committedIn(state.log, earlier?.state.log).reduce(
+    (seen, value) => (value.seq in seen ? seen : { ...seen, [value.seq]: value }),
+    memory,
+  );
+  if (known === earlier?.memory && state.prepared === earlier.state.prepared) return known;
+  const isKept = certificatesIn(state).every(({ view, seq, digest }) => {
+    const first = known[seq];
+    return !first || view <= first.view || digest === first.digest;
+  });
+  return isKept ? known : null;
+});
 
 const serialize = (service: Service) => JSON.stringify(service);
 const textOf = cached(serialize);
@@ -88,8 +86,8 @@ export const properties: Properties = {
     ),
   },
   monitors: {
-    [oneOrder]: neverChanges(({ log }) => committedIn(log)),
-    [oneCertificate]: neverChanges(({ prepared }) => certificatesByView(prepared)),
+    [oneOrder]: sameCommits,
+    [oneCertificate]: sameCertificates,
     [committedStays]: staysCommitted,
   },
   sometimes: {

@@ -70,7 +70,7 @@ export const contains = (log: Log, { index, term }: Place): boolean =>
  */
 export const append = (log: Log, ...entries: readonly Entry[]): Log => ({
   ...log,
-  entries: [...log.entries, ...entries],
+  entries: log.entries.concat(entries),
 });
 
 /**
@@ -93,7 +93,9 @@ export function merge(log: Log, after: number, entries: readonly Entry[]): Log {
   const isNew = ({ term }: Entry, i: number) =>
     after + 1 + i > log.base.index && termAt(log, after + 1 + i) !== term;
   const first = entries.findIndex(isNew);
-  return first < 0 ? log : append(truncate(log, after + first), ...entries.slice(first));
+  if (first < 0) return log;
+  const kept = after + first < lastOf(log).index ? truncate(log, after + first) : log;
+  return append(kept, ...entries.slice(first));
 }
 
 /** Removes the entries that a snapshot up to `base` covers, or all entries if the log does not contain `base` (§7). */

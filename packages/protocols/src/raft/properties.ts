@@ -1,13 +1,12 @@
 /** Raft's properties — Ongaro & Ousterhout (2014), Figure 3, and a few more. They must hold after every event. */
-import type { Monitor, NodeId, NodeView, Protocol } from "@lightcone/simulation";
-import { cached } from "../cached.ts";
+import type { NodeId, Protocol } from "@lightcone/simulation";
+import { nodeMonitor, sharedPrefix } from "../changes.ts";
 import { ofEachPair } from "../each-pair.ts";
 import { contains, entryAt, lastOf, type Log, termAt } from "./log.ts";
 import type { Message, Timer } from "./messages.ts";
 import type { State } from "./state.ts";
 
 type Properties = Pick<Protocol<State, Message, Timer>, "always" | "onStep" | "monitors" | "sometimes">;
-type Nodes = readonly NodeView<State>[];
 
 export const electionSafety = "Election Safety: at most one leader is elected in a term";
 export const leaderAppendOnly = "Leader Append-Only: a leader never overwrites or deletes entries in its log";
@@ -22,103 +21,87 @@ export const oneChange = "a leader begins no change of the configuration before 
 /** This is a property of the clients' history, not of the servers' states. A linearizability checker judges it. */
 export const linearizable = "clients see one register";
 
-const find = (nodes: Nodes, id: NodeId): State => nodes.find((node) => node.id === id)!.state;
-
-/** The elected leader of each term; null once a term had two. */
-type Elected = Readonly<Record<number, NodeId>> | null;
-
-const elected: Monitor<State, Elected> = {
-  init: {},
-  step(memory, { node }, nodes) {
-    const { leading, term } = find(nodes, node);
-    if (!leading || memory === null || memory[term] === node) return memory;
-    return memory[term] === undefined ? { ...memory, [term]: node } : null;
+/** Remembers the elected leader of each term. */
+const elected = nodeMonitor<State, Readonly<Record<number, NodeId>>>(
+  {},
+  (leaders, { leading, term }, _, node) => {
+    if (!leading || leaders[term] === node) return leaders;
+    return leaders[term] === undefined ? { ...leaders, [term]: node } : null;
   },
-  holds: (memory) => memory !== null,
-};
-
-/** The candidate that counted each vote, by term and voter; null once a vote counted for two. */
-type Votes = Readonly<Record<string, NodeId>> | null;
+);
 
 /** A candidate's own vote is on disk before it asks for others. Until it has another vote, a crash may erase its own. */
 const hasOthersVotes = ({ role, votes }: State): boolean =>
   (role === "candidate" || role === "leader") && votes.length > 1;
 
-function addVotes(voters: readonly NodeId[], memory: NonNullable<Votes>, term: number, node: NodeId): Votes {
-  const keys = voters.map((voter) => `${term} ${voter}`);
-  const fresh = keys.filter((key) => memory[key] !== node);
-  if (fresh.some((key) => memory[key] !== undefined)) return null;
-  return fresh.length === 0 ? memory : { ...memory, ...Object.fromEntries(fresh.map((key) => [key, node])) };
-}
-const count = cached(addVotes);
+const haveSameVotes = (a: State, b: State) => a.votes === b.votes && a.term === b.term && a.role === b.role;
 
-const votes: Monitor<State, Votes> = {
-  init: {},
-  step(memory, { node }, nodes) {
-    const state = find(nodes, node);
-    return memory === null || !hasOthersVotes(state) ? memory : count(state.votes, memory, state.term, node);
-  },
-  holds: (memory) => memory !== null,
-};
+/** Remembers the candidate that counted each vote, by term and voter. */
+const votes = nodeMonitor<State, Readonly<Record<string, NodeId>>>({}, (counted, state, earlier, node) => {
+  if (!hasOthersVotes(state) || (earlier && haveSameVotes(earlier.state, state))) return counted;
+  const fresh = state.votes.map((voter) => `${state.term} ${voter}`).filter((key) => counted[key] !== node);
+  if (fresh.some((key) => counted[key] !== undefined)) return null;
+  return fresh.length === 0
+    ? counted
+    : { ...counted, ...Object.fromEntries(fresh.map((key) => [key, node])) };
+});
 
-/** The applied entries by index: the term of each, and `since`, the term in which a server first applied it. */
-type Applied = {
-  readonly entries: Readonly<Record<number, { readonly term: number; readonly since: number }>>;
-  readonly isBroken: boolean;
-};
-
-function remember(log: Log, memory: Applied, lastApplied: number, since: number): Applied {
-  let { entries, isBroken } = memory;
-  for (let index = log.base.index + 1; index <= lastApplied; index++) {
-    const term = termAt(log, index)!;
-    const known = entries[index];
-    if (known === undefined) entries = { ...entries, [index]: { term, since } };
-    else if (known.term !== term) isBroken = true;
-  }
-  return entries === memory.entries && isBroken === memory.isBroken ? memory : { entries, isBroken };
-}
-
-const nothingApplied: Applied = { entries: {}, isBroken: false };
-
-const withApplied = cached(remember);
-
-const applied: Monitor<State, Applied> = {
-  init: nothingApplied,
-  step(memory, { node }, nodes) {
-    const { log, lastApplied, term } = find(nodes, node);
-    return withApplied(log, memory, lastApplied, term);
-  },
-  holds: ({ isBroken }) => !isBroken,
-};
-
-/** Whether a leader's log has every entry that was committed in an earlier term. */
-const hasAll = ({ entries }: Applied, log: Log, now: number): boolean =>
-  Object.keys(entries)
-    .map(Number)
-    .every((index) => entries[index]!.since >= now || contains(log, { index, term: entries[index]!.term }));
-
-function checkCompleteness(log: Log, memory: Applied, lastApplied: number, term: number, leads: boolean) {
-  const known = remember(log, memory, lastApplied, term);
-  const isBroken = memory.isBroken || (leads && !hasAll(known, log, term));
-  return isBroken === known.isBroken ? known : { ...known, isBroken };
-}
-const withCompleteness = cached(checkCompleteness);
-
-const complete: Monitor<State, Applied> = {
-  init: nothingApplied,
-  step(memory, { node }, nodes) {
-    const { log, lastApplied, term, leading } = find(nodes, node);
-    return withCompleteness(log, memory, lastApplied, term, leading !== null);
-  },
-  holds: ({ isBroken }) => !isBroken,
-};
+/** The index up to which a log has not changed. */
+const unchanged = (earlier: Log | undefined, log: Log): number =>
+  earlier?.base === log.base ? log.base.index + sharedPrefix(earlier.entries, log.entries) : 0;
 
 /**
- * Whether two logs are identical up to the last entry with the same index and term. Copies of an entry are often the same object.
+ * The applied entries by index: the term of each, and `since`, the term in which a server first applied it. An entry is
+ * null if no server was seen with it, because it went into a snapshot at once.
  */
-function match(a: Log, b: Log): boolean {
-  if (a === b) return true;
-  const first = Math.max(a.base.index, b.base.index) + 1;
+type Applied = readonly ({ readonly term: number | null; readonly since: number } | null)[];
+
+/** The first index that a server has applied or replaced since an earlier state. */
+const firstNew = ({ log }: State, earlier?: State): number =>
+  1 + Math.max(log.base.index, Math.min(earlier?.lastApplied ?? 0, unchanged(earlier?.log, log)));
+
+function remember(known: Applied, { log, lastApplied, term: since }: State, first: number): Applied {
+  let all: Applied[number][] | undefined;
+  for (let index = first; index <= lastApplied; index++) {
+    if (known[index]) continue;
+    all ??= known.concat(Array.from({ length: lastApplied + 1 - known.length }, () => null));
+    all[index] = { term: termAt(log, index), since };
+  }
+  return all ?? known;
+}
+
+const applied = nodeMonitor<State, Applied>([], (memory, state, earlier) => {
+  const first = firstNew(state, earlier?.state);
+  const known = remember(memory, state, first);
+  for (let index = first; index <= state.lastApplied; index++)
+    if (known[index]!.term !== termAt(state.log, index)) return null;
+  return known;
+});
+
+/** A leader's log must have every entry that was committed in an earlier term. */
+const complete = nodeMonitor<State, Applied>([], (memory, state, earlier) => {
+  const { log, term, leading } = state;
+  const known = remember(memory, state, firstNew(state, earlier?.state));
+  if (!leading) return known;
+  // The entries that this step has added to the memory are of the leader's own term.
+  const checked =
+    earlier?.state.leading && earlier.state.term === term
+      ? Math.min(unchanged(earlier.state.log, log), sharedPrefix(earlier.memory, memory))
+      : 0;
+  for (let index = Math.max(checked, log.base.index); index < memory.length; index++) {
+    const entry = memory[index];
+    if (entry && entry.since < term && termAt(log, index) !== entry.term) return null;
+  }
+  return known;
+});
+
+/**
+ * Whether two logs are identical up to the last entry with the same index and term, given two earlier ones that were. Copies of
+ * an entry are often the same object.
+ */
+function match(a: Log, b: Log, earlierA?: Log, earlierB?: Log): boolean {
+  const checked = Math.min(unchanged(earlierA, a), unchanged(earlierB, b));
+  const first = Math.max(a.base.index + 1, b.base.index + 1, checked);
   let index = Math.min(lastOf(a).index, lastOf(b).index);
   while (index >= first && termAt(a, index) !== termAt(b, index)) index--;
   for (; index >= first; index--) {
@@ -128,10 +111,11 @@ function match(a: Log, b: Log): boolean {
   return true;
 }
 
-const configurationsIn = ({ log }: State): readonly number[] =>
-  log.entries
-    .map((_, i) => log.base.index + i + 1)
-    .filter((index) => entryAt(log, index)!.command.type === "Configuration");
+/** Whether a log has a configuration after the first index, up to the second. */
+const hasConfiguration = ({ base, entries }: Log, after: number, upTo: number): boolean =>
+  entries
+    .slice(Math.max(0, after - base.index), Math.max(0, upTo - base.index))
+    .some(({ command }) => command.type === "Configuration");
 
 export const properties: Properties = {
   always: {
@@ -144,14 +128,12 @@ export const properties: Properties = {
       before.leading === null ||
       before.log === after.log ||
       before.term !== after.term ||
-      (contains(after.log, lastOf(before.log)) && match(before.log, after.log)),
+      (contains(after.log, lastOf(before.log)) && match(before.log, after.log, before.log, before.log)),
     [oneChange](before, { kind }, after) {
       if (kind === "restart" || after.leading === null || before.log === after.log) return true;
       const last = lastOf(before.log).index;
-      const all = configurationsIn(after);
       return (
-        all.every((index) => index <= last) ||
-        all.every((index) => index > last || index <= after.commitIndex)
+        !hasConfiguration(after.log, last, Infinity) || !hasConfiguration(after.log, after.commitIndex, last)
       );
     },
     [noWayBack]: (before, { kind }, after) =>

@@ -1,6 +1,7 @@
 /** A server's state — Ongaro & Ousterhout (2014), Figure 2 — and the options and rules of the protocol. */
 import type { Effect, NodeId, Step as StepOf } from "@lightcone/simulation";
 import { cached } from "../cached.ts";
+import { lastIndexWhere } from "../changes.ts";
 import { type Configuration, configurationOf } from "./configuration.ts";
 import { type Command, emptyLog, type Entry, type Log, type Place } from "./log.ts";
 import type { Message, Timer } from "./messages.ts";
@@ -159,9 +160,12 @@ type ConfigurationEntry = { readonly index: number } & Omit<
   "type"
 >;
 
+const placeOfConfiguration = lastIndexWhere<Log["entries"][number]>(
+  ({ command }) => command.type === "Configuration",
+);
+
 function findLatestConfiguration({ base, entries }: Log): ConfigurationEntry | null {
-  let place = entries.length - 1; // a plain loop, because the log is long
-  while (place >= 0 && entries[place]!.command.type !== "Configuration") place--;
+  const place = placeOfConfiguration(entries);
   const command = entries[place]?.command;
   if (command?.type !== "Configuration") return null;
   const { type: _, ...change } = command;

@@ -10,7 +10,7 @@ import type { World } from "./world.ts";
 export function commit(world: World, entity: Entity, handler: string, result: readonly unknown[]): void {
   const { step } = world;
   const { happening, record, cause } = step;
-  if (needsCheck(world, result)) check(world, entity, handler, result);
+  if (needsCheck(world, result)) check(entity, handler, result);
   entity.steps++;
   entity.state = result[0];
   const effects =
@@ -41,10 +41,10 @@ const isChecked = ({ metrics: { events }, checkedSteps }: World): boolean =>
 const needsCheck = (world: World, result: readonly unknown[]): boolean =>
   isChecked(world) || !Array.isArray(result) || result.length === 0;
 
-/** Checks a handler's result. During the first steps of a run, the entity's previous state has been checked too. */
-function check(world: World, entity: Entity, handler: string, result: readonly unknown[]): void {
-  const checkedState = world.metrics.events < world.checkedSteps ? entity.state : null;
-  checkStep(result, entity.record, handler, entity.name, checkedState);
+/** Checks a handler's result, except the parts that it shares with the last checked state. */
+function check(entity: Entity, handler: string, result: readonly unknown[]): void {
+  checkStep(result, entity.record, handler, entity.name, entity.checkedState);
+  entity.checkedState = result[0];
 }
 
 /** Resolves the choices of a step in order. The effects that follow from a choice replace it in the list. */
@@ -60,7 +60,7 @@ function choose(
     if (isChoice(effect)) {
       const part = (world.step.part = `onChoice.${effect.choice}`);
       const next = answerChoice(entity, effect, handler, world.options.seed);
-      if (needsCheck(world, next)) check(world, entity, part, next);
+      if (needsCheck(world, next)) check(entity, part, next);
       world.step.part = null;
       entity.state = next[0];
       choose(world, entity, handler, next, resolved);

@@ -44,6 +44,8 @@ export type Entity = {
   readonly disk: Disk | null;
   readonly timers: Map<string, TimerSlot>;
   state: unknown;
+  /** Its last state that was checked and frozen. */
+  checkedState: unknown;
   isDown: boolean;
   /** The number of crashes so far. Events that began in an earlier life no longer take effect. */
   life: number;

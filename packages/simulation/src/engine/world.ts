@@ -120,6 +120,7 @@ export class World {
       disk: (versions?.[0] ?? record).durable ? new Disk(options.model.storage, options.seed, name) : null,
       timers: new Map(),
       state: null,
+      checkedState: null,
       isDown: false,
       life: 0,
       steps: 0,

@@ -6,19 +6,17 @@ export type Signature<Signed = unknown> = { readonly by: NodeId; readonly value:
 
 /** Every signature in a message, at any depth. An object whose only fields are `by` and `value` counts as one. */
 export function signaturesIn(message: unknown): Signature[] {
-  if (typeof message !== "object" || message === null) return [];
-  const inside = Object.values(message).flatMap(signaturesIn);
-  return isSignature(message) ? [message, ...inside] : inside;
+  const found: Signature[] = [];
+  collect(message, found);
+  return found;
 }
 
-function isSignature(value: object): value is Signature {
-  const keys = Object.keys(value);
-  return (
-    keys.length === 2 &&
-    keys.includes("by") &&
-    keys.includes("value") &&
-    typeof (value as Signature).by === "string"
-  );
+function collect(value: unknown, found: Signature[]): void {
+  if (typeof value !== "object" || value === null) return;
+  const parts = Object.values(value);
+  if (parts.length === 2 && typeof (value as Signature).by === "string" && Object.hasOwn(value, "value"))
+    found.push(value as Signature);
+  for (const part of parts) collect(part, found);
 }
 
 /**

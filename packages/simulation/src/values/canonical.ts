@@ -42,7 +42,11 @@ function freezePlain(value: unknown, earlier: unknown = null, depth = 0): number
   let parts = 1;
   if (Array.isArray(value)) {
     if (Object.values(value).length !== value.length) return 0;
-    for (let i = 0; i < value.length; i++) {
+    const before: readonly unknown[] = Array.isArray(earlier) ? earlier : [];
+    let shared = 0;
+    while (shared < before.length && value[shared] === before[shared]) shared++;
+    parts += shared;
+    for (let i = shared; i < value.length; i++) {
       const inner = freezePart(value[i], earlier, i, depth);
       if (inner === 0) return 0;
       parts += inner;
