@@ -14,7 +14,7 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
  */
 function shippedLayer(path) {
   const layer = layerOf(relative(root, path).replaceAll("\\", "/"));
-  if (!layer || ["config", "site-e2e"].includes(layer.name)) return null;
+  if (!layer || ["bench", "config", "site-e2e"].includes(layer.name)) return null;
   const inside = relative(join(root, layer.folder), path);
   const isSource = layer.name === "content" || /^(src|app)[/\\]/.test(inside);
   const isDevelopment = /\.(test|spec)\.tsx?$|\.config\.\w+$/.test(path) || !/\.(ts|tsx|mjs)$/.test(path);
@@ -128,6 +128,11 @@ export default defineConfig(
   {
     files: ["**/exercises/*/*.ts", "**/{labs/*,template/lab}/start.ts"],
     rules: { "@typescript-eslint/no-unused-vars": "off" },
+  },
+  // A workload takes its input from fixtures by path, so that both commits of a comparison get the same input.
+  {
+    files: ["**/src/workloads/**/*.ts"],
+    rules: boundaries(true, ["../../../checkers/**", "../../../protocols/**"]),
   },
   // Templates become files of a course, which imports the published package.
   { files: ["**/{template,course/content/labs}/**/*.ts"], rules: boundaries(true, ["lightcone/**"]) },

@@ -17,28 +17,22 @@ const notImported = {
       "test/fixtures/divided/*",
     ],
   },
+  bench: { entry: ["src/{main,measure}.ts", "src/workloads/*.ts"] },
   cli: {
-    entry: [
-      "batch/*.ts",
-      "bench/run-exploration.ts",
-      "src/{lightcone,authoring,dev/recorder,*/*-thread}.ts",
-      "test/fixtures/*.ts",
-    ],
+    entry: ["batch/*.ts", "src/{lightcone,authoring,dev/recorder,*/*-thread}.ts", "test/fixtures/*.ts"],
   },
-  checkers: { entry: ["bench/long-explorations.ts"] },
   components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
   config: {
     ignoreDependencies: ["@nx/js", "@oxc-node/core", "typescript-native"],
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix"] },
-  protocols: { entry: ["bench/five-servers.ts"] },
   release: {
     entry: ["src/build.mjs", "src/installed/*", "test/prove.mjs"],
     ignoreDependencies: ["@lightcone/.+"],
   },
   sandbox: { entry: ["src/frame.ts", "test/*-worker.ts"] },
   site: {
-    entry: ["bench/*-page.{ts,tsx}", "sandbox/worker.ts", "scripts/*.mjs"],
+    entry: ["sandbox/worker.ts", "scripts/*.mjs"],
     ignoreDependencies: ["@fontsource/.+"],
   },
   "site-builder": {

@@ -107,6 +107,7 @@ export const layers = {
     platform: "node",
     imports: ["cli", "cell-library", "content", "site", "site-builder"],
   },
+  bench: { folder: "packages/bench", platform: "node", imports: ["protocols", "checkers", "simulation"] },
   "site-e2e": { folder: "apps/site-e2e", platform: "node", imports: ["site", "site-builder"] },
   config: { folder: "packages/config", platform: "node", imports: [] },
 };

@@ -5,7 +5,6 @@ import * as examine from "@lightcone/checkers/examine";
 import * as impossibility from "@lightcone/checkers/impossibility";
 import * as judge from "@lightcone/checkers/judge";
 import * as transactions from "@lightcone/checkers/transactions";
-import * as bench from "@lightcone/config/bench";
 import * as diagrams from "@lightcone/diagrams";
 import * as lessons from "@lightcone/lessons";
 import * as notebook from "@lightcone/notebook";
@@ -30,7 +29,6 @@ const modules: Readonly<Record<string, object>> = {
   "@lightcone/checkers/impossibility": impossibility,
   "@lightcone/checkers/judge": judge,
   "@lightcone/checkers/transactions": transactions,
-  "@lightcone/config/bench": bench,
   "@lightcone/diagrams": diagrams,
   "@lightcone/lessons": lessons,
   "@lightcone/notebook": notebook,

@@ -1,0 +1,35 @@
+import { compare } from "./compare.ts";
+import type { Part } from "./part.ts";
+import { printGrowth } from "./report.ts";
+import { missingPrograms } from "./spin.ts";
+
+const workload =
+  (name: string): Part =>
+  async (context) =>
+    void (await compare(`./workloads/${name}.ts`, context));
+
+/** For workloads that use the internals of the working tree. */
+const nowOnly =
+  (part: Part): Part =>
+  (context) =>
+    part({ ...context, earlier: null });
+
+/** These parts run by default. */
+export const parts: Readonly<Record<string, Part>> = {
+  sweeps: async (context) => printGrowth(await compare("./workloads/sweeps.ts", context)),
+  spin(context) {
+    const missing = missingPrograms();
+    if (missing.length > 0)
+      console.log(
+        `SPIN is left out, because it needs ${missing.join(" and ")}. On Debian or Ubuntu, run: apt install ${missing.join(" ")}\n`,
+      );
+    return workload("two-phase-commit")(context);
+  },
+  histories: workload("histories"),
+};
+
+/** These parts run only if they are named. */
+export const extraParts: Readonly<Record<string, Part>> = {
+  reductions: nowOnly(workload("reductions")),
+  transactions: nowOnly(workload("transactions")),
+};

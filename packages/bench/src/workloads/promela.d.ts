@@ -1,0 +1,4 @@
+declare module "*.pml" {
+  const text: string;
+  export default text;
+}
