@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { readCommand } from "./arguments.ts";
-import { help } from "./help.ts";
+import { help, helpFor } from "./help.ts";
 
 test.each([
   [[], { name: "show", port: 4321 }],
@@ -36,5 +36,18 @@ test.each([
 ])("%j is refused with the reason and the help", (args, reason) => {
   const reply = readCommand(args);
   expect(reply).toEqual({ status: 2, text: expect.stringContaining(reason) });
-  expect("text" in reply && reply.text.endsWith(help)).toBe(true);
+  expect("text" in reply && reply.text.endsWith(helpFor(args[0]))).toBe(true);
+});
+
+test.each([
+  [["grade", "--help"], "--gradebook"],
+  [["help", "merge"], "--part"],
+  [["build", "--bsae"], "--base"],
+])("%j prints only the help of its command", (args, option) => {
+  expect(readCommand(args)).toMatchObject({ text: expect.stringContaining(option) });
+  expect(readCommand(args)).toMatchObject({ text: expect.not.stringContaining("check-history") });
+});
+
+test.each(["help", "--help", "biuld"])("%s lists all commands", (word) => {
+  expect(readCommand([word])).toMatchObject({ text: expect.stringContaining(help) });
 });

@@ -2,7 +2,7 @@
 import { parseArgs } from "node:util";
 import type { Command, Reply } from "./commands.ts";
 import { gradeOptions, readGrade, readGradescope } from "./grade-arguments.ts";
-import { help, labHelp } from "./help.ts";
+import { helpFor } from "./help.ts";
 import { historyCommand, historyOptions, refusalAsJson } from "./histories/history-arguments.ts";
 import { readNode } from "./host/node-arguments.ts";
 import { labJson, readLab } from "./lab/lab-arguments.ts";
@@ -63,14 +63,14 @@ export function readCommand(all: readonly string[]): Command | Reply {
   const { args, chosen } = takeCourse(all);
   if (chosen === "") return { status: 2, text: "The name is missing: write --course NAME.\n" };
   if (args.includes("--help") || args.includes("-h") || args[0] === "help")
-    return { status: 0, text: args[0] === "lab" ? labHelp : help };
+    return { status: 0, text: helpFor(args[0] === "help" ? args[1] : args[0]) };
   const isLab = args[0] === "lab";
   const isJson = (isLab || args.includes("check-history")) && args.includes("--json");
   const asJson = isLab ? (error: string) => labJson({ error }) : refusalAsJson;
   const refusal = (mistake: string): Reply => ({
     status: 2,
     // An argument may be the name of any file, so it may contain control characters.
-    text: isJson ? asJson(mistake) : `${mistake.replace(/(?!\n)\p{Cc}/gu, "?")}\n\n${isLab ? labHelp : help}`,
+    text: isJson ? asJson(mistake) : `${mistake.replace(/(?!\n)\p{Cc}/gu, "?")}\n\n${helpFor(args[0])}`,
   });
   try {
     const command = read(args);

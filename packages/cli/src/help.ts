@@ -53,7 +53,7 @@ export const workloadNames: readonly WorkloadName[] = [
   "kafka",
 ];
 
-export const labHelp = `Labs. NAME is a lab of the course in this folder, or one that comes with Lightcone, such as store or raft.
+const labHelp = `Labs. NAME is a lab of the course in this folder, or one that comes with Lightcone, such as store or raft.
 
   lightcone lab new NAME FILE                  writes the starter into a new file
   lightcone lab check NAME FILE                checks the stages in order, up to the first that fails
@@ -71,7 +71,7 @@ export const labHelp = `Labs. NAME is a lab of the course in this folder, or one
 The exit status is 0 if the stages pass, 1 if one fails, and 2 if the arguments are wrong or the file is unreadable.
 `;
 
-export const help = `Writes, checks and publishes courses whose code runs in the page.
+const courseHelp = `Writes, checks and publishes courses whose code runs in the page.
 
   lightcone                              shows the course on distributed systems that comes with Lightcone
   lightcone new FOLDER                   creates a course
@@ -88,7 +88,7 @@ export const help = `Writes, checks and publishes courses whose code runs in the
   lightcone build                        writes the site of the course to the folder "out"
   lightcone start                        shows the site in that folder
   lightcone receipt FILE                 judges the answer in the receipt of an exercise again
-  lightcone help                         shows this text
+  lightcone help                         lists all commands
 
   --port NUMBER     the first port to try (lightcone, dev and start; default 4321)
   --out FOLDER      another folder than "out" (build and start)
@@ -106,8 +106,9 @@ export const help = `Writes, checks and publishes courses whose code runs in the
 
 The exit status is 0 if everything is right, 1 if there are problems, and 2 if the arguments are wrong or a file is
 unreadable.
+`;
 
-Grading. FOLDER is a folder or zip with receipts, such as the download of Canvas, Moodle, Blackboard or Brightspace.
+const gradeHelp = `Grading. FOLDER is a folder or zip with receipts, such as the download of Canvas, Moodle, Blackboard or Brightspace.
 
   lightcone grade FOLDER                       judges all receipts, and prints a table (CSV) with a row for each answer
   lightcone gradescope ASSIGNMENT              writes an autograder for Gradescope
@@ -117,32 +118,35 @@ Grading. FOLDER is a folder or zip with receipts, such as the download of Canvas
   --gradebook FILE      the platform's table. The command fills in a copy, whose name ends in "-graded" (grade)
   --column NAME         the column to fill in (grade)
   --feedback FOLDER     writes a page for each student (grade)
-  --assignment ID       the assignment in course.json. By default, it is the one that most receipts name (grade)
+  --assignment ID       the assignment in course.json. By default, it is the one that most students hand in (grade)
   --seeds SECRET        also runs each test with private seeds, which are derived from this text
   --minutes NUMBER      the time limit that you set in Gradescope (gradescope; default 10)
+`;
 
-${labHelp}
-Published results. The command computes them again and prints both values.
+const reproduceHelp = `Published results. The command computes them again and prints both values.
 
   lightcone reproduce                          all claims
   lightcone reproduce wars                     the claims of one model, or one claim by its id
   lightcone reproduce wars --n 5 --r 2 --w 1   a model with other parameters
   lightcone reproduce --json                   the results as JSON
+`;
 
-Agreement protocols. The matrix shows which protocol works in which system model, at its bound and with one node fewer.
+const matrixHelp = `Agreement protocols. The matrix shows which protocol works in which system model, at its bound and with one node fewer.
 
   lightcone matrix                             prints the recorded matrix
   lightcone matrix --record                    computes it again, which takes some minutes
+`;
 
-A protocol as a real process. FILE exports a protocol with onRequest, such as your answer to the Raft lab.
+const nodeHelp = `A protocol as a real process. FILE exports a protocol with onRequest, such as your answer to the Raft lab.
 
   lightcone node FILE                          runs one node that speaks Maelstrom's protocol, without a sandbox
 
   --export NAME         the protocol, if the file exports several
   --data FOLDER         the folder for the durable state (default LIGHTCONE_DATA_DIR, which lightcone test sets)
   --no-disk             stores nothing, so a restarted node has forgotten everything
+`;
 
-Large sweeps. MODULE exports a function from a range of seeds to their summary. Its parts can run on many machines.
+const sweepHelp = `Large sweeps. MODULE exports a function from a range of seeds to their summary. Its parts can run on many machines.
 
   lightcone sweep MODULE                       runs all seeds on all cores, and writes their summary
   lightcone sweep MODULE --part 3/100          runs the third of 100 parts, and writes it into a folder
@@ -156,9 +160,9 @@ Large sweeps. MODULE exports a function from a range of seeds to their summary. 
   --out PATH            the file for the summary (default NAME.summary.json), or the folder for a part (NAME.parts)
 
 The exit status is 1 if a run violates a property, and 2 if there is no result. A finished part always has status 0.
+`;
 
-${testHelp}
-Recorded histories. The command checks objects for linearizability, and transactions for isolation levels.
+const historyHelp = `Recorded histories. The command checks objects for linearizability, and transactions for isolation levels.
 
   lightcone check-history FILE                 prints the verdict with an explanation
   lightcone check-history DIR --summary        prints one line for each file, and totals
@@ -193,8 +197,26 @@ Recorded histories. The command checks objects for linearizability, and transact
   --html OUT            writes a self-contained page with the verdict and its picture
   --svg OUT             writes a picture of the history or of the cycle
 
-FILE is a history from Jepsen, Knossos, Elle, Porcupine, Maelstrom or Lightcone, any JSON or CSV with --map, the folder
-of a Jepsen run, or - for the standard input. It may be compressed with gzip. The exit status is 0 if all histories are
+FILE is a history from Jepsen, Knossos, Elle, Porcupine, Maelstrom, PolySI or Lightcone, any JSON or CSV with --map, the
+folder of a run, or - for the standard input. It may be compressed with gzip. The exit status is 0 if all histories are
 valid, 1 if one is not, 2 if one is unknown, unreadable or has nothing to check, and 130 after Ctrl+C, which prints the
 results so far.
 `;
+
+const sections = [
+  courseHelp,
+  gradeHelp,
+  labHelp,
+  reproduceHelp,
+  matrixHelp,
+  nodeHelp,
+  sweepHelp,
+  testHelp,
+  historyHelp,
+];
+
+export const help = sections.join("\n");
+
+/** The section that lists a command, or the whole help if none does. */
+export const helpFor = (command: string | undefined): string =>
+  sections.find((section) => command && section.includes(`\n  lightcone ${command} `)) ?? help;

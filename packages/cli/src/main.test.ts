@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import {
   dataTypes as namedModels,
   help,
+  helpFor,
   levelNames as namedLevels,
   workloadNames as namedWorkloads,
 } from "./help.ts";
@@ -22,8 +23,14 @@ describe("the command", () => {
   test("prints its help", async () => {
     expect(await courseIn(sound, ["help"])).toEqual({ status: 0, printed: lines(help) });
     expect(await courseIn(sound, [])).toEqual({ status: 0, printed: lines(help) });
-    expect(await courseIn(sound, ["check", "--help"])).toEqual({ status: 0, printed: lines(help) });
-    expect(await courseIn(sound, ["reproduce", "--help"])).toEqual({ status: 0, printed: lines(help) });
+    expect(await courseIn(sound, ["check", "--help"])).toEqual({
+      status: 0,
+      printed: lines(helpFor("check")),
+    });
+    expect(await courseIn(sound, ["reproduce", "--help"])).toEqual({
+      status: 0,
+      printed: lines(helpFor("reproduce")),
+    });
   });
 
   test("lists all models and levels of histories in its help", () => {
@@ -40,7 +47,8 @@ describe("the command", () => {
     const { status, printed } = await courseIn(sound, args);
     expect(status).toBe(2);
     expect(printed[0]).toContain(mistake);
-    expect(printed.slice(-lines(help).length)).toEqual(lines(help));
+    const section = lines(helpFor(args[0]));
+    expect(printed.slice(-section.length)).toEqual(section);
   });
 
   test("lists the lessons if the chosen one does not exist", async () => {

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { help } from "../help.ts";
+import { helpFor } from "../help.ts";
 import { courseIn } from "../../test/built.ts";
 
 const histories = join(import.meta.dirname, "../../test/fixtures/histories");
@@ -169,7 +169,7 @@ describe("the command", () => {
     const { status, printed } = await check(...args);
     expect(status).toBe(2);
     expect(printed[0]).toContain(mistake);
-    expect(printed.join("\n")).toContain(help.trimEnd());
+    expect(printed.join("\n")).toContain(helpFor("check-history").trimEnd());
   });
 
   test("works outside of a course, and returns its exit status", () => {
