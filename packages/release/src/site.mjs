@@ -30,10 +30,6 @@ export async function copySite() {
     recursive: true,
     filter: (path) => !isCompressed(path),
   });
-  await cp(compiled.guides, join(made.site, "guides"), {
-    recursive: true,
-    filter: (path) => path === compiled.guides || path.endsWith(".md"),
-  });
   const server = join(made.site, relative(compiled.root, compiled.server));
   await forgetBuilder(join(server, "server.js"));
   await writeFile(join(server, "package.json"), '{ "type": "module" }\n'); // its exports name files of this repository

@@ -40,7 +40,7 @@ export function writeBranch(repository) {
     }).trim();
   try {
     const manifest = readFileSync(join(root, "package.json"), "utf8");
-    git(["add", "--force", "--", "dist", "packages/cli/bin", "LICENSE", "README.md"]);
+    git(["add", "--force", "--", ...JSON.parse(manifest).files, "LICENSE", "README.md"]);
     const blob = git(["hash-object", "-w", "--stdin"], releasedManifest(manifest));
     git(["update-index", "--add", "--cacheinfo", `100644,${blob},package.json`]);
     const tree = git(["write-tree"]);

@@ -12,7 +12,7 @@ export const compiled = {
   server,
   scripts: join(server, ".next/static"),
   files: join(site, "cells"),
-  guides: join(site, "guides"),
+  guides: join(site, "../../docs"),
   builtIn: join(site, "../course"),
   notices: join(server, ".next/notices.json"),
 };
