@@ -4,16 +4,31 @@
  */
 import type { Monitor, NodeId } from "@lightcone/simulation";
 
-let last: { a: readonly unknown[]; b: readonly unknown[]; length: number } = { a: [], b: [], length: 0 };
+/** Lists that grew from each other by `appended` share a lineage, which has the length of the longest. */
+const lineages = new WeakMap<readonly unknown[], { length: number }>();
 
-/** The number of items at the start of two lists that are the very same. Several properties often ask about the same two. */
+/** Comparing shorter lists item by item is cheaper than looking them up. */
+const long = 64;
+
+/** The list with more items at its end. `sharedPrefix` then knows in constant time that the others are unchanged. */
+export function appended<Item>(list: readonly Item[], items: readonly Item[]): readonly Item[] {
+  const longer = list.concat(items);
+  if (list.length < long) return longer;
+  const known = lineages.get(list);
+  const lineage = known?.length === list.length ? known : { length: 0 }; // a second continuation starts its own
+  lineage.length = longer.length;
+  lineages.set(longer, lineage);
+  return longer;
+}
+
+/** The number of items at the start of two lists that are the very same. */
 export function sharedPrefix(a: readonly unknown[], b: readonly unknown[]): number {
   if (a === b) return a.length;
-  if (a === last.a && b === last.b) return last.length;
   const most = Math.min(a.length, b.length);
+  const lineage = most > long && lineages.get(a);
+  if (lineage && lineage === lineages.get(b)) return most;
   let length = 0;
   while (length < most && a[length] === b[length]) length++;
-  last = { a, b, length };
   return length;
 }
 

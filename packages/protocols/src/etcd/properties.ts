@@ -1,4 +1,5 @@
 /** Properties of etcd's stores, in addition to all properties of Raft. */
+import type { NodeView } from "@lightcone/simulation";
 import { sharedPrefix } from "../changes.ts";
 import { ofEachNode } from "../each-node.ts";
 import { ofEachPair } from "../each-pair.ts";
@@ -35,20 +36,21 @@ function firstNew(earlier: Store | undefined, store: Store): number {
   return Math.min(earlier.revision + 1, store.changes[earlier.changes.length]?.modRevision ?? Infinity);
 }
 
-/** The changes from one revision to another. `inOrder` checks that they are sorted. */
-function between({ changes }: Store, from: number, to: number): readonly KeyValue[] {
-  let first = changes.length;
-  while (first > 0 && changes[first - 1]!.modRevision >= from) first--;
-  return changes.slice(first).filter(({ modRevision }) => modRevision <= to);
+/** Whether two stores have the same changes at the revisions that both have reached and neither has compacted. */
+function agree(a: Store, b: Store, changesOf = ({ changes }: Store) => changes): boolean {
+  const [from, to] = [Math.max(a.compacted, b.compacted), Math.min(a.revision, b.revision)];
+  const common = (store: Store) =>
+    changesOf(store).filter(({ modRevision }) => modRevision >= from && modRevision <= to);
+  const [own, others] = [common(a), common(b)];
+  return own.length === others.length && own.every((change, i) => isSame(change, others[i]!));
 }
 
-/** Whether two stores have the same changes at the revisions that both have reached and neither has compacted. */
-function agree(a: Store, b: Store, earlierA?: Store, earlierB?: Store): boolean {
-  const from = Math.max(a.compacted, b.compacted, Math.min(firstNew(earlierA, a), firstNew(earlierB, b)));
-  const to = Math.min(a.revision, b.revision);
-  if (a === b || from > to) return true;
-  const [own, others] = [between(a, from, to), between(b, from, to)];
-  return own.length === others.length && own.every((change, i) => isSame(change, others[i]!));
+/** Compares only the new revisions of two stores whose changes are in order. */
+function stillAgree(a: Store, b: Store, earlierA?: Store, earlierB?: Store): boolean {
+  const first = Math.min(firstNew(earlierA, a), firstNew(earlierB, b));
+  const newChanges = ({ changes }: Store) =>
+    changes.slice(changes.findLastIndex(({ modRevision }) => modRevision < first) + 1);
+  return first > Math.min(a.revision, b.revision) || agree(a, b, newChanges);
 }
 
 function hasNoExpiredKey(store: Store, earlier?: Store): boolean {
@@ -63,12 +65,17 @@ function hasNoExpiredKey(store: Store, earlier?: Store): boolean {
 const each = (holds: (store: Store, earlier?: Store) => boolean) =>
   ofEachNode<Server>(storeOf, (server, earlier) => holds(storeOf(server), earlier && storeOf(earlier)));
 
+const allInOrder = each(isInOrder);
+const allStillAgree = ofEachPair(storeOf, stillAgree);
+const allAgree = ofEachPair(storeOf, (a, b) => agree(a, b));
+
 export const properties = {
   ...raftsProperties,
   always: {
     ...raftsProperties.always,
-    [oneHistory]: ofEachPair(storeOf, agree),
-    [inOrder]: each(isInOrder),
+    [oneHistory]: (nodes: readonly NodeView<Server>[]) =>
+      allInOrder(nodes) ? allStillAgree(nodes) : allAgree(nodes),
+    [inOrder]: allInOrder,
     [leasesTakeTheirKeys]: each(hasNoExpiredKey),
   },
 };

@@ -4,6 +4,7 @@
  * changes.
  * Left out: ranges of keys, and the index that finds a key fast.
  */
+import { appended } from "../changes.ts";
 import type { Value } from "@lightcone/simulation";
 import type { Compaction, Get, KeyOperation, KeyValue, Put, Refusal } from "./operations.ts";
 
@@ -50,7 +51,7 @@ export function perform(
       const change =
         operation.f === "put" ? written(operation, before, revision) : deleted(operation.key, revision);
       if (change.lease !== null && !(change.lease in store.leases)) return [store, noLease(change.lease)];
-      changes = changes.concat([change]);
+      changes = appended(changes, [change]);
       results.push(null);
     } else results.push(null);
   }

@@ -13,6 +13,7 @@ export const changesSince = ({ changes }: Store, from: number): readonly KeyValu
 
 /** Answers the watches whose revision the store has reached, with an error if it is already compacted. */
 export function answerWatches({ watched }: Rules, server: Server): Step {
+  if (server.watches.length === 0) return [server];
   const store = storeOf(server);
   const isDue = ({ from }: { readonly from: number }) => from <= store.revision;
   const due = server.watches.filter(isDue);

@@ -32,6 +32,7 @@ export function abandon(server: Server, test: (write: Write) => boolean): Server
 /** Answers the writes that this server has applied. */
 export function answerWrites(server: Server): Step {
   const { sessions, writes } = server;
+  if (writes.length === 0) return [server];
   const done = writes.filter(({ id, client }) => isDone(sessions, client, id));
   if (done.length === 0) return [server];
   const answers = done.flatMap(({ id, client }) =>

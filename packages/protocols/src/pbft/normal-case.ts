@@ -3,6 +3,7 @@
  */
 import type { Context, MessageContext } from "@lightcone/simulation";
 import { andThen } from "../and-then.ts";
+import { withEntry } from "../with-entry.ts";
 import {
   digestOfRequest,
   isCommitted,
@@ -33,7 +34,7 @@ import {
 const slotOf = ({ log }: State, seq: Seq): Slot => log[seq] ?? emptySlot;
 const withSlot = (state: State, seq: Seq, changed: Partial<Slot>): State => ({
   ...state,
-  log: { ...state.log, [seq]: { ...slotOf(state, seq), ...changed } },
+  log: withEntry(state.log, seq, { ...slotOf(state, seq), ...changed }),
 });
 
 const vote = (phase: Phase, { vote: { value } }: Proposal, { sign }: Context): Vote => {
@@ -142,7 +143,7 @@ function advance(pbft: Pbft, state: State, seq: Seq, context: Context): Step {
     const prepared: Step = [
       {
         ...withSlot(state, seq, { stage: "prepared", commits: including(commits, commit) }),
-        prepared: { ...state.prepared, [seq]: certificate },
+        prepared: withEntry(state.prepared, seq, certificate),
       },
       ...broadcast(context.peers, { type: "Commit", vote: commit }),
     ];

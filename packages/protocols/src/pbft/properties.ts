@@ -6,6 +6,7 @@ import type { Protocol } from "@lightcone/simulation";
 import { cached } from "../cached.ts";
 import { nodeMonitor } from "../changes.ts";
 import { ofEachPair } from "../each-pair.ts";
+import { withEntry } from "../with-entry.ts";
 import type { Digest, Message, Seq, Service, State, Timer, View } from "./state.ts";
 
 type Properties = Pick<Protocol<State, Message, Timer>, "always" | "monitors" | "sometimes">;
@@ -36,7 +37,7 @@ type BySeq<Value> = Readonly<Record<Seq, Value>>;
 /** Adds a digest. The result is null if its sequence number has another one. */
 function withDigest(seen: BySeq<Digest> | null, { seq, digest }: Committed): BySeq<Digest> | null {
   if (seen === null || seen[seq] === digest) return seen;
-  return seq in seen ? null : { ...seen, [seq]: digest };
+  return seq in seen ? null : withEntry(seen, seq, digest);
 }
 
 const sameCommits = nodeMonitor<State, BySeq<Digest>>({}, (seen, { log }, earlier) =>
@@ -51,7 +52,7 @@ const sameCertificates = nodeMonitor<State, Readonly<Record<View, BySeq<Digest>>
     for (const certificate of certificatesIn(state)) {
       const seen = withDigest(views[certificate.view] ?? {}, certificate);
       if (seen === null) return null;
-      if (seen !== views[certificate.view]) views = { ...views, [certificate.view]: seen };
+      if (seen !== views[certificate.view]) views = withEntry(views, certificate.view, seen);
     }
     return views;
   },
@@ -59,7 +60,7 @@ const sameCertificates = nodeMonitor<State, Readonly<Record<View, BySeq<Digest>>
 
 const staysCommitted = nodeMonitor<State, BySeq<Committed>>({}, (memory, state, earlier) => {
   const known = committedIn(state.log, earlier?.state.log).reduce(
-    (seen, value) => (value.seq in seen ? seen : { ...seen, [value.seq]: value }),
+    (seen, value) => (value.seq in seen ? seen : withEntry(seen, value.seq, value)),
     memory,
   );
   if (known === earlier?.memory && state.prepared === earlier.state.prepared) return known;

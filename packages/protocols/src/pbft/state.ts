@@ -164,9 +164,10 @@ export type AnEffect = Effect<Message, Timer>;
 export type Of<Type extends Message["type"]> = Extract<Message, { type: Type }>;
 export const { send, broadcast, setTimer, cancelTimer, sync } = effects<Message, Timer>();
 
-const byName = (a: Signature, b: Signature): number => (a.by < b.by ? -1 : 1);
 /** Adds a signed message, sorted by signer. Only the latest of each signer is kept. */
-export const including = <Signed extends Signature>(all: readonly Signed[], one: Signed): readonly Signed[] =>
-  [...all.filter(({ by }) => by !== one.by), one].sort(byName);
+export const including = <Signed extends Signature>(
+  all: readonly Signed[],
+  one: Signed,
+): readonly Signed[] => [...all.filter(({ by }) => by < one.by), one, ...all.filter(({ by }) => by > one.by)];
 
 export const emptySlot: Slot = { proposal: null, prepares: [], commits: [], stage: "begun" };

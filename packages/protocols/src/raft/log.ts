@@ -3,6 +3,7 @@
  * start at 1. Entries that a snapshot covers are removed; `base` is the last of them.
  */
 import type { NodeId } from "@lightcone/simulation";
+import { appended } from "../changes.ts";
 import type { Configuration } from "./configuration.ts";
 
 export type Command =
@@ -70,7 +71,7 @@ export const contains = (log: Log, { index, term }: Place): boolean =>
  */
 export const append = (log: Log, ...entries: readonly Entry[]): Log => ({
   ...log,
-  entries: log.entries.concat(entries),
+  entries: appended(log.entries, entries),
 });
 
 /**

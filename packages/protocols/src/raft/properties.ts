@@ -1,6 +1,6 @@
 /** Raft's properties — Ongaro & Ousterhout (2014), Figure 3, and a few more. They must hold after every event. */
 import type { NodeId, Protocol } from "@lightcone/simulation";
-import { nodeMonitor, sharedPrefix } from "../changes.ts";
+import { appended, nodeMonitor, sharedPrefix } from "../changes.ts";
 import { ofEachPair } from "../each-pair.ts";
 import { contains, entryAt, lastOf, type Log, termAt } from "./log.ts";
 import type { Message, Timer } from "./messages.ts";
@@ -61,13 +61,14 @@ const firstNew = ({ log }: State, earlier?: State): number =>
   1 + Math.max(log.base.index, Math.min(earlier?.lastApplied ?? 0, unchanged(earlier?.log, log)));
 
 function remember(known: Applied, { log, lastApplied, term: since }: State, first: number): Applied {
-  let all: Applied[number][] | undefined;
+  let all = known;
   for (let index = first; index <= lastApplied; index++) {
     if (known[index]) continue;
-    all ??= known.concat(Array.from({ length: lastApplied + 1 - known.length }, () => null));
-    all[index] = { term: termAt(log, index), since };
+    const entry = { term: termAt(log, index), since };
+    while (all.length < index) all = appended(all, [null]);
+    all = index < all.length ? all.with(index, entry) : appended(all, [entry]);
   }
-  return all ?? known;
+  return all;
 }
 
 const applied = nodeMonitor<State, Applied>([], (memory, state, earlier) => {
