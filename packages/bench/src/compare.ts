@@ -8,6 +8,9 @@ import type { Listing, Sample } from "./measure.ts";
 import type { Checkout, Context } from "./part.ts";
 import { type Comparison, printComparison, requireSameWork } from "./report.ts";
 
+/** A side is not measured again once it has taken longer. */
+const longSeconds = 5;
+
 type Side = { readonly name: string; readonly program: string; readonly contestant: string };
 
 /**
@@ -62,7 +65,8 @@ function takeTurns(title: string, sides: readonly Side[], rounds: number): Compa
   const results = sides.map((side) => ({ ...side, samples: [] as Sample[] }));
   for (let round = 0; round < rounds; round++)
     for (const { name, program, contestant, samples } of round % 2 === 0 ? results : results.toReversed())
-      samples.push(run(program, [title, contestant], `"${title}" (${name})`));
+      if (samples.every(({ cpuSeconds }) => cpuSeconds <= longSeconds))
+        samples.push(run(program, [title, contestant], `"${title}" (${name})`));
   return { title, results };
 }
 

@@ -10,7 +10,7 @@ const usage = `npm run bench -- [PART...] [OPTIONS]
   PART              by default: ${Object.keys(parts).join(", ")}
                     only if named: ${Object.keys(extraParts).join(", ")}
   --only TEXT       measures only the cases with this text in their title
-  --rounds N        the number of measurements of each case (3)
+  --rounds N        the most measurements of each case (3)
   --against COMMIT  the commit to compare with, or "none" (${release})`;
 
 function refuse(message: string): never {

@@ -30,12 +30,13 @@ export function printComparison({ title, results }: Comparison): void {
   const now = results[0]!;
   console.log(`${title} (${describe(workOf(now))})`);
   printTable(
-    ["", "CPU s", "min", "max", `${Object.keys(workOf(now))[0]}/s`, "MB", "time / now"],
+    ["", "CPU s", "min", "max", "rounds", `${Object.keys(workOf(now))[0]}/s`, "MB", "time / now"],
     results.map((result) => {
       const seconds = secondsOf(result);
       return [
         `  ${result.name}`,
         ...[median(seconds), Math.min(...seconds), Math.max(...seconds)].map((value) => value.toFixed(2)),
+        seconds.length,
         Number(rateOf(result).toPrecision(3)),
         Math.round(median(result.samples.map(({ megabytes }) => megabytes))),
         differing(result, now) ? "different work" : (median(seconds) / median(secondsOf(now))).toFixed(2),

@@ -37,9 +37,9 @@ export const spin =
           (sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds),
           0,
         ),
-        megabytes: figure("total actual memory usage"),
+        megabytes: figure("(?:total actual )?memory usage"),
       });
       const states = figure("states, stored");
-      return { states, generated: states + figure("states, matched"), verdict: "holds" };
+      return { states, generated: states + figure("states, matched"), verdict: "ok" };
     };
   };

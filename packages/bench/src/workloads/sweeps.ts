@@ -1,6 +1,6 @@
 /**
  * Sweeps with three clients and all properties. Raft and etcd have five servers, 2% loss and five random faults; PBFT has
- * four replicas and a lying primary. A long case has a tenth of the runs, so V8 warms up on about as many events.
+ * four replicas and a lying primary. A long case has a tenth of the runs, so it has about as many events.
  */
 import { etcd } from "@lightcone/protocols/etcd";
 import { pbft, pbftClients, strategies, traitor } from "@lightcone/protocols/pbft";
@@ -63,7 +63,7 @@ function cases<State, Message extends { readonly type: string }, Timer extends s
   setting: (length: number) => Setting,
   shortRuns: number,
 ): Workload {
-  const ofLength = (length: number) => () => () => {
+  const run = (length: number) => {
     const { options, ...range } = setting(length);
     const work = { events: 0, runs: shortRuns / length, answers: 0, violations: 0 };
     sweep(protocol, options, {
@@ -79,11 +79,15 @@ function cases<State, Message extends { readonly type: string }, Timer extends s
     });
     return work;
   };
+  const ofLength = (length: number) => () => {
+    run(1); // warms V8 up, whose compiler would add the same time to both cases and hide the growth
+    return () => run(length);
+  };
   return { [title]: { lightcone: ofLength(1) }, [longer(title)]: { lightcone: ofLength(10) } };
 }
 
 export default {
-  ...cases("Raft", raft(), crashing(register), 20),
-  ...cases("etcd", etcd(), crashing(store), 20),
-  ...cases("PBFT", pbft(), lying, 30),
+  ...cases("Raft", raft(), crashing(register), 10),
+  ...cases("etcd", etcd(), crashing(store), 10),
+  ...cases("PBFT", pbft(), lying, 10),
 } satisfies Workload;
