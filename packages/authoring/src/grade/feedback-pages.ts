@@ -7,8 +7,13 @@ import type { GradedClass, Student } from "./judge-class.ts";
 import { counted, sentence } from "./sentence.ts";
 import { fullName, type Owner } from "./submissions/owners.ts";
 
-/** Writes one page for each student. `title` is that of the assignment or the course. */
-export async function writeFeedback(folder: string, title: string, graded: GradedClass): Promise<void> {
+/** Writes one page for each student. `title` is that of the assignment or the course, and `names` are those in the gradebook. */
+export async function writeFeedback(
+  folder: string,
+  title: string,
+  graded: GradedClass,
+  names?: ReadonlyMap<Owner, string>,
+): Promise<void> {
   await mkdir(folder, { recursive: true });
   const taken = new Set<string>();
   for (const student of graded.students) {
@@ -16,7 +21,8 @@ export async function writeFeedback(folder: string, title: string, graded: Grade
     let name = stem;
     for (let copy = 2; taken.has(name.toLowerCase()); copy++) name = `${stem}-${copy}`;
     taken.add(name.toLowerCase());
-    await writeFile(join(folder, `${name}.html`), pageOf(student, title, graded));
+    const owner = { ...student.owner, name: names?.get(student.owner) || student.owner.name };
+    await writeFile(join(folder, `${name}.html`), pageOf({ ...student, owner }, title, graded));
   }
 }
 

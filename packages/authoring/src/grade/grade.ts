@@ -63,7 +63,7 @@ async function gradeClass(command: GradeCommand, surroundings: Surroundings): Pr
   }
   if (feedback) {
     const { writeFeedback } = await import("./feedback-pages.ts");
-    await writeFeedback(resolve(cwd, feedback), (assignment ?? course).title, graded);
+    await writeFeedback(resolve(cwd, feedback), (assignment ?? course).title, graded, filled?.names);
     say(`${feedback} has ${counted(students.length, "page")}.`);
   }
   remarksOn(graded, rows, filled, assignment?.id).forEach(say);

@@ -90,11 +90,15 @@ test("a Canvas download becomes rows, marks, a gradebook and feedback", async ()
   const pages = readdirSync(join(folder, "pages"));
   expect(pages).toHaveLength(5);
   for (const page of pages)
-    expect(new Set(read(`pages/${page}`).match(/SECRET|adams|brown|clark|davis|guest/g))).toEqual(
-      new Set([page.split("_")[0]]),
-    );
+    expect(
+      new Set(
+        read(`pages/${page}`)
+          .match(/SECRET|[Aa]dams|[Bb]rown|[Cc]lark|[Dd]avis|guest/g)
+          .map((name) => name.toLowerCase()),
+      ),
+    ).toEqual(new Set([page.split("_")[0]]));
   expect(read("pages/brown_LATE_2_93_feedback.html")).toMatch(
-    /5 of 10 points.*Hidden checks passed: 0 of 1.*<svg/s,
+    /Brown[^(]* \(2\): 5 of 10 points.*Hidden checks passed: 0 of 1.*<svg/s,
   );
 });
 

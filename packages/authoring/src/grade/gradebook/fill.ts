@@ -2,7 +2,7 @@
 import { groupBy } from "../group-by.ts";
 import { fullName, type Owner } from "../submissions/owners.ts";
 import type { Platform } from "../submissions/platforms.ts";
-import { numberIn, type Enrolled, type Gradebook } from "./gradebook.ts";
+import type { Enrolled, Gradebook } from "./gradebook.ts";
 import { isNumber, wordsOf } from "./layouts.ts";
 
 /** `points` is null if no answer of the student could be judged. */
@@ -15,6 +15,8 @@ export type Filled = {
   readonly unmatched: readonly string[];
   /** One sentence for each cell that had another content. */
   readonly occupied: readonly string[];
+  /** The real names of matched students whose files have only a joined name, such as `oneilben`, or a username. */
+  readonly names: ReadonlyMap<Owner, string>;
   /** The rows that no file could belong to. */
   readonly absent: readonly Enrolled[];
 };
@@ -37,23 +39,29 @@ export function fillGradebook(book: Gradebook, marks: readonly Mark[], possible:
     (row) => row,
   );
   const [unmatched, occupied, written] = [[] as string[], [] as string[], new Map<Enrolled, number>()];
+  const names = new Map<Owner, string>();
   for (const { owner, points, rows } of claims) {
     const [row] = rows;
     const mark = points && Math.round((100 * points * (book.possible || possible)) / possible) / 100;
-    if (row === undefined || rows.length > 1 || claimed.get(row)!.length > 1)
+    if (row === undefined || rows.length > 1 || claimed.get(row)!.length > 1) {
       unmatched.push(
         `${fullName(owner)}, mark ${mark ?? "unknown"}: ${whyUnmatched(owner, rows, book.platform)}`,
       );
-    else if (mark === null) continue;
-    else if (ungraded.test(row.cell)) written.set(row, mark);
+      continue;
+    }
+    // The other platforms have full names in their downloads, and Moodle may be marking anonymously.
+    if (book.platform === "Canvas" || owner.name === owner.id) names.set(owner, row.name);
+    if (mark === null) continue;
+    if (ungraded.test(row.cell)) written.set(row, mark);
     else if (!isNumber(row.cell)) occupied.push(`${fullName(row)} keeps "${row.cell}" instead of ${mark}.`);
     else {
       written.set(row, mark);
-      if (numberIn(row.cell) !== mark) occupied.push(`${fullName(row)} had ${row.cell} and now has ${mark}.`);
+      if (book.numberIn(row.cell) !== mark)
+        occupied.push(`${fullName(row)} had ${row.cell} and now has ${mark}.`);
     }
   }
   const absent = book.students.filter((student) => !claimed.has(student));
-  return { bytes: book.filled(written), count: written.size, unmatched, occupied, absent };
+  return { bytes: book.filled(written), count: written.size, unmatched, occupied, names, absent };
 }
 
 const keysOf: Readonly<Record<Platform, (owner: Owner) => string[]>> = {

@@ -115,6 +115,31 @@ describe("Moodle", () => {
   });
 });
 
+test.each([
+  ["5.000", "2.500", "2.5"],
+  ["5,000", "2,500", "2,5"],
+  ["25,000", "12,500", "12,5"],
+  ["5.00000", "2.50000", "2.5"],
+  ["5000.000", "2500.000", "2500"],
+])("half of Moodle's maximum %s equals the mark %s", (maximum, before, after) => {
+  const table = [
+    "Identifier,Status,Grade,Maximum grade,Grade can be changed",
+    `Participant 3,Submitted,"{${before}>${after}}","${maximum}",Yes`,
+  ];
+  expect(fills(table, "Grade", { "Participant_3_assignsubmission_file/r": 5 }).occupied).toEqual([]);
+});
+
+test.each([
+  ["Student,ID,Section,HW (8)\nPoints,,,5.000", 5],
+  ['Student,ID,Section,HW (8)\nPoints,,,"5,000"', 5000],
+  ["Student;ID;Section;HW (8)\nPunkte;;;5.000", 5000],
+  ["Last,First,Username,HW [Total Pts: 1.000 Score] |1", 1000],
+  ["Last,First,Username,HW [Total Pts: 1.125 Score] |1", 1.125],
+  ["Username,HW Points Grade <Numeric MaxPoints:1.125>,End-of-Line Indicator", 1.125],
+])("the column of %j has %d points", (table, points) => {
+  expect(readGradebook(Buffer.from(table), "HW").possible).toBe(points);
+});
+
 test("Blackboard matches usernames, unless an underscore allows two", () => {
   const table = [
     '"Last Name"\t"First Name"\t"Username"\t"HW [Total Pts: 20 Score] |1672899"',

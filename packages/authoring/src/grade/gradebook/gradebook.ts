@@ -15,6 +15,8 @@ export type Gradebook = {
   readonly students: readonly Enrolled[];
   /** The possible points of the column; 0 if the table has none. */
   readonly possible: number;
+  /** Reads a number in the language of the table. */
+  numberIn(cell: string): number;
   /** The file with these marks in the column. */
   filled(marks: ReadonlyMap<Enrolled, number>): Uint8Array;
 };
@@ -35,11 +37,12 @@ export function readGradebook(bytes: Buffer, columnName: string): Gradebook {
         throw new Refusal(`row ${row + 1} has more cells than the header. Export the table again.`);
       return student === null ? [] : [{ ...student, row, cell: cells[column.index] ?? "" }];
     });
-    const point = decimalPointOf(sheet, column.possible);
+    const point = decimalPointIn(column.possible, layout.platform) ?? decimalPointOf(sheet);
     return {
       platform: layout.platform,
       students,
-      possible: numberIn(column.possible),
+      possible: numberIn(column.possible, point),
+      numberIn: (cell) => numberIn(cell, point),
       filled: (marks) =>
         sheet.filled(
           column.index,
@@ -72,17 +75,27 @@ function findColumn(header: readonly string[], layout: Layout, name: string) {
   throw new Refusal(`no column for points is named "${name}". ${advice}`);
 }
 
-/** A separator before exactly three digits groups thousands, unless it is the only one and follows several digits, as in `100.000`. */
-export function numberIn(text: string): number {
-  const ungrouped = text.replace(/[., ](?=\d{3}[.,])|(?<=^[1-9])[., ](?=\d{3}$)/g, "");
-  return Number(ungrouped.replace(",", "."));
+/** `5.000` is five in one language, and five thousand in another. */
+const ambiguous = /^[1-9][.,]\d{3}$/;
+
+function numberIn(text: string, point: string): number {
+  const grouping = ambiguous.test(text) && !text.includes(point) ? /[.,]/ : / |[.,](?=\d{3}[.,])/g;
+  return Number(text.replace(grouping, "").replace(",", "."));
+}
+
+/** Moodle and Brightspace do not group thousands in the possible points, and Blackboard does not pad them with zeros. */
+function decimalPointIn(possible: string, platform: Platform): string | undefined {
+  const last = /[.,](?=\d+$)/.exec(possible)?.[0];
+  if (!ambiguous.test(possible) || platform === "Moodle" || platform === "Brightspace") return last;
+  if (platform === "Blackboard" && possible.endsWith("0")) return last === "." ? "," : ".";
+  return undefined;
 }
 
 /** The platform reads numbers in the language in which it wrote them. */
-function decimalPointOf({ rows, delimiter }: Sheet, possible: string): string {
+function decimalPointOf({ rows, delimiter }: Sheet): string {
   const decimals = /[.,](?=(\d\d?|\d{4,})$)/;
-  const example = [possible, ...rows.flat()].find(
-    (cell) => isNumber(cell) && decimals.test(cell) && !Number.isNaN(numberIn(cell)),
-  );
+  const example = rows
+    .flat()
+    .find((cell) => isNumber(cell) && decimals.test(cell) && !Number.isNaN(numberIn(cell, ".")));
   return decimals.exec(example ?? "")?.[0] ?? (delimiter === ";" ? "," : ".");
 }
