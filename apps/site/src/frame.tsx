@@ -39,6 +39,10 @@ export async function Frame({
         <Search base={address("/").slice(0, -1)} />
         <nav aria-label="Course">
           <a href={address("/#contents")}>Contents</a> <a href={address("/map/")}>Map</a>{" "}
+          {/* Most readers of our own course are not in a class. */}
+          {pages.includes("/assignments/") && !read.builtIn && (
+            <a href={address("/assignments/")}>Assignments</a>
+          )}{" "}
           <a href={address("/notebook/")}>Notebook</a> <a href={address("/check/")}>Check</a>{" "}
           <a href={address("/docs/")}>Docs</a>
         </nav>
