@@ -21,6 +21,32 @@ describe.each(workloadNames)("%s", (workload) => {
   });
 });
 
+describe.each(["broadcast", "pn-counter", "txn-list-append", "kafka"] as const)(
+  "the writes of %s",
+  (workload) => {
+    test("must not stall for good, even if reads go on", async () => {
+      const result = await tested(["workloads.mjs", workload, "stalls"], { workload });
+      expect(resultText(result)).toMatch(/n0 makes no progress.*error 13.*the program fails/s);
+    });
+
+    test("may fail for a while, and no read needs to show the final ones", async () => {
+      const result = await tested(["workloads.mjs", workload, "recovers"], { workload });
+      expect(result.statistics.operations.info).toBe(2); // n1 gets only final requests
+      expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
+    });
+  },
+);
+
+test("a log that drops committed offsets passes, and the report says why", async () => {
+  const result = await tested(["workloads.mjs", "kafka", "forgets"], {
+    workload: "kafka",
+    operationLimit: 400,
+  });
+  expect(resultText(result).replace(/\s+/g, " ")).toMatch(
+    /seems to drop them.*miss none.*the program passes/,
+  );
+});
+
 test.each([
   ["stray", "stray-output", /not JSON: got a request\n.*standard error/, {}],
   ["indented", "stray-output", /single line/, {}],

@@ -1,25 +1,46 @@
 import type { Cluster } from "../cluster/cluster.ts";
 import { type Context, sleep } from "../context.ts";
-import type { Call, Workload } from "../workloads/workload.ts";
+import type { Operation, Workload } from "../workloads/workload.ts";
 import { Client, isServed, type Outcome } from "./client.ts";
 import type { History } from "./history.ts";
 
 type Failure = Exclude<Outcome<unknown>, { type: "ok" }> & { readonly f: string; readonly attempts: number };
+
+/** Performs the operations that `next` makes until one succeeds. */
+type Insist = <Result>(next: () => Operation<Result>) => Promise<Result | undefined>;
+type Round = (insist: Insist) => Promise<unknown>;
 
 const temporarilyUnavailable = 11;
 const minAttempts = 3;
 
 /** Asks every node once more, now that nothing is broken. A node that still does not serve fails the test. */
 export async function finalRequests(cluster: Cluster, history: History, workload: Workload): Promise<void> {
-  const { context, nodes } = cluster;
-  const failures = await Promise.all(
-    nodes.map((node) => finishAt(new Client(cluster, history, node), workload, context)),
-  );
+  const { nodes } = cluster;
+  const { finish, writes = [], allowsFollowers = false } = workload;
+  const clients = nodes.map((node) => new Client(cluster, history, node));
+  await askAll(clients, (insist) => finish((operation) => insist(() => operation)), allowsFollowers, cluster);
+  // A flawless run gives no reason to doubt the writes, and more of them would change its messages per operation.
+  if (history.faults.length === 0 && history.counts.ok === history.counts.invoke) return;
+  // The writes come after the reads of all nodes, which need not show them.
+  const writeAll: Round = async (insist) => {
+    for (const write of writes) await insist(write);
+  };
+  await askAll(clients, writeAll, true, cluster);
+}
+
+async function askAll(
+  clients: readonly Client[],
+  round: Round,
+  allowsFollowers: boolean,
+  cluster: Cluster,
+): Promise<void> {
+  const { context } = cluster;
+  const failures = await Promise.all(clients.map((client) => finishAt(client, round, context)));
   for (const [index, failure] of failures.entries()) {
     if (failure === null || context.signal.aborted) continue;
-    const node = nodes[index]!;
+    const { node } = clients[index]!;
     const { f, code, error, attempts } = failure;
-    if (workload.allowsFollowers && code === temporarilyUnavailable && failures.includes(null)) {
+    if (allowsFollowers && code === temporarilyUnavailable && failures.includes(null)) {
       context.note(
         `follower ${node.name}`,
         `${node.name} refused its final requests as temporarily unavailable. That is allowed, because another node served them.`,
@@ -36,12 +57,13 @@ export async function finalRequests(cluster: Cluster, history: History, workload
 }
 
 /** Repeats each request that fails, for as long as the node may take to recover. */
-async function finishAt(client: Client, workload: Workload, context: Context): Promise<Failure | null> {
+async function finishAt(client: Client, round: Round, context: Context): Promise<Failure | null> {
   const { recoveryMs } = context.settings;
   let failure: Failure | null = null;
-  const insist: Call = async (operation) => {
+  const insist: Insist = async (next) => {
     const deadlineMs = context.nowMs() + recoveryMs;
     for (let attempts = 1; failure === null && !context.signal.aborted; attempts++) {
+      const operation = next();
       const outcome = await client.perform(operation, true);
       if (outcome.type === "ok") return outcome.value;
       if (isServed(operation, outcome)) break;
@@ -51,6 +73,6 @@ async function finishAt(client: Client, workload: Workload, context: Context): P
     }
     return undefined;
   };
-  await workload.finish(insist);
+  await round(insist);
   return failure;
 }

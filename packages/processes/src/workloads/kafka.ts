@@ -18,6 +18,8 @@ const larger = (a: bigint, b = a) => (a > b ? a : b);
 const written = (offsets: Offsets) =>
   Object.fromEntries(Object.entries(offsets).map(([key, offset]) => [key, exactNumber(String(offset))]));
 
+const commit = (offsets: Offsets) => update("commit_offsets", { offsets: written(offsets) }, offsets);
+
 const byKey = <Item>(item: z.ZodType<Item>) =>
   z
     .record(z.string(), item)
@@ -45,11 +47,17 @@ export function kafka(settings: Settings, random: Random): Workload {
   /** The highest acknowledged offset of each key that a message was sent to. */
   const ends: Offsets = {};
 
-  async function send(call: Call) {
+  function nextSend() {
     const [number, msg] = keys.forWrite();
     const key = String(number);
     const reply = replies.send.transform(({ offset }) => [["send", key, [offset, msg]]] as const);
-    const sent = await call({ f: "send", fields: { key, msg }, value: [["send", key, msg]], reply });
+    return { f: "send", fields: { key, msg }, value: [["send", key, msg]], reply };
+  }
+
+  async function send(call: Call) {
+    const operation = nextSend();
+    const { key } = operation.fields;
+    const sent = await call(operation);
     ends[key] = larger(ends[key] ?? -1n, sent?.[0][2][0]);
   }
 
@@ -81,12 +89,23 @@ export function kafka(settings: Settings, random: Random): Workload {
       const next = positions.get(client);
       if (next === undefined || random.chance(0.25)) return assign(call, client);
       const offsets = await poll(call, next);
-      return offsets && call(update("commit_offsets", { offsets: written(offsets) }, offsets));
+      return offsets && call(commit(offsets));
     },
     async finish(call) {
       const rest = Object.keys(ends);
       while (rest.length > 0) await drain(call, rest.splice(0, keysPerFinalPoll));
     },
+    writes: [
+      nextSend,
+      () =>
+        commit(
+          Object.fromEntries(
+            Object.entries(ends)
+              .filter(([, end]) => end >= 0n)
+              .slice(-1),
+          ),
+        ),
+    ],
     isEventual: true,
     allowsFollowers: true,
   };

@@ -34,6 +34,7 @@ export function transactions(write: "append" | "w", readValue: z.ZodType) {
       async finish(call) {
         for (const key of keys.sample()) await call(transaction([["r", key, null]]));
       },
+      writes: [() => transaction([[write, ...keys.forWrite()]])],
       allowsFollowers: true,
     };
   };

@@ -24,6 +24,8 @@ export type Workload = {
   readonly step: (call: Call, client: number) => Promise<unknown>;
   /** The last requests to each node, after all faults have healed. This `call` retries. */
   readonly finish: (call: Call) => Promise<unknown>;
+  /** If `finish` only reads: one function for each kind of write, which makes a new operation for each attempt. */
+  readonly writes?: readonly (() => Operation)[];
   /** Whether the nodes get time to converge before `finish`. */
   readonly isEventual?: boolean;
   /** Whether a node may refuse all requests as temporarily unavailable, as long as another one serves them. */

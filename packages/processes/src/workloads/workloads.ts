@@ -52,6 +52,7 @@ function converging(random: Random, reply: z.ZodType, nthUpdate: (n: number) => 
   return {
     step: (call) => call(updates > 0 && random.chance(0.5) ? read : nthUpdate(updates++)),
     finish: (call) => call(read),
+    writes: [() => nthUpdate(updates++)],
     isEventual: true,
   };
 }

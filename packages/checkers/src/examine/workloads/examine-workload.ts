@@ -9,7 +9,7 @@ import { reasonOf, verdictOf } from "../words.ts";
 import { checkOf, type Judged, worstOf } from "./check.ts";
 import { requireFittingHistory } from "./fit.ts";
 import { checkAvailability, checkProgress, stallNotes } from "./progress.ts";
-import { cite, isOk, lastCitedLine, type Request, withFinals } from "./requests.ts";
+import { cite, isOk, lastCitedLine, type Request, withFinals, withoutLastUpdates } from "./requests.ts";
 import { type Workload, workloads } from "./workloads.ts";
 
 type Reading = RecordReading<readonly Request[]>;
@@ -44,7 +44,8 @@ export function examineWorkload(
     if (report.kind !== "checked") return report;
     reports.push(report);
   }
-  const own: Judged = (canJudge ? workload.judge?.(requests) : undefined) ?? { checks: [] };
+  const observed = withoutLastUpdates(requests, update);
+  const own: Judged = (canJudge ? workload.judge?.(observed) : undefined) ?? { checks: [] };
   const succeeded = name === "lin-kv" && options.failMeans !== "not" ? isAnswered : isOk;
   const hasFaults = reading.skipped > 0; // the reader skips the actions of the nemesis
   // An echo needs no other node, so only a fault excuses a missing one.
@@ -55,7 +56,7 @@ export function examineWorkload(
     ...own.checks,
     isCut
       ? checkOf("progress", [], "", cutOff.why)
-      : checkProgress(requests, workload.needed, succeeded, hasFaults),
+      : checkProgress(observed, workload.needed, succeeded, hasFaults),
     ...(availability === undefined || isCut ? [] : [checkAvailability(requests, availability, succeeded)]),
   ];
   const [worst, shown] = [worstOf(checks), worstOf(reports) ?? reports[0] ?? plain];

@@ -35,7 +35,13 @@ export function judgeKafka(requests: readonly Request[]): Judged {
     checkDelivery(logs, named(requests, "poll").filter(isOk), [...find(losses), ...find(disappearances)]),
   ];
   if (logs.some(({ listings }) => listings.length > 0))
-    checks.push(checkOf("commits", find(earlyCommits), "No committed offset skips an uncommitted message."));
+    checks.push(
+      checkOf(
+        "commits",
+        find(earlyCommits),
+        "No committed offset skips an uncommitted message. Stale or forgotten offsets are allowed.",
+      ),
+    );
   return { checks, notes: commitNotes(logs, named(requests, "list_committed_offsets")) };
 }
 
@@ -45,7 +51,7 @@ function commitNotes(logs: readonly Log[], listings: readonly Request[]): string
   const showsCommits = logs.some((log) => log.listings.some(({ offset }) => offset > 0n));
   return hasCommits && !showsCommits && listings.filter(isOk).length >= enoughReads
     ? [
-        "list_committed_offsets never returned an offset above 0, although clients committed some. The workload allows stale offsets, but check that the program stores them.",
+        "list_committed_offsets never returned an offset above 0, although clients committed some. The program seems to drop them. As in Maelstrom, that does not fail the test: consumers then repeat messages, but miss none.",
       ]
     : [];
 }

@@ -71,6 +71,18 @@ export function withFinals(requests: readonly Request[], update: string): readon
   }));
 }
 
+/** After the final reads, `lightcone test` tries whether the nodes still take updates. No read can show these. */
+export function withoutLastUpdates(
+  requests: readonly Request[],
+  update: string | undefined,
+): readonly Request[] {
+  const end = requests.reduce(
+    (last, { f, ended }) => (f === "read" || f === "poll" ? Math.max(last, ended) : last),
+    -1,
+  );
+  return requests.filter(({ f, isFinal, invoked }) => !(f === update && isFinal && invoked > end));
+}
+
 export const named = (requests: readonly Request[], f: string): Request[] =>
   requests.filter((request) => request.f === f);
 
