@@ -26,7 +26,7 @@ type Surroundings = {
 
 /** Checks or records lessons and claims. The exit status is 0, or 1 if there are problems, or 2 if there is no such lesson. */
 export async function checkOrRecord(
-  { name, slug, only, claim, again, quick, mutants }: LessonCommand,
+  { name, slugs, only, claim, again, quick, mutants }: LessonCommand,
   { course: folder, cwd, print, stallSeconds, locate, cache: stored }: Surroundings,
 ): Promise<number> {
   const isCheck = name === "check";
@@ -41,11 +41,13 @@ export async function checkOrRecord(
     );
     return 1;
   }
+  const isWhole = slugs.length === 0;
   const lessons =
-    only === "claims" ? [] : textsOf(course.value).filter((each) => slug === null || each.slug === slug);
-  if (lessons.length === 0 && only !== "claims") {
-    const slugs = textsOf(course.value).map((lesson) => lesson.slug);
-    print(`The course has no lesson "${slug}". Its lessons are ${slugs.join(", ")}.\n`);
+    only === "claims" ? [] : textsOf(course.value).filter(({ slug }) => isWhole || slugs.includes(slug));
+  const known = textsOf(course.value).map(({ slug }) => slug);
+  const unknown = slugs.find((slug) => !known.includes(slug));
+  if (unknown !== undefined) {
+    print(`The course has no lesson "${unknown}". Its lessons are ${known.join(", ")}.\n`);
     return 2;
   }
 
@@ -67,11 +69,11 @@ export async function checkOrRecord(
     mutants,
     course: reader,
   };
-  const drafts = slug === null && only !== "claims" ? await reader.drafts() : [];
+  const drafts = isWhole && only !== "claims" ? await reader.drafts() : [];
   for (const draft of drafts) print(`- ${draft}  is a draft. To ${name} it, add --lesson ${draft}\n`);
   const ready = lessons.filter((lesson) => !drafts.includes(lesson.slug));
   let isSound = ready.length === 0 || (await examineAll(ready, context, isCheck, print));
-  if (slug === null) {
+  if (isWhole) {
     if (isCheck && only !== "claims")
       for await (const [path, problems] of examineLabs(course.value, context)) {
         print(verdict(path, problems));

@@ -2,7 +2,8 @@
 
 export type LessonCommand = {
   readonly name: "check" | "record";
-  readonly slug: string | null;
+  /** The chosen lessons; empty for the whole course. */
+  readonly slugs: readonly string[];
   /** Null for both lessons and claims. */
   readonly only: "lessons" | "claims" | null;
   /** A model, or the id of one claim; null for all claims. */

@@ -1,5 +1,4 @@
 /** Reads the arguments of `lightcone`. It imports little, so the help and the errors appear at once. */
-import { parseArgs } from "node:util";
 import type { Command, Reply } from "./commands.ts";
 import { gradeOptions, readGrade, readGradescope } from "./grade-arguments.ts";
 import { helpFor } from "./help.ts";
@@ -10,10 +9,17 @@ import { readTest } from "./processes/test-arguments.ts";
 import { readReproduce } from "./reproduce-arguments.ts";
 import { readBasePath } from "./site/base-path.ts";
 import { readMerge, readSweep } from "./sweep/sweep-arguments.ts";
+import { parseOptions } from "./parse-options.ts";
 
 const text = { type: "string" } as const;
 const flag = { type: "boolean" } as const;
-const recordOptions = { lesson: text, lessons: flag, claims: flag, claim: text, again: flag };
+const recordOptions = {
+  lesson: { ...text, multiple: true } as const,
+  lessons: flag,
+  claims: flag,
+  claim: text,
+  again: flag,
+};
 const buildOptions = { out: text, base: text, origin: text, "no-compress": flag };
 const options = {
   ...recordOptions,
@@ -27,7 +33,7 @@ const options = {
   port: text,
 };
 
-const parse = (args: readonly string[]) => parseArgs({ args: [...args], options, allowPositionals: true });
+const parse = (args: readonly string[]) => parseOptions(args, options);
 type Values = ReturnType<typeof parse>["values"];
 
 /** The options of each command. An empty name is a call without a command. `lab`, `reproduce`, `sweep` and `merge` read their own. */
@@ -108,14 +114,14 @@ function read(args: readonly string[]): Command | string {
 function readLessons(name: "check" | "record", rest: readonly string[], values: Values): Command | string {
   if (rest.length > 0)
     return `Unexpected argument "${rest.join(" ")}". To choose a lesson, write --lesson SLUG.`;
-  const { lesson: slug = null, lessons, claims, claim = null, again = false, quick = false } = values;
-  if ([slug !== null, lessons, claims, claim !== null].filter(Boolean).length > 1)
+  const { lesson: slugs = [], lessons, claims, claim = null, again = false, quick = false } = values;
+  if ([slugs.length > 0, lessons, claims, claim !== null].filter(Boolean).length > 1)
     return "Use only one of --lesson, --lessons, --claims and --claim.";
   if (again && quick) return "Use only one of --again and --quick.";
   const only = lessons ? "lessons" : claims || claim !== null ? "claims" : null;
   if (values.mutants && only === "claims")
     return "--mutants tests exercises, so it does not apply to claims.";
-  return { name, slug, only, claim, again, quick, mutants: values.mutants };
+  return { name, slugs, only, claim, again, quick, mutants: values.mutants };
 }
 
 function readCopy(words: readonly string[]): Command | string {

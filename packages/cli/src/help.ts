@@ -96,7 +96,7 @@ const courseHelp = `Writes, checks and publishes courses whose code runs in the 
   --origin ADDRESS  the address of the host, such as https://example.org, for search engines and previews (build)
   --no-compress     leaves out the Brotli and gzip copies, for hosts that compress by themselves (build)
   --course NAME     only this course of a site with several courses
-  --lesson SLUG     only this lesson (check and record)
+  --lesson SLUG     only this lesson; repeat it for more (check and record)
   --lessons         only the lessons and labs (check and record)
   --claims          only the claims (check and record)
   --claim MODEL     only the claims of this model, or one claim by its id (check and record)

@@ -58,6 +58,14 @@ describe("the command", () => {
     });
   });
 
+  test("checks every lesson that is named, and refuses an unknown one among them", async () => {
+    const both = (first: string) => courseIn(sound, ["check", "--lesson", first, "--lesson", "broken-fence"]);
+    expect((await both("broken-front-matter")).printed.filter((line) => line.startsWith("✗"))).toHaveLength(
+      2,
+    );
+    expect((await both("sonud")).status).toBe(2);
+  });
+
   test("needs a course in this folder or above", async () => {
     const { status, printed } = await courseIn(tmpdir(), ["check"]);
     expect(status).toBe(2);

@@ -37,7 +37,7 @@ export async function main(args: readonly string[], given: Partial<Surroundings>
 
   const { chosen } = takeCourse(args);
   const top = findList(cwd);
-  if (top !== null) return runOnSeveral(command, { top, chosen, run, surroundingsOf });
+  if (top !== null) return runOnSeveral(command, { top, chosen, surroundingsOf });
   const course =
     findCourse(cwd) ?? (chosen === null && worksAnywhere(command) ? here.installation.course : null);
   if (course !== null && chosen === null) return run(course);
@@ -58,17 +58,15 @@ type Several = {
   /** The folder with the list of courses. */
   readonly top: string;
   readonly chosen: string | null;
-  /** Runs the command on one course. */
-  readonly run: (course: string) => Promise<number>;
   readonly surroundingsOf: (course: string) => InCourse;
 };
 
 async function runOnSeveral(
   command: CourseCommand,
-  { top, chosen, run, surroundingsOf }: Several,
+  { top, chosen, surroundingsOf }: Several,
 ): Promise<number> {
-  if (command.name === "start") return run(top);
   const surroundings = surroundingsOf(top);
+  if (command.name === "start") return runInCourse(command, surroundings);
   const { cwd, print } = surroundings;
   const list = await readList(top, cwd);
   if (typeof list === "string") return (print(list), 1);
@@ -77,13 +75,17 @@ async function runOnSeveral(
   if (chosen === null && command.name === "dev")
     return (await import("./dev/dev-courses.ts")).devCourses(command, { top, list }, surroundingsOf);
 
-  const { chooseCourses } = await import("./courses/choose-courses.ts");
+  const { chooseCourses, lessonsIn } = await import("./courses/choose-courses.ts");
   const courses = await chooseCourses(command, list.courses, { chosen, cwd });
   if (typeof courses === "string") return (print(`✗ ${courses}\n`), 2);
   let worst = 0;
-  for (const { name } of courses) {
+  for (const { name, course } of courses) {
     if (courses.length > 1) print(`${name}:\n`);
-    worst = Math.max(worst, await run(join(top, name)));
+    const own =
+      "slugs" in command && chosen === null
+        ? { ...command, slugs: lessonsIn(course, command.slugs) }
+        : command;
+    worst = Math.max(worst, await runInCourse(own, surroundingsOf(join(top, name))));
   }
   return worst;
 }

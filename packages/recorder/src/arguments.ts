@@ -96,9 +96,15 @@ function oneOf<Name extends string>(what: string, word: string, names: readonly 
 }
 
 function readOptions(args: string[], names: readonly string[]): Readonly<Record<string, string | undefined>> {
-  const options = Object.fromEntries(names.map((name) => [name, { type: "string" as const }]));
+  const options = Object.fromEntries(
+    names.map((name) => [name, { type: "string", multiple: true } as const]),
+  );
   try {
-    return parseArgs({ args, options }).values;
+    const given = Object.entries(parseArgs({ args, options }).values);
+    for (const [name, values] of given)
+      if (new Set(values).size > 1)
+        process.stderr.write(`Warning: --${name} takes one value, so only the last one counts.\n`);
+    return Object.fromEntries(given.map(([name, values]) => [name, values?.at(-1)]));
   } catch (error) {
     const known = names.map((name) => `--${name}`).join(", ");
     throw new Problem(`${(error as Error).message.split(/\.\s/)[0]}. The options are ${known}; see --help.`);

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { findLesson, labNames } from "@lightcone/lessons";
+import { type Course, findLesson, labNames } from "@lightcone/lessons";
 import type { CourseList } from "@lightcone/lessons/load";
 import type { Command } from "../commands.ts";
 import { readReceipt } from "@lightcone/authoring/exercises/read-receipt";
@@ -23,9 +23,10 @@ export async function chooseCourses(
     const owners = courses.filter(({ course }) => labNames(course).includes(command.lab));
     if (owners.length < 2) return [owners[0] ?? courses[0]!]; // the lab may come with Lightcone
   }
-  const slug = "slug" in command ? command.slug : "lesson" in command ? command.lesson : null;
-  const possible = courses.filter(({ course }) => slug === null || findLesson(course, slug) !== null);
-  if (possible.length === 0) return `No course of this site has a lesson "${slug}".`;
+  const slugs = "slugs" in command ? command.slugs : "lesson" in command ? [command.lesson] : [];
+  const unknown = slugs.find((slug) => !courses.some(({ course }) => findLesson(course, slug)));
+  if (unknown !== undefined) return `No course of this site has a lesson "${unknown}".`;
+  const possible = courses.filter(({ course }) => slugs.length === 0 || lessonsIn(course, slugs).length > 0);
   if (command.name === "check" || command.name === "record" || possible.length === 1) return possible;
   const choose = `Add --course NAME, with one of ${namesOf(possible)}.`;
   if (command.name !== "receipt" && command.name !== "grade")
@@ -39,6 +40,9 @@ export async function chooseCourses(
     ? `${command.path} names no course of this site. ${choose}`
     : `${command.path} has receipts of several courses: ${namesOf(named)}. Use one folder for each course, or add --course NAME.`;
 }
+
+export const lessonsIn = (course: Course, slugs: readonly string[]): string[] =>
+  slugs.filter((slug) => findLesson(course, slug) !== null);
 
 const namesOf = (courses: Courses) => courses.map(({ name }) => name).join(", ");
 

@@ -1,4 +1,4 @@
-import { parseArgs } from "node:util";
+import { parseOptions } from "../parse-options.ts";
 
 export type NodeCommand = {
   readonly name: "node";
@@ -17,7 +17,7 @@ const options = {
 
 /** The command, or an error message. */
 export function readNode(args: readonly string[], env: NodeJS.ProcessEnv): NodeCommand | string {
-  const { positionals, values } = parseArgs({ args: [...args], options, allowPositionals: true });
+  const { positionals, values } = parseOptions(args, options);
   const [file, ...more] = positionals;
   if (!file) return "The file is missing: write node FILE.";
   if (more.length > 0) return `Unexpected argument "${more.join(" ")}". Put a name with spaces in quotes.`;

@@ -1,4 +1,4 @@
-import { parseArgs } from "node:util";
+import { parseOptions } from "../parse-options.ts";
 
 export type LabCommand = {
   readonly name: "lab";
@@ -36,7 +36,7 @@ const optionsOf = {
 /** Reads the arguments after `lab`, or returns an error message. */
 export function readLab(args: readonly string[]): LabCommand | string {
   const options = { ...optionsOf.check, ...optionsOf.verify };
-  const { positionals, values } = parseArgs({ args: [...args], options, allowPositionals: true });
+  const { positionals, values } = parseOptions(args, options);
   const [action, lab, file] = positionals;
   if (action !== "new" && action !== "check" && action !== "verify")
     return "Write lab new NAME FILE, lab check NAME FILE or lab verify NAME.";

@@ -1,5 +1,4 @@
 /** Reads the arguments of `lightcone test`. The names and most defaults are Maelstrom's. */
-import { parseArgs } from "node:util";
 import {
   faultNames,
   latencyDistributions,
@@ -10,6 +9,7 @@ import type { Reply } from "../commands.ts";
 import { refusalAsJson } from "../histories/history-arguments.ts";
 import { workloadArguments, workloadOptions } from "../histories/workload-arguments.ts";
 import { testHelp } from "./test-help.ts";
+import { parseOptions } from "../parse-options.ts";
 
 export type TestCommand = {
   readonly name: "test";
@@ -56,7 +56,7 @@ const options = {
   json: flag,
 } as const;
 
-const parse = (args: string[]) => parseArgs({ args, options, allowPositionals: true });
+const parse = (args: string[]) => parseOptions(args, options);
 type Values = ReturnType<typeof parse>["values"];
 
 const most = { nodes: 100, clients: 1000, seconds: 86_400 };

@@ -1,6 +1,6 @@
 /** Reads the arguments of `sweep` and `merge`. */
-import { parseArgs } from "node:util";
 import type { MergeCommand, SweepCommand } from "../commands.ts";
+import { parseOptions } from "../parse-options.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -13,7 +13,7 @@ export const mostParts = 1_000_000;
 /** A string is an error message. */
 export function readSweep(args: readonly string[], env: Environment): SweepCommand | string {
   try {
-    const { positionals, values } = parseArgs({ args: [...args], options, allowPositionals: true });
+    const { positionals, values } = parseOptions(args, options);
     const [module, ...more] = positionals;
     if (!module) return "The module is missing: write sweep MODULE.";
     if (more.length > 0) return `Unexpected argument "${more.join(" ")}": the command sweeps one module.`;
@@ -40,11 +40,7 @@ export function readSweep(args: readonly string[], env: Environment): SweepComma
 /** A string is an error message. */
 export function readMerge(args: readonly string[]): MergeCommand | string {
   try {
-    const { positionals, values } = parseArgs({
-      args: [...args],
-      options: { out: text },
-      allowPositionals: true,
-    });
+    const { positionals, values } = parseOptions(args, { out: text });
     if (positionals.length === 0) return "The parts are missing: write merge FOLDER or merge FILE FILE.";
     if (values.out === "") return "The name is missing after --out.";
     return { name: "merge", paths: positionals, out: values.out ?? null };
