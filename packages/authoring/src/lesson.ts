@@ -9,6 +9,7 @@ import type { MutatedExercise } from "./exercises/surviving-mutants.ts";
 import { openCourseAt } from "./load.ts";
 import type { Problem } from "./problem.ts";
 import { brokenRecordings, thrownAsDeclared, writeRecordings } from "./recording.ts";
+import { deadLinks } from "./references/dead-links.ts";
 import { lessonProblems } from "./references/lesson-problems.ts";
 
 /** The outputs of a lesson's cells, or the problems that were found. */
@@ -40,6 +41,7 @@ export async function checkLesson(context: CheckContext, entry: CourseLesson): P
   const named = [
     ...(loaded.value.warnings ?? []),
     ...nameProblems(loaded.value, course.value, references.value),
+    ...(await deadLinks(loaded.value, references.value)),
   ];
   if (isIncluded(entry.path) && isCheckedByRelease(reader.folder, context) && !named.some(isError))
     return { ok: true, results: [], isSkipped: true, warnings: named };

@@ -108,8 +108,8 @@ export function addressMistake(url: string, anchors: ReadonlySet<string>): Words
 }
 
 /**
- * Mistakes in an address of this site. A name with an ending may be any file that the site serves, and only the site knows the
- * pages below `/docs/`.
+ * Mistakes in an address of this site. A name with an ending may be any file that the site serves, and other checks know the
+ * pages below `/docs/` and `/glossary/`.
  */
 function siteMistake(url: string): Words | null {
   const path = url.replace(/[#?].*$/, "").replace(/\/?$/, "/");

@@ -21,6 +21,7 @@ export { unknownMentions, type Known } from "./mentions.ts";
 export { readClaims, type ClaimsReading, type RecordedClaim } from "./recorded-claims.ts";
 export { needProblems, pathProblems } from "./order.ts";
 export { toKebabCase } from "./names.ts";
+export { targetKey } from "./files/types.ts";
 export { didYouMean } from "./nearest.ts";
 export { plantedBugs } from "./labs/bugs.ts";
 export { labNames } from "./labs/names.ts";
