@@ -11,6 +11,7 @@ import { placeInputs } from "./input-places.ts";
 import { readInputs } from "./inputs.ts";
 import type { LessonIR, LessonProblem } from "./ir.ts";
 import { readLinks } from "./links.ts";
+import { removeInnerComments } from "./markdown/inner-comments.ts";
 import { sizeProblem } from "./markdown/limits.ts";
 import { readNoteHead } from "./markdown/note-head.ts";
 import { parseNote } from "./markdown/parse-note.ts";
@@ -76,6 +77,7 @@ function parseMdx(
 ): LessonReading {
   const { frontMatter, problems: inFrontMatter, rest, body } = splitFrontMatter(normal, file);
   const { tree, problem: inSyntax } = parseTree(rest, file);
+  removeInnerComments(tree, true);
   const { cells, problems: inFences, isClosed } = readCells(tree, rest, file);
   const { inputs, problems: inInputs } = readInputs(tree, cells, file);
   const headings = readHeadings(tree);

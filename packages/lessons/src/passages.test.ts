@@ -103,3 +103,15 @@ test("cells, tasks and boxes are passages of their own, and questions with optio
     ),
   ).toEqual(["Before it.", "a note", "False.", "True.", "vote: Write it.", "sum: const a = 1;\na + 1;"]);
 });
+
+test.each([
+  [
+    "a.md",
+    "<details><summary>Why?</summary>\n\n## So\n\n<details open><summary>So</summary>So</details></details>",
+  ],
+  ["a.mdx", '<Question ask="Why?">\n\nSo\n\n</Question>'],
+])("the answer in %s is folded, but not its question", (file, text) => {
+  const whole = `---\ntitle: A\nsummary: B\n---\n\n${text}\n\n<details open>Next</details>`;
+  const passages = passagesOf(parseLesson(whole, { file, slug: "a" }).lesson, nameOf);
+  expect(shown(passages.filter(({ isFolded }) => !isFolded))).toEqual(["Why?", "Next"]);
+});

@@ -14,6 +14,8 @@ export type Passage = {
   readonly terms: readonly string[];
   /** The ids of the claims in it. */
   readonly claims: readonly string[];
+  /** Present if the page hides it until the reader unfolds it, like the answer to a question. */
+  readonly isFolded?: true;
 };
 
 /** Marks a place where the text of the page is different. Authors never write this character. */
@@ -35,8 +37,16 @@ export function passagesOf(
 ): readonly Passage[] {
   const passages: Open[] = [];
   let section: string | null = null;
+  let folds = 0;
   const open = (part: Part, text = ""): Open => {
-    const passage: Open = { section, part, text, terms: [], claims: [] };
+    const passage: Open = {
+      section,
+      part,
+      text,
+      terms: [],
+      claims: [],
+      ...(folds > 0 && { isFolded: true }),
+    };
     passages.push(passage);
     return passage;
   };
@@ -100,12 +110,22 @@ export function passagesOf(
           to.text += gap; // the link to the checks
           return;
         }
+        const isOpen = node.attributes.some((one) => "name" in one && one.name === "open");
+        if (name === "Question" || (name === "details" && !isOpen)) return walkFolded(node.children, part);
         // The text of a side note or a box is separate from the text around it.
         return inside(name === "Sidenote" || node.type === "mdxJsxFlowElement" ? open(part) : to);
       }
       default:
         inside(to);
     }
+  };
+  const walkFolded = (children: readonly TreeNode[], part: Part): void => {
+    const summary = children.find((child) => "name" in child && child.name === "summary");
+    if (summary) walk(summary, open(part));
+    folds++;
+    const answer = open(part);
+    for (const child of children) if (child !== summary) walk(child, answer);
+    folds--;
   };
   walk(tree!, open(null));
   return passages

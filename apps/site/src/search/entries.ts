@@ -51,7 +51,7 @@ function entriesIn(lesson: LessonIR, part: string, data: ReadCourse["data"]): En
   const url = address(lessonPath(lesson.slug));
   const passages = passagesIn(lesson, data);
   const textsIn = (isIn: (passage: Passage) => boolean) =>
-    passages.filter(isIn).map(({ text }) => text.trim());
+    passages.filter((passage) => !passage.isFolded && isIn(passage)).map(({ text }) => text.trim());
   const inText = (section: string | null) =>
     textsIn((passage) => passage.part === null && passage.section === section);
   const inPart = (kind: "cell" | "exercise", id: string) =>

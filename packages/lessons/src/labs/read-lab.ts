@@ -33,7 +33,7 @@ export function readLab(name: string, folder: string, files: Files): Loaded<Lab>
   const sourceOf = (path: string) => ({ file: folder + path, text: files[path] ?? "" });
   const shown = (path: string) => {
     const { file, text } = sourceOf(path);
-    return { file, text: text.includes("<!--") ? withoutComments(markdown.parse(text), text) : text };
+    return { file, text: /<!--|%%/.test(text) ? withoutComments(markdown.parse(text), text) : text };
   };
   const stages = stageFolders(files);
   const problems = layoutProblems(files, stages).map((each) => ({ ...each, file: folder + each.file }));

@@ -87,12 +87,22 @@ test("nothing of a note contains its comments", () => {
 test.each([
   "<details><summary>Why?</summary>\n<!--\n\nsecret\n\n```ts cell id=a\nsecret\n```\n-->\n</details>",
   "- a\n  <!-- b\n- secret -->\n- c",
+  '```mermaid\n%% secret\nstateDiagram\n  A --> B %% a "secret"\n```',
+  "> ```Mermaid\n>%%secret\n> graph TD\n> ```",
+  '![A ring <!-- a\nsecret\nb -->](a.png "<!-- secret -->")',
+  '![A <!-- secret -->][a] <img src="a.png" alt="A <!-- secret -->">\n\n[a]: a.png "<!-- secret -->"',
   "It costs $5 <!-- secret: it was 4$ -->",
   "[1]\n\n[1]: /a\n\n[^1]: secret",
 ])("%j keeps its secret, and the lines after it", (text) => {
   const read = note(`${text}\n\n$\\nonsense$`);
   expect(JSON.stringify(read)).not.toContain("secret");
   expect(read.warnings).toMatchObject([{ line: text.split("\n").length + 2 }]);
+});
+
+test("a diagram keeps its directives and labels", () => {
+  const value = '%%{init: {\n"theme": "dark"}\n}%%\ngraph TD\nA["a %% b"] --> B[c %% d]';
+  const { body, tree } = note(`~~~mermaid\n${value}\n~~~`);
+  expect([body, tree.children]).toMatchObject([expect.stringContaining(value), [{ value }]]);
 });
 
 test.each(["draft:true", "Draft: True", "draft = true"])("%j marks a draft", (line) => {
@@ -119,6 +129,12 @@ describe("with the front matter of the first releases", () => {
 
   test("the text for notebooks lacks a cell that is in a comment", () => {
     expect(note(`${head}a{/* b */}\n\n{/*\n\n~~~ts cell id=c\n1\n~~~\n\n*/}`).body.trim()).toBe("a");
+  });
+
+  test("diagrams and descriptions lose their comments", () => {
+    const read = note(`${head}![A {/* secret */}](a.png)\n\n~~~mermaid\n%% secret\ngraph TD\n~~~`);
+    expect(JSON.stringify(read)).not.toContain("secret");
+    expect(JSON.stringify(read)).toContain('"alt":"A"');
   });
 
   test("other text is Markdown, without the comments of MDX", async () => {

@@ -11,6 +11,7 @@ import { asWarning, inFileOrder, isError, startOf, type Warn } from "../problem.
 import { proseNumbers } from "../prose-numbers.ts";
 import { readingMinutes } from "../reading-time.ts";
 import { idOf, textOf, type Tree } from "../tree.ts";
+import { removeInnerComments } from "./inner-comments.ts";
 import { prepareFormulas } from "./note-formulas.ts";
 import { readNoteHead } from "./note-head.ts";
 import { readOutline } from "./outline.ts";
@@ -47,6 +48,7 @@ function readNote(text: string, { file, slug }: LessonSource, problems: LessonPr
   const { rest: belowHead, isDraft, ...head } = readNoteHead(text);
   const { written, rest } = parseText(belowHead);
   const body = publicText(written, rest);
+  removeInnerComments(written);
   const { cells, problems: inFences } = readCells(written, rest, file);
   const lines = rest.split("\n");
   problems.push(

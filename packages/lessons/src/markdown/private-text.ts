@@ -1,6 +1,7 @@
 /** The parts of a text that its readers must never get. */
 import { visit } from "unist-util-visit";
 import type { Tree, TreeNode } from "../tree.ts";
+import { innerComments } from "./inner-comments.ts";
 import { comments, lineBreaksOf } from "./tags.ts";
 
 type Range = { readonly start: number; readonly end: number };
@@ -37,7 +38,8 @@ const commentsIn = (tree: Tree, text: string) =>
     }),
   );
 
-export const withoutComments = (tree: Tree, text: string): string => without(text, commentsIn(tree, text));
+export const withoutComments = (tree: Tree, text: string): string =>
+  without(text, [...commentsIn(tree, text), ...innerComments(tree, text)]);
 
 /** The parser takes the later parts of a split comment for ordinary text. */
 export const withoutSplitComments = (tree: Tree, text: string): string =>
@@ -55,7 +57,7 @@ export function publicText(tree: Tree, text: string): string {
     if ("identifier" in node && node.type.endsWith("Reference")) used.add(labelOf(node));
   });
   const unused = rangesOf(tree, (node) => "identifier" in node && !used.has(labelOf(node)));
-  return without(text, [...unused, ...commentsIn(tree, text)], () => "");
+  return without(text, [...unused, ...commentsIn(tree, text), ...innerComments(tree, text)], () => "");
 }
 
 /** The text of valid MDX without its comments. */
@@ -63,7 +65,7 @@ export function publicMdx(tree: Tree, text: string): string {
   const isComment = (node: TreeNode) =>
     (node.type === "mdxFlowExpression" || node.type === "mdxTextExpression") &&
     node.data?.estree?.body.length === 0;
-  return without(text, rangesOf(tree, isComment), () => "");
+  return without(text, [...rangesOf(tree, isComment), ...innerComments(tree, text)], () => "");
 }
 
 /** The text with spaces in place of its code. */
