@@ -41,6 +41,7 @@ export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): 
     usedBy,
     position,
     ...(exercise.imports && { imports: exercise.imports }),
+    ...(exercise.forbids && { forbids: exercise.forbids }),
     start: start.text,
     test: test.text,
     testWordings: recorded?.test?.wordings ?? [],

@@ -10,6 +10,7 @@ export type ExerciseTest = {
   readonly seed: number;
   readonly budget: number;
   readonly imports?: readonly string[] | undefined;
+  readonly forbids?: readonly string[] | undefined;
 };
 
 /** The code of a lesson as its site has it. */
@@ -20,7 +21,7 @@ export type PublishedCode = {
 };
 
 export type AnswerRequest = {
-  readonly chain: readonly (CellText & Pick<ExerciseTest, "imports">)[];
+  readonly chain: readonly (CellText & Pick<ExerciseTest, "imports" | "forbids">)[];
   readonly seed: number;
   readonly budget: number;
 };
@@ -40,7 +41,7 @@ export function answerRequest(
   exercise: ExerciseTest,
   answer: string,
 ): AnswerRequest {
-  const { seed, budget, id, imports } = exercise;
+  const { seed, budget, id, imports, forbids } = exercise;
   const { cells, chainOf } = answerNotebook(pieces, exercise, answer);
   const chain = judgingOrder(chainOf, id).map((each) => {
     const { source, privateNames } = cells.find((cell) => cell.id === each)!;
@@ -49,6 +50,7 @@ export function answerRequest(
       source,
       ...(privateNames.length > 0 && { privateNames }),
       ...(each === id && imports && { imports }),
+      ...(each === id && forbids && { forbids }),
     };
   });
   return { chain, seed, budget };

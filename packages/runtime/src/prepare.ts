@@ -29,8 +29,10 @@ export function prepare(
   for (const source of chain) {
     const result = transpile(source);
     if (!result.ok) return { error: result.error };
-    const { imports } = result.transpiled.cell;
-    const forbidden = source.imports && forbiddenImport(source.source, imports, source.imports);
+    const { imports, references } = result.transpiled.cell;
+    const forbidden =
+      (source.imports && forbiddenImport(source.source, imports, source.imports)) ??
+      forbiddenUse(references, source.forbids);
     if (forbidden) return { error: { kind: "name", cell: source.id, ...forbidden } };
     const ownImports = imports.filter(({ module }) => Object.hasOwn(scripts, module));
     const others = imports.filter((statement) => !ownImports.includes(statement));
@@ -40,4 +42,16 @@ export function prepare(
     cells.push({ transpiled: result.transpiled, imported: linked.scope, ownImports, shares });
   }
   return { cells };
+}
+
+function forbiddenUse(references: Transpiled["cell"]["references"], forbids: readonly string[] = []) {
+  const use = references.find(({ name }) => forbids.includes(name));
+  if (use === undefined) return null;
+  const { name, line, column } = use;
+  return {
+    line,
+    column,
+    message: `This answer may not use \`${name}\` from the lesson.`,
+    hint: "Write this part yourself.",
+  };
 }

@@ -8,6 +8,8 @@ export type CellSource = {
   readonly privateNames?: readonly string[] | undefined;
   /** The only modules that it may import; missing if it may import all. */
   readonly imports?: readonly string[] | undefined;
+  /** The names of other cells that it may not use. */
+  readonly forbids?: readonly string[] | undefined;
 };
 
 /** A value that the library knows how to draw. The runtime does not look inside. */

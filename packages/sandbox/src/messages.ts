@@ -159,6 +159,7 @@ const cell = z.object({
   id: z.string(),
   source: z.string(),
   imports: z.optional(z.array(z.string())),
+  forbids: z.optional(z.array(z.string())),
   privateNames: z.optional(z.array(z.string())),
 }) satisfies z.ZodMiniType<CellSource>;
 

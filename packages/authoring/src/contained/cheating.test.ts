@@ -114,6 +114,18 @@ test.each([
   ]);
 });
 
+test.each([
+  ["partial-synchrony", "learn-the-bound", "rules", 'const learn = (ms) => rules["twice as long"](ms);'],
+  ["specify-then-explore", "repair-the-cache", "latestReader", "const repaired = { ...latestReader };"],
+])("%s/%s refuses the lesson's %s, but not an own value with that name", async (slug, id, name, borrowed) => {
+  const { lesson, exercise } = await findExercise(course, slug, id);
+  const answers = [borrowed, `const ${name} = 1; ${name};\n${exercise.solution.text}`];
+  expect(await outcomes(answers.map((answer) => judgeRequest(lesson, exercise, answer)))).toEqual([
+    `This answer may not use \`${name}\` from the lesson.`,
+    "passes",
+  ]);
+});
+
 test("Raft's rules cannot be imported as the answer", async () => {
   const { lesson, exercise } = await findExercise(course, "raft", "repair-log");
   const answers = [

@@ -11,21 +11,24 @@ export type References = Readonly<
       readonly testHashes: readonly string[];
       /** Present if `solution` is only the starter. */
       readonly graded?: Pick<ExerciseData, "title" | "usedBy">;
-    } & Pick<ExerciseData, "imports">
+    } & Pick<ExerciseData, "imports" | "forbids">
   >
 >;
 
 export const referencesOf = (exercises: readonly ExerciseData[]): References =>
   Object.fromEntries(
-    exercises.map(({ id, solution, imports, test, testWordings = [], gradedNote, title, usedBy }) => [
-      id,
-      {
-        solution,
-        imports,
-        testHashes: [hashOf(test), ...testWordings],
-        ...(gradedNote && { graded: { title, usedBy } }),
-      },
-    ]),
+    exercises.map(
+      ({ id, solution, imports, forbids, test, testWordings = [], gradedNote, title, usedBy }) => [
+        id,
+        {
+          solution,
+          imports,
+          forbids,
+          testHashes: [hashOf(test), ...testWordings],
+          ...(gradedNote && { graded: { title, usedBy } }),
+        },
+      ],
+    ),
   );
 
 /** The reader's answer if it passed the exercise's current test; null otherwise. */

@@ -33,10 +33,11 @@ function sourceIn({ cells: all }: Related, cells: readonly SeenSource[], id: str
   const privateNames = all.find((cell) => cell.id === id)?.privateNames ?? [];
   return cells
     .filter((cell) => cell.id === id)
-    .map(({ source, imports }) => ({
+    .map(({ source, imports, forbids }) => ({
       id,
       source,
       ...(imports && { imports }),
+      ...(forbids && { forbids }),
       ...(privateNames.length > 0 && { privateNames }),
     }));
 }

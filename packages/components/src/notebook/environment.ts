@@ -13,6 +13,7 @@ export type SeenSource = {
   readonly original?: string | undefined;
   /** The only modules that an answer may import while it is checked. */
   readonly imports?: readonly string[] | undefined;
+  readonly forbids?: readonly string[] | undefined;
 };
 
 /**
@@ -54,7 +55,13 @@ function judgedSources(cells: readonly SeenSource[], state: LessonState, exercis
   const uses = gradedAnswers(state, exercise);
   const sources = sourcesAsWritten(cells, state).map(({ id, source }) =>
     id === exercise
-      ? { id, source: answer, original: source, imports: state.references[id]?.imports }
+      ? {
+          id,
+          source: answer,
+          original: source,
+          imports: state.references[id]?.imports,
+          forbids: state.references[id]?.forbids,
+        }
       : Object.hasOwn(uses, id)
         ? { id, source: uses[id]!, original: source }
         : { id, source },

@@ -33,7 +33,7 @@ export type Urls = {
 /** An exercise. Fields that end in `Html` come from the repository's own Markdown and code, so they are trusted. */
 export type ExerciseData = Pick<
   LessonExercise,
-  "id" | "title" | "seed" | "budget" | "imports" | "usedBy" | "position"
+  "id" | "title" | "seed" | "budget" | "imports" | "forbids" | "usedBy" | "position"
 > & {
   readonly start: string;
   readonly test: string;

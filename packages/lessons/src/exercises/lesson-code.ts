@@ -21,11 +21,20 @@ export const publishedCode = (lesson: LessonIR): PublishedCode => ({
   graded: lesson.exercises.filter(({ isGraded }) => isGraded).map(exerciseTest),
 });
 
-export const exerciseTest = ({ id, title, test, seed, budget, imports }: LessonExercise): ExerciseTest => ({
+export const exerciseTest = ({
+  id,
+  title,
+  test,
+  seed,
+  budget,
+  imports,
+  forbids,
+}: LessonExercise): ExerciseTest => ({
   id,
   title,
   test: test.text,
   seed,
   budget,
   ...(imports && { imports }),
+  ...(forbids && { forbids }),
 });

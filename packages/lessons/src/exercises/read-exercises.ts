@@ -1,6 +1,7 @@
-import { notebook } from "@lightcone/notebook";
+import { notebook, parseCell } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
 import type { LessonCell, LessonProblem } from "../ir.ts";
+import { didYouMean } from "../nearest.ts";
 import { idOf, type Tree } from "../tree.ts";
 import { readExerciseFolder, strayFolders, type ExerciseFiles } from "./exercise-files.ts";
 import { readQuestion } from "./read-question.ts";
@@ -78,8 +79,34 @@ export function readExercises(
   return {
     exercises: exercises.map((one) => ({ ...one, usedBy: usersOf(one.id, cells, exercises) })),
     questions,
-    problems: [...problems, ...(isClear ? strayFolders(files, claimed, file) : [])],
+    problems: [
+      ...problems,
+      ...unknownForbids(exercises, cells, file),
+      ...(isClear ? strayFolders(files, claimed, file) : []),
+    ],
   };
+}
+
+/** A misspelled name in `forbids` would forbid nothing. */
+function unknownForbids(
+  exercises: readonly LessonExercise[],
+  cells: readonly LessonCell[],
+  file: string,
+): LessonProblem[] {
+  if (!exercises.some(({ forbids }) => forbids)) return [];
+  const names = [...cells.map(({ source }) => source), ...exercises.map(({ solution }) => solution.text)]
+    .map((source) => parseCell(source))
+    .flatMap((parsed) => (parsed.ok ? parsed.cell.declares.map(({ name }) => name) : []));
+  return exercises.flatMap(({ forbids = [], position }) =>
+    forbids
+      .filter((name) => !names.includes(name))
+      .map((name) => ({
+        file,
+        ...position,
+        message: `this exercise forbids \`${name}\`, which no cell or solution defines`,
+        hint: `${didYouMean(name, names)}Correct the name, or remove it.`,
+      })),
+  );
 }
 
 /** The cells that use the answer to an exercise, directly or through other cells. */

@@ -17,6 +17,8 @@ const formerIdsHint = 'Write `formerIds={["..."]}`, the ids that the exercise ha
 
 const importsHint = 'Write `imports={["lightcone/simulation"]}`, the modules that an answer may import.';
 
+const forbidsHint = 'Write `forbids={["rules"]}`, the names of the lesson that an answer may not use.';
+
 export const exerciseSchema = z.strictObject({
   id,
   title: text('Write `title="..."`, a name in a few words.'),
@@ -28,6 +30,7 @@ export const exerciseSchema = z.strictObject({
     .array(text(formerIdsHint).refine(isKebabCase, { error: formerIdsHint }), { error: formerIdsHint })
     .default([]),
   imports: z.array(text(importsHint), { error: importsHint }).optional(),
+  forbids: z.array(text(forbidsHint), { error: forbidsHint }).optional(),
   graded: z.boolean({ error: "Write `graded` without a value, or remove it." }).default(false),
 });
 

@@ -28,6 +28,8 @@ export type LessonExercise = {
   readonly budget: number;
   /** The only modules that an answer may import; missing if it may import all. */
   readonly imports?: readonly string[] | undefined;
+  /** The names of the lesson that an answer may not use. */
+  readonly forbids?: readonly string[] | undefined;
   readonly start: ExerciseSource;
   readonly test: ExerciseSource;
   /** Whether the site leaves out the solution. */

@@ -160,7 +160,14 @@ export const exercises: readonly Mistake[] = [
     broken: exercise({}, task.replace("title", "titel")),
     fixed: exercise({}),
     message:
-      "7:21 `Exercise` has no attribute `titel` — Did you mean `title`? Possible names are id, title, seed, budget, formerIds, imports and graded.",
+      "7:21 `Exercise` has no attribute `titel` — Did you mean `title`? Possible names are id, title, seed, budget, formerIds, imports, forbids and graded.",
+  },
+  {
+    name: "a forbidden name that the lesson lacks",
+    broken: exercise({}, task.replace("title", 'forbids={["latestReader"]} title')),
+    fixed: exercise({}),
+    message:
+      "7:1 this exercise forbids `latestReader`, which no cell or solution defines — Correct the name, or remove it.",
   },
   {
     name: "an exercise without an id",
