@@ -1,7 +1,7 @@
 // @ts-check
 /** Runs the commands that the tutorial does not use. */
 import assert from "node:assert/strict";
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../src/places.mjs";
 
@@ -24,6 +24,19 @@ export async function proveCommands({ path, run }) {
   await lightcone("new with-lab");
   await run("cd with-lab && npx --no lightcone new lab Set");
   assert.match(await run("cd with-lab && npx --no lightcone lab verify set"), /✓ ignores-the-disk/);
+  await run("cd with-lab && npx --no lightcone copy lab store");
+  assert.match(readFileSync(path("with-lab/labs/store/lab.md"), "utf8"), /^title:/m);
+
+  mkdirSync(path("notes"));
+  writeFileSync(path("notes/quorums.md"), "# Quorums\n\n??? question\n    They overlap.\n");
+  await run("cd with-lab && npx --no lightcone import ../notes");
+  const note = path("with-lab/imported/notes/quorums.md");
+  assert.match(readFileSync(note, "utf8"), /<details>/);
+  writeFileSync(note, "[a](/docs/labs/) [b](/docs/simulation/) [c](/docs/none/)\n");
+  assert.match(
+    await run("cd with-lab && npx --no lightcone check --lesson quorums"),
+    /1 warning\b.*\/docs\/none\//s,
+  );
 
   const guide = readFileSync(join(root, "docs/large-sweeps.md"), "utf8");
   writeFileSync(path("pings.ts"), /```ts [^\n]*\n(.*?)```/s.exec(guide)?.[1] ?? "");
