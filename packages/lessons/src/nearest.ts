@@ -64,7 +64,7 @@ const synonyms: Readonly<Record<string, string>> = {
   favicon: "icon",
 };
 
-/** The known name that was probably meant; null if none begins the word or shares half of its letters. */
+/** The known name that was probably meant; null if no name is a prefix of the word or shares half of its letters. */
 export function nearest(word: string, known: readonly string[]): string | null {
   const synonym = synonyms[word.toLowerCase()];
   if (synonym !== undefined && known.includes(synonym)) return synonym;

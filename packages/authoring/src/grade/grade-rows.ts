@@ -114,7 +114,7 @@ function byRow(a: Row, b: Row): number {
   return ignoredLast || (differing === undefined ? 0 : compare(a[differing], b[differing]));
 }
 
-/** The students whom only their files tell apart, with these files. */
+/** The students who share their name and id with another, and the files that distinguish them. */
 export const namesakes = (students: readonly Student[]): Map<Student, string> =>
   new Map(
     [...groupBy(students, ({ owner }) => fullName(owner)).values()]

@@ -175,7 +175,7 @@ describe("kafka", () => {
   test("a program that drops all commits gets a note", () => {
     const notes = (k: number) =>
       judged("kafka", [["commit_offsets", { k: 5 }], ...Array(20).fill(list(k))]).notes;
-    expect([notes(0), notes(5)]).toEqual([[expect.stringContaining("stores them")], []]);
+    expect([notes(0), notes(5)]).toEqual([[expect.stringContaining("seems to drop them")], []]);
   });
 });
 

@@ -95,8 +95,9 @@ export function picture({ address, description, width = "", title = "" }: Pictur
   }
   const [size] = /^\d+(?:%|(?=px$|$))/.exec(width) ?? [];
   if (size === undefined) return keep(`![${description}](${target}${title})`);
-  const tag = `<img src="${target}" alt="${escapeAttribute(context.placeholders.restore(description))}" width="${size}">`;
-  return keep(tag);
+  // Once it is escaped, a comment would be ordinary text.
+  const alt = withoutComments(context.placeholders.restore(description)).trim();
+  return keep(`<img src="${target}" alt="${escapeAttribute(alt)}" width="${size}">`);
 }
 
 /** `[[Page#Heading|text]]`, or with `!` the picture or the text itself. */

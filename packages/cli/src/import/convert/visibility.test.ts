@@ -85,3 +85,9 @@ test("the rules of the repository around the notes count, and a link to a privat
   expect((await notes.import()).printed).toContain('a.md:1 this link publishes "private/key.pdf"');
   expect(notes.everythingIn("../course")).not.toContain("SECRET");
 });
+
+test("a picture with a width loses the comments in its description", async () => {
+  const notes = notesWith({ "a.md": "![A ring <!-- secret -->](a.png){width=50}", "a.png": "" });
+  await notes.import();
+  expect(notes.copy("a.md")).toContain('alt="A ring"');
+});
