@@ -151,8 +151,17 @@ function firstDifference(before: RaftServer, after: RaftServer): number {
   if (before.log === after.log && before.snapshotIndex === after.snapshotIndex) return after.lastIndex + 1;
   const end = Math.min(before.lastIndex, after.lastIndex);
   let index = after.snapshotIndex + 1;
+  // Most steps keep the very same entries, which need not be read.
+  if (before.snapshotIndex === after.snapshotIndex) index += sharedPrefix(before.log, after.log);
   while (index <= end && entryAt(before, index)?.term === entryAt(after, index)?.term) index++;
   return index;
+}
+
+function sharedPrefix(a: readonly RaftEntry[], b: readonly RaftEntry[]): number {
+  const most = Math.min(a.length, b.length);
+  let length = 0;
+  while (length < most && a[length] === b[length]) length++;
+  return length;
 }
 
 const isUnchanged = ({ before, after, firstChanged }: Change): boolean =>

@@ -43,13 +43,25 @@ const atomic: Monitor<State, Memory> = {
 
 type Requested = { readonly writes: readonly string[]; readonly isRepeated: boolean };
 
+/** The number of smaller ids in a sorted list. */
+function placeOf(id: string, sorted: readonly string[]): number {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (sorted[middle]! < id) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
 const noCopies: Monitor<State, Requested> = {
   init: { writes: [], isRepeated: false },
   step(memory, { kind, cause }) {
     if (kind !== "request") return memory;
     const { id, operation } = cause as Request;
     if ((operation as Operation).f === "read") return memory;
-    return { writes: [...memory.writes, id].sort(), isRepeated: memory.writes.includes(id) };
+    const place = placeOf(id, memory.writes);
+    return { writes: memory.writes.toSpliced(place, 0, id), isRepeated: memory.writes[place] === id };
   },
   holds: ({ isRepeated }) => !isRepeated,
 };

@@ -18,8 +18,16 @@ export function union<Item extends string>(a: readonly Item[], b: readonly Item[
   return areIdentical(both, a) ? a : both;
 }
 
-export const isSubset = (a: readonly string[], b: readonly string[]): boolean =>
-  a === b || a.every((item) => b.includes(item));
+export function isSubset(a: readonly string[], b: readonly string[]): boolean {
+  if (a === b) return true;
+  // In sorted sets, each item comes after the previous one, so one pass finds them all.
+  let next = 0;
+  for (const item of a) {
+    next = b.indexOf(item, next) + 1;
+    if (next === 0 && !b.includes(item)) return false;
+  }
+  return true;
+}
 
 export const growOnlySet: Replicated<GrowOnly> = {
   name: "grow-only set",

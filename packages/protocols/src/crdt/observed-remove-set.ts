@@ -18,8 +18,10 @@ export type ObservedRemove = {
 
 export const elementOf = (tagged: Tagged): string => tagged.slice(0, tagged.lastIndexOf("@"));
 
-const live = ({ added, removed }: ObservedRemove): readonly Tagged[] =>
-  added.filter((tagged) => !removed.includes(tagged));
+function live({ added, removed }: ObservedRemove): readonly Tagged[] {
+  const gone = new Set(removed);
+  return added.filter((tagged) => !gone.has(tagged));
+}
 
 export const observedRemoveSet: Replicated<ObservedRemove> = {
   name: "observed-remove set",

@@ -15,6 +15,7 @@ import {
   type Step,
 } from "@lightcone/simulation";
 import { benignFaults } from "../assumptions.ts";
+import { ofEachItem } from "../each-item.ts";
 import { delayWithin, driftWithin, noJumps } from "../timing-assumptions.ts";
 import * as clients from "./client.ts";
 import * as servers from "./lock-server.ts";
@@ -46,6 +47,10 @@ export const mutualExclusion = "mutual exclusion: at most one client believes th
 export const fencing = "fencing: after a write of a later holder none of an earlier one is accepted";
 export const newTokens = "no token is ever held twice";
 
+const areInOrder = ofEachItem<{ readonly token: number }>(
+  ({ token }, _, previous) => !previous || token >= previous.token,
+);
+
 /** The client and request that held the lock with each token, sorted by token. */
 type Holdings = readonly { readonly token: number; readonly by: string }[];
 
@@ -56,10 +61,10 @@ const tokens: Monitor<State, Holdings> = {
     if (state?.role !== "client" || state.phase !== "holds") return known;
     const { token, request } = state;
     const by = `${node} ${request}`;
-    if (known.some((other) => other.token === token && other.by === by)) return known;
+    if (known.findLast((other) => other.token === token && other.by === by)) return known;
     return [...known, { token, by }].sort((a, b) => a.token - b.token || (a.by < b.by ? -1 : 1));
   },
-  holds: (known) => known.every(({ token }, i) => i === 0 || token !== known[i - 1]!.token),
+  holds: ofEachItem<Holdings[number]>(({ token }, _, previous) => token !== previous?.token),
 };
 
 /**
@@ -144,9 +149,7 @@ export const leasedLock = (given: Partial<Options> = {}) => {
     always: {
       [mutualExclusion]: (nodes) =>
         nodes.filter(({ up, state }) => up && state.role === "client" && state.phase === "holds").length <= 1,
-      [fencing]: (nodes) =>
-        storageOf(nodes)?.accepted.every(({ token }, i, all) => i === 0 || token >= all[i - 1]!.token) ??
-        true,
+      [fencing]: (nodes) => areInOrder(storageOf(nodes)?.accepted ?? []),
     },
 
     monitors: { [newTokens]: tokens },

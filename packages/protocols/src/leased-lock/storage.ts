@@ -14,7 +14,7 @@ export type Storage = {
 export const newStorage: Storage = { role: "storage", accepted: [], refused: 0 };
 
 export const largestToken = ({ accepted }: Storage): number =>
-  Math.max(0, ...accepted.map(({ token }) => token));
+  accepted.reduce((largest, { token }) => Math.max(largest, token), 0);
 
 export const write = (
   storage: Storage,

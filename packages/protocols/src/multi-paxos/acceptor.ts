@@ -1,6 +1,7 @@
 /** The acceptor works as in single-decree Paxos, but one promise applies to all slots (Lamport 2001, §3). */
 import type { MessageContext } from "@lightcone/simulation";
 import { andThen } from "../and-then.ts";
+import { updated } from "../changed-keys.ts";
 import type { Ballot } from "../paxos/index.ts";
 import { acceptedFrom, catchUp } from "./replica.ts";
 import { type MultiPaxos, type Of, send, setTimer, type State, type Step } from "./state.ts";
@@ -31,7 +32,7 @@ export const acceptor = (paxos: MultiPaxos) => ({
   Accept(state: State, message: Of<"Accept">, { from }: MessageContext): Step {
     const { ballot, slot, command, chosen } = message;
     if (!paxos.rules.mayAccept(ballot, state.promised)) return [state];
-    const accepted = { ...state.accepted, [slot]: { ballot, command } };
+    const accepted = updated(state.accepted, slot, { ballot, command });
     return andThen(follow(paxos, { ...state, accepted }, ballot), (accepting) =>
       andThen(catchUp(paxos, accepting, ballot, chosen, from), (next) => [
         next,

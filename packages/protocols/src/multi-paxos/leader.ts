@@ -5,6 +5,7 @@
  */
 import type { Context, MessageContext, NodeId } from "@lightcone/simulation";
 import { andThen } from "../and-then.ts";
+import { updated } from "../changed-keys.ts";
 import { ballotAfter } from "../paxos/index.ts";
 import { follow, patience } from "./acceptor.ts";
 import { isMember, isQuorumOf, latest, membersAt } from "./configuration.ts";
@@ -120,7 +121,7 @@ function proposeWaiting(paxos: MultiPaxos, state: State, context: Context): Step
 
 /** Phase 2 for one slot. The leader's own acceptor accepts first. */
 function propose(paxos: MultiPaxos, state: State, slot: Slot, command: Command, context: Context): Step {
-  const accepted = { ...state.accepted, [slot]: { ballot: state.promised, command } };
+  const accepted = updated(state.accepted, slot, { ballot: state.promised, command });
   const proposing = count(paxos, { ...state, accepted }, slot, [context.self]);
   const asks = membersAt(state.replica, slot)
     .filter((member) => member !== context.self)

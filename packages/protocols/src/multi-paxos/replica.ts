@@ -4,6 +4,7 @@
  */
 import type { MessageContext, NodeId } from "@lightcone/simulation";
 import { andThen } from "../and-then.ts";
+import { appended } from "../changes.ts";
 import type { Ballot } from "../paxos/index.ts";
 import { isConfigure, since } from "./configuration.ts";
 import {
@@ -30,7 +31,7 @@ export function acceptedFrom({ accepted }: Pick<State, "accepted">, first: Slot)
 export function learn(paxos: MultiPaxos, given: State, command: Command): Step {
   const state = compact(paxos, given);
   const replica = perform(paxos, state.replica, command);
-  const next: State = { ...state, replica, chosen: [...state.chosen, command] };
+  const next: State = { ...state, replica, chosen: appended(state.chosen, [command]) };
   return next.role.is === "leader" && command.type === "Operation"
     ? [next, reply(command.id, replica.results[command.id])]
     : [next];

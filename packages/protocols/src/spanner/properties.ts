@@ -1,5 +1,6 @@
 /** The properties that must hold after every event. `client-history.ts` judges the clients' results. */
-import type { EventView, Monitor, NodeId, NodeView, Protocol } from "@lightcone/simulation";
+import type { Monitor, NodeId, NodeView, Protocol } from "@lightcone/simulation";
+import { changedKeys } from "../changed-keys.ts";
 import { groupOfPlace } from "./group.ts";
 import type { Lease } from "./leases.ts";
 import type { Message, State, Timer } from "./state.ts";
@@ -37,22 +38,32 @@ type Commits = {
   readonly isAtomic: boolean;
 };
 
+/** For each replica, outcomes that the memory already contains. */
+type Counted = Map<NodeId, Store["outcomes"]>;
+
 /** A transaction begins when its first request reaches a leader. It has committed when a replica shows its writes. */
-function follow(memory: Commits, { node }: EventView, nodes: Nodes): Commits {
-  const { holding, waiting, store } = stateOf(nodes, node);
+function follow(
+  memory: Commits,
+  node: NodeId,
+  { holding, waiting, store }: State,
+  counted: Counted,
+): Commits {
   let begun = memory;
   for (const id in holding) begun = begin(begun, id);
   for (const { transaction } of waiting) begun = begin(begun, transaction.id);
-  return memory.applied[node] === store.applied ? begun : withOutcomes(begun, node, store);
+  if (memory.applied[node] === store.applied) return begun;
+  const ids = changedKeys(counted.get(node), store.outcomes);
+  counted.set(node, store.outcomes);
+  return withOutcomes(begun, node, store, ids);
 }
 
 const begin = (memory: Commits, id: string): Commits =>
   memory.seen[id] === undefined ? { ...memory, seen: { ...memory.seen, [id]: memory.latestMs } } : memory;
 
-function withOutcomes(memory: Commits, node: NodeId, store: Store): Commits {
+function withOutcomes(memory: Commits, node: NodeId, store: Store, ids: readonly string[]): Commits {
   const { seen } = memory;
   let { outcomes, latestMs, isExternal, isAtomic } = memory;
-  for (const id in store.outcomes) {
+  for (const id of ids) {
     const atMs = store.outcomes[id] as number | null;
     const known = memory.outcomes[id];
     if (known === undefined) {
@@ -68,11 +79,30 @@ function withOutcomes(memory: Commits, node: NodeId, store: Store): Commits {
 
 const stateOf = (nodes: Nodes, node: NodeId): State => nodes.find(({ id }) => id === node)!.state;
 
-const commits = (holds: (memory: Commits) => boolean): Monitor<State, Commits> => ({
-  init: { applied: {}, outcomes: {}, seen: {}, latestMs: 0, isExternal: true, isAtomic: true },
-  step: follow,
-  holds,
-});
+/** Two monitors with the same memory, which is computed once per event. */
+function commitMonitors(): Record<string, Monitor<State, Commits>> {
+  const init: Commits = {
+    applied: {},
+    outcomes: {},
+    seen: {},
+    latestMs: 0,
+    isExternal: true,
+    isAtomic: true,
+  };
+  const counted: Counted = new Map();
+  let last: { before: Commits; node: NodeId; state: State; after: Commits } | undefined;
+  const step: Monitor<State, Commits>["step"] = (before, { node }, nodes) => {
+    const state = stateOf(nodes, node);
+    if (last?.before === before && last.node === node && last.state === state) return last.after;
+    if (last?.after !== before) counted.clear(); // this event belongs to another run
+    last = { before, node, state, after: follow(before, node, state, counted) };
+    return last.after;
+  };
+  return {
+    [externalConsistency]: { init, step, holds: ({ isExternal }) => isExternal },
+    [atomicity]: { init, step, holds: ({ isAtomic }) => isAtomic },
+  };
+}
 
 /** Whether the last leases of two replicas are disjoint. Each replica keeps only its last one, which may have been renewed. */
 const areDisjoint = ({ held }: Lease, { held: other }: Lease): boolean =>
@@ -90,8 +120,7 @@ export const properties = (groups: number): Properties => ({
   },
   monitors: {
     [trueTime]: clocks,
-    [externalConsistency]: commits(({ isExternal }) => isExternal),
-    [atomicity]: commits(({ isAtomic }) => isAtomic),
+    ...commitMonitors(),
   } as unknown as NonNullable<Properties["monitors"]>,
   sometimes: {
     "a transaction commits": (nodes) =>

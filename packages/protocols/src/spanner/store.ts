@@ -2,6 +2,7 @@
  * The result of applying a group's log, equal at each replica: the versions of each key by timestamp, and the outcomes of
  * transactions.
  */
+import { updated } from "../changed-keys.ts";
 import type { Slot } from "../multi-paxos/index.ts";
 import type { Commit, Key, Value, Values } from "./state.ts";
 import { justBefore } from "./true-time.ts";
@@ -29,11 +30,11 @@ export function applied(store: Store, logged: Logged | null): Store {
   if (logged === null || logged.id in store.outcomes) return next;
   const { id } = logged;
   const { [id]: _, ...prepared } = store.prepared;
-  if (logged.f === "abort") return { ...next, prepared, outcomes: { ...store.outcomes, [id]: null } };
+  if (logged.f === "abort") return { ...next, prepared, outcomes: updated(store.outcomes, id, null) };
   const lastMs = Math.max(store.lastMs, logged.atMs);
   if (logged.f === "prepare")
     return { ...next, lastMs, prepared: { ...prepared, [id]: { atMs: logged.atMs, commit: logged.commit } } };
-  const outcomes = { ...store.outcomes, [id]: logged.atMs };
+  const outcomes = updated(store.outcomes, id, logged.atMs);
   return {
     ...next,
     lastMs,

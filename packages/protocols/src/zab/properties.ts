@@ -1,5 +1,7 @@
 /** The paper's properties. They cover all transactions that any server has ever broadcast or delivered. */
 import type { EventView, Monitor, NodeId, NodeView, Protocol } from "@lightcone/simulation";
+import { cached } from "../cached.ts";
+import { appended, sharedPrefix } from "../changes.ts";
 import { between, type History, lastOf, type Transaction } from "./history.ts";
 import type { Message, State, Timer } from "./state.ts";
 import { first, isAfter, isSame, next, type Zxid } from "./zxid.ts";
@@ -37,6 +39,18 @@ type Order = {
   readonly upTo: Readonly<Record<NodeId, Zxid>>; //         the last one delivered by each server, when last observed
 };
 
+/** Finds a zxid in the common order. It searches again only if the order has changed up to that place. */
+const finderOf = cached((wanted: Zxid) => {
+  let previous: Order["all"] = [];
+  let place = -1;
+  return (all: Order["all"]): number => {
+    if (place < 0 || sharedPrefix(previous, all) <= place)
+      place = all.findIndex(({ zxid }) => isSame(zxid, wanted));
+    previous = all;
+    return place;
+  };
+});
+
 /** The transactions that a server has delivered after its snapshot must be part of the common order, or continue it. */
 const totalOrderMonitor = monitor<Order>({ all: [], upTo: {} }, (memory, { id, state }) => {
   const { all, upTo } = memory;
@@ -44,11 +58,11 @@ const totalOrderMonitor = monitor<Order>({ all: [], upTo: {} }, (memory, { id, s
   if (isSame(upTo[id] ?? first, delivered)) return memory;
   const own = between(history, history.snapshot.zxid, delivered);
   const { zxid: before } = history.snapshot;
-  const start = isSame(before, first) ? 0 : 1 + all.findIndex(({ zxid }) => isSame(zxid, before));
+  const start = isSame(before, first) ? 0 : 1 + finderOf(before)(all);
   if (!own.every((one, i) => start + i >= all.length || isEqual(one, all[start + i]!))) return null;
   const fresh = own.slice(Math.max(0, all.length - start));
   return {
-    all: fresh.length === 0 ? all : [...all, ...fresh],
+    all: fresh.length === 0 ? all : appended(all, fresh),
     upTo: { ...upTo, [id]: delivered },
   };
 });
