@@ -32,7 +32,7 @@ it("finds an updated key of a large record without reading the record", () => {
 it("judges each item like `every`, and subsets in any order", () => {
   const below = dice(2);
   const list = () => Array.from({ length: below(6) }, () => below(3));
-  const isSorted = ofEachItem((item, place, previous) => place === 0 || item >= previous);
+  const isSorted = ofEachItem((item, previous) => previous === undefined || item >= previous);
   for (let i = 0; i < 2_000; i++) {
     const [a, b] = [list(), list()];
     expect(isSorted(a)).toBe(a.join() === a.toSorted().join());

@@ -79,6 +79,8 @@ const transaction = (counter, id = "usual") => ({ zxid: [1, counter], id });
 const ofZab = {
   properties: zab.properties,
   first: (length) => ({
+    role: { is: "leading", phase: "broadcast" },
+    currentEpoch: 1,
     delivered: [1, length],
     history: { snapshot: { zxid: [0, 0] }, log: range(length, transaction) },
   }),
@@ -86,12 +88,18 @@ const ofZab = {
     const next = transaction(delivered[1] + (below(8) ? 1 : 2), below(20) ? "usual" : "wrong");
     const delivering = { delivered: next.zxid, history: { snapshot, log: [...log, next] } };
     return [
+      { role: { is: below(4) ? "leading" : "following", phase: "broadcast" } },
       delivering,
       delivering,
       { history: { snapshot: { zxid: below(8) ? delivered : next.zxid }, log: [] } },
     ];
   },
   monitors: {
+    [zab.integrity](all, { role, history: { log } }) {
+      const last = log.at(-1); // in this walk, also the last delivered one
+      if (!last || all.some(({ zxid, id }) => zxid[1] === last.zxid[1] && id === last.id)) return all;
+      return role.is === "leading" ? [...all, last] : null;
+    },
     [zab.totalOrder]({ all, upTo }, { delivered, history: { snapshot, log } }, node) {
       if (upTo[node]?.[1] === delivered[1]) return { all, upTo };
       const start = 1 + all.findIndex(({ zxid }) => zxid[1] === snapshot.zxid[1]);

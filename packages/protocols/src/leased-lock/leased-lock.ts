@@ -48,7 +48,7 @@ export const fencing = "fencing: after a write of a later holder none of an earl
 export const newTokens = "no token is ever held twice";
 
 const areInOrder = ofEachItem<{ readonly token: number }>(
-  ({ token }, _, previous) => !previous || token >= previous.token,
+  ({ token }, previous) => !previous || token >= previous.token,
 );
 
 /** The client and request that held the lock with each token, sorted by token. */
@@ -64,7 +64,7 @@ const tokens: Monitor<State, Holdings> = {
     if (known.findLast((other) => other.token === token && other.by === by)) return known;
     return [...known, { token, by }].sort((a, b) => a.token - b.token || (a.by < b.by ? -1 : 1));
   },
-  holds: ofEachItem<Holdings[number]>(({ token }, _, previous) => token !== previous?.token),
+  holds: ofEachItem<Holdings[number]>(({ token }, previous) => token !== previous?.token),
 };
 
 /**

@@ -11,7 +11,6 @@
 import { defineProtocol, effects, type NodeView } from "@lightcone/simulation";
 import { requireRanges, shareBelowOne } from "@lightcone/simulation/parts";
 import { benignFaults, fifo } from "../assumptions.ts";
-import { ofEachItem } from "../each-item.ts";
 import { onDisk, rememberingEnds } from "./on-disk.ts";
 
 export type Message =
@@ -60,7 +59,6 @@ export const stopAndWait = ({
           send(to, { type: "Packet", number: numberOf(state.next), item: state.next }),
           setTimer("retransmit", { afterMs: timeoutMs }),
         ] as const);
-  const isCountingUp = ofEachItem<number>((item, place) => item === place + 1);
   const isDone = (nodes: Nodes) => receiver(nodes).delivered.length === items && sender(nodes).next > items;
 
   const protocol = defineProtocol<State, Message, Timer>({
@@ -95,7 +93,7 @@ export const stopAndWait = ({
     },
 
     always: {
-      [inOrder]: (nodes) => isCountingUp(receiver(nodes).delivered),
+      [inOrder]: (nodes) => receiver(nodes).delivered.every((item, place) => item === place + 1),
       "the sender goes on when an item has arrived, and not before": (nodes) => {
         const ahead = receiver(nodes).next - sender(nodes).next;
         return ahead === 0 || ahead === 1;

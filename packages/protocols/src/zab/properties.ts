@@ -2,6 +2,7 @@
 import type { EventView, Monitor, NodeId, NodeView, Protocol } from "@lightcone/simulation";
 import { cached } from "../cached.ts";
 import { appended, sharedPrefix } from "../changes.ts";
+import { ofEachItem } from "../each-item.ts";
 import { between, type History, lastOf, type Transaction } from "./history.ts";
 import type { Message, State, Timer } from "./state.ts";
 import { first, isAfter, isSame, next, type Zxid } from "./zxid.ts";
@@ -67,14 +68,23 @@ const totalOrderMonitor = monitor<Order>({ all: [], upTo: {} }, (memory, { id, s
   };
 });
 
+const isAscending = ofEachItem<Transaction>(
+  ({ zxid }, previous) => !previous || isAfter(zxid, previous.zxid),
+);
+
+/** A new transaction usually comes after all others, so no search is needed to miss it. */
+function isAmong(all: readonly Transaction[], one: Transaction): boolean {
+  if (isAfter(one.zxid, all.at(-1)?.zxid ?? first) && isAscending(all)) return false;
+  return all.findLastIndex((other) => isEqual(one, other)) >= 0;
+}
+
 /** Remembers all broadcast transactions. Each delivered one must be among them. */
 const integrityMonitor = monitor<readonly Transaction[]>([], (all, { state }) => {
   const { history, delivered, currentEpoch } = state;
-  const isKnown = (one: Transaction) => all.findLastIndex((other) => isEqual(one, other)) >= 0;
   const last = history.log.at(-1);
-  if (isPrimary(state) && last?.zxid[0] === currentEpoch && !isKnown(last)) return [...all, last];
+  if (isPrimary(state) && last?.zxid[0] === currentEpoch && !isAmong(all, last)) return appended(all, [last]);
   const newest = history.log.findLast(({ zxid }) => isSame(zxid, delivered));
-  return !newest || isKnown(newest) ? all : null;
+  return !newest || isAmong(all, newest) ? all : null;
 });
 
 /** Remembers the last delivered transaction and the latest primary's epoch. */
