@@ -54,7 +54,7 @@ export default {
   ignoreFiles: ["**/{fixtures,template}/**", "{content,apps/site-e2e/course}/**/{exercises,labs}/**"],
   // All projects get their tools through this package.
   ignoreDependencies: ["fast-check", "nx", "tsx", "vitest"],
-  ignoreBinaries: ["lint", "nx", "oxfmt", "tsx", "typecheck", "vitest"],
+  ignoreBinaries: ["gcc", "lint", "nx", "oxfmt", "spin", "typecheck", "vitest"],
   workspaces: {
     ".": { entry: ["vitest.config.ts"] },
     ...Object.fromEntries(
