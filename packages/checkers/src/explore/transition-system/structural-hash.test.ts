@@ -2,6 +2,7 @@ import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { keyOf } from "../fixtures/naive-search.ts";
+import { SeenForms } from "./forms/seen-forms.ts";
 import { StructuralHash } from "./structural-hash.ts";
 
 const plain = fc
@@ -60,6 +61,57 @@ describe("E3 the identity of plain data", () => {
     );
   });
 
+  it("agrees with a new hash and with JSON on values that share parts at any depth", () => {
+    const recipe = fc.tuple(
+      fc.constantFrom("list", "record"),
+      fc.array(fc.tuple(fc.constantFrom("a", "b", "c", ""), fc.nat(30)), { maxLength: 3 }),
+      fc.boolean(),
+    );
+    fc.assert(
+      fc.property(fc.array(recipe, { minLength: 10, maxLength: 20 }), (recipes) => {
+        const [forms, expectedForms] = [new SeenForms(), new SeenForms()];
+        const hash = new StructuralHash(forms);
+        const pool: unknown[] = [0, "", "a", null];
+        for (const [kind, picks, isParent] of recipes) {
+          const entries = picks.map(([key, pick]) => [key, pool[pick % pool.length]] as const);
+          pool.push(kind === "list" ? entries.map(([, part]) => part) : Object.fromEntries(entries));
+          const identities = pool.map((value) => identity(hash, value));
+          expect(identities).toEqual(pool.map((value) => identity(new StructuralHash(expectedForms), value)));
+          expect(new Set(identities).size).toBe(new Set(pool.map(keyOf)).size);
+          expect(forms.mayDiffer).toBe(expectedForms.mayDiffer);
+          if (isParent) hash.compareWith(pool.at(-1));
+        }
+      }),
+      { numRuns },
+    );
+  });
+
+  it("reads a part again that has changed since an earlier comparison", () => {
+    const hash = new StructuralHash();
+    const part: unknown[] = [1];
+    hash.compareWith([[], [part]]);
+    part.push(2);
+    hash.compareWith([[]]);
+    expect(identity(hash, [[], [part]])).toBe(identity(new StructuralHash(), [[], [[1, 2]]]));
+    part.push(new Set());
+    hash.compareWith([part]);
+    expect(hash.take([part])).toBe(false);
+  });
+
+  it("does not read a shared part again, even in a very large value", () => {
+    let reads = 0;
+    const shared = {
+      get counted() {
+        return ++reads > 0;
+      },
+      texts: Array(70_000).fill("a"),
+    };
+    const hash = new StructuralHash();
+    const before = identity(hash, [[[shared]]]);
+    hash.compareWith([[[shared]]]);
+    expect([identity(hash, [[[shared]]]), reads]).toEqual([before, 2]);
+  });
+
   it("distinguishes similar values: small numbers, short strings, different positions", () => {
     const hash = new StructuralHash();
     const values: unknown[] = [
@@ -103,6 +155,8 @@ describe("E3 the identity of plain data", () => {
     Symbol("s"),
     1n,
     [undefined],
+    { a: Object.assign([], { named: 1 }) },
+    { a: Object.assign([], { 1: 0, named: 1 }) },
     { a: new Set() },
     new (class A {})(),
   ])("refuses %s", (value) => {

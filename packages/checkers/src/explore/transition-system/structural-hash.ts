@@ -1,8 +1,9 @@
-import { grown } from "../table/interner.ts";
 import type { SeenForms } from "./forms/seen-forms.ts";
 
 /** The number of strings whose hash is remembered at a time: enough for the strings that states repeat. */
 const mostTexts = 2 ** 14;
+/** Values of ever new shapes would otherwise fill the memory with positions. */
+const mostMemos = 2 ** 16;
 
 /**
  * A 64-bit hash of plain data that ignores the order of keys in a record. Every value has two words: those of a list
@@ -12,15 +13,13 @@ const mostTexts = 2 ** 14;
 export class StructuralHash {
   low = 0;
   high = 0;
-  private readonly places = new Map<string, number>();
-  private readonly textWords = new Int32Array(2 * mostTexts);
-  private readonly fields: Field[] = [];
-  private list: KnownList | null = null;
-  /** Two words for each element of the remembered lists. */
-  private elementWords = new Int32Array(256);
-  private elements = 0;
-  /** Looking for named properties is slow, and the value of `compareWith` has passed that check before. */
-  private checksLists = true;
+  private readonly texts = new Map<string, HashedText>();
+  private root = new Memo();
+  private memos = 0;
+  /** Counts the calls of `compareWith`. Objects of earlier rounds are read again, since a bad model may change them. */
+  private round = 0;
+  /** True during `compareWith`. Its value has passed the slow check for named properties before. */
+  private isRemembering = false;
   private readonly forms: SeenForms | null;
 
   /** `forms` is told about the details that the hash ignores. */
@@ -30,70 +29,57 @@ export class StructuralHash {
 
   /** Leaves the hash of the value in `low` and `high`. Returns false if the value is not plain data. */
   take(value: unknown): boolean {
-    const isPlain = isRecord(value)
-      ? this.readRecord(value, this.fields)
-      : Array.isArray(value)
-        ? this.readList(value, this.list)
-        : this.read(value);
-    this.finish(this.low, this.high);
+    const isPlain = this.readWhole(value);
+    this.low = finished(this.low ^ (this.high >>> 7));
+    this.high = finished(this.high ^ this.low);
     return isPlain;
   }
 
   /**
-   * Remembers the fields of this value, and the elements of lists in its fields. Identical objects in later values are
-   * then not read again, because most states share most of their parts with the state before them.
+   * Remembers all parts of this value. Identical parts of later values are then not read again, because most states
+   * share most of their parts with the state before them.
    */
   compareWith(value: unknown): void {
-    this.checksLists = false;
-    this.remember(value);
-    this.checksLists = true;
+    this.round++;
+    this.isRemembering = true;
+    if (!this.readWhole(value)) this.round++;
+    this.isRemembering = false;
   }
 
-  private remember(value: unknown): void {
-    this.fields.length = 0;
-    this.list = null;
-    this.elements = 0;
-    if (Array.isArray(value)) this.list = this.learnList(value);
-    if (!isRecord(value)) return;
-    for (const key in value) {
-      const part = value[key];
-      const list = Array.isArray(part) ? this.learnList(part) : null;
-      this.read(key);
-      const { low: keyLow, high: keyHigh } = this;
-      if (!this.readField(keyLow, keyHigh, part, list)) return;
-      this.fields.push({ key, keyLow, keyHigh, value: part, list, low: this.low, high: this.high });
-    }
+  private readWhole(value: unknown): boolean {
+    const isFull = this.memos > mostMemos;
+    if (isFull) this.root = new Memo();
+    const isPlain = this.read(value, this.root);
+    if (isFull) this.memos = 0; // the first value does not count, so that one of any size fits
+    return isPlain;
   }
 
   /** Leaves the two words of a value in `low` and `high`. Returns false if the value is not plain data. */
-  private read(value: unknown): boolean {
-    switch (typeof value) {
-      case "number":
-        return this.readNumber(value);
-      case "string": {
-        const place = this.places.get(value) ?? this.learnText(value);
-        return this.leave(this.textWords[place]!, this.textWords[place + 1]!);
-      }
-      case "boolean":
-        return value ? this.leave(0x1f83d9ab, 0x428a2f98) : this.leave(0x5be0cd19, 0x71374491);
-      case "object":
-        if (value === null) return this.leave(0x510e527f, 0x3956c25b);
-        if (Array.isArray(value)) return this.readList(value, null);
-        return isRecord(value) && this.readRecord(value, none);
-      default:
-        return false;
+  private read(value: unknown, memo: Memo): boolean {
+    if (typeof value === "number") return this.readNumber(value);
+    if (typeof value === "string") {
+      if (value !== memo.string.text) memo.string = this.hashed(value);
+      return this.leave(memo.string.low, memo.string.high);
     }
+    if (typeof value === "boolean")
+      return value ? this.leave(0x1f83d9ab, 0x428a2f98) : this.leave(0x5be0cd19, 0x71374491);
+    if (value === null) return this.leave(0x510e527f, 0x3956c25b);
+    if (typeof value !== "object") return false;
+    if (value === memo.object && memo.round === this.round) return this.leave(memo.low, memo.high);
+    const isPlain = Array.isArray(value) ? this.readList(value, memo) : this.readRecord(value, memo);
+    if (this.isRemembering) {
+      memo.object = value;
+      memo.round = this.round;
+      memo.low = this.low;
+      memo.high = this.high;
+    }
+    return isPlain;
   }
 
   private leave(low: number, high: number): true {
     this.low = low;
     this.high = high;
     return true;
-  }
-
-  private finish(low: number, high: number): void {
-    this.low = finished(low ^ (high >>> 7));
-    this.high = finished(high ^ this.low);
   }
 
   private readNumber(value: number): boolean {
@@ -110,132 +96,124 @@ export class StructuralHash {
   }
 
   /** Hashes a string and remembers its two words, because states repeat the same strings. */
-  private learnText(text: string): number {
-    if (this.places.size >= mostTexts) this.places.clear();
-    const place = 2 * this.places.size;
-    let low = 0x3c6ef372 ^ text.length;
-    let high = 0x550c7dc3 ^ text.length;
-    for (let i = 0; i < text.length; i++) {
-      const unit = text.charCodeAt(i);
-      low = Math.imul(low ^ unit, 0x01000193);
-      high = Math.imul(high + unit, 0x5bd1e995) ^ (high >>> 15);
+  private hashed(text: string): HashedText {
+    let known = this.texts.get(text);
+    if (known === undefined) {
+      if (this.texts.size >= mostTexts) this.texts.clear();
+      this.texts.set(text, (known = hashText(text)));
     }
-    this.places.set(text, place);
-    this.textWords[place] = low;
-    this.textWords[place + 1] = high;
-    return place;
+    return known;
   }
 
-  /**
-   * Remembers the words of a list's elements. Null if the elements are not lists or records, which are as fast to read
-   * again.
-   */
-  private learnList(list: readonly unknown[]): KnownList | null {
-    if (typeof list[0] !== "object") return null;
-    const first = this.elements;
-    for (const element of list) {
-      if (!this.read(element)) return null;
-      if (2 * this.elements === this.elementWords.length) this.elementWords = grown(this.elementWords);
-      this.elementWords[2 * this.elements] = this.low;
-      this.elementWords[2 * this.elements++ + 1] = this.high;
-    }
-    return { list, first };
+  /** The memo of the part after `previous`, or of the first part if that is null. */
+  private partAfter(whole: Memo, previous: Memo | null): Memo {
+    const known = previous === null ? whole.first : previous.next;
+    if (known !== null) return known;
+    this.memos++;
+    return previous === null ? (whole.first = new Memo()) : (previous.next = new Memo());
   }
 
-  private readList(list: readonly unknown[], known: KnownList | null): boolean {
-    if (this.checksLists && Object.values(list).length !== list.length) return false;
-    if (known !== null) return this.readSimilar(list, known);
-    let low = 0x2545f491 ^ list.length;
+  /** The memo for the next element of a list. An insertion or a removal may have moved that element by one position. */
+  private partFor(element: unknown, list: Memo, previous: Memo | null): Memo {
+    const part = this.partAfter(list, previous);
+    if (typeof element !== "object" || this.isRemembering || element === part.object) return part;
+    if (element === part.next?.object) return part.next;
+    return element === previous?.object ? previous : part;
+  }
+
+  private readList(list: readonly unknown[], memo: Memo): boolean {
+    const { length } = list;
+    if (!this.isRemembering && countProperties(list) !== length) return false;
+    let low = 0x2545f491 ^ length;
     let high = 0x6c078965;
-    for (let i = 0; i < list.length; i++) {
-      const element = list[i];
-      if (typeof element === "string") {
-        const place = this.places.get(element) ?? this.learnText(element);
-        low = mixedLow(low, this.textWords[place]!);
-        high = mixedHigh(high, this.textWords[place + 1]!);
+    let part: Memo | null = null;
+    for (let i = 0; i < length; i++) {
+      const element = list.at(i); // with `list[i]`, V8 may convert the model's arrays to a slower kind
+      if (typeof element === "number") {
+        if (!this.readNumber(element)) return false;
       } else {
-        if (!this.read(element)) return false;
-        low = mixedLow(low, this.low);
-        high = mixedHigh(high, this.high);
+        part = this.partFor(element, memo, part);
+        if (!this.read(element, part)) return false;
       }
+      low = mixedLow(low, this.low);
+      high = mixedHigh(high, this.high);
     }
     return this.leave(low, high);
   }
 
-  /** Reads a list in which most elements are probably identical to those of a remembered list. */
-  private readSimilar(list: readonly unknown[], { list: before, first }: KnownList): boolean {
-    let place = 0; // in the remembered list, of the element that probably comes next
-    let low = 0x2545f491 ^ list.length;
-    let high = 0x6c078965;
-    for (let i = 0; i < list.length; i++) {
-      const element = list[i];
-      if (place + 1 < before.length && element !== before[place] && element === before[place + 1]) place++;
-      if (place < before.length && element === before[place] && element !== 0) {
-        const words = 2 * (first + place++);
-        low = mixedLow(low, this.elementWords[words]!);
-        high = mixedHigh(high, this.elementWords[words + 1]!);
-      } else {
-        if (!this.read(element)) return false;
-        low = mixedLow(low, this.low);
-        high = mixedHigh(high, this.high);
-        if (list.length <= before.length) place++; // this element replaces one; in a longer list it was inserted
-      }
-    }
-    return this.leave(low, high);
-  }
-
-  private readRecord(record: Readonly<Record<string, unknown>>, known: readonly Field[]): boolean {
+  private readRecord(record: object, memo: Memo): boolean {
+    if (!isRecord(record)) return false;
     let lows = 0;
     let highs = 0;
     let count = 0;
-    let keyLows = 0;
-    let keyHighs = 0;
-    let order = 0;
+    let field: Memo | null = null;
     for (const key in record) {
-      const value = record[key];
-      const field = known[count]?.key === key ? known[count]! : null;
+      field = this.partAfter(memo, field);
       count++;
-      if (field === null) this.read(key);
-      const keyLow = field === null ? this.low : field.keyLow;
-      const keyHigh = field === null ? this.high : field.keyHigh;
-      if (field !== null && field.value === value && value !== 0) this.leave(field.low, field.high);
-      else if (!this.readField(keyLow, keyHigh, value, field?.list ?? null)) return false;
-      lows = (lows + this.low) | 0;
-      highs = (highs + this.high) | 0;
-      keyLows = (keyLows + finished(keyLow)) | 0;
-      keyHighs = (keyHighs + keyHigh) | 0;
-      order = mixedLow(order, keyLow);
+      if (field.key.text !== key) {
+        field.key = this.hashed(key);
+        memo.keys = 0;
+      }
+      if (!this.read(record[key], field)) return false;
+      const low = finished(mixedLow(field.key.low, this.low));
+      lows = (lows + low) | 0;
+      highs = (highs + finished(mixedHigh(field.key.high, this.high) ^ low)) | 0;
     }
-    if (count > 1) this.forms?.noteKeys(keyLows, keyHighs, order);
+    if (count > 1 && count !== memo.keys) this.noteKeys(memo, count);
     return this.leave(mixedLow(0x3070dd17, lows), mixedHigh(0x76f988da, highs));
   }
 
-  /** Leaves what a field adds to the sums, given the words of its key. */
-  private readField(keyLow: number, keyHigh: number, value: unknown, known: KnownList | null): boolean {
-    if (!(Array.isArray(value) ? this.readList(value, known) : this.read(value))) return false;
-    this.low = finished(mixedLow(keyLow, this.low));
-    this.high = finished(mixedHigh(keyHigh, this.high) ^ this.low);
-    return true;
+  private noteKeys(memo: Memo, count: number): void {
+    let lows = 0;
+    let highs = 0;
+    let order = 0;
+    for (let i = 0, field = memo.first; i < count; i++, field = field!.next) {
+      const { low, high } = field!.key;
+      lows = (lows + finished(low)) | 0;
+      highs = (highs + high) | 0;
+      order = mixedLow(order, low);
+    }
+    this.forms?.noteKeys(lows, highs, order);
+    memo.keys = count;
   }
 }
 
-/** A remembered list and the index of the words of its first element. */
-type KnownList = { readonly list: readonly unknown[]; readonly first: number };
+/** What the hash last saw at one position in a value, such as the third element of the second field. */
+class Memo {
+  key = emptyText;
+  string = emptyText;
+  /** A list or record that `compareWith` saw in `round`, and its words. */
+  object: object = emptyText;
+  round = -1;
+  low = 0;
+  high = 0;
+  /** The first position inside this one, and the position after this one. */
+  first: Memo | null = null;
+  next: Memo | null = null;
+  /** The number of parts whose keys were last reported to `forms`; 0 if a key has changed since. */
+  keys = 0;
+}
 
-/** A field of the remembered record, and what it adds to the sums. */
-type Field = {
-  readonly key: string;
-  readonly keyLow: number;
-  readonly keyHigh: number;
-  readonly value: unknown;
-  readonly list: KnownList | null;
-  readonly low: number;
-  readonly high: number;
-};
-const none: readonly never[] = [];
+type HashedText = { readonly text: string; readonly low: number; readonly high: number };
 
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  if (typeof value !== "object" || value === null) return false;
+function hashText(text: string): HashedText {
+  let low = 0x3c6ef372 ^ text.length;
+  let high = 0x550c7dc3 ^ text.length;
+  for (let i = 0; i < text.length; i++) {
+    const unit = text.charCodeAt(i);
+    low = Math.imul(low ^ unit, 0x01000193);
+    high = Math.imul(high + unit, 0x5bd1e995) ^ (high >>> 15);
+  }
+  return { text, low, high };
+}
+
+const emptyText = hashText("");
+
+/** Counts elements and named properties. In V8, `Object.keys` is faster only for an empty list. */
+const countProperties = (list: readonly unknown[]): number =>
+  (list.length === 0 ? Object.keys(list) : Object.values(list)).length;
+
+function isRecord(value: object): value is Readonly<Record<string, unknown>> {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
 }

@@ -4,7 +4,7 @@ import { StructuralHash } from "../structural-hash.ts";
 import { SystemSpace } from "../system-space.ts";
 import type { Transition, TransitionSystem } from "../transition-system.ts";
 import { transitionsFrom } from "../transitions-from.ts";
-import { containersIn, copyOf, FormWriter } from "./form-writer.ts";
+import { compareWithCopy, containersIn, copyOf, FormWriter } from "./form-writer.ts";
 
 /** A record with n keys has n! forms. So each state keeps only a few, once the spare ones are used up. */
 const formsPerState = 4;
@@ -30,11 +30,11 @@ export class FormSpace<State> extends SystemSpace<State> {
 
   protected override transitions(state: State): readonly Transition<State>[] {
     const transitions = [...transitionsFrom(this.system, state)];
-    if (this.findsConstants)
-      this.identities.writer.addConstants(
-        transitions.map((step) => step.state),
-        this.successorsOfCopy(state),
-      );
+    if (!this.findsConstants) return transitions;
+    const constants = new Set<object>();
+    const successors = transitions.map((step) => step.state);
+    compareWithCopy(successors, this.successorsOfCopy(state), constants);
+    for (const constant of constants) this.identities.writer.distinguish(constant);
     return transitions;
   }
 

@@ -17,9 +17,35 @@ export function containersIn(value: unknown, found = new Set<object>()): Set<obj
 /** A deep copy that shares no array or record with the value, and has none twice. */
 export function copyOf<Value>(value: Value): Value {
   if (!isContainer(value)) return value;
-  if (Array.isArray(value)) return value.map(copyOf) as Value;
-  const copy = Object.fromEntries(Object.entries(value).map(([key, part]) => [key, copyOf(part)]));
-  return Object.setPrototypeOf(copy, Object.getPrototypeOf(value) as object | null) as Value;
+  if (Array.isArray(value)) {
+    const list: unknown[] = value.slice();
+    list.forEach((element, i) => (list[i] = copyOf(element)));
+    return list as Value;
+  }
+  const copy: Record<string, unknown> = { ...value };
+  for (const key in copy) copy[key] = copyOf(copy[key]);
+  return (value instanceof Object ? copy : Object.setPrototypeOf(copy, null)) as Value;
+}
+
+/**
+ * Compares the successors of a state with those of its copy, and collects the constants of the model: the objects that
+ * both lead to. Returns true if both have the same elements and fields throughout.
+ */
+export function compareWithCopy(one: unknown, other: unknown, constants: Set<object>): boolean {
+  if (one === other) {
+    if (typeof one === "object") containersIn(one, constants);
+    return true;
+  }
+  if (!isContainer(one) || !isContainer(other)) return false;
+  let isAlike = Array.isArray(one) === Array.isArray(other);
+  if (Array.isArray(one) && Array.isArray(other)) {
+    for (let i = 0; i < one.length; i++)
+      if (!compareWithCopy(one.at(i), other.at(i), constants)) isAlike = false;
+    return isAlike && one.length === other.length;
+  }
+  const keys = Object.keys(one);
+  for (const key of keys) if (!compareWithCopy(one[key], other[key], constants)) isAlike = false;
+  return isAlike && keys.length === Object.keys(other).length;
 }
 
 /** Writes states as texts that differ whenever their forms do. */
@@ -31,20 +57,6 @@ export class FormWriter {
   distinguish(object: object): number {
     if (!this.numbers.has(object)) this.numbers.set(object, this.count++);
     return this.numbers.get(object)!;
-  }
-
-  /** Finds and distinguishes the constants of a model: the objects that a state and its copy both lead to. */
-  addConstants(successors: readonly unknown[], ofCopy: readonly unknown[]): Set<object> {
-    const constants = new Set<object>();
-    const compare = (one: unknown, other: unknown): void => {
-      if (!isContainer(one) || !isContainer(other)) return;
-      if (one === other) containersIn(one, constants);
-      else if (Array.isArray(one)) for (let i = 0; i < one.length; i++) compare(one[i], other[i]);
-      else for (const key in one) compare(one[key], other[key]);
-    };
-    compare(successors, ofCopy);
-    for (const constant of constants) this.distinguish(constant);
-    return constants;
   }
 
   textOf(value: unknown, seen = new Map<object, number>()): string {

@@ -1,6 +1,6 @@
 import { StructuralHash } from "../structural-hash.ts";
 import type { TransitionSystem } from "../transition-system.ts";
-import { containersIn, copyOf, FormWriter, isContainer } from "./form-writer.ts";
+import { compareWithCopy, containersIn, copyOf, FormWriter, isContainer } from "./form-writer.ts";
 
 /** The sharing of objects is compared among this many generated states. */
 const mostStates = 10_000;
@@ -28,8 +28,10 @@ export class ReferenceProbe<State> {
     if (this.isSuspicious || !isContainer(state)) return;
     try {
       const ofCopy = this.successorsOf(copyOf(state));
-      if (this.keyOf(successors) !== this.keyOf(ofCopy)) this.isSuspicious = true;
-      for (const constant of this.writer.addConstants(successors, ofCopy)) this.noteConstant(constant);
+      const constants = new Set<object>();
+      const isAlike = compareWithCopy(successors, ofCopy, constants);
+      if (!isAlike && this.keyOf(successors) !== this.keyOf(ofCopy)) this.isSuspicious = true;
+      for (const constant of constants) this.noteConstant(constant);
       for (const one of [state, ...successors]) if (this.states.length < mostStates) this.states.push(one);
     } catch {
       this.isSuspicious = true; // `next` fails on the copy, but not on the state
@@ -37,6 +39,7 @@ export class ReferenceProbe<State> {
   }
 
   private noteConstant(constant: object): void {
+    this.writer.distinguish(constant);
     if (Array.isArray(constant) && constant.length === 0) return;
     const key = this.keyOf(constant);
     // Decoding makes a double of every constant.
