@@ -17,6 +17,7 @@ const nowOnly =
 /** These parts run by default. */
 export const parts: Readonly<Record<string, Part>> = {
   sweeps: async (context) => printGrowth(await compare("./workloads/sweeps.ts", context)),
+  tla: workload("tla"),
   spin(context) {
     const missing = missingPrograms();
     if (missing.length > 0)
