@@ -107,7 +107,21 @@ export const layers = {
     platform: "node",
     imports: ["cli", "cell-library", "content", "site", "site-builder"],
   },
-  bench: { folder: "packages/bench", platform: "node", imports: ["protocols", "checkers", "simulation"] },
+  bench: {
+    folder: "packages/bench",
+    platform: "node",
+    imports: [
+      "cell-library",
+      "config",
+      "lessons",
+      "notebook",
+      "runtime",
+      "sandbox",
+      "protocols",
+      "checkers",
+      "simulation",
+    ],
+  },
   "site-e2e": { folder: "apps/site-e2e", platform: "node", imports: ["site", "site-builder"] },
   config: { folder: "packages/config", platform: "node", imports: [] },
 };

@@ -1,0 +1,103 @@
+/** Opens the site's sandbox in Chromium, without building the site. */
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { names } from "@lightcone/cell-library";
+import { kernel } from "@lightcone/cell-library/kernel";
+import { findBrowser } from "@lightcone/config/browser";
+import { mayImport } from "@lightcone/notebook/module-names";
+import type { CellResult, RunRequest } from "@lightcone/runtime";
+import type { EntryPointCode, Sandbox } from "@lightcone/sandbox";
+import { type bundleDocument, bundleEntryPoint } from "@lightcone/sandbox/bundle";
+import { chromium } from "@playwright/test";
+import { build } from "esbuild";
+
+/** `cpuMs` covers all processes of the browser, including the compiler's threads and the start of the next worker. */
+type Timed = { readonly result: CellResult; readonly wallMs: number; readonly cpuMs: number };
+
+/** A global of the page. */
+declare const sandbox: Sandbox;
+
+const core = Object.keys(kernel);
+
+export type TimedSandbox = Awaited<ReturnType<typeof openSandbox>>;
+
+/** `root` is the checkout whose sandbox and library are measured. */
+export async function openSandbox(root: string) {
+  const found = findBrowser();
+  if (found === null)
+    throw new Error("No Chromium was found: install one, or set CHROMIUM_PATH to its path.");
+  const [document, script] = await Promise.all([sandboxDocument(root), pageScript(root)]);
+  const browser = await chromium.launch({ executablePath: found.path, args: found.args });
+  const page = await browser.newPage();
+  for (const [path, body] of Object.entries({ "": "<!doctype html>", sandbox: document }))
+    await page.route(`http://localhost/${path}`, (route) =>
+      route.fulfill({ contentType: "text/html", body }),
+    );
+  await page.goto("http://localhost/");
+  await page.addScriptTag({ content: script });
+  await page.evaluate(() => sandbox.run({ chain: [{ id: "start", source: "" }], seed: 1, budget: 1 }));
+  const session = await browser.newBrowserCDPSession();
+  const cpuMs = async () => {
+    const { processInfo } = await session.send("SystemInfo.getProcessInfo");
+    return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime * 1000, 0);
+  };
+  return {
+    /** Runs a request in a new worker. With `group`, it runs in a worker that is kept for all of these requests. */
+    async time(request: RunRequest, group?: readonly RunRequest[]): Promise<Timed> {
+      // Playwright transfers a string much faster than a large object.
+      const task = JSON.stringify([
+        group ? "rerun" : "run",
+        request,
+        await entryPointsOf(group ?? [request], root),
+      ]);
+      const before = await cpuMs();
+      const { json, wallMs } = await page.evaluate(runInPage, task);
+      return { cpuMs: (await cpuMs()) - before, wallMs, result: JSON.parse(json) as CellResult };
+    },
+    close: () => browser.close(),
+  };
+}
+
+async function runInPage(task: string) {
+  const [method, request, entryPoints] = JSON.parse(task) as ["run" | "rerun", RunRequest, EntryPointCode[]];
+  const startMs = performance.now();
+  const result = await sandbox[method](request, {}, entryPoints);
+  return { wallMs: performance.now() - startMs, json: JSON.stringify(result) };
+}
+
+const bundles = new Map<string, Promise<string>>();
+
+function entryPointsOf(requests: readonly RunRequest[], resolveDir: string): Promise<EntryPointCode[]> {
+  const cells = requests.flatMap(({ chain }) => chain);
+  const used = names.filter(
+    (name) => !core.includes(name) && cells.some(({ source }) => mayImport(source, name)),
+  );
+  return Promise.all(
+    used.map(async (name) => {
+      const key = join(resolveDir, name);
+      if (!bundles.has(key)) bundles.set(key, bundleEntryPoint({ entryPoint: name, core, resolveDir }));
+      return { name, code: await bundles.get(key)! };
+    }),
+  );
+}
+
+async function sandboxDocument(root: string): Promise<string> {
+  const { href } = pathToFileURL(join(root, "packages/sandbox/bundle.mjs"));
+  const bundler = (await import(href)) as { bundleDocument: typeof bundleDocument };
+  const outDir = await mkdtemp(join(tmpdir(), "lightcone-bench-"));
+  try {
+    await bundler.bundleDocument({ worker: join(root, "apps/site/sandbox/worker.ts"), outDir });
+    return await readFile(join(outDir, "index.html"), "utf8");
+  } finally {
+    await rm(outDir, { recursive: true });
+  }
+}
+
+async function pageScript(resolveDir: string): Promise<string> {
+  const contents = `import { createSandbox } from "@lightcone/sandbox";
+    globalThis.sandbox = createSandbox({ url: "/sandbox", stallSeconds: 60 });`;
+  const { outputFiles } = await build({ stdin: { contents, resolveDir }, bundle: true, write: false });
+  return outputFiles[0]!.text;
+}

@@ -1,0 +1,44 @@
+/** The requests that the site sends to the sandbox when a reader runs a cell or checks a right answer. */
+import { exerciseTest, piecesOf, type Lab, type LessonIR } from "@lightcone/lessons";
+import { answerRequest, notebook } from "@lightcone/notebook";
+import { stageRequest } from "@lightcone/notebook/labs";
+import type { CellResult, RunRequest } from "@lightcone/runtime";
+
+export type Job = {
+  readonly name: string;
+  readonly request: RunRequest;
+  /** A run that ends early with a wrong result must not count as fast. */
+  isRight(result: CellResult): boolean;
+};
+
+export function cellJobs(lesson: LessonIR): Job[] {
+  const pieces = piecesOf(lesson);
+  const { chainOf } = notebook(pieces);
+  return lesson.cells.map(({ id, seed, budget, expectThrows }) => ({
+    name: `${lesson.slug}, cell ${id}`,
+    request: { chain: chainOf(id).map((each) => pieces.find((piece) => piece.id === each)!), seed, budget },
+    isRight: ({ error }) => (error === null) === (expectThrows === null),
+  }));
+}
+
+export const exerciseJobs = (lesson: LessonIR): Job[] =>
+  lesson.exercises.map((exercise) => ({
+    name: `${lesson.slug}, exercise ${exercise.id}`,
+    request: answerRequest(piecesOf(lesson), exerciseTest(exercise), exercise.solution.text),
+    isRight: passes,
+  }));
+
+/** Every stage judges the complete solution, as it does for a student who finishes the lab. */
+export const stageJobs = ({ name, tests, stages }: Lab): Job[] =>
+  stages.map(({ id, checks }) => {
+    const request = stageRequest(tests, checks, stages.at(-1)!.reference);
+    if ("error" in request) throw new Error(`The lab ${name} cannot run: ${request.error.message}`);
+    return { name: `lab ${name}, stage ${id}`, request, isRight: passes };
+  });
+
+function passes({ outputs, error }: CellResult): boolean {
+  const last = outputs.at(-1);
+  return (
+    error === null && last?.kind === "shown" && (last.shown.data as { passes?: boolean }).passes === true
+  );
+}
