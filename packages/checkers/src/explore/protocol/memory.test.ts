@@ -47,6 +47,36 @@ describe("E14 monitors and onStep", () => {
     expect(storyOf(exploration)).toContain("nobody asks");
   });
 
+  const tick = effects<never, "tick">().setTimer("tick", { afterMs: 1 });
+  const countersWith = (step) =>
+    explore(
+      {
+        name: "counters",
+        init: () => [0, tick],
+        onMessage: {},
+        onTimer: { tick: (n) => (n < 8 ? [n + 1, tick] : [n + 1]) },
+        monitors: { good: { init: true, step, holds: (ok) => ok } },
+      },
+      { nodes: 3, model },
+    );
+
+  it("a monitor that reads only the node of the event is not called for each state of the others", () => {
+    let calls = 0;
+    const { distinct } = countersWith((_, { node }, nodes) => {
+      calls++;
+      return nodes.find(({ id }) => id === node).state < 10;
+    });
+    expect(distinct).toBe(1000);
+    expect(calls).toBeLessThan(100);
+  });
+
+  it("a monitor that reads another node only in some steps sees all its states there", () => {
+    const { verdict } = countersWith(
+      (_, { node }, [a, b]) => node !== "A" || a.state !== 5 || { ...b }.state !== 7,
+    );
+    expect(verdict.kind).toBe("illegal");
+  });
+
   it("a monitor detects two leaders of one term that never lead at the same time", () => {
     const crashing = systemModel({
       timing: asynchronous(),

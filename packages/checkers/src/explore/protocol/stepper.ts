@@ -1,10 +1,10 @@
+import { absent } from "../table/pair-table.ts";
 import { AnyOrder } from "./time/any-order.ts";
 import { EnabledSteps } from "./time/enabled-steps.ts";
 import { Rounds } from "./time/rounds.ts";
 import type { Scheduler } from "./time/scheduler.ts";
 import { Ticks } from "./time/ticks.ts";
 import type { Evaluation } from "./worlds/evaluations.ts";
-import { withNodes } from "./worlds/monitors.ts";
 import { NodeOrbits } from "./worlds/node-orbits.ts";
 import type { Universe } from "./worlds/universe.ts";
 import { World } from "./worlds/world.ts";
@@ -84,8 +84,13 @@ export class Stepper {
     const events = transition.branch?.events ?? [];
     if (events.length === 0) return;
     const { slots } = next;
-    const seen = () => withNodes(events, universe.evaluations.nodesIn(slots));
-    slots[universe.memorySlot] = universe.monitors.after(slots[universe.memorySlot]!, code, evaluation, seen);
+    const { monitors, memorySlot, evaluations } = universe;
+    const before = slots[memorySlot]!;
+    let after = monitors.after(before, code, evaluation);
+    if (after === absent)
+      after = monitors.learn(before, code, evaluation, events, evaluations.nodesIn(slots));
+    if (after === before) return;
+    slots[memorySlot] = after;
     universe.identify(next);
   }
 }

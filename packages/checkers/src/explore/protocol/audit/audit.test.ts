@@ -44,6 +44,21 @@ describe.each(["BCD", "CBD", "DBC", "DCB"])("E41 the order of keys %s is found",
           },
         },
       },
+      "a monitor that reads another node only for this order": {
+        init: ({ self }) => [
+          { heard: {}, isAwake: false },
+          ...(self === "A" ? [] : [note]),
+          ...(self === "B" ? [wake] : []),
+        ],
+        onTimer: { wake: (state) => [{ ...state, isAwake: true }] },
+        monitors: {
+          good: {
+            init: true,
+            step: (_, { node }, [a, b]) => node !== "A" || !isBad(a.state) || !b.state.isAwake,
+            holds: (ok) => ok,
+          },
+        },
+      },
       "a message": {
         onTimer: { wake: (state) => [state, send("B", { type: "Report", heard: state.heard })] },
         onMessage: { ...collecting.onMessage, Report: judge },

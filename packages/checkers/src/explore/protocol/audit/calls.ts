@@ -5,7 +5,7 @@ import { absent, PairTable } from "../../table/pair-table.ts";
 import type { ProtocolSpace } from "../protocol-space.ts";
 import type { Evaluation } from "../worlds/evaluations.ts";
 import type { Envelope } from "../worlds/messages.ts";
-import { withNodes } from "../worlds/monitors.ts";
+import { watchOthers, withNodes } from "../worlds/monitors.ts";
 import type { NodeOrbits } from "../worlds/node-orbits.ts";
 import type { Universe } from "../worlds/universe.ts";
 
@@ -95,7 +95,7 @@ export class CachedCalls {
         const memory = memories?.image(step.memory, renaming) ?? step.memory;
         const after = memories?.image(step.after, renaming) ?? step.after;
         const envelope = orbits && arrived !== null ? orbits.envelopeUnder(renaming, arrived) : arrived;
-        const key = `${memory} ${after} ${envelope} ${own} ${others} ${happened}`;
+        const key = `${memory} ${after} ${envelope} ${own} ${others} ${happened} ${step.isLocal}`;
         if (listed.has(key)) {
           if (renaming === 0) break; // its whole orbit was listed
           continue;
@@ -109,21 +109,17 @@ export class CachedCalls {
             node,
             ...(form && i === 0 && { cause: form.message }),
           }));
-          const seen = countsOthers ? nodes : nodes.map((one) => (one.id === node ? one : this.watched(one)));
-          return monitors.afterEvents(memory, withNodes(events, seen), before) === after;
+          let readsOthers = false;
+          const seen =
+            countsOthers && !step.isLocal ? nodes : watchOthers(nodes, node, () => (readsOthers = true));
+          const result = monitors.afterEvents(memory, withNodes(events, seen), before);
+          this.monitorsReadOthers ||= readsOthers;
+          // A local step is listed with only one choice of the other nodes, so it must be local in every form.
+          return result === after && !(step.isLocal && readsOthers);
         };
         yield { renaming, slots: this.slotsUnder(renaming, situations), memory, envelope, agrees };
       }
     }
-  }
-
-  private watched(node: NodeView<never>): NodeView<never> {
-    return new Proxy(node, {
-      get: (_, field: keyof typeof node) => {
-        this.monitorsReadOthers ||= field !== "id";
-        return node[field];
-      },
-    });
   }
 
   private slotsUnder(renaming: number, slots: Int32Array): Int32Array {

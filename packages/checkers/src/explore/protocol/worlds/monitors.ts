@@ -5,7 +5,13 @@ import { DataInterner } from "../../table/interner.ts";
 import { absent, PairTable } from "../../table/pair-table.ts";
 import type { Plan } from "../plan/plan.ts";
 
-type Events = readonly (readonly [EventView, readonly NodeView<never>[]])[];
+type Nodes = readonly NodeView<never>[];
+type Events = readonly (readonly [EventView, Nodes])[];
+
+/** A cached step of the monitors. A local step has read no other node, so it stands for all evaluations. */
+type Taken = Readonly<
+  Record<"memory" | "transition" | "evaluation" | "after", number> & { isLocal: boolean }
+>;
 
 /**
  * The memories of monitors as a part of a world, so two worlds that a monitor distinguishes are different states. The
@@ -17,8 +23,13 @@ export class Monitors {
   private readonly verdicts: (string | null)[] = [];
   private readonly keys = new PairTable();
   private readonly steps = new PairTable();
+  /** By key: the result of a local step, or `absent`. */
+  private readonly local: number[] = [];
+  /** A renamed step may read other nodes than the original, so the audit of a symmetry needs every step. */
+  private readonly mayBeLocal: boolean;
 
   constructor(plan: Plan) {
+    this.mayBeLocal = !plan.symmetry;
     this.memories = new DataInterner("memories", textUnder(plan));
     this.monitors = Object.entries((plan.protocol.monitors ?? {}) as Record<string, Monitor<never, unknown>>);
   }
@@ -28,24 +39,38 @@ export class Monitors {
   }
 
   get bytes(): number {
-    return this.memories.bytes + this.keys.bytes + this.steps.bytes;
+    return this.memories.bytes + this.keys.bytes + this.steps.bytes + 8 * this.local.length;
   }
 
   get initial(): number {
     return this.memories.number(this.monitors.map(([, { init }]) => init));
   }
 
-  /**
-   * The memories after the events of a transition. Each event comes with the nodes as they were after it. `transition`
-   * and `evaluation` identify these arguments in the cache.
-   */
-  after(memory: number, transition: number, evaluation: number, events: () => Events): number {
-    let when = this.keys.get(memory, transition);
-    if (when === absent) this.keys.set(memory, transition, (when = this.keys.size));
-    const known = this.steps.get(when, evaluation);
-    if (known !== absent) return known;
-    const after = this.afterEvents(memory, events());
-    this.steps.set(when, evaluation, after);
+  /** The memories after a transition that leads to this evaluation, or `absent` if they must be learned first. */
+  after(memory: number, transition: number, evaluation: number): number {
+    const key = this.keys.get(memory, transition);
+    if (key === absent) return absent;
+    const local = this.local[key]!;
+    return local === absent ? this.steps.get(key, evaluation) : local;
+  }
+
+  /** Computes and caches a result of `after`, from the events of the transition and the nodes of the evaluation. */
+  learn(
+    memory: number,
+    transition: number,
+    evaluation: number,
+    events: readonly EventView[],
+    nodes: Nodes,
+  ): number {
+    let key = this.keys.get(memory, transition);
+    let isLocal = key === absent && this.mayBeLocal;
+    const seen = isLocal ? watchOthers(nodes, events[0]!.node, () => (isLocal = false)) : nodes;
+    const after = this.afterEvents(memory, withNodes(events, seen));
+    if (key === absent) {
+      key = this.local.push(isLocal ? after : absent) - 1;
+      this.keys.set(memory, transition, key);
+    }
+    this.steps.set(key, evaluation, after);
     return after;
   }
 
@@ -62,12 +87,12 @@ export class Monitors {
       : this.number(memories);
   }
 
-  /** The arguments and results of `after` so far. */
-  *taken(): Generator<Readonly<Record<"memory" | "transition" | "evaluation" | "after", number>>> {
+  /** The arguments and results of `learn` so far. */
+  *taken(): Generator<Taken> {
     const keys = new Map(Array.from(this.keys.entries(), (entry) => [entry[2], entry]));
     for (const [when, evaluation, after] of this.steps.entries()) {
       const [memory, transition] = keys.get(when)!;
-      yield { memory, transition, evaluation, after };
+      yield { memory, transition, evaluation, after, isLocal: this.local[when] !== absent };
     }
   }
 
@@ -101,3 +126,12 @@ export const withNodes = (events: readonly EventView[], nodes: readonly NodeView
       ? nodes
       : nodes.map((node) => (node.id === event.node ? { ...node, up: true } : node)),
   ]);
+
+/** The same nodes. They call `onRead` if anything but the name of a node other than `own` is read. */
+export function watchOthers(nodes: Nodes, own: string, onRead: () => void): Nodes {
+  const get = (node: Nodes[number], field: keyof typeof node) => {
+    if (field !== "id") onRead();
+    return node[field];
+  };
+  return nodes.map((node) => (node.id === own ? node : new Proxy(node, { get })));
+}
