@@ -8,7 +8,6 @@ import { kernel } from "@lightcone/cell-library/kernel";
 import { findBrowser } from "@lightcone/config/browser";
 import { mayImport } from "@lightcone/notebook/module-names";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
-import type { EntryPointCode, Sandbox } from "@lightcone/sandbox";
 import { type bundleDocument, bundleEntryPoint } from "@lightcone/sandbox/bundle";
 import { chromium } from "@playwright/test";
 import { build } from "esbuild";
@@ -16,8 +15,13 @@ import { build } from "esbuild";
 /** `cpuMs` covers all processes of the browser, including the compiler's threads and the start of the next worker. */
 type Timed = { readonly result: CellResult; readonly wallMs: number; readonly cpuMs: number };
 
-/** A global of the page. */
-declare const sandbox: Sandbox;
+type EntryPointCode = { readonly name: string; readonly code: string };
+
+/** A global of the page. The sandbox's own types need the DOM, which a package for Node does not have. */
+declare const sandbox: Record<
+  "run" | "rerun",
+  (request: RunRequest, listener?: object, entryPoints?: EntryPointCode[]) => Promise<CellResult>
+>;
 
 const core = Object.keys(kernel);
 
