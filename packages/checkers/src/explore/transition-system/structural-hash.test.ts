@@ -98,6 +98,16 @@ describe("E3 the identity of plain data", () => {
     expect(hash.take([part])).toBe(false);
   });
 
+  it("refuses a shared list that has gained a named property", () => {
+    const hash = new StructuralHash();
+    const state = { inner: { list: [1], count: 0 } };
+    expect(hash.take(state)).toBe(true);
+    Object.assign(state.inner.list, { named: 1 });
+    hash.compareWith(state);
+    expect(hash.take({ inner: { ...state.inner, count: 1 } })).toBe(false);
+    expect(hash.take({ ...state })).toBe(false);
+  });
+
   it("does not read a shared part again, even in a very large value", () => {
     let reads = 0;
     const shared = {

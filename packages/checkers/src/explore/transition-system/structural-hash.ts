@@ -18,7 +18,7 @@ export class StructuralHash {
   private memos = 0;
   /** Counts the calls of `compareWith`. Objects of earlier rounds are read again, since a bad model may change them. */
   private round = 0;
-  /** True during `compareWith`. Its value has passed the slow check for named properties before. */
+  /** True during `compareWith`. */
   private isRemembering = false;
   private readonly forms: SeenForms | null;
 
@@ -123,7 +123,7 @@ export class StructuralHash {
 
   private readList(list: readonly unknown[], memo: Memo): boolean {
     const { length } = list;
-    if (!this.isRemembering && countProperties(list) !== length) return false;
+    if (countProperties(list) !== length) return false;
     let low = 0x2545f491 ^ length;
     let high = 0x6c078965;
     let part: Memo | null = null;
