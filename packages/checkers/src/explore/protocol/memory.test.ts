@@ -55,7 +55,7 @@ describe("E14 monitors and onStep", () => {
         init: () => [0, tick],
         onMessage: {},
         onTimer: { tick: (n) => (n < 8 ? [n + 1, tick] : [n + 1]) },
-        monitors: { good: { init: true, step, holds: (ok) => ok } },
+        monitors: { good: { init: true, step, holds: Boolean } },
       },
       { nodes: 3, model },
     );
@@ -70,9 +70,20 @@ describe("E14 monitors and onStep", () => {
     expect(calls).toBeLessThan(100);
   });
 
-  it("a monitor that reads another node only in some steps sees all its states there", () => {
+  it.each([
+    ["a spread", (view) => ({ ...view })],
+    ["JSON", (view) => JSON.parse(JSON.stringify(view))],
+    ["structuredClone", (view) => structuredClone(view)],
+  ])("a monitor that copies another node with %s in some steps sees all its states there", (_, copy) => {
     const { verdict } = countersWith(
-      (_, { node }, [a, b]) => node !== "A" || a.state !== 5 || { ...b }.state !== 7,
+      (_, { node }, [a, b]) => node !== "A" || a.state !== 5 || copy(b).state !== 7,
+    );
+    expect(verdict.kind).toBe("illegal");
+  });
+
+  it("a monitor that only stores another node remembers each of its states", () => {
+    const { verdict } = countersWith((stored, { node }, [a, b]) =>
+      stored.state === 7 ? false : node === "A" && a.state === 5 ? b : true,
     );
     expect(verdict.kind).toBe("illegal");
   });

@@ -129,9 +129,17 @@ export const withNodes = (events: readonly EventView[], nodes: readonly NodeView
 
 /** The same nodes. They call `onRead` if anything but the name of a node other than `own` is read. */
 export function watchOthers(nodes: Nodes, own: string, onRead: () => void): Nodes {
-  const get = (node: Nodes[number], field: keyof typeof node) => {
-    if (field !== "id") onRead();
-    return node[field];
-  };
-  return nodes.map((node) => (node.id === own ? node : new Proxy(node, { get })));
+  // These are not proxies, which `structuredClone` refuses.
+  const watched = ({ id, up, state }: Nodes[number]): Nodes[number] => ({
+    id,
+    get up() {
+      onRead();
+      return up;
+    },
+    get state() {
+      onRead();
+      return state;
+    },
+  });
+  return nodes.map((node) => (node.id === own ? node : watched(node)));
 }
