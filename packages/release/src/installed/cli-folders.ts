@@ -4,4 +4,4 @@ import { join } from "node:path";
 export const root = join(import.meta.dirname, "../..");
 export const template = join(root, "dist/template");
 export const course = join(root, "dist/course");
-export const guides = join(root, "dist/site/guides");
+export const guides = join(root, "docs");
