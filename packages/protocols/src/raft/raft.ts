@@ -17,6 +17,7 @@ import { andThen } from "../and-then.ts";
 import { isDone } from "./apply.ts";
 import { election, isUpToDate, timeOut } from "./election.ts";
 import { electionTimer, keepLease } from "./follower.ts";
+import { guardedRules } from "./guarded-rules.ts";
 import { checkLeadership, sendHeartbeats } from "./leadership.ts";
 import { merge } from "./log.ts";
 import { administer, isAdministration, mayReconfigure } from "./membership.ts";
@@ -89,7 +90,7 @@ export function raft(given: Partial<Options> = {}, rules: Rules = standardRules)
   const options: Options = { ...standard, checkQuorum: given.reads === "lease", ...given };
   const self: Raft = {
     options,
-    rules,
+    rules: guardedRules(rules),
     onceOnDisk: (effects) => (rules.waitsForDisk ? [sync(), ...effects] : effects),
   };
 
