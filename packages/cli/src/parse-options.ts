@@ -4,7 +4,7 @@ import { parseArgs, type ParseArgsConfig } from "node:util";
 export function parseOptions<Options extends NonNullable<ParseArgsConfig["options"]>>(
   args: readonly string[],
   options: Options,
-) {
+): ReturnType<typeof parseArgs<{ options: Options; allowPositionals: true }>> {
   const config = { args: [...args], options, allowPositionals: true as const };
   const { tokens = [] } = parseArgs<ParseArgsConfig>({ ...config, tokens: true });
   for (const [name, { multiple }] of Object.entries(options)) {
