@@ -57,3 +57,9 @@ it("a filtered record is the same object if it loses nothing", () => {
   expect(filtered(record, () => true)).toBe(record);
   expect(filtered(record, (key) => key === "b")).toEqual({ b: 2 });
 });
+
+it("cachedByFields reads every node, even with an empty cache and a condition that reads none", () => {
+  const get = vi.fn(() => ({ term: 1 }));
+  cachedByFields(["term"], () => true)([Object.defineProperty({ id: "A" }, "state", { get })]);
+  expect(get).toHaveBeenCalled();
+});

@@ -41,7 +41,8 @@ export function cachedByFields<Fields, Others extends readonly unknown[]>(
       last && areIdentical(last.others, others) && agreeIn(fields, last.nodes, nodes)
         ? last.result
         : holds(nodes, ...others);
-    last = { nodes: [...nodes], others, result };
+    // The explorer notes which nodes a monitor reads, and that must not depend on this cache. So all are read.
+    last = { nodes: nodes.map(({ id, state }) => ({ id, state })), others, result };
     return result;
   };
 }
@@ -56,8 +57,8 @@ function agreeIn<Fields>(
     a.every((node, i) => {
       const other = b[i]!;
       return (
-        node === other ||
-        (node.id === other.id && fields.every((field) => node.state[field] === other.state[field]))
+        node.id === other.id &&
+        (node.state === other.state || fields.every((field) => node.state[field] === other.state[field]))
       );
     })
   );
