@@ -143,7 +143,7 @@ function advance(pbft: Pbft, state: State, seq: Seq, context: Context): Step {
     const prepared: Step = [
       {
         ...withSlot(state, seq, { stage: "prepared", commits: including(commits, commit) }),
-        prepared: withEntry(state.prepared, seq, certificate),
+        prepared: { ...state.prepared, [seq]: certificate },
       },
       ...broadcast(context.peers, { type: "Commit", vote: commit }),
     ];
