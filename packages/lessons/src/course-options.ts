@@ -1,5 +1,6 @@
 /** The keys of `course.json` that say how its lessons are written, and what they may load. */
 import { z } from "zod";
+import type { CourseOptions } from "./ir.ts";
 
 const rule = z.boolean({ error: "Write `true` or `false`." }).optional();
 const hosts =
@@ -22,16 +23,13 @@ function isLanguageTag(tag: string): boolean {
 export const languageTag = z.string({ error: language }).refine(isLanguageTag, { error: language });
 
 export const courseOptions = z.object({
-  /** The language of the course's own texts; English by default. */
   language: languageTag.optional(),
-  /** The editorial rules that `check` enforces. All are off by default. */
   rules: z
     .strictObject(
       { numberSources: rule, objectives: rule, takeaways: rule, unusedReferences: rule },
       { error: 'Write `"rules"` like this: `{ "takeaways": true }`.' },
     )
     .optional(),
-  /** The hosts from which pages may load pictures and videos. */
   allowedHosts: z
     .array(
       z
@@ -41,6 +39,4 @@ export const courseOptions = z.object({
       { error: hosts },
     )
     .optional(),
-});
-
-export type CourseOptions = Readonly<z.infer<typeof courseOptions>>;
+}) satisfies z.ZodType<CourseOptions>;

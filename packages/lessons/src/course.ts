@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { courseOptions, languageTag } from "./course-options.ts";
 import { assignmentsSchema } from "./assignments/schema.ts";
-import { from, isIncluded, labEntries, labFolders, withPath } from "./included/entries.ts";
+import { from, labEntries, labFolders, withPath } from "./included/entries.ts";
+import { isIncluded } from "./included/reuse.ts";
 import type { Course, LessonProblem } from "./ir.ts";
 import { readJson } from "./json.ts";
 import { isKebabCase } from "./names.ts";

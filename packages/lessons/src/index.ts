@@ -31,4 +31,4 @@ export { inputId } from "@lightcone/notebook/inputs";
 export { isError } from "./problem.ts";
 export { ownerOf, tasksOf, type Task } from "./assignments/tasks.ts";
 export { exerciseTest, piecesOf, publishedCode, publishedSolution } from "./exercises/lesson-code.ts";
-export { isIncluded, type Reuse } from "./included/entries.ts";
+export { isIncluded, type Reuse } from "./included/reuse.ts";

@@ -1,8 +1,7 @@
 /** The parsed lesson, which the site and the `course` command use instead of the MDX text. */
 import type { LessonComponents } from "./components/types.ts";
-import type { CourseOptions } from "./course-options.ts";
 import type { LessonExercise, LessonQuestion } from "./exercises/types.ts";
-import type { Reuse } from "./included/entries.ts";
+import type { Reuse } from "./included/reuse.ts";
 import type { Linked, WrittenAddress } from "./files/types.ts";
 import type { Tree } from "./tree.ts";
 
@@ -258,4 +257,15 @@ export type Textbook = {
     /** The topics that the lessons leave out, if they cover only a part. */
     readonly missing?: string | undefined;
   }[];
+};
+
+type EditorialRule = "numberSources" | "objectives" | "takeaways" | "unusedReferences";
+
+export type CourseOptions = {
+  /** The language of the course's own texts; English by default. */
+  readonly language?: string | undefined;
+  /** The editorial rules that `check` enforces. All are off by default. */
+  readonly rules?: { readonly [Rule in EditorialRule]?: boolean | undefined } | undefined;
+  /** The hosts from which pages may load pictures and videos. */
+  readonly allowedHosts?: readonly string[] | undefined;
 };

@@ -1,5 +1,5 @@
 import type { CourseFolder } from "../course-folder.ts";
-import { builtInFolder, isIncluded } from "./entries.ts";
+import { builtInFolder, isIncluded } from "./reuse.ts";
 
 const inside = (path: string) => path.slice(builtInFolder.length);
 

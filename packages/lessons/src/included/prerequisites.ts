@@ -5,7 +5,7 @@ import type { Lab } from "../labs/types.ts";
 import { placeOf, remember } from "../places.ts";
 import { asWarning } from "../problem.ts";
 import { targetOf } from "./adapt-links.ts";
-import { reuseOf } from "./entries.ts";
+import { reuseOf } from "./reuse.ts";
 import { placeOfLab, type Selection } from "./selection.ts";
 
 const absent = (subject: string, needed: string) => ({

@@ -4,7 +4,7 @@ import { labName, labNames } from "../labs/names.ts";
 import { suggest } from "../nearest.ts";
 import { placeOf, remember } from "../places.ts";
 import type { Loaded } from "../problem.ts";
-import { builtInFolder, isIncluded } from "./entries.ts";
+import { builtInFolder, isIncluded } from "./reuse.ts";
 
 /** The lessons and labs that a course takes from the built-in one. */
 export type Selection = {

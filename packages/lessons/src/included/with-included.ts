@@ -7,7 +7,7 @@ import type { CourseReader } from "../load.ts";
 import type { Loaded } from "../problem.ts";
 import { readReferences, type References } from "../references.ts";
 import { adaptLinks, linksForCopy } from "./adapt-links.ts";
-import { isIncluded, reuseOf } from "./entries.ts";
+import { isIncluded, reuseOf } from "./reuse.ts";
 import { adaptMentions, mergeReferences, type BothReferences } from "./merge-references.ts";
 import { mount } from "./mount.ts";
 import { reusedLab, reusedLesson } from "./prerequisites.ts";

@@ -1,7 +1,7 @@
 import type { LabTests } from "@lightcone/notebook/exercises";
 import type { Linked } from "../files/types.ts";
 import type { ExerciseSource, RightAnswer } from "../exercises/types.ts";
-import type { Reuse } from "../included/entries.ts";
+import type { Reuse } from "../included/reuse.ts";
 import type { LessonProblem } from "../ir.ts";
 
 /** One program that grows through stages. */
