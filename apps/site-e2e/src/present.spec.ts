@@ -68,6 +68,8 @@ for (const isAnswered of [false, true])
   }) => {
     const question = page.locator("#question-who-errs");
     await course.open();
+    // While Next starts, it writes back the address with which the page was opened.
+    await expect(page.locator(".lc-present")).toBeEnabled();
     if (isAnswered) {
       await question.getByRole("radio").first().check();
       await question.locator(".lc-check").click();
