@@ -17,6 +17,7 @@ export async function report({ sweep, summary }: Result, { path, name, print }: 
     ...Object.entries(summary.reached).map(([property, tally]) =>
       tally.hits === 0 ? `? ${property}: never reached` : `✓ ${property}: reached ${describe(tally)}`,
     ),
+    ...describeEventLimit(summary),
     ...Object.entries(summary.measures).map(([measure, samples]) =>
       samples.count === 0
         ? `  ${measure}: no samples`
@@ -27,6 +28,11 @@ export async function report({ sweep, summary }: Result, { path, name, print }: 
   print(`${lines.join("\n")}\n`);
   return Object.values(summary.failed).some(({ hits }) => hits > 0) ? 1 : 0;
 }
+
+const describeEventLimit = ({ runs, counts: { atEventLimit } }: Summary): string[] =>
+  atEventLimit
+    ? [`? ${atEventLimit} of ${runs} runs ended at the event limit: raise until.events for longer runs`]
+    : [];
 
 const describe = ({ hits, runs, firstSeed }: Tally): string =>
   `in ${hits} of ${runs} runs, first with seed ${firstSeed}`;

@@ -32,6 +32,17 @@ function project(source: string, below = ".") {
   return { cwd, run, read: (name: string) => readFileSync(join(cwd, name), "utf8") };
 }
 
+test("the report says how many runs ended at the event limit", async () => {
+  const { run } = project(`import { ping } from "lightcone/protocols/ping";
+import { asynchronous, sweep, systemModel } from "lightcone/simulation";
+export const seeds = { from: 1, count: 3 };
+const options = { nodes: 3, model: systemModel({ timing: asynchronous() }), until: { events: 4 } };
+export default (range) => sweep(ping(), options, range);`);
+  expect((await run("sweep rally.ts --workers 1")).printed).toContain(
+    "? 3 of 3 runs ended at the event limit",
+  );
+});
+
 test("tasks of Slurm and Kubernetes in different folders give the output and the file of a single run", async () => {
   const here = project(moduleWith("rallies"));
   const single = await here.run("sweep rally.ts --workers 2");

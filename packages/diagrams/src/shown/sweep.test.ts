@@ -58,6 +58,14 @@ describe("the report of a sweep", () => {
     expect(broken!.figure.published).toEqual([share]);
   });
 
+  it("says how many runs ended at the event limit", () => {
+    const headline = (...runs: RunReport[]) => sweepReport(readSweep(shown(summaryFrom(...runs)))!).headline;
+    expect(headline(run(1, []))).toBe("No violation in 1 run.");
+    expect(headline(run(1, []), { ...run(2, []), counts: { atEventLimit: 1 } })).toBe(
+      "No violation in 2 runs. 1 run ended at the event limit: raise until.events for longer runs.",
+    );
+  });
+
   it("leaves out measures without samples", () => {
     expect(sweepReport(readSweep(shown(summaryFrom(run(1, []))))!).measures).toEqual([]);
   });

@@ -118,7 +118,7 @@ export function sweepReport({ summary, published }: Sweep): SweepReport {
   ];
   return {
     runs,
-    headline: headlineOf(runs, shares),
+    headline: headlineOf(runs, shares) + describeEventLimit(summary),
     shares,
     measures: Object.entries(measures)
       .filter(([, { count }]) => count > 0)
@@ -141,6 +141,11 @@ function headlineOf(runs: number, shares: readonly SweepShare[]): string {
         : ` ${others.length} more properties fail.`;
   return `Violation: “${worst.name}” is ${worst.outcome}.${more}`;
 }
+
+const describeEventLimit = ({ counts: { atEventLimit } }: Summary): string =>
+  atEventLimit
+    ? ` ${counted(atEventLimit)} ended at the event limit: raise until.events for longer runs.`
+    : "";
 
 function outcomeOf(kind: SweepShare["kind"], hits: number, runs: number): string {
   if (kind === "broken" && hits === 0)

@@ -83,6 +83,12 @@ describe("sweep", () => {
     covered({ seeds: 201 });
   });
 
+  it("W2 counts the runs that end at the event limit", () => {
+    const vary = (seed: number) => (seed % 3 === 0 ? { until: { events: 4 } } : {});
+    expect(sweep(ring, options, { from: 1, count: 7, vary }).counts["atEventLimit"]).toBe(2);
+    expect(sweep(ring, options, { from: 1, count: 7 }).counts).not.toHaveProperty("atEventLimit");
+  });
+
   it("W3 ends when onProgress returns true", () => {
     const seen: number[] = [];
     const { runs } = sweep(ring, options, {

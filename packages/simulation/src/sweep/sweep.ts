@@ -97,7 +97,7 @@ export function reportOf<State>(
   const { events, sent, delivered, lost } = run.metrics;
   return {
     seed,
-    counts: { events, sent, delivered, lost },
+    counts: { events, sent, delivered, lost, ...(events >= run.options.maxEvents && { atEventLimit: 1 }) },
     failed: Object.fromEntries(checked.map((name) => [name, violated.has(name)])),
     reached: Object.fromEntries(
       Object.keys(sometimes ?? {}).map((name) => [name, !run.unreached.includes(name)]),
