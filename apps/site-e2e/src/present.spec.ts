@@ -61,6 +61,25 @@ test("every slide fits in large type, has its own address, and prints on one pag
   await expect(page.locator(".lc-slide-bar")).toContainText("no slide with that address");
 });
 
+test("a link that is followed while the page starts keeps its address", async ({ course, page }) => {
+  await page.addInitScript(() => {
+    // React adds this listener as it starts, just after Next has read the address.
+    const listen = document.addEventListener.bind(document);
+    document.addEventListener = (...args: Parameters<typeof listen>) => {
+      if (args[0] === "animationiteration") {
+        document.addEventListener = listen;
+        location.hash = "#slide=question-who-errs";
+      }
+      listen(...args);
+    };
+  });
+  await course.arrive();
+  await expect(page.locator(".lc-slide-bar")).toBeVisible();
+  await expectSlide(page, "question-who-errs");
+  await page.keyboard.press("Home");
+  await expectSlide(page, "title");
+});
+
 for (const isAnswered of [false, true])
   test(`a prediction's answer waits for a key ${isAnswered ? "with" : "without"} a saved one`, async ({
     course,
@@ -68,8 +87,6 @@ for (const isAnswered of [false, true])
   }) => {
     const question = page.locator("#question-who-errs");
     await course.open();
-    // While Next starts, it writes back the address with which the page was opened.
-    await expect(page.locator(".lc-present")).toBeEnabled();
     if (isAnswered) {
       await question.getByRole("radio").first().check();
       await question.locator(".lc-check").click();
