@@ -104,10 +104,12 @@ test(
     await expect(two.cell).toContainText("made in another tab");
     await two.write('"ours";'); // opens its editor
     await one.shows('"ours";');
-    for (const { page } of [one, two]) await page.clock.install(); // the test decides when a pause in typing ends
+    // The test decides when a pause in typing ends. Otherwise a slow second tab would take over the first one's edit.
+    await context.clock.install();
+    await context.clock.pauseAt(Date.now() + 600_000);
     await one.write('"one";');
     await two.write('"two";');
-    for (const { page } of [one, two]) await page.clock.runFor(1_000);
+    await context.clock.resume();
     for (const tab of [one, two])
       await expect(tab.cell).toContainText("changed in another tab at the same time");
     await two.button("Use the other version").click();
