@@ -1,6 +1,7 @@
 import { type Driver, type Engine, startBrowser } from "@lightcone/config/engines";
 import { expect, test as base, withoutServiceWorkers } from "../course.ts";
 import { type Site, withRealCourse, withSite } from "../sites.ts";
+import { lastingErrors } from "./lasting-errors.ts";
 import { Tab } from "./tab.ts";
 
 export { expect } from "../course.ts";
@@ -37,7 +38,8 @@ async function visit(tab: Tab, hasServiceWorker: boolean, use: (tab: Tab) => Pro
   const removeScript = hasServiceWorker ? null : await tab.driver.addInitScript(withoutServiceWorkers);
   await use(tab);
   await removeScript?.();
-  const errors = await tab.driver.takeErrors();
+  const reported = await tab.driver.takeErrors();
+  const errors = reported.length === 0 ? [] : await tab.driver.evaluate(lastingErrors, reported);
   await tab.driver.open("about:blank");
   await tab.driver.takeErrors(); // leaving a page cancels its requests
   expect.soft(errors, "errors of the browser").toEqual([]);
