@@ -31,7 +31,9 @@ export default defineConfig<object, EngineOptions>({
     // The same two sites in every installed engine.
     ...installedEngines().flatMap((engine) => {
       // The two projects above already run the hostile cells and the real lessons in Chromium.
-      const testIgnore = engine === "chromium" ? [recorded, "engines/hostile.spec.ts"] : recorded;
+      const testIgnore = engine === "chromium" ? [recorded, "engines/hostile.spec.ts"] : [recorded];
+      // Only Firefox reports invalid formulas.
+      if (engine !== "firefox") testIgnore.push("engines/formulas.spec.ts");
       const site = {
         name: `site-${engine}`,
         testMatch: "engines/*.spec.ts",
