@@ -76,3 +76,17 @@ test("a changed file is named by its path from the folder, at any depth", async 
   await writeFile(join(folder, "lessons/a.mdx"), "a");
   await vi.waitFor(() => expect(changes).toContain("lessons/a.mdx"), { timeout: 30_000 });
 });
+
+test("files of editors and packages are ignored, also if their paths have backslashes", async () => {
+  const folder = await mkdtemp(join(tmpdir(), "watch-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  await mkdir(join(folder, "lessons"));
+  await mkdir(join(folder, "node_modules"));
+  const changes: string[] = [];
+  onTestFinished(onChange(folder, (path) => changes.push(path)));
+  // On other systems than Windows, the backslash is a part of the name. The watcher reports the same text on all of them.
+  for (const path of ["node_modules\\cached.json", "lessons\\.a.mdx.swp", "lessons\\a.mdx"])
+    await writeFile(join(folder, path), "text");
+  await vi.waitFor(() => expect(changes).toContain("lessons/a.mdx"), { timeout: 30_000 });
+  expect(changes.filter((path) => /cached|swp/.test(path))).toEqual([]);
+});

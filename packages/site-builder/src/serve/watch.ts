@@ -20,10 +20,11 @@ export function onChanges(folder: string, listen: (paths: string[]) => void): ()
     changed.clear();
     listen(paths);
   };
-  const note = (path: string) => {
+  const note = (reported: string) => {
+    const path = reported.replaceAll("\\", "/");
     if (isForeign(path)) return;
     if (changed.size === 0) setTimeout(settle, settleMs);
-    changed.add(path.replaceAll("\\", "/"));
+    changed.add(path);
   };
   // On Linux, Node watches each file for itself, and loses a file that an editor replaces by a new one.
   if (process.platform === "linux") return watchFolders(folder, note);
