@@ -46,7 +46,7 @@ function checkNode() {
   if (accepts(engines.node, process.versions.node)) return;
   console.error(
     `Lightcone runs on Node ${inWords(engines.node)}; this is ${process.versions.node} (${process.execPath}).\n` +
-      "Install one of these, for example with `nvm install` in this folder, or from https://nodejs.org.",
+      "Install a current version, with `nvm install` in this folder or from https://nodejs.org.",
   );
   process.exit(1);
 }

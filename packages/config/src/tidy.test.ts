@@ -44,7 +44,7 @@ describe("the workspace is tidy:", () => {
     ["every link in the manual has a target", rules.linkProblems],
     ["every command in the manual exists", rules.commandProblems],
     ["the numbers and lists in the manual are up to date", rules.countProblems],
-    [".nvmrc and package.json name the same oldest Node", rules.nodeProblems],
+    [".nvmrc selects the newest Node that package.json names", rules.nodeProblems],
     ["the lockfile names no registry", rules.lockProblems],
   ])("%s", (_, problems) => expect(problems(files)).toEqual([]));
 });

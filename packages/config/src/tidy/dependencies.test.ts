@@ -30,10 +30,10 @@ test("reports two versions of one dependency, and a version of a workspace proje
 
 test("reports an .nvmrc that differs from package.json", () => {
   const files = [
-    json("package.json", { engines: { node: "^22.13.0" } }),
+    json("package.json", { engines: { node: "^20.19.0 || >=24.0.0" } }),
     { path: ".nvmrc", text: "20.19\n" },
   ];
-  expect(nodeProblems(files)).toEqual([".nvmrc: should be 22.13, the oldest Node that package.json accepts"]);
+  expect(nodeProblems(files)).toEqual([".nvmrc: should be 24, the newest Node that package.json names"]);
 });
 
 test("package.json accepts exactly the Node versions that all dependencies accept", () => {

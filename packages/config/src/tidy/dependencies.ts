@@ -41,13 +41,13 @@ export function pinProblems(files: readonly File[]): string[] {
   });
 }
 
-/** `.nvmrc` names the oldest Node that package.json accepts. */
+/** `.nvmrc` names the Node from which package.json accepts every version. Older ones work, but their support ends sooner. */
 export function nodeProblems(files: readonly File[]): string[] {
   const text = (path: string) => files.find((file) => file.path === path)?.text ?? "";
-  const oldest = /\d+\.\d+/.exec(JSON.parse(text("package.json")).engines?.node ?? "")?.[0];
-  return text(".nvmrc").trim() === oldest
+  const newest = />=(\d+)/.exec(JSON.parse(text("package.json")).engines?.node ?? "")?.[1];
+  return text(".nvmrc").trim() === newest
     ? []
-    : [`.nvmrc: should be ${oldest}, the oldest Node that package.json accepts`];
+    : [`.nvmrc: should be ${newest}, the newest Node that package.json names`];
 }
 
 /** The lockfile names no registry, so that each clone can use its own. */
