@@ -26,7 +26,7 @@ type Surroundings = {
 
 /** Checks or records lessons and claims. The exit status is 0, or 1 if there are problems, or 2 if there is no such lesson. */
 export async function checkOrRecord(
-  { name, slugs, only, claim, again, quick, mutants }: LessonCommand,
+  { name, slugs, only, models, again, quick, mutants }: LessonCommand,
   { course: folder, cwd, print, stallSeconds, locate, cache: stored }: Surroundings,
 ): Promise<number> {
   const isCheck = name === "check";
@@ -83,7 +83,7 @@ export async function checkOrRecord(
     if (between.length > 0) print(verdict("the course as a whole", between));
     const notes: string[] = [];
     const inClaims =
-      only !== "lessons" && (claim !== null || hasClaims(folder))
+      only !== "lessons" && (models.length > 0 || hasClaims(folder))
         ? await claimProblems((text) => notes.push(text))
         : null;
     if (inClaims) print(verdict("claims", inClaims) + noted(notes));
@@ -95,7 +95,7 @@ export async function checkOrRecord(
     const { checkClaims, recordClaims } = await import("./reproduce/record-claims.ts");
     return (isCheck ? checkClaims : recordClaims)(
       { root: folder, course: reader, locate, cache, note },
-      claim,
+      models,
     );
   }
 }

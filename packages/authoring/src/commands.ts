@@ -6,8 +6,8 @@ export type LessonCommand = {
   readonly slugs: readonly string[];
   /** Null for both lessons and claims. */
   readonly only: "lessons" | "claims" | null;
-  /** A model, or the id of one claim; null for all claims. */
-  readonly claim: string | null;
+  /** The chosen claims, each by its model or its id; empty for all claims. */
+  readonly models: readonly string[];
   /** Computes all claims and exercises, even if nothing has changed since they were recorded. */
   readonly again: boolean;
   /** Judges only the solution and one wrong answer of each exercise. */

@@ -17,7 +17,7 @@ const recordOptions = {
   lesson: { ...text, multiple: true } as const,
   lessons: flag,
   claims: flag,
-  claim: text,
+  claim: { ...text, multiple: true } as const,
   again: flag,
 };
 const buildOptions = { out: text, base: text, origin: text, "no-compress": flag };
@@ -114,14 +114,14 @@ function read(args: readonly string[]): Command | string {
 function readLessons(name: "check" | "record", rest: readonly string[], values: Values): Command | string {
   if (rest.length > 0)
     return `Unexpected argument "${rest.join(" ")}". To choose a lesson, write --lesson SLUG.`;
-  const { lesson: slugs = [], lessons, claims, claim = null, again = false, quick = false } = values;
-  if ([slugs.length > 0, lessons, claims, claim !== null].filter(Boolean).length > 1)
+  const { lesson: slugs = [], lessons, claims, claim: models = [], again = false, quick = false } = values;
+  if ([slugs.length > 0, lessons, claims, models.length > 0].filter(Boolean).length > 1)
     return "Use only one of --lesson, --lessons, --claims and --claim.";
   if (again && quick) return "Use only one of --again and --quick.";
-  const only = lessons ? "lessons" : claims || claim !== null ? "claims" : null;
+  const only = lessons ? "lessons" : claims || models.length > 0 ? "claims" : null;
   if (values.mutants && only === "claims")
     return "--mutants tests exercises, so it does not apply to claims.";
-  return { name, slugs, only, claim, again, quick, mutants: values.mutants };
+  return { name, slugs, only, models, again, quick, mutants: values.mutants };
 }
 
 function readCopy(words: readonly string[]): Command | string {

@@ -99,7 +99,7 @@ const courseHelp = `Writes, checks and publishes courses whose code runs in the 
   --lesson SLUG     only this lesson; repeat it for more (check and record)
   --lessons         only the lessons and labs (check and record)
   --claims          only the claims (check and record)
-  --claim MODEL     only the claims of this model, or one claim by its id (check and record)
+  --claim MODEL     only the claims of this model, or one claim by its id; repeat it for more (check and record)
   --again           computes everything, even if nothing has changed since it was recorded (check and record)
   --quick           judges only the solution and one wrong answer of each exercise and lab (check)
   --mutants         makes small changes to the solution of each exercise, and warns about those that still pass (check)

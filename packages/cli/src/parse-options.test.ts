@@ -10,6 +10,7 @@ test.each([
     ["--workload"],
   ],
   ["build --out a --out a", { out: "a" }, []],
+  ["check --claim a --claim b", { only: "claims", models: ["a", "b"] }, []],
   ["check --lesson a --lesson b --quick --quick", { slugs: ["a", "b"] }, []],
 ])("%s means %j, with warnings about %j", (line, command, warned) => {
   const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);

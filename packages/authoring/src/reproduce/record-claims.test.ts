@@ -65,11 +65,13 @@ test("recording the claims of one model leaves the others unchanged", async () =
   await recordClaims({ root, start });
   await edit("claims.json", '"ours": 21', '"ours": 20');
   await edit("claims.json", '"ours": 0.25', '"ours": 0.26');
-  expect(await checkClaims({ root, start }, "die")).toHaveLength(1);
-  expect(await recordClaims({ root, start }, "die")).toEqual([]);
+  expect(await checkClaims({ root, start }, ["die"])).toHaveLength(1);
+  expect(await checkClaims({ root, start }, ["coin.edge"])).toEqual([]);
+  expect(await checkClaims({ root, start }, ["coin.edge", "die"])).toHaveLength(1);
+  expect(await recordClaims({ root, start }, ["die"])).toEqual([]);
   expect(await recorded()).toContain('"ours": 21');
   expect(await recorded()).toContain('"ours": 0.26');
-  expect((await recordClaims({ root, start }, "dye"))[0]!.message).toContain(
+  expect((await recordClaims({ root, start }, ["die", "dye"]))[0]!.message).toContain(
     'There is no claim or model "dye".',
   );
 });
@@ -79,7 +81,7 @@ test("recording one claim keeps the order of the file", async () => {
   await recordClaims({ root, start });
   const reversed = JSON.parse(await recorded()).reverse();
   await writeFile(join(root, "content/claims.json"), JSON.stringify(reversed));
-  await recordClaims({ root, start }, "coin.heads");
+  await recordClaims({ root, start }, ["coin.heads"]);
   expect(JSON.parse(await recorded())).toEqual(reversed);
 });
 

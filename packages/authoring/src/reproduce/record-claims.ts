@@ -43,11 +43,14 @@ export type ClaimsContext = {
 const courseOf = ({ course, root }: ClaimsContext) => course ?? openCourseAt(root);
 
 /**
- * Computes every claim, or those that `word` chooses, and records the results for the pages. The records of other claims stay. If a
+ * Computes every claim, or those that `models` names, and records the results for the pages. The records of other claims stay. If a
  * claim does not hold, that is a problem, and nothing is written.
  */
-export async function recordClaims(context: ClaimsContext, word: string | null = null): Promise<Problem[]> {
-  const { recorded, problems } = await computeClaims(context, word);
+export async function recordClaims(
+  context: ClaimsContext,
+  models: readonly string[] = [],
+): Promise<Problem[]> {
+  const { recorded, problems } = await computeClaims(context, models);
   if (problems.length > 0) return problems;
   const { folder } = courseOf(context);
   await writeIfChanged(join(folder, results), format(recorded));
@@ -55,9 +58,12 @@ export async function recordClaims(context: ClaimsContext, word: string | null =
   return [];
 }
 
-/** Computes every claim, or those that `word` chooses, and compares the results with the recorded ones. */
-export async function checkClaims(context: ClaimsContext, word: string | null = null): Promise<Problem[]> {
-  const { recorded, problems } = await computeClaims(context, word);
+/** Computes every claim, or those that `models` names, and compares the results with the recorded ones. */
+export async function checkClaims(
+  context: ClaimsContext,
+  models: readonly string[] = [],
+): Promise<Problem[]> {
+  const { recorded, problems } = await computeClaims(context, models);
   if (problems.length > 0) return problems;
   const { folder, nameOf } = courseOf(context);
   const reading = readClaims((await readIfPresent(join(folder, results))) ?? "[]", nameOf(results));
@@ -95,7 +101,7 @@ type Computed = {
   readonly problems: Problem[];
 };
 
-async function computeClaims(context: ClaimsContext, word: string | null): Promise<Computed> {
+async function computeClaims(context: ClaimsContext, models: readonly string[]): Promise<Computed> {
   const { locate = locateCompiled, cache, start = startComputers } = context;
   const { folder, nameOf } = courseOf(context);
   const file = nameOf(results);
@@ -106,8 +112,12 @@ async function computeClaims(context: ClaimsContext, word: string | null): Promi
   const loaded = await loadClaims(folder, locate);
   if (typeof loaded === "string") return refuse("the claims cannot be computed", loaded);
   const { modules, claims } = loaded;
-  const named = chosen(claims, word);
-  if (typeof named === "string") return refuse(named, "Name an existing claim or model.");
+  const choices = models.map((model) => chosen(claims, model));
+  const mistake = choices.find((choice) => typeof choice === "string");
+  if (mistake !== undefined) return refuse(mistake, "Name an existing claim or model.");
+  const isWhole = models.length === 0;
+  const wanted = new Set(choices.flat());
+  const named = claims.filter((claim) => isWhole || wanted.has(claim));
   const before = await readJson<readonly RecordedClaim[]>(join(folder, results), []);
 
   const computers = start();
@@ -129,8 +139,9 @@ async function computeClaims(context: ClaimsContext, word: string | null): Promi
     const fresh = judged.map(({ claim, judgements }) => recordedOf(claim, judgements));
     // A record keeps its place in the file, also if the folders of lessons have moved.
     const known = new Map([...before, ...fresh].map((record) => [record.id, record]));
-    const recorded =
-      word === null ? fresh : [...known.values()].filter(({ id }) => claims.some((claim) => claim.id === id));
+    const recorded = isWhole
+      ? fresh
+      : [...known.values()].filter(({ id }) => claims.some((claim) => claim.id === id));
     return {
       recorded,
       problems: judged.flatMap(({ claim, judgements }) => problemsOf(claim, judgements, file)),
