@@ -11,8 +11,8 @@ if (!found) throw new Error("No Chromium was found: install one, or set CHROMIUM
 const lessons = ["lessons.spec.ts", "lesson-slides.spec.ts", "two-editors.spec.ts"];
 const recorded = "engines/recorded.spec.ts";
 
-/** Tests with the tag @deep run only if LIGHTCONE_DEEP is set. */
-const depth = process.env["LIGHTCONE_DEEP"] ? {} : { grepInvert: /@deep/ };
+/** Set if Nx runs the tests. */
+const target = process.env["NX_TASK_TARGET_TARGET"];
 
 export default defineConfig<object, EngineOptions>({
   testDir: "src",
@@ -22,10 +22,12 @@ export default defineConfig<object, EngineOptions>({
   workers: 2,
   fullyParallel: true,
   forbidOnly: true,
-  reporter: [["list"]],
+  // The summary of `npm test` reads the report.
+  reporter: target ? [["dot"], ["json", { outputFile: `test-results/${target}.json` }]] : "list",
+  outputDir: `test-results/${target ?? "files"}`,
   projects: [
     // The site with the test course in `course/`.
-    { name: "site", testIgnore: [...lessons, "engines/*"], ...depth },
+    { name: "site", testIgnore: [...lessons, "engines/*"] },
     // The lessons of the real course.
     { name: "lessons", testMatch: lessons, testIgnore: "engines/*" },
     // The same two sites in every installed engine.
@@ -39,7 +41,6 @@ export default defineConfig<object, EngineOptions>({
         testMatch: "engines/*.spec.ts",
         testIgnore,
         use: { engine },
-        ...depth,
       };
       const real = {
         name: `lessons-${engine}`,

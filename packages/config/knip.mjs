@@ -54,9 +54,9 @@ export default {
   ignoreFiles: ["**/{fixtures,template}/**", "{content,apps/site-e2e/course}/**/{exercises,labs}/**"],
   // All projects get their tools through this package.
   ignoreDependencies: ["fast-check", "nx", "tsx", "vitest"],
-  ignoreBinaries: ["gcc", "lint", "nx", "oxfmt", "spin", "typecheck", "vitest"],
+  ignoreBinaries: ["gcc", "lint", "oxfmt", "spin", "typecheck", "vitest"],
   workspaces: {
-    ".": { entry: ["vitest.config.ts"] },
+    ".": { entry: ["vitest.config.ts"], ignoreDependencies: ["@lightcone/config"] },
     ...Object.fromEntries(
       Object.entries(layers).map(([name, { folder }]) => [
         folder,

@@ -146,6 +146,7 @@ const alsoReachable = {
 export function constraints({ development }) {
   const always = development ? ["layer:config"] : [];
   return [
+    { sourceTag: "layer:workspace", onlyDependOnLibsWithTags: always }, // the configuration at the top level
     ...Object.entries(layers).map(([name, layer]) => ({
       sourceTag: `layer:${name}`,
       onlyDependOnLibsWithTags: [
@@ -169,3 +170,6 @@ export function layerOf(path) {
   const found = Object.entries(layers).find(([, { folder }]) => path.startsWith(`${folder}/`));
   return found ? { name: found[0], ...found[1] } : null;
 }
+
+/** The packages that simulate and check. Their tests need neither the course nor the site, so they have their own part. */
+export const corePackages = ["simulation", "checkers", "protocols", "matrix", "diagrams"];

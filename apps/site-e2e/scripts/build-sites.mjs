@@ -7,7 +7,14 @@ const project = join(import.meta.dirname, "..");
 const lightcone = join(project, "../../packages/cli/bin/lightcone.mjs");
 
 for (const [folder, base] of Object.entries({ root: "", course: "/course" })) {
-  const args = ["build", `--out=../out/${folder}`, `--base=${base}`, "--origin=https://example.org"];
+  // Compression would double the time. `one-build.spec.ts` tests it.
+  const args = [
+    "build",
+    `--out=../out/${folder}`,
+    `--base=${base}`,
+    "--origin=https://example.org",
+    "--no-compress",
+  ];
   const { status } = spawnSync(process.execPath, [lightcone, ...args], {
     cwd: join(project, "course"),
     stdio: "inherit",

@@ -1,7 +1,7 @@
 import { expect, test } from "./course.ts";
 
 // In this run, B has crashed, and A is right to suspect it.
-test("a reader loses a message in a recorded run after dropping the assumption that forbids it @deep", async ({
+test("a reader loses a message in a recorded run after dropping the assumption that forbids it", async ({
   course,
 }) => {
   await course.open();

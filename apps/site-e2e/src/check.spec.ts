@@ -58,7 +58,7 @@ const fitsOnPhone = async (page: Page) => {
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
 };
 
-test("a dropped file is checked in the browser, and its page works from the disk", async ({
+test("a dropped file is checked in the browser, and its page works from the disk @quick", async ({
   course,
   page,
   site,
@@ -104,7 +104,7 @@ test("a dropped file is checked in the browser, and its page works from the disk
   expect(requests.filter((request) => request !== `GET ${saved}`)).toEqual([]);
 });
 
-test("examples, options, pasted text and several files work under a base path @deep", async ({
+test("examples, options, pasted text and several files work under a base path", async ({
   page,
   basePathSite,
 }) => {

@@ -60,57 +60,53 @@ async function canariesIn(folder: string): Promise<string[]> {
   return [...found].sort();
 }
 
-test(
-  "the site has no secret of a graded exercise, and its receipt is graded",
-  { tag: "@deep" },
-  async ({ page }) => {
-    const cwd = await mkdtemp(join(tmpdir(), "class-"));
-    const lightcone = (...args: string[]) => promisify(execFile)("node", [command, ...args], { cwd });
-    for (const [name, text] of Object.entries(files)) {
-      await mkdir(dirname(join(cwd, name)), { recursive: true });
-      await writeFile(join(cwd, name), text);
-    }
-    await lightcone("record");
-    await lightcone("build");
-    expect(await canariesIn(join(cwd, "out"))).toEqual(["canarystart", "canarytest"]);
+test("the site has no secret of a graded exercise, and its receipt is graded", async ({ page }) => {
+  const cwd = await mkdtemp(join(tmpdir(), "class-"));
+  const lightcone = (...args: string[]) => promisify(execFile)("node", [command, ...args], { cwd });
+  for (const [name, text] of Object.entries(files)) {
+    await mkdir(dirname(join(cwd, name)), { recursive: true });
+    await writeFile(join(cwd, name), text);
+  }
+  await lightcone("record");
+  await lightcone("build");
+  expect(await canariesIn(join(cwd, "out"))).toEqual(["canarystart", "canarytest"]);
 
-    const served = await serve({ dir: join(cwd, "out"), port: 0, basePath: "" });
-    await page.addInitScript(saveData); // for the light editor
-    const course = new Course(page, served.url);
-    await course.open("lessons/twice/");
-    const exercise = page.locator("#exercise-double");
-    await expect(exercise).toContainText("More tests follow");
-    await expect(exercise.getByRole("button", { name: "Show the solution" })).toHaveCount(0);
-    await course.cell("double").write("const double = (n: number) => n * 2;");
-    await exercise.getByRole("button", { name: "Check" }).click();
-    await exercise.getByRole("button", { name: "Download receipt" }).click();
-    await exercise.getByLabel("Your name").fill("Zoë Ångström");
-    const downloading = page.waitForEvent("download");
-    await page.keyboard.press("Enter");
-    const receipt = join(cwd, "class/receipt.json");
-    await (await downloading).saveAs(receipt);
-    expect(JSON.parse(await readFile(receipt, "utf8"))).toMatchObject({ course: "Arithmetic" });
-    expect((await lightcone("grade", "class")).stdout).toMatch(
-      /^Zoë Ångström,double,passes,,twice,\d{4}-\d\d-\d\d,/m,
-    );
+  const served = await serve({ dir: join(cwd, "out"), port: 0, basePath: "" });
+  await page.addInitScript(saveData); // for the light editor
+  const course = new Course(page, served.url);
+  await course.open("lessons/twice/");
+  const exercise = page.locator("#exercise-double");
+  await expect(exercise).toContainText("More tests follow");
+  await expect(exercise.getByRole("button", { name: "Show the solution" })).toHaveCount(0);
+  await course.cell("double").write("const double = (n: number) => n * 2;");
+  await exercise.getByRole("button", { name: "Check" }).click();
+  await exercise.getByRole("button", { name: "Download receipt" }).click();
+  await exercise.getByLabel("Your name").fill("Zoë Ångström");
+  const downloading = page.waitForEvent("download");
+  await page.keyboard.press("Enter");
+  const receipt = join(cwd, "class/receipt.json");
+  await (await downloading).saveAs(receipt);
+  expect(JSON.parse(await readFile(receipt, "utf8"))).toMatchObject({ course: "Arithmetic" });
+  expect((await lightcone("grade", "class")).stdout).toMatch(
+    /^Zoë Ångström,double,passes,,twice,\d{4}-\d\d-\d\d,/m,
+  );
 
-    const later = course.cell("later");
-    for (const path of ["embed/twice/later/", "lessons/twice/"]) {
-      await course.open(path);
-      await expect(later.button("Edit")).toBeEnabled();
-      await expect(later.button("Run")).toBeDisabled();
-      await expect(later.locator).toContainText("once your answer to “Half” passes");
-      await expect(later.value).toContainText("42");
-    }
-    await course.cell("half").write("const half = (n: number) => Math.min(n / 2, 17);");
-    await page.locator("#exercise-half").getByRole("button", { name: "Check" }).click();
-    await later.run();
-    await expect(later.value).toContainText("17");
-    await page.getByRole("link", { name: "Halves" }).click();
-    await expect(page.locator(".lc-assignment-total")).toHaveText("3 of 3 points");
-    await writeFile(receipt, (await downloaded(page, () => button(page, "Download").click())).buffer);
-    expect((await lightcone("grade", "class")).stdout).toMatch(/^Zoë Ångström,half,passes,.*,3,3\r?$/m);
-    await served.close();
-    await rm(cwd, { recursive: true });
-  },
-);
+  const later = course.cell("later");
+  for (const path of ["embed/twice/later/", "lessons/twice/"]) {
+    await course.open(path);
+    await expect(later.button("Edit")).toBeEnabled();
+    await expect(later.button("Run")).toBeDisabled();
+    await expect(later.locator).toContainText("once your answer to “Half” passes");
+    await expect(later.value).toContainText("42");
+  }
+  await course.cell("half").write("const half = (n: number) => Math.min(n / 2, 17);");
+  await page.locator("#exercise-half").getByRole("button", { name: "Check" }).click();
+  await later.run();
+  await expect(later.value).toContainText("17");
+  await page.getByRole("link", { name: "Halves" }).click();
+  await expect(page.locator(".lc-assignment-total")).toHaveText("3 of 3 points");
+  await writeFile(receipt, (await downloaded(page, () => button(page, "Download").click())).buffer);
+  expect((await lightcone("grade", "class")).stdout).toMatch(/^Zoë Ångström,half,passes,.*,3,3\r?$/m);
+  await served.close();
+  await rm(cwd, { recursive: true });
+});

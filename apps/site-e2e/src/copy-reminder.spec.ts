@@ -51,10 +51,7 @@ test("Safari's readers hear of the limit with their first edit, and one click sa
   expect(await editorTop()).toBe(topBefore);
 });
 
-test("the reminder is accessible, and returns only after a week with new work @deep", async ({
-  course,
-  page,
-}) => {
+test("the reminder is accessible, and returns only after a week with new work", async ({ course, page }) => {
   await page.addInitScript(asSafari);
   await course.open();
   await work(course, "first");
@@ -71,7 +68,7 @@ test("the reminder is accessible, and returns only after a week with new work @d
   await expect(reminderIn(page)).toBeVisible();
 });
 
-test("other browsers show no reminder @deep", async ({ course, page }) => {
+test("other browsers show no reminder", async ({ course, page }) => {
   await course.open();
   await work(course, "first");
   await expect(page.locator(".lc-reminder")).toHaveCount(0);

@@ -13,7 +13,7 @@ test("the docs begin with the first protocol, whose examples run in the page", a
   );
 });
 
-test("the search finds a function, its example runs, and a hover and an error link to the reference @deep", async ({
+test("the search finds a function, its example runs, and a hover and an error link to the reference", async ({
   course,
   page,
   site,

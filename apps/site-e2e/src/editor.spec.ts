@@ -8,7 +8,7 @@ test.describe.configure({ mode: "default" });
 
 const sources = (page: Page) => page.getByRole("dialog", { name: "Source code (read only)" });
 
-test("the editor shows a type error, and the error of a run has its line", async ({ sharedTab }) => {
+test("the editor shows a type error, and the error of a run has its line @quick", async ({ sharedTab }) => {
   const cell = sharedTab.cell("gst");
   await cell.write('import { synchronous } from "@lightcone/simulation"; synchronous({ deltaMs: "fifty" });');
   await expect(cell.locator.locator(".squiggly-error").first()).toBeVisible();
@@ -42,92 +42,76 @@ test("the editor knows the types of the simulation, F12 opens the source, and Es
   await expect(cell.locator.locator(".monaco-editor").first()).toHaveClass(/focused/);
 });
 
-test("axe finds no problem in an edited cell with output @deep", async ({ sharedTab }) => {
+test("axe finds no problem in an edited cell with output", async ({ sharedTab }) => {
   const cell = sharedTab.cell("gst");
   await cell.write("console.log('hello'); undefinedName;");
   await cell.run(/failed/);
   expect(await barriersInBothPalettes(sharedTab.page, "#cell-gst")).toEqual([]);
 });
 
-test("Stop ends a run immediately @deep", async ({ sharedTab }) => {
+test("completion offers the exports of the checkers and adds the import, and the cell runs", async ({
+  sharedTab,
+}) => {
+  const { page } = sharedTab;
   const cell = sharedTab.cell("gst");
-  await cell.write("while (true) {}");
-  await cell.button("Run").click();
-  await cell.button("Stop").click();
-  await expect(cell.button("Run")).toBeVisible();
+  await cell.write("1;");
+  await page.keyboard.press("ControlOrMeta+A");
+  await page.keyboard.type("checkLineariz");
+  const offered = page.locator(".suggest-widget.visible").getByText("checkLinearizability", { exact: true });
+  await expect(async () => {
+    if ((await offered.count()) === 0) await page.keyboard.press("Control+Space");
+    await expect(offered.first()).toBeVisible({ timeout: 2_000 });
+  }).toPass();
+  await page.keyboard.press("Enter");
+  await expect(cell.locator.locator(".view-lines")).toContainText(/import\s\{\scheckLinearizability\s\}/);
+  await cell.run();
+  await expect(cell.value).toContainText("checkLinearizability");
 });
 
-test(
-  "completion offers the exports of the checkers and adds the import, and the cell runs",
-  { tag: "@deep" },
-  async ({ sharedTab }) => {
-    const { page } = sharedTab;
-    const cell = sharedTab.cell("gst");
-    await cell.write("1;");
-    await page.keyboard.press("ControlOrMeta+A");
-    await page.keyboard.type("checkLineariz");
-    const offered = page
-      .locator(".suggest-widget.visible")
-      .getByText("checkLinearizability", { exact: true });
-    await expect(async () => {
-      if ((await offered.count()) === 0) await page.keyboard.press("Control+Space");
-      await expect(offered.first()).toBeVisible({ timeout: 2_000 });
-    }).toPass();
-    await page.keyboard.press("Enter");
-    await expect(cell.locator.locator(".view-lines")).toContainText(/import\s\{\scheckLinearizability\s\}/);
-    await cell.run();
-    await expect(cell.value).toContainText("checkLinearizability");
-  },
-);
+test("a failure appears beside its line until an edit, and Tab can leave the editor", async ({
+  sharedTab,
+}) => {
+  const { page } = sharedTab;
+  const cell = sharedTab.cell("gst");
+  await cell.write('throw new Error("no quorum");');
+  await cell.run(/failed/);
+  await expect(cell.locator.locator(".lc-failed-message").first()).toContainText("no quorum");
+  await page.keyboard.press("ControlOrMeta+End");
+  await cell.locator.locator(".view-line").first().click();
+  await page.keyboard.press("End");
+  await page.keyboard.type(" ");
+  await expect(cell.locator.locator(".lc-failed-message")).toHaveCount(0);
 
-test(
-  "a failure appears beside its line until an edit, and Tab can leave the editor",
-  { tag: "@deep" },
-  async ({ sharedTab }) => {
-    const { page } = sharedTab;
-    const cell = sharedTab.cell("gst");
-    await cell.write('throw new Error("no quorum");');
-    await cell.run(/failed/);
-    await expect(cell.locator.locator(".lc-failed-message").first()).toContainText("no quorum");
-    await page.keyboard.press("ControlOrMeta+End");
-    await cell.locator.locator(".view-line").first().click();
-    await page.keyboard.press("End");
-    await page.keyboard.type(" ");
-    await expect(cell.locator.locator(".lc-failed-message")).toHaveCount(0);
+  await page.keyboard.press("Control+M");
+  await page.keyboard.press("Tab");
+  await expect(cell.locator.locator(".monaco-editor.focused")).toHaveCount(0);
+  await page.keyboard.press("Control+M"); // restores the default meaning of Tab
+});
 
-    await page.keyboard.press("Control+M");
-    await page.keyboard.press("Tab");
-    await expect(cell.locator.locator(".monaco-editor.focused")).toHaveCount(0);
-    await page.keyboard.press("Control+M"); // restores the default meaning of Tab
-  },
-);
+test("Ctrl+Enter runs the cell, a question mark shows the shortcuts, and Shift+Enter goes to the next cell", async ({
+  sharedTab,
+}) => {
+  const { page } = sharedTab;
+  const cell = sharedTab.cell("timeouts");
+  await cell.write("6 * 7;");
+  await page.keyboard.press("ControlOrMeta+Enter");
+  await expect(cell.value).toHaveText("42");
 
-test(
-  "Ctrl+Enter runs the cell, a question mark shows the shortcuts, and Shift+Enter goes to the next cell",
-  { tag: "@deep" },
-  async ({ sharedTab }) => {
-    const { page } = sharedTab;
-    const cell = sharedTab.cell("timeouts");
-    await cell.write("6 * 7;");
-    await page.keyboard.press("ControlOrMeta+Enter");
-    await expect(cell.value).toHaveText("42");
-
-    await cell.button("Run").focus();
-    await page.keyboard.press("Shift+?");
-    await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
-    await page.keyboard.press("Escape");
-    await cell.button("Run").focus();
-    await page.keyboard.press("Shift+Enter");
-    await expect(cell.status).toHaveText("up to date");
-    await expect(cell.locator.locator(":focus")).toHaveCount(0);
-    await expect(page.locator(".lc-cell .lc-run:focus")).toHaveCount(1);
-  },
-);
+  await cell.button("Run").focus();
+  await page.keyboard.press("Shift+?");
+  await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
+  await page.keyboard.press("Escape");
+  await cell.button("Run").focus();
+  await page.keyboard.press("Shift+Enter");
+  await expect(cell.status).toHaveText("up to date");
+  await expect(cell.locator.locator(":focus")).toHaveCount(0);
+  await expect(page.locator(".lc-cell .lc-run:focus")).toHaveCount(1);
+});
 
 test.describe("in the light editor", () => {
   test.use({ isLight: true });
 
-  test("protocols and checkers can be imported, and an endless exploration ends when the budget is used up @deep", async ({
+  test("protocols and checkers can be imported, and an endless exploration ends when the budget is used up", async ({
     course,
   }) => {
     await course.open();

@@ -1,5 +1,4 @@
 /** Cells, exercises and notebooks in a page of another site. */
-import { deep } from "@lightcone/config/covered";
 import type { Page } from "@playwright/test";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { Cell, expect, saveData } from "./course.ts";
@@ -81,7 +80,7 @@ test("a copied cell runs in another site without storage, and takes its work to 
   await expect(tab).toHaveURL(/\/lessons\/system-models\/#cell-gst$/);
 });
 
-test("an embedded exercise is checked, and its answer replaces saved work only by choice @deep", async ({
+test("an embedded exercise is checked, and its answer replaces saved work only by choice", async ({
   course,
   page,
   site,
@@ -111,7 +110,7 @@ test("an embedded exercise is checked, and its answer replaces saved work only b
   await expect.poll(versions).toEqual(["// saved", "const gr"]);
 });
 
-test("other sites can frame an embed from its oEmbed file, and no other page", async ({
+test("other sites can frame an embed from its oEmbed file, and no other page @quick", async ({
   page,
   basePathSite: site,
   otherSite,
@@ -155,10 +154,7 @@ test("the sandbox is as strict in an embed as in a lesson", async ({
   canary,
 }) => {
   const escapes = "attempts to leave the sandbox";
-  const hostiles = deep(
-    everyTime[escapes]!,
-    Object.values({ ...everyTime, [escapes]: table[escapes]! }).flat(),
-  );
+  const hostiles = Object.values({ ...everyTime, [escapes]: table[escapes]! }).flat();
   await context.addInitScript(controlTimeLimit);
   await otherSite.open(frameOf(embedAt(site, "gst")));
   const cell = cellIn(page, "gst");
@@ -198,70 +194,58 @@ test("a shared notebook runs in another site without storage, and only on reques
   await expect(cell.value).toContainText("gst: 450");
 });
 
-test(
-  "an embed ignores saved work, has no barriers, and fits on a phone",
-  { tag: "@deep" },
-  async ({ course, page }) => {
-    await course.open();
-    await course.cell("gst").write("// saved");
-    await expect.poll(async () => (await savedEdits(page)).length).toBe(1);
-    await page.setViewportSize({ width: 360, height: 740 });
-    for (const id of ["vote-once", "gst"]) {
-      await course.open(`embed/${lesson}/${id}/`);
-      await expect(course.cell(id).button("Run")).toBeEnabled();
-      expect(await barriersInBothPalettes(page)).toEqual([]);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-    }
-    await course.cell("gst").run();
-    await expect(course.cell("gst").locator.locator(".lc-output")).toContainText("GST at 450 ms");
-    await course.cell("gst").write("1;");
-    await course.cell("gst").run();
-    expect((await savedEdits(page)).map(({ source }) => source)).toEqual(["// saved"]);
-  },
-);
+test("an embed ignores saved work, has no barriers, and fits on a phone", async ({ course, page }) => {
+  await course.open();
+  await course.cell("gst").write("// saved");
+  await expect.poll(async () => (await savedEdits(page)).length).toBe(1);
+  await page.setViewportSize({ width: 360, height: 740 });
+  for (const id of ["vote-once", "gst"]) {
+    await course.open(`embed/${lesson}/${id}/`);
+    await expect(course.cell(id).button("Run")).toBeEnabled();
+    expect(await barriersInBothPalettes(page)).toEqual([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  }
+  await course.cell("gst").run();
+  await expect(course.cell("gst").locator.locator(".lc-output")).toContainText("GST at 450 ms");
+  await course.cell("gst").write("1;");
+  await course.cell("gst").run();
+  expect((await savedEdits(page)).map(({ source }) => source)).toEqual(["// saved"]);
+});
 
-test(
-  "the page explains a refused clipboard and a damaged link",
-  { tag: "@deep" },
-  async ({ course, page }) => {
-    await page.addInitScript(() => void Reflect.deleteProperty(Navigator.prototype, "clipboard"));
-    await course.open(`lessons/${lesson}/#work=1.eyJpZCI6`);
-    await expect(page.getByText("The work in this link is incomplete or damaged.")).toBeInViewport();
-    await choose(course.cell("vote-once"), "Copy embed code");
-    await expect(page.getByRole("region", { name: /did not allow copying/ })).toBeFocused();
-    await expect(page.getByRole("textbox", { name: "Embed code" })).toHaveValue(
-      /embed\/system-models\/vote-once\//,
-    );
-  },
-);
+test("the page explains a refused clipboard and a damaged link", async ({ course, page }) => {
+  await page.addInitScript(() => void Reflect.deleteProperty(Navigator.prototype, "clipboard"));
+  await course.open(`lessons/${lesson}/#work=1.eyJpZCI6`);
+  await expect(page.getByText("The work in this link is incomplete or damaged.")).toBeInViewport();
+  await choose(course.cell("vote-once"), "Copy embed code");
+  await expect(page.getByRole("region", { name: /did not allow copying/ })).toBeFocused();
+  await expect(page.getByRole("textbox", { name: "Embed code" })).toHaveValue(
+    /embed\/system-models\/vote-once\//,
+  );
+});
 
-test(
-  "the full editor opens in a frame without storage",
-  { tag: "@deep" },
-  async ({ page, site, otherSite }) => {
-    await page.addInitScript(blockStorageInFrames);
-    await otherSite.open(frameOf(embedAt(site, "gst")));
-    const cell = cellIn(page, "gst");
-    await cell.write("seed + 1;");
-    await expect(cell.locator.locator(".monaco-editor").first()).toBeVisible();
-    await cell.run();
-    await expect(cell.value).toHaveText("9");
-  },
-);
+test("the full editor opens in a frame without storage", async ({ page, site, otherSite }) => {
+  await page.addInitScript(blockStorageInFrames);
+  await otherSite.open(frameOf(embedAt(site, "gst")));
+  const cell = cellIn(page, "gst");
+  await cell.write("seed + 1;");
+  await expect(cell.locator.locator(".monaco-editor").first()).toBeVisible();
+  await cell.run();
+  await expect(cell.value).toHaveText("9");
+});
 
-test(
-  "a frame without an origin shows the recorded output, and says why it cannot run",
-  { tag: "@deep" },
-  async ({ page, site, otherSite }) => {
-    await otherSite.open(
-      `<iframe sandbox="allow-scripts" src="${embedAt(site, "gst")}" width="800" height="850"></iframe>`,
-    );
-    await expect(embedIn(page).getByText("This site restricts the frame")).toBeVisible();
-    await expect(embedIn(page).locator(".lc-diagram").first()).toBeVisible();
-  },
-);
+test("a frame without an origin shows the recorded output, and says why it cannot run", async ({
+  page,
+  site,
+  otherSite,
+}) => {
+  await otherSite.open(
+    `<iframe sandbox="allow-scripts" src="${embedAt(site, "gst")}" width="800" height="850"></iframe>`,
+  );
+  await expect(embedIn(page).getByText("This site restricts the frame")).toBeVisible();
+  await expect(embedIn(page).locator(".lc-diagram").first()).toBeVisible();
+});
 
-test.describe("with a service worker", { tag: "@deep" }, () => {
+test.describe("with a service worker", () => {
   test.use({ hasServiceWorker: true });
 
   test("an embed on a neighboring origin runs in the stored sandbox", async ({

@@ -32,7 +32,7 @@ test.use({ isLight: true });
 
 const question = (page: Page, id: string) => page.locator(`#question-${id}`);
 
-test("a reader fails, sees feedback and a hint, passes, and the command accepts the receipt", async ({
+test("a reader fails, sees feedback and a hint, passes, and the command accepts the receipt @quick", async ({
   course,
 }, testInfo) => {
   await course.open();
@@ -89,36 +89,34 @@ test("a reader fails, sees feedback and a hint, passes, and the command accepts 
   await expect(inHomeContents.locator(".lc-progress")).toHaveText("1 of 2 exercises");
 });
 
-test(
-  "a wrong election shows the order of events that breaks it, and does not affect later cells",
-  { tag: "@deep" },
-  async ({ course }) => {
-    await course.open();
-    const exercise = exerciseOn(course, "vote-once");
-    const later = course.cell("elected");
-    await expect(later.locator).toContainText("Uses the reference solution of “Safe without a clock”");
-    await exercise.button("Check").click();
-    await expect(exercise.verdict).toContainText("checks fail");
-    await expect(exercise.locator.locator(".lc-feedback")).toContainText("counted by two candidates");
-    await expect(exercise.locator.locator(".lc-findings")).toContainText("An order of events violates");
+test("a wrong election shows the order of events that breaks it, and does not affect later cells", async ({
+  course,
+}) => {
+  await course.open();
+  const exercise = exerciseOn(course, "vote-once");
+  const later = course.cell("elected");
+  await expect(later.locator).toContainText("Uses the reference solution of “Safe without a clock”");
+  await exercise.button("Check").click();
+  await expect(exercise.verdict).toContainText("checks fail");
+  await expect(exercise.locator.locator(".lc-feedback")).toContainText("counted by two candidates");
+  await expect(exercise.locator.locator(".lc-findings")).toContainText("An order of events violates");
 
-    await exercise.cell.write("const grants = ;");
-    await exercise.button("Check").click();
-    await expect(exercise.verdict).toContainText("Your code, line 1");
-    await later.run();
+  await exercise.cell.write("const grants = ;");
+  await exercise.button("Check").click();
+  await expect(exercise.verdict).toContainText("Your code, line 1");
+  await later.run();
 
-    const solution =
-      "const grants = (v, c) => v === null || v === c; const wins = (v, all) => 2 * v.length > all.length;";
-    await exercise.cell.write(solution);
-    await exercise.button("Check").click();
-    await expect(exercise.verdict).toHaveText("Correct: all checks pass.");
-    await expect(later.locator).toContainText("Uses your own solution of “Safe without a clock”");
-    await expect(later.status).toContainText("stale");
-    await later.run();
-  },
-);
+  const solution =
+    "const grants = (v, c) => v === null || v === c; const wins = (v, all) => 2 * v.length > all.length;";
+  await exercise.cell.write(solution);
+  await exercise.button("Check").click();
+  await expect(exercise.verdict).toHaveText("Correct: all checks pass.");
+  await expect(later.locator).toContainText("Uses your own solution of “Safe without a clock”");
+  await expect(later.status).toContainText("stale");
+  await later.run();
+});
 
-test("a prediction by keyboard shows the output, and is saved @deep", async ({ course }) => {
+test("a prediction by keyboard shows the output, and is saved", async ({ course }) => {
   await course.open();
   const { page } = course;
   const cell = course.cell("three-networks");
@@ -140,25 +138,21 @@ test("a prediction by keyboard shows the output, and is saved @deep", async ({ c
   await expect(asked.getByRole("radio").nth(3)).toBeChecked();
 });
 
-test(
-  "buttons put options in order, and the focus moves with the option",
-  { tag: "@deep" },
-  async ({ course }) => {
-    await course.open();
-    const asked = question(course.page, "strength");
-    const wanted = ["Every message arrives, some time", "There is a bound", "Every message arrives within"];
-    for (const [place, text] of wanted.entries()) {
-      for (;;) {
-        const items = await asked.locator("ol").first().locator("li").allTextContents();
-        if (items.findIndex((item) => item.includes(text)) <= place) break;
-        const up = asked.getByRole("button", { name: `Move up: ${text}` });
-        await expect(up).toBeEnabled();
-        await up.focus();
-        await course.page.keyboard.press("Enter");
-        await expect(asked.locator("li", { hasText: text }).locator("button:focus")).toHaveCount(1);
-      }
+test("buttons put options in order, and the focus moves with the option", async ({ course }) => {
+  await course.open();
+  const asked = question(course.page, "strength");
+  const wanted = ["Every message arrives, some time", "There is a bound", "Every message arrives within"];
+  for (const [place, text] of wanted.entries()) {
+    for (;;) {
+      const items = await asked.locator("ol").first().locator("li").allTextContents();
+      if (items.findIndex((item) => item.includes(text)) <= place) break;
+      const up = asked.getByRole("button", { name: `Move up: ${text}` });
+      await expect(up).toBeEnabled();
+      await up.focus();
+      await course.page.keyboard.press("Enter");
+      await expect(asked.locator("li", { hasText: text }).locator("button:focus")).toHaveCount(1);
     }
-    await asked.getByRole("button", { name: "Check my answer" }).click();
-    await expect(asked.locator(".lc-quiz-verdict")).toContainText("Correct.");
-  },
-);
+  }
+  await asked.getByRole("button", { name: "Check my answer" }).click();
+  await expect(asked.locator(".lc-quiz-verdict")).toContainText("Correct.");
+});

@@ -46,7 +46,7 @@ test("a slider moves at once by every step, and its cell follows", async ({ cour
   await expect.poll(async () => (await savedAnswers(page)).map(({ answer }) => answer)).toEqual([375]);
 });
 
-test("a switch and a choice change at once, and their cell follows both @deep", async ({ course, page }) => {
+test("a switch and a choice change at once, and their cell follows both", async ({ course, page }) => {
   const arrive = await openSlowly(course, "lessons/first-run/");
   const [isShort, pace] = [page.getByRole("switch"), page.getByRole("combobox")];
   await isShort.click();
@@ -101,10 +101,7 @@ test("the menu runs all cells, and the lesson can be downloaded", async ({ cours
   await expect(course.cell("rounds").status).toHaveText("up to date");
 });
 
-test("a file with work under an earlier slug of the lesson can be imported @deep", async ({
-  course,
-  page,
-}) => {
+test("a file with work under an earlier slug of the lesson can be imported", async ({ course, page }) => {
   const arrive = await openSlowly(course, "lessons/first-run/");
   const edit = { cell: "rounds", id: "1", source: '"mine";', original: "", savedAt: 1, isAside: false };
   const work = { edits: [{ lesson: "beginning", ...edit }], answers: [], progress: [] };
@@ -125,7 +122,7 @@ test("a file with work under an earlier slug of the lesson can be imported @deep
   await expect(page.getByText("Imported.")).toBeVisible();
 });
 
-test("a shortcut runs a cell @deep", async ({ course, page }) => {
+test("a shortcut runs a cell", async ({ course, page }) => {
   const arrive = await openSlowly(course);
   await page.keyboard.press("j");
   await page.keyboard.press("ControlOrMeta+Enter");
@@ -149,12 +146,7 @@ test("without a connection, the page says so, and the next try works", async ({ 
   course.messages.length = 0; // the browser reports the requests that failed
 });
 
-test("work that another tab saves appears without any action @deep", async ({
-  course,
-  page,
-  context,
-  site,
-}) => {
+test("work that another tab saves appears without any action", async ({ course, page, context, site }) => {
   await course.open();
   const other = await context.newPage();
   await other.goto(new URL("lessons/system-models/", site.url).href);

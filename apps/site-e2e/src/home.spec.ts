@@ -3,7 +3,7 @@ import { savedAnswers } from "./saved-work.ts";
 
 const outcome = ".opening .lc-space-time figcaption";
 
-test("the execution on the home page follows the choice, and its program and a path can be opened", async ({
+test("the execution on the home page follows the choice, and its program and a path can be opened @quick", async ({
   course,
   page,
 }) => {

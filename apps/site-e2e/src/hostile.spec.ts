@@ -20,7 +20,7 @@ for (let from = 0; from < chosen.length; from += together) {
   const some = chosen.slice(from, from + together);
   const kinds = [...new Set(some.map(({ kind }) => kind))].join(", ");
   const what = some.length === 1 ? some[0]!.hostile.name : `cells ${from + 1} to ${from + some.length}`;
-  test(`${kinds}: ${what}`, async ({ page, course, canary }) => {
+  test(`${kinds}: ${what} @quick`, async ({ page, course, canary }) => {
     await page.addInitScript(controlTimeLimit);
     await course.open();
     const play = playOn(page, canary.url);
@@ -41,7 +41,7 @@ for (let from = 0; from < chosen.length; from += together) {
   });
 }
 
-test("the table has at least 100 different cells, and one for each defense of the site", () => {
+test("the table has at least 100 different cells, and one for each defense of the site @quick", () => {
   const names = Object.values(table).flatMap((hostiles) => hostiles.map(({ name }) => name));
   expect(names.length).toBeGreaterThanOrEqual(100);
   expect(new Set(names).size).toBe(names.length);

@@ -27,7 +27,7 @@ async function check(page: Page, verdict: string) {
 
 test.use({ isLight: true });
 
-test("a student passes one stage, fails the next as in the terminal, and hands in", async ({
+test("a student passes one stage, fails the next as in the terminal, and hands in @quick", async ({
   course,
   page,
   basePathSite,
@@ -103,7 +103,7 @@ offlineTest("a lab that was only read can be checked offline", async ({ course, 
   await check(page, "Stage 1 passes.");
 });
 
-test("a check whose sandbox cannot start does not blame the answer @deep", async ({ course, page }) => {
+test("a check whose sandbox cannot start does not blame the answer", async ({ course, page }) => {
   await course.open("labs/set/");
   await editorOf(page).fill(solution);
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, "Worker"));

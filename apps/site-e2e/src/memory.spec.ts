@@ -97,7 +97,7 @@ const note = "the reader's own";
 
 // Filling the usual heap of gigabytes takes all cores for seconds, so only the first cell does. The others fill a small one.
 for (const hostile of bombs)
-  test(`memory: ${hostile.name}`, { tag: "@deep" }, async ({ site, canary }) => {
+  test(`memory: ${hostile.name}`, async ({ site, canary }) => {
     await attack(
       hostile,
       site.url,
@@ -111,25 +111,24 @@ for (const hostile of bombs)
   });
 
 for (const hasServiceWorker of [false, true])
-  test(
-    `the process of the frame ends${hasServiceWorker ? ", under the service worker" : ""}`,
-    { tag: "@deep" },
-    async ({ site, canary }) => {
-      const [loop] = endless(["a loop that says so", `console.log("begun"); for (;;);`]) as [Hostile];
-      await attack(
-        loop,
-        site.url,
-        canary,
-        async (page) => {
-          await expect(page.locator("#cell-gst .lc-output")).toContainText("begun");
-          await crashFrame(page);
-        },
-        { hasServiceWorker },
-      );
-    },
-  );
+  test(`the process of the frame ends${hasServiceWorker ? ", under the service worker" : ""}`, async ({
+    site,
+    canary,
+  }) => {
+    const [loop] = endless(["a loop that says so", `console.log("begun"); for (;;);`]) as [Hostile];
+    await attack(
+      loop,
+      site.url,
+      canary,
+      async (page) => {
+        await expect(page.locator("#cell-gst .lc-output")).toContainText("begun");
+        await crashFrame(page);
+      },
+      { hasServiceWorker },
+    );
+  });
 
-test("the process of the frame ends after the time limit", { tag: "@deep" }, async ({ site, canary }) => {
+test("the process of the frame ends after the time limit", async ({ site, canary }) => {
   const [loop] = endless(["a loop", "for (;;);"]) as [Hostile];
   const crashLate = async (page: Page) => {
     await playOn(page, canary.url).ends(loop);

@@ -35,7 +35,7 @@ for (const [name, block] of ways)
     course.messages.length = 0; // the browser reports the blocked parts
   });
 
-test("with a blocked frame, a run fails with the reason, and Stop works before that @deep", async ({
+test("with a blocked frame, a run fails with the reason, and Stop works before that", async ({
   page,
   course,
 }) => {

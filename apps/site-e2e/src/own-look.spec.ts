@@ -86,7 +86,7 @@ test("a theme and a component work, follow saves, and a failure leaves the lesso
   expect(await own.change("dial.tsx", "(start)", "(window.start)")).toContain("dial.tsx:4:42");
 });
 
-test("no page of another course tells of this one", { tag: "@deep" }, async ({ own }) => {
+test("no page of another course tells of this one", async ({ own }) => {
   const parts = (await (await fetch(`${own.url}pages.json`)).json()) as Record<"pages" | "files", string[]>;
   // The manual of the platform is the same in every course, and it names the platform.
   const isOwn = (path: string) => !path.startsWith("/docs/");

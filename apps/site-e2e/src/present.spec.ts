@@ -13,7 +13,7 @@ async function present(course: Course, slide: string, lesson = "system-models") 
 const expectSlide = (page: Page, id: string) =>
   expect.poll(() => new URL(page.url()).hash).toBe(`#slide=${id}`);
 
-test("the slides load on demand, and Escape returns to their place in the lesson", async ({
+test("the slides load on demand, and Escape returns to their place in the lesson @quick", async ({
   course,
   page,
 }) => {

@@ -10,7 +10,7 @@ const recordedValue = (id: string): string => {
   return outputs.find(({ kind }) => kind === "value")!.text;
 };
 
-test("a cell can be run by keyboard, and shows the recorded value", async ({ course }) => {
+test("a cell can be run by keyboard, and shows the recorded value @quick", async ({ course }) => {
   await course.open();
   const cell = course.cell("timeouts");
   await expect(cell.value).toHaveText(recordedValue("timeouts"));
@@ -21,7 +21,7 @@ test("a cell can be run by keyboard, and shows the recorded value", async ({ cou
   await expect(cell.value).toHaveText(recordedValue("timeouts"));
 });
 
-test("a run draws the recorded pictures, and events show the state of their node by pointer and by keyboard", async ({
+test("a run draws the recorded pictures, and events show the state of their node by pointer and by keyboard @quick", async ({
   course,
 }) => {
   await course.open();
@@ -47,7 +47,7 @@ test("a run draws the recorded pictures, and events show the state of their node
 test.describe("in the light editor", () => {
   test.use({ isLight: true });
 
-  test("an edit changes the output and survives a reload, and Reset restores the original", async ({
+  test("an edit changes the output and survives a reload, and Reset restores the original @quick", async ({
     course,
   }) => {
     await course.open();
@@ -69,7 +69,7 @@ test.describe("in the light editor", () => {
     await expect(cell.value).toHaveText(recordedValue("after-gst"));
   });
 
-  test("an edit of one cell changes a later one, and a picture shows a crash and a lost message @deep", async ({
+  test("an edit of one cell changes a later one, and a picture shows a crash and a lost message", async ({
     course,
   }) => {
     await course.open();

@@ -28,7 +28,7 @@ test.describe("the search", () => {
     await expect(page.getByText("The two executions are")).toBeInViewport();
   });
 
-  test("finds names in code, reports when there are no results, and Escape closes it", async ({
+  test("finds names in code, reports when there are no results, and Escape closes it @quick", async ({
     course,
     page,
   }) => {

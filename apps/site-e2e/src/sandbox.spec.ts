@@ -1,26 +1,22 @@
 import { expect, test } from "./course.ts";
 
 // `hostile.spec.ts` always tests such a loop. Here, a full editor opens at the same time.
-test(
-  "an endless loop is stopped, the page still responds, and the next run works",
-  { tag: "@deep" },
-  async ({ course }) => {
-    await course.open();
-    const cell = course.cell("gst");
-    await cell.write("while (true) {}");
-    await cell.button("Run").click();
-    // The page still responds: the editor of another cell opens while the loop runs.
-    await course.cell("timeouts").button("Edit").click();
-    await expect(course.cell("timeouts").locator.locator(".monaco-editor").first()).toBeVisible();
-    await expect(cell.status).toHaveText(/stopped|failed/);
-    await expect(cell.locator.locator(".lc-output")).toContainText("the cell made no progress");
-    await cell.write('String("alive");');
-    await cell.run();
-    await expect(cell.value).toContainText("alive");
-  },
-);
+test("an endless loop is stopped, the page still responds, and the next run works", async ({ course }) => {
+  await course.open();
+  const cell = course.cell("gst");
+  await cell.write("while (true) {}");
+  await cell.button("Run").click();
+  // The page still responds: the editor of another cell opens while the loop runs.
+  await course.cell("timeouts").button("Edit").click();
+  await expect(course.cell("timeouts").locator.locator(".monaco-editor").first()).toBeVisible();
+  await expect(cell.status).toHaveText(/stopped|failed/);
+  await expect(cell.locator.locator(".lc-output")).toContainText("the cell made no progress");
+  await cell.write('String("alive");');
+  await cell.run();
+  await expect(cell.value).toContainText("alive");
+});
 
-test("the document of the sandbox runs nothing if it is opened directly", async ({ page, site }) => {
+test("the document of the sandbox runs nothing if it is opened directly @quick", async ({ page, site }) => {
   await page.goto(new URL("generated/sandbox/index.html", site.url).href);
   const answer = await page.evaluate(
     () =>

@@ -61,7 +61,7 @@ async function open(context: BrowserContext, site: string) {
   return tabOf(page);
 }
 
-test("an edit survives a reload, and closing the page while typing @deep", async ({ context, site }) => {
+test("an edit survives a reload, and closing the page while typing", async ({ context, site }) => {
   const tab = await open(context, site.url);
   await tab.write(mine);
   await tab.keeps(mine);
@@ -73,7 +73,7 @@ test("an edit survives a reload, and closing the page while typing @deep", async
   await tab.shows('"and then so');
 });
 
-test("an edit survives a crash of its tab", { tag: "@deep" }, async ({ context, site }) => {
+test("an edit survives a crash of its tab", async ({ context, site }) => {
   const killed = await open(context, site.url);
   await killed.write(mine);
   await killed.keeps(mine);
@@ -83,7 +83,7 @@ test("an edit survives a crash of its tab", { tag: "@deep" }, async ({ context, 
   await (await open(context, site.url)).shows(mine);
 });
 
-test("an edit survives a cell that breaks the sandbox @deep", async ({ context, site }) => {
+test("an edit survives a cell that breaks the sandbox", async ({ context, site }) => {
   const tab = await open(context, site.url);
   const source = 'reportError(new Error("no more")); while (true);';
   await tab.write(source);
@@ -94,32 +94,31 @@ test("an edit survives a cell that breaks the sandbox @deep", async ({ context, 
   await expect(tab.cell.locator("[data-status]")).toHaveText("edited"); // it does not run automatically
 });
 
-test(
-  "two tabs show the same edit, and keep both versions if both are edited at the same time",
-  { tag: "@deep" },
-  async ({ context, site }) => {
-    const [one, two] = [await open(context, site.url), await open(context, site.url)];
-    await one.write(mine);
-    await two.shows(mine);
-    await expect(two.cell).toContainText("made in another tab");
-    await two.write('"ours";'); // opens its editor
-    await one.shows('"ours";');
-    // The test decides when a pause in typing ends. Otherwise a slow second tab would take over the first one's edit.
-    await context.clock.install();
-    await context.clock.pauseAt(Date.now() + 600_000);
-    await one.write('"one";');
-    await two.write('"two";');
-    await context.clock.resume();
-    for (const tab of [one, two])
-      await expect(tab.cell).toContainText("changed in another tab at the same time");
-    await two.button("Use the other version").click();
-    await one.shows('"one";');
-    await two.shows('"one";');
-    await two.keeps('"two";'); // saved as another version
-  },
-);
+test("two tabs show the same edit, and keep both versions if both are edited at the same time", async ({
+  context,
+  site,
+}) => {
+  const [one, two] = [await open(context, site.url), await open(context, site.url)];
+  await one.write(mine);
+  await two.shows(mine);
+  await expect(two.cell).toContainText("made in another tab");
+  await two.write('"ours";'); // opens its editor
+  await one.shows('"ours";');
+  // The test decides when a pause in typing ends. Otherwise a slow second tab would take over the first one's edit.
+  await context.clock.install();
+  await context.clock.pauseAt(Date.now() + 600_000);
+  await one.write('"one";');
+  await two.write('"two";');
+  await context.clock.resume();
+  for (const tab of [one, two])
+    await expect(tab.cell).toContainText("changed in another tab at the same time");
+  await two.button("Use the other version").click();
+  await one.shows('"one";');
+  await two.shows('"one";');
+  await two.keeps('"two";'); // saved as another version
+});
 
-test("a file transfers all work to another browser", { tag: "@deep" }, async ({ context, site, browser }) => {
+test("a file transfers all work to another browser", async ({ context, site, browser }) => {
   const here = await open(context, site.url);
   await here.write(mine);
   const file = await here.exportAll();
@@ -133,53 +132,52 @@ test("a file transfers all work to another browser", { tag: "@deep" }, async ({ 
   await there.close();
 });
 
-test(
-  "a full disk gives a warning, and the work is saved when there is space again",
-  { tag: "@deep" },
-  async ({ context, site }) => {
-    const tab = await open(context, site.url);
-    const { origin } = new URL(site.url);
-    const debug = await context.newCDPSession(tab.page);
-    await debug.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 1 });
-    await tab.write(mine);
-    const alert = tab.page.getByRole("alert").filter({ hasText: "not saved" });
-    await expect(alert).toContainText("the browser has no space left for this site");
-    await tab.button("Run").click();
-    await expect(tab.cell).toContainText('"my own words"');
-    expect(JSON.parse(await tab.exportAll())).toMatchObject({ edits: [{ source: mine }] });
-    await debug.send("Storage.overrideQuotaForOrigin", { origin });
-    await tab.write(`${mine} `);
-    await expect(alert).toHaveCount(0);
-    await tab.keeps(`${mine} `);
-  },
-);
+test("a full disk gives a warning, and the work is saved when there is space again", async ({
+  context,
+  site,
+}) => {
+  const tab = await open(context, site.url);
+  const { origin } = new URL(site.url);
+  const debug = await context.newCDPSession(tab.page);
+  await debug.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 1 });
+  await tab.write(mine);
+  const alert = tab.page.getByRole("alert").filter({ hasText: "not saved" });
+  await expect(alert).toContainText("the browser has no space left for this site");
+  await tab.button("Run").click();
+  await expect(tab.cell).toContainText('"my own words"');
+  expect(JSON.parse(await tab.exportAll())).toMatchObject({ edits: [{ source: mine }] });
+  await debug.send("Storage.overrideQuotaForOrigin", { origin });
+  await tab.write(`${mine} `);
+  await expect(alert).toHaveCount(0);
+  await tab.keeps(`${mine} `);
+});
 
-test(
-  "if the lesson has changed, the reader can choose a version or merge them",
-  { tag: "@deep" },
-  async ({ context, site, browser }) => {
-    const tab = await open(context, site.url);
-    const original = (await tab.code.locator("pre").allTextContents()).join("").trimEnd(); // with folded imports
-    await tab.write(`${original}\n// my own line`);
-    const work = JSON.parse(await tab.exportAll()) as { edits: { original: string; source: string }[] };
-    // The edit belongs to an older version of the lesson, whose code had no first line.
-    const [edit] = work.edits as [{ original: string; source: string }];
-    const withoutFirst = (text: string) => text.slice(text.indexOf("\n") + 1);
-    work.edits = [{ ...edit, original: withoutFirst(edit.original), source: withoutFirst(edit.source) }];
-    const later = await browser.newContext({ hasTouch: true, isMobile: true });
-    const changed = await open(later, site.url);
-    await changed.importFile(JSON.stringify(work));
-    await expect(changed.cell).toContainText(
-      "The lesson’s code for this cell has changed since you edited it.",
-    );
-    await expect(changed.button("Keep mine")).toBeVisible();
-    await expect(changed.button("Use the lesson’s")).toBeVisible();
-    await changed.button("Compare and merge").click();
-    await changed.button("Use the merged code").click();
-    await expect(changed.code).toContainText("my own line");
-    await expect(changed.code).toContainText(original.split("\n")[0]!);
-    await changed.page.reload();
-    await expect(changed.code).toContainText("my own line");
-    await later.close();
-  },
-);
+test("if the lesson has changed, the reader can choose a version or merge them", async ({
+  context,
+  site,
+  browser,
+}) => {
+  const tab = await open(context, site.url);
+  const original = (await tab.code.locator("pre").allTextContents()).join("").trimEnd(); // with folded imports
+  await tab.write(`${original}\n// my own line`);
+  const work = JSON.parse(await tab.exportAll()) as { edits: { original: string; source: string }[] };
+  // The edit belongs to an older version of the lesson, whose code had no first line.
+  const [edit] = work.edits as [{ original: string; source: string }];
+  const withoutFirst = (text: string) => text.slice(text.indexOf("\n") + 1);
+  work.edits = [{ ...edit, original: withoutFirst(edit.original), source: withoutFirst(edit.source) }];
+  const later = await browser.newContext({ hasTouch: true, isMobile: true });
+  const changed = await open(later, site.url);
+  await changed.importFile(JSON.stringify(work));
+  await expect(changed.cell).toContainText(
+    "The lesson’s code for this cell has changed since you edited it.",
+  );
+  await expect(changed.button("Keep mine")).toBeVisible();
+  await expect(changed.button("Use the lesson’s")).toBeVisible();
+  await changed.button("Compare and merge").click();
+  await changed.button("Use the merged code").click();
+  await expect(changed.code).toContainText("my own line");
+  await expect(changed.code).toContainText(original.split("\n")[0]!);
+  await changed.page.reload();
+  await expect(changed.code).toContainText("my own line");
+  await later.close();
+});

@@ -18,11 +18,11 @@ const pages = {
   missing: "no-such-page/",
 };
 
-/** The other pages share their frame and their styles with these. The tests of `components` check pictures and inputs. */
-const everyTime = ["home", "another lesson", "map", "notebook", "glossary", "missing"];
+/** The other pages share their frame and their styles with these. */
+const everyTime = ["home", "another lesson"];
 
 for (const [name, path] of Object.entries(pages))
-  test(`axe finds no problem, and the page fits on a phone: ${name}${everyTime.includes(name) ? "" : " @deep"}`, async ({
+  test(`axe finds no problem, and the page fits on a phone: ${name}${everyTime.includes(name) ? " @quick" : ""}`, async ({
     course,
     page,
   }) => {
@@ -37,13 +37,13 @@ for (const [name, path] of Object.entries(pages))
     if (name === "missing") course.messages.length = 0; // the browser reports the status 404
   });
 
-test("a missing page has the status 404 and a heading", async ({ page, site }) => {
+test("a missing page has the status 404 and a heading @quick", async ({ page, site }) => {
   const response = await page.goto(new URL("no-such-page/", site.url).href);
   expect(response?.status()).toBe(404);
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
 });
 
-test("no page may evaluate strings", async ({ course, page }) => {
+test("no page may evaluate strings @quick", async ({ course, page }) => {
   await course.open();
   // In a task of the page, because the policy does not apply to code of the debugger.
   const refused = await page.evaluate(

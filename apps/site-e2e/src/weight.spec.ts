@@ -1,6 +1,9 @@
 import { expect, test } from "./course.ts";
 
-test("a lesson loads neither Monaco nor the sandbox before the reader uses it", async ({ course, page }) => {
+test("a lesson loads neither Monaco nor the sandbox before the reader uses it @quick", async ({
+  course,
+  page,
+}) => {
   const addresses: string[] = [];
   page.on("request", (request) => addresses.push(request.url()));
   await course.open();

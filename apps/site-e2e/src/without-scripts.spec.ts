@@ -3,7 +3,7 @@ import { expect, test } from "./course.ts";
 
 test.use({ javaScriptEnabled: false });
 
-test("a lesson shows code, values, pictures, tasks and the options of its questions", async ({
+test("a lesson shows code, values, pictures, tasks and the options of its questions @quick", async ({
   course,
   page,
 }) => {

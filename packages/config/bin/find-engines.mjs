@@ -32,7 +32,8 @@ export const missingLines = {
   chromium: "No Chromium was found: install one, or set CHROMIUM_PATH to its path.",
   firefox:
     "No Firefox was found, so no test runs in it: install firefox-esr, or set FIREFOX_PATH to its path.",
-  webkit: "No WebKit was found, so no test runs in it: on Linux, install webkit2gtk-driver and xvfb.",
+  webkit:
+    "No WebKit was found, so no test runs in it: on Linux, install xvfb and webkitgtk-webdriver (webkit2gtk-driver on older systems).",
 };
 
 /**

@@ -2,4 +2,3 @@
 // Runs before `npm test`.
 await import("./install.mjs");
 await import("./browser.mjs");
-await import("./engines.mjs");

@@ -1,7 +1,7 @@
 import { expect, test } from "./fixtures.ts";
 import { mistakes, prepareMistakes } from "./mistakes.ts";
 
-test("an error names its cell and its line @deep", async ({ tab }) => {
+test("an error names its cell and its line", async ({ tab }) => {
   await tab.open();
   await tab.saveData();
   const messageOf = await prepareMistakes(tab);

@@ -5,7 +5,7 @@ for (const [formula, rest, isError] of [
   ["that is laid out before its end is parsed does not count", "<mi>b</mi>", false],
   ["without a denominator counts", "", true],
 ] as const)
-  test(`a fraction ${formula} as an error @deep`, async ({ driver }) => {
+  test(`a fraction ${formula} as an error`, async ({ driver }) => {
     await driver.open("about:blank");
     await driver.evaluate((rest) => {
       document.write("<!doctype html><math><mfrac><mi>a</mi>");

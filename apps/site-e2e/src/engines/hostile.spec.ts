@@ -32,7 +32,7 @@ const otherWords: Readonly<Record<string, RegExp>> = {
 test.use({ hasServiceWorker: true });
 
 for (const [kind, hostiles] of Object.entries(table))
-  test(`${kind} @deep`, async ({ tab, canary }) => {
+  test(`${kind}`, async ({ tab, canary }) => {
     await tab.open("lessons/first-run/");
     await tab.saveData();
     for (const { name, source, status, seen } of hostiles)
@@ -52,7 +52,7 @@ for (const [kind, hostiles] of Object.entries(table))
     await tab.driver.takeErrors(); // the browser reports what it has forbidden to cells
   });
 
-test("an endless tail call ends, although WebKit needs no stack for it @deep", async ({ tab, engine }) => {
+test("an endless tail call ends, although WebKit needs no stack for it", async ({ tab, engine }) => {
   await tab.open("lessons/first-run/");
   await tab.saveData();
   await tab.setTimeLimit(engine === "webkit" ? "short" : "long");

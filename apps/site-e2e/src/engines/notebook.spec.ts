@@ -1,6 +1,6 @@
 import { expect, test } from "./fixtures.ts";
 
-test("a notebook has the same fingerprint in every engine, and so has its link @deep", async ({ tab }) => {
+test("a notebook has the same fingerprint in every engine, and so has its link", async ({ tab }) => {
   await tab.open("notebook/#my/template/protocol");
   await tab.run("run");
   await tab.text(".lc-fingerprint code").toBe("bc34ecf8fb8722cc");

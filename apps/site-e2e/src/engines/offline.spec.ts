@@ -4,7 +4,7 @@ import { expect, test } from "./fixtures.ts";
 import { describePage, missingFiles } from "./offline-report.ts";
 import { Tab } from "./tab.ts";
 
-test("a lesson that was only read works after a new version, and after the server has stopped @deep", async ({
+test("a lesson that was only read works after a new version, and after the server has stopped", async ({
   driver,
 }) => {
   const host = await openHost();

@@ -53,7 +53,7 @@ async function offeredBy(tab: Tab, menu: string, item: string): Promise<{ name: 
   return tab.driver.evaluate(() => (window as Offering).offered!);
 }
 
-test.describe("a reader", { tag: "@deep" }, () => {
+test.describe("a reader", () => {
   test.beforeEach(({ tab }) => tab.open());
 
   test("types in the full editor, sees a type error, and runs the cell", async ({ tab }) => {
@@ -177,7 +177,7 @@ test.describe("a reader", { tag: "@deep" }, () => {
   });
 });
 
-test("a reader searches the course, and opens a result @deep", async ({ tab }) => {
+test("a reader searches the course, and opens a result", async ({ tab }) => {
   await tab.open("lessons/first-run/");
   await tab.click(".search-button");
   await tab.count(".search-field input:focus").toBe(1);

@@ -1,9 +1,8 @@
-/** The only test of each engine in `npm test`. It is one test on one page, because starting a browser takes most of its time. */
-import { expect, test } from "./fixtures.ts";
-import { mistakes, prepareMistakes } from "./mistakes.ts";
+/** A first test of each engine. It is one test on one page, because starting a browser takes most of its time. */
+import { test } from "./fixtures.ts";
 import { expectRecordedOutputs } from "./outputs.ts";
 
-test("a reader points at a picture, runs a lesson, and sees the line of a mistake", async ({ tab }) => {
+test("a reader points at a picture, and runs a lesson", async ({ tab }) => {
   await tab.open();
   await tab.saveData();
 
@@ -16,12 +15,6 @@ test("a reader points at a picture, runs a lesson, and sees the line of a mistak
   });
 
   await test.step("all cells show what was recorded", () => expectRecordedOutputs(tab));
-
-  await test.step("a mistake has its place", async () => {
-    const mistake = mistakes["the library in a tail call of another cell"];
-    const messageOf = await prepareMistakes(tab);
-    expect(await messageOf(mistake)).toMatch(new RegExp(`^${mistake.place}`));
-  });
 
   await test.step("cells have an opaque origin", async () => {
     await tab.enter("after-gst", "self.origin;");

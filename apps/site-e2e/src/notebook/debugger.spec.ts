@@ -55,7 +55,7 @@ test("a sweep leads to a failing run, which shrinks and stays open after a fix",
   await expect(page.getByRole("region", { name: "Seed 3" })).toContainText("Nothing fails in this run.");
 });
 
-test("a history names its dirty read and leads to the request @deep", async ({ page }) => {
+test("a history names its dirty read and leads to the request", async ({ page }) => {
   await start(
     page,
     `import { simulate } from "lightcone/simulation";
@@ -69,7 +69,7 @@ const { history } = simulate(store(99), options);
   await expect(page.locator(".lc-stage [data-event]")).toHaveCount(3);
 });
 
-test("with a larger budget, a very long run opens at its violation @deep", async ({ page }) => {
+test("with a larger budget, a very long run opens at its violation", async ({ page }) => {
   await start(
     page,
     `import { simulate } from "lightcone/simulation";
@@ -84,7 +84,7 @@ simulate(store(60_000), { ...options, until: { timeMs: 2_500_000, events: 300_00
   await expect(panel(page)).toContainText("value from 5 to 7");
 });
 
-test("the evidence of a check takes a fault, and its seed runs again after a fix @deep", async ({ page }) => {
+test("the evidence of a check takes a fault, and its seed runs again after a fix", async ({ page }) => {
   const source = `import { judge, overSeeds } from "lightcone/checkers/judge";
 judge({ "ticks stay few": () => overSeeds(store(9), options, { from: 3, count: 5 }) });`;
   await start(page, source);
@@ -98,9 +98,7 @@ judge({ "ticks stay few": () => overSeeds(store(9), options, { from: 3, count: 5
   await expect(page.getByRole("region", { name: "Seed 3" })).toContainText("Nothing fails in this run.");
 });
 
-test("the selection follows the reader into the workbench and into a saved picture @deep", async ({
-  page,
-}) => {
+test("the selection follows the reader into the workbench and into a saved picture", async ({ page }) => {
   await start(
     page,
     `import { simulate } from "lightcone/simulation";\nsimulate(store(99), { ...options, until: { timeMs: 150 } });`,
@@ -116,7 +114,7 @@ test("the selection follows the reader into the workbench and into a saved pictu
   expect(buffer.toString()).toMatch(/>State at .*>A: .*requests = 1/s);
 });
 
-test("a sweep that throws shows each print once @deep", async ({ page }) => {
+test("a sweep that throws shows each print once", async ({ page }) => {
   await start(
     page,
     `import { sweep } from "lightcone/simulation";
@@ -126,7 +124,7 @@ sweep({ ...store(99), onRequest: (s) => (console.log("asked", 6 * 7), s.no.field
   await expect(page.locator(".lc-output .lc-print").filter({ hasText: "asked 42" })).toHaveCount(1);
 });
 
-test("the counterexample of an exploration takes a fault @deep", async ({ page }) => {
+test("the counterexample of an exploration takes a fault", async ({ page }) => {
   await start(
     page,
     `import { asynchronous, crashStop, systemModel } from "lightcone/simulation";
@@ -141,7 +139,7 @@ explore(store(3), { nodes: 2, model: systemModel({ timing: asynchronous(), failu
   await expect(page.getByRole("region", { name: "Your changed run" })).toContainText("violates no property");
 });
 
-test("a link carries the changes made in a live cluster @deep", async ({ page, browser }) => {
+test("a link carries the changes made in a live cluster", async ({ page, browser }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await start(page, `import { simulate } from "lightcone/simulation";\nsimulate(store(99), options);`);
   await page.locator('[data-event][aria-label*="c1 received Reply"]').first().press("Enter");

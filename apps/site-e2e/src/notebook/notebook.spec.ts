@@ -4,7 +4,7 @@ import { addCode, button, choose, downloaded } from "./notebook.ts";
 
 test.use({ isLight: true });
 
-test("a reader adds, moves, deletes and restores cells, and finds the notebook after a reload", async ({
+test("a reader adds, moves, deletes and restores cells, and finds the notebook after a reload @quick", async ({
   course,
   page,
 }) => {
@@ -39,7 +39,11 @@ test("a reader adds, moves, deletes and restores cells, and finds the notebook a
   await expect(cell.locator).toBeVisible();
 });
 
-test("a stranger's text stays text, and a cut link gets one message", async ({ course, page, canary }) => {
+test("a stranger's text stays text, and a cut link gets one message @quick", async ({
+  course,
+  page,
+  canary,
+}) => {
   await course.arrive("notebook/");
   const texts = [
     `<img src="${canary.url}/tag" onerror="alert(1)" />`,
@@ -64,7 +68,7 @@ test("a stranger's text stays text, and a cut link gets one message", async ({ c
   await expect(page.locator(".lc-block")).toHaveCount(0);
 });
 
-test("a cell and a lesson open in a notebook with the reader's edits @deep", async ({ course, page }) => {
+test("a cell and a lesson open in a notebook with the reader's edits", async ({ course, page }) => {
   for (const [item, hasText] of [
     ["Open in notebook", false],
     ["Open the lesson in a notebook", true],
@@ -80,7 +84,7 @@ test("a cell and a lesson open in a notebook with the reader's edits @deep", asy
   }
 });
 
-test("every export of a template can be imported again, under a base path @deep", async ({
+test("every export of a template can be imported again, under a base path", async ({
   course,
   page,
   basePathSite,

@@ -9,7 +9,7 @@ import * as ring from "./token-ring.ts";
 test.use({ isLight: true });
 
 for (const width of [390, 1280])
-  test(`from the keyboard at ${width} px, a student writes a token ring, breaks it, and shares it @deep`, async ({
+  test(`from the keyboard at ${width} px, a student writes a token ring, breaks it, and shares it`, async ({
     course,
     page,
     browser,

@@ -67,7 +67,7 @@ test.describe("at 1280 × 800", () => {
     await expect(page.locator("#cell-ring")).toContainText("type Context, lossy }");
   });
 
-  test("a link reaches its line in a long listing and in its editor, and paper has all lines @deep", async ({
+  test("a link reaches its line in a long listing and in its editor, and paper has all lines", async ({
     course,
     page,
   }) => {

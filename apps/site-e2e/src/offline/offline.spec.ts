@@ -46,11 +46,7 @@ test("a reader who has only read two lessons can read, edit and run them offline
   await expect(exercise.locator(".lc-verdict-line")).toHaveText("Correct: all checks pass.");
 });
 
-test("offline, a cell can import another module, and the search works @deep", async ({
-  course,
-  host,
-  page,
-}) => {
+test("offline, a cell can import another module, and the search works", async ({ course, host, page }) => {
   await onlyRead(course);
   await goOffline(course, host);
   await course.open("lessons/system-models");
@@ -62,7 +58,7 @@ test("offline, a cell can import another module, and the search works @deep", as
   await expect(page.getByRole("dialog")).toContainText("A first run");
 });
 
-test("Monaco is stored only after a reader has used it, and then works offline @deep", async ({
+test("Monaco is stored only after a reader has used it, and then works offline", async ({
   course,
   host,
   page,
@@ -101,7 +97,7 @@ test("Monaco is stored only after a reader has used it, and then works offline @
 test.describe("with a data saver", () => {
   test.use({ isLight: true });
 
-  test("only the files for the lesson itself are stored @deep", async ({ course, host, page }) => {
+  test("only the files for the lesson itself are stored", async ({ course, host, page }) => {
     await onlyRead(course);
     const stored = (await storedAddresses(page)).join("\n");
     expect(stored).toMatch(/protocols-ping\.\w+\.js$/m);
@@ -111,7 +107,7 @@ test.describe("with a data saver", () => {
     await editAndRun(course);
   });
 
-  test("two courses on one origin keep their own lessons @deep", async ({ course, host, page }) => {
+  test("two courses on one origin keep their own lessons", async ({ course, host, page }) => {
     await host.addRootCourse();
     await onlyRead(course, "/lessons/first-run/");
     await onlyRead(course);
@@ -127,7 +123,7 @@ test.describe("with a data saver", () => {
     await editAndRun(course);
   });
 
-  test("a full cache does not break the page, and the lesson is stored when there is space @deep", async ({
+  test("a full cache does not break the page, and the lesson is stored when there is space", async ({
     course,
     host,
     page,
@@ -144,7 +140,7 @@ test.describe("with a data saver", () => {
     await onlyRead(course);
   });
 
-  test("a page that the browser renders in advance stores nothing until it is shown @deep", async ({
+  test("a page that the browser renders in advance stores nothing until it is shown", async ({
     course,
     page,
   }) => {

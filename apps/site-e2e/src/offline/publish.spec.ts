@@ -19,7 +19,7 @@ import {
 
 const [oldText, newText] = ["Two nodes exchange", "Two peers exchange"];
 
-test("an open page keeps its version, a reload shows the new one, and the old files go when no page needs them @deep", async ({
+test("an open page keeps its version, a reload shows the new one, and the old files go when no page needs them", async ({
   course,
   host,
   page,
@@ -60,7 +60,7 @@ test("an open page keeps its version, a reload shows the new one, and the old fi
 test.describe("without service workers", () => {
   test.use({ hasServiceWorker: false, isLight: true });
 
-  test("an old page gets no new module, says what to do, and loses no work @deep", async ({
+  test("an old page gets no new module, says what to do, and loses no work", async ({
     course,
     host,
     page,
@@ -84,7 +84,7 @@ test.describe("without service workers", () => {
   });
 });
 
-test("a development server at the address of a stored course shows its own pages, and the worker leaves @deep", async ({
+test("a development server at the address of a stored course shows its own pages, and the worker leaves", async ({
   host,
   page,
 }) => {

@@ -2,7 +2,7 @@ import { expect, test } from "../course.ts";
 import { awkwardControls, devices, pointsOn, swipe } from "./device.ts";
 
 for (const [name, device] of Object.entries(devices))
-  test.describe(`on a ${name} @deep`, () => {
+  test.describe(`on a ${name}`, () => {
     test.use({ ...device, reducedMotion: "no-preference" });
 
     test("a finger moves a slider and steps through seeds, and the picture follows", async ({

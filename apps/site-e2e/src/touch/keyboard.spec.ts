@@ -4,7 +4,7 @@ import { awkwardControls, devices, isInReach, showKeyboard } from "./device.ts";
 const longCode = Array.from({ length: 70 }, (_, line) => `const n${line} = ${line};`).join("\n");
 
 for (const [name, device] of Object.entries(devices))
-  test.describe(`on a ${name} @deep`, () => {
+  test.describe(`on a ${name}`, () => {
     test.use({ ...device, reducedMotion: "no-preference" }); // the page scrolls by itself
 
     test("the caret, Run and the error stay in reach while a keyboard covers the cell", async ({

@@ -24,7 +24,7 @@ const model = systemModel({ timing: synchronous({ deltaMs: 50 }) });
 const summary = sweep(ping({ timeoutMs: 100 }), { nodes: 3, model, until: { timeMs: 1e9, events: 1000 } }, { from: 1, count: 400 });
 [summary.runs, summary.counts.events];`;
 
-test("a device with little memory gets the light editor, and one helper for a long sweep @deep", async ({
+test("a device with little memory gets the light editor, and one helper for a long sweep", async ({
   course,
   page,
 }) => {
@@ -60,7 +60,7 @@ test("a device with little memory gets the light editor, and one helper for a lo
   expect(Math.max(...changes.map((change) => (alive += change)))).toBe(1);
 });
 
-test("a tab that the system discards in the background keeps the last words that were typed @deep", async ({
+test("a tab that the system discards in the background keeps the last words that were typed", async ({
   course,
   context,
   page,

@@ -49,8 +49,7 @@ test("prefers the Chromium without windows, then chromium, then google-chrome", 
   expect(findBrowser()).toMatchObject({ path: shell, source: "system" });
 });
 
-// because Windows cannot run the shell scripts that replace browsers here
-test.skipIf(process.platform === "win32")("ignores a stub that only prints what to install", () => {
+test("ignores a stub that only prints what to install", { tags: "posix" }, () => {
   program("chromium-browser", 1);
   const chrome = program("google-chrome");
   expect(findBrowser()).toMatchObject({ path: chrome });
@@ -67,23 +66,19 @@ test("finds an installed Chrome on Windows without starting it", () => {
   expect(findBrowser()).toMatchObject({ path: chrome, source: "system" });
 });
 
-// because Windows has no user ids
-test.skipIf(process.platform === "win32")(
-  "passes --no-sandbox only for root, and always disables background requests",
-  () => {
-    program("chromium");
-    for (const [user, sandboxed] of [
-      [0, false],
-      [1000, true],
-    ] as const) {
-      vi.spyOn(process, "getuid").mockReturnValue(user);
-      const args = findBrowser()?.args ?? [];
-      expect(args.includes("--no-sandbox")).toBe(!sandboxed);
-      expect(args).toContain("--disable-background-networking");
-      vi.restoreAllMocks();
-    }
-  },
-);
+test("passes --no-sandbox only for root, and always disables background requests", { tags: "posix" }, () => {
+  program("chromium");
+  for (const [user, sandboxed] of [
+    [0, false],
+    [1000, true],
+  ] as const) {
+    vi.spyOn(process, "getuid").mockReturnValue(user);
+    const args = findBrowser()?.args ?? [];
+    expect(args.includes("--no-sandbox")).toBe(!sandboxed);
+    expect(args).toContain("--disable-background-networking");
+    vi.restoreAllMocks();
+  }
+});
 
 test("the command fails and prints what to install if it can neither find nor install a browser", () => {
   const scripts = join(folder, "scripts");

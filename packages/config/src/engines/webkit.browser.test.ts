@@ -2,7 +2,6 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
-import { deep } from "../covered.ts";
 import { installedEngines } from "./index.ts";
 import { startWebKit } from "./webkit.ts";
 
@@ -16,9 +15,10 @@ async function serve(title: string): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-// `npm test` skips this test because WebKit takes seconds to start.
-test.runIf(deep(false, installedEngines().includes("webkit")))(
+// This test has a condition because WebKit may be missing.
+test.runIf(installedEngines().includes("webkit"))(
   "WebKit reaches its own hosts directly, and asks the proxy for any other",
+  { tags: "deep" },
   async () => {
     const port = await serve("direct");
     const driver = await startWebKit(await serve("proxy"));

@@ -1,0 +1,124 @@
+/** The parts of `npm test` and of `npm run test:full`, in the order in which they run. */
+import { corePackages } from "../../layers.mjs";
+
+export type Part = {
+  readonly name: string;
+  readonly covers: string;
+  /** On two fast cores, with nothing cached. */
+  readonly seconds: number;
+  /** Nx runs each target in each of these projects that has it. */
+  readonly projects: readonly string[];
+  readonly targets: readonly string[];
+  /** Each task uses all cores, so only one runs at a time. */
+  readonly isSerial?: boolean;
+};
+
+export type Suite = {
+  readonly command: string;
+  /** Whether LIGHTCONE_DEEP is set. */
+  readonly isDeep: boolean;
+  readonly parts: readonly Part[];
+};
+
+const gates: Part = {
+  name: "gates",
+  covers: "format, lint, types and dead code",
+  seconds: 45,
+  projects: ["lightcone"],
+  targets: ["lint", "typecheck", "knip", "format"],
+};
+
+export const quick: Suite = {
+  command: "npm test",
+  isDeep: false,
+  parts: [
+    gates,
+    {
+      name: "core",
+      covers: "the simulator, the checkers, the protocols and the diagrams",
+      seconds: 50,
+      projects: ["lightcone"],
+      targets: ["test-core"],
+    },
+    {
+      name: "platform",
+      covers: "notebooks, the sandbox, components, grading and the commands",
+      seconds: 90,
+      projects: ["lightcone"],
+      targets: ["test-platform"],
+    },
+    {
+      name: "course",
+      covers: "every lesson and lab, their pages, and the quick claims",
+      seconds: 100,
+      projects: ["lightcone", "site-e2e"],
+      targets: ["lessons", "claims", "site", "sites"],
+    },
+    {
+      name: "site",
+      covers: "the main things that a reader does, in Chromium",
+      seconds: 60,
+      projects: ["site-e2e"],
+      targets: ["e2e-quick"],
+    },
+  ],
+};
+
+export const full: Suite = {
+  command: "npm run test:full",
+  isDeep: true,
+  parts: [
+    gates,
+    {
+      name: "core",
+      covers: "the simulator, the checkers and the diagrams, with many seeds",
+      seconds: 300,
+      projects: corePackages.filter((name) => name !== "protocols"),
+      targets: ["test"],
+      isSerial: true,
+    },
+    {
+      name: "protocols",
+      covers: "many random trials, and large explorations",
+      seconds: 900,
+      projects: ["protocols"],
+      targets: ["test"],
+    },
+    {
+      name: "platform",
+      covers: "all tests of notebooks, the sandbox, components, grading and the commands",
+      seconds: 600,
+      projects: ["lightcone"],
+      targets: ["test-platform"],
+    },
+    {
+      name: "course",
+      covers: "every answer, planted bug and claim, and the pages",
+      seconds: 600,
+      projects: ["lightcone"],
+      targets: ["again", "site"],
+    },
+    {
+      name: "site",
+      covers: "everything that a reader does, in Chromium",
+      seconds: 600,
+      projects: ["site-e2e"],
+      targets: ["e2e"],
+    },
+    {
+      name: "lessons",
+      covers: "every lesson and its slides, in Chromium",
+      seconds: 600,
+      projects: ["site-e2e"],
+      targets: ["e2e-lessons"],
+    },
+    {
+      name: "engines",
+      covers: "the site and the cells of every lesson, in Firefox and WebKit",
+      seconds: 600,
+      projects: ["site-e2e"],
+      targets: ["e2e-engines", "e2e-recorded"],
+      isSerial: true,
+    },
+  ],
+};
