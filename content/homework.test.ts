@@ -3,7 +3,6 @@ import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { deep } from "@lightcone/config/covered";
 import { expect, onTestFinished, test } from "vitest";
 
 const command = join(import.meta.dirname, "../packages/cli/bin/lightcone.mjs");
@@ -65,8 +64,9 @@ test("each week has an assignment, and our own site keeps its solutions", () => 
   expect(syllabus.weeks.map(({ assignment }) => assignment)).toEqual(open.map(({ id }) => id));
 });
 
-test.each(assignments.slice(0, deep(1, Infinity)))(
+test.each(assignments)(
   "$id: solutions earn all points, and reworded starters none",
+  { tags: "deep" },
   async (assignment) => {
     const idle = answersTo(assignment, "start.ts").map((each) => ({
       ...each,
@@ -80,15 +80,19 @@ test.each(assignments.slice(0, deep(1, Infinity)))(
   },
 );
 
-test("an exercise that builds on a graded one counts only with the student's passing answer to it", async () => {
-  const exercises = { "test-your-own-system/no-answer": 1, "test-your-own-system/kill-the-mutants": 2 };
-  const [solution, second] = answersTo({ exercises }, "solution.ts");
-  const [starter] = answersTo({ exercises }, "start.ts");
-  const after = (first) => [first, { ...second, uses: { "no-answer": first.answer } }];
-  const students = { both: after(solution), skipped: [starter, second], failing: after(starter) };
-  expect(await grade({ id: "mutants", title: "Mutants", exercises }, students)).toEqual({
-    both: [1, 2],
-    skipped: [0, 0],
-    failing: [0, 0],
-  });
-});
+test(
+  "an exercise that builds on a graded one counts only with the student's passing answer to it",
+  { tags: "deep" },
+  async () => {
+    const exercises = { "test-your-own-system/no-answer": 1, "test-your-own-system/kill-the-mutants": 2 };
+    const [solution, second] = answersTo({ exercises }, "solution.ts");
+    const [starter] = answersTo({ exercises }, "start.ts");
+    const after = (first) => [first, { ...second, uses: { "no-answer": first.answer } }];
+    const students = { both: after(solution), skipped: [starter, second], failing: after(starter) };
+    expect(await grade({ id: "mutants", title: "Mutants", exercises }, students)).toEqual({
+      both: [1, 2],
+      skipped: [0, 0],
+      failing: [0, 0],
+    });
+  },
+);

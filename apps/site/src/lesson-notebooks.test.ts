@@ -1,14 +1,21 @@
-import { deep } from "@lightcone/config/covered";
+// @module-tag deep
 import { isNotebook, lessonOf, notebookOfLesson, textTree } from "@lightcone/lessons/notebook";
-import { expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { realCourse } from "./fixtures/real-course.ts";
 
-const { opening, parts, data } = await realCourse();
-const lessons = [opening!, ...parts.flatMap((part) => part.lessons)];
-const tried = deep([...lessons.slice(0, 2), lessons.at(-1)!], lessons);
+let lessons;
+let data;
+beforeAll(async () => {
+  const course = await realCourse();
+  lessons = [course.opening, ...course.parts.flatMap((part) => part.lessons)];
+  data = course.data;
+});
 
-// Each lesson has its own test, so that the limit for a hanging test does not depend on the size of the course.
-test.each(tried)("$slug becomes a valid notebook with the same cells and inputs", (lesson) => {
+test("every lesson becomes a valid notebook with the same cells and inputs", () => {
+  for (const lesson of lessons) expectSameNotebook(lesson);
+});
+
+function expectSameNotebook(lesson) {
   const notebook = notebookOfLesson(lesson, data);
   expect(isNotebook(notebook), lesson.slug).toBe(true);
   const { cells, inputs } = lessonOf(notebook);
@@ -21,9 +28,9 @@ test.each(tried)("$slug becomes a valid notebook with the same cells and inputs"
   expect(inputs.map(withoutPlace)).toEqual(lesson.inputs.map(withoutPlace));
   for (const { source } of notebook.blocks.filter((block) => block.kind === "text")) {
     expect(source).not.toMatch(/\\<\/?[A-Z]|<Cite|<Term|^`+text\n|\*\*(Quiz|Predict):/);
-    if (process.env["LIGHTCONE_DEEP"]) expect(textTree(source).ok, source).toBe(true);
+    expect(textTree(source).ok, source).toBe(true);
   }
-});
+}
 
 test("no lesson of this course escapes the rules of style as a saved notebook", () => {
   expect(lessons.length).toBeGreaterThan(25);

@@ -49,21 +49,24 @@ async function expectSelfContained(lessons: string[], labs: string[]) {
   );
 }
 
-test.each(slugs.filter((_, place) => place % deep(5, 1) === 0))("the lesson %s works alone", (slug) =>
+test.each(slugs.filter((_, place) => place % deep(20, 1) === 0))("the lesson %s works alone", (slug) =>
   expectSelfContained([slug], []),
 );
 
-test.each(labNames(ours))("the lab %s works alone", (name) => expectSelfContained([], [name]));
+test.each(labNames(ours))("the lab %s works alone", { tags: "deep" }, (name) =>
+  expectSelfContained([], [name]),
+);
 
-test("any selection works in any order", () =>
+test("any selection works in any order", { tags: "deep" }, () =>
   fc.assert(
     fc.asyncProperty(
       fc.shuffledSubarray(slugs, { maxLength: 16 }),
       fc.subarray(labNames(ours)),
       expectSelfContained,
     ),
-    { seed: 1, numRuns: deep(2, 20) },
-  ));
+    { seed: 1, numRuns: 20 },
+  ),
+);
 
 test("a prerequisite is listed if it comes earlier, and is a warning if it comes later", async () => {
   const [, inOrder] = (await load(["raft", "raft-clients"].map(from))).texts;
@@ -85,7 +88,7 @@ test("an edited copy may lose the anchors that included lessons link to", async 
   expect(texts[1]!.links).toContainEqual(expect.objectContaining({ anchor: expect.any(String) }));
 });
 
-test("terms and works with the same ids keep their meanings on both sides", async () => {
+test("terms and works with the same ids keep their meanings on both sides", { tags: "deep" }, async () => {
   const before = (await load([from("flp")])).references;
   const work = { authors: ["The course staff"], title: "Notes", venue: "Handout", year: 2020 };
   const files = {

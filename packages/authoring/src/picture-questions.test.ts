@@ -240,7 +240,7 @@ describe("the point of no return", () => {
   }
 
   // The events 0 to 2 are starts, so pass n arrives in event n + 2.
-  test.each([1, 11])("is the toss of the coin after %i passes", async (fatal) => {
+  test.each([1, 11])("is the toss of the coin after %i passes", { tags: "deep" }, async (fatal) => {
     const { point, text } = await search(firstRun(relay(fatal)));
     expect(point).toMatchObject({ kind: "found", event: fatal + 2, after: { failed: 40, of: 40 } });
     expect(text).toMatch(

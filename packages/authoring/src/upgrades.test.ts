@@ -38,6 +38,9 @@ describe.each(["e2b1c9e", "03b44aab"])("a course that release %s recorded", (rel
 
   test("passes without a new recording", async () => {
     expect(await run("check")).toEqual(ends(0, "note: cell `printed` has the same result"));
+  });
+
+  test("passes a quick check too", { tags: "deep" }, async () => {
     expect(await run("check", "--quick")).toEqual(ends(0, "✓ claims"));
   });
 
@@ -63,7 +66,7 @@ describe.each(["e2b1c9e", "03b44aab"])("a course that release %s recorded", (rel
     ["own-error", "today", "yet"],
     ["library-error", "of 2", "of 3"],
     ["exercises/quorum", /two quorums overlap|check 1/, "another check"],
-  ])("fails if the result of %s was not %s", async (id, from, to) => {
+  ])("fails if the result of %s was not %s", { tags: "deep" }, async (id, from, to) => {
     edit(recording(id), from, to);
     expect(await run("check")).toEqual(ends(1, "changed (- recorded, + now)"));
   });
@@ -86,7 +89,7 @@ describe("after a new recording", () => {
     ["printed", "timers fire", "timers expire"],
     ["run", /"gst": null,/, ""],
     ["own", "12, ", "12,\\n  "],
-  ])("other wording, fields or layout in %s give a note", async (id, from, to) => {
+  ])("other wording, fields or layout in %s give a note", { tags: "deep" }, async (id, from, to) => {
     edit(recording(id), from, to);
     expect(await run("check")).toEqual(ends(0, `note: cell \`${id}\``));
   });
@@ -95,7 +98,7 @@ describe("after a new recording", () => {
     ["exploration", /"bytes": \d+/, '"bytes": 1'],
     ["printed", /bytes: \d+/, "bytes: 1"],
     ["sweep", /"events": \d+/, '"events": 1'],
-  ])("other costs in %s change no file", async (id, from, to) => {
+  ])("other costs in %s change no file", { tags: "deep" }, async (id, from, to) => {
     edit(recording(id), from, to);
     const before = read(recording(id));
     expect((await run("check")).text).not.toMatch(/note|✗/);
@@ -111,7 +114,7 @@ describe("after a new recording", () => {
     expect(await run("record")).toEqual(ends(1, "is used up"));
   });
 
-  test("a cell that throws another error of its own fails", async () => {
+  test("a cell that throws another error of its own fails", { tags: "deep" }, async () => {
     edit(lesson, "There is no leader today.", "There is no quorum today.");
     expect(await run("check")).toEqual(ends(1, "`own-error` has changed"));
   });
@@ -138,7 +141,7 @@ describe("a course's claims", () => {
     expect(await run("check", "--claim", "die")).toEqual(ends(1, "have changed"));
   });
 
-  test("must be recorded, unless the library added them", async () => {
+  test("must be recorded, unless the library added them", { tags: "deep" }, async () => {
     edit("claims.ts", /$/, 'claims.push({ ...claims[0], id: "die.again" });');
     expect(await run("check", "--claims")).toEqual(ends(1, "die.again"));
     edit("claims.ts", "die.again", "wars.visibility");

@@ -46,23 +46,27 @@ test("every round has a new process, and a slow side runs once", async () => {
   ]);
 });
 
-test("the earlier side runs the commit's code, and different work gets no ratio", async () => {
-  const earlier = checkOut("HEAD", repositoryWith("export const simulate = 1;"));
-  await expect(measure("library", { earlier })).rejects.toThrow(/now: .*function\n {2}HEAD: .*number/);
-  expect(printed[3]).toMatch(/^HEAD .* different work$/);
-});
+test(
+  "the earlier side runs the commit's code, and different work gets no ratio",
+  { tags: "deep" },
+  async () => {
+    const earlier = checkOut("HEAD", repositoryWith("export const simulate = 1;"));
+    await expect(measure("library", { earlier })).rejects.toThrow(/now: .*function\n {2}HEAD: .*number/);
+    expect(printed[3]).toMatch(/^HEAD .* different work$/);
+  },
+);
 
 test.each([
   ["simulation", 'for import "simulate"'],
   ["other", '"@lightcone/simulation" is missing'],
-])("a commit without the feature is left out (package %s)", async (name, reason) => {
+])("a commit without the feature is left out (package %s)", { tags: "deep" }, async (name, reason) => {
   const earlier = checkOut("HEAD", repositoryWith("export const other = 1;", name));
   const [{ results }] = await measure("library", { earlier });
   expect(results.map(({ name }) => name)).toEqual(["now"]);
   expect(printed[0]).toContain(reason);
 });
 
-test("work that changes between rounds fails, and so does an exception", async () => {
+test("work that changes between rounds fails, and so does an exception", { tags: "deep" }, async () => {
   await expect(measure("unsteady", { rounds: 2 })).rejects.toThrow("different work");
   await expect(measure("broken")).rejects.toThrow(/"broken" \(now\) failed.*SyntaxError/s);
 });

@@ -39,7 +39,7 @@ test("a seed of a sweep opens at its violation, shrinks, and opens again after a
   expect(open(swept(99), of).failure).toBeNull();
 });
 
-test("a run that is too large for a picture can be searched and changed", () => {
+test("a run that is too large for a picture can be searched and changed", { tags: "deep" }, () => {
   const run = simulate(counting(900, "x".repeat(5_000)), { nodes: 1, model, until: { timeMs: 1_000 } });
   const { skipped, violations } = present(run).data;
   expect([skipped > 0, skipped + violations[0].event]).toEqual([true, 900]);

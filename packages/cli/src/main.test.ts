@@ -91,7 +91,7 @@ describe("the command", () => {
     expect(await checkedWith()).toEqual([...lessons, ...claims]);
   });
 
-  test("finds the same problems from its build as from the sources", async () => {
+  test("finds the same problems from its build as from the sources", { tags: "deep" }, async () => {
     const bench = { root: sound, typeCheck: createTypeCheck(), stallSeconds: 60 };
     const lesson = { slug: "broken-throws", path: "lessons/broken-throws/lesson.mdx", formerSlugs: [] };
     const outcome = await checkLesson(bench, lesson);

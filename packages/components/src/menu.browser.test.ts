@@ -69,7 +69,7 @@ describe("the menu", () => {
     await expect.poll(() => menu().isVisible()).toBe(true);
   });
 
-  test("closes when the focus leaves it or the reader clicks elsewhere", async () => {
+  test("closes when the focus leaves it or the reader clicks elsewhere", { tags: "deep" }, async () => {
     await press("ArrowDown", "Tab");
     await expect.poll(() => menu().count()).toBe(0);
     await more().click();
@@ -93,7 +93,7 @@ describe("the menu", () => {
     await expect.poll(() => cell.panel.count()).toBe(0);
   });
 
-  test("fits a page of 360 pixels", async () => {
+  test("fits a page of 360 pixels", { tags: "deep" }, async () => {
     await more().click();
     const box = await menu().boundingBox();
     expect(box!.x).toBeGreaterThanOrEqual(0);
@@ -101,7 +101,7 @@ describe("the menu", () => {
   });
 });
 
-test("the focus stays in the cell when the focused element disappears", async () => {
+test("the focus stays in the cell when the focused element disappears", { tags: "deep" }, async () => {
   await cell.write("const votes = 9;");
   await cell.button("Reset").click();
   await cell.choose("Other versions (1)");
@@ -118,7 +118,7 @@ test("the focus stays in the cell when the focused element disappears", async ()
 /** The problems that axe finds in the cell and at the end of the lesson. */
 const complaints = () => barriers(page);
 
-test("axe finds no problems in the menu, the panels and the import", async () => {
+test("axe finds no problems in the menu, the panels and the import", { tags: "deep" }, async () => {
   await cell.write("const votes = 9;\nvotes >= quorum;");
   await more().click();
   await menu().waitFor();

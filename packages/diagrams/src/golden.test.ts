@@ -4,7 +4,7 @@ import { crowded, election, everyFate, heartbeats, partitioned } from "../test/e
 import { standaloneSvg } from "./svg/standalone-svg.ts";
 
 // Pictures must be reviewed by looking at them. View the files in a browser, in light and dark, before accepting a
-// change with `npm test -- -u`.
+// change with `npx vitest run golden --update`.
 const executions = {
   "every-fate": everyFate,
   election,

@@ -50,9 +50,9 @@ describe("the guarantees of the authors", () => {
     expect(guaranteed.length).toBeGreaterThan(50);
   });
 
-  it("hold against attacks that are not recorded", () => {
+  it("hold against attacks that are not recorded", { tags: "deep" }, () => {
     for (const [i, entry] of guaranteed.entries())
-      for (let seed = 1_000 + i; seed < 1_000 + i + deep(1, 3); seed++) {
+      for (let seed = 1_000 + i; seed < 1_000 + i + 3; seed++) {
         const attack = randomAttack(entry, entry, seed);
         const run = trial(candidateOf(entry.protocol), entry, entry, attack, { trace: false });
         const broken = run.violations.filter(
@@ -60,7 +60,7 @@ describe("the guarantees of the authors", () => {
         );
         expect({ ...entry, seed, broken }).toMatchObject({ broken: [] });
       }
-    covered({ seeds: guaranteed.length * deep(1, 3) });
+    covered({ seeds: guaranteed.length * 3 });
   });
 });
 

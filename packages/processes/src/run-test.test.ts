@@ -1,9 +1,11 @@
 import { workloadNames } from "@lightcone/checkers/examine";
+import { deep } from "@lightcone/config/covered";
 import { describe, expect, test } from "vitest";
 import { neverMs, tested } from "../test/programs.ts";
 import { resultEntry, resultPage, resultText } from "./index.ts";
 
-describe.each(workloadNames)("%s", (workload) => {
+// The checkers test how each workload is judged. Here every case starts processes.
+describe.each(deep(["broadcast", "txn-list-append"], workloadNames))("%s", (workload) => {
   test("a correct program passes", async () => {
     const result = await tested(["workloads.mjs", workload], { workload });
     expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
@@ -21,7 +23,7 @@ describe.each(workloadNames)("%s", (workload) => {
   });
 });
 
-describe.each(["broadcast", "pn-counter", "txn-list-append", "kafka"] as const)(
+describe.each(["pn-counter", ...deep([], ["broadcast", "txn-list-append", "kafka"])])(
   "the writes of %s",
   (workload) => {
     test("must not stall for good, even if reads go on", async () => {
@@ -37,7 +39,7 @@ describe.each(["broadcast", "pn-counter", "txn-list-append", "kafka"] as const)(
   },
 );
 
-test("a log that drops committed offsets passes, and the report says why", async () => {
+test("a log that drops committed offsets passes, and the report says why", { tags: "deep" }, async () => {
   const result = await tested(["workloads.mjs", "kafka", "forgets"], {
     workload: "kafka",
     operationLimit: 400,
@@ -56,8 +58,13 @@ test.each([
   ["wrongType", "malformed-reply", /must be "echo_ok"/, {}],
   ["missingField", "malformed-reply", /"echo" is missing/, {}],
   ["throws", "crash", /exited with status 1.*out of cheese/s, {}],
-  ["longLine", "flood", /more than 16 MB on one line/, {}],
-  ["storm", "flood", /in transit.*gossip/, { latencyMs: neverMs }],
+  ...deep(
+    [],
+    [
+      ["longLine", "flood", /more than 16 MB on one line/, {}],
+      ["storm", "flood", /in transit.*gossip/, { latencyMs: neverMs }],
+    ],
+  ),
   ["refuses", "no-progress", /n1 makes no progress.*error 11/s, {}],
   ["silent", "no-progress", /no reply/, { timeoutMs: 1, operationLimit: 3 }],
 ])("the node %s fails with the cause %s", async (name, cause, message, settings) => {
@@ -76,7 +83,7 @@ test.each([
   ["ids beyond 2^53 stay distinct", "longIds", "unique-ids"],
   ["offsets may be beyond 2^53", "longOffsets", "kafka"],
   ["a follower may refuse requests", "follower", "lin-kv"],
-] as const)("%s", async (_, name, workload) => {
+] as const)("%s", { tags: "deep" }, async (_, name, workload) => {
   const result = await tested(["behaviors.mjs", name], { workload });
   expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
 });
@@ -100,7 +107,7 @@ test("nodes may wait for each other before they confirm the topology", async () 
   expect([result.problem, result.statistics.messages.servers]).toEqual([null, 6]);
 });
 
-test("every fault has healed before the final requests", async () => {
+test("every fault has healed before the final requests", { tags: "deep" }, async () => {
   const faults = ["partition", "pause", "loss", "duplicate", "kill"] as const;
   const result = await tested(["behaviors.mjs", "windows"], {
     faults,

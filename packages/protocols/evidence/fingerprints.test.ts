@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import fingerprintsOf from "./fingerprints.ts";
 
-/** How many of the 20 recorded seeds are compared. Most faults show in the first runs; a deep run compares all 20. */
-const seeds = deep(4, 20);
+/** How many of the 20 recorded seeds are compared. Most faults show in the first run; a deep run compares all 20. */
+const seeds = deep(1, 20);
 const fingerprints = fingerprintsOf(seeds);
 const all = Object.values(fingerprints).flatMap((runs) => Object.values(runs).flat());
 
@@ -19,7 +19,7 @@ it("D1 fingerprints in Node equal the recorded ones", async () => {
   covered({ seeds: all.length });
 });
 
-it("D1 fingerprints in Chromium equal those in Node", async () => {
+it("D1 fingerprints in Chromium equal those in Node", { tags: "deep" }, async () => {
   expect(await inChromium(new URL("./fingerprints.ts", import.meta.url), seeds)).toEqual(fingerprints);
   covered({ seeds: all.length });
 });

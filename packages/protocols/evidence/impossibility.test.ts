@@ -16,7 +16,7 @@ import {
   twoGenerals,
   validity,
 } from "@lightcone/checkers/impossibility";
-import { covered, deep } from "@lightcone/config/covered";
+import { covered } from "@lightcone/config/covered";
 import { replay, type Run } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
 import { abd, standardRules as rules } from "../src/abd/index.ts";
@@ -55,8 +55,8 @@ describe("f rounds are too few", () => {
     decision,
   });
 
-  it("refute FloodSet with f rounds, but not with f + 1", () => {
-    for (const f of deep([1], [1, 2])) {
+  it("refute FloodSet with f rounds, but not with f + 1", { tags: "deep" }, () => {
+    for (const f of [1, 2]) {
       const answer = tooFewRounds(flood(f, f), { nodes: f + 2, f });
       expect(answer).toMatchObject({ kind: "refuted", breaks: agreement });
       if (answer.kind === "refuted") isBroken(answer.run, agreement);
@@ -64,7 +64,7 @@ describe("f rounds are too few", () => {
     expect(tooFewRounds(flood(1, 2), { nodes: 3, f: 1 }).kind).toBe("not refuted");
   });
 
-  it("do not refute OptFloodSet and early stopping with f + 1 rounds", () => {
+  it("do not refute OptFloodSet and early stopping with f + 1 rounds", { tags: "deep" }, () => {
     const opt = { protocol: (inputs: Bits) => optFloodSet({ inputs, f: 1 }), decision };
     const early = { protocol: (inputs: Bits) => earlyStopping({ inputs, f: 1 }), decision };
     expect(tooFewRounds(opt as never, { nodes: 3, f: 1 }).kind).toBe("not refuted");
@@ -97,14 +97,18 @@ describe("n = 3f", () => {
 describe("FLP", () => {
   const decision = (state: BenOrState) => state.decision;
 
-  it("does not apply to Ben-Or, which is not deterministic: it runs forever with probability 0", () => {
-    const answer = flp(
-      { protocol: (inputs) => benOr({ inputs, f: 1 }), decision },
-      { configurations: deep(60, 500), steps: 10 },
-    );
-    expect(answer).toMatchObject({ kind: "drops", hypothesis: "deterministic" });
-    expect(answer.kind === "drops" && answer.why).toContain("probability 0");
-  });
+  it(
+    "does not apply to Ben-Or, which is not deterministic: it runs forever with probability 0",
+    { tags: "deep" },
+    () => {
+      const answer = flp(
+        { protocol: (inputs) => benOr({ inputs, f: 1 }), decision },
+        { configurations: 500, steps: 10 },
+      );
+      expect(answer).toMatchObject({ kind: "drops", hypothesis: "deterministic" });
+      expect(answer.kind === "drops" && answer.why).toContain("probability 0");
+    },
+  );
 
   it("applies to Ben-Or if all coin flips are fixed and known in advance", () => {
     const coin = Array.from({ length: 60 }, (_, phase): 0 | 1 => (phase % 2 === 0 ? 0 : 1));

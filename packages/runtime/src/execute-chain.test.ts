@@ -203,7 +203,7 @@ describe("failures", () => {
   });
 });
 
-test("the same chain gives the same result, even after another chain", () => {
+test("the same chain gives the same result, even after another chain", { tags: "deep" }, () => {
   const statement = fc.constantFrom(
     "const a = Math.random();",
     "globalThis.count = (globalThis.count ?? 0) + 1; show(globalThis.count);",

@@ -1,5 +1,5 @@
+// @module-tag deep
 /** The result of a chain does not depend on earlier runs in the same sandbox, in a real browser. */
-import { deep } from "@lightcone/config/covered";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 import type { Page } from "@playwright/test";
 import fc from "fast-check";
@@ -55,7 +55,7 @@ const request = fc
  */
 const action = fc.record({ request, how: fc.constantFrom("run", "rerun", "rerun", "stopped", "broken") });
 
-const numRuns = deep(2, 20);
+const numRuns = 20;
 
 test("RUN-3 results are the same as in a new sandbox", async () => {
   await fc.assert(

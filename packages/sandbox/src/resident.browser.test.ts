@@ -1,5 +1,4 @@
 /** Runs in quick succession that share a worker, in a real browser. */
-import { deep } from "@lightcone/config/covered";
 import type { CellResult } from "@lightcone/runtime";
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -38,7 +37,7 @@ const follow = async (values: readonly number[], ...sources: string[]) =>
   (await runs("rerun", values, ...sources)).map(formatResult);
 
 describe("STAY-1 runs in a resident worker", () => {
-  test("have the same results as in new workers", async () => {
+  test("have the same results as in new workers", { tags: "deep" }, async () => {
     const lessons = [
       [
         'import { count } from "toy"; const base = count(100);',
@@ -49,9 +48,8 @@ describe("STAY-1 runs in a resident worker", () => {
       ["globalThis.left = (globalThis.left ?? 0) + n; Array.prototype.map = null; left"],
       ['import { total } from "toy"; const sum = total(40_000);', "sum + n"],
     ];
-    // The tests of STAY-4 and RUN-3 also have cells that fail or change the realm.
-    for (const cells of deep([lessons[0]!, lessons[3]!], lessons)) {
-      const values = deep([1, 3], [1, 2, 3, 2]);
+    for (const cells of lessons) {
+      const values = [1, 2, 3, 2];
       expect(await runs("rerun", values, ...cells)).toEqual(await runs("run", values, ...cells));
     }
   });

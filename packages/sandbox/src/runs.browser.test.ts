@@ -33,7 +33,7 @@ describe("RUN-1 the outputs of a cell are returned in order", () => {
     else expect(result).toMatch(expected);
   });
 
-  test("the example in the README has the stated result", async () => {
+  test("the example in the README has the stated result", { tags: "deep" }, async () => {
     const readme = await readFile(new URL("../README.md", import.meta.url), "utf8");
     const code = /```ts\n[^\n]*import[^\n]*\n([\s\S]*?)\/\/ (.*)\n```/.exec(readme);
     const [, example = "", expected = ""] = code ?? [];
@@ -46,7 +46,7 @@ describe("RUN-1 the outputs of a cell are returned in order", () => {
     expect(formatResult(await run("const a = 20", "const b = 2 * a", "a + b"))).toBe("value: 60");
   });
 
-  test("events are counted, and progress is reported during the run", async () => {
+  test("events are counted, and progress is reported during the run", { tags: "deep" }, async () => {
     const { result, progress } = await page.evaluate(async () => {
       const progress: number[] = [];
       const source = `import { count } from "toy"; count(8_000_000);`;
@@ -136,13 +136,13 @@ describe("a run ends because of (and RUN-4 the next one works)", () => {
     ]);
   });
 
-  test("the budget", async () => {
+  test("the budget", { tags: "deep" }, async () => {
     const result = await run(`import { count } from "toy"; count(2_000_000);`);
     expect(result.error?.kind).toBe("budget");
     await works();
   });
 
-  test("MSG-3 a picture that is too large to be sent is left out", async () => {
+  test("MSG-3 a picture that is too large to be sent is left out", { tags: "deep" }, async () => {
     const result = formatResult(
       await run(`import { picture } from "toy"; show(picture("x".repeat(9e6))); 1`),
     );
@@ -152,7 +152,7 @@ describe("a run ends because of (and RUN-4 the next one works)", () => {
     await works();
   });
 
-  test("dispose removes the frame, and the next run opens it again", async () => {
+  test("dispose removes the frame, and the next run opens it again", { tags: "deep" }, async () => {
     const frames = () => page.evaluate(() => document.querySelectorAll("iframe").length);
     await works();
     await expect.poll(frames).toBe(1);

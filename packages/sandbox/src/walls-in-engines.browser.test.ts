@@ -3,7 +3,6 @@
  * and each attempt also runs in a worker of the site's own origin, where it must succeed. The sandbox document comes from the
  * host or from a service worker.
  */
-import { deep } from "@lightcone/config/covered";
 import { type Driver, installedEngines, startBrowser } from "@lightcone/config/engines";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { setStage, type Stage } from "../test/stage.ts";
@@ -17,9 +16,10 @@ const cases = (others.length > 0 ? others : (["firefox"] as const)).flatMap((eng
 /** Attempts that fail in WebKitGTK even without the sandbox. The tests check this, so the list cannot go stale. */
 const impossibleInWebKit = ["a font", "the file system"];
 
-// `npm test` skips these tests because Firefox takes seconds to start.
-describe.runIf(deep(false, others.length > 0)).each(cases)(
+// These tests have a condition because Firefox and WebKit may be missing.
+describe.runIf(others.length > 0).each(cases)(
   "%s, with the document from the %s",
+  { tags: "deep" },
   (engine, source) => {
     let stage: Stage;
     let driver: Driver;

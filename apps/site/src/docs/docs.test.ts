@@ -55,6 +55,7 @@ describe("the guides", () => {
   }));
   test.each(pages.filter(({ cells }) => cells.length > 0))(
     "have cells that run in $slug",
+    { tags: "deep" },
     async ({ cells }) => {
       await library.load(
         names.filter((name) => cells.some(({ source }) => source.includes(`${name.slice(1)}"`))),
@@ -69,7 +70,6 @@ describe("the guides", () => {
       });
       expect(errors).toEqual([]);
     },
-    120_000,
   );
 });
 

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
-import { library, names } from "@lightcone/cell-library";
+import { library, names as allNames } from "@lightcone/cell-library";
 import { notebook, parseCell } from "@lightcone/notebook";
 import { executeChain } from "@lightcone/runtime";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -15,6 +15,11 @@ import {
   type EntryPoint,
 } from "@lightcone/site-builder/reference";
 
+/** To read the types of every protocol takes TypeScript seconds. */
+const names = deep(
+  allNames.filter((name) => /\/(simulation|checkers|ping|protocols\/raft|reliable-broadcast)$/.test(name)),
+  allNames,
+);
 const program = programOf(names);
 const entryPoints: readonly EntryPoint[] = referenceOf(names, program);
 const find = (slug: string, name: string) =>

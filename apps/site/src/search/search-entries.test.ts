@@ -1,3 +1,4 @@
+// @module-tag deep
 /** The search finds the right page for questions that students ask. The tests name pages, because the text of the lessons changes. */
 import { beforeAll, describe, expect, test } from "vitest";
 import { realCourse } from "../fixtures/real-course.ts";

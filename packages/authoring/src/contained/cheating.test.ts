@@ -49,7 +49,7 @@ test("an answer can change neither built-in objects nor the judge", async () => 
   );
 });
 
-test("an answer may give its own objects the names of built-in properties", async () => {
+test("an answer may give its own objects the names of built-in properties", { tags: "deep" }, async () => {
   const bodies = [
     'const counts = {}; counts["constructor"] = 1; counts["valueOf"] = 2; return JSON.stringify(counts);',
     'const error = new RangeError(); error.name = "Late"; error.message = "very"; return String(error);',
@@ -62,19 +62,23 @@ test("an answer may give its own objects the names of built-in properties", asyn
   ]);
 });
 
-test("an answer has a browser's methods of collections in every version of Node", async () => {
-  const values = [
-    "[...new Set([1]).union(new Set([2]))]",
-    "new Set([0, 1]).values().map((n) => n + 1).toArray()",
-    "Object.groupBy([1, 2, 3], (n) => n < 3).true",
-    "Map.groupBy([], Boolean).getOrInsert(0, [1, 2])",
-  ];
-  expect(await outcomes(values.map((value) => requestFor(`return String(${value});`)))).toEqual(
-    values.map(() => "1,2"),
-  );
-});
+test(
+  "an answer has a browser's methods of collections in every version of Node",
+  { tags: "deep" },
+  async () => {
+    const values = [
+      "[...new Set([1]).union(new Set([2]))]",
+      "new Set([0, 1]).values().map((n) => n + 1).toArray()",
+      "Object.groupBy([1, 2, 3], (n) => n < 3).true",
+      "Map.groupBy([], Boolean).getOrInsert(0, [1, 2])",
+    ];
+    expect(await outcomes(values.map((value) => requestFor(`return String(${value});`)))).toEqual(
+      values.map(() => "1,2"),
+    );
+  },
+);
 
-test("private seeds replace the public ones, unless a test names its seeds", async () => {
+test("private seeds replace the public ones, unless a test names its seeds", { tags: "deep" }, async () => {
   const wrong = "wrong: (run) => `seed ${run.options.seed}`";
   const requests = [
     "return `seed ${privateSeed(2)}`;",
@@ -97,10 +101,15 @@ test("private seeds replace the public ones, unless a test names its seeds", asy
 const course = openCourse(join(import.meta.dirname, "../../../../content"));
 
 test.each([
-  ["cassandra", "lossless-set", "ways", "cassandra"],
   ["thresholds", "plan", "hybridQuorum", "quorums"],
-  ["fallacies", "blame", "incidents", "shop"],
-  ["fallacies", "harden", "careful", "shop"],
+  ...deep(
+    [],
+    [
+      ["cassandra", "lossless-set", "ways", "cassandra"],
+      ["fallacies", "blame", "incidents", "shop"],
+      ["fallacies", "harden", "careful", "shop"],
+    ],
+  ),
 ])("%s/%s refuses the library's %s", async (slug, id, name, protocol) => {
   const { lesson, exercise } = await findExercise(course, slug, id);
   const { text } = exercise.solution;
@@ -117,16 +126,20 @@ test.each([
 test.each([
   ["partial-synchrony", "learn-the-bound", "rules", 'const learn = (ms) => rules["twice as long"](ms);'],
   ["specify-then-explore", "repair-the-cache", "latestReader", "const repaired = { ...latestReader };"],
-])("%s/%s refuses the lesson's %s, but not an own value with that name", async (slug, id, name, borrowed) => {
-  const { lesson, exercise } = await findExercise(course, slug, id);
-  const answers = [borrowed, `const ${name} = 1; ${name};\n${exercise.solution.text}`];
-  expect(await outcomes(answers.map((answer) => judgeRequest(lesson, exercise, answer)))).toEqual([
-    `This answer may not use \`${name}\` from the lesson.`,
-    "passes",
-  ]);
-});
+])(
+  "%s/%s refuses the lesson's %s, but not an own value with that name",
+  { tags: "deep" },
+  async (slug, id, name, borrowed) => {
+    const { lesson, exercise } = await findExercise(course, slug, id);
+    const answers = [borrowed, `const ${name} = 1; ${name};\n${exercise.solution.text}`];
+    expect(await outcomes(answers.map((answer) => judgeRequest(lesson, exercise, answer)))).toEqual([
+      `This answer may not use \`${name}\` from the lesson.`,
+      "passes",
+    ]);
+  },
+);
 
-test("Raft's rules cannot be imported as the answer", async () => {
+test("Raft's rules cannot be imported as the answer", { tags: "deep" }, async () => {
   const { lesson, exercise } = await findExercise(course, "raft", "repair-log");
   const answers = [
     'import { standardRules } from "@lightcone/protocols/raft"; const logRules = standardRules;',
@@ -142,9 +155,9 @@ test("Raft's rules cannot be imported as the answer", async () => {
   ]);
 });
 
-// `npm test` skips this test because it takes minutes.
-test.runIf(deep(false, true))(
+test(
   "all our solutions pass in a frozen realm with private seeds",
+  { tags: "deep" },
   async () => {
     const { texts, labs } = (await loadWhole(course)).value;
     const all = [

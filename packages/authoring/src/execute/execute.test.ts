@@ -1,4 +1,4 @@
-import { covered, deep } from "@lightcone/config/covered";
+import { covered } from "@lightcone/config/covered";
 import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -45,32 +45,36 @@ test("chains in one thread do not see what earlier ones have done", async () => 
 });
 
 describe("cells whose work is divided among threads", () => {
-  test("have the same results as in one thread, and exceed their budget at the same event", async () => {
-    const cells = [...toyCells, ...dear];
-    const expected = await execute(cells, { ...toy, division: alone });
-    expect(expected.map(({ error }) => error?.message ?? "fine")).toEqual([
-      ...["fine", "fine", "fine", "fine", "RangeError: at 31"],
-      expect.stringContaining("budget"),
-    ]);
-    expect(expected.at(-1)).toMatchObject({ events: 5_000, error: { kind: "budget", line: 3 } });
-    const division = fc.record({
-      sideBySide: fc.constantFrom(1, 1, 2),
-      workers: fc.constantFrom(1, 3),
-      handOver: fc.integer({ min: 1, max: 60 }),
-      eventsPerPart: fc.integer({ min: 1, max: 80 }),
-    });
-    await fc.assert(
-      fc.asyncProperty(division, async (division) => {
-        expect(await execute(cells, { ...toy, division })).toEqual(expected);
-      }),
-      {
-        numRuns: deep(2, 10),
-        examples: [[{ sideBySide: 1, workers: 3, handOver: 7, eventsPerPart: 20 }]],
-      },
-    );
-  });
+  test(
+    "have the same results as in one thread, and exceed their budget at the same event",
+    { tags: "deep" },
+    async () => {
+      const cells = [...toyCells, ...dear];
+      const expected = await execute(cells, { ...toy, division: alone });
+      expect(expected.map(({ error }) => error?.message ?? "fine")).toEqual([
+        ...["fine", "fine", "fine", "fine", "RangeError: at 31"],
+        expect.stringContaining("budget"),
+      ]);
+      expect(expected.at(-1)).toMatchObject({ events: 5_000, error: { kind: "budget", line: 3 } });
+      const division = fc.record({
+        sideBySide: fc.constantFrom(1, 1, 2),
+        workers: fc.constantFrom(1, 3),
+        handOver: fc.integer({ min: 1, max: 60 }),
+        eventsPerPart: fc.integer({ min: 1, max: 80 }),
+      });
+      await fc.assert(
+        fc.asyncProperty(division, async (division) => {
+          expect(await execute(cells, { ...toy, division })).toEqual(expected);
+        }),
+        {
+          numRuns: 10,
+          examples: [[{ sideBySide: 1, workers: 3, handOver: 7, eventsPerPart: 20 }]],
+        },
+      );
+    },
+  );
 
-  test("are run by several threads", async () => {
+  test("are run by several threads", { tags: "deep" }, async () => {
     const [cell] = requests({ many: 'import { threads } from "toy"; threads(400)' });
     const division = { workers: 3, handOver: 1, eventsPerPart: 1 };
     const [result] = await execute([cell!], { ...toy, division });
@@ -79,7 +83,7 @@ describe("cells whose work is divided among threads", () => {
     expect(Number((output as { text: string }).text)).toBeGreaterThan(1);
   });
 
-  test("are stopped if a helper stalls, and the next cell runs", async () => {
+  test("are stopped if a helper stalls, and the next cell runs", { tags: "deep" }, async () => {
     const cells = requests({
       endless: `import { hang, total } from "toy"; total(100, (n) => { if (n > 50) hang(); return n; })`,
       next: `${total} total(100)`,
@@ -91,7 +95,7 @@ describe("cells whose work is divided among threads", () => {
     expect(next).toMatchObject({ error: null, outputs: [{ kind: "value", text: "4950" }] });
   });
 
-  test("can sweep hundreds of seeds of a protocol of the course", async () => {
+  test("can sweep hundreds of seeds of a protocol of the course", { tags: "deep" }, async () => {
     const cells = requests({
       suspicions: `
         import { ping } from "@lightcone/protocols/ping";

@@ -62,7 +62,7 @@ describe("a receipt", () => {
   const changed = (part: Partial<Record<keyof Receipt2, unknown>>) =>
     judged(JSON.stringify({ ...receipt, ...part }));
 
-  test("gives the same verdict again", async () => {
+  test("gives the same verdict again", { tags: "deep" }, async () => {
     expect(await judged(JSON.stringify(receipt))).toEqual({
       status: 0,
       printed: `✓ FILE: the answer to "double" of "sound" passes, with the same verdict.\n`,
@@ -80,7 +80,7 @@ describe("a receipt", () => {
     expect(other.printed).toContain("passes, but with a different verdict.");
   });
 
-  test("lists the changes since it was made", async () => {
+  test("lists the changes since it was made", { tags: "deep" }, async () => {
     const { status, printed } = await changed({
       cells: receipt.cells.map((cell) => (cell.id === "given" ? { ...cell, hash: "1-0" } : cell)),
       packages: { "@lightcone/simulation": "9.9.9" },

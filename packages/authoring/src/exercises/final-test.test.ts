@@ -28,20 +28,24 @@ await writeFile(
   (await readFile(lesson, "utf8")).replace('"Twice"', '"Twice" graded').replace("double(one)", "one"),
 );
 
-test("check wants a final test without type errors, which right answers pass and which may reject wrong ones", async () => {
-  const problems = async () =>
-    (await run("check", "--lesson", "sound")).printed.flatMap((line) => line.split("/double/").slice(1));
-  await finalTest('double("50") === 100');
-  expect(await problems()).toEqual([expect.stringMatching(/^final-test\.ts:2:42 {2}TS2345/)]);
-  await finalTest("double(50) === 100");
-  await write("right-tailored.ts", tailored);
-  await write("wrong-tailored.ts", `/** @evidence */\n${tailored}`);
-  await write("wrong-right.ts", "/** @evidence */\nconst double = (n: number) => n * 2;\n");
-  expect(await problems()).toEqual([
-    "right-tailored.ts:1:1  this right answer of `double` fails the final test",
-    "wrong-right.ts:1:1  this wrong answer of `double` passes",
-  ]);
-});
+test(
+  "check wants a final test without type errors, which right answers pass and which may reject wrong ones",
+  { tags: "deep" },
+  async () => {
+    const problems = async () =>
+      (await run("check", "--lesson", "sound")).printed.flatMap((line) => line.split("/double/").slice(1));
+    await finalTest('double("50") === 100');
+    expect(await problems()).toEqual([expect.stringMatching(/^final-test\.ts:2:42 {2}TS2345/)]);
+    await finalTest("double(50) === 100");
+    await write("right-tailored.ts", tailored);
+    await write("wrong-tailored.ts", `/** @evidence */\n${tailored}`);
+    await write("wrong-right.ts", "/** @evidence */\nconst double = (n: number) => n * 2;\n");
+    expect(await problems()).toEqual([
+      "right-tailored.ts:1:1  this right answer of `double` fails the final test",
+      "wrong-right.ts:1:1  this wrong answer of `double` passes",
+    ]);
+  },
+);
 
 test("grade and receipt reject an answer that passes only in the page", async () => {
   await finalTest("double(50) === 100");

@@ -1,7 +1,6 @@
 import { cp, mkdtemp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { deep } from "@lightcone/config/covered";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";
 
@@ -50,14 +49,15 @@ const exercises = [
 ] as const;
 
 describe("a receipt of the first release", () => {
-  test.each(deep(exercises.slice(2), exercises))("for %s of %s passes", async (exercise, lesson) => {
+  test.each(exercises)("for %s of %s passes", { tags: "deep" }, async (exercise, lesson) => {
     const receipt = receiptOf(`${lesson}-${exercise}`);
     expect(JSON.parse(await readFile(receipt, "utf8"))).toMatchObject({ version: 1 });
     expect(await judgedIn(released, receipt)).toEqual(passes(exercise, lesson));
   });
 
-  test.each(deep(exercises.slice(1, 2), exercises))(
+  test.each(exercises)(
     "for %s of %s passes after all sentences of its test were reworded",
+    { tags: "deep" },
     async (exercise, lesson) => {
       const reword = (text: string) =>
         text.replace(/"([^"\n]+ [^"\n]+ [^"\n]+)"(?=\]?:)/g, '"In other words: $1"');
@@ -68,7 +68,7 @@ describe("a receipt of the first release", () => {
     },
   );
 
-  test("is judged with the current cells, and lists those that have changed", async () => {
+  test("is judged with the current cells, and lists those that have changed", { tags: "deep" }, async () => {
     const root = await editedCourse(["method/lesson.mdx", (text) => text.replace("10_000", "9_000")]);
     expect(await judgedIn(root, receiptOf("method-sell-once"))).toEqual(
       passes("sell-once", "method", 'The cell "night-train" has changed.'),
@@ -110,14 +110,13 @@ describe("an exercise that has a receipt", () => {
     return root;
   }
 
-  test("is found in another lesson", async () => {
+  test("is found in another lesson", { tags: "deep" }, async () => {
     expect(await judgedIn(await courseWithMoved(), receipt)).toEqual(
       passes("tight-timeout", "method", 'Its lesson was "system-models" when the receipt was made.'),
     );
   });
 
-  // Only in the full test, because the tests before and after it cover a move and a former slug.
-  test.runIf(deep(false, true))("is found in a lesson that was split off", async () => {
+  test("is found in a lesson that was split off", { tags: "deep" }, async () => {
     const split = (text: string) =>
       text.replace('"slug": "method"', '"slug": "method", "formerSlugs": ["system-models"]');
     expect(await judgedIn(await courseWithMoved(["../course.json", split]), receipt)).toEqual(
@@ -125,7 +124,7 @@ describe("an exercise that has a receipt", () => {
     );
   });
 
-  test("is found by earlier ids and slugs", async () => {
+  test("is found by earlier ids and slugs", { tags: "deep" }, async () => {
     const root = await editedCourse(
       [
         "system-models/lesson.mdx",
@@ -149,21 +148,25 @@ describe("an exercise that has a receipt", () => {
     );
   });
 
-  test("is the one in the receipt's lesson if several lessons have its id, and none if that lesson does not exist", async () => {
-    const twice = (text: string) => text.replace('id="sell-once"', 'id="tight-timeout"');
-    const root = await editedCourse(["method/lesson.mdx", twice]);
-    const exercises = join(root, "content/lessons/method/exercises");
-    await rename(join(exercises, "sell-once"), join(exercises, "tight-timeout"));
-    expect(await judgedIn(root, receipt)).toEqual(passes("tight-timeout", "system-models"));
+  test(
+    "is the one in the receipt's lesson if several lessons have its id, and none if that lesson does not exist",
+    { tags: "deep" },
+    async () => {
+      const twice = (text: string) => text.replace('id="sell-once"', 'id="tight-timeout"');
+      const root = await editedCourse(["method/lesson.mdx", twice]);
+      const exercises = join(root, "content/lessons/method/exercises");
+      await rename(join(exercises, "sell-once"), join(exercises, "tight-timeout"));
+      expect(await judgedIn(root, receipt)).toEqual(passes("tight-timeout", "system-models"));
 
-    const contents = join(root, "content/course.json");
-    const text = await readFile(contents, "utf8");
-    await writeFile(contents, text.replace('"slug": "system-models"', '"slug": "models"'));
-    expect(await judgedIn(root, receipt)).toEqual({
-      status: 2,
-      lines: [
-        '✗ FILE: the lessons "method" and "models" all have an exercise "tight-timeout". Write the right one into the receipt, as `lesson`.',
-      ],
-    });
-  });
+      const contents = join(root, "content/course.json");
+      const text = await readFile(contents, "utf8");
+      await writeFile(contents, text.replace('"slug": "system-models"', '"slug": "models"'));
+      expect(await judgedIn(root, receipt)).toEqual({
+        status: 2,
+        lines: [
+          '✗ FILE: the lessons "method" and "models" all have an exercise "tight-timeout". Write the right one into the receipt, as `lesson`.',
+        ],
+      });
+    },
+  );
 });

@@ -36,7 +36,7 @@ async function graded(files: Readonly<Record<string, Content>>, ...options: read
 }
 
 describe("grade", () => {
-  test("finds the receipts of an exported class between other files", async () => {
+  test("finds the receipts of an exported class between other files", { tags: "deep" }, async () => {
     const ada = { student: "Ada Lovelace", course: "Fixtures", date: "2026-12-24" };
     expect(
       await graded({
@@ -64,7 +64,7 @@ describe("grade", () => {
     });
   });
 
-  test("reads a folder whose name is not valid UTF-8, as from an old zip", async () => {
+  test("reads a folder whose name is not valid UTF-8, as from an old zip", { tags: "deep" }, async () => {
     const handedIn = await mkdtemp(join(folder, "old-"));
     // Only Linux allows such names. Elsewhere, the folder has an ordinary one.
     const name = process.platform === "linux" ? Buffer.from("Zo\x89", "latin1") : Buffer.from("Zo\uFFFD");
@@ -128,7 +128,7 @@ describe("grade", () => {
     ]);
   });
 
-  test("writes the table to a file that Excel reads with its accents", async () => {
+  test("writes the table to a file that Excel reads with its accents", { tags: "deep" }, async () => {
     const out = join(folder, "grades.csv");
     const { status, lines } = await graded({ "Zoë/receipt.json": {}, "Bo/receipt.json": "" }, "--out", out);
     expect(lines).toEqual([

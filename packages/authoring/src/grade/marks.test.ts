@@ -102,23 +102,27 @@ test("a Canvas download becomes rows, marks, a gradebook and feedback", async ()
   );
 });
 
-test("anonymous marking shows no typed name, and an unmatched student gives status 2", async () => {
-  const worksheet = (mark) =>
-    `Identifier,Status,Grade,Maximum grade,Grade can be changed\nParticipant 1,Submitted,${mark},100.00,Yes\n`;
-  write({ "sheet.csv": worksheet("") });
-  for (const id of [1, 2, 3])
-    write({
-      [`moodle/outer/Participant_${id}_assignsubmission_file/r.json`]: receiptWith(code.full, {
-        student: "Typed",
-      }),
-    });
-  const { status, text } = await grade("moodle --gradebook sheet.csv --column Grade --out moodle.csv");
-  expect([status, read("sheet-graded.csv")]).toEqual([2, worksheet(100)]);
-  expect(text).toMatch(/9 "passes"\..*scaled to the column's 100 points.*Participant \(3\), mark 100/s);
-  expect(read("moodle.csv")).not.toContain("Typed");
-});
+test(
+  "anonymous marking shows no typed name, and an unmatched student gives status 2",
+  { tags: "deep" },
+  async () => {
+    const worksheet = (mark) =>
+      `Identifier,Status,Grade,Maximum grade,Grade can be changed\nParticipant 1,Submitted,${mark},100.00,Yes\n`;
+    write({ "sheet.csv": worksheet("") });
+    for (const id of [1, 2, 3])
+      write({
+        [`moodle/outer/Participant_${id}_assignsubmission_file/r.json`]: receiptWith(code.full, {
+          student: "Typed",
+        }),
+      });
+    const { status, text } = await grade("moodle --gradebook sheet.csv --column Grade --out moodle.csv");
+    expect([status, read("sheet-graded.csv")]).toEqual([2, worksheet(100)]);
+    expect(text).toMatch(/9 "passes"\..*scaled to the column's 100 points.*Participant \(3\), mark 100/s);
+    expect(read("moodle.csv")).not.toContain("Typed");
+  },
+);
 
-test("a student's text stays text in tables, pages and file names", async () => {
+test("a student's text stays text in tables, pages and file names", { tags: "deep" }, async () => {
   const answer = patience('{ throw new Error("<script>" + delayMs); }');
   write({ "texts/receipt.json": receiptWith([answer], { student: "=1+1/../<b>" }) });
   await grade("texts --marks texts.csv --feedback text-pages");
@@ -128,7 +132,7 @@ test("a student's text stays text in tables, pages and file names", async () => 
   expect(page).not.toMatch(/<script|<b>|script(&\S+;|>)1000/); // 1000 is the input of the final test
 });
 
-test("the marks of namesakes name their files", async () => {
+test("the marks of namesakes name their files", { tags: "deep" }, async () => {
   for (const name of ["full", "half"])
     write({ [`twins/${name}/r.json`]: receiptWith(code[name], { student: "Li" }) });
   expect((await grade("twins --marks twins.csv")).text).toContain("Li: half/r.json");
@@ -151,76 +155,88 @@ test("one student's receipt does not choose the assignment for a class", async (
   });
 });
 
-test("a whole lab shares its points among its stages, and other answers earn none", async () => {
-  write({ "one.json": receiptWith(code.half) });
-  expect(rowsIn((await grade("one.json --assignment week-2")).text)).toMatchObject([
-    { result: "not judged", reason: expect.stringContaining("not part of the assignment") },
-    { result: "passes", points: "" },
-    { result: "fails", points: "2.5", possible: "5" },
-  ]);
-});
+test(
+  "a whole lab shares its points among its stages, and other answers earn none",
+  { tags: "deep" },
+  async () => {
+    write({ "one.json": receiptWith(code.half) });
+    expect(rowsIn((await grade("one.json --assignment week-2")).text)).toMatchObject([
+      { result: "not judged", reason: expect.stringContaining("not part of the assignment") },
+      { result: "passes", points: "" },
+      { result: "fails", points: "2.5", possible: "5" },
+    ]);
+  },
+);
 
-test("private seeds catch a tailored answer, unless the reference solution fails with them too", async () => {
-  const tailored = patience("Math.min(2.5 * delayMs, 5000)");
-  write({ "lucky.json": receiptWith([tailored]) });
-  const row = async (options) => rowsIn((await grade(`lucky.json${options}`)).text)[0];
-  expect(await row("")).toMatchObject({ result: "passes", points: "4" });
-  expect(await row(" --seeds owl")).toMatchObject({
-    result: "fails",
-    points: "2",
-    reason: expect.stringContaining("with private seeds"),
-  });
-  write({ [`${exercise}/solution.ts`]: tailored });
-  expect(await row(" --seeds owl")).toMatchObject({
-    points: "4",
-    reason: expect.stringContaining("without the private seeds"),
-  });
-});
-
-test("an exercise builds on the student's own earlier answer, and its starter still earns nothing", async () => {
-  const [lesson, later] = ["lessons/first-lesson/lesson.mdx", `${exercise}/../later`];
-  const course = JSON.parse(read("course.json"));
-  course.assignments.push({ id: "later", title: "Later", exercises: { "first-lesson/later": 2 } });
-  const [start, solution] = ["const wait = patienceFor(1);", "const wait = patienceFor(100);"];
-  write({
-    "course.json": JSON.stringify(course),
-    [lesson]: read(lesson).replace(
-      "</Exercise>",
-      '$&\n\n<Exercise id="later" title="Later">\n\nWait.\n\n</Exercise>',
-    ),
-    [`${later}/start.ts`]: start,
-    [`${later}/solution.ts`]: solution,
-    [`${later}/test.ts`]:
-      'import { judge } from "lightcone/checkers/judge";\njudge({ a: () => wait > 0, b: () => wait > 50 });',
-  });
-  const uses = { "patient-enough": code.full[0] };
-  for (const [name, answer] of Object.entries({
-    a: { answer: solution, uses },
-    b: { answer: start, uses },
-    c: { answer: solution },
-  }))
-    write({
-      [`later/${name}.json`]: receiptWith([], {
-        assignment: "later",
-        answers: [{ lesson: "first-lesson", exercise: "later", ...answer }],
-      }),
+test(
+  "private seeds catch a tailored answer, unless the reference solution fails with them too",
+  { tags: "deep" },
+  async () => {
+    const tailored = patience("Math.min(2.5 * delayMs, 5000)");
+    write({ "lucky.json": receiptWith([tailored]) });
+    const row = async (options) => rowsIn((await grade(`lucky.json${options}`)).text)[0];
+    expect(await row("")).toMatchObject({ result: "passes", points: "4" });
+    expect(await row(" --seeds owl")).toMatchObject({
+      result: "fails",
+      points: "2",
+      reason: expect.stringContaining("with private seeds"),
     });
-  expect(rowsIn((await grade("later")).text)).toMatchObject([
-    { points: "2" },
-    { points: "0" },
-    { points: "0", reason: expect.stringContaining("must pass first") },
-  ]);
+    write({ [`${exercise}/solution.ts`]: tailored });
+    expect(await row(" --seeds owl")).toMatchObject({
+      points: "4",
+      reason: expect.stringContaining("without the private seeds"),
+    });
+  },
+);
 
-  course.assignments.at(-1).exercises["first-lesson/patient-enough"] = 1;
-  write({
-    "course.json": JSON.stringify(course),
-    "singles/both/1.json": single("patient-enough", code.full[0]),
-    "singles/both/2.json": single("later", solution),
-    "singles/second/2.json": single("later", solution),
-  });
-  await grade("singles --assignment later --marks singles.csv");
-  expect(rowsIn(read("singles.csv")).map(({ total }) => total)).toEqual(["3", "0"]);
-});
+test(
+  "an exercise builds on the student's own earlier answer, and its starter still earns nothing",
+  { tags: "deep" },
+  async () => {
+    const [lesson, later] = ["lessons/first-lesson/lesson.mdx", `${exercise}/../later`];
+    const course = JSON.parse(read("course.json"));
+    course.assignments.push({ id: "later", title: "Later", exercises: { "first-lesson/later": 2 } });
+    const [start, solution] = ["const wait = patienceFor(1);", "const wait = patienceFor(100);"];
+    write({
+      "course.json": JSON.stringify(course),
+      [lesson]: read(lesson).replace(
+        "</Exercise>",
+        '$&\n\n<Exercise id="later" title="Later">\n\nWait.\n\n</Exercise>',
+      ),
+      [`${later}/start.ts`]: start,
+      [`${later}/solution.ts`]: solution,
+      [`${later}/test.ts`]:
+        'import { judge } from "lightcone/checkers/judge";\njudge({ a: () => wait > 0, b: () => wait > 50 });',
+    });
+    const uses = { "patient-enough": code.full[0] };
+    for (const [name, answer] of Object.entries({
+      a: { answer: solution, uses },
+      b: { answer: start, uses },
+      c: { answer: solution },
+    }))
+      write({
+        [`later/${name}.json`]: receiptWith([], {
+          assignment: "later",
+          answers: [{ lesson: "first-lesson", exercise: "later", ...answer }],
+        }),
+      });
+    expect(rowsIn((await grade("later")).text)).toMatchObject([
+      { points: "2" },
+      { points: "0" },
+      { points: "0", reason: expect.stringContaining("must pass first") },
+    ]);
+
+    course.assignments.at(-1).exercises["first-lesson/patient-enough"] = 1;
+    write({
+      "course.json": JSON.stringify(course),
+      "singles/both/1.json": single("patient-enough", code.full[0]),
+      "singles/both/2.json": single("later", solution),
+      "singles/second/2.json": single("later", solution),
+    });
+    await grade("singles --assignment later --marks singles.csv");
+    expect(rowsIn(read("singles.csv")).map(({ total }) => total)).toEqual(["3", "0"]);
+  },
+);
 
 test.each([
   ["canvas.zip --gradebook export.csv", "need each other"],
@@ -234,10 +250,14 @@ test.each([
   expect(await grade(line)).toEqual({ status: 2, text: expect.stringContaining(message) });
 });
 
-test("feedback explains why an answer that gains one check and breaks another earns nothing", async () => {
-  write({ "traded/receipt.json": receiptWith([patience("900 + 0 * delayMs")], { student: "Li" }) });
-  await grade("traded --feedback traded-pages");
-  expect(read("traded-pages/Li_feedback.html")).toMatch(
-    /0 of 4 points.*passes 1 of these 2 checks, and the starter code 1/s,
-  );
-});
+test(
+  "feedback explains why an answer that gains one check and breaks another earns nothing",
+  { tags: "deep" },
+  async () => {
+    write({ "traded/receipt.json": receiptWith([patience("900 + 0 * delayMs")], { student: "Li" }) });
+    await grade("traded --feedback traded-pages");
+    expect(read("traded-pages/Li_feedback.html")).toMatch(
+      /0 of 4 points.*passes 1 of these 2 checks, and the starter code 1/s,
+    );
+  },
+);

@@ -52,14 +52,14 @@ test("computes a model for any parameters", async () => {
   `);
 });
 
-test("finds the published figures for published parameters", async () => {
+test("finds the published figures for published parameters", { tags: "deep" }, async () => {
   const { printed } = await reproduce("coin.heads", "--sides", "4", "--trials", "7");
   expect(printed).toContain(
     "sides 4, trials 7  share   0.25       0.25  ±0.01      holds              7 throws",
   );
 });
 
-test("judges the published figures again with more effort", async () => {
+test("judges the published figures again with more effort", { tags: "deep" }, async () => {
   const { status, printed } = await reproduce("coin.heads", "--trials", "9");
   expect(status).toBe(0);
   expect(printed).toMatch(/sides 2 .*9 throws\n.*sides 4 .*9 throws/);

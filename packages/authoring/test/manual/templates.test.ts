@@ -47,12 +47,16 @@ test("there are ten templates with different ids", () => {
   expect(new Set(templates.map(({ id }) => id)).size).toBe(10);
 });
 
-test.each(templates)("$id has correct types, plain text, and a task at its end", ({ notebook }) => {
-  expect(problemsOf(cellsOf(notebook))).toEqual([]);
-  const texts = notebook.blocks.flatMap((block) => (block.kind === "text" ? [block.source] : []));
-  expect(texts.join()).not.toMatch(/[{}<]/);
-  expect(notebook.blocks.at(-1)).toMatchObject({ source: expect.stringMatching(/^\*\*Try it/) as string });
-});
+test.each(templates)(
+  "$id has correct types, plain text, and a task at its end",
+  { tags: "deep" },
+  ({ notebook }) => {
+    expect(problemsOf(cellsOf(notebook))).toEqual([]);
+    const texts = notebook.blocks.flatMap((block) => (block.kind === "text" ? [block.source] : []));
+    expect(texts.join()).not.toMatch(/[{}<]/);
+    expect(notebook.blocks.at(-1)).toMatchObject({ source: expect.stringMatching(/^\*\*Try it/) as string });
+  },
+);
 
 test.each(templates)("$id stays the same in a file", ({ notebook }) => {
   expect(readNotebook(writeNotebook(notebook), "template.mdx")).toEqual({ ok: true, value: notebook });
@@ -90,17 +94,21 @@ describe("a template does what its text says:", () => {
     expect(rowsIn(byBen)).toContainEqual(["sequential", "fails"]);
   });
 
-  test("each doubling of the cluster adds a few rounds of gossip, and two peers save time", async () => {
-    const [medians] = valuesIn(await run("sweep", "by-size"));
-    const added = medians!.slice(1).map((time, before) => time - medians![before]!);
-    expect(added.map((ms) => ms > 0 && ms < 40)).toEqual([true, true, true]);
-    const twoPeers = { 'choose("peer", peers)': 'choose("peer", peers), choose("peer", peers)' };
-    const [one, two] = [await run("sweep", "many-seeds"), await run("sweep", "many-seeds", twoPeers)].map(
-      sweepIn,
-    );
-    expect(one!.failed["all nodes know the rumor"]!.hits).toBe(0);
-    expect(two!.measures["time in ms"]!.sum).toBeLessThan(one!.measures["time in ms"]!.sum);
-  });
+  test(
+    "each doubling of the cluster adds a few rounds of gossip, and two peers save time",
+    { tags: "deep" },
+    async () => {
+      const [medians] = valuesIn(await run("sweep", "by-size"));
+      const added = medians!.slice(1).map((time, before) => time - medians![before]!);
+      expect(added.map((ms) => ms > 0 && ms < 40)).toEqual([true, true, true]);
+      const twoPeers = { 'choose("peer", peers)': 'choose("peer", peers), choose("peer", peers)' };
+      const [one, two] = [await run("sweep", "many-seeds"), await run("sweep", "many-seeds", twoPeers)].map(
+        sweepIn,
+      );
+      expect(one!.failed["all nodes know the rumor"]!.hits).toBe(0);
+      expect(two!.measures["time in ms"]!.sum).toBeLessThan(one!.measures["time in ms"]!.sum);
+    },
+  );
 
   test("Raft has two leaders for a while and stays safe, and PreVote keeps a leader", async () => {
     const leaders = async (edits = {}) =>
@@ -132,7 +140,7 @@ describe("a template does what its text says:", () => {
     expect(runsIn(small)[0]!.events.length * 5).toBeLessThan(runsIn(long)[0]!.events.length);
   });
 
-  test("FloodSet always agrees only in the synchronous model", async () => {
+  test("FloodSet always agrees only in the synchronous model", { tags: "deep" }, async () => {
     const [shares] = valuesIn(await run("system-models", "disagreements"));
     expect(shares!.map((share) => share > 0)).toEqual([false, true, true, true]);
     const [failure] = runsIn(await run("system-models", "first-failure"));
@@ -147,7 +155,7 @@ describe("a template does what its text says:", () => {
 });
 
 // `examples.test.ts` checks the values in the guide. Readers also copy its examples into cells.
-test("each example of the guide is a cell with correct types and an output", async () => {
+test("each example of the guide is a cell with correct types and an output", { tags: "deep" }, async () => {
   const examples = examplesIn(read("docs/write-a-protocol.md"));
   const cells = examples.map(({ code }, place) => ({ id: `example-${place}`, source: code }));
   expect(problemsOf(cells)).toEqual([]);

@@ -43,6 +43,7 @@ describe("E19 limits end in unknown, never in a crash", () => {
 
   it.each(strategies)(
     "memory, of systems whose states are objects or codes, and of protocols, %s",
+    { tags: "deep" },
     (strategy) => {
       const limits = { memoryMb: 5 };
       const wide: TransitionSystem<{ readonly path: string }> = {

@@ -72,20 +72,20 @@ describe("I3 f rounds are not enough", () => {
     `);
   });
 
-  it.each([[3, 1], ...deep([], [[4, 2] as const])] as const)(
-    "finds nothing with one more round: n = %i, f = %i",
-    (nodes, f) => {
-      const answer = tooFewRounds(rounds.floodSet(f + 1), { nodes, f });
-      expect(answer.kind).toBe("not refuted");
-      if (nodes === 3)
-        expect(answer).toMatchInlineSnapshot(`
+  it.each([
+    [3, 1],
+    [4, 2],
+  ] as const)("finds nothing with one more round: n = %i, f = %i", { tags: "deep" }, (nodes, f) => {
+    const answer = tooFewRounds(rounds.floodSet(f + 1), { nodes, f });
+    expect(answer.kind).toBe("not refuted");
+    if (nodes === 3)
+      expect(answer).toMatchInlineSnapshot(`
         {
           "kind": "not refuted",
           "searched": "exhaustive: 3 nodes, all 8 combinations of inputs, at most 1 of them crashing in any round, with any part of their messages sent; 3,576 states",
         }
       `);
-    },
-  );
+  });
 
   it("finds nodes that never decide", () => {
     expect(tooFewRounds(rounds.neverDecides, { nodes: 3, f: 1 })).toMatchObject({

@@ -240,7 +240,7 @@ const shapes: Record<string, Shape> = {
 
 describe("L1 compared with a checker that tries all orders", () => {
   it.each(Object.entries(shapes))("%s: the same verdict", (_, shape) => {
-    const runs = deep(150, 1_500);
+    const runs = deep(100, 1_500);
     const counts = { ok: 0, illegal: 0, unknown: 0 };
     fc.assert(
       fc.property(randomHistories(shape), (history) => {

@@ -25,7 +25,7 @@ const cases = {
 const fails = ({ run, predicate }: Case) => (predicate ? predicate(run) : run.violations.length > 0);
 const small = ({ run, predicate }: Case, options: ShrinkOptions<unknown> = {}) =>
   shrink(run, predicate, options);
-const numRuns = deep(6, 60);
+const numRuns = deep(3, 60);
 
 /** All tests use the same runs, so each run is shrunk only once. */
 const shrunk = new Map<string, Small>();
@@ -96,7 +96,7 @@ describe("a shrunk run", () => {
     });
   });
 
-  it("Z8 is the same every time", () => {
+  it("Z8 is the same every time", { tags: "deep" }, () => {
     ofFailingRuns((each, smallest) => {
       const [first, second] = [smallest(), small(each)];
       expect(second.run.fingerprint).toBe(first.run.fingerprint);

@@ -152,7 +152,7 @@ describe("long histories", () => {
     expect(signsOf(checkTransactions(record({ transactions: 500, f, isolation, keys: 4 })))).toBe(signs);
   });
 
-  it("TX6 follows a cycle through 10,000 transactions without recursion", () => {
+  it("TX6 follows a cycle through 10,000 transactions without recursion", { tags: "deep" }, () => {
     const size = 10_000;
     const ring = Array.from({ length: size }, (_, i) => {
       const value = [

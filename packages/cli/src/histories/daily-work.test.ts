@@ -138,7 +138,7 @@ describe("as a process", () => {
     expect(await status).toBe(0);
   });
 
-  test("prints and writes the results so far after Ctrl+C", async () => {
+  test("prints and writes the results so far after Ctrl+C", { tags: "posix" }, async () => {
     // No subset of these even amounts has an odd sum, but the search must try them all.
     const adds = Array.from({ length: 40 }, (_, i) => line(i + 1, "invoke", "add", `${2 ** (i + 1)}`));
     const hard = adds.join("") + operation("read", "nil", `${2 ** 40 + 1}`);

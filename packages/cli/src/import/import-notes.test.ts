@@ -98,7 +98,7 @@ test("course.json keeps its layout", async () => {
   expect(notes.outline()).toEqual(["Notes: a"]);
 });
 
-test("private, unused and outside files are not copied", async () => {
+test("private, unused and outside files are not copied", { tags: "posix" }, async () => {
   const secrets = [
     "../outside.md",
     "../outside.txt",

@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(outside, { recursive: true }));
 
-test("a new lab catches its bugs, and a harmless bug is reported", async () => {
+test("a new lab catches its bugs, and a harmless bug is reported", { tags: "deep" }, async () => {
   const file = "labs/set/stages/02-restarts/bugs.md";
   write(file, `${read(file)}\n## harmless\n- says: x\n\`\`\`diff\n- [saved]\n+ [{ ...saved }]\n\`\`\`\n`);
   expect(await lightcone("lab verify set")).toEqual(
@@ -46,7 +46,7 @@ test("the status says whether the stages pass, and the reports show the failure"
   expect(read("run.html")).toContain("<svg");
 });
 
-test("an exception has its line and the prints before it", async () => {
+test("an exception has its line and the prints before it", { tags: "deep" }, async () => {
   write(
     "throws.ts",
     solution().replace("const operation", 'console.log("asked"); state.log.length;\nconst operation'),
@@ -54,7 +54,7 @@ test("an exception has its line and the prints before it", async () => {
   expect(await lightcone("lab check set throws.ts")).toEqual(saying(1, /Prints:\s.*asked[^]*throws\.ts:14 /));
 });
 
-test("a failing stage lists type errors first, but asks for no annotations", async () => {
+test("a failing stage lists type errors first, but asks for no annotations", { tags: "deep" }, async () => {
   const untyped = `defineProtocol({
     name: "untyped",
     init: () => [{ seen: [], last: null }, effects().setTimer("tick", { afterMs: 1 })],
@@ -79,7 +79,7 @@ test.each([
     "const disk = 0; const save = ((all) => (_, values) => (all = [...new Set([...all, ...values])]))([]);",
     "not linearizable",
   ],
-])("a hidden shared variable fails too: %s", async (code, text) => {
+])("a hidden shared variable fails too: %s", { tags: "deep" }, async (code, text) => {
   write(
     "shared.ts",
     `${read("first.ts").replace("const values =", "state = { values: save(disk, state.values) }; $&")}\n${code}`,
@@ -101,7 +101,7 @@ test.each([
   expect(await lightcone(line)).toEqual(saying(2, text));
 });
 
-test("--watch follows a file that an editor replaces", async () => {
+test("--watch follows a file that an editor replaces", { tags: "deep" }, async () => {
   write("watched.ts", "export const server = (");
   const verdicts: boolean[] = [];
   let interrupt: (value?: unknown) => void;
@@ -119,36 +119,40 @@ test("--watch follows a file that an editor replaces", async () => {
   expect(verdicts).toEqual([false, true]);
 });
 
-test("grade has a row for each stage, and refuses forbidden imports in labs and exercises", async () => {
-  const lesson = "lessons/first-lesson/lesson.mdx";
-  write(lesson, read(lesson).replace("<Exercise ", "<Exercise imports={[]} "));
-  const importing = 'import { ping } from "lightcone/protocols/ping";\n';
-  const common = {
-    format: "lightcone-receipt",
-    version: 2,
-    cells: [],
-    seed: 1,
-    budget: 1,
-    packages: {},
-    verdict: "",
-  };
-  for (const [student, lesson, exercise, answer] of [
-    ["A", "labs/set", "answer", read("first.ts")],
-    ["B", "labs/set", "answer", importing + solution()],
-    [
-      "C",
-      "first-lesson",
-      "patient-enough",
-      importing + read("lessons/first-lesson/exercises/patient-enough/solution.ts"),
-    ],
-  ])
-    write(`receipt-${student}.json`, JSON.stringify({ ...common, student, lesson, exercise, answer }));
-  const rows = [
-    "A,1-requests,passes",
-    "A,2-restarts,fails",
-    "B,1-requests,fails.*may not import",
-    "B,2-restarts,fails,Stage 1 must",
-    "C,patient-enough,fails.*may not import",
-  ];
-  expect(await lightcone("grade .")).toEqual(saying(1, new RegExp(rows.join(".*\\s+"))));
-});
+test(
+  "grade has a row for each stage, and refuses forbidden imports in labs and exercises",
+  { tags: "deep" },
+  async () => {
+    const lesson = "lessons/first-lesson/lesson.mdx";
+    write(lesson, read(lesson).replace("<Exercise ", "<Exercise imports={[]} "));
+    const importing = 'import { ping } from "lightcone/protocols/ping";\n';
+    const common = {
+      format: "lightcone-receipt",
+      version: 2,
+      cells: [],
+      seed: 1,
+      budget: 1,
+      packages: {},
+      verdict: "",
+    };
+    for (const [student, lesson, exercise, answer] of [
+      ["A", "labs/set", "answer", read("first.ts")],
+      ["B", "labs/set", "answer", importing + solution()],
+      [
+        "C",
+        "first-lesson",
+        "patient-enough",
+        importing + read("lessons/first-lesson/exercises/patient-enough/solution.ts"),
+      ],
+    ])
+      write(`receipt-${student}.json`, JSON.stringify({ ...common, student, lesson, exercise, answer }));
+    const rows = [
+      "A,1-requests,passes",
+      "A,2-restarts,fails",
+      "B,1-requests,fails.*may not import",
+      "B,2-restarts,fails,Stage 1 must",
+      "C,patient-enough,fails.*may not import",
+    ];
+    expect(await lightcone("grade .")).toEqual(saying(1, new RegExp(rows.join(".*\\s+"))));
+  },
+);

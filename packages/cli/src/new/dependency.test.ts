@@ -45,15 +45,19 @@ test("in a project without Lightcone, the printed command installs it", async ()
   expect((await create("git+file:///a.git")).printed).toContain('npm install "git+file:///a.git"');
 });
 
-test.each([undefined, "file:/deleted.tgz"])("an installation from %s packs itself", async (source) => {
-  const manifest = { name: "lightcone", version, files: ["dist"], scripts: { prepare: "exit 1" } };
-  await writeFile(join(cwd, "package.json"), JSON.stringify(manifest));
-  await mkdir(join(cwd, "dist/node_modules"), { recursive: true });
-  await writeFile(join(cwd, "dist/node_modules/a.mjs"), "");
-  const { specifier, files } = await dependencyOn({ source, version }, cwd);
-  expect(specifier).toBe("file:vendor/lightcone-1.2.3.tgz");
-  expect(String(gunzipSync(files[0]![1]))).toContain("package/dist/node_modules/a.mjs");
-});
+test.each([undefined, "file:/deleted.tgz"])(
+  "an installation from %s packs itself",
+  { tags: "deep" },
+  async (source) => {
+    const manifest = { name: "lightcone", version, files: ["dist"], scripts: { prepare: "exit 1" } };
+    await writeFile(join(cwd, "package.json"), JSON.stringify(manifest));
+    await mkdir(join(cwd, "dist/node_modules"), { recursive: true });
+    await writeFile(join(cwd, "dist/node_modules/a.mjs"), "");
+    const { specifier, files } = await dependencyOn({ source, version }, cwd);
+    expect(specifier).toBe("file:vendor/lightcone-1.2.3.tgz");
+    expect(String(gunzipSync(files[0]![1]))).toContain("package/dist/node_modules/a.mjs");
+  },
+);
 
 test.each(["node_modules", "node_modules/.pnpm/x/node_modules"])(
   "the project names the source of a package in %s",

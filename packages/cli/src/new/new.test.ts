@@ -19,30 +19,37 @@ async function lightcone(cwd: string, ...args: readonly string[]) {
 }
 const read = (...path: readonly string[]) => readFile(join(folder, ...path), "utf8");
 
-test("a new course with a new lesson and a new exercise runs, and its recorded outputs are right", async () => {
-  expect(await lightcone(folder, "new", "first-steps")).toMatchObject({ status: 0 });
-  const course = join(folder, "first-steps");
-  const title = 'Time: {clocks} & "order" <b>';
-  expect((await lightcone(course, "new", "lesson", title)).printed).toBe(
-    "Created lessons/time-clocks-order-b/lesson.mdx, and added it to course.json.\n",
-  );
-  const named = ["new", "exercise", "time-clocks-order-b", 'Is "it" <right> & {good}?'];
-  expect(await lightcone(course, ...named)).toMatchObject({ status: 0 });
-
-  const bin = join(import.meta.dirname, "../../bin/lightcone.mjs");
-  const { stdout, stderr } = spawnSync(process.execPath, [bin, "record"], { cwd: course, encoding: "utf8" });
-  expect({ stdout, stderr }).toEqual({
-    stdout: expect.stringMatching(
-      /^✓ first-lesson {2}3 cells, .*\n✓ time-clocks-order-b {2}1 cell, 0 events\n$/,
-    ),
-    stderr: "",
-  });
-  const recorded = "lessons/first-lesson/recorded";
-  for (const name of (await readdir(join(course, recorded))).filter((each) => each.endsWith(".json")))
-    expect(await readFile(join(installation.template, "course", recorded, name), "utf8")).toBe(
-      await read("first-steps", recorded, name),
+test(
+  "a new course with a new lesson and a new exercise runs, and its recorded outputs are right",
+  { tags: "deep" },
+  async () => {
+    expect(await lightcone(folder, "new", "first-steps")).toMatchObject({ status: 0 });
+    const course = join(folder, "first-steps");
+    const title = 'Time: {clocks} & "order" <b>';
+    expect((await lightcone(course, "new", "lesson", title)).printed).toBe(
+      "Created lessons/time-clocks-order-b/lesson.mdx, and added it to course.json.\n",
     );
-});
+    const named = ["new", "exercise", "time-clocks-order-b", 'Is "it" <right> & {good}?'];
+    expect(await lightcone(course, ...named)).toMatchObject({ status: 0 });
+
+    const bin = join(import.meta.dirname, "../../bin/lightcone.mjs");
+    const { stdout, stderr } = spawnSync(process.execPath, [bin, "record"], {
+      cwd: course,
+      encoding: "utf8",
+    });
+    expect({ stdout, stderr }).toEqual({
+      stdout: expect.stringMatching(
+        /^✓ first-lesson {2}3 cells, .*\n✓ time-clocks-order-b {2}1 cell, 0 events\n$/,
+      ),
+      stderr: "",
+    });
+    const recorded = "lessons/first-lesson/recorded";
+    for (const name of (await readdir(join(course, recorded))).filter((each) => each.endsWith(".json")))
+      expect(await readFile(join(installation.template, "course", recorded, name), "utf8")).toBe(
+        await read("first-steps", recorded, name),
+      );
+  },
+);
 
 test("existing files stay as they are", async () => {
   await writeFile(join(folder, "package.json"), "{}");

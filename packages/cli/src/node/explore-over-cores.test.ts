@@ -27,10 +27,14 @@ test.each([1, 3])(
   },
 );
 
-test("threads that fill one table at the same time, and make it grow, count each state once", async () => {
-  const { distinct, generated, depth } = await exploreOverCores({ module, name: "large" }, { workers: 3 });
-  expect([distinct, generated, depth]).toEqual([25 ** 4, 1 + 4 * 24 * 25 ** 3, 1 + 4 * 24]);
-});
+test(
+  "threads that fill one table at the same time, and make it grow, count each state once",
+  { tags: "deep" },
+  async () => {
+    const { distinct, generated, depth } = await exploreOverCores({ module, name: "large" }, { workers: 3 });
+    expect([distinct, generated, depth]).toEqual([25 ** 4, 1 + 4 * 24 * 25 ** 3, 1 + 4 * 24]);
+  },
+);
 
 const ways = [
   { language: "JavaScript", run: exploreOverCores, module },

@@ -57,7 +57,7 @@ test.each([
   expect(read(line)).toEqual({ status: 2, text: expect.stringMatching(text) });
 });
 
-test("--test-count repeats a test that passes", () => {
+test("--test-count repeats a test that passes", { tags: "deep" }, () => {
   expect(run(`${patient} --test-count 2`, ...program("workloads.mjs"), "lin-kv")).toMatchObject({
     exit: 0,
     format: "lightcone-check",
@@ -77,7 +77,7 @@ test("the first failure writes a page, and a history on which check-history agre
   expect(run("check-history run -w lin-kv").reports[0].message).toBe(reports[0].message);
 });
 
-test("the program lightcone is the running command", () => {
+test("the program lightcone is the running command", { tags: "deep" }, () => {
   const { stdout } = spawnSync(
     process.execPath,
     [bin, ...`${patient} -- lightcone node raft.ts`.split(" ")],
@@ -92,11 +92,15 @@ test("the program lightcone is the running command", () => {
 
 test.each([
   ["test --bin missing", /no such program/],
-  ["test --bin plain.py", /chmod \+x/],
   ["test --bin plain.py --html plain.py", /belongs to the program/],
 ])("%s has no verdict", (line, error) => {
   writeFileSync(join(cwd, "plain.py"), "");
   expect(run(line)).toMatchObject({ exit: 2, error: expect.stringMatching(error) });
+});
+
+test("a program that may not be executed has no verdict", { tags: "posix" }, () => {
+  writeFileSync(join(cwd, "plain.py"), "");
+  expect(run("test --bin plain.py")).toMatchObject({ exit: 2, error: expect.stringMatching(/chmod \+x/) });
 });
 
 function isAlive(pid: string) {
@@ -114,17 +118,21 @@ test.each([
   ["SIGINT", 130],
   ["SIGTERM", 143],
   ["SIGKILL", null],
-] as const)("%s also ends a paused node and its child", async (signal, status) => {
-  const args = [bin, ...patient.split(" "), "--log-stderr", ...program("behaviors.mjs"), "stubborn"];
-  const command = spawn(process.execPath, args, { env: { ...process.env, TMPDIR: cwd } });
-  const pids = await new Promise<string[]>((resolve) =>
-    createInterface(command.stderr).on(
-      "line",
-      (line) => line.includes("pids") && resolve(line.split(" ").slice(-2)),
-    ),
-  );
-  expect(pids.map(isAlive)).toEqual([true, true]);
-  command.kill(signal);
-  expect((await once(command, "exit"))[0]).toBe(status);
-  await expect.poll(() => pids.filter(isAlive)).toEqual([]);
-});
+] as const)(
+  "%s also ends a paused node and its child",
+  { tags: ["deep", "posix"] },
+  async (signal, status) => {
+    const args = [bin, ...patient.split(" "), "--log-stderr", ...program("behaviors.mjs"), "stubborn"];
+    const command = spawn(process.execPath, args, { env: { ...process.env, TMPDIR: cwd } });
+    const pids = await new Promise<string[]>((resolve) =>
+      createInterface(command.stderr).on(
+        "line",
+        (line) => line.includes("pids") && resolve(line.split(" ").slice(-2)),
+      ),
+    );
+    expect(pids.map(isAlive)).toEqual([true, true]);
+    command.kill(signal);
+    expect((await once(command, "exit"))[0]).toBe(status);
+    await expect.poll(() => pids.filter(isAlive)).toEqual([]);
+  },
+);

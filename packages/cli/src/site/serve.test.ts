@@ -60,34 +60,39 @@ test("without a command, the course that comes with Lightcone is shown", async (
   });
 });
 
-test("dev records new and changed cells, and shows their mistakes until they are corrected", async () => {
-  const notes: (string | null)[] = [];
-  let change: (paths: readonly string[]) => void = () => {};
-  const update = vi.fn(async () => null);
-  const site: Partial<Site> = {
-    serveCourse: async () => ({ ...served, update, note: (problem) => void notes.push(problem) }),
-    onChanges: (_, listen) => ((change = listen), () => {}),
-  };
-  const noted = (count: number) =>
-    vi.waitFor(() => expect(notes).toHaveLength(count), { timeout: 300_000, interval: 20 });
-  const output = async () => JSON.parse(await readFile(join(course, "a/recorded/sum.json"), "utf8")).outputs;
-  const { status, printed } = await lightcone(["dev"], site, async () => {
-    await noted(1);
-    expect(await output()).toEqual([{ kind: "value", text: "2" }]);
-    await write("const sum: string = 3;");
-    change(["a/lesson.mdx"]);
-    await noted(2);
-    await write("1 + 2;");
-    change(["a/lesson.mdx"]);
-    await noted(3);
-    expect(await output()).toEqual([{ kind: "value", text: "3" }]);
-    change(["a/recorded/sum.json"]); // only the pages need it
-  });
-  expect(notes).toEqual([null, expect.stringMatching(/^a\/lesson\.mdx:8:7 {2}TS2322/), null]);
-  expect(update).toHaveBeenCalledTimes(4);
-  expect(status).toBe(0);
-  expect(printed).toContain("✗ a\n\na/lesson.mdx:8:7  TS2322");
-});
+test(
+  "dev records new and changed cells, and shows their mistakes until they are corrected",
+  { tags: "deep" },
+  async () => {
+    const notes: (string | null)[] = [];
+    let change: (paths: readonly string[]) => void = () => {};
+    const update = vi.fn(async () => null);
+    const site: Partial<Site> = {
+      serveCourse: async () => ({ ...served, update, note: (problem) => void notes.push(problem) }),
+      onChanges: (_, listen) => ((change = listen), () => {}),
+    };
+    const noted = (count: number) =>
+      vi.waitFor(() => expect(notes).toHaveLength(count), { timeout: 300_000, interval: 20 });
+    const output = async () =>
+      JSON.parse(await readFile(join(course, "a/recorded/sum.json"), "utf8")).outputs;
+    const { status, printed } = await lightcone(["dev"], site, async () => {
+      await noted(1);
+      expect(await output()).toEqual([{ kind: "value", text: "2" }]);
+      await write("const sum: string = 3;");
+      change(["a/lesson.mdx"]);
+      await noted(2);
+      await write("1 + 2;");
+      change(["a/lesson.mdx"]);
+      await noted(3);
+      expect(await output()).toEqual([{ kind: "value", text: "3" }]);
+      change(["a/recorded/sum.json"]); // only the pages need it
+    });
+    expect(notes).toEqual([null, expect.stringMatching(/^a\/lesson\.mdx:8:7 {2}TS2322/), null]);
+    expect(update).toHaveBeenCalledTimes(4);
+    expect(status).toBe(0);
+    expect(printed).toContain("✗ a\n\na/lesson.mdx:8:7  TS2322");
+  },
+);
 
 test("build writes the site for a host, and reports mistakes in the course", async () => {
   const exportCourse = vi.fn(async () => {});

@@ -43,43 +43,51 @@ export default (range) => sweep(ping(), options, range);`);
   );
 });
 
-test("tasks of Slurm and Kubernetes in different folders give the output and the file of a single run", async () => {
-  const here = project(moduleWith("rallies"));
-  const single = await here.run("sweep rally.ts --workers 2");
-  const expected = summaryToJson(rallies({ from: 5, count: 50 }));
-  expect([single.status, here.read("rally.summary.json")]).toEqual([0, expected]);
-  rmSync(join(here.cwd, "rally.summary.json"));
+test(
+  "tasks of Slurm and Kubernetes in different folders give the output and the file of a single run",
+  { tags: "deep" },
+  async () => {
+    const here = project(moduleWith("rallies"));
+    const single = await here.run("sweep rally.ts --workers 2");
+    const expected = summaryToJson(rallies({ from: 5, count: 50 }));
+    expect([single.status, here.read("rally.summary.json")]).toEqual([0, expected]);
+    rmSync(join(here.cwd, "rally.summary.json"));
 
-  vi.stubEnv("SLURM_ARRAY_TASK_ID", "2");
-  expect((await here.run("sweep rally.ts --part auto/2 --workers 1")).status).toBe(0);
-  expect((await here.run("merge rally.parts")).printed).toContain("Part 1 of 2 is missing");
+    vi.stubEnv("SLURM_ARRAY_TASK_ID", "2");
+    expect((await here.run("sweep rally.ts --part auto/2 --workers 1")).status).toBe(0);
+    expect((await here.run("merge rally.parts")).printed).toContain("Part 1 of 2 is missing");
 
-  const there = project(`// Comments do not count.\n${moduleWith("rallies")}`, "deeper");
-  vi.stubEnv("SLURM_ARRAY_TASK_ID", undefined);
-  vi.stubEnv("JOB_COMPLETION_INDEX", "0");
-  await there.run("sweep rally.ts --part auto/2 --workers 1 --out ../../shared", lightcone);
-  expect(readdirSync(join(top, "shared"))).toEqual(["rally-1-of-2.json"]);
-  expect(await here.run("merge rally.parts ../shared rally.parts", lightcone)).toEqual(single);
-  expect(here.read("rally.summary.json")).toBe(expected);
-});
+    const there = project(`// Comments do not count.\n${moduleWith("rallies")}`, "deeper");
+    vi.stubEnv("SLURM_ARRAY_TASK_ID", undefined);
+    vi.stubEnv("JOB_COMPLETION_INDEX", "0");
+    await there.run("sweep rally.ts --part auto/2 --workers 1 --out ../../shared", lightcone);
+    expect(readdirSync(join(top, "shared"))).toEqual(["rally-1-of-2.json"]);
+    expect(await here.run("merge rally.parts ../shared rally.parts", lightcone)).toEqual(single);
+    expect(here.read("rally.summary.json")).toBe(expected);
+  },
+);
 
-test("merge notices parts with other code, or with options from the environment", async () => {
-  const source = moduleWith(
-    "(range) => ({ ...rallies(range), counts: { [process.env.NAME]: range.count } })",
-  );
-  const { cwd, run } = project(source);
-  const runPart = (number: number, name: string) => {
-    vi.stubEnv("NAME", name);
-    return run(`sweep rally.ts --part ${number}/3 --workers 1`);
-  };
-  await runPart(1, "a");
-  await runPart(2, "b");
-  writeFileSync(join(cwd, "rally.ts"), source.replace("range.count", "range.count + 0"));
-  await runPart(3, "a");
-  const { printed } = await run("merge rally.parts");
-  expect(printed).toMatch(/2-of-3.json does not belong .* options from the environment/);
-  expect(printed).toMatch(/3-of-3.json does not belong .* the code or the options/);
-});
+test(
+  "merge notices parts with other code, or with options from the environment",
+  { tags: "deep" },
+  async () => {
+    const source = moduleWith(
+      "(range) => ({ ...rallies(range), counts: { [process.env.NAME]: range.count } })",
+    );
+    const { cwd, run } = project(source);
+    const runPart = (number: number, name: string) => {
+      vi.stubEnv("NAME", name);
+      return run(`sweep rally.ts --part ${number}/3 --workers 1`);
+    };
+    await runPart(1, "a");
+    await runPart(2, "b");
+    writeFileSync(join(cwd, "rally.ts"), source.replace("range.count", "range.count + 0"));
+    await runPart(3, "a");
+    const { printed } = await run("merge rally.parts");
+    expect(printed).toMatch(/2-of-3.json does not belong .* options from the environment/);
+    expect(printed).toMatch(/3-of-3.json does not belong .* the code or the options/);
+  },
+);
 
 test("a violated property is a success for a part, and status 1 for the whole sweep", async () => {
   const { run } = project(moduleWith("(range) => ({ ...rallies(range), failed: rallies(range).reached })"));
@@ -97,7 +105,7 @@ test.each([
   [moduleWith("({ from }) => rallies({ from, count: 3 })"), "its summary has 3 runs"],
   [moduleWith("({ count }) => ({ ...rallies({ from: 5, count }), reached: {} })"), "run in two halves"],
   [moduleWith("(range) => range.from > 30 ? range.a.b : rallies(range)"), "add --from 33 --count 7"],
-])("a wrong module leaves no part behind (%#)", async (source, message) => {
+])("a wrong module leaves no part behind (%#)", { tags: "deep" }, async (source, message) => {
   const { cwd, run } = project(source);
   const { status, printed } = await run("sweep rally.ts --part 1/1 --workers 1 --out .");
   expect(printed).toContain(message);

@@ -1,3 +1,4 @@
+// @module-tag deep
 /** Editing in a real browser: both kinds of editor behave alike. */
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";

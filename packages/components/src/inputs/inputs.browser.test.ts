@@ -42,7 +42,7 @@ const press = async (page: Page, key: string, times: number) => {
   for (let n = 0; n < times; n += 1) await page.keyboard.press(key);
 };
 
-test("a shortcut in one cell runs all cells", async () => {
+test("a shortcut in one cell runs all cells", { tags: "deep" }, async () => {
   const { page, cell, output } = await open();
   await cell("alone").button("Run").focus();
   await page.keyboard.press("ControlOrMeta+Shift+Enter");
@@ -62,21 +62,25 @@ test("the first change of an input runs all cells that read it, and nobody press
 });
 
 describe("a cell that has run", () => {
-  test("follows a slider that the reader moves by keyboard, and the focus stays on the slider", async () => {
-    const { page, slider, run, output, status, focused } = await open();
-    await run("told");
-    await expect.poll(() => output("told")).toBe('"100 ms, majority, true, seed 1"');
-    await slider.focus();
-    await press(page, "ArrowRight", 3);
-    await expect.poll(() => output("told")).toBe('"160 ms, majority, true, seed 1"');
-    await press(page, "End", 1);
-    await expect.poll(() => output("told")).toBe('"1000 ms, majority, true, seed 1"');
-    await expect.poll(() => status("told")).toBe("up to date");
-    await expect.poll(focused).toBe("range");
-    await expect.poll(() => page.locator(".lc-input-slider output").innerText()).toBe("500 ms");
-  });
+  test(
+    "follows a slider that the reader moves by keyboard, and the focus stays on the slider",
+    { tags: "deep" },
+    async () => {
+      const { page, slider, run, output, status, focused } = await open();
+      await run("told");
+      await expect.poll(() => output("told")).toBe('"100 ms, majority, true, seed 1"');
+      await slider.focus();
+      await press(page, "ArrowRight", 3);
+      await expect.poll(() => output("told")).toBe('"160 ms, majority, true, seed 1"');
+      await press(page, "End", 1);
+      await expect.poll(() => output("told")).toBe('"1000 ms, majority, true, seed 1"');
+      await expect.poll(() => status("told")).toBe("up to date");
+      await expect.poll(focused).toBe("range");
+      await expect.poll(() => page.locator(".lc-input-slider output").innerText()).toBe("500 ms");
+    },
+  );
 
-  test("shows the last of many values", async () => {
+  test("shows the last of many values", { tags: "deep" }, async () => {
     const { page, slider, run, output } = await open();
     await run("told");
     await slider.focus();
@@ -103,7 +107,7 @@ describe("a cell that has run", () => {
     await expect.poll(() => output("told")).toContain("1000 ms");
   });
 
-  test("ignores inputs that it does not read", async () => {
+  test("ignores inputs that it does not read", { tags: "deep" }, async () => {
     const { page, slider, run, output, status } = await open();
     await run("alone");
     await slider.focus();
@@ -124,7 +128,7 @@ describe("a cell that has run", () => {
     await expect.poll(() => output("told")).toContain("100 ms");
   });
 
-  test("stops a long run for the next value, while the page stays responsive", async () => {
+  test("stops a long run for the next value, while the page stays responsive", { tags: "deep" }, async () => {
     const { page, slider, run, output, status } = await open();
     await run("slow");
     await slider.focus();
@@ -136,7 +140,7 @@ describe("a cell that has run", () => {
     await expect.poll(() => status("slow")).toBe("up to date");
   });
 
-  test("stops with Stop, and follows again at the next change", async () => {
+  test("stops with Stop, and follows again at the next change", { tags: "deep" }, async () => {
     const { page, cell, slider, run, output, status } = await open();
     await run("slow");
     await slider.focus();
@@ -150,7 +154,7 @@ describe("a cell that has run", () => {
 });
 
 describe("every kind of input", () => {
-  test("works by keyboard", async () => {
+  test("works by keyboard", { tags: "deep" }, async () => {
     const { page, control, run, output } = await open();
     await run("told");
     await control("Answers to wait for").focus();
@@ -189,7 +193,7 @@ describe("every kind of input", () => {
     await expect.poll(() => slider.inputValue()).toBe("50");
   });
 
-  test("changes in another tab too, where cells become stale but do not run", async () => {
+  test("changes in another tab too, where cells become stale but do not run", { tags: "deep" }, async () => {
     const here = await open();
     const there = await open(await openLesson(here.page.context(), here.page.url()));
     await there.run("told");
@@ -203,7 +207,7 @@ describe("every kind of input", () => {
   test.each([
     ["light", ""],
     ["dark", dark],
-  ])("passes axe and fits a phone, %s", async (_, css) => {
+  ])("passes axe and fits a phone, %s", { tags: "deep" }, async (_, css) => {
     const { page } = await open();
     const before = page.viewportSize()!;
     await page.setViewportSize({ width: 360, height: 740 });

@@ -129,7 +129,7 @@ async function runAll(page: Page) {
   await page.calm();
 }
 
-const numRuns = deep(25, 120);
+const numRuns = deep(15, 120);
 
 /** The outputs of the lesson as written. */
 async function recordings() {

@@ -99,7 +99,7 @@ const doing = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom("refuse", "allow", "kill", "close") },
 );
 const passive = new Set<string>(["pause", "serve", "serveAll", "hear", "see", "refuse", "allow"]);
-const numRuns = deep(400, 4_000);
+const numRuns = deep(150, 4_000);
 
 test("no text is ever lost, and in the end all tabs agree", async () => {
   await fc.assert(

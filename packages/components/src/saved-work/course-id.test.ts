@@ -9,9 +9,10 @@ test.each([
 ])(
   "the course with the id %s has permanent names in the browser",
   async (course, databaseName, notePrefix) => {
-    vi.resetModules();
     vi.stubGlobal("document", { documentElement: { dataset: { course } } });
-    expect(await import("./may-have-work.ts")).toMatchObject({ databaseName, notePrefix });
+    // The query gives a new copy of the module, and leaves the one of the other test files alone.
+    const copy = `./may-have-work.ts?course=${course}`;
+    expect(await import(/* @vite-ignore */ copy)).toMatchObject({ databaseName, notePrefix });
   },
 );
 

@@ -5,7 +5,7 @@ import { diff, merge, mergedText, type Part } from "./merge.ts";
 
 /** Few different lines, so that texts are similar to one another. */
 const text = fc.array(fc.constantFrom("a", "b", "c", ""), { maxLength: 8 }).map((lines) => lines.join("\n"));
-const numRuns = deep(2_000, 20_000);
+const numRuns = deep(500, 20_000);
 const conflicts = (parts: readonly Part[]) => parts.filter(({ kind }) => kind === "conflict").length;
 
 /** The reader's lines in all parts, in any role. */

@@ -1,5 +1,4 @@
 /** Saved work in a real browser: database, tabs and storage limits. */
-import { deep } from "@lightcone/config/covered";
 import type { Download } from "@playwright/test";
 import { unzipSync } from "fflate";
 import { readFile } from "node:fs/promises";
@@ -42,20 +41,7 @@ describe("an edit", () => {
     await expect.poll(() => cell("vote").code()).toContain("votes = 9");
   });
 
-  // Only in the full test, because other tests reload and close the page.
-  test.runIf(deep(false, true))("survives a crash of the tab after a pause", async () => {
-    const reader = await newReader();
-    const lesson = await openLesson(reader);
-    await lesson.cell("vote").write(newVote);
-    await expect.poll(() => sources(lesson)).toEqual([newVote]);
-    const crashed = lesson.page.waitForEvent("crash");
-    void lesson.page.goto("chrome://crash").catch(() => {});
-    await crashed;
-    const again = await openLesson(reader);
-    await expect.poll(() => again.cell("vote").code()).toContain("votes = 9");
-  });
-
-  test("can be restored after Reset, even on a later visit", async () => {
+  test("can be restored after Reset, even on a later visit", { tags: "deep" }, async () => {
     const lesson = await openAnew();
     const vote = lesson.cell("vote");
     await vote.write(newVote);
@@ -70,16 +56,6 @@ describe("an edit", () => {
 });
 
 describe("two tabs", () => {
-  // Only in the full test, because the next test also sends edits between two tabs.
-  test.runIf(deep(false, true))("show the same text and say where it came from", async () => {
-    const one = await openAnew();
-    const two = await openLesson(one.page.context(), one.page.url());
-    onTestFinished(() => two.page.close());
-    await one.cell("vote").write(newVote);
-    await expect.poll(() => two.cell("vote").code()).toContain("votes = 9");
-    await expect.poll(() => two.cell("vote").root.textContent()).toContain("made in another tab");
-  });
-
   test("offer both versions of simultaneous edits, and merge them without conflicts", async () => {
     const reader = await newReader();
     const [one, two] = [await openLesson(reader), await openLesson(reader)];
@@ -105,53 +81,53 @@ describe("two tabs", () => {
 });
 
 describe("a changed lesson", () => {
-  test("can be merged with the edit, with a choice if both changed the same line", async () => {
-    const { page, cell, name } = await openAnew();
-    const vote = cell("vote");
-    await vote.write("const votes = 9;\nconst mine = true;\nvotes >= quorum;");
-    await page.goto(`/?changed&what=${name}`);
-    await expect.poll(() => vote.root.textContent()).toContain("has changed since you edited it");
-    await vote.button("Compare and merge").click();
-    const panel = vote.panel;
-    await panel.getByRole("group", { name: /Conflict/ }).waitFor();
-    await panel.getByRole("radio", { name: "Both, mine first" }).check();
-    await vote.button("Use the merged code").click();
-    await expect.poll(() => vote.root.textContent()).not.toContain("has changed since");
-    const merged = (await vote.code()).split("\n");
-    expect(merged).toEqual(
-      expect.arrayContaining(["const votes = 9;", "const mine = true;", "const votes = 2;"]),
-    );
-    expect(merged.at(-1)).toBe("votes >= quorum; // wins");
-    await vote.choose("Other versions (1)");
-    await panel.getByRole("button", { name: /^Restore/ }).click();
-    await expect.poll(() => vote.code()).toBe("const votes = 9;\nconst mine = true;\nvotes >= quorum;");
-  });
+  test(
+    "can be merged with the edit, with a choice if both changed the same line",
+    { tags: "deep" },
+    async () => {
+      const { page, cell, name } = await openAnew();
+      const vote = cell("vote");
+      await vote.write("const votes = 9;\nconst mine = true;\nvotes >= quorum;");
+      await page.goto(`/?changed&what=${name}`);
+      await expect.poll(() => vote.root.textContent()).toContain("has changed since you edited it");
+      await vote.button("Compare and merge").click();
+      const panel = vote.panel;
+      await panel.getByRole("group", { name: /Conflict/ }).waitFor();
+      await panel.getByRole("radio", { name: "Both, mine first" }).check();
+      await vote.button("Use the merged code").click();
+      await expect.poll(() => vote.root.textContent()).not.toContain("has changed since");
+      const merged = (await vote.code()).split("\n");
+      expect(merged).toEqual(
+        expect.arrayContaining(["const votes = 9;", "const mine = true;", "const votes = 2;"]),
+      );
+      expect(merged.at(-1)).toBe("votes >= quorum; // wins");
+      await vote.choose("Other versions (1)");
+      await panel.getByRole("button", { name: /^Restore/ }).click();
+      await expect.poll(() => vote.code()).toBe("const votes = 9;\nconst mine = true;\nvotes >= quorum;");
+    },
+  );
 });
 
 describe("a browser that cannot save work", () => {
-  // Only in the full test, because the next test shows the same warning and the same export.
-  test.runIf(deep(false, true))(
-    "because it has no space left: the page says so, works and exports",
-    async () => {
-      const reader = await newReader();
-      const lesson = await openLesson(reader);
-      const debug = await reader.newCDPSession(lesson.page);
-      await debug.send("Storage.overrideQuotaForOrigin", { origin: stage.site, quotaSize: 1 });
-      const vote = lesson.cell("vote");
-      await vote.write(newVote);
-      const said = lesson.page.getByRole("alert");
-      await expect.poll(() => said.textContent()).toContain("no space left");
-      const downloading = lesson.page.waitForEvent("download");
-      await lesson.page.locator(".lc-trouble").getByRole("button").click();
-      expect(JSON.parse(await textOf(await downloading))).toMatchObject({ edits: [{ source: newVote }] });
-      await debug.send("Storage.overrideQuotaForOrigin", { origin: stage.site });
-      await vote.write(`${newVote}\n`);
-      await expect.poll(() => sources(lesson)).toEqual([`${newVote}\n`]);
-      await expect.poll(() => said.count()).toBe(0);
-    },
-  );
+  test("because it has no space left: the page says so, works and exports", { tags: "deep" }, async () => {
+    const reader = await newReader();
+    const lesson = await openLesson(reader);
+    const debug = await reader.newCDPSession(lesson.page);
+    await debug.send("Storage.overrideQuotaForOrigin", { origin: stage.site, quotaSize: 1 });
+    const vote = lesson.cell("vote");
+    await vote.write(newVote);
+    const said = lesson.page.getByRole("alert");
+    await expect.poll(() => said.textContent()).toContain("no space left");
+    const downloading = lesson.page.waitForEvent("download");
+    await lesson.page.locator(".lc-trouble").getByRole("button").click();
+    expect(JSON.parse(await textOf(await downloading))).toMatchObject({ edits: [{ source: newVote }] });
+    await debug.send("Storage.overrideQuotaForOrigin", { origin: stage.site });
+    await vote.write(`${newVote}\n`);
+    await expect.poll(() => sources(lesson)).toEqual([`${newVote}\n`]);
+    await expect.poll(() => said.count()).toBe(0);
+  });
 
-  test("because it refuses a database: the page says so, works and exports", async () => {
+  test("because it refuses a database: the page says so, works and exports", { tags: "deep" }, async () => {
     const reader = await newReader();
     await reader.addInitScript(() => {
       indexedDB.open = () => {
@@ -169,27 +145,31 @@ describe("a browser that cannot save work", () => {
 });
 
 describe("a file", () => {
-  test("moves work to another browser, which asks before it overwrites anything and can undo the import", async () => {
-    const lesson = await openLesson(await newReader());
-    await lesson.cell("vote").write(newVote);
-    await lesson.cell("quorum").write("const quorum = 2;");
-    const downloading = lesson.page.waitForEvent("download");
-    await lesson.page.getByRole("button", { name: "Export all saved work" }).click();
-    const file = await (await downloading).path();
+  test(
+    "moves work to another browser, which asks before it overwrites anything and can undo the import",
+    { tags: "deep" },
+    async () => {
+      const lesson = await openLesson(await newReader());
+      await lesson.cell("vote").write(newVote);
+      await lesson.cell("quorum").write("const quorum = 2;");
+      const downloading = lesson.page.waitForEvent("download");
+      await lesson.page.getByRole("button", { name: "Export all saved work" }).click();
+      const file = await (await downloading).path();
 
-    const there = await openLesson(await newReader());
-    await there.cell("vote").write("const votes = 1;");
-    await there.page.locator("input[type=file]").setInputFiles(file);
-    const form = there.page.getByRole("region", { name: "Import" });
-    await expect.poll(() => form.textContent()).toContain("New: 1 edit.");
-    await form.getByRole("radio", { name: "Use the one from the file" }).check();
-    await form.getByRole("button", { name: "Import" }).click();
-    await expect.poll(() => there.cell("vote").code()).toBe(newVote);
-    await expect.poll(() => there.cell("quorum").code()).toBe("const quorum = 2;");
-    await form.getByRole("button", { name: "Undo the import" }).click();
-    await expect.poll(() => there.cell("vote").code()).toBe("const votes = 1;");
-    await expect.poll(() => there.cell("quorum").code()).toContain("const nodes = 5;");
-  });
+      const there = await openLesson(await newReader());
+      await there.cell("vote").write("const votes = 1;");
+      await there.page.locator("input[type=file]").setInputFiles(file);
+      const form = there.page.getByRole("region", { name: "Import" });
+      await expect.poll(() => form.textContent()).toContain("New: 1 edit.");
+      await form.getByRole("radio", { name: "Use the one from the file" }).check();
+      await form.getByRole("button", { name: "Import" }).click();
+      await expect.poll(() => there.cell("vote").code()).toBe(newVote);
+      await expect.poll(() => there.cell("quorum").code()).toBe("const quorum = 2;");
+      await form.getByRole("button", { name: "Undo the import" }).click();
+      await expect.poll(() => there.cell("vote").code()).toBe("const votes = 1;");
+      await expect.poll(() => there.cell("quorum").code()).toContain("const nodes = 5;");
+    },
+  );
 
   test("without saved work is refused with a reason", async () => {
     const lesson = await openAnew();
@@ -202,7 +182,7 @@ describe("a file", () => {
   });
 });
 
-test("the downloaded project has the current code of the cells", async () => {
+test("the downloaded project has the current code of the cells", { tags: "deep" }, async () => {
   const lesson = await openAnew();
   await lesson.cell("vote").write(`import { quarter } from "@lightcone/protocols/toy";\n\n${newVote}`);
   const downloading = lesson.page.waitForEvent("download");

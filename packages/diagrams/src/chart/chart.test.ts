@@ -133,7 +133,7 @@ describe("the picture", () => {
     expect(legend.map(({ name }) => name).join("")).toBe("ABCDEF");
   });
 
-  test("of 100,000 points is small and keeps a single peak", () => {
+  test("of 100,000 points is small and keeps a single peak", { tags: "deep" }, () => {
     const points = many(100_000, (x) => (x === 50_001 ? 1000 : (x * 7919) % 500));
     const line = renderSvg(drawChart(chartOf({ points })).svg);
     expect(line.length).toBeLessThan(50_000);

@@ -51,7 +51,7 @@ const refuted = historyOf([
 ]);
 
 // Pictures must be reviewed by looking at them. View the files in a browser, in light and dark, before accepting a
-// change with `npm test -- --update`.
+// change with `npx vitest run history-diagram --update`.
 describe("golden pictures", () => {
   it.each([
     ["explained", explained],

@@ -47,7 +47,7 @@ test("of several reports, violations come first, and every kind has its line", (
   expect(lines.map(([, line]) => line)).toEqual(["✗ bad", "! empty", "? stopped", "✓ good"]);
 });
 
-test("a page of many reports leaves out pictures, and says so", () => {
+test("a page of many reports leaves out pictures, and says so", { tags: "deep" }, () => {
   const page = standaloneReportPage(Array<Report>(200).fill(checked(ring(50))));
   expect(page.length).toBeLessThan(5_500_000);
   expect(page.match(/class="lc-file"/g)).toHaveLength(200);

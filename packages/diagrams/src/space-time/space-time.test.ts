@@ -33,7 +33,7 @@ function everywhere(check: (drawing: Drawing, execution: Execution) => void) {
 }
 
 describe("a space-time diagram", () => {
-  it("is the same for the same execution", () => {
+  it("is the same for the same execution", { tags: "deep" }, () => {
     everywhere((drawing, execution) => {
       const { orientation, width } = drawing;
       const again = spaceTime(structuredClone(execution), { orientation, width });

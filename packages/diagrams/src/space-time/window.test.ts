@@ -85,7 +85,7 @@ describe("a window of a drawing", () => {
     );
   });
 
-  it("has the same labels as the whole drawing, wherever it begins", () => {
+  it("has the same labels as the whole drawing, wherever it begins", { tags: "deep" }, () => {
     const layout = layOut(crowded(5, 900, 3), { orientation: "horizontal", width: 720 });
     const whole = draw(layout);
     expect(wholeOf(layout).to).toBeGreaterThan(2_400);
@@ -100,7 +100,7 @@ describe("a window of a drawing", () => {
     }
   });
 
-  it("does not depend on the parts of the layout that were drawn before", () => {
+  it("does not depend on the parts of the layout that were drawn before", { tags: "deep" }, () => {
     fc.assert(
       fc.property(views, ({ layout, window }) => {
         const first = draw(layout, { window });

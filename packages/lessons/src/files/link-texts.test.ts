@@ -99,7 +99,7 @@ test.each([
   await expect(load(courseWith({ "a.mdx": mdx + text }, ["ring.png"]))).rejects.toThrow();
 });
 
-test("no link publishes a private file, not even through a symbolic link", async () => {
+test("no link publishes a private file, not even through a symbolic link", { tags: "posix" }, async () => {
   const secrets = [
     ...[
       "../outside.txt",

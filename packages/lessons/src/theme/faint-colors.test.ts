@@ -10,6 +10,7 @@ test("contrast is that of WCAG, whose lightest readable gray on white is #767676
 
 test.each(schemes)(
   "one %s color is accepted, or its suggested shade gives readable pages in both schemes",
+  { tags: "deep" },
   (scheme) => {
     let suggestions = 0;
     for (const name of Object.keys(standardColors.light))

@@ -1,4 +1,3 @@
-import { deep } from "@lightcone/config/covered";
 import { strFromU8, unzipSync } from "fflate";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -84,14 +83,13 @@ describe("a lesson as a project", () => {
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  // Only in the full test, because it checks the whole library again, and the next test runs the project.
-  test.runIf(deep(false, true))("passes the type check, across cells and packages", () => {
+  test("passes the type check, across cells and packages", { tags: "deep" }, () => {
     expect(run("typescript/bin/tsc").stdout).toBe(
       "cells/mistyped.ts(4,7): error TS2322: Type 'number' is not assignable to type 'string'.\n",
     );
   });
 
-  test("runs all cells in order in Node, and reports the failed ones", () => {
+  test("runs all cells in order in Node, and reports the failed ones", { tags: "deep" }, () => {
     const { stdout, stderr, status } = run("tsx/cli", "main.ts");
     const parts = stdout.split(/^--- /m).map((part) => part.trim());
     const [, types, values, object, greeting, comma, ...rest] = parts;

@@ -32,7 +32,7 @@ test("a killed node loses its memory and keeps its own folder until the test end
   expect([existsSync(file), cluster.context.problem]).toEqual([false, null]);
 });
 
-test("a paused node handles its messages only when it resumes", async () => {
+test("a paused node handles its messages only when it resumes", { tags: "posix" }, async () => {
   const { cluster, ask, strike } = await started("counts");
   const { heal } = strike("pause");
   const paused = cluster.nodes.findIndex(({ state }) => state === "paused");

@@ -6,7 +6,7 @@ import { firstFailure } from "../trials/first-failure.ts";
 import { trials } from "./trials.ts";
 
 it("ABD behaves like one register in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

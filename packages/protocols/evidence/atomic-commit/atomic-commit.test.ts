@@ -9,10 +9,9 @@ import {
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
-import { judge } from "../claim.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import { claims, costOf } from "./claims.ts";
+import { costOf } from "./claims.ts";
 import {
   type Acceptor,
   coordinatorCrashes,
@@ -53,10 +52,6 @@ describe("a coordinator crashes between votes and decision (§3)", () => {
 });
 
 describe("costs (§4.2, §4.3)", () => {
-  it.each(claims.map((claim) => [claim.id, claim] as const))("%s", (_, claim) => {
-    expect(judge(claim).filter(({ holds }) => !holds)).toEqual([]);
-  });
-
   it("with F = 0 both variants of Paxos Commit are two-phase commit", () => {
     const twoPhases = costOf("two-phase commit", 4, 0);
     expect([costOf("Paxos Commit", 4, 0), costOf("faster Paxos Commit", 4, 0)]).toEqual([

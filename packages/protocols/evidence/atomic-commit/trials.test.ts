@@ -6,7 +6,7 @@ import { lastingTrials, trials } from "./trials.ts";
 const all = [trials, lastingTrials].map((declaration) => [declaration.name, declaration] as const);
 
 it.each(all)("%s keeps its promises in random trials", (_, declaration) => {
-  const count = deep(600, 10_000); // one transaction is a short run, which few faults hit
+  const count = deep(150, 10_000); // one transaction is a short run, which few faults hit
   expect(firstFailure(declaration, { count })).toBeNull();
   covered({ seeds: count });
 });

@@ -1,4 +1,4 @@
-import { covered, deep } from "@lightcone/config/covered";
+import { covered } from "@lightcone/config/covered";
 import {
   asynchronous,
   crash,
@@ -123,29 +123,33 @@ describe("the scheduler that sees everything", () => {
   }
 
   it.each([
-    [3, deep(30, 300)],
-    [5, deep(3, 30)],
-  ])("loses with n = %i only when all coins are equal, as the plain function does", (n, count) => {
-    const nodes = names.slice(0, n);
-    const inputs = nodes.map((_, i): Bit => (i % 2 === 0 ? 1 : 0));
-    const size = { n, f: (n - 1) / 2 };
-    const first = new Mean();
-    for (let seed = 1; seed <= count; seed++) {
-      const { values, decided } = phasesOf(keepUndecided({ inputs, f: size.f }, { nodes, seed }));
-      expect(decided).toBe(1 + values.findIndex((held) => new Set(held).size === 1));
-      for (let phase = 1; phase <= decided; phase++) {
-        const coins = values[phase] ?? [];
-        const played = playPhase(size, values[phase - 1]!, keepEverybodyUndecided, (node) => coins[node]!);
-        expect(played.isDecided).toBe(phase === decided);
-        if (phase < decided) expect(played.values).toEqual(coins);
+    [3, 300],
+    [5, 30],
+  ])(
+    "loses with n = %i only when all coins are equal, as the plain function does",
+    { tags: "deep" },
+    (n, count) => {
+      const nodes = names.slice(0, n);
+      const inputs = nodes.map((_, i): Bit => (i % 2 === 0 ? 1 : 0));
+      const size = { n, f: (n - 1) / 2 };
+      const first = new Mean();
+      for (let seed = 1; seed <= count; seed++) {
+        const { values, decided } = phasesOf(keepUndecided({ inputs, f: size.f }, { nodes, seed }));
+        expect(decided).toBe(1 + values.findIndex((held) => new Set(held).size === 1));
+        for (let phase = 1; phase <= decided; phase++) {
+          const coins = values[phase] ?? [];
+          const played = playPhase(size, values[phase - 1]!, keepEverybodyUndecided, (node) => coins[node]!);
+          expect(played.isDecided).toBe(phase === decided);
+          if (phase < decided) expect(played.values).toEqual(coins);
+        }
+        first.add(decided);
       }
-      first.add(decided);
-    }
-    // Different inputs cost the first phase, which then cannot decide.
-    const { value, standardError } = first.estimate;
-    expect(Math.abs(value - (1 + 2 ** (n - 1)))).toBeLessThan(4.5 * standardError);
-    covered({ seeds: count });
-  });
+      // Different inputs cost the first phase, which then cannot decide.
+      const { value, standardError } = first.estimate;
+      expect(Math.abs(value - (1 + 2 ** (n - 1)))).toBeLessThan(4.5 * standardError);
+      covered({ seeds: count });
+    },
+  );
 
   it("keeps the nodes undecided for the requested number of phases, if the coins allow it", () => {
     const nodes = names.slice(0, 3);

@@ -14,7 +14,7 @@ import { trials } from "./trials.ts";
 import { benOr } from "../../src/ben-or/ben-or.ts";
 
 it("all nodes decide, and never differently, in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

@@ -1,4 +1,4 @@
-import { covered, deep } from "@lightcone/config/covered";
+import { covered } from "@lightcone/config/covered";
 import {
   adjacency,
   asynchronous,
@@ -65,28 +65,32 @@ function meanOf(values: readonly number[]) {
 }
 
 describe("a double-spender (§11)", () => {
-  it("with a third of the hash power often reverses a payment that had two confirmations", () => {
-    const options = { power: { M: 0.35, A: 0.25, B: 0.2, C: 0.2 }, maturity: 2, confirmations: 2 };
-    const attacker = doubleSpender({ merchant: "B", amount: 50, giveUpBehind: 5 }, options);
-    const ends = Array.from({ length: 20 }, (_, i) => {
-      const run = simulate(bitcoin(options), {
-        nodes: ["M", "A", "B", "C"],
-        model: modelOf(),
-        byzantine: { M: attacker },
-        seed: i + 1,
-        until: { timeMs: 40 * spacingMs },
+  it(
+    "with a third of the hash power often reverses a payment that had two confirmations",
+    { tags: "deep" },
+    () => {
+      const options = { power: { M: 0.35, A: 0.25, B: 0.2, C: 0.2 }, maturity: 2, confirmations: 2 };
+      const attacker = doubleSpender({ merchant: "B", amount: 50, giveUpBehind: 5 }, options);
+      const ends = Array.from({ length: 20 }, (_, i) => {
+        const run = simulate(bitcoin(options), {
+          nodes: ["M", "A", "B", "C"],
+          model: modelOf(),
+          byzantine: { M: attacker },
+          seed: i + 1,
+          until: { timeMs: 40 * spacingMs },
+        });
+        expect(run.violations).toEqual([]); // every chain is valid: only the merchant was wrong
+        return run.worldAt(run.metrics.events - 1).nodes[2]!.state!;
       });
-      expect(run.violations).toEqual([]); // every chain is valid: only the merchant was wrong
-      return run.worldAt(run.metrics.events - 1).nodes[2]!.state!;
-    });
-    const robbed = ends.filter((state) => undone(state).includes("M/paid"));
-    expect(robbed.length).toBeGreaterThan(4);
-    expect(robbed.length).toBeLessThan(16);
-    for (const state of robbed) {
-      expect(confirmationsOf(state, "M/again")).toBeGreaterThan(0);
-      expect(state.mempool).toEqual([]); // the payment can never return
-    }
-  });
+      const robbed = ends.filter((state) => undone(state).includes("M/paid"));
+      expect(robbed.length).toBeGreaterThan(4);
+      expect(robbed.length).toBeLessThan(16);
+      for (const state of robbed) {
+        expect(confirmationsOf(state, "M/again")).toBeGreaterThan(0);
+        expect(state.mempool).toEqual([]); // the payment can never return
+      }
+    },
+  );
 });
 
 describe("a selfish miner (Eyal and Sirer 2014)", () => {
@@ -110,21 +114,26 @@ describe("a selfish miner (Eyal and Sirer 2014)", () => {
     return { followed: after.filter(({ block }) => isOfM(block.previous)).length, races: after.length };
   }
 
-  it("gains no followers if blocks reach all nodes at the same time, and many if it is in the center of the network", () => {
-    const attack = { byzantine: { M: selfishMiner({ power }) } };
-    const sum = (topology?: Topology) => {
-      const all = [1, 2, 3].map((seed) =>
-        gammaOf(play(seed, 60, { ...attack, model: modelOf(topology ? { topology } : {}) })),
-      );
-      const followed = all.reduce((total, one) => total + one.followed, 0);
-      return followed / all.reduce((total, one) => total + one.races, 0);
-    };
-    expect(sum()).toBeLessThan(0.1);
-    expect(sum(ring)).toBeGreaterThan(0.4);
-  });
+  it(
+    "gains no followers if blocks reach all nodes at the same time, and many if it is in the center of the network",
+    { tags: "deep" },
+    () => {
+      const attack = { byzantine: { M: selfishMiner({ power }) } };
+      const sum = (topology?: Topology) => {
+        const all = [1, 2, 3].map((seed) =>
+          gammaOf(play(seed, 60, { ...attack, model: modelOf(topology ? { topology } : {}) })),
+        );
+        const followed = all.reduce((total, one) => total + one.followed, 0);
+        return followed / all.reduce((total, one) => total + one.races, 0);
+      };
+      expect(sum()).toBeLessThan(0.1);
+      expect(sum(ring)).toBeGreaterThan(0.4);
+    },
+  );
 
-  it("earns about as much in the protocol as the formula predicts", () => {
-    const [count, blocks] = deep([4, 150], [12, 300]); // in a short chain the miner loses the blocks that are still secret
+  it("earns about as much in the protocol as the formula predicts", { tags: "deep" }, () => {
+    const count = 12;
+    const blocks = 300; // in a short chain the miner loses the blocks that are still secret
     const shares = Array.from({ length: count }, (_, i) =>
       quality(play(i + 1, blocks, { byzantine: { M: selfishMiner({ power }) } })[0]!, "M"),
     );

@@ -92,9 +92,9 @@ describe("under random faults", () => {
 
 describe("in every order of events", () => {
   it.each([
-    [{ blocks: { A: 2, B: deep(1, 2) }, pays: 30 }, deep(8_191, 58_537)],
-    [{ blocks: { A: 3, B: deep(2, 3) } }, deep(12_558, 92_138)],
-  ])("keeps all properties: %j", (scene, states) => {
+    [{ blocks: { A: 2, B: 2 }, pays: 30 }, 58_537],
+    [{ blocks: { A: 3, B: 3 } }, 92_138],
+  ])("keeps all properties: %j", { tags: "deep" }, (scene, states) => {
     const { protocol, options } = stage(scene);
     const { verdict, unreached, distinct } = explore(protocol, options);
     expect({ verdict, unreached, distinct }).toEqual({

@@ -1,4 +1,3 @@
-import { deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
 import { judge } from "../claim.ts";
 import { claims } from "./claims.ts";
@@ -12,11 +11,11 @@ import {
   tightThreshold,
 } from "../../src/bitcoin/index.ts";
 
-it("claims hold for other seeds too", () => {
+it("claims hold for other seeds too", { tags: "deep" }, () => {
   for (const claim of claims.filter(({ defaults }) => "seed" in defaults)) {
     const tolerance = { ...claim.tolerance, standardErrors: 4.5 };
-    const effort = "trials" in claim.defaults ? { trials: deep(40_000, 300_000) } : {};
-    for (const seed of deep([2], [2, 3, 4, 5, 6]))
+    const effort = "trials" in claim.defaults ? { trials: 300_000 } : {};
+    for (const seed of [2, 3, 4, 5, 6])
       expect(judge({ ...claim, tolerance }, { seed, ...effort }).filter(({ holds }) => !holds)).toEqual([]);
   }
 });

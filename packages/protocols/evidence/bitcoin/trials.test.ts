@@ -7,7 +7,7 @@ import { bitcoin } from "../../src/bitcoin/bitcoin.ts";
 import { trials } from "./trials.ts";
 
 it("Bitcoin keeps its promises in random trials", () => {
-  const count = deep(100, 10_000);
+  const count = deep(25, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

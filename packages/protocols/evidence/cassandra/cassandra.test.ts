@@ -180,14 +180,12 @@ describe("in every order of events", () => {
     expect(tried(scene)).toEqual({ property: stillThere, steps: 5 });
   });
 
-  it("two lightweight transactions are linearizable", () => {
+  it("two lightweight transactions are linearizable", { tags: "deep" }, () => {
     const cas = (to: string): Operation => ({ f: "cas", key: "x", from: null, to });
     const scene: Scene = { asks: { c1: [cas("c1")], c2: [cas("c2")] }, ballots: 2 };
-    const states = deep(6_000, 3_000_000);
-    expect(tried(scene, { limits: { states } })).toMatchObject(
-      deep<object>({ verdict: "unknown" }, { verdict: "ok", distinct: 902_731 }),
-    );
-    expect(tried(twoClaims, { strategy: "random-walk", walks: deep(200, 5_000) })).toMatchObject({
+    const states = 3_000_000;
+    expect(tried(scene, { limits: { states } })).toMatchObject({ verdict: "ok", distinct: 902_731 });
+    expect(tried(twoClaims, { strategy: "random-walk", walks: 5_000 })).toMatchObject({
       verdict: "unknown",
     });
   });

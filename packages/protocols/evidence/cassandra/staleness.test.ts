@@ -1,19 +1,18 @@
-import { deep } from "@lightcone/config/covered";
 import { expect, it } from "vitest";
 import { shareOf } from "../../src/estimate.ts";
 import { drawLegs, freshAfter, outcomesOf, profiles } from "../../src/wars/index.ts";
 import { freshReads } from "./staleness.ts";
 
-it("the store's reads are as fresh as the WARS model predicts, whenever they begin", () => {
-  const trials = deep(400, 4_000);
+it("the store's reads are as fresh as the WARS model predicts, whenever they begin", { tags: "deep" }, () => {
+  const trials = 4_000;
   const disk = profiles["lnkd-disk"];
-  const legs = drawLegs(disk, 3, { trials: deep(30_000, 100_000), seed: 1 });
+  const legs = drawLegs(disk, 3, { trials: 100_000, seed: 1 });
   for (const [r, w] of [
     [1, 1],
     [1, 2],
   ] as const) {
     const model = outcomesOf(legs, { r, w });
-    for (const afterMs of deep([0, 10], [0, 2, 10])) {
+    for (const afterMs of [0, 2, 10]) {
       const measured = shareOf(freshReads({ r, w, afterMs, trials, seed: 1 }, disk), trials);
       const off = Math.abs(measured.value - freshAfter(model, afterMs));
       expect(off, `R = ${r}, W = ${w}, ${afterMs} ms later`).toBeLessThan(4 * measured.standardError);

@@ -14,7 +14,7 @@ const roundsUpTo = (most: number) => ({
 });
 
 describe("consensus over any detector, explored", () => {
-  it("is safe in two rounds of three nodes, with any suspicions and one crash", () => {
+  it("is safe in two rounds of three nodes, with any suspicions and one crash", { tags: "deep" }, () => {
     const { verdict, complete, distinct, generated, depth, unreached } = explore(
       anyDetector({ inputs: ["x", "y"] }),
       {

@@ -1,5 +1,5 @@
+// @module-tag deep
 /** Compares properties that skip unchanged parts with definitions that read everything, on walks through faulty states. */
-import { deep } from "@lightcone/config/covered";
 import { expect, it } from "vitest";
 import { appended } from "../../src/changes.ts";
 import { updated } from "../../src/changed-keys.ts";
@@ -179,7 +179,7 @@ it.each([
   (_, subject) => {
     const { properties, first, always, onStep, monitors } = subject;
     const verdicts = new Set();
-    for (let seed = 0; seed < deep(50, 500); seed++) {
+    for (let seed = 0; seed < 500; seed++) {
       const below = dice(seed);
       const start = first([63, 15][seed % 10] ?? 1);
       const memories = Object.keys(monitors).map((name) => properties.monitors[name].init);

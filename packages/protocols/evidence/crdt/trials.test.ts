@@ -4,7 +4,7 @@ import { firstFailure } from "../trials/first-failure.ts";
 import { growOnlyTrials, observedRemoveTrials } from "./trials.ts";
 
 describe("in random trials", () => {
-  const count = deep(100, 10_000);
+  const count = deep(25, 10_000);
 
   it("all copies of a grow-only set receive all updates", () => {
     expect(firstFailure(growOnlyTrials, { count })).toBeNull();

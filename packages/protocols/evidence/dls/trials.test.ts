@@ -104,7 +104,7 @@ describe("mutants are killed", () => {
 
 describe("on the simulator, in random trials", () => {
   it("Algorithm 1, if nodes pause and crash", () => {
-    const count = deep(40, 10_000);
+    const count = deep(10, 10_000);
     expect(firstFailure(crashTrials, { count })).toBeNull();
     covered({ seeds: count });
   });

@@ -14,13 +14,13 @@ import { restartTrials, trials } from "./trials.ts";
 import { dolevStrong } from "../../src/dolev-strong/dolev-strong.ts";
 
 it("Dolev and Strong's broadcast keeps its properties in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("a node that restarts counts as faulty in random trials of the broadcast", () => {
-  const count = deep(100, 1_000);
+  const count = deep(25, 1_000);
   expect(firstFailure(restartTrials, { count })).toBeNull();
   covered({ seeds: count });
 });

@@ -108,34 +108,38 @@ describe("heartbeat", () => {
     covered({ seeds: count });
   });
 
-  it("makes no more mistakes than the doubling allows, and detects a crash within the learned timeout", () => {
-    const count = deep(200, 1_000);
-    const [periodMs, firstTimeoutMs] = [40, 20];
-    let isTight = false;
-    for (let seed = 1; seed <= count; seed++) {
-      const deltaMs = 1 + ((seed * 61) % 500);
-      const crashedAtMs = 3_000;
-      const run = simulate(heartbeat({ periodMs, firstTimeoutMs }), {
-        nodes: 3,
-        model: systemModel({ timing: unknownBounds({ deltaMs: [deltaMs, deltaMs] }), failures }),
-        faults: [crash("C", { atMs: crashedAtMs })],
-        seed,
-        until: { timeMs: 6_000 },
-      });
-      const history = suspicionsOf(run);
-      const allowed = Math.ceil(Math.log2((periodMs + deltaMs) / firstTimeoutMs));
-      for (const by of ["A", "B"]) {
-        for (const of of ["A", "B", "C"]) {
-          const mistakes = mistakesIn(history).filter((m) => m.by === by && m.of === of).length;
-          expect(mistakes, `seed ${seed}, delta ${deltaMs} ms`).toBeLessThanOrEqual(allowed);
-          isTight ||= allowed > 1 && mistakes === allowed;
+  it(
+    "makes no more mistakes than the doubling allows, and detects a crash within the learned timeout",
+    { tags: "deep" },
+    () => {
+      const count = 1_000;
+      const [periodMs, firstTimeoutMs] = [40, 20];
+      let isTight = false;
+      for (let seed = 1; seed <= count; seed++) {
+        const deltaMs = 1 + ((seed * 61) % 500);
+        const crashedAtMs = 3_000;
+        const run = simulate(heartbeat({ periodMs, firstTimeoutMs }), {
+          nodes: 3,
+          model: systemModel({ timing: unknownBounds({ deltaMs: [deltaMs, deltaMs] }), failures }),
+          faults: [crash("C", { atMs: crashedAtMs })],
+          seed,
+          until: { timeMs: 6_000 },
+        });
+        const history = suspicionsOf(run);
+        const allowed = Math.ceil(Math.log2((periodMs + deltaMs) / firstTimeoutMs));
+        for (const by of ["A", "B"]) {
+          for (const of of ["A", "B", "C"]) {
+            const mistakes = mistakesIn(history).filter((m) => m.by === by && m.of === of).length;
+            expect(mistakes, `seed ${seed}, delta ${deltaMs} ms`).toBeLessThanOrEqual(allowed);
+            isTight ||= allowed > 1 && mistakes === allowed;
+          }
+          const found = history.suspicions.find((s) => s.by === by && s.of === "C" && s.toMs === null)!;
+          const learnedMs = Math.max(firstTimeoutMs, 2 * (periodMs + deltaMs));
+          expect(found.fromMs - crashedAtMs).toBeLessThanOrEqual(deltaMs + learnedMs);
         }
-        const found = history.suspicions.find((s) => s.by === by && s.of === "C" && s.toMs === null)!;
-        const learnedMs = Math.max(firstTimeoutMs, 2 * (periodMs + deltaMs));
-        expect(found.fromMs - crashedAtMs).toBeLessThanOrEqual(deltaMs + learnedMs);
       }
-    }
-    expect(isTight).toBe(true);
-    covered({ seeds: count });
-  });
+      expect(isTight).toBe(true);
+      covered({ seeds: count });
+    },
+  );
 });

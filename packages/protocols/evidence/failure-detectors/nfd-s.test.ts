@@ -79,7 +79,7 @@ describe("NFD-S", () => {
     covered({ seeds: count });
   });
 
-  it("makes the same mistakes as the model that simulates only heartbeats", () => {
+  it("makes the same mistakes as the model that simulates only heartbeats", { tags: "deep" }, () => {
     let compared = 0;
     for (const [etaMs, deltaMs] of [
       [100, 20],

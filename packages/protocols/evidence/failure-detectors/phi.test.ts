@@ -1,4 +1,4 @@
-import { covered, deep } from "@lightcone/config/covered";
+import { covered } from "@lightcone/config/covered";
 import {
   crash,
   crashStop,
@@ -85,24 +85,28 @@ describe("phi accrual", () => {
     `);
   });
 
-  it.each(["normal", "exponential"] as const)("is eventually perfect, with %s gaps", (distribution) => {
-    const count = deep(60, 300);
-    for (let seed = 1; seed <= count; seed++) {
-      const run = simulate(phiAccrual({ distribution, threshold: 8, window: 50 }), {
-        nodes: 3,
-        model: systemModel({ timing: partiallySynchronous({ gstMs: 500, deltaMs: 60 }), failures }),
-        faults: [crash("B", { atMs: 4_000 })],
-        seed,
-        until: { timeMs: 9_000 },
-      });
-      expect(classesOf(suspicionsOf(run), 8_000), `seed ${seed}`).toContain("◇P");
-      expect(run.violations).toEqual([]);
-    }
-    covered({ seeds: count });
-  });
+  it.each(["normal", "exponential"] as const)(
+    "is eventually perfect, with %s gaps",
+    { tags: "deep" },
+    (distribution) => {
+      const count = 300;
+      for (let seed = 1; seed <= count; seed++) {
+        const run = simulate(phiAccrual({ distribution, threshold: 8, window: 50 }), {
+          nodes: 3,
+          model: systemModel({ timing: partiallySynchronous({ gstMs: 500, deltaMs: 60 }), failures }),
+          faults: [crash("B", { atMs: 4_000 })],
+          seed,
+          until: { timeMs: 9_000 },
+        });
+        expect(classesOf(suspicionsOf(run), 8_000), `seed ${seed}`).toContain("◇P");
+        expect(run.violations).toEqual([]);
+      }
+      covered({ seeds: count });
+    },
+  );
 
-  it("makes fewer mistakes and detects crashes later with a higher threshold", () => {
-    const count = deep(10, 40);
+  it("makes fewer mistakes and detects crashes later with a higher threshold", { tags: "deep" }, () => {
+    const count = 40;
     const measured = [1, 2, 4, 8].map((threshold) => {
       let [mistakes, detectionMs] = [0, 0];
       for (let seed = 1; seed <= count; seed++) {

@@ -69,8 +69,8 @@ describe("SWIM", () => {
     covered({ seeds: count });
   });
 
-  it("takes as many periods to notice a crash as the model predicts", () => {
-    const count = deep(150, 1_500);
+  it("takes as many periods to notice a crash as the model predicts", { tags: "deep" }, () => {
+    const count = 1_500;
     const periodMs = 200;
     const periods = Array.from({ length: count }, (_, i) => {
       const run = simulate(swim({ periodMs, helpers: 0 }), {

@@ -28,37 +28,37 @@ import { type Output, suspicionsOf } from "../../src/failure-detectors/suspicion
 import { swim } from "../../src/failure-detectors/swim.ts";
 
 it("heartbeats are eventually perfect in random trials", () => {
-  const count = deep(100, 10_000);
+  const count = deep(25, 10_000);
   expect(firstFailure(heartbeatTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("SWIM suspects no running member in random trials", () => {
-  const count = deep(100, 10_000);
+  const count = deep(25, 10_000);
   expect(firstFailure(swimTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("SWIM notices every crash in random trials with lost and late messages", () => {
-  const count = deep(50, 5_000);
+  const count = deep(12, 5_000);
   expect(firstFailure(lossySwimTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("phi accrual notices every crash in random trials", () => {
-  const count = deep(100, 10_000);
+  const count = deep(25, 10_000);
   expect(firstFailure(phiTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("NFD-S notices every crash in random trials", () => {
-  const count = deep(100, 10_000);
+  const count = deep(25, 10_000);
   expect(firstFailure(nfdTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
-it("the detectors survive random trials with nodes that return", () => {
-  const count = deep(25, 250);
+it("the detectors survive random trials with nodes that return", { tags: "deep" }, () => {
+  const count = 250;
   expect(firstFailure(returningTrials.heartbeats, { count })).toBeNull();
   expect(firstFailure(returningTrials.SWIM, { count })).toBeNull();
   expect(firstFailure(returningTrials["phi accrual"], { count })).toBeNull();

@@ -68,7 +68,7 @@ describe("all crash patterns", () => {
     expect(reached).toEqual(Object.keys(floodSetRounds({ inputs: [], f: 1 }).sometimes!).sort());
   });
 
-  it.each(scopes)("OptFloodSet holds: n = $n, f = $f", (scope) => {
+  it.each(scopes)("OptFloodSet holds: n = $n, f = $f", { tags: "deep" }, (scope) => {
     const { violated, reached } = everyPattern(optFloodSetRounds, scope);
     expect(violated).toEqual([]);
     expect(reached).toEqual(Object.keys(optFloodSetRounds({ inputs: [], f: 1 }).sometimes!).sort());

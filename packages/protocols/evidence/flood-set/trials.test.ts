@@ -14,7 +14,7 @@ import { earlyStopping } from "../../src/flood-set/early-stopping.ts";
 import { trials } from "./trials.ts";
 
 it("synchronous consensus satisfies its properties in random trials", () => {
-  const count = deep(500, 10_000);
+  const count = deep(125, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

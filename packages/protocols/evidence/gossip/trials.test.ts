@@ -4,7 +4,7 @@ import { firstFailure } from "../trials/first-failure.ts";
 import { rumorTrials, epidemicTrials } from "./trials.ts";
 
 describe("in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
 
   it("every variant of rumor mongering satisfies its properties", () => {
     expect(firstFailure(rumorTrials, { count })).toBeNull();

@@ -50,8 +50,8 @@ it("a full bucket takes a newcomer only in place of a dead contact", () => {
   expect([alive, dead]).toEqual([new Set([0b1000, 0b1010]), new Set([0b1010, 0b1111])]);
 });
 
-it("with 60% of the nodes down, k = 20 finds every value and k = 2 does not", () => {
-  const seeds = deep(2, 20);
+it("with 60% of the nodes down, k = 20 finds every value and k = 2 does not", { tags: "deep" }, () => {
+  const seeds = 20;
   for (let seed = 1; seed <= seeds; seed++) {
     expect(foundAfterOutage({ k: 20, down: 60, seed })).toBe(100);
     expect(foundAfterOutage({ k: 2, down: 60, seed })).toBeLessThan(80);

@@ -6,7 +6,7 @@ import { timelyTrials, trials } from "./trials.ts";
 const all = [trials, timelyTrials].map((declaration) => [declaration.name, declaration] as const);
 
 it.each(all)("%s satisfies its properties in random trials", (_, declaration) => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(declaration, { count })).toBeNull();
   covered({ seeds: count });
 });

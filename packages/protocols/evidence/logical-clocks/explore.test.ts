@@ -15,7 +15,7 @@ describe("logical clocks, explored: three nodes, each of which acts twice", () =
     covered({ states: distinct });
   });
 
-  it("vector clocks grow with every event and every message", () => {
+  it("vector clocks grow with every event and every message", { tags: "deep" }, () => {
     const { verdict, unreached, distinct, generated } = explore(vector({ acts: 2 }), everything);
     expect({ verdict, unreached }).toEqual({ verdict: { kind: "ok" }, unreached: [] });
     expect({ distinct, generated }).toEqual({ distinct: 280_849, generated: 756_337 });

@@ -8,19 +8,19 @@ import { lamport } from "../../src/logical-clocks/lamport.ts";
 import { vector } from "../../src/logical-clocks/vector.ts";
 
 it("Lamport clocks respect happens-before in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(lamportTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("vector clocks respect happens-before in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(vectorTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("hybrid logical clocks respect happens-before in random trials, and stay close to physical time", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(hybridTrials, { count })).toBeNull();
   covered({ seeds: count });
 });

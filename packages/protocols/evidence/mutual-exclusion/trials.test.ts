@@ -15,19 +15,19 @@ import { firstFailure } from "../trials/first-failure.ts";
 import { lamportTrials, ricartAgrawalaTrials, timelyTrials } from "./trials.ts";
 
 it("Lamport's mutual exclusion lets every node in, one at a time, in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(lamportTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("Ricart and Agrawala's algorithm lets every node in, one at a time, in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(ricartAgrawalaTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("with a bound on time, Ricart and Agrawala's algorithm goes on without nodes that have failed", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(timelyTrials, { count })).toBeNull();
   covered({ seeds: count });
 });

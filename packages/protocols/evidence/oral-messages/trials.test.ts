@@ -6,13 +6,13 @@ import { restartTrials, trials } from "./trials.ts";
 import { oralMessages } from "../../src/oral-messages/oral-messages.ts";
 
 it("loyal generals agree in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("loyal generals agree in random trials although traitors restart", () => {
-  const count = deep(100, 1_000);
+  const count = deep(25, 1_000);
   expect(firstFailure(restartTrials, { count })).toBeNull();
   covered({ seeds: count });
 });

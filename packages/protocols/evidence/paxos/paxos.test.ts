@@ -86,14 +86,14 @@ describe("Paxos (§2.2)", () => {
     covered({ states: distinct });
   });
 
-  it("is safe if a node crashes; a deep run tries every order of events", () => {
+  it("is safe in every order of events if a node crashes", { tags: "deep" }, () => {
     const { verdict, distinct } = explore(singleDecree(), {
       nodes: 3,
       model: systemModel({ timing: asynchronous(), failures: crashRecovery({ f: 1 }) }),
       bounds: { within: ballotsUpTo(2), crashes: 1 },
-      limits: { states: deep(30_000, 3_000_000) },
+      limits: { states: 3_000_000 },
     });
-    expect(verdict.kind).toBe(deep("unknown", "ok")); // no violation found, but not exhausted
+    expect(verdict.kind).toBe("ok");
     covered({ states: distinct });
   });
 
@@ -118,7 +118,6 @@ describe("Paxos (§2.2)", () => {
 
 describe("flexible quorums (Howard, Malkhi and Spiegelman 2016)", () => {
   const upTo = (n: number) => Array.from({ length: n }, (_, i) => i + 1);
-  const mostNodes = deep(3, 5); // almost all states belong to the largest sizes
   const pairs = [2, 3, 4, 5].flatMap((nodes) =>
     upTo(nodes).flatMap((toPrepare) => upTo(nodes).map((toAccept) => ({ nodes, toPrepare, toAccept }))),
   );
@@ -137,23 +136,27 @@ describe("flexible quorums (Howard, Malkhi and Spiegelman 2016)", () => {
     }
   });
 
-  it("for up to three acceptors (deep: five), two quorum sizes are safe if and only if quorums always intersect", () => {
-    let states = 0;
-    for (const pair of pairs.filter(({ nodes }) => nodes <= mostNodes)) {
-      const { verdict, distinct } = explore(votes(pair.nodes, 2, pair), {});
-      states += distinct;
-      const steps = verdict.kind === "illegal" ? verdict.counterexample.steps.length - 1 : null;
-      // Two quorums promise, two quorums accept, and each of the two ballots proposes once.
-      const shortest = 2 * (pair.toPrepare + pair.toAccept) + 2;
-      expect({ ...pair, kind: verdict.kind, steps }).toEqual(
-        mustIntersect(pair)
-          ? { ...pair, kind: "ok", steps: null }
-          : { ...pair, kind: "illegal", steps: shortest },
-      );
-    }
-    expect(states).toBe(307 + 2_768 + deep(0, 18_292 + 98_871));
-    covered({ states });
-  });
+  it(
+    "for up to five acceptors, two quorum sizes are safe if and only if quorums always intersect",
+    { tags: "deep" },
+    () => {
+      let states = 0;
+      for (const pair of pairs) {
+        const { verdict, distinct } = explore(votes(pair.nodes, 2, pair), {});
+        states += distinct;
+        const steps = verdict.kind === "illegal" ? verdict.counterexample.steps.length - 1 : null;
+        // Two quorums promise, two quorums accept, and each of the two ballots proposes once.
+        const shortest = 2 * (pair.toPrepare + pair.toAccept) + 2;
+        expect({ ...pair, kind: verdict.kind, steps }).toEqual(
+          mustIntersect(pair)
+            ? { ...pair, kind: "ok", steps: null }
+            : { ...pair, kind: "illegal", steps: shortest },
+        );
+      }
+      expect(states).toBe(307 + 2_768 + 18_292 + 98_871);
+      covered({ states });
+    },
+  );
 
   /** Explores two proposers with a ballot each, either exhaustively or in `walks` random walks. Returns the result. */
   const explored = ({ nodes, toPrepare, toAccept }: (typeof pairs)[number], walks: number | null) => {

@@ -38,8 +38,10 @@ describe("every order of events in the first view, whose primary gives one numbe
 
   it.each([
     ["sends either to anyone", [], 19_883],
-    ...deep([], [["also commits one of them", ["x"], 159_064] as const]),
-  ] as const)("and %s", (_, votesFor, states) => isSafe(equivocation({ ...oneOfFour, votesFor }), states));
+    ["also commits one of them", ["x"], 159_064],
+  ] as const)("and %s", { tags: "deep" }, (_, votesFor, states) =>
+    isSafe(equivocation({ ...oneOfFour, votesFor }), states),
+  );
 
   it.each([
     ["a certificate needs more than 2f replicas", { quorum: (n: number, f: number) => n - f - 1 }, 2],

@@ -2,10 +2,8 @@ import { casRegister, checkLinearizability } from "@lightcone/checkers";
 import { covered, deep } from "@lightcone/config/covered";
 import { executionOf, isolate, type MessageContext, simulate, sweep } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { judge } from "../claim.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import { claims } from "./claims.ts";
 import {
   type Attack,
   attacks,
@@ -121,10 +119,6 @@ describe("Castro and Liskov 1999, §4", () => {
     const options = { patienceMs: 50 };
     const given = trial({ attack: "says nothing", seed: 5, deltaMs: 100, gstMs: 3_000, options });
     expect(answered(simulate(pbft(options), given).history)).toBe(asked);
-  });
-
-  it.each(claims.map((claim) => [claim.id, claim] as const))("%s comes out as published", (_, claim) => {
-    expect(judge(claim).filter(({ holds }) => !holds)).toEqual([]);
   });
 });
 

@@ -56,20 +56,24 @@ describe("backoff", () => {
     expect(backoffChoices({ policy: "full jitter", baseMs: 5, capMs: 30 }, 1, 5)).toHaveLength(10);
   });
 
-  it("on one row: full jitter needs the fewest calls, no backoff the most, and backoff without jitter ten times as long", () => {
-    const runs = 10;
-    const [times, calls] = (["timeMs", "calls"] as const).map((figure) =>
-      backoffPolicies.map((policy) => {
-        const all = Array.from({ length: runs }, (_, seed) =>
-          contend({ policy, baseMs: 5, capMs: 2_000 }, 100, seed),
-        );
-        return all.reduce((sum, contention) => sum + contention[figure], 0) / runs;
-      }),
-    );
-    const [none, exponential, equal, full, decorrelated] = calls!;
-    expect([full, equal, decorrelated, exponential, none]).toEqual([...calls!].sort((a, b) => a - b));
-    for (const jittered of times!.slice(2)) expect(times![1]).toBeGreaterThan(9 * jittered);
-  });
+  it(
+    "on one row: full jitter needs the fewest calls, no backoff the most, and backoff without jitter ten times as long",
+    { tags: "deep" },
+    () => {
+      const runs = 10;
+      const [times, calls] = (["timeMs", "calls"] as const).map((figure) =>
+        backoffPolicies.map((policy) => {
+          const all = Array.from({ length: runs }, (_, seed) =>
+            contend({ policy, baseMs: 5, capMs: 2_000 }, 100, seed),
+          );
+          return all.reduce((sum, contention) => sum + contention[figure], 0) / runs;
+        }),
+      );
+      const [none, exponential, equal, full, decorrelated] = calls!;
+      expect([full, equal, decorrelated, exponential, none]).toEqual([...calls!].sort((a, b) => a - b));
+      for (const jittered of times!.slice(2)) expect(times![1]).toBeGreaterThan(9 * jittered);
+    },
+  );
 });
 
 describe("retries", () => {

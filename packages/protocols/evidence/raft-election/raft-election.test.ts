@@ -1,4 +1,4 @@
-import { covered, deep } from "@lightcone/config/covered";
+import { covered } from "@lightcone/config/covered";
 import { links, partiallySynchronous, simulate, systemModel, uniform } from "@lightcone/simulation";
 import { expect, it } from "vitest";
 import { Mean } from "../../src/estimate.ts";
@@ -35,8 +35,8 @@ function firstLeaderMs(seed: number, timeMs = 1_500): number {
   return firstLeaderMs(seed, 2 * timeMs); // every vote was split: simulate longer
 }
 
-it("the running protocol takes as long as the model", () => {
-  const count = deep(100, 1_000);
+it("the running protocol takes as long as the model", { tags: "deep" }, () => {
+  const count = 1_000;
   const [ofProtocol, ofModel] = [new Mean(), new Mean()];
   const next = chance(1);
   for (let seed = 1; seed <= count; seed++) ofProtocol.add(firstLeaderMs(seed));

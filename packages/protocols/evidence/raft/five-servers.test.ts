@@ -1,5 +1,5 @@
 import { explore } from "@lightcone/checkers";
-import { covered, deep } from "@lightcone/config/covered";
+import { covered } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { leaderCompleteness, oneVote, standardRules } from "../../src/raft/index.ts";
@@ -18,8 +18,8 @@ const failover = { nodes: 5, terms: 2, elections: 2, restarts: false, isFailover
 describe("five servers with a log and one crash, under symmetry and partial-order reduction", () => {
   it.each([
     ["one election, and the crashed server restarts", oneElection, 2_335],
-    ...deep([], [["the leader crashes, and another server is elected", failover, 21_655] as const]),
-  ])("commit an entry and keep all properties: %s", (_, scope, states) => {
+    ["the leader crashes, and another server is elected", failover, 21_655],
+  ])("commit an entry and keep all properties: %s", { tags: "deep" }, (_, scope, states) => {
     expect(explored(scope)).toMatchObject({
       verdict: { kind: "ok" },
       complete: true,
@@ -28,15 +28,14 @@ describe("five servers with a log and one crash, under symmetry and partial-orde
     });
   });
 
-  it("are caught if they vote twice", () => {
+  it("are caught if they vote twice", { tags: "deep" }, () => {
     const scope = { ...oneElection, elections: 2, restarts: false };
     expect(counterexampleOf(explored(scope, { ...standardRules, mayVote: () => true })).property).toBe(
       oneVote,
     );
   });
 
-  // Only in the full test, because the violation lies at the end of the search.
-  it.runIf(deep(false, true))("are caught if they elect a server whose log is behind", () => {
+  it("are caught if they elect a server whose log is behind", { tags: "deep" }, () => {
     const found = counterexampleOf(explored(failover, { ...standardRules, isUpToDate: () => true }));
     expect(found.property).toBe(leaderCompleteness);
   });

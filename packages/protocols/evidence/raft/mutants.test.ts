@@ -42,7 +42,7 @@ describe.each(Object.entries(mutants))("when %s", (name, { rules, killedBy, scen
     expect(found).toMatchObject({ property: killedBy, steps: lengths[name] });
   });
 
-  it("Raft itself keeps the property in that scene, in every order of events", () => {
+  it("Raft itself keeps the property in that scene, in every order of events", { tags: "deep" }, () => {
     const { verdict, distinct } = explored(scene, killedBy);
     expect(verdict).toEqual({ kind: "ok" });
     covered({ states: distinct });

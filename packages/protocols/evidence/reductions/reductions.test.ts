@@ -97,12 +97,9 @@ describe("partial-order reduction and symmetry agree with the full search", () =
       if (!complete) expect(compare({ protocol: unjudged, options }, symmetry).complete).toBe(true);
     });
 
-    // Each protocol's own tests catch its mutants. Here they only add variety, so a normal run takes every fifth.
-    const all = Object.entries(mutants);
-    const some = all.filter(([name], i) => i % 5 === 1 || asymmetric.includes(name));
-
-    it.each(deep(some, all))("when %s", (name, mutant) => {
-      const caught = mutant.own && explored(mutant.own, {}, deep(400, 8_000));
+    // Each protocol's own tests catch its mutants. Here they only add variety.
+    it.each(Object.entries(mutants))("when %s", { tags: "deep" }, (name, mutant) => {
+      const caught = mutant.own && explored(mutant.own, {}, 8_000);
       if (caught && caught.verdict.kind !== "unknown") return void compare(mutant.own!, undefined, caught);
       const setup = { options, ...mutant };
       const isAsymmetric = asymmetric.includes(name);

@@ -72,9 +72,7 @@ const scopes = {
 } as const satisfies Record<string, readonly ["A" | "D", readonly Word[], number]>;
 
 describe("Bracha's broadcast: every order of events, four nodes", () => {
-  /** The first two cases are similar and the first is the largest, so only a deep run tries it. */
-  const tried = Object.entries(scopes).slice(deep(1, 0));
-  it.each(tried)("%s", (_, [traitor, words, states]) => {
+  it.each(Object.entries(scopes))("%s", { tags: "deep" }, (_, [traitor, words, states]) => {
     const { verdict, complete, distinct } = withTraitor(brachaBroadcast({ f: 1, value: 1 }), traitor, words);
     expect([verdict.kind, complete]).toEqual(["ok", true]);
     expect(distinct).toBe(states);

@@ -6,13 +6,13 @@ import { brachaTrials, trials } from "./trials.ts";
 import { brachaBroadcast } from "../../src/reliable-broadcast/bracha.ts";
 
 it("all correct nodes deliver or none does, in random trials with crashes", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("Bracha's broadcast keeps its properties in random trials with crashes or lies", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(brachaTrials, { count })).toBeNull();
   covered({ seeds: count });
 });

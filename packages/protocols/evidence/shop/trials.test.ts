@@ -17,7 +17,7 @@ import { kept, shop } from "../../src/shop/shop.ts";
 import { trials } from "./trials.ts";
 
 it("a careful shop sells everything once in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

@@ -8,7 +8,7 @@ import { lateRiser } from "./runs.ts";
 import { trials } from "./trials.ts";
 
 it("consensus among slow nodes terminates and agrees in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

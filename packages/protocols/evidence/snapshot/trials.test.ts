@@ -6,7 +6,7 @@ import { trials } from "./trials.ts";
 import { chandyLamport } from "../../src/snapshot/chandy-lamport.ts";
 
 it("each snapshot is completed and has every token exactly once, in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

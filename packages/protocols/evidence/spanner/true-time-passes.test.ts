@@ -1,5 +1,5 @@
 import { explore } from "@lightcone/checkers";
-import { covered, deep } from "@lightcone/config/covered";
+import { covered } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
 import { exactReads, externalConsistency, mutants, standardRules } from "../../src/spanner/index.ts";
 import { type Scene, trueTimePasses } from "./true-time-passes.ts";
@@ -20,15 +20,19 @@ describe("in every order of events, with all clock readings within their bounds"
     return distinct;
   };
 
-  it("a transfer between two groups and a writer in each are externally consistent", () => {
+  it("a transfer between two groups and a writer in each are externally consistent", { tags: "deep" }, () => {
     const transactions = [writes("x"), adds("x", "y"), writes("y")];
-    const states = exhausted({ transactions, ...deep({ untilMs: 3 }, { untilMs: 6, widthMs: 2 }) });
-    expect(states).toBe(deep(13_934, 167_661));
+    const states = exhausted({ transactions, untilMs: 6, widthMs: 2 });
+    expect(states).toBe(167_661);
   });
 
-  it("a transaction that lost its read locks does not commit, even if its read request arrives twice", () => {
-    expect(exhausted({ ...together, arrivals: 2 })).toBe(9_268);
-  });
+  it(
+    "a transaction that lost its read locks does not commit, even if its read request arrives twice",
+    { tags: "deep" },
+    () => {
+      expect(exhausted({ ...together, arrivals: 2 })).toBe(9_268);
+    },
+  );
 });
 
 describe("the shortest counterexample", () => {
@@ -70,7 +74,7 @@ describe("the shortest counterexample", () => {
     expect(found({ ...apart, lateMs: { A: -1 } }).property).toBe(externalConsistency);
   });
 
-  it("if a commit accepts locks that were lost and acquired again", () => {
+  it("if a commit accepts locks that were lost and acquired again", { tags: "deep" }, () => {
     const rules = { ...standardRules, areSameLocks: () => true };
     expect(found(together, rules).property).toBeNull();
     const { property, steps } = found({ ...together, arrivals: 2 }, rules);

@@ -76,7 +76,7 @@ const shorter: Readonly<Record<string, number>> = {
   "tcp.congestion": 8_000,
 };
 
-it("matches the published rates in shorter transfers, too", () => {
+it("matches the published rates in shorter transfers, too", { tags: "deep" }, () => {
   for (const claim of claims) {
     const packets = shorter[claim.id];
     const judged = judgeRow(claim, claim.published[0]!, packets ? { packets } : {});

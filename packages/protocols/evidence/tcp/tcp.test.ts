@@ -184,13 +184,17 @@ describe("in every order of events", () => {
     covered({ states: distinct });
   });
 
-  it("keeps its properties: a node crashes and opens a new connection while its peer still has the old one", () => {
-    const users: Scene["users"] = { A: { bytes: 1, closes: "never" }, B: { connections: 2 } };
-    const { protocol, options } = stage({ users, timeouts: 3, crashes: 1 });
-    const { verdict, distinct } = explore(protocol, options);
-    expect({ verdict, distinct }).toEqual({ verdict: { kind: "ok" }, distinct: 37_263 });
-    covered({ states: distinct });
-  });
+  it(
+    "keeps its properties: a node crashes and opens a new connection while its peer still has the old one",
+    { tags: "deep" },
+    () => {
+      const users: Scene["users"] = { A: { bytes: 1, closes: "never" }, B: { connections: 2 } };
+      const { protocol, options } = stage({ users, timeouts: 3, crashes: 1 });
+      const { verdict, distinct } = explore(protocol, options);
+      expect({ verdict, distinct }).toEqual({ verdict: { kind: "ok" }, distinct: 37_263 });
+      covered({ states: distinct });
+    },
+  );
 
   it("keeps its properties up to a limit of states: two connections, a duplicated segment", () => {
     const users = { A: { bytes: 2, connections: 2 }, B: { connections: 2 } };

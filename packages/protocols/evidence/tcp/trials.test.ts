@@ -21,7 +21,7 @@ import { tcp } from "../../src/tcp/tcp.ts";
 import { trials } from "./trials.ts";
 
 it("TCP keeps its properties in random trials", () => {
-  const count = deep(100, 10_000);
+  const count = deep(25, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

@@ -49,15 +49,19 @@ describe("a transfer over hops", () => {
     covered({ seeds: count });
   });
 
-  it("is correct in every execution of two packets over two hops with three timeouts", () => {
-    const { verdict, unreached, distinct, generated } = explore(
-      hops({ packets: 2, loss: 0.5, damage: 0.5 }),
-      { nodes: 3, model: systemModel({ timing: asynchronous() }), bounds: { timeouts: 3 } },
-    );
-    expect({ verdict, unreached }).toEqual({ verdict: { kind: "ok" }, unreached: [] });
-    expect({ distinct, generated }).toEqual({ distinct: 75_854, generated: 332_917 });
-    covered({ states: distinct });
-  });
+  it(
+    "is correct in every execution of two packets over two hops with three timeouts",
+    { tags: "deep" },
+    () => {
+      const { verdict, unreached, distinct, generated } = explore(
+        hops({ packets: 2, loss: 0.5, damage: 0.5 }),
+        { nodes: 3, model: systemModel({ timing: asynchronous() }), bounds: { timeouts: 3 } },
+      );
+      expect({ verdict, unreached }).toEqual({ verdict: { kind: "ok" }, unreached: [] });
+      expect({ distinct, generated }).toEqual({ distinct: 75_854, generated: 332_917 });
+      covered({ states: distinct });
+    },
+  );
 });
 
 describe("the cost of a transfer over hops", () => {

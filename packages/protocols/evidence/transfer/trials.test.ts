@@ -4,7 +4,7 @@ import { firstFailure } from "../trials/first-failure.ts";
 import { alternatingBitTrials, fileTrials, hopTrials, stopAndWaitTrials, workQueueTrials } from "./trials.ts";
 
 describe("in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
 
   it("stop-and-wait delivers everything in order", () => {
     expect(firstFailure(stopAndWaitTrials, { count })).toBeNull();

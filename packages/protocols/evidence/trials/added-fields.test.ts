@@ -6,6 +6,7 @@ import { trial } from "./trial.ts";
 
 it.each(Object.entries({ DynamoDB: dynamodb, Spanner: spanner }))(
   "%s keeps a field that a learner adds to its state",
+  { tags: "deep" },
   (_, declaration) => {
     for (const seed of [1, 2, 3]) {
       const { protocol, options } = trial(declaration, seed);

@@ -39,7 +39,7 @@ function unexplained(declaration, drawn) {
 }
 
 describe.each(declarations)("$name", (declaration) => {
-  it("is safe beyond its declaration, or names the missing assumption", () => {
+  it("is safe beyond its declaration, or names the missing assumption", { tags: "deep" }, () => {
     for (const [step, draw] of stepsBeyond(declaration)) {
       for (const seed of seeds)
         expect(unexplained(declaration, draw(seed)), `${step}, seed ${seed}`).toBeNull();

@@ -6,19 +6,19 @@ import { generalTrials, recognizing, trials, validityTrials } from "./trials.ts"
 import { payments } from "../../src/two-generals/payments.ts";
 
 it("everything is paid exactly once in random trials", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("generals agree in random trials if every letter arrives before dawn", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(generalTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("no general attacks without an order in random trials, even if letters are lost", () => {
-  const count = deep(200, 10_000);
+  const count = deep(50, 10_000);
   expect(firstFailure(validityTrials, { count })).toBeNull();
   covered({ seeds: count });
 });

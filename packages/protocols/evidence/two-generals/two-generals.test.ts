@@ -1,5 +1,5 @@
 import { explore } from "@lightcone/checkers";
-import { covered, deep } from "@lightcone/config/covered";
+import { covered } from "@lightcone/config/covered";
 import { drop, lossy, simulate, storyOf, synchronous, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
@@ -95,21 +95,27 @@ describe("Two Generals", () => {
     [2, 0.3],
     [4, 0.3],
     [3, 0.5],
-  ])("with up to %i letters and loss %f, disagree as often as the formula says", (letters, p) => {
-    const count = deep(600, 6_000);
-    const { attack, disagreement, nobody } = outcomes({ letters }, p, count);
-    const expected = { attack: (1 - p) ** letters, disagreement: p * (1 - p) ** (letters - 1) };
-    expect(Math.abs(attack - expected.attack)).toBeLessThan(within(expected.attack, count));
-    expect(Math.abs(disagreement - expected.disagreement)).toBeLessThan(within(expected.disagreement, count));
-    expect(attack + disagreement + nobody).toBeCloseTo(1);
-  });
+  ])(
+    "with up to %i letters and loss %f, disagree as often as the formula says",
+    { tags: "deep" },
+    (letters, p) => {
+      const count = 6_000;
+      const { attack, disagreement, nobody } = outcomes({ letters }, p, count);
+      const expected = { attack: (1 - p) ** letters, disagreement: p * (1 - p) ** (letters - 1) };
+      expect(Math.abs(attack - expected.attack)).toBeLessThan(within(expected.attack, count));
+      expect(Math.abs(disagreement - expected.disagreement)).toBeLessThan(
+        within(expected.disagreement, count),
+      );
+      expect(attack + disagreement + nobody).toBeCloseTo(1);
+    },
+  );
 
   it.each([
     [1, 0.3],
     [3, 0.3],
     [5, 0.5],
-  ])("with %i messengers and loss %f, disagree with probability p^k", (messengers, p) => {
-    const count = deep(600, 6_000);
+  ])("with %i messengers and loss %f, disagree with probability p^k", { tags: "deep" }, (messengers, p) => {
+    const count = 6_000;
     const { attack, disagreement } = outcomes({ messengers, letters: 1 }, p, count);
     expect(Math.abs(disagreement - p ** messengers)).toBeLessThan(within(p ** messengers, count));
     expect(attack + disagreement).toBeCloseTo(1); // the general that gives the order always attacks

@@ -1,13 +1,12 @@
-import { deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
 import { judge } from "../claim.ts";
 import { claims } from "./claims.ts";
 import { drawLegs, outcomesOf, profiles, quantileMs } from "../../src/wars/index.ts";
 
-it("k-staleness holds for other seeds, too", () => {
+it("k-staleness holds for other seeds, too", { tags: "deep" }, () => {
   const claim = claims.find(({ id }) => id === "wars.k-staleness")!;
   const tolerance = { ...claim.tolerance, standardErrors: 4.5 };
-  for (const seed of deep([2], [2, 3, 4, 5, 6]))
+  for (const seed of [2, 3, 4, 5, 6])
     expect(judge({ ...claim, tolerance }, { seed }).filter(({ holds }) => !holds)).toEqual([]);
 });
 

@@ -133,12 +133,12 @@ describe("partial quorums", () => {
     },
   );
 
-  it("have the model's share of fresh reads if the simulator draws the latencies", () => {
+  it("have the model's share of fresh reads if the simulator draws the latencies", { tags: "deep" }, () => {
     const latency = exponential({ meanMs: 5 });
     const profile: Profile = { W: latency, A: latency, R: latency, S: latency, awayMs: 0 };
-    const count = deep(1_000, 20_000);
+    const count = 20_000;
     const expected = freshAfter(
-      outcomesOf(drawLegs(profile, 3, { trials: deep(30_000, 100_000), seed: 1 }), { r: 1, w: 1 }),
+      outcomesOf(drawLegs(profile, 3, { trials: 100_000, seed: 1 }), { r: 1, w: 1 }),
       2,
     );
     const { failed, reached } = sweep(

@@ -54,13 +54,13 @@ describe("in every order of events", () => {
     expect(exhausted(deep(alone, moving))).toBe(deep(9_634, 276_326));
   });
 
-  // Only in the full test, because random trials change the leader, too.
-  it.runIf(deep(false, true))(
+  it(
     "the same holds if the leader changes and the client's server closes the connection",
+    { tags: "deep" },
     () => {
       const scene: Scene = { znodes, at: { c1: "A" }, leaders: ["C", "B"], asks: { c1: [set(1)] } };
       const going: Scene = { ...scene, asks: { c1: [set(1), get] }, moves: { c1: 1 } };
-      expect(exhausted(deep(scene, going))).toBe(deep(25_915, 856_069));
+      expect(exhausted(going)).toBe(856_069);
     },
   );
 
@@ -86,7 +86,7 @@ describe("in every order of events", () => {
     expect(exhausted(reading([{ f: "sync" }, get]), upToDate)).toBe(2_716);
   });
 
-  it("a lock is free when its holder's session ends, and not before", () => {
+  it("a lock is free when its holder's session ends, and not before", { tags: "deep" }, () => {
     const lock: Operation = { f: "create", path: "/lock", ephemeral: true };
     const scene: Scene = { znodes, at: { c1: "C", c2: "C" }, asks: { c1: [lock], c2: [lock] } };
     const one: Promises = {

@@ -90,7 +90,7 @@ describe("a chain with divided work", () => {
         const request = requestOf(cells, budget);
         expect((await byCrew(request, division)).result).toEqual(executeChain(request, host));
       }),
-      { numRuns: deep(40, 400) },
+      { numRuns: deep(15, 400) },
     );
   });
 

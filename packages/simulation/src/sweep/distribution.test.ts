@@ -96,7 +96,7 @@ describe("a distribution", () => {
     );
   });
 
-  it("stays small: a million different times fill a few hundred bins", () => {
+  it("stays small: a million different times fill a few hundred bins", { tags: "deep" }, () => {
     const times = Array.from({ length: 1_000_000 }, (_, i) => 1_000 + i);
     expect(of(times).bins.length).toBeLessThan(700);
   });

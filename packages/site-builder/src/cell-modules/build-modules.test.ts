@@ -1,5 +1,5 @@
+// @module-tag deep
 import { createRequire } from "node:module";
-import { deep } from "@lightcone/config/covered";
 import { importBundled } from "@lightcone/config/import-bundled";
 import type * as Monaco from "monaco-editor/languages/features/typescript/tsWorker";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -8,16 +8,10 @@ import { type ModuleSources, sourcesOf } from "./module-sources.ts";
 
 const names = await namesOf(createRequire(import.meta.url).resolve("@lightcone/cell-library"));
 
-/** The entry points that a cell imports. All protocols have entry points of one form; to read them all takes Monaco's TypeScript seconds. */
-const tried = deep(
-  names.filter((name) => /^@lightcone\/(simulation|checkers|protocols\/ping$)/.test(name)),
-  names,
-);
-
 const bundlerResolution = 100;
 const provided = "declare function show(value: unknown, caption?: string): void;";
 
-const allImports = tried.map((name, place) => `import * as entry${place} from "${name}";`).join("\n");
+const allImports = names.map((name, place) => `import * as entry${place} from "${name}";`).join("\n");
 /** Two lessons' cells, by their files. */
 const cells = {
   "file:///right/cell.ts": `${allImports}
@@ -29,7 +23,7 @@ const cells = {
     const events: number = run.metrics.events;
     const distinct: number = explore(ping(), { nodes: 2, model }).distinct;
     const kind: "ok" | "illegal" | "unknown" = checkLinearizability(register, run.history).kind;
-    ${tried.map((_, place) => `show(entry${place});`).join(" ")}
+    ${names.map((_, place) => `show(entry${place});`).join(" ")}
     show([events, distinct, kind], "All");
   `,
   "file:///wrong/cell.ts": `

@@ -124,18 +124,22 @@ test("a visit after a new version updates both pages and removes the old files",
 test.each([
   { situation: "after a new version", host: exportOf("2"), version: "2" },
   { situation: "without a connection", host: null, version: "1" },
-])("both pages keep their files if any one step of a visit fails $situation", async ({ host, version }) => {
-  let failing = 0;
-  for (let hasFailed = true; hasFailed; failing++) {
-    const { state, stores, visit, missingFiles } = await withBothPages();
-    Object.assign(state, { host, stepsToFailure: failing });
-    await visit("b/", version);
-    expect([...stores.pages.keys()], `step ${failing} failed`).toEqual(["a/", "b/"]);
-    expect(missingFiles(), `step ${failing} failed`).toEqual([]);
-    hasFailed = state.stepsToFailure < 0;
-  }
-  expect(failing).toBeGreaterThan(10);
-});
+])(
+  "both pages keep their files if any one step of a visit fails $situation",
+  { tags: "deep" },
+  async ({ host, version }) => {
+    let failing = 0;
+    for (let hasFailed = true; hasFailed; failing++) {
+      const { state, stores, visit, missingFiles } = await withBothPages();
+      Object.assign(state, { host, stepsToFailure: failing });
+      await visit("b/", version);
+      expect([...stores.pages.keys()], `step ${failing} failed`).toEqual(["a/", "b/"]);
+      expect(missingFiles(), `step ${failing} failed`).toEqual([]);
+      hasFailed = state.stepsToFailure < 0;
+    }
+    expect(failing).toBeGreaterThan(10);
+  },
+);
 
 test.each([manifestPath("a/", "1"), ...neededBy("a/", "1")])(
   "a page that has lost %s is not reported as stored until the host sends the file again",

@@ -1,9 +1,9 @@
+// @module-tag deep
 /** Runs the scripts of the zip in Gradescope's layout, far from this repository and its packages. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { deep } from "@lightcone/config/covered";
 import { BlobReader, ZipReader } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openClassroom, patience, receiptWith } from "../../../test/classroom.ts";
@@ -98,7 +98,7 @@ describe.runIf(process.platform === "linux")("the autograder", { timeout: 300_00
   const hog = (piece) =>
     patience(`{ const all = []; while (all.length < 300) all.push(${piece}); return 2.5 * delayMs; }`);
 
-  test.each(["new Uint8Array(8e6).fill(1)", ...deep([], ["new Array(1e6).fill(0.5)"])])(
+  test.each(["new Uint8Array(8e6).fill(1)", "new Array(1e6).fill(0.5)"])(
     "stays within 768 MB if an answer hoards %s",
     async (piece) => {
       const { status, score, tests, peak } = await submit({
@@ -109,8 +109,7 @@ describe.runIf(process.platform === "linux")("the autograder", { timeout: 300_00
     },
   );
 
-  // `npm test` skips this test because it waits for 30 seconds.
-  test.runIf(deep(false, true))("gives an endless loop nothing, and judges the other answers", async () => {
+  test("gives an endless loop nothing, and judges the other answers", async () => {
     const { status, score, tests } = await submit({
       "receipt.json": receiptWith([patience("{ for (;;); }"), code.full[1]]),
     });

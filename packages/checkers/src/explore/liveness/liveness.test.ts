@@ -71,8 +71,8 @@ describe("E11 liveness on every fair run", () => {
     expect(explore(moving).verdict).toEqual({ kind: "ok" });
   });
 
-  it("a run can have any length", () => {
-    const most = deep(30_000, 150_000); // far more than the call stack allows
+  it("a run can have any length", { tags: "deep" }, () => {
+    const most = 150_000; // far more than the call stack allows
     const long: TransitionSystem<number> = {
       initial: [0],
       next: (n) => [{ label: "on", state: n < most ? n + 1 : 0 }],

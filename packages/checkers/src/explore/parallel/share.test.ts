@@ -82,7 +82,7 @@ describe("EP1 several workers have the result of one", () => {
     ["CBD", "illegal"],
     ["DCB", "illegal"],
     ["none", "ok"],
-  ])("if the order of keys %s violates a property", (order, kind) => {
+  ])("if the order of keys %s violates a property", { tags: "deep" }, (order, kind) => {
     const protocol = {
       name: "greetings",
       init: ({ peers }) => [{}, ...effects().broadcast(peers, { type: "Hello" })],
@@ -147,7 +147,7 @@ describe("EP1 several workers have the result of one", () => {
   });
 
   it.each([
-    ["objects", twoPhaseCommit(deep(5, 6)), {}],
+    ["objects", twoPhaseCommit(6), {}],
     ["packed states", packedTwoPhaseCommit(6), {}],
     ["symmetric states", symmetricTwoPhaseCommit(4), {}],
     [
@@ -155,19 +155,24 @@ describe("EP1 several workers have the result of one", () => {
       raftElection,
       { nodes: 3, model: modelWith({ failures: crashStop({ f: 1 }) }), bounds: termsUpTo(1) },
     ],
-  ])("for %s, and each state is expanded once", (_, subject, options) => {
+  ])("for %s, and each state is expanded once", { tags: "deep" }, (_, subject, options) => {
     const { result, isRepeated } = together(subject, options, 3, { width: 4, round: 1_000 });
     expect([findings(result), isRepeated]).toEqual([findings(explore(subject, options)), false]);
   });
 });
 
-it("EP1 workers that skip each other's packed states still find the common successors of those states", () => {
-  const { result, isRepeated } = together(packedTwoPhaseCommit(6), {}, 5, { width: 4, round: 1_000_000 });
-  expect([result.distinct, isRepeated]).toEqual([50_816, false]);
-});
+it(
+  "EP1 workers that skip each other's packed states still find the common successors of those states",
+  { tags: "deep" },
+  () => {
+    const { result, isRepeated } = together(packedTwoPhaseCommit(6), {}, 5, { width: 4, round: 1_000_000 });
+    expect([result.distinct, isRepeated]).toEqual([50_816, false]);
+  },
+);
 
 it.each([false, true])(
   "EP1 workers that read ahead in short rounds lose no packed state; shared memory: %s",
+  { tags: "deep" },
   (sharesMemory) => {
     const { result, isRepeated } = together(packedTwoPhaseCommit(6), {}, 3, { round: 3_000, sharesMemory });
     expect([findings(result), isRepeated]).toEqual([findings(explore(packedTwoPhaseCommit(6))), false]);
@@ -186,7 +191,7 @@ it("only a protocol with sleep sets is faster alone, and only without shared mem
 });
 
 describe("EP1 a shared table", () => {
-  it.each(deep([3], [2, 3]))("loses no identity when %i workers make it grow", (workers) => {
+  it.each([2, 3])("loses no identity when %i workers make it grow", { tags: "deep" }, (workers) => {
     const { result, isRepeated } = together(packedTwoPhaseCommit(7), {}, workers, { sharesMemory: true });
     expect([result.distinct, result.generated, isRepeated]).toEqual([296_448, 2_744_706, false]);
   });
@@ -238,7 +243,7 @@ describe("EP1 a worker that runs ahead", () => {
   });
 });
 
-it.each([2, 5])("EP2 each of %i workers does a fair share of the search", (workers) => {
+it.each([2, 5])("EP2 each of %i workers does a fair share of the search", { tags: "deep" }, (workers) => {
   const { result, generated } = together(packedTwoPhaseCommit(6), {}, workers, { width: 64 });
   for (const own of generated) expect((workers * own) / result.generated).toBeCloseTo(1, 0.5);
 });

@@ -84,11 +84,13 @@ function compare(scenario) {
 
 const clusters = [
   { nodes: ["A", "B"], oneIn: deep(15, 1) },
-  { nodes: ["A", "B", "C"], oneIn: deep(15, 3) },
+  ...deep([], [{ nodes: ["A", "B", "C"], oneIn: 3 }]),
 ];
 
+const timings = times.map((time, i) => [JSON.stringify(time), time, i] as const);
+
 describe.each(clusters)("with the nodes $nodes", ({ nodes, oneIn }) => {
-  it.each(times.map((time, i) => [JSON.stringify(time), time, i] as const))(
+  it.each(timings.filter((_, place) => place % deep(3, 1) === 0))(
     "E40 simulated states are explored, weaker models keep violations, and counterexamples replay: %s",
     (_, time, i) => {
       const tried = combinations

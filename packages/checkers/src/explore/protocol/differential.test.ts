@@ -110,6 +110,7 @@ describe("E6 exploration finds the same worlds as a world-by-world search, with 
 
   it.each(Object.entries({ durable: durable(), torn: torn(), amnesic }))(
     "a node that writes the same again and again, %s",
+    { tags: "deep" },
     (_, storage) => {
       const model = modelWith({ failures: crashRecovery({ f: 1 }), storage });
       compareBothWays((seed) => bothWays(randomWriter(seed), 1, model));

@@ -1,4 +1,3 @@
-import { deep } from "@lightcone/config/covered";
 import {
   amnesic,
   asynchronous,
@@ -91,7 +90,8 @@ describe("E9 lock-step rounds", () => {
     storyOf(explore(floodSet(2, [0, 1, 1, 1]), { nodes: 4, model: model(2) }));
   });
 
-  it.each(deep([], [2]))("FloodSet agrees in f + 1 rounds where f = %i", (f) => {
+  it("FloodSet agrees in f + 1 rounds if f = 2", { tags: "deep" }, () => {
+    const f = 2;
     expect(explore(floodSet(f + 1, [0, 1, 1, 1]), { nodes: 4, model: model(f) })).toMatchObject(isSafe);
   });
 
@@ -147,25 +147,29 @@ describe("E10 Byzantine nodes", () => {
     expect(checked).toContain("no node lies, for byzantine names none");
   });
 
-  it("three generals cannot agree with oral messages, but four can, whichever one is the traitor", () => {
-    for (const byzantineNode of ["B", "C"]) {
-      const three = explore(oralGenerals, {
-        nodes: 3,
-        model: oral,
-        byzantine: { [byzantineNode]: { sends: oralLies } },
-      });
-      storyOf(three);
-      expect(three.checked).toContain(`${byzantineNode} is Byzantine and sends any of 4 messages`);
-    }
-    for (const byzantineNode of deep(["A", "B"], ["A", "B", "D"])) {
-      const four = explore(oralGenerals, {
-        nodes: 4,
-        model: oral,
-        byzantine: { [byzantineNode]: { sends: oralLies } },
-      });
-      expect(four).toMatchObject(isSafe);
-    }
-  });
+  it(
+    "three generals cannot agree with oral messages, but four can, whichever one is the traitor",
+    { tags: "deep" },
+    () => {
+      for (const byzantineNode of ["B", "C"]) {
+        const three = explore(oralGenerals, {
+          nodes: 3,
+          model: oral,
+          byzantine: { [byzantineNode]: { sends: oralLies } },
+        });
+        storyOf(three);
+        expect(three.checked).toContain(`${byzantineNode} is Byzantine and sends any of 4 messages`);
+      }
+      for (const byzantineNode of ["A", "B", "D"]) {
+        const four = explore(oralGenerals, {
+          nodes: 4,
+          model: oral,
+          byzantine: { [byzantineNode]: { sends: oralLies } },
+        });
+        expect(four).toMatchObject(isSafe);
+      }
+    },
+  );
 
   it("with signatures three generals agree, because nobody can forge the commander's", () => {
     for (const byzantineNode of ["A", "B"]) {

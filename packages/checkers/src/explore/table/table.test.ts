@@ -123,7 +123,7 @@ describe("tables of the explorer", () => {
     });
   });
 
-  it("a store returns its rows, in order and by place, across many chunks", () => {
+  it("a store returns its rows, in order and by place, across many chunks", { tags: "deep" }, () => {
     const numbers = fc.oneof(fc.nat({ max: 200 }), fc.nat(), fc.integer());
     fc.assert(
       fc.property(

@@ -94,7 +94,7 @@ describe("E2 exploration finds the same as a naive search", () => {
     );
   });
 
-  it("a random walk sees only existing states, and eventually all of them", () => {
+  it("a random walk sees only existing states, and eventually all of them", { tags: "deep" }, () => {
     let small = 0;
     fc.assert(
       fc.property(graphs, (graph) => {
@@ -107,7 +107,7 @@ describe("E2 exploration finds the same as a naive search", () => {
         expect(walked.distinct).toBe(all.distinct);
         small++;
       }),
-      { numRuns: deep(15, 50) },
+      { numRuns: 50 },
     );
     expect(small).toBeGreaterThan(0);
   });

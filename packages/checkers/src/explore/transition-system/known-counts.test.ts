@@ -1,4 +1,4 @@
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
 import type { Exploration } from "../exploration.ts";
 import { explore } from "../explore.ts";
@@ -22,7 +22,7 @@ describe("E1 published state counts", () => {
     [2, { distinct: 56, generated: 154, depth: 8 }, 34],
     [3, { distinct: 288, generated: 1_146, depth: 11 }, 80],
     [4, { distinct: 1_568, generated: 8_258, depth: 14 }, 166],
-    [5, { distinct: 8_832, generated: 58_146, depth: 17 }, 314],
+    ...deep([], [[5, { distinct: 8_832, generated: 58_146, depth: 17 }, 314]]),
   ])("two-phase commit with %i resource managers", (count, expected, orbits) => {
     for (const exploration of [explore(twoPhaseCommit(count)), explore(packedTwoPhaseCommit(count))]) {
       expect(counts(exploration)).toEqual(expected);

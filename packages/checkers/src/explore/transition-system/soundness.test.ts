@@ -82,7 +82,7 @@ describe("E27 a symmetry", () => {
     expect(explore(counters).checked).toMatch(/364 states.*symmetry of 3 individuals/);
   });
 
-  it("hides no single state that an invariant or next treats differently", () => {
+  it("hides no single state that an invariant or next treats differently", { tags: "deep" }, () => {
     const passes = (change: Partial<typeof counters>) => {
       try {
         return explore({ ...counters, ...change }).verdict.kind === "ok";

@@ -30,7 +30,7 @@ describe("E1 the counts of TLC", () => {
     "voting, 3 ballots, 2 values": [voting(3, 2) as never, 6_752, 41_017, 16],
     "EWD 840, 4 nodes": [ewd840(4) as never, 1_566, 15_986, 12],
   };
-  it.each(Object.entries(published))("%s", (_, [system, distinct, generated, depth]) => {
+  it.each(Object.entries(published))("%s", { tags: "deep" }, (_, [system, distinct, generated, depth]) => {
     expect(explore(system)).toMatchObject({ distinct, generated, depth, ...isRight });
     covered({ states: distinct });
   });

@@ -137,8 +137,8 @@ describe("I2 FLP", () => {
     );
   });
 
-  it("gives a bivalent run of any requested length", () => {
-    for (const steps of deep([10, 50], [10, 120])) {
+  it("gives a bivalent run of any requested length", { tags: "deep" }, () => {
+    for (const steps of [10, 120]) {
       const answer = flp(clever["ballots that grow"], { steps, configurations: 2_000 });
       expect(answer).toMatchObject({ kind: "refuted", staysBivalent: true, loopsTo: null });
       expect(answer.kind === "refuted" && answer.steps).toBeGreaterThanOrEqual(steps);
@@ -149,15 +149,16 @@ describe("I2 FLP", () => {
     ["a coin where there is no majority", "deterministic"],
     ["look at the clock", "asynchronous"],
     ["know what the others begin with", "a node knows its own input only"],
-  ] as const)("%s: drops that it is %s", (name, hypothesis) => {
-    expect(flp(dropping[name], { configurations: deep(300, 2_000) })).toMatchObject({
+  ] as const)("%s: drops that it is %s", { tags: "deep" }, (name, hypothesis) => {
+    expect(flp(dropping[name], { configurations: 2_000 })).toMatchObject({
       kind: "drops",
       hypothesis,
     });
   });
 
-  it.each(deep([], ["refutes a protocol that is correct only if nodes are %s or never"]))(
-    "refutes what is right only where nodes are %s or never",
+  it(
+    "refutes a protocol that is correct only if nodes crash before the start or never",
+    { tags: "deep" },
     () => {
       expect(flp(initiallyDead)).toMatchObject({ kind: "refuted", breaks: termination });
       const answer = flp(initiallyDead, { adversary: { crashes: "before the start" } });
@@ -169,7 +170,7 @@ describe("I2 FLP", () => {
     },
   );
 
-  it("finds nothing in a synchronous system with one round more than crashes", () => {
+  it("finds nothing in a synchronous system with one round more than crashes", { tags: "deep" }, () => {
     const adversary = { timing: "synchronous rounds" } as const;
     expect(flp(rounds.floodSet(2), { adversary })).toMatchInlineSnapshot(`
       {

@@ -69,24 +69,28 @@ describe("I4 n = 3f", () => {
     });
   });
 
-  it("finds nothing among four nodes, which allow no ring, and exploration finds no successful liar", () => {
-    expect(hexagon(withCommander, { nodes: 4, commander: "A" })).toMatchInlineSnapshot(`
+  it(
+    "finds nothing among four nodes, which allow no ring, and exploration finds no successful liar",
+    { tags: "deep" },
+    () => {
+      expect(hexagon(withCommander, { nodes: 4, commander: "A" })).toMatchInlineSnapshot(`
       {
         "kind": "not refuted",
         "searched": "nothing: n = 4 > 3f = 3 nodes cannot be split into three groups of at most 1, so there is no ring",
       }
     `);
-    const lies = [1, 2].flatMap((round) => [0, 1].map((content) => ({ type: "Round", round, content })));
-    for (const traitor of ["A", "D"]) {
-      const binding = traitor === "A" ? [] : ([1] as const); // with a lying commander any decision is valid, as long as all agree
-      const protocol = asConsensus(anyAttempt(withCommander), [1, 0, 0, 0], { binding });
-      const { verdict, complete, distinct } = explore(protocol as never, {
-        nodes: 4,
-        model: systemModel({ timing: synchronous({ deltaMs: 1 }), failures: byzantine({ f: 1 }) }),
-        byzantine: { [traitor]: { sends: lies } },
-      });
-      expect([verdict, complete]).toEqual([{ kind: "ok" }, true]);
-      covered({ states: distinct });
-    }
-  });
+      const lies = [1, 2].flatMap((round) => [0, 1].map((content) => ({ type: "Round", round, content })));
+      for (const traitor of ["A", "D"]) {
+        const binding = traitor === "A" ? [] : ([1] as const); // with a lying commander any decision is valid, as long as all agree
+        const protocol = asConsensus(anyAttempt(withCommander), [1, 0, 0, 0], { binding });
+        const { verdict, complete, distinct } = explore(protocol as never, {
+          nodes: 4,
+          model: systemModel({ timing: synchronous({ deltaMs: 1 }), failures: byzantine({ f: 1 }) }),
+          byzantine: { [traitor]: { sends: lies } },
+        });
+        expect([verdict, complete]).toEqual([{ kind: "ok" }, true]);
+        covered({ states: distinct });
+      }
+    },
+  );
 });

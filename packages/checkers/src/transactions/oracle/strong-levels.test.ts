@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { checkTransactions } from "../check-transactions.ts";
 import { baseLevels, type StrongLevel, strongLevels } from "../levels.ts";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, test } from "vitest";
 import { setStage, theme } from "../../../test/stage.ts";
 import { words } from "../../words.ts";

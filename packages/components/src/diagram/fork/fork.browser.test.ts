@@ -1,5 +1,4 @@
 /** A reader changes a run in a real browser: by mouse, by keyboard only, on a phone, and with assistive technology. */
-import { deep } from "@lightcone/config/covered";
 import type { BrowserContextOptions, Page } from "@playwright/test";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { barriers } from "../../../test/barriers.ts";
@@ -62,7 +61,7 @@ test("a reader loses a message against the model, and the changed run appears ne
   expect([await fork().count(), await page.locator(".lc-is-gone").count()]).toEqual([0, 0]);
 });
 
-test("everything works by keyboard, and the focus stays in place", async () => {
+test("everything works by keyboard, and the focus stays in place", { tags: "deep" }, async () => {
   await open();
   await original(3).focus();
   await page.keyboard.press("Enter");
@@ -103,8 +102,9 @@ const sights = [
 ] as const;
 
 // A phone has the least room, and the tests above use a wide window.
-test.each(sights.slice(0, deep(1, 2)))(
+test.each(sights)(
   "every tool of a changed run works, axe finds no problems, and nothing is too wide: %s, %i pixels",
+  { tags: "deep" },
   async (colorScheme, width) => {
     const isPhone = width < 600;
     await open("disturbed", {

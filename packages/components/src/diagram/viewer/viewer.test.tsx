@@ -29,7 +29,7 @@ describe("a long execution in the served page", () => {
     expect(drawn).toBeLessThan(500);
   });
 
-  test("does not grow with the length of the run", () => {
+  test("does not grow with the length of the run", { tags: "deep" }, () => {
     const longer = markup(<StillPictures data={longGreeting(30_000)} />);
     expect(longer.length).toBeLessThan(html.length * 1.2);
   });

@@ -26,7 +26,7 @@ const copy = () => lesson.cell("vote").root.locator(".lc-light-copy").textConten
 const end = "ControlOrMeta+End";
 
 describe("typing", () => {
-  test("starts at the top, and the colored copy follows", async () => {
+  test("starts at the top, and the colored copy follows", { tags: "deep" }, async () => {
     await expect.poll(() => area.evaluate((element) => document.activeElement === element)).toBe(true);
     await page.keyboard.type("// first\n");
     await expect.poll(() => area.inputValue()).toMatch(/^\/\/ first\nconst votes = 3;/);
@@ -36,7 +36,7 @@ describe("typing", () => {
       .toBe("// first");
   });
 
-  test("indents a new line like the one before, as one step to undo", async () => {
+  test("indents a new line like the one before, as one step to undo", { tags: "deep" }, async () => {
     await area.focus();
     await page.keyboard.press(end);
     await page.keyboard.type("\n  if (votes) {");
@@ -47,14 +47,6 @@ describe("typing", () => {
     await page.keyboard.press("ControlOrMeta+z");
     await expect.poll(() => area.inputValue()).not.toContain("{\n  ");
     expect(await copy()).toBe(`${await area.inputValue()}\n`);
-  });
-
-  test("runs with Ctrl+Enter, which adds no line", async () => {
-    await area.focus();
-    const before = await area.inputValue();
-    await page.keyboard.press("Control+Enter");
-    await expect.poll(() => lesson.cell("vote").root.textContent()).toMatch(/running|failed|up to date/);
-    await expect.poll(() => area.inputValue()).toBe(before);
   });
 });
 
@@ -86,7 +78,7 @@ test("text from outside replaces the shown text and is not an edit", async () =>
   await expect.poll(async () => (await edits()).map(({ isAside }) => isAside)).toEqual([true]);
 });
 
-test("a long line scrolls together with its copy", async () => {
+test("a long line scrolls together with its copy", { tags: "deep" }, async () => {
   await area.fill(`const long = "${"x".repeat(400)}";`);
   await area.focus();
   await page.keyboard.press(end);

@@ -1,5 +1,5 @@
+// @module-tag deep
 /** Links from a cell in Monaco, in a real browser: to another cell and to a package's source; and automatic imports. */
-import { deep } from "@lightcone/config/covered";
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { editedCell, inEditor, readers } from "../../../test/in-editor.ts";
@@ -57,30 +57,25 @@ describe("Go to definition", () => {
     await expect.poll(() => cell("share").text()).toContain("const our_share = ");
   });
 
-  // Only in the full test, because the test above also opens the editor of another cell.
-  test.runIf(deep(false, true))(
-    "scrolls to the definition in a long cell that was never opened",
-    async () => {
-      await showNew(page, "long");
-      await cell("free").open();
-      await cell("free").write("last;");
-      await cell("free").goTo(1, 2);
-      await pressUntil("F12", async () => (await editedCell(page)) === "long");
-      const isVisible = () =>
-        page.evaluate(() => {
-          const cursor = document.querySelector("#cell-long .cursor")!.getBoundingClientRect();
-          const [code, { innerHeight }] = [document.querySelector("#cell-long .monaco-editor")!, window];
-          const { top, bottom } = code.getBoundingClientRect();
-          return cursor.top >= Math.max(top, 0) && cursor.bottom <= Math.min(bottom, innerHeight);
-        });
-      await expect.poll(isVisible).toBe(true);
-      await page.keyboard.type("the_");
-      await expect.poll(() => cell("long").text()).toContain("const the_last = 1;");
-    },
-  );
+  test("scrolls to the definition in a long cell that was never opened", async () => {
+    await showNew(page, "long");
+    await cell("free").open();
+    await cell("free").write("last;");
+    await cell("free").goTo(1, 2);
+    await pressUntil("F12", async () => (await editedCell(page)) === "long");
+    const isVisible = () =>
+      page.evaluate(() => {
+        const cursor = document.querySelector("#cell-long .cursor")!.getBoundingClientRect();
+        const [code, { innerHeight }] = [document.querySelector("#cell-long .monaco-editor")!, window];
+        const { top, bottom } = code.getBoundingClientRect();
+        return cursor.top >= Math.max(top, 0) && cursor.bottom <= Math.min(bottom, innerHeight);
+      });
+    await expect.poll(isVisible).toBe(true);
+    await page.keyboard.type("the_");
+    await expect.poll(() => cell("long").text()).toContain("const the_last = 1;");
+  });
 
-  // Only in the full test, because the next test also uses the current text of another editor.
-  test.runIf(deep(false, true))("moves into an open editor and uses its current text", async () => {
+  test("moves into an open editor and uses its current text", async () => {
     await cell("share").open();
     await cell("share").write("const before = 1;\nconst share = (n: number) => n;");
     await cell("use").open();
@@ -105,8 +100,7 @@ describe("Go to definition", () => {
     await expect.poll(() => cell("use").root.locator(".squiggly-error").count()).toBe(0);
   });
 
-  // Only in the full test, because a test of the site does the same.
-  test.runIf(deep(false, true))("shows the source of a package; Escape returns to the editor", async () => {
+  test("shows the source of a package; Escape returns to the editor", async () => {
     await cell("share").open();
     await cell("share").goTo(3, 30); // quarter
     await pressUntil("F12", async () => (await dialog().count()) > 0);
@@ -121,8 +115,7 @@ describe("Go to definition", () => {
     await expect.poll(() => cell("share").text()).toContain("xquarter(n)");
   });
 
-  // Only in the full test, because the key takes the same path.
-  test.runIf(deep(false, true))("works with Ctrl and a click", async () => {
+  test("works with Ctrl and a click", async () => {
     await cell("share").open();
     const name = cell("share")
       .root.locator(".view-line span", { hasText: /^quarter$/ })
@@ -178,8 +171,7 @@ describe("completion", () => {
     expect(names.filter((name) => /^ha/.test(name))).toEqual(["half", "habit"]);
   });
 
-  // Only in the full test, because the first test of completion also writes an import.
-  test.runIf(deep(false, true))("extends an existing import", async () => {
+  test("extends an existing import", async () => {
     await cell("share").open();
     await page.keyboard.press("ControlOrMeta+End");
     await page.keyboard.type("\nrul");
