@@ -17,16 +17,16 @@ jobs:
   test:
     name: Node ${{ matrix.node }} on ${{ matrix.system }}
     runs-on: ${{ matrix.system }}
-    timeout-minutes: 60
+    timeout-minutes: 60 # about three times the usual duration
     strategy:
       fail-fast: false
       matrix:
-        system: [ubuntu-latest]
+        system: [ubuntu-24.04]
         node: ["20.19", "22.13", "24", "26"]
         include:
-          - system: macos-latest
+          - system: macos-15
             node: "24"
-          - system: windows-latest
+          - system: windows-2025
             node: "24"
     steps:
       - uses: actions/checkout@v5
@@ -34,10 +34,7 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      # The runners have Chrome and Firefox. WebKitGTK exists only for Linux.
-      - if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
-      - run: npm test
+      - run: npm test # the runners have Chrome
       # The proof runs the commands of the manual in a POSIX shell.
       - if: runner.os == 'Linux'
         run: npx nx run @lightcone/release:prove

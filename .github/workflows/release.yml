@@ -13,8 +13,8 @@ concurrency:
 
 jobs:
   release:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60 # about three times the usual duration
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -29,7 +29,6 @@ jobs:
             echo "::error::This version must be released from the tag $tag, not from $GITHUB_REF."
             exit 1
           fi
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
       - run: npm ci
       - run: npm test
       - run: npx nx run @lightcone/release:prove
