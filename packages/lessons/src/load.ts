@@ -7,7 +7,7 @@ import { markGradedExercises, markGradedLab } from "./assignments/mark-graded.ts
 import type { Bundle } from "./components/bundle.ts";
 import { courseProblems, nameProblems } from "./course-problems.ts";
 import { languageOf, textsOf, type CourseLesson, readCourse } from "./course.ts";
-import { openFolder, type CourseFolder } from "./course-folder.ts";
+import { completeFolder, openFolder, type OwnFolder } from "./course-folder.ts";
 import { readText, readTexts } from "./course-texts.ts";
 import type { ExerciseFiles } from "./exercises/exercise-files.ts";
 import { textElements } from "./element-names.ts";
@@ -104,12 +104,12 @@ export type WholeCourse = {
  * with `from` need `builtIn`, the folder of the course that comes with Lightcone.
  */
 export function openCourse(
-  place: string | CourseFolder,
+  place: string | OwnFolder,
   parseOnce: ParseMemory = (_, parse) => parse(),
   shownAs?: string,
   builtIn?: string,
 ): CourseReader {
-  const folder = typeof place === "string" ? openFolder(place, shownAs) : place;
+  const folder = typeof place === "string" ? openFolder(place, shownAs) : completeFolder(place);
   if (builtIn !== undefined)
     return withIncluded(folder, openFolder(builtIn), (each) => openCourse(each, parseOnce));
   const table = folder.nameOf("course.json");

@@ -2,6 +2,7 @@ import { readCells } from "./cells.ts";
 import { readComponents } from "./components/read-components.ts";
 import type { ExerciseFiles } from "./exercises/exercise-files.ts";
 import { readExercises } from "./exercises/read-exercises.ts";
+import { picturesAmong } from "./files/pictures.ts";
 import { readAddresses } from "./files/written-addresses.ts";
 import { formerAnchorProblems } from "./former-anchors.ts";
 import { formulaProblems } from "./formulas.ts";
@@ -103,6 +104,7 @@ function parseMdx(
       problems.push(...pageProblems(tree, { text: rest, file, elements, anchors, isNotebook }));
   }
   if (frontMatter === null || problems.length > 0) return { ok: false, problems: inFileOrder(problems) };
+  const addresses = readAddresses(tree, file, true);
   const lesson: LessonIR = {
     slug,
     file,
@@ -115,7 +117,8 @@ function parseMdx(
     questions: asked.questions,
     mentions,
     links: readLinks(tree),
-    addresses: readAddresses(tree, file, true),
+    addresses,
+    pictures: picturesAmong(addresses),
     ...(components && { components }),
     numbers: proseNumbers(tree),
     body: publicMdx(tree, rest).slice(rest.length - body.length),

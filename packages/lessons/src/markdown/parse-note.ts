@@ -4,6 +4,7 @@ import { remarkAlert } from "remark-github-blockquote-alert";
 import { visit } from "unist-util-visit";
 import { ownAnchors } from "../addresses.ts";
 import { readCells } from "../cells.ts";
+import { picturesAmong } from "../files/pictures.ts";
 import { readAddresses } from "../files/written-addresses.ts";
 import type { LessonProblem } from "../ir.ts";
 import type { LessonReading, LessonSource } from "../parse-lesson.ts";
@@ -67,6 +68,7 @@ function readNote(text: string, { file, slug }: LessonSource, problems: LessonPr
     if (idOf(node) === undefined) node.lang = /[\w+#-]+/.exec(node.lang ?? "")?.[0].toLowerCase() ?? "text";
   });
   if (problems.some(isError)) return { ok: false, problems: inFileOrder(problems) };
+  const addresses = readAddresses(tree, file);
   return {
     ok: true,
     lesson: {
@@ -77,7 +79,8 @@ function readNote(text: string, { file, slug }: LessonSource, problems: LessonPr
       title: title ?? titleOfFile(file, slug),
       readingMinutes: readingMinutes(tree),
       anchors: [...ownAnchors(tree), ...(outline.titleId ? [outline.titleId] : [])],
-      addresses: readAddresses(tree, file),
+      addresses,
+      pictures: picturesAmong(addresses),
       numbers: proseNumbers(tree),
       warnings: inFileOrder(problems),
     },
