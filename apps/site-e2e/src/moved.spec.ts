@@ -70,3 +70,16 @@ test("work that was saved under an earlier slug appears in the lesson", async ({
   await cell.run();
   await expect(cell.console).toHaveText("mine");
 });
+
+test("the earlier address of an embed keeps its oEmbed file, and names the current one @quick", async ({
+  request,
+  site,
+}) => {
+  const read = async (path: string) => (await request.get(new URL(path, site.url).href)).text();
+  const current = await read("embed/first-run/rounds/oembed.json");
+  expect(JSON.parse(current).html).toContain("https://example.org/embed/first-run/rounds/");
+  expect(await read("embed/beginning/rounds/oembed.json")).toBe(current);
+  expect(await read("embed/beginning/rounds/")).toContain(
+    'type="application/json+oembed" href="https://example.org/embed/first-run/rounds/oembed.json"',
+  );
+});

@@ -22,7 +22,7 @@ test("every cell and exercise has a page and an oEmbed file", () => {
   ];
   const { pages, files } = embedAddresses(course);
   expect(pages).toEqual(["/embed/notebook/", ...paths]);
-  expect(files.filter((file) => file.endsWith(".json"))).toEqual(paths.map((path) => `${path}oembed.json`));
+  expect(files).toEqual(expect.arrayContaining(paths.map((path) => `${path}oembed.json`)));
 });
 
 test("earlier addresses lead to today's, unless an embed still has them", () => {
@@ -32,5 +32,9 @@ test("earlier addresses lead to today's, unless an embed still has them", () => 
     "/embed/time/merge/": "/embed/clocks/merge/",
     "/embed/time/join/": "/embed/clocks/merge/",
   });
-  expect(embedAddresses(course).files).toContain("/embed/time/vector/index.html");
+  const { files } = embedAddresses(course);
+  expect(files.filter((file) => file.startsWith("/embed/time/vector/")).sort()).toEqual([
+    "/embed/time/vector/index.html",
+    "/embed/time/vector/oembed.json",
+  ]);
 });

@@ -41,14 +41,17 @@ export function movedEmbeds(course: Lessons): ReadonlyMap<string, Embed> {
   return moved;
 }
 
-/** The addresses of the embed pages, of their oEmbed files, and of the documents at their earlier addresses. */
+/** The addresses of the embed pages, of the documents at their earlier addresses, and of the oEmbed files beside both. */
 export function embedAddresses(course: Lessons): { pages: readonly string[]; files: readonly string[] } {
   const paths = lessonsOf(course)
     .flatMap(embedsIn)
     .map(({ path }) => path);
-  const forwards = [...movedEmbeds(course).keys()].map((path) => `${path}index.html`);
+  const earlier = [...movedEmbeds(course).keys()];
   return {
     pages: ["/embed/notebook/", ...paths],
-    files: [...paths.map((path) => `${path}oembed.json`), ...forwards],
+    files: [
+      ...[...paths, ...earlier].map((path) => `${path}oembed.json`),
+      ...earlier.map((path) => `${path}index.html`),
+    ],
   };
 }
