@@ -1,6 +1,7 @@
 /**
  * Kademlia — Maymounkov & Mazières, IPTPS 2002, §2: the XOR metric, k-buckets, parallel lookups and joins.
- * Left out: STORE (each value starts on its k closest nodes), republishing, caching, and the hourly refresh of buckets.
+ * Left out: STORE (each value starts on its k closest nodes), republishing, caching, the hourly refresh of buckets,
+ * and the relaxed routing table for unbalanced trees (§2.4).
  * Departures: a lookup keeps up to alpha requests in flight, and does not widen to k after a round without progress.
  * `Find` is both FIND_NODE and FIND_VALUE. A node's name contains its identifier.
  */
