@@ -114,11 +114,10 @@ export const full: Suite = {
     },
     {
       name: "engines",
-      covers: "the site and the cells of every lesson, in Firefox and WebKit",
+      covers: "the site in all three engines, and every lesson's cells in Firefox and WebKit",
       seconds: 600,
       projects: ["site-e2e"],
-      targets: ["e2e-engines", "e2e-recorded"],
-      isSerial: true,
+      targets: ["e2e-engines"],
     },
   ],
 };
