@@ -89,6 +89,7 @@ describe("a good lesson", () => {
       mentions: [],
       links: [],
       addresses: [],
+      pictures: [],
       numbers: [],
       body,
       tree: expect.objectContaining({ type: "root" }),

@@ -42,7 +42,7 @@ let worker: Monaco.TypeScriptWorker;
 
 beforeAll(async () => {
   sources = await sourcesOf(names);
-  const reached = new Set(tried);
+  const reached = new Set(names);
   for (const entry of reached) for (const inner of sources.get(entry)!.needs) reached.add(inner);
   const built = [...reached].flatMap((entry) => Object.entries(sources.get(entry)!.files));
   texts = {
