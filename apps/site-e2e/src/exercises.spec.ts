@@ -156,3 +156,16 @@ test("buttons put options in order, and the focus moves with the option", async 
   await asked.getByRole("button", { name: "Check my answer" }).click();
   await expect(asked.locator(".lc-quiz-verdict")).toContainText("Correct.");
 });
+
+test("a quiz can be answered again, and shows the new verdict @quick", async ({ course }) => {
+  await course.open();
+  const asked = question(course.page, "safety");
+  const button = (name: string) => asked.getByRole("button", { name });
+  await asked.getByRole("checkbox", { name: "Some node leads in the end." }).check();
+  await button("Check my answer").click();
+  await expect(asked.locator(".lc-quiz-verdict")).toContainText("Incorrect.");
+  await button("Answer again").click();
+  await asked.getByRole("checkbox", { name: "At most one node leads." }).check();
+  await button("Check my answer").click();
+  await expect(asked.locator(".lc-quiz-verdict")).toContainText("Correct.");
+});

@@ -128,6 +128,15 @@ describe("grade", () => {
     ]);
   });
 
+  test("of two equally good attempts, the one that was on time counts", async () => {
+    const { lines } = await graded({
+      "li_LATE_7_2_receipt.json": {},
+      "li_7_1_receipt.json": { answer: `${answer}\n` },
+    });
+    expect(lines.find((line) => line.includes(",passes,"))).toContain("li_7_1_receipt.json");
+    expect(lines.find((line) => line.includes(",repeated,"))).toContain("li_LATE_7_2_receipt.json");
+  });
+
   test("writes the table to a file that Excel reads with its accents", { tags: "deep" }, async () => {
     const out = join(folder, "grades.csv");
     const { status, lines } = await graded({ "Zoë/receipt.json": {}, "Bo/receipt.json": "" }, "--out", out);

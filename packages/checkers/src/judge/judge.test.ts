@@ -102,6 +102,14 @@ describe("a check", () => {
     expect(single(() => overSeeds(oneVote, options, { count: 10, wrong: () => null })).passes).toBe(true);
   });
 
+  test.each([5, 6, 7])("that stops at a failure tries every seed, also %i", (unlucky) => {
+    const wrong = (run) => (run.options.seed === unlucky ? "it is unlucky" : null);
+    const finding = single(() =>
+      overSeeds(oneVote, options, { from: 5, count: 3, wrong, stopAtFailure: true }),
+    );
+    expect(finding.says).toBe(`With seed ${unlucky}: it is unlucky.`);
+  });
+
   test("that returns nothing is a mistake in the test, and never passes", () => {
     const finding = single((() => undefined) as never);
     expect(finding.passes).toBe(false);

@@ -267,6 +267,15 @@ describe("a question about a picture", () => {
     expect(runOf("sum")).toHaveProperty("result.error", null);
   });
 
+  test("is answered after Stop too", async () => {
+    const { runner, finish } = setUp();
+    runner.stop();
+    const answered = runner.ask("sum", ask);
+    await settled();
+    finish(shown);
+    expect(await answered).toEqual(answer);
+  });
+
   test("explains why there is no answer", async () => {
     const { runner, finish } = setUp();
     const asked = async (result: CellResult) => {

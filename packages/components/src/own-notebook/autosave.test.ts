@@ -88,6 +88,21 @@ test("a tab follows another tab, and both versions survive if both tabs write", 
   expect(await first.titles()).toEqual(["Mine", "Theirs (other version)"]);
 });
 
+test("typing is not lost while a tab reads the change of another tab", async () => {
+  const { settle, visit } = openBrowser();
+  const first = await visit();
+  first.rename("One");
+  const second = await visit(`#my/${first.saved.id}`);
+  first.rename("Two");
+  while (!second.tab.hear()) {
+    first.tab.serve();
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+  second.draft.rename("Typed");
+  await settle();
+  expect(second.draft.get().title).toBe("Typed");
+});
+
 test("a refused write is reported, and the next one includes it", async () => {
   const { settle, visit } = openBrowser();
   const page = await visit();

@@ -32,6 +32,12 @@ const texts = ({ edits }: Work, isAside: boolean) =>
   edits.filter((edit) => edit.isAside === isAside).map(({ source }) => source);
 
 describe("an import", () => {
+  test("does not confuse the answers of two lessons that have the same id", () => {
+    const theirs = { ...answer("q", "no"), lesson: "b" };
+    const { disputes, after } = plan({ answers: [answer("q", "yes")] }, { answers: [theirs] });
+    expect([disputes, after().answers]).toEqual([[], [answer("q", "yes"), theirs]]);
+  });
+
   test("into an empty browser adds everything", () => {
     const { counts, disputes, after } = plan(
       {},

@@ -126,6 +126,16 @@ describe("storage", () => {
     expect(first!.sentAt).toBe(12_500);
   });
 
+  it("F6 a short pause does not end a longer one", () => {
+    const paused = simulate(counter("never"), {
+      nodes: 2,
+      model: systemModel({ timing: asynchronous(), links: links({ latency: constant({ ms: 1 }) }) }),
+      faults: [pause("A", { atMs: 0.5, forMs: 10 }), pause("A", { atMs: 3, forMs: 1 })],
+      until: { timeMs: 12 },
+    });
+    expect(executionOf(paused).envelopes.find(({ from }) => from === 0).sentAt).toBe(10_500);
+  });
+
   it("S2 acknowledging before the write is on disk violates a property, acknowledging after it never does", () => {
     expect(violated("early", durable(slow))).toEqual(new Set(["what was acknowledged is not forgotten"]));
     expect(violated("late", durable(slow))).toEqual(new Set());

@@ -63,6 +63,19 @@ describe("E11 liveness on every fair run", () => {
     for (const { state } of cycle) expect(state.at[0]).toBe("wants");
   });
 
+  it("a run may avoid the state in which a strongly fair step is possible, and circle beside it", () => {
+    const steps = { a: ["b"], b: ["a", "gate"], gate: ["b", "goal"], goal: [] };
+    const { steps: lasso, loopsTo } = counterexampleOf(
+      explore({
+        initial: ["a"],
+        next: (state) => steps[state].map((to) => ({ label: to === "goal" ? "enter" : "walk", state: to })),
+        leadsTo: { arrives: [(state) => state === "a", (state) => state === "goal"] },
+        fair: (label) => (label === "enter" ? "strong" : true),
+      }),
+    );
+    expect(new Set(lasso.slice(loopsTo).map(({ state }) => state))).toEqual(new Set(["a", "b"]));
+  });
+
   it("without fairness, everything can stop", () => {
     const { steps, loopsTo } = counterexampleOf(explore({ ...mutex(true), fair: () => false }));
     expect(steps.map(({ label }) => label)).toEqual(["begins", "0 wants to enter"]);
