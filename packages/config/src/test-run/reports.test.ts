@@ -37,7 +37,7 @@ test("a failed test of Playwright is named by its project, its line and its titl
   expect(readReport(JSON.stringify({ suites }), root, "apps/e2e")).toEqual({
     passed: 1,
     failed: [
-      'npx nx run site-e2e:sites && npx playwright test -c apps/e2e --project=site a.spec.ts:4 -g " runs \\(twice\\)( @|$)"',
+      'npx nx run @lightcone/site-e2e:sites && npx playwright test -c apps/e2e --project=site a.spec.ts:4 -g " runs \\(twice\\)( @|$)"',
     ],
   });
 });

@@ -48,7 +48,7 @@ function ofPlaywright({ suites }: PlaywrightResults, folder: string): Report {
       // Without a new build, the test would not see a correction.
       const build = projectName.startsWith("lessons") ? "site:build" : "site-e2e:sites";
       const test = `--project=${projectName} ${file}:${line} -g " ${patternOf(title)}( @|$)"`;
-      return `npx nx run ${build} && npx playwright test -c ${folder} ${test}`;
+      return `npx nx run @lightcone/${build} && npx playwright test -c ${folder} ${test}`;
     });
   return { passed: tests.filter(({ status }) => status === "expected").length, failed };
 }

@@ -7,7 +7,7 @@ const core = { name: "core", seconds: 75, isCached: false, passed: 4000, failed:
 
 test("the summary has the time of each part and the number of tests", () => {
   expect(summary(quick, [gates, core]).split("\n")).toEqual([
-    "✓ gates            45 s  cached",
+    "✓ gates            45 s  all checks passed, cached",
     "✓ core       1 min 15 s  4000 tests passed",
     "  all             2 min",
     "4000 passed, 0 failed",

@@ -36,6 +36,7 @@ export function summary({ isDeep }: Suite, results: readonly PartResult[]): stri
   const rows = results.map(({ name, seconds, isCached, passed, failed }) => {
     const notes = [
       passed > 0 && `${passed} ${passed === 1 ? "test" : "tests"} passed`,
+      passed === 0 && failed.length === 0 && "all checks passed",
       failed.length > 0 && `${failed.length} failed`,
       isCached && "cached",
     ];
