@@ -98,7 +98,8 @@ test("two tabs show the same edit, and keep both versions if both are edited at 
   context,
   site,
 }) => {
-  const [one, two] = [await open(context, site.url), await open(context, site.url)];
+  const one = await open(context, site.url);
+  const two = await open(context, site.url);
   await one.write(mine);
   await two.shows(mine);
   await expect(two.cell).toContainText("made in another tab");
