@@ -138,6 +138,7 @@ export const layers = {
       "services",
       "checkers",
       "simulation",
+      "site-builder",
     ],
   },
   "site-e2e": { folder: "apps/site-e2e", platform: "node", imports: ["site", "site-builder"] },

@@ -32,7 +32,8 @@ export function checkOut(name: string, cwd = workspace): Checkout | string {
   return { name, root };
 }
 
-function linkProjects(root: string): void {
+/** Makes the names of the projects in `root` refer to their folders. */
+export function linkProjects(root: string): void {
   const scope = join(root, "node_modules/@lightcone");
   mkdirSync(scope, { recursive: true });
   const projects = [join(root, "apps"), join(root, "packages")]

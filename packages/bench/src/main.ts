@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import { checkOut } from "./checkout.ts";
 import { extraParts, parts } from "./parts.ts";
 
-const release = "03b44aab";
+const release = "adc264d5";
 const allParts = { ...parts, ...extraParts };
 const usage = `npm run bench -- [PART...] [OPTIONS]
 

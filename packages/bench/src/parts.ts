@@ -16,6 +16,7 @@ const nowOnly =
 
 /** These parts run by default. */
 export const parts: Readonly<Record<string, Part>> = {
+  waits: async (context) => (await import("./waits/waits.ts")).waits(context),
   cells: async (context) => (await import("./course/cells.ts")).cells(context),
   labs: async (context) => (await import("./course/labs.ts")).labs(context),
   sweeps: async (context) => printGrowth(await compare("./workloads/sweeps.ts", context)),

@@ -5,19 +5,18 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { names } from "@lightcone/cell-library";
 import { kernel } from "@lightcone/cell-library/kernel";
-import { findBrowser } from "@lightcone/config/browser";
 import { mayImport } from "@lightcone/notebook/module-names";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { type bundleDocument, bundleEntryPoint } from "@lightcone/sandbox/bundle";
-import { chromium } from "@playwright/test";
 import { build } from "esbuild";
+import { launchChromium } from "../chromium.ts";
 
 /** `cpuMs` covers all processes of the browser, including the compiler's threads and the start of the next worker. */
 type Timed = { readonly result: CellResult; readonly wallMs: number; readonly cpuMs: number };
 
 type EntryPointCode = { readonly name: string; readonly code: string };
 
-/** A global of the page. The sandbox's own types need the DOM, which a package for Node does not have. */
+/** A global of the page. */
 declare const sandbox: Record<
   "run" | "rerun",
   (request: RunRequest, listener?: object, entryPoints?: EntryPointCode[]) => Promise<CellResult>
@@ -29,11 +28,8 @@ export type TimedSandbox = Awaited<ReturnType<typeof openSandbox>>;
 
 /** `root` is the checkout whose sandbox and library are measured. */
 export async function openSandbox(root: string) {
-  const found = findBrowser();
-  if (found === null)
-    throw new Error("No Chromium was found: install one, or set CHROMIUM_PATH to its path.");
   const [document, script] = await Promise.all([sandboxDocument(root), pageScript(root)]);
-  const browser = await chromium.launch({ executablePath: found.path, args: found.args });
+  const browser = await launchChromium();
   const page = await browser.newPage();
   for (const [path, body] of Object.entries({ "": "<!doctype html>", sandbox: document }))
     await page.route(`http://localhost/${path}`, (route) =>

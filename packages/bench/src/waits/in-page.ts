@@ -1,0 +1,72 @@
+/** Runs in the page, and times a wait with the page's own clock. The names of classes are those of all compared commits. */
+
+const editable = ".lc-editor :is([role=textbox], textarea:not([readonly]))";
+
+/** Resolves with the time at which the first frame that fulfills the condition has been painted. */
+function painted(isShown: () => boolean): Promise<number> {
+  return new Promise((resolve) => {
+    const look = () => {
+      if (!isShown()) return void requestAnimationFrame(look);
+      const { port1, port2 } = new MessageChannel(); // a message arrives after the frame's layout and paint
+      port1.onmessage = () => resolve(performance.now());
+      port2.postMessage(null);
+    };
+    requestAnimationFrame(look);
+  });
+}
+
+/** Resolves with the time at which the browser got the next key, click or touch, even if the page was busy then. */
+const nextAction = () =>
+  new Promise<number>((resolve) => {
+    for (const type of ["pointerdown", "keydown"])
+      addEventListener(type, ({ timeStamp }) => resolve(timeStamp), { capture: true, once: true });
+  });
+
+const drawingsIn = (part: Element) =>
+  [...part.querySelectorAll("svg")].map(({ innerHTML }) => innerHTML).join();
+
+function typedText(): string {
+  const focused = document.activeElement;
+  const lines = focused?.closest(".monaco-editor")?.querySelector(".view-lines");
+  return lines?.textContent ?? (focused instanceof HTMLTextAreaElement ? focused.value : "");
+}
+
+let waitMs: Promise<number>;
+
+function time(isShown: () => boolean, start = nextAction()): void {
+  waitMs = start.then(async (startMs) => (await painted(isShown)) - startMs);
+}
+
+/** A function that begins with `expect` is called before the reader's action, and `waitMs` after it. */
+export const stopwatch = {
+  /** The output of this cell changes, is up to date, and lacks no picture. */
+  expectOutput(cell: Element) {
+    const output = cell.querySelector(".lc-output")!;
+    const look = () => output.textContent + drawingsIn(output);
+    const before = look();
+    time(
+      () =>
+        output.matches("[data-old=false][data-waiting=false]") &&
+        output.querySelector(".lc-still:empty, .lc-scene-still:empty, .lc-failure") === null &&
+        look() !== before,
+    );
+  },
+  /** The scene shows a changed run, which it offers to reset. */
+  expectChangedRun(scene: Element) {
+    const before = drawingsIn(scene);
+    time(
+      () => scene.querySelector("[aria-busy=false] [data-do=reset]") !== null && drawingsIn(scene) !== before,
+    );
+  },
+  /** The editor that has the focus shows this character. */
+  expectTyped(character: string, since: "action" | "navigation") {
+    time(() => typedText().includes(character), since === "action" ? nextAction() : Promise.resolve(0));
+  },
+  isInEditor: () => document.activeElement?.matches(editable) === true,
+  /** Returns whether an editor has taken the focus. */
+  focusEditor() {
+    document.querySelector<HTMLElement>(editable)?.focus();
+    return stopwatch.isInEditor();
+  },
+  waitMs: () => waitMs,
+};

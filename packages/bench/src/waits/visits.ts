@@ -1,0 +1,147 @@
+/** The things that a reader does in a first visit to a page, and the waits that they cause. */
+import type { Locator, Page } from "@playwright/test";
+import { median } from "../report.ts";
+import type { stopwatch as Stopwatch } from "./in-page.ts";
+
+declare const stopwatch: typeof Stopwatch;
+
+export type Reader = {
+  readonly page: Page;
+  readonly site: string;
+  /** Clicks or taps, without hovering first. */
+  press(x: number, y: number): Promise<void>;
+};
+
+/** Milliseconds by the name of the wait. A commit that lacks the feature has none. */
+export type Waits = Readonly<Record<string, number>>;
+export type Visit = (reader: Reader) => Promise<Waits>;
+
+const readingMs = 3_000;
+const pauseMs = 300;
+const patienceMs = 30_000;
+const laterMoves = 5;
+const character = "~";
+
+export const visits: Readonly<Record<string, Visit>> = {
+  "Edit in safety-and-liveness": edit("lessons/safety-and-liveness/"),
+  "lab raft": openLab("labs/raft/"),
+  "choice at home": choose("", ["the request is lost", "the answer is late", "nothing"]),
+  "slider in safety-and-liveness": slide("lessons/safety-and-liveness/", "GST"),
+  "slider in etcd": slide("lessons/etcd/", "Election timeout"),
+  "slider in overload": slide("lessons/overload/", "Time between two requests"),
+  "scene in crash-stop": crash("lessons/crash-stop/"),
+  "scene in raft": crash("lessons/raft/"),
+};
+
+function edit(path: string): Visit {
+  return async (reader) => {
+    const { page } = reader;
+    await open(reader, path);
+    const button = page.locator(".lc-cell button:text-is('Edit'):visible").first();
+    await read(reader, button);
+    await page.evaluate((typed) => stopwatch.expectTyped(typed, "action"), character);
+    await press(reader, button);
+    await page.waitForFunction(() => stopwatch.isInEditor());
+    await page.keyboard.press(character);
+    return { typing: await waitMs(page) };
+  };
+}
+
+function openLab(path: string): Visit {
+  return async ({ page, site }) => {
+    await page.goto(site + path, { waitUntil: "commit" });
+    await page.waitForFunction(() => stopwatch.focusEditor());
+    await page.evaluate((typed) => stopwatch.expectTyped(typed, "navigation"), character);
+    await page.keyboard.press(character);
+    return { typing: await waitMs(page) };
+  };
+}
+
+function choose(path: string, options: readonly string[]): Visit {
+  return async (reader) => {
+    await open(reader, path);
+    const choices = reader.page.locator(".lc-choice-buttons").first();
+    await read(reader, choices);
+    return timeMoves(reader, async (move) => {
+      await cellOf(choices).evaluate((cell) => stopwatch.expectOutput(cell));
+      await press(reader, choices.getByText(options[move % options.length]!));
+    });
+  };
+}
+
+/** A press on the slider's track, and then arrow keys. */
+function slide(path: string, label: string): Visit {
+  return async (reader) => {
+    await open(reader, path);
+    const slider = reader.page.locator(`.lc-input:has(label:text-is("${label}")) [type=range]`).first();
+    await read(reader, slider);
+    return timeMoves(reader, async (move) => {
+      if (move > 0) await slider.focus();
+      await cellOf(slider).evaluate((cell) => stopwatch.expectOutput(cell));
+      await (move === 0 ? press(reader, slider, 0.25) : reader.page.keyboard.press("ArrowRight"));
+    });
+  };
+}
+
+/** Crashes a node in the first scene. The wait begins with the choice in the node's menu. */
+function crash(path: string): Visit {
+  return async (reader) => {
+    await open(reader, path);
+    const scene = reader.page.locator(".lc-cell .lc-scene:visible").first();
+    if ((await scene.count()) === 0) return {};
+    await read(reader, scene);
+    const nodes = scene.locator("[data-kind=node]:not([aria-label*=down])");
+    return timeMoves(reader, async (move) => {
+      if (move > 0) await scene.locator("[data-do=reset]").click();
+      await nodes.first().click();
+      const item = scene.locator("[role=menuitem]", { hasText: /^Crash/ }).first();
+      await item.scrollIntoViewIfNeeded();
+      await scene.evaluate((element) => stopwatch.expectChangedRun(element));
+      await press(reader, item);
+    });
+  };
+}
+
+async function open({ page, site }: Reader, path: string): Promise<void> {
+  await page.goto(site + path);
+  await page.locator(".lc-run:enabled").first().waitFor({ state: "attached" });
+}
+
+/** The reader uncovers the output of an element's cell, scrolls to it with a finger on the margin, and reads. */
+async function read(reader: Reader, element: Locator): Promise<void> {
+  const { y } = (await element.boundingBox())!;
+  if (y > reader.page.viewportSize()!.height) await reader.press(1, 300);
+  const cover = cellOf(element).locator(".lc-cover button");
+  if ((await cover.count()) > 0) await cover.first().dispatchEvent("click");
+  await element.evaluate((shown) => shown.scrollIntoView({ block: "center", behavior: "instant" }));
+  await reader.page.waitForTimeout(readingMs);
+}
+
+/** The cell around an element, or the next one. */
+const cellOf = (element: Locator) =>
+  element.locator("xpath=(ancestor::section | following::section)[@class='lc-cell']").first();
+
+async function press(reader: Reader, element: Locator, share = 0.5): Promise<void> {
+  const { x, y, width, height } = (await element.boundingBox())!;
+  await reader.press(x + share * width, y + height / 2);
+}
+
+async function timeMoves({ page }: Reader, perform: (move: number) => Promise<void>): Promise<Waits> {
+  const times: number[] = [];
+  for (let move = 0; move <= laterMoves; move++) {
+    if (move > 0) await page.waitForTimeout(pauseMs);
+    await perform(move);
+    times.push(await waitMs(page));
+  }
+  return { "first move": times[0]!, "later moves": median(times.slice(1)) };
+}
+
+async function waitMs(page: Page): Promise<number> {
+  const ms = await page.evaluate(
+    (limitMs) =>
+      Promise.race([stopwatch.waitMs(), new Promise<null>((resolve) => setTimeout(resolve, limitMs, null))]),
+    patienceMs,
+  );
+  if (ms === null) throw new Error(`The picture did not change within ${patienceMs / 1000} s.`);
+  return ms;
+}
