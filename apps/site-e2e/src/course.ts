@@ -13,7 +13,7 @@ const lesson = "lessons/system-models/";
 export type Canary = { readonly url: string; readonly requests: string[] };
 
 type OfTest = {
-  /** Uses the light editor, which readers with a data saver get. It opens immediately. */
+  /** Uses the light editor, which readers with a data saver get. Monaco never replaces it. */
   readonly isLight: boolean;
   /** Lets the page store itself for offline use. Otherwise the browser has no service workers, and a test sees every request. */
   readonly hasServiceWorker: boolean;
@@ -194,7 +194,7 @@ export class Cell {
     const full = this.locator.locator(".monaco-editor").first();
     const light = this.locator.locator(".lc-light-input");
     await this.activate(this.button("Edit"));
-    await expect(full.or(light)).toBeVisible();
+    await expect(this.locator.locator(".lc-editor[data-ready=true]")).toBeVisible();
     if ((await light.count()) > 0) return light.fill(source);
     await expect(full).toHaveClass(/focused/);
     await this.page.keyboard.press("ControlOrMeta+A");

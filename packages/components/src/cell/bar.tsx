@@ -1,6 +1,5 @@
 import { useState, type ReactNode } from "react";
 import { lazily, useLive } from "../diagram/drawing-code.ts";
-import { prefetchEditor } from "../editor/prefetch-editor.ts";
 import { MenuButton } from "../menu-button.tsx";
 import { isLocked } from "../session/accepted.ts";
 import { useCourseCode } from "../page/context.ts";
@@ -48,14 +47,7 @@ export function Bar(props: BarProps) {
               isLocked={isLocked(state, id)}
               isQuiet={!isStopped && about.oldOutputText(state, id) === null}
             />
-            <button
-              type="button"
-              className="lc-button"
-              disabled={!isAlive}
-              onClick={actions.edit}
-              onPointerEnter={prefetchEditor}
-              onFocus={prefetchEditor}
-            >
+            <button type="button" className="lc-button" disabled={!isAlive} onClick={actions.edit}>
               Edit
             </button>
           </>

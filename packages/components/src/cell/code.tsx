@@ -2,9 +2,9 @@ import { useMemo, useRef, useState, type ClipboardEvent } from "react";
 import type { Mark, WantedPlace } from "../editor/editor.ts";
 import { useNotebook } from "../page/context.ts";
 import { isEdited } from "../session/saved-work/cell-work.ts";
-import { useLoaded } from "../use-loaded.ts";
-import { words } from "../words.ts";
 import { useIsCovered } from "../page/covered.ts";
+import { CodeLines } from "./code-lines.tsx";
+import { EditorSlot } from "./editor-slot.tsx";
 import { marksOf } from "./marks.ts";
 import { showInListing, useLineLinks } from "../page/show-line.ts";
 
@@ -32,22 +32,17 @@ export function Code({ id, name, highlighted, onLeave }: CodeProps) {
     if (session.store.get().cells[id]!.editing) setWanted(place);
     else showInListing(root.current!, place);
   });
-  const [isEditorReady, setEditorReady] = useState(false);
-  const slot = useLoaded(cell.editing && (isEditorReady || !isCovered), () => import("./editor-slot.tsx"));
+  // An editor that opened behind a workbench would replace the text that the two share by its older one.
+  const [hasEditor, setHasEditor] = useState(false);
+  if (cell.editing && !isCovered && !hasEditor) setHasEditor(true);
   const { cells, checks } = state;
   const marks = useMemo(() => marksOf({ cells, checks }, id), [cells, checks, id]);
   return (
     <div className="lc-code" translate="no" ref={root}>
-      {!isEditorReady && (
+      {cell.editing && hasEditor ? (
+        <EditorSlot cell={id} name={name} source={source} wanted={wanted} onLeave={onLeave} />
+      ) : (
         <Listing source={source} highlighted={isEdited(cell) ? null : highlighted} marks={marks} />
-      )}
-      {slot === "failed" && <p className="lc-editor-hint">{words.notLoaded}</p>}
-      {slot !== null && slot !== "failed" && (
-        <slot.EditorSlot
-          cell={id}
-          {...{ name, source, wanted, onLeave }}
-          onReady={() => setEditorReady(true)}
-        />
       )}
     </div>
   );
@@ -61,23 +56,14 @@ type ListingProps = {
 
 /** The code without an editor. Edited code and code with marks is colored in the browser, with all of its lines. */
 function Listing({ source, highlighted, marks }: ListingProps) {
-  const lines = useLoaded(highlighted === null || marks.length > 0, () => import("./code-lines.tsx"));
-  if (lines !== null && lines !== "failed")
-    return <lines.CodeLines source={source} marks={marks} mayScroll={highlighted === null} />;
-  if (highlighted !== null)
-    return (
-      <div
-        className="lc-listing"
-        onCopy={(event) => copyWithImports(event, source)}
-        dangerouslySetInnerHTML={{ __html: highlighted }}
-      />
-    );
+  if (highlighted === null || marks.length > 0)
+    return <CodeLines source={source} marks={marks} mayScroll={highlighted === null} />;
   return (
-    <div className="lc-listing">
-      <pre>
-        <code>{source}</code>
-      </pre>
-    </div>
+    <div
+      className="lc-listing"
+      onCopy={(event) => copyWithImports(event, source)}
+      dangerouslySetInnerHTML={{ __html: highlighted }}
+    />
   );
 }
 

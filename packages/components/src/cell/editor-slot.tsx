@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useId, useMemo, useRef, useState } from "react";
-import { loadEditor } from "../editor/choose-editor.ts";
-import type { Editor, WantedPlace } from "../editor/editor.ts";
+import { takeEarlyKeys } from "../editor/early-keys.ts";
+import type { Editor, EditorOptions, WantedPlace } from "../editor/editor.ts";
+import { interimHint, openEditor } from "../editor/open-editor.ts";
 import { useNotebook } from "../page/context.ts";
 import { useIsPrinting } from "../use-printing.ts";
 import { CodeLines } from "./code-lines.tsx";
@@ -15,32 +16,22 @@ export type EditorSlotProps = {
   /** Whether the editor fills a pane of the workbench. */
   readonly fillsPane?: boolean;
   readonly onLeave: () => void;
-  readonly onReady?: () => void;
 };
 
-/** Loads and mounts an editor, and keeps it up to date. Paper gets a listing, because an editor draws only the lines in view. */
-export function EditorSlot({
-  cell,
-  name,
-  source,
-  wanted,
-  fillsPane = false,
-  onLeave,
-  onReady,
-}: EditorSlotProps) {
+/** Opens an editor, and keeps it up to date. Paper gets a listing, because an editor draws only the lines in view. */
+export function EditorSlot({ cell, name, source, wanted, fillsPane = false, onLeave }: EditorSlotProps) {
   const { session, project, state } = useNotebook(cell);
   const { cells, checks } = state;
   const marks = useMemo(() => marksOf({ cells, checks }, cell), [cells, checks, cell]);
   const isPrinting = useIsPrinting();
   const host = useRef<HTMLDivElement>(null);
   const hint = useId();
-  const [editor, setEditor] = useState<Editor | null>(null);
-  const [words, setWords] = useState("The editor is loading…");
+  const editor = useRef<Editor>(null);
+  /** Null while the light editor stands in for Monaco. */
+  const [words, setWords] = useState<string | null>(null);
 
-  const open = useEffectEvent(async (element: HTMLElement, isGone: () => boolean): Promise<Editor | null> => {
-    const kind = await loadEditor();
-    if (isGone()) return null;
-    const mounted = await kind.mount(element, {
+  const open = useEffectEvent((element: HTMLElement): Editor => {
+    const options: EditorOptions = {
       cell,
       source,
       label: `Code of ${name}`,
@@ -50,52 +41,38 @@ export function EditorSlot({
       onChange: (changed) => project.edit(cell, changed),
       onBlur: session.save,
       onLeave,
-    });
-    setWords(kind.leaving);
-    return mounted;
-  });
-
-  useEffect(() => {
-    const element = host.current!;
-    let isGone = false;
-    let mounted: Editor | null = null;
-    open(element, () => isGone)
-      .then((opened) => {
-        mounted = opened;
-        if (opened === null) return;
-        if (isGone) opened.dispose();
-        else setEditor(opened);
-      })
-      .catch(() => setWords("The editor could not be loaded. Check your connection and reload the page."));
-    return () => {
-      isGone = true;
-      mounted?.dispose();
     };
-  }, [project]);
-
-  const showEditor = useEffectEvent(() => {
-    if (wanted === null && isAwaited(host.current!, fillsPane)) editor!.focus();
-    onReady?.();
+    return openEditor(element, options, setWords);
   });
+  const takeFocus = useEffectEvent(() => {
+    if (wanted !== null || !isAwaited(host.current!, fillsPane)) return;
+    editor.current!.focus();
+    const typed = takeEarlyKeys();
+    if (typed !== "") editor.current!.type(typed);
+  });
+  // React runs the effects of a click or a key before the next event, so the editor has the focus for the next key.
   useEffect(() => {
-    if (editor !== null) showEditor();
-  }, [editor]);
-  useEffect(() => editor?.setValue(source), [editor, source]);
-  useEffect(() => editor?.mark(marks), [editor, marks]);
-  useEffect(() => editor?.reveal(wanted), [editor, wanted]);
+    const opened = open(host.current!);
+    editor.current = opened;
+    return () => opened.dispose();
+  }, [project]);
+  useEffect(() => editor.current!.setValue(source), [project, source]);
+  useEffect(() => editor.current!.mark(marks), [project, marks]);
+  useEffect(() => editor.current!.reveal(wanted), [project, wanted]);
+  useEffect(() => takeFocus(), [project]);
 
   return (
     <>
-      <div className="lc-editor" ref={host} data-ready={editor !== null} />
-      {isPrinting && editor !== null && <CodeLines source={source} marks={marks} />}
+      <div className="lc-editor" ref={host} data-ready={words !== null} />
+      {isPrinting && <CodeLines source={source} marks={marks} />}
       <p className="lc-editor-hint" id={hint}>
-        {words}
+        {words ?? interimHint}
       </p>
     </>
   );
 }
 
-/** Whether the reader still waits for the editor and has not moved on. */
+/** Whether the reader has asked for this editor and is not busy elsewhere. */
 function isAwaited(element: HTMLElement, fillsPane: boolean): boolean {
   const { activeElement, body } = document;
   // A workbench opens with the focus in its top line. On a touch screen, the keyboard would hide half of it.

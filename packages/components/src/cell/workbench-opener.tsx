@@ -1,24 +1,40 @@
 /** The only part of the workbench that a page loads at its start. */
 import { type RefObject, useCallback, useContext, useEffect, useMemo, useRef, useState } from "react";
 import type { SceneHost } from "../diagram/scene/context.ts";
-import { prefetchEditor } from "../editor/prefetch-editor.ts";
+import { keepEarlyKeys, takeEarlyKeys } from "../editor/early-keys.ts";
 import { EmbedContext } from "../page/embed-context.ts";
 import { useIsHydrated } from "../hydration.ts";
 import type { WorkbenchDialog } from "../workbench/workbench-dialog.tsx";
+
+const loadDialog = () => import("../workbench/workbench-dialog.tsx");
+
+/** The reader seems about to open a workbench. Opening it reports a failure. */
+const prefetchDialog = () => void loadDialog().catch(() => {});
 
 /** Loads the workbench on demand. `Dialog` is null while it is closed. */
 export function useWorkbenchDialog() {
   const [loaded, setLoaded] = useState<{ WorkbenchDialog: typeof WorkbenchDialog } | "failed" | null>(null);
   const isEmbedded = useContext(EmbedContext);
   const [startsAtResult, setStartsAtResult] = useState(false);
-  const open = useCallback(
-    () => void import("../workbench/workbench-dialog.tsx").then(setLoaded, () => setLoaded("failed")),
-    [],
-  );
+  const load = useCallback(() => {
+    loadDialog().then(setLoaded, () => {
+      takeEarlyKeys();
+      setLoaded("failed");
+    });
+  }, []);
+  const open = useCallback(() => {
+    keepEarlyKeys();
+    load();
+  }, [load]);
   const openResult = useCallback(() => {
     setStartsAtResult(true);
-    open();
-  }, [open]);
+    load();
+  }, [load]);
+  // The editor has taken the keys by now, unless it has no focus.
+  useEffect(() => {
+    if (loaded !== null) takeEarlyKeys();
+  }, [loaded]);
+  useEffect(() => () => void takeEarlyKeys(), []);
   return {
     Dialog: loaded === null || loaded === "failed" ? null : loaded.WorkbenchDialog,
     hasFailed: loaded === "failed",
@@ -71,7 +87,8 @@ export function WorkbenchButton({ onOpen }: { readonly onOpen: () => void }) {
       aria-haspopup="dialog"
       disabled={!useIsHydrated()}
       onClick={onOpen}
-      onPointerEnter={prefetchEditor}
+      onPointerEnter={prefetchDialog}
+      onFocus={prefetchDialog}
     >
       <svg viewBox="0 0 14 14" aria-hidden="true">
         <path d="M1 5V1h4M9 1h4v4M13 9v4H9M5 13H1V9" />

@@ -1,5 +1,4 @@
 import { isPresenting } from "../presenting.ts";
-import type { EditorKind } from "./editor.ts";
 
 /** Only Chromium reports these. The memory is in gigabytes. */
 type Device = { readonly connection?: { readonly saveData?: boolean }; readonly deviceMemory?: number };
@@ -13,11 +12,3 @@ export function canAffordCompiler(): boolean {
 /** Whether to use the light editor. Monaco does not support touch screens, and misplaces its pop-ups on a scaled slide. */
 export const prefersLightEditor = (): boolean =>
   !canAffordCompiler() || isPresenting() || matchMedia("(pointer: coarse)").matches;
-
-const light = async (): Promise<EditorKind> => (await import("./light/light-editor.ts")).lightEditor;
-const monaco = async (): Promise<EditorKind> => (await import("./monaco/monaco-editor.ts")).monacoEditor;
-
-/** Loads the editor for this device, or the light one if Monaco cannot be loaded. */
-export function loadEditor(): Promise<EditorKind> {
-  return prefersLightEditor() ? light() : monaco().catch(light);
-}

@@ -20,6 +20,8 @@ export type Editor = {
   /** Scrolls to a line and highlights it until the next edit. Null removes the highlight. */
   reveal(place: WantedPlace | null): void;
   focus(): void;
+  /** Types a text at the cursor, while the editor has the focus. */
+  type(text: string): void;
   dispose(): void;
 };
 
@@ -59,10 +61,23 @@ export type EditorOptions = {
   onLeave(): void;
 };
 
-export type EditorKind = {
+/** The reader's place in an editor, so that another editor can go on from there. */
+export type View = {
+  /** The two ends of the selection, as indexes in the text. */
+  readonly anchor: number;
+  readonly caret: number;
+  readonly hasFocus: boolean;
+  /** A visible line, and its distance in pixels from the top of the editor. Two editors may wrap other lines differently. */
+  readonly line: number;
+  readonly top: number;
+  readonly scrollLeft: number;
+  readonly highlighted: WantedPlace | null;
+};
+
+export type EditorKind<Own extends Editor = Editor> = {
   /** Explains how to leave the editor by keyboard. */
   readonly leaving: string;
-  mount(element: HTMLElement, options: EditorOptions): Promise<Editor>;
+  mount(element: HTMLElement, options: EditorOptions): Own;
 };
 
 /** The message to show beside a line: only its start, since the whole message is under the code. */

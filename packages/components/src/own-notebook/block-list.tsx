@@ -1,5 +1,4 @@
 import type { Block } from "@lightcone/lessons/notebook";
-import { prefetchEditor } from "../editor/prefetch-editor.ts";
 import { Menu, type MenuItem } from "../menu.tsx";
 import { CodeCell } from "./code-cell.tsx";
 import { newCode, newInput, type InputKind } from "../session/own-notebook/draft.ts";
@@ -60,8 +59,6 @@ export function AddBar({ structure }: { readonly structure: Structure }) {
           type="button"
           className="lc-button"
           data-add-code
-          onPointerEnter={prefetchEditor}
-          onFocus={prefetchEditor}
           onClick={() => add(newCode(draft.blocks()))}
         >
           Add code

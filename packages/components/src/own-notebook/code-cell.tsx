@@ -7,7 +7,6 @@ import { Code } from "../cell/code.tsx";
 import { RunButton } from "../cell/run-button.tsx";
 import { Announcement, Status } from "../cell/status.tsx";
 import { prefetchDrawing } from "../diagram/drawing-code.ts";
-import { prefetchEditor } from "../editor/prefetch-editor.ts";
 import { cellAnchor } from "../page/anchors.ts";
 import { useCells } from "../page/context.ts";
 import { words } from "../words.ts";
@@ -75,13 +74,7 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
         <Code id={id} name={name} highlighted="" onLeave={() => focus(".lc-run")} />
         <div className="lc-bar">
           <RunButton actions={actions} />
-          <button
-            type="button"
-            className="lc-button"
-            onClick={actions.edit}
-            onPointerEnter={prefetchEditor}
-            onFocus={prefetchEditor}
-          >
+          <button type="button" className="lc-button" onClick={actions.edit}>
             Edit
           </button>
           {shareCell !== null &&

@@ -71,7 +71,7 @@ export function useStructure() {
       const [added] = draft.splice(at, 0, [block]);
       if (block.kind === "code") session.open(block.id);
       setNews({ text: "" });
-      focus(added!.key);
+      focus(added!.key, block.kind === "code" ? ".lc-editor :is(textarea, [role=textbox])" : undefined);
     },
     move(from: number, to: number) {
       draft.move(from, to);

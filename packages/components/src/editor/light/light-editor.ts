@@ -1,19 +1,24 @@
-import { columnsOf, inlineText, type Editor, type EditorKind, type Mark } from "../editor.ts";
-import { offsetOf } from "../../syntax/place.ts";
+import {
+  columnsOf,
+  inlineText,
+  type Editor,
+  type EditorKind,
+  type Mark,
+  type View,
+  type WantedPlace,
+} from "../editor.ts";
+import { offsetOf, placeAt } from "../../syntax/place.ts";
 import { keepAboveKeyboard, keepCaretInPane } from "./above-keyboard.ts";
 import { coloredCopy, span } from "./colored-copy.ts";
 
 /**
  * A text area over a colored copy of its text. The keyboards, selection handles and magnifier of touch screens need a
- * text area; readers who save data or have little memory get this editor too.
+ * text area; readers who save data or have little memory get this editor too, and all others until Monaco has loaded.
  */
-export const lightEditor: EditorKind = {
+export const lightEditor: EditorKind<Editor & { view(): View }> = {
   leaving: "Tab or Escape leaves the editor.",
 
-  async mount(
-    element,
-    { source, label, describedBy, fillsPane, onChange, onBlur, onLeave },
-  ): Promise<Editor> {
+  mount(element, { source, label, describedBy, fillsPane, onChange, onBlur, onLeave }) {
     const area = document.createElement("textarea");
     Object.assign(area, {
       value: source,
@@ -42,7 +47,11 @@ export const lightEditor: EditorKind = {
 
     const color = coloredCopy(copy);
     let marked: Element[] = [];
-    const unmark = () => marked.forEach((line) => line.classList.remove("lc-line-shown"));
+    let highlighted: WantedPlace | null = null;
+    const unmark = () => {
+      highlighted = null;
+      for (const line of marked) line.classList.remove("lc-line-shown");
+    };
     const draw = () => {
       unmark();
       color(area.value);
@@ -69,13 +78,16 @@ export const lightEditor: EditorKind = {
     return {
       setValue(text) {
         if (text === area.value) return;
+        const { selectionStart } = area;
         area.value = text;
+        area.setSelectionRange(selectionStart, selectionStart); // a new value moves the caret to the end
         draw();
       },
       mark: (marks) => lines.replaceChildren(...marks.map((mark) => markElement(mark, area.value))),
       reveal(place) {
         unmark();
         if (place === null) return;
+        highlighted = place;
         marked = [...copy.children].slice(place.line - 1, place.lastLine ?? place.line);
         for (const line of marked) line.classList.add("lc-line-shown");
         const revealed = marked[0] as HTMLElement | undefined;
@@ -87,6 +99,16 @@ export const lightEditor: EditorKind = {
         else revealed?.scrollIntoView({ block: "center", behavior: "instant" });
       },
       focus: () => area.focus(),
+      type: (text) => void document.execCommand("insertText", false, text),
+      view() {
+        const { selectionStart, selectionEnd, selectionDirection, scrollLeft } = area;
+        const isBackward = selectionDirection === "backward";
+        const anchor = isBackward ? selectionEnd : selectionStart;
+        const caret = isBackward ? selectionStart : selectionEnd;
+        const { line, top } = visibleLine(element, copy, placeAt(area.value, caret).line);
+        const hasFocus = document.activeElement === area;
+        return { anchor, caret, hasFocus, line, top, scrollLeft, highlighted };
+      },
       dispose() {
         endWatching();
         frame.remove();
@@ -94,6 +116,17 @@ export const lightEditor: EditorKind = {
     };
   },
 };
+
+/** The preferred line if it is in view, and otherwise the first one that is. */
+function visibleLine(element: HTMLElement, copy: HTMLElement, preferred: number): Pick<View, "line" | "top"> {
+  const frame = element.getBoundingClientRect();
+  const lines = [...copy.children].map((row, index) => ({
+    line: index + 1,
+    top: row.getBoundingClientRect().top - frame.top,
+  }));
+  const visible = lines.filter(({ top }) => top >= 0 && top < frame.height);
+  return visible.find(({ line }) => line === preferred) ?? visible[0] ?? lines[0]!;
+}
 
 /** Indents a new line like the one before, as one step that the reader can undo. */
 function indent(event: KeyboardEvent, area: HTMLTextAreaElement): void {

@@ -1,4 +1,13 @@
-import { inlineText, type Editor, type EditorKind, type Mark } from "../editor.ts";
+import {
+  inlineText,
+  type Editor,
+  type EditorKind,
+  type Mark,
+  type Project,
+  type View,
+  type WantedPlace,
+} from "../editor.ts";
+import type { UndoHistory } from "../undo-history.ts";
 import { provideAutoImport } from "./auto-import.ts";
 import { provideDefinitions } from "./definitions.ts";
 import { followTheme } from "./follow-theme.ts";
@@ -6,7 +15,7 @@ import { provideHovers } from "./hovers.ts";
 import { provideImportFixes } from "./import-fixes.ts";
 import { monaco } from "./load-monaco.ts";
 import { provideRename } from "./rename.ts";
-import { follow, openProject, warnOfTypes } from "./virtual-project.ts";
+import { follow, openProject, replay, warnOfTypes } from "./virtual-project.ts";
 
 provideDefinitions();
 provideHovers();
@@ -42,15 +51,32 @@ const nothingIsOpen = [
   .map((key) => `!${key}`)
   .join(" && ");
 
+/** Loads the sources of the packages that the cells of a project import. Never rejects. */
+export async function loadTypes(project: Project): Promise<void> {
+  const virtual = openProject(project);
+  await virtual.update().catch(warnOfTypes);
+  virtual.close();
+}
+
+/** Gives cells the undo histories that they had in the light editor. */
+export function adoptHistories(project: Project, histories: ReadonlyMap<string, UndoHistory>): void {
+  const virtual = openProject(project);
+  for (const [cell, history] of histories) {
+    const model = virtual.modelOf(cell);
+    if (model !== null) replay(model, history);
+  }
+  virtual.close();
+}
+
 /** Monaco: completion, types on hover, and errors while typing. */
-export const monacoEditor: EditorKind = {
+export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
   leaving: `Escape leaves the editor; so does ${isMac ? "⌃⇧M" : "Ctrl+M"} and then Tab.`,
 
-  async mount(element, { cell, label, describedBy, project, fillsPane, onBlur, onLeave }): Promise<Editor> {
+  mount(element, { cell, label, describedBy, project, fillsPane, onBlur, onLeave }) {
     followTheme(element);
     const virtual = openProject(project);
     const model = virtual.modelOf(cell)!;
-    await virtual.update().catch(warnOfTypes); // until then, every import would be underlined
+    virtual.update().catch(warnOfTypes);
     model.updateOptions({
       tabSize: 2,
       bracketColorizationOptions: { enabled: false, independentColorPoolPerBracketType: false },
@@ -87,7 +113,16 @@ export const monacoEditor: EditorKind = {
       run: onLeave,
     });
 
+    const highlight = ({ line, lastLine = line }: WantedPlace) => {
+      const range = model.validateRange(new monaco.Range(line, 1, lastLine, 1));
+      revealed.set([{ range, options: { isWholeLine: true, className: "lc-line-shown" } }]);
+    };
+
     return {
+      resume(view) {
+        resume(editor, model, view);
+        if (view.highlighted !== null) highlight(view.highlighted);
+      },
       setValue: (text) => follow(model, text),
       mark(found) {
         marks.set(found.flatMap((mark) => [lineDecoration(mark), messageDecoration(mark, model)]));
@@ -98,8 +133,7 @@ export const monacoEditor: EditorKind = {
         const range = model.validateRange(
           new monaco.Range(place.line, place.column, place.line, place.column),
         );
-        const marked = range.setEndPosition(place.lastLine ?? range.endLineNumber, range.endColumn);
-        revealed.set([{ range: marked, options: { isWholeLine: true, className: "lc-line-shown" } }]);
+        highlight(place);
         if (place.takesFocus) {
           editor.setSelection(range);
           editor.focus();
@@ -109,6 +143,7 @@ export const monacoEditor: EditorKind = {
         else requestAnimationFrame(() => setTimeout(showCursor, 0, editor));
       },
       focus: () => editor.focus(),
+      type: (text) => editor.trigger("keyboard", "type", { text }),
       dispose() {
         document.body.append(...announcements);
         leaving.dispose();
@@ -118,6 +153,25 @@ export const monacoEditor: EditorKind = {
     };
   },
 };
+
+/** Goes on where the reader was in another editor. Nothing moves on the screen. */
+function resume(
+  editor: monaco.editor.IStandaloneCodeEditor,
+  model: monaco.editor.ITextModel,
+  view: View,
+): void {
+  const { scrollX, scrollY } = window;
+  editor.layout();
+  editor.setSelection(
+    monaco.Selection.fromPositions(model.getPositionAt(view.anchor), model.getPositionAt(view.caret)),
+  );
+  editor.setScrollTop(editor.getTopForLineNumber(view.line) - view.top, monaco.editor.ScrollType.Immediate);
+  editor.render(); // Monaco scrolls sideways only as far as the lines that it has drawn
+  editor.setScrollLeft(view.scrollLeft, monaco.editor.ScrollType.Immediate);
+  if (view.hasFocus) editor.focus();
+  editor.render();
+  scrollTo({ left: scrollX, top: scrollY, behavior: "instant" }); // the reader may have scrolled away from the focus
+}
 
 /** Code in the editor looks as it did on the page: same font, size, line height and margins. */
 function appearance(element: HTMLElement): monaco.editor.IStandaloneEditorConstructionOptions {
@@ -145,7 +199,12 @@ function appearance(element: HTMLElement): monaco.editor.IStandaloneEditorConstr
     showUnused: false, // other cells may use these names
     scrollBeyondLastLine: false,
     scrollBeyondLastColumn: 2,
-    scrollbar: { alwaysConsumeMouseWheel: false, useShadows: false, horizontalScrollbarSize: 8 },
+    scrollbar: {
+      alwaysConsumeMouseWheel: false,
+      useShadows: false,
+      horizontalScrollbarSize: 8,
+      ignoreHorizontalScrollbarInContentHeight: true,
+    },
     fixedOverflowWidgets: true,
     automaticLayout: true,
   };
@@ -164,7 +223,7 @@ const forLongCode: monaco.editor.IEditorOptions = {
   scrollBeyondLastLine: true,
 };
 
-/** The editor is as high as its text, up to this number of lines; then it scrolls. */
+/** The editor is as high as its text, up to this number of lines; then it scrolls. `code.css` has the same number. */
 const mostLines = 30;
 
 function fitHeight(editor: monaco.editor.IStandaloneCodeEditor, element: HTMLElement): void {

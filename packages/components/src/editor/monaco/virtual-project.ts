@@ -3,6 +3,7 @@ import { projectNeeds } from "@lightcone/notebook/module-names";
 import { rootModule, rootSource } from "@lightcone/notebook/root-module";
 import { isEntryPointFile } from "../../sources/imported-sources.ts";
 import type { Project } from "../editor.ts";
+import { changeBetween, type UndoHistory } from "../undo-history.ts";
 import { monaco, typescript } from "./load-monaco.ts";
 import { folderOf, virtualFiles } from "./virtual-files.ts";
 
@@ -109,17 +110,40 @@ function create(of: Project): VirtualProject {
 
 type Service = typescript.TypeScriptWorker & { updateExtraLibs(files: object): Promise<void> };
 
-/** The text that `follow` is changing at this moment. */
+/** The text that `follow` or `replay` is changing at this moment. */
 let following: monaco.editor.ITextModel | null = null;
 
 /** Gives a text the source of its cell, as one step that the reader can undo. This does not count as an edit. */
 export function follow(model: monaco.editor.ITextModel, source: string): void {
-  if (model.isDisposed() || model.getValue() === source.replaceAll(/\r\n?/g, "\n")) return;
+  if (model.isDisposed()) return;
   following = model;
-  model.pushStackElement();
-  model.pushEditOperations([], [{ range: model.getFullModelRange(), text: source }], () => null);
-  model.pushStackElement();
+  pushStep(model, source);
   following = null;
+}
+
+/** Replaces a text and its undo history. This does not count as an edit. */
+export function replay(model: monaco.editor.ITextModel, { texts, at }: UndoHistory): void {
+  following = model;
+  model.setValue(texts[0]!);
+  model.setEOL(monaco.editor.EndOfLineSequence.LF);
+  // Monaco skips a step that changes nothing.
+  const steps = texts.map((text) => pushStep(model, text));
+  for (const isStep of steps.slice(at + 1)) if (isStep) void model.undo();
+  following = null;
+}
+
+/** Returns whether the text has changed. Undo and Redo move the cursor to the change. */
+function pushStep(model: monaco.editor.ITextModel, source: string): boolean {
+  const { start, end, inserted } = changeBetween(model.getValue(), source.replaceAll(/\r\n?/g, "\n"));
+  if (start === end && inserted === "") return false;
+  const cursorAt = (offset: number) => [monaco.Selection.fromPositions(model.getPositionAt(offset))];
+  const range = monaco.Range.fromPositions(model.getPositionAt(start), model.getPositionAt(end));
+  model.pushStackElement();
+  model.pushEditOperations(cursorAt(end), [{ range, text: inserted }], () =>
+    cursorAt(start + inserted.length),
+  );
+  model.pushStackElement();
+  return true;
 }
 
 /** Without the sources of packages, cells can still be edited. */

@@ -1,0 +1,125 @@
+/**
+ * Opens an editor that takes keys at once. Monaco needs seconds to load, so the light editor stands in for it, and hands over
+ * the text, the undo history and the reader's place in a pause.
+ */
+import { prefersLightEditor } from "./choose-editor.ts";
+import type { Editor, EditorOptions, Mark, Project } from "./editor.ts";
+import { lightEditor } from "./light/light-editor.ts";
+import type { monacoEditor } from "./monaco/monaco-editor.ts";
+import { watchForPauses } from "./pauses.ts";
+import { withInput, type UndoHistory } from "./undo-history.ts";
+
+type Monaco = typeof monacoEditor;
+
+/** Gets the sentence that belongs under the editor, once no other editor will replace it. */
+type OnSettled = (hint: string) => void;
+
+/** The sentence under the light editor while it stands in. */
+export const interimHint = "Escape leaves the editor. Types are loading…";
+
+const failureHint = `${lightEditor.leaving} Types could not be loaded.`;
+
+/** The projects whose types Monaco has. */
+const loaded = new WeakMap<Project, Monaco>();
+
+export function openEditor(element: HTMLElement, options: EditorOptions, onSettled: OnSettled): Editor {
+  const kind = prefersLightEditor() ? lightEditor : loaded.get(options.project);
+  element.toggleAttribute("data-stands-in", kind === undefined);
+  if (kind === undefined) return standIn(element, options, onSettled);
+  onSettled(kind.leaving);
+  return kind.mount(element, options);
+}
+
+function standIn(element: HTMLElement, options: EditorOptions, onSettled: OnSettled): Editor {
+  const { cell, project } = options;
+  const { histories, monaco } = waitFor(project);
+  const light = lightEditor.mount(element, options);
+  const waiting = new AbortController();
+  let editor: Editor = light;
+  let marks: readonly Mark[] = [];
+  let text = options.source;
+
+  const record = (next: string, inputType: string) => {
+    if (waiting.signal.aborted || next === text) return;
+    histories.set(cell, withInput(histories.get(cell) ?? { texts: [text], at: 0 }, next, inputType));
+    text = next;
+  };
+  const onInput = (event: Event) =>
+    record((event.target as HTMLTextAreaElement).value, (event as InputEvent).inputType);
+  element.addEventListener("input", onInput, { signal: waiting.signal, capture: true });
+  element.addEventListener("keydown", indentWithTab, { signal: waiting.signal });
+
+  function handOver(kind: Monaco) {
+    const view = light.view();
+    const next = kind.mount(element, options);
+    light.dispose();
+    element.removeAttribute("data-stands-in");
+    next.resume(view);
+    next.mark(marks);
+    editor = next;
+    return kind.leaving;
+  }
+  void monaco
+    .then((kind) => (waiting.signal.aborted ? "" : handOver(kind)))
+    .catch(() => failureHint)
+    .then((hint) => {
+      if (!waiting.signal.aborted) onSettled(hint);
+      waiting.abort();
+    });
+
+  return {
+    setValue(source) {
+      // Before the first key, a new text is the reader's saved work, and Undo must not remove it.
+      if (histories.has(cell)) record(source, "");
+      text = source;
+      editor.setValue(source);
+    },
+    mark(found) {
+      marks = found;
+      editor.mark(found);
+    },
+    reveal: (place) => editor.reveal(place),
+    focus: () => editor.focus(),
+    type: (typed) => editor.type(typed),
+    dispose() {
+      waiting.abort();
+      editor.dispose();
+    },
+  };
+}
+
+/** Tab indents in Monaco. If it left the editor that stands in, the next keys would be shortcuts of the page. */
+function indentWithTab(event: KeyboardEvent): void {
+  const { selectionStart, selectionEnd } = event.target as HTMLTextAreaElement;
+  if (event.key !== "Tab" || event.shiftKey || event.isComposing || selectionStart !== selectionEnd) return;
+  if (document.execCommand("insertText", false, "  ")) event.preventDefault();
+}
+
+/** The editors of a project wait together, because a cell and its workbench share one text and one history. */
+type Wait = { readonly histories: Map<string, UndoHistory>; readonly monaco: Promise<Monaco> };
+
+const waits = new WeakMap<Project, Wait>();
+
+function waitFor(project: Project): Wait {
+  const known = waits.get(project);
+  if (known !== undefined) return known;
+  const histories = new Map<string, UndoHistory>();
+  // After a failure, the next editor tries again.
+  const wait = { histories, monaco: loadMonaco(project, histories).finally(() => waits.delete(project)) };
+  waits.set(project, wait);
+  return wait;
+}
+
+async function loadMonaco(project: Project, histories: Wait["histories"]): Promise<Monaco> {
+  const pauses = watchForPauses();
+  try {
+    const { monacoEditor, loadTypes, adoptHistories } = await import("./monaco/monaco-editor.ts");
+    await loadTypes(project); // until then, every import would be underlined
+    await pauses.next();
+    adoptHistories(project, histories);
+    loaded.set(project, monacoEditor);
+    return monacoEditor;
+  } finally {
+    pauses.end();
+  }
+}
