@@ -66,6 +66,12 @@ function beginWhole<Result>(
   }
 }
 
+/** A work that will clearly take long is handed over after this many events, so that its first results show sooner. */
+const earlyHandOver = 10_000;
+
+const isLong = (events: number, shareDone: number, handOver: number): boolean =>
+  events >= handOver || (events >= earlyHandOver && events / shareDone >= 4 * handOver);
+
 /** Starts a work with growing sets of parts. If it takes long, calls `leave` with the progress so far and ends the chain. */
 function begin<Result>(
   { budget, suspend }: RunningChain,
@@ -79,7 +85,7 @@ function begin<Result>(
   let done = 1;
   while (done < work.count) {
     const events = budget.spent() - before;
-    if (events >= handOver && consoleCalls() === calls) {
+    if (isLong(events, done / work.count, handOver) && consoleCalls() === calls) {
       leave({ done, text: work.write(result), events });
       throw suspend();
     }

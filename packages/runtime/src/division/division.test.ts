@@ -130,6 +130,12 @@ describe("a chain with divided work", () => {
     expect(result.error).toMatchObject({ kind: "budget", line: 2 });
   });
 
+  test("has its first results sooner if the work will clearly take long", () => {
+    const eventsUntilHandOver = (parts: number) =>
+      attemptChain(requestOf([`${total} total(${parts})`], 1e9), host, []).pending!.events;
+    expect([100_000, 300_000].map(eventsUntilHandOver)).toEqual([131_071, 16_383]);
+  });
+
   test("does short work itself", async () => {
     const log: string[] = [];
     const { result } = await byCrew(requestOf([`${total} total(20)`]), { ...plain, handOver: 40 }, log);
