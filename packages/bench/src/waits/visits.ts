@@ -25,7 +25,7 @@ const character = "~";
 export const visits: Readonly<Record<string, Visit>> = {
   "Edit in safety-and-liveness": edit("lessons/safety-and-liveness/"),
   "lab raft": openLab("labs/raft/"),
-  "choice at home": choose("", ["the request is lost", "the answer is late", "nothing"]),
+  "choice at home": choose("", ["the request is lost", "the answer is late"]),
   "slider in safety-and-liveness": slide("lessons/safety-and-liveness/", "GST"),
   "slider in etcd": slide("lessons/etcd/", "Election timeout"),
   "slider in overload": slide("lessons/overload/", "Time between two requests"),
