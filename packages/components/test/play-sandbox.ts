@@ -26,6 +26,7 @@ export function playSandbox() {
       reruns.push(request);
       return run(request, ...rest);
     },
+    prepare() {},
     stop,
     dispose: stop,
   };

@@ -53,6 +53,9 @@ export function sandboxInNode(): Sandbox & { crash(): void } {
   return {
     run: (request) => start(request, false),
     rerun: (request) => start(request, true),
+    prepare(_, rehearsal) {
+      if (rehearsal && end === null) execute(rehearsal, true);
+    },
     stop: () => end?.("stopped"),
     crash: () => end?.("crashed"),
     dispose: () => end?.("stopped"),

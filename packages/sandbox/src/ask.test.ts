@@ -21,3 +21,26 @@ test("ASK-1 a run for a question ends with the answer, even if the chain would c
   expect(await happened()).toBe("open, run, end");
   sandbox.dispose();
 });
+
+test("ASK-2 a `rerun` for a question keeps its worker only if the chain ends soon after the answer", async () => {
+  const { sandbox, say, clock, happened } = stage();
+  const ask = () => sandbox.rerun({ ...request(), ask: { shown: 0, question: { kind: "why" } } });
+  const answer = { kind: "shown", caption: null, shown: { type: "fork", data: 7 } } as const;
+  const result = { cell: "cell", outputs: [answer], error: null, events: 0 };
+
+  const quick = ask();
+  say(ready);
+  say({ type: "output", output: answer });
+  say({ type: "done", error: null, events: 0 });
+  expect(await quick).toEqual(result);
+  clock.pass(1);
+  expect(await happened()).toBe("open, run");
+
+  const slow = ask();
+  say({ type: "output", output: answer });
+  say({ type: "progress", events: 5, effort: 5 });
+  say(value);
+  clock.pass(0.1);
+  expect(await slow).toEqual(result);
+  expect(await happened()).toBe("run, end");
+});

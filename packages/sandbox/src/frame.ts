@@ -8,6 +8,7 @@ import {
   toFrame,
   type ToSpare,
 } from "./messages.ts";
+import { openRehearsals } from "./rehearsals.ts";
 import { openResident } from "./resident.ts";
 import { type Run, startRun } from "./run.ts";
 
@@ -117,22 +118,36 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
     return resident.run({ request, helpers, spawn: take, send: sendAndPrepare });
   };
 
+  const rehearsals = openRehearsals(
+    (request, hear) => resident.run({ request, helpers: 1, spawn: take, send: hear }),
+    () => spare ?? prepare(),
+  );
+
+  /** Ends the workers that have other entry points. Null stands for the same as before. */
+  const adopt = (wanted: readonly EntryPointCode[] | null) => {
+    if (wanted === null || areSameEntryPoints(entryPoints, wanted)) return;
+    entryPoints = wanted;
+    rehearsals.cancel();
+    resident.leave();
+    spare?.terminate();
+    spare = null;
+  };
+
   page.onmessage = ({ data }) => {
     const message = read(toFrame, data);
     if (message?.type === "run") {
       const { request, stays } = message;
+      rehearsals.cancel();
       run?.end();
       latest = request.chain;
       finished = null;
-      const wanted = message.entryPoints ?? entryPoints;
-      const isOther = !areSameEntryPoints(entryPoints, wanted);
-      if (isOther) {
-        entryPoints = wanted;
-        spare?.terminate();
-        spare = null;
-      }
-      if (isOther || !stays) resident.leave();
+      adopt(message.entryPoints);
+      if (!stays) resident.leave();
       run = stays ? stay(request) : startRun({ request, helpers, spawn: take, send });
+    } else if (message?.type === "prepare" && run === null) {
+      adopt(message.entryPoints);
+      if (message.rehearsal !== null) rehearsals.add(message.rehearsal);
+      else if (spare === null) prepare();
     } else if (message?.type === "end") {
       run?.end();
       run = null;

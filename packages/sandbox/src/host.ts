@@ -39,12 +39,17 @@ type Run = {
   isEndangered: boolean; // whether the worker of an earlier run may have been running when it began
 };
 
+type Preparation = { readonly entryPoints: readonly EntryPointCode[]; readonly rehearsal: RunRequest | null };
+
 /**
  * How long a document may take to load and answer, or a worker to begin; and how long a document may take to replace a
  * worker (seconds).
  */
 const openSeconds = 20;
 const replaceSeconds = 2;
+
+/** How long an answer waits for the rest of its chain, so that the worker can be kept (seconds). A new worker takes longer. */
+const restSeconds = 0.05;
 
 /** The time limit is counted in parts, so that a laptop that was asleep, or a busy page, loses only one part. */
 const stallParts = 5;
@@ -66,6 +71,7 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
   let sentEntryPoints: readonly EntryPointCode[] | null = null; // copying them to the frame would delay every run
   let isReady = false;
   let run: Run | null = null;
+  let preparation: Preparation | null = null; // it waits for the frame to get ready
   let cancelTimer = () => {};
   let lingering = 0; // interrupted runs whose workers may still be running
   const watchdog = createWatchdog(after, () => isReady && frame?.post({ type: "ping" }));
@@ -75,10 +81,12 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
     cancelTimer = after(seconds * 1_000, callback);
   };
 
+  const awaitDocument = () => setTimer(openSeconds, () => discard(failures.unreachable(openSeconds)));
+
   const connect = () => {
     frame = open(hear);
     sentEntryPoints = null;
-    setTimer(openSeconds, () => discard(failures.unreachable(openSeconds)));
+    awaitDocument();
     if (lingering > 0) watch(lingerSeconds);
   };
 
@@ -108,10 +116,22 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
     const { request, entryPoints, stays } = run;
     run.isEndangered = lingering > 0;
     if (run.isEndangered || sentEntryPoints !== null) watch(replaceSeconds); // a used document may have died since its last run
-    const isKnown = sentEntryPoints !== null && areSameEntryPoints(sentEntryPoints, entryPoints);
-    frame?.post({ type: "run", request, entryPoints: isKnown ? null : entryPoints, stays });
-    sentEntryPoints = [...entryPoints];
+    frame?.post({ type: "run", request, entryPoints: unlessSent(entryPoints), stays });
     setTimer(openSeconds, () => end(failures.unreachable(openSeconds)));
+  };
+
+  const unlessSent = (entryPoints: readonly EntryPointCode[]) => {
+    const isKnown = sentEntryPoints !== null && areSameEntryPoints(sentEntryPoints, entryPoints);
+    sentEntryPoints = [...entryPoints];
+    return isKnown ? null : entryPoints;
+  };
+
+  const sendPreparation = () => {
+    if (preparation === null) return;
+    const { entryPoints, rehearsal } = preparation;
+    preparation = null;
+    const message = { type: "prepare", rehearsal, entryPoints } as const;
+    if (read(toFrame, message) !== null) frame?.post({ ...message, entryPoints: unlessSent(entryPoints) });
   };
 
   const restartTimeLimit = (parts = stallParts) =>
@@ -170,11 +190,13 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
       cancelTimer();
       watchdog.stop();
       if (run !== null) begin(run);
+      else sendPreparation();
     } else if (isReady && run !== null) hearForRun(run, message);
   };
 
   const hearForRun = (run: Run, message: Exclude<FromFrame, { type: "ready" | "pong" }>) => {
     if (!run.isEndangered) watchdog.stop(); // if the document dies from now on, this run is the cause
+    if (run.request.ask && run.outputs.length > 0) return message.type === "done" && keepWorker(null);
     switch (message.type) {
       case "blocked":
         return end(failures.blocked);
@@ -206,15 +228,19 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
         run.outputs.push(message.output);
         run.size += sizeOf(message.output);
         if (run.outputs.length > limits.outputs || run.size > limits.size) return discard(failures.garbled);
-        if (run.request.ask) return end(null); // this was the answer, so the rest of the chain does not matter
+        // This was the answer, so the rest of the chain does not matter.
+        if (run.request.ask) return run.stays ? setTimer(restSeconds, () => end(null)) : end(null);
         restartTimeLimit();
         return run.listen.onOutput?.(message.output);
       case "done":
         run.events = message.events;
-        if (!run.stays) return end(message.error);
-        cancelTimer();
-        return settle(message.error);
+        return run.stays ? keepWorker(message.error) : end(message.error);
     }
+  };
+
+  const keepWorker = (error: CellResult["error"]) => {
+    cancelTimer();
+    settle(error);
   };
 
   const start = (
@@ -224,18 +250,26 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
     stays: boolean,
   ): Promise<CellResult> => {
     interrupt(failures.replaced);
+    preparation = null;
     return new Promise((resolve) => {
       const counts = { size: 0, events: 0, effort: -1, restarts: 0, repeated: 0 };
       run = { request, entryPoints, stays, listen, resolve, outputs: [], isEndangered: false, ...counts };
       if (read(toFrame, { type: "run", request, entryPoints, stays }) === null) settle(failures.refused);
       else if (frame === null) connect();
       else if (isReady) begin(run);
+      else if (sentEntryPoints === null) awaitDocument(); // the time of a preparation does not count
     });
   };
 
   return {
     run: (request, listen = {}, entryPoints = []) => start(request, listen, entryPoints, false),
     rerun: (request, listen = {}, entryPoints = []) => start(request, listen, entryPoints, true),
+    prepare(entryPoints, rehearsal) {
+      if (run !== null) return;
+      if (entryPoints) preparation = { entryPoints, rehearsal: rehearsal ?? preparation?.rehearsal ?? null };
+      if (frame === null) connect();
+      else if (isReady) sendPreparation();
+    },
     stop: () => interrupt(failures.stopped),
     dispose: () => discard(failures.stopped),
   };

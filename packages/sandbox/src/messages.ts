@@ -37,7 +37,8 @@ export const areSameEntryPoints = (
 /**
  * From the page to the frame. `run` includes the code of the entry points that its cells import, because the frame has no
  * network; null stands for the entry points of the previous run. With `stays`, it uses a worker that is kept for the next
- * such run. `end` means that the run is over: the frame kills its worker and starts a new one.
+ * such run. `end` means that the run is over: the frame kills its worker and starts a new one. `prepare` announces the
+ * entry points of the next run, and may have a chain for the kept worker to rehearse.
  */
 export type ToFrame =
   | {
@@ -45,6 +46,11 @@ export type ToFrame =
       readonly request: RunRequest;
       readonly entryPoints: readonly EntryPointCode[] | null;
       readonly stays: boolean;
+    }
+  | {
+      readonly type: "prepare";
+      readonly rehearsal: RunRequest | null;
+      readonly entryPoints: readonly EntryPointCode[] | null;
     }
   | { readonly type: "end" }
   | { readonly type: "ping" };
@@ -219,6 +225,11 @@ export const toFrame = z.discriminatedUnion("type", [
     request,
     entryPoints: z.nullable(z.array(entryPoint)),
     stays: z.boolean(),
+  }),
+  z.object({
+    type: z.literal("prepare"),
+    rehearsal: z.nullable(request),
+    entryPoints: z.nullable(z.array(entryPoint)),
   }),
   z.object({ type: z.literal("end") }),
   z.object({ type: z.literal("ping") }),

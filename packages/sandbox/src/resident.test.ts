@@ -1,6 +1,7 @@
-import { afterEach, describe, expect, test } from "vitest";
+import { afterEach, describe, expect, test, vi } from "vitest";
 import { serve } from "./frame.ts";
 import { fromFrame, read, type ToFrame } from "./messages.ts";
+import { longestRehearsalMs } from "./rehearsals.ts";
 
 /** A fake worker, controlled by the test. It records the requests that it received, on itself and on its port. */
 class FakeWorker {
@@ -142,5 +143,62 @@ describe("STAY-1 a worker stays for the next `rerun`", () => {
     other!.say(done);
     await delivered();
     expect(heard()).toEqual([{ type: "ready" }, output, done]);
+  });
+});
+
+describe("PREP-2 a rehearsal", () => {
+  const rehearse = (source: string): ToFrame => ({
+    type: "prepare",
+    rehearsal: requestOf(source),
+    entryPoints: [],
+  });
+  afterEach(() => vi.useRealTimers());
+  const useClock = () => vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+
+  test("runs in the worker of the next `rerun`, and the page hears nothing of it", async () => {
+    const { workers, post, says, heard } = stage();
+    await post(rehearse("1"));
+    await says(0, output, done);
+    expect(heard()).toEqual([{ type: "ready" }]);
+    await post(rerun("2"));
+    await says(0, output, done);
+    expect(workers[0]!.asked).toEqual([
+      { type: "stay", request: requestOf("1") },
+      { request: requestOf("2") },
+    ]);
+    expect(heard()).toEqual([output, done]);
+  });
+
+  test("RUN-3 never shares its worker with an ordinary run, such as a check", async () => {
+    useClock();
+    const { workers, post, says } = stage();
+    await post(rehearse("1"));
+    await says(0, done);
+    vi.runAllTimers();
+    expect(workers).toHaveLength(2);
+    await post(run("2"));
+    expect(workers[0]!.isTerminated).toBe(true);
+    expect(workers[1]!.asked).toMatchObject([{ type: "attempt", request: requestOf("2") }]);
+  });
+
+  test("gives way to a run at once, and so does the one that waits", async () => {
+    useClock();
+    const { workers, post } = stage();
+    await post(rehearse("1"));
+    await post(rehearse("2"));
+    await post(rerun("3"));
+    vi.runAllTimers();
+    await delivered();
+    expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, false]);
+    expect(workers[1]!.asked).toEqual([{ type: "stay", request: requestOf("3") }]);
+  });
+
+  test("is ended if it takes long, and then only the newest one follows", async () => {
+    useClock();
+    const { workers, post } = stage();
+    for (const source of ["1", "2", "3"]) await post(rehearse(source));
+    vi.advanceTimersByTime(longestRehearsalMs);
+    expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, false]);
+    expect(workers[1]!.asked).toEqual([{ type: "stay", request: requestOf("3") }]);
   });
 });

@@ -22,6 +22,11 @@ export type Sandbox = {
     listen?: RunListener,
     entryPoints?: readonly EntryPointCode[],
   ): Promise<CellResult>;
+  /**
+   * Loads the document in advance, and starts a worker with these entry points. The worker of `rerun` runs the `rehearsal`
+   * and discards its result, so that a similar chain is quick. Any run ends a rehearsal. During a run, this does nothing.
+   */
+  prepare(entryPoints?: readonly EntryPointCode[], rehearsal?: RunRequest | null): void;
   /** Ends the current run, if there is one. The next run has a new worker. */
   stop(): void;
   /** Removes the frame. */

@@ -14,6 +14,7 @@ import { CellOutput } from "./cell-output.tsx";
 import { CellTools, useCellTools } from "./cell-tools.tsx";
 import { Code } from "./code.tsx";
 import { Announcement } from "./status.tsx";
+import { usePreparation } from "./use-preparation.ts";
 import { useTextLanguage } from "../page/language.tsx";
 
 export type CellProps = {
@@ -48,6 +49,8 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
   const { name, versions, focus } = tools;
   const actions = { ...runActions(session, id, section), ...versions, expand: onExpand ?? workbench.open };
   const prefetch = () => prefetchDrawing(cell.source);
+  const prepare = written?.recordsChoices ? undefined : session.prepare;
+  usePreparation(section, session, id, recorded);
 
   const hasFold = isFolded ?? written?.isFolded ?? false;
   const fold = useFold(cell.editing || isEdited(cell));
@@ -81,8 +84,8 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
           className="lc-controls"
           role="group"
           aria-label={words.inputsOf(name)}
-          onPointerEnter={session.prepare}
-          onFocus={session.prepare}
+          onPointerEnter={prepare}
+          onFocus={prepare}
         >
           {children}
         </div>

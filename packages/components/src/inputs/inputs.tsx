@@ -95,9 +95,9 @@ export function Choice({ name }: InputProps) {
 /** One of several texts, as visible buttons. */
 export function ChoiceButtons({ name }: InputProps) {
   const isAlive = useIsHydrated();
-  const { id, input, value, setValue, prepare } = useInput(name, "choice");
+  const { id, input, value, setValue } = useInput(name, "choice");
   return (
-    <fieldset className="lc-choice-buttons" onPointerEnter={prepare} onFocus={prepare}>
+    <fieldset className="lc-choice-buttons">
       <legend>{input.label}</legend>
       {input.options.map((option) => (
         <label key={option}>

@@ -1,4 +1,5 @@
 /** The jobs of a lesson or a notebook: a cell runs with the cells that it depends on. */
+import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { isLocked } from "./accepted.ts";
 import { chainFor, chainShown, type Notebook } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy } from "./environment.ts";
@@ -41,6 +42,7 @@ export function cellJobs(cells: readonly RunnableCell[], store: Store, parts: Ru
       const last = state.cells[id] && drawnRun(state.cells[id].run);
       return {
         sources: [...sourcesAsWritten(cells, state), ...(last?.phase === "ended" ? last.chain : [])],
+        sharesWorker: exerciseOfTest(id) === null,
         async perform(execute, notebook) {
           const cell = cellOf(id);
           const chain = cell && chainShown(notebook, cells, state, id);

@@ -223,4 +223,4 @@ test("in any order, every run and every question gets its own result, and all ou
 });
 
 /** The pictures of this test answer every question with themselves. */
-const answering = (sandbox) => ({ ...sandbox, run: ({ ask: _, ...request }) => sandbox.run(request) });
+const answering = (sandbox) => ({ ...sandbox, rerun: ({ ask: _, ...request }) => sandbox.rerun(request) });

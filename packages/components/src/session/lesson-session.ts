@@ -14,6 +14,7 @@ import { withAnswers, type Lesson } from "./lesson.ts";
 import { initialState, type Run } from "./lesson-state.ts";
 import { firstReaders, outdatedCells } from "./outdated-cells.ts";
 import { recordedEnding, type RecordedChoice } from "./recorded-choices.ts";
+import { rehearsalOf } from "./rehearsal.ts";
 import { createRunner, shortRunMs } from "./runner.ts";
 import { createSavedWork, storageTrouble } from "./saved-work.ts";
 import type { LessonSession, SessionParts } from "./session.ts";
@@ -178,6 +179,10 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     },
     open: (cell) => store.dispatch({ type: "opened", cell }),
     prepare: () => runner.prepare(sourcesSeenBy(lesson.cells, store.get(), null)),
+    rehearse: (cell) =>
+      runner.prepare(sourcesSeenBy(lesson.cells, store.get(), cell), async () =>
+        rehearsalOf(await parts.notebook(), lesson.cells, store, cell),
+      ),
     run(cell, onEffect) {
       asked += 1;
       savedWork.save(); // save first: the run may crash the page

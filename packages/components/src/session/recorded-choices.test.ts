@@ -46,7 +46,7 @@ test("a choice shows its recording at once, also after a reload", async () => {
 
 test("a question about a recorded picture runs with the current inputs", async () => {
   const page = await open();
-  const run = vi.spyOn(page.sandbox, "run");
+  const run = vi.spyOn(page.sandbox, "rerun");
   page.session.setInput("big", true);
   await page.session.ask("bill", { shown: 0, question: null });
   expect(run.mock.lastCall[0].chain.map(({ source }) => source)).toEqual([

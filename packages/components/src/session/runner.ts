@@ -41,6 +41,9 @@ type Job<Tools, Outcome> = {
 /** `own` is the chain of the run if it ends before it is performed. */
 type RunJob<Tools> = Job<Tools, Ending> & { readonly own: readonly CellSource[] };
 
+/** `sharesWorker`: the request may use the worker that is kept for inputs. Anything about a check needs a new worker. */
+type QuestionJob<Tools> = Job<Tools, CellResult | string> & { readonly sharesWorker?: boolean };
+
 /** The requests of one kind of page. The runner asks for a job at once, and performs it when its turn comes. */
 export type Jobs<Tools> = {
   /** Loads the code that makes the requests. */
@@ -48,13 +51,16 @@ export type Jobs<Tools> = {
   /** The run with this id; null if there is nothing to run. */
   run(id: string): RunJob<Tools> | null;
   /** Repeats the run that a picture came from. A text says why that is impossible. */
-  repeat(id: string, ask: Ask): Job<Tools, CellResult | string>;
+  repeat(id: string, ask: Ask): QuestionJob<Tools>;
 };
 
 /** No job costs another cell its output, and no job is lost: it waits, or it is repeated. */
 export type Runner = {
-  /** Loads the code that these sources need, because the reader seems about to run something. */
-  prepare(sources: readonly CellSource[]): void;
+  /**
+   * Starts the sandbox with the code that these sources need, because the reader seems about to run something. The sandbox
+   * rehearses the given request, unless something else runs in the meantime.
+   */
+  prepare(sources: readonly CellSource[], rehearsal?: () => Promise<RunRequest | null>): void;
   /**
    * Runs a cell after the reader's earlier runs and questions. It replaces an earlier run of the same cell, and an automatic
    * run gives way to it. Never rejects: an error is the result.
@@ -83,21 +89,48 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
   let live: Sandbox | null = null;
   /** The cell whose automatic run was visible when newer values superseded it. Its next one is visible from the start. */
   let slowCell: string | null = null;
+  let sentRequests = 0;
   const queue = createJobQueue();
   const seeds = rememberFailingSeeds();
   const isSeen = (id: string) => runIn(store.get(), id)?.phase === "running";
 
   /** Null if something could not be loaded. */
   async function load(sources: readonly CellSource[]) {
-    sandbox ??= parts.sandbox();
+    const own = (sandbox ??= parts.sandbox());
     try {
-      const loaded = await Promise.all([jobs.tools(), sandbox, parts.entryPoints(sources)]);
+      const loaded = await Promise.all([jobs.tools(), own, parts.entryPoints(sources)]);
       live = loaded[1];
       return loaded;
     } catch {
-      sandbox = null; // so that the next run tries again
+      if (sandbox === own) abandonSandbox(); // so that the next run tries again
       return null;
     }
+  }
+
+  /** Removes the sandbox as soon as no job uses it. */
+  function abandonSandbox(): void {
+    Promise.all([sandbox, queue.idle()]).then(
+      ([abandoned]) => abandoned?.dispose(),
+      () => {}, // its code never arrived
+    );
+    sandbox = null;
+  }
+
+  async function prepare(sources: readonly CellSource[], rehearsal?: () => Promise<RunRequest | null>) {
+    const sentBefore = sentRequests;
+    const loading = load(sources);
+    const own = sandbox;
+    const opened = await own?.catch(() => null);
+    const tell: Sandbox["prepare"] = (...news) => {
+      if (sandbox === own) opened?.prepare(...news); // otherwise, it has been removed
+    };
+    tell(); // the document loads while the modules do
+    const entryPoints = (await loading)?.[2];
+    if (entryPoints === undefined) return;
+    tell(entryPoints);
+    const request = await rehearsal?.();
+    // A reader who is moving an input needs the warm worker, and the end of a rehearsal would end it too.
+    if (request && sentRequests === sentBefore) tell(entryPoints, request);
   }
 
   const loadUnless = (signal: AbortSignal, sources: readonly CellSource[]) =>
@@ -106,6 +139,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
   /** The signal stops the sandbox only during this request, so it can never hit another job. */
   async function send(id: string, signal: AbortSignal, request: () => Promise<CellResult>) {
     if (signal.aborted) return stoppedResult(id);
+    sentRequests += 1;
     const stop = () => live?.stop();
     signal.addEventListener("abort", stop);
     return request().finally(() => signal.removeEventListener("abort", stop));
@@ -186,14 +220,15 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
       if (loaded === null)
         return unanswered(`${notLoaded} Check your connection and try again, or reload the page.`);
       const [tools, sandbox, entryPoints] = loaded;
+      const way = job.sharesWorker ? "rerun" : "run";
       const execute: Execute = (request) =>
-        send(id, signal, () => sandbox.run({ ...request, ...usedSeeds, ask }, {}, entryPoints));
+        send(id, signal, () => sandbox[way]({ ...request, ...usedSeeds, ask }, {}, entryPoints));
       return answerIn(await job.perform(execute, tools));
     });
   }
 
   return {
-    prepare: (sources) => void load(sources),
+    prepare: (sources, rehearsal) => void prepare(sources, rehearsal),
     run,
     rerun,
     idle: queue.idle,
@@ -201,9 +236,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     stop: (id) => queue.interrupt((job) => isRunOf(id ?? job.id)(job), "stopped"),
     dispose() {
       queue.interrupt(() => true, "stopped");
-      live?.dispose();
-      live = null;
-      sandbox = null;
+      abandonSandbox();
     },
   };
 }

@@ -31,7 +31,7 @@ export type CellSession = Omit<Session, "cells"> & {
   cells(): readonly LessonCell[];
   /** Opens the editor of a cell. */
   open(cell: string): void;
-  /** Loads the code that runs need, so that the first run starts sooner. */
+  /** Loads the code that runs need and starts the sandbox, so that the first run starts sooner. */
   prepare(): void;
   /**
    * Runs a cell after the jobs before it. If it only defines names, the cells that show its effect run next, and
@@ -59,6 +59,8 @@ export type CourseSession = Session & {
 export type LessonSession = CellSession &
   CourseSession & {
     readonly lesson: Lesson;
+    /** Like `prepare`, and also runs the author's code of a cell unseen, unless the reader has changed any of it. */
+    rehearse(cell: string): void;
     /** Checks the answer to an exercise. An answer that passes earns a receipt. */
     check(exercise: string): void;
   };
