@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useId, useMemo, useRef, useState } from "react";
 import { takeEarlyKeys } from "../editor/early-keys.ts";
 import type { Editor, EditorOptions, WantedPlace } from "../editor/editor.ts";
-import { interimHint, openEditor } from "../editor/open-editor.ts";
+import { openEditor, type EditorStatus } from "../editor/open-editor.ts";
 import { useNotebook } from "../page/context.ts";
 import { useIsPrinting } from "../use-printing.ts";
 import { CodeLines } from "./code-lines.tsx";
@@ -27,8 +27,7 @@ export function EditorSlot({ cell, name, source, wanted, fillsPane = false, onLe
   const host = useRef<HTMLDivElement>(null);
   const hint = useId();
   const editor = useRef<Editor>(null);
-  /** Null while the light editor stands in for Monaco. */
-  const [words, setWords] = useState<string | null>(null);
+  const [status, setStatus] = useState<EditorStatus>({ hint: "The editor is loading…", isFinal: false });
 
   const open = useEffectEvent((element: HTMLElement): Editor => {
     const options: EditorOptions = {
@@ -42,13 +41,14 @@ export function EditorSlot({ cell, name, source, wanted, fillsPane = false, onLe
       onBlur: session.save,
       onLeave,
     };
-    return openEditor(element, options, setWords);
+    return openEditor(element, options, setStatus);
   });
   const takeFocus = useEffectEvent(() => {
     if (wanted !== null || !isAwaited(host.current!, fillsPane)) return;
     editor.current!.focus();
     const typed = takeEarlyKeys();
-    if (typed !== "") editor.current!.type(typed);
+    // In a narrow window, the task may hide the code, which then cannot take the focus.
+    if (typed !== "" && host.current!.contains(document.activeElement)) editor.current!.type(typed);
   });
   // React runs the effects of a click or a key before the next event, so the editor has the focus for the next key.
   useEffect(() => {
@@ -63,10 +63,10 @@ export function EditorSlot({ cell, name, source, wanted, fillsPane = false, onLe
 
   return (
     <>
-      <div className="lc-editor" ref={host} data-ready={words !== null} />
+      <div className="lc-editor" ref={host} data-ready={status.isFinal} />
       {isPrinting && <CodeLines source={source} marks={marks} />}
       <p className="lc-editor-hint" id={hint}>
-        {words ?? interimHint}
+        {status.hint}
       </p>
     </>
   );

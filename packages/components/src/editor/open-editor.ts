@@ -11,29 +11,30 @@ import { withInput, type UndoHistory } from "./undo-history.ts";
 
 type Monaco = typeof monacoEditor;
 
-/** Gets the sentence that belongs under the editor, once no other editor will replace it. */
-type OnSettled = (hint: string) => void;
+/** The sentence under an editor, and whether this editor stays. */
+export type EditorStatus = { readonly hint: string; readonly isFinal: boolean };
 
-/** The sentence under the light editor while it stands in. */
-export const interimHint = "Escape leaves the editor. Types are loading…";
+type OnStatus = (status: EditorStatus) => void;
 
+const interimHint = "Escape leaves the editor. Types are loading…";
 const failureHint = `${lightEditor.leaving} Types could not be loaded.`;
 
 /** The projects whose types Monaco has. */
 const loaded = new WeakMap<Project, Monaco>();
 
-export function openEditor(element: HTMLElement, options: EditorOptions, onSettled: OnSettled): Editor {
+export function openEditor(element: HTMLElement, options: EditorOptions, onStatus: OnStatus): Editor {
   const kind = prefersLightEditor() ? lightEditor : loaded.get(options.project);
   element.toggleAttribute("data-stands-in", kind === undefined);
-  if (kind === undefined) return standIn(element, options, onSettled);
-  onSettled(kind.leaving);
+  if (kind === undefined) return standIn(element, options, onStatus);
+  onStatus({ hint: kind.leaving, isFinal: true });
   return kind.mount(element, options);
 }
 
-function standIn(element: HTMLElement, options: EditorOptions, onSettled: OnSettled): Editor {
+function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatus): Editor {
   const { cell, project } = options;
   const { histories, monaco } = waitFor(project);
   const light = lightEditor.mount(element, options);
+  onStatus({ hint: interimHint, isFinal: false });
   const waiting = new AbortController();
   let editor: Editor = light;
   let marks: readonly Mark[] = [];
@@ -63,7 +64,7 @@ function standIn(element: HTMLElement, options: EditorOptions, onSettled: OnSett
     .then((kind) => (waiting.signal.aborted ? "" : handOver(kind)))
     .catch(() => failureHint)
     .then((hint) => {
-      if (!waiting.signal.aborted) onSettled(hint);
+      if (!waiting.signal.aborted) onStatus({ hint, isFinal: true });
       waiting.abort();
     });
 

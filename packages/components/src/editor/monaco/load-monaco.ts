@@ -1,12 +1,6 @@
-// eslint-disable-next-line @typescript-eslint/triple-slash-reference -- ambient modules cannot be imported
-/// <reference path="./monaco-modules.d.ts" />
 /** Monaco with TypeScript only, workers from the site's own origin, and the compiler options of CI. */
 import { missingAnnotations } from "@lightcone/lessons/lenient-types";
-import * as monaco from "monaco-editor/editor";
-import "monaco-editor/features/register.all";
-import "monaco-editor/languages/definitions/typescript/register";
-import { language } from "monaco-editor/languages/definitions/typescript/typescript";
-import * as typescript from "monaco-editor/languages/features/typescript/register";
+import { language, monaco, typescript } from "#monaco";
 import { compilerOptions } from "./virtual-files.ts";
 
 export { monaco, typescript };

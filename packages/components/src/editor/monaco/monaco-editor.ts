@@ -87,7 +87,8 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
       model,
       ariaLabel: label,
     });
-    element.querySelector("[role=textbox], textarea")?.setAttribute("aria-describedby", describedBy);
+    const field = editor.getDomNode()?.querySelector("[role=textbox], textarea");
+    field?.setAttribute("aria-describedby", describedBy);
     const marks = editor.createDecorationsCollection();
     const revealed = editor.createDecorationsCollection();
 
@@ -139,8 +140,7 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
           editor.focus();
         }
         if (fillsPane) editor.revealRangeNearTop(range, monaco.editor.ScrollType.Immediate);
-        // A new editor replaces the listing in the next rendering, and moves then.
-        else requestAnimationFrame(() => setTimeout(showCursor, 0, editor));
+        else showCursor(editor);
       },
       focus: () => editor.focus(),
       type: (text) => editor.trigger("keyboard", "type", { text }),
