@@ -1,44 +1,13 @@
 // @ts-check
-import { build } from "esbuild";
 import { readFileSync } from "node:fs";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { fileURLToPath } from "node:url";
+import { bundleMonaco } from "./monaco/bundle.mjs";
 
 const { repository = "" } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
 if (!/^(?:https:\/\/\S+)?$/.test(repository))
   throw new Error('In package.json, "repository" must be empty or a web address that begins with https://.');
 
-// Next only copies and names these bundles; see `load-monaco.ts` in the components.
-const workers = {
-  "typescript-worker": "monaco-editor/language/typescript/ts.worker",
-  "editor-worker": "monaco-editor/editor/editor.worker",
-};
-const outdir = fileURLToPath(new URL(".workers", import.meta.url));
-await build({
-  entryPoints: workers,
-  outdir,
-  bundle: true,
-  minify: true,
-  target: "es2022",
-  logLevel: "error",
-  plugins: [{ name: "shorter types of the browser", setup: shortenBrowserTypes }],
-});
-
-/**
- * Removes the doc comments of the DOM and of web workers from the editor's compiler. They weigh 1.6 MB, and cells have neither.
- * The types stay, because a package in a course's modules may refer to them.
- * @param {import("esbuild").PluginBuild} bundler
- */
-function shortenBrowserTypes(bundler) {
-  bundler.onLoad({ filter: /typescript[\\/]lib[\\/]lib\.js$/ }, async ({ path }) => {
-    /** @type {{ libFileMap: Record<string, string> }} */
-    const { libFileMap } = await import(pathToFileURL(path).href);
-    const files = Object.entries(libFileMap).map(([name, text]) => [
-      name,
-      /^lib\.(?:dom|webworker)\./.test(name) ? text.replace(/^ *\/\*\*[^]*?\*\/\n?/gm, "") : text,
-    ]);
-    return { contents: `export const libFileMap = ${JSON.stringify(Object.fromEntries(files))};` };
-  });
-}
+const monacoAliases = await bundleMonaco();
 
 /** @type {import("next").NextConfig} */
 export default {
@@ -78,15 +47,11 @@ export default {
   // They compile lessons on the server. If they are bundled, they cannot find their own files.
   serverExternalPackages: ["mdx-bundler", "esbuild", "shiki", "rehype-pretty-code"],
   turbopack: {
-    resolveAlias: Object.fromEntries(
-      Object.entries(workers).map(([name, module]) => [module, `./.workers/${name}.js`]),
-    ),
+    resolveAlias: monacoAliases,
     rules: {
-      // Only a browser loads the editor. The server gets these modules as text, so the bundler does not read all of Monaco again.
+      // Only a browser loads the editor. The server gets these modules as text, so it has no part of Monaco.
       "monaco-editor.ts": { condition: { not: "browser" }, type: "text" },
       "type-errors.ts": { condition: { not: "browser" }, type: "text" },
-      // Monaco names this file for a fallback that never runs here.
-      "ts.worker.js": { type: "text" },
     },
   },
   typescript: { ignoreBuildErrors: true }, // the `typecheck` target checks them
@@ -99,6 +64,8 @@ export default {
     ...(process.env.NODE_ENV === "production" && {
       turbopackSourceMaps: false,
       turbopackInputSourceMaps: false,
+      // Minifying the server would take a fifth of the build. The package minifies its copy with esbuild.
+      turbopackMinify: { server: false, client: true },
     }),
   },
   agentRules: false, // otherwise, `next dev` would write files into the repository

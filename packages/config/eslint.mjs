@@ -113,7 +113,6 @@ const outputs = [
   "out",
   "out-under-course",
   ".next",
-  ".workers",
   "dist",
   "test-results",
   "public/generated",

@@ -68,8 +68,8 @@ const parsed = memory<LessonReading>();
 const open = () =>
   openCourse(
     process.env["LIGHTCONE_COURSE"] ?? "",
-    ({ slug, file, text, files, language }, parse) =>
-      parsed(`${slug} ${file} ${language}`, text + JSON.stringify(files), parse),
+    ({ slug, file, text, files, language, shufflesOptions }, parse) =>
+      parsed(`${slug} ${file} ${language} ${shufflesOptions}`, text + JSON.stringify(files), parse),
     process.env["LIGHTCONE_COURSE_SHOWN_AS"],
     process.env["LIGHTCONE_BUILT_IN"],
   );

@@ -82,3 +82,17 @@ export async function shrinkNext(modules) {
     writeFileSync(file, (await transform(readFileSync(file), options)).code);
   }
 }
+
+/** Minifies the server's own chunks, which the site's build leaves readable to save time. @param {string} folder */
+export async function minifyChunks(folder) {
+  for (const path of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+    const file = join(folder, path);
+    if (!path.endsWith(".js")) continue;
+    const { code } = await transform(readFileSync(file), {
+      minify: true,
+      legalComments: "none",
+      target: "node20.19",
+    });
+    writeFileSync(file, code);
+  }
+}

@@ -6,7 +6,7 @@ import { join, relative, sep } from "node:path";
 import { compiled } from "@lightcone/site-builder/folders";
 import { emptyForbiddenGrammars } from "./grammars.mjs";
 import { made, root } from "./places.mjs";
-import { bundleExternals, shrinkNext, unneededPackages } from "./server-packages.mjs";
+import { bundleExternals, minifyChunks, shrinkNext, unneededPackages } from "./server-packages.mjs";
 
 /** Files of the compiled site that neither its server nor a browser loads, each with the reason. */
 const unused = [
@@ -42,6 +42,7 @@ export async function copySite() {
   await shrinkNext(join(made.site, "node_modules"));
   await emptyForbiddenGrammars(join(made.site, "node_modules/@shikijs/langs/dist"));
   const server = join(made.site, relative(compiled.root, compiled.server));
+  await minifyChunks(join(server, ".next/server/chunks"));
   await forgetBuilder(join(server, "server.js"));
   await writeFile(join(server, "package.json"), '{ "type": "module" }\n'); // its exports name files of this repository
   await forgetBuilder(join(server, ".next/required-server-files.json"));

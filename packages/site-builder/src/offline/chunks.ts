@@ -5,7 +5,8 @@ import { nextHasChanged } from "../next-has-changed.ts";
 
 const chunkName = /static\/chunks\/[\w.~-]+\.(?:js|css)/g;
 
-const workerName = /static\/media\/\w+-worker\.[\w.~-]+\.js/g;
+/** The site bundles Monaco and its workers by itself, so they are files and not chunks. */
+const monacoFileName = /static\/media\/(?:monaco-library|\w+-worker)\.[\w.~-]+\.js/g;
 
 const mermaidName = /static\/media\/mermaid[\w.~-]+\.js/;
 
@@ -35,17 +36,17 @@ export async function readChunks(out: string) {
         name,
         name.endsWith(".css")
           ? (text.match(fontName) ?? []).map((font) => `static/${font}`)
-          : [...namedIn(part(text)), ...(text.match(workerName) ?? [])],
+          : [...namedIn(part(text)), ...(text.match(monacoFileName) ?? [])],
       ]),
     );
   const allLinks = linksIn((text) => text);
   const otherLinks = linksIn(withoutEditor);
 
-  // The editor is the sample: some chunk must load it through a list, and some chunk must name its workers.
+  // The editor is the sample: some chunk must load it through a list, and some chunk must name its files.
   if ([...texts.values()].every((text) => withoutEditor(text) === text))
     throw nextHasChanged("No list of chunks loads Monaco", "chunks.ts");
-  if (![...allLinks.values()].flat().some((path) => path.match(workerName)))
-    throw nextHasChanged("No chunk names a worker of Monaco", "chunks.ts");
+  if (![...allLinks.values()].flat().some((path) => path.match(monacoFileName)))
+    throw nextHasChanged("No chunk names a file of Monaco", "chunks.ts");
 
   return {
     names,
