@@ -176,3 +176,14 @@ it.each([
 ])("E18 the array %o is refused in a late state", (array, what) => {
   expect(() => explore(branching<number[]>(late, [0], () => array))).toThrow(`A state.part is ${what}`);
 });
+
+it("E27 next may reuse its list, although the checks of purity call it in between", { tags: "deep" }, () => {
+  const list: { label: string; state: number }[] = [];
+  const next = (n: number) => {
+    list.length = 0;
+    if (n <= 10_000) list.push(...steps(3 * n - 1, 3 * n, 3 * n + 1));
+    return list;
+  };
+  const always = Object.fromEntries(Array.from({ length: 100 }, (_, i) => [`property ${i}`, () => true]));
+  expect(explore({ initial: [1], next, always }).distinct).toBe(30_001);
+});

@@ -86,12 +86,13 @@ export class SystemSpace<State> implements Space<State> {
   expand(found: Found, place: number): void {
     const { identities, frontier, inspector } = this;
     const state = frontier.take(found, place);
-    const transitions = this.transitions(state, --this.waiting);
+    // Any check of purity below may call `next` again, which may reuse its list.
+    const targets = targetsOf(this.transitions(state, --this.waiting));
     identities.compareWith(state);
     const { stamp } = identities;
     if (!frontier.isIntact(state, stamp)) refuseChange(this.system, state);
-    for (let step = 0; step < transitions.length; step++) {
-      const after = transitions[step]!.state;
+    for (let step = 0; step < targets.length; step++) {
+      const after = targets[step]!;
       const isKnown = this.offer(found, after, place, step);
       if (inspector.stuttersLeft > 0 && isKnown && identities.stamp === stamp)
         inspector.checkStutter(state, after);
@@ -108,7 +109,7 @@ export class SystemSpace<State> implements Space<State> {
   }
 
   steps(state: State, stamp?: number): SpaceStep<State>[] {
-    const transitions = this.transitions(state, Infinity);
+    const transitions = [...this.transitions(state, Infinity)]; // as in `expand`
     this.identities.compareWith(state);
     if (stamp !== undefined && stamp !== this.identities.stamp) refuseChange(this.system, state);
     return transitions.map(({ label, state: after }) => this.stepTo(after, this.action(label)));
