@@ -70,7 +70,12 @@ export {
 export { mutantTable } from "./mutants/mutant-table.ts";
 
 // Exhaustive exploration of a protocol or a transition system.
-export { type Counterexample, type Exploration, type Strategy } from "./explore/exploration.ts";
+export {
+  type Counterexample,
+  type Exploration,
+  type SecondSearch,
+  type Strategy,
+} from "./explore/exploration.ts";
 export { explore } from "./explore/explore.ts";
 export { type SearchOptions } from "./explore/options.ts";
 export {

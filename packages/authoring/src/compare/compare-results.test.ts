@@ -30,6 +30,7 @@ test.each([
   ["presentation", { depth: 1 }, { depth: 1, width: 2 }],
   ["presentation", { why: "Quite different." }, { why }],
   ["presentation", explored(""), explored(",\n notCovered: []")],
+  ["presentation", "3 states", "3 states; second search: 6 states, because a state contains -0"],
   ["presentation", "exhaustive: 3 states", "exhaustive: 3 states; not covered: more than 1 crash"],
   [
     "presentation",

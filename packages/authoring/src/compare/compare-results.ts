@@ -15,7 +15,7 @@ const costs = new Set(["bytes", "effort", "falseMatchChance"]);
 /** The library's fields that put other fields into words. */
 const explanations = new Set(["why", "checked", "story", "says", "words", "model", "message"]);
 /** The library's remarks and advice, which grow with its releases. The verdict on each isolation level is in `levels`. */
-const remarks = new Set(["notCovered", "missingAssumptions", "rulesOut", "notes", "hint"]);
+const remarks = new Set(["notCovered", "missingAssumptions", "secondSearch", "rulesOut", "notes", "hint"]);
 /** The library's fields whose keys come from the author or from the run, so that a new key is a new result. */
 const data = new Set([
   "states",

@@ -47,7 +47,7 @@ function hasSameFacts(before: string, now: string): boolean {
 }
 
 /** The start of a remark that the library appends to the sentence of an exploration. */
-const remark = /; (?:not covered|assumed but not guaranteed): /g;
+const remark = /; (?:not covered|assumed but not guaranteed|second search): /g;
 /** Earlier releases had this remark in the middle of that sentence. */
 const formerRemark = "; what must come about was not asked";
 

@@ -19,6 +19,16 @@ export type Counterexample<State> = {
   readonly execution: Execution | null;
 };
 
+/** A search that follows the first one, because that may have merged states that code can distinguish. */
+export type SecondSearch = {
+  /** What made it necessary, as a clause. */
+  readonly reason: string;
+  /** How to change the model so that one search is enough. */
+  readonly advice: string;
+  /** The number of states that it has found. Each form of equal data counts, such as each order of keys. */
+  readonly distinct: number;
+};
+
 /** The result of an exploration. */
 export type Exploration<State> = {
   /** The number of distinct states that were found. */
@@ -42,6 +52,8 @@ export type Exploration<State> = {
   readonly notCovered: readonly string[];
   /** The assumptions of the protocol that the explored runs do not guarantee. They may explain a violation. */
   readonly missingAssumptions: readonly string[];
+  /** Present if equal data in different forms needed a second search. `checked` then says so too. */
+  readonly secondSearch?: SecondSearch;
   /** The `sometimes` properties that held in no state, so whatever they were meant to exercise was not tested. */
   readonly unreached: readonly string[];
   /**

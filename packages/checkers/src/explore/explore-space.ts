@@ -1,6 +1,6 @@
 import { counted } from "@lightcone/base";
 import { Mistake } from "@lightcone/simulation";
-import type { Counterexample, Exploration } from "./exploration.ts";
+import type { Counterexample, Exploration, SecondSearch } from "./exploration.ts";
 import type { Fairness } from "./liveness/graph.ts";
 import { checkLiveness, type Liveness, type LivenessProperty } from "./liveness/liveness.ts";
 import type { Violation } from "./search/found.ts";
@@ -8,6 +8,7 @@ import { Guard, type Watch } from "./search/guard.ts";
 import { search, type SearchMethod } from "./search/search.ts";
 import type { Space } from "./search/space.ts";
 import type { Ending } from "./search/strategies.ts";
+import { withSecondSearch } from "./second-search.ts";
 import { sentenceOf } from "./words.ts";
 
 /** What to explore, which properties to check, and how to report a violation. */
@@ -29,7 +30,7 @@ export type Subject<State, Seen> = {
   /** Whether the search that just ended relied on an assumption that failed, so that it must run again. */
   startsAgain?(ending: Ending): boolean;
   /** Checks the simplifications of a search that was complete or found this run. */
-  audit?(run: FailingRun | null, distinct: number): Audit<Seen>;
+  audit?(run: FailingRun | null, totals: Totals): Audit<Seen>;
   /**
    * The same for one worker's share of a complete search. Returns triples of words: an identity, and a hash on which all
    * workers must agree. Null if one worker must repeat the search.
@@ -40,8 +41,14 @@ export type Subject<State, Seen> = {
 /** A run that violates a property. From step `loopsTo` on, it repeats. */
 export type FailingRun = Violation & { readonly loopsTo: number | null };
 
-/** Either the result of a more exact search, which replaces this one, or the gaps that remain. */
-export type Audit<Seen> = { readonly instead: Exploration<Seen> } | { readonly gaps: readonly string[] };
+/**
+ * Either the result of a more exact search, which replaces this one, or the gaps that remain. `limit` is present if the
+ * user has ended the audit.
+ */
+export type Audit<Seen> = { readonly secondSearch?: SecondSearch } & (
+  | { readonly instead: Exploration<Seen> }
+  | { readonly gaps: readonly string[]; readonly limit?: string }
+);
 
 /** An exploration whose options have been checked. */
 export type Task<State, Seen> = {
@@ -93,14 +100,15 @@ export function conclude<State, Seen>(
     mostKept,
   );
   subject.checkPurity();
-  const limit = liveness.isTooLarge
+  const firstLimit = liveness.isTooLarge
     ? `${counted(mostKept, "state")} in the graph that liveness needs`
     : totals.limit;
   const run = violation ? { ...violation, loopsTo: null } : liveness.violation;
   const counterexample = run && subject.counterexampleOf(run.property, run.trail, run.loopsTo);
   const effort = subject.effort();
-  const audit = run || limit === null ? subject.audit?.(run, distinct) : undefined;
-  if (audit && "instead" in audit) return audit.instead;
+  const audit = run || firstLimit === null ? subject.audit?.(run, totals) : undefined;
+  if (audit && "instead" in audit) return withSecondSearch(audit.instead, audit.secondSearch);
+  const limit = audit?.limit ?? firstLimit;
   const account = {
     distinct,
     generated,
@@ -117,7 +125,7 @@ export function conclude<State, Seen>(
     ],
     missingAssumptions: subject.missingAssumptions ?? [],
   };
-  return {
+  const exploration: Exploration<Seen> = {
     ...account,
     verdict: counterexample ? { kind: "illegal", counterexample } : verdictWithoutViolation(limit, liveness),
     checked: sentenceOf({
@@ -130,6 +138,7 @@ export function conclude<State, Seen>(
     bytes,
     effort,
   };
+  return withSecondSearch(exploration, audit?.secondSearch);
 }
 
 function verdictWithoutViolation(

@@ -46,6 +46,14 @@ const broken = (more: object = {}): ShownExploration => ({
 });
 
 describe("an exploration in words", () => {
+  it("says why a second search ran, and how to avoid it", () => {
+    const found = explore({ initial: [0], next: () => [{ label: "negates", state: -0 }] });
+    expect(tellExploration(readExploration(found)!).checked).toBe(
+      "exhaustive: 1 state, 2 generated, depth 1. A second search visited 2 states, because a state contains -0. To avoid it, write x + 0 if x can be -0.",
+    );
+    expect(readExploration({ ...found, secondSearch: { reason: 1 } })).toBeNull();
+  });
+
   it("says what the verdict is worth", () => {
     const headline = (exploration: ShownExploration) => tellExploration(exploration).headline;
     expect(headline(ok)).toBe("Every state within the bounds was seen, and no property is violated.");

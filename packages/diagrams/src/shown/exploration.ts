@@ -11,7 +11,7 @@ import {
   orNull,
   record,
 } from "@lightcone/base";
-import type { Counterexample, Exploration } from "@lightcone/checkers";
+import type { Counterexample, Exploration, SecondSearch } from "@lightcone/checkers";
 import { readExecution, type Value } from "@lightcone/simulation";
 import { brief, visible } from "../words/visible.ts";
 import { type Field, fieldsBetween } from "../words/world.ts";
@@ -46,6 +46,7 @@ const exploration = record({
   unreached: listOf(isText),
   notCovered: orAbsent(listOf(isText)),
   missingAssumptions: orAbsent(listOf(isText)),
+  secondSearch: orAbsent(record({ reason: isText, advice: isText, distinct: isInteger })),
   falseMatchChance: isNumber,
   bytes: isNumber,
   effort: orNull(record({ handlerRuns: isInteger, localStates: isInteger, envelopes: isInteger })),
@@ -77,7 +78,7 @@ export type ExplorationTold = {
 /** Describes an exploration. */
 export function tellExploration(exploration: ShownExploration): ExplorationTold {
   const { distinct, generated, depth, complete, verdict, checked, unreached, effort } = exploration;
-  const { notCovered = [], missingAssumptions = [] } = exploration;
+  const { notCovered = [], missingAssumptions = [], secondSearch } = exploration;
   const facts = [
     { name: "Distinct states", value: grouped(distinct), note: "different states that were found" },
     {
@@ -108,12 +109,8 @@ export function tellExploration(exploration: ShownExploration): ExplorationTold 
     kind: verdict.kind,
     mark: verdict.kind === "ok" && !complete ? "Nothing found." : marks[verdict.kind],
     headline: headline(verdict, complete),
-    checked: visible(
-      checked.split(
-        /; (?:chance that two states were taken for one|assumed but not guaranteed|not covered): /,
-        1,
-      )[0]!,
-    ), // the rest is in the facts and the gaps
+    checked:
+      visible(checked.split(remark, 1)[0]!) + (secondSearch ? `. ${tellSecondSearch(secondSearch)}` : ""),
     facts,
     gaps: [
       ...unreached.map((name) => `Never reached: “${brief(name, 120)}”. That case has not been tested.`),
@@ -124,6 +121,12 @@ export function tellExploration(exploration: ShownExploration): ExplorationTold 
     ],
   };
 }
+
+/** From here on, `checked` only repeats other fields. */
+const remark = /; (?:chance that two states were taken for one|assumed but not guaranteed|not covered): /;
+
+const tellSecondSearch = ({ reason, advice, distinct }: SecondSearch): string =>
+  `A second search visited ${counted(distinct, "state")}, because ${brief(reason, 240)}. To avoid it, ${brief(advice, 240)}.`;
 
 const marks = { ok: "Holds.", illegal: "Violation:", unknown: "Not decided." } as const;
 

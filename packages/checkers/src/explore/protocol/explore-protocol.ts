@@ -5,7 +5,8 @@ import type { LivenessProperty } from "../liveness/liveness.ts";
 import { Purity } from "../purity/purity.ts";
 import type { Watch } from "../search/guard.ts";
 import type { SearchMethod } from "../search/search.ts";
-import { audit, auditShare, type ExploreAgain } from "./audit/audit.ts";
+import { announcing } from "../second-search.ts";
+import { audit, auditShare, type ExploreAgain, formsCause } from "./audit/audit.ts";
 import { counterexampleOf } from "./counterexample/counterexample.ts";
 import { assumptionsMissingIn } from "./plan/assumptions.ts";
 import { gapsOf } from "./plan/gaps.ts";
@@ -28,8 +29,9 @@ export function protocolTask(
 
 function taskOf(plan: Plan, method: SearchMethod, watch: Watch): Task<World, readonly NodeView<never>[]> {
   const exploreAgain: ExploreAgain = (changes, states) => {
+    const whole = changes.keepsForms ? announcing(watch, formsCause) : watch;
     const own =
-      states === undefined ? watch : { limits: { ...watch.limits, states }, onProgress: null, meter: null };
+      states === undefined ? whole : { limits: { ...watch.limits, states }, onProgress: null, meter: null };
     return exploreSpace(taskOf({ ...plan, ...changes, purity: new Purity() }, method, own));
   };
   const reduced = plan.partialOrder && plan.time === "any order" ? new ReducedSpace(plan) : null;

@@ -1,5 +1,6 @@
 import { counted, groupDigits } from "@lightcone/base";
 import type { Meter } from "@lightcone/simulation";
+import type { SecondSearch } from "../exploration.ts";
 import type { Found } from "./found.ts";
 import { memoryInWords, type ReadLimits } from "./limits.ts";
 
@@ -10,6 +11,11 @@ export type Progress = {
   readonly depth: number;
   /** Memory in use. */
   readonly bytes: number;
+  /**
+   * Present while a second search runs. For a protocol, the counts above start over. For a transition system, they stay
+   * those of the first search.
+   */
+  readonly secondSearch?: SecondSearch;
 };
 
 /** The limits of a search, and the callbacks that can end it. */
@@ -22,6 +28,8 @@ export type Watch = {
 
 export const progressInWords = (distinct: number, depth: number): string =>
   `${counted(distinct, "state")}, depth ${groupDigits(depth)}`;
+
+export const stoppedByProgress = "stopped by onProgress";
 
 /** The guard measures memory and asks the host whether to go on after at most this number of generated states. */
 const longestStride = 2 ** 14;
@@ -66,6 +74,6 @@ export class Guard {
     if (bytes > limits.bytes || found.store.isFull) return memoryInWords(limits);
     const { generated, visited } = found;
     const isStopped = watch.onProgress?.({ distinct: visited.size, generated, depth, bytes }) === true;
-    return isStopped ? "stopped by onProgress" : null;
+    return isStopped ? stoppedByProgress : null;
   }
 }

@@ -1,13 +1,13 @@
 import { counted } from "@lightcone/base";
 import { type Meter } from "@lightcone/simulation";
 import { refuseUnknownKeys } from "@lightcone/simulation/parts";
-import { type Audit, exploreSpace, type Subject, type Task } from "../explore-space.ts";
+import type { Subject, Task } from "../explore-space.ts";
 import type { LivenessProperty } from "../liveness/liveness.ts";
 import { type Conditions, readConditions, readSearchOptions, type SearchOptions } from "../options.ts";
 import { Purity } from "../purity/purity.ts";
 import { counterexampleOf } from "./counterexample.ts";
-import { FormSpace } from "./forms/form-space.ts";
-import { sample, SystemSpace } from "./system-space.ts";
+import { auditForms, differenceIn } from "./forms/audit-forms.ts";
+import { SystemSpace } from "./system-space.ts";
 import { checkSystem, type TransitionSystem } from "./transition-system.ts";
 
 /** Options for exploring a transition system. */
@@ -45,10 +45,9 @@ export function systemTask<State>(
   return {
     subject: {
       ...subject,
-      audit: (run, distinct) =>
-        run ? { gaps: [] } : auditForms(space, { subject, method, watch }, distinct),
+      audit: (run, totals) => (run ? { gaps: [] } : auditForms(space, { subject, method, watch }, totals)),
       auditShare: () =>
-        space.forms.mayDiffer || doubtsReferences(space, space.expanded)
+        differenceIn(space, space.expanded)
           ? null
           : Int32Array.from([...space.forms.keyOrders.entries()].flat()),
     },
@@ -56,42 +55,6 @@ export function systemTask<State>(
     watch,
   };
 }
-
-/** The second search takes a few seconds for this many forms. */
-const mostForms = 200_000;
-
-const doubtsReferences = <State>({ references }: SystemSpace<State>, states: number): boolean =>
-  references !== null &&
-  (references.isSuspicious || (states <= sample.first && references.sawOtherSharing()));
-
-/** If a complete search may have merged different forms of a state, a second one keeps them apart. */
-function auditForms<State>(
-  first: SystemSpace<State>,
-  { subject, method, watch }: Task<State, State>,
-  distinct: number,
-): Audit<State> {
-  const { system, isWithin, forms, purity } = first;
-  const isSampled = distinct > sample.first && system.initial.some((state) => typeof state === "object");
-  const gaps = isSampled ? ["code that changes states or compares objects with ===, except in a sample"] : [];
-  const findsConstants = doubtsReferences(first, distinct);
-  if (!forms.mayDiffer && !findsConstants) return { gaps };
-  const space = new FormSpace(system, isWithin, findsConstants, purity);
-  const notes = [`the result depends on ${details}`];
-  const second = exploreSpace({
-    subject: { ...subject, space, fairnessOf: space.fairnessOf, notes },
-    method: { ...method, strategy: "breadth-first" },
-    watch: {
-      limits: { ...watch.limits, states: mostForms, depth: Infinity },
-      onProgress: null,
-      meter: { spend: (_, status) => watch.meter?.spend(0, status) }, // a budget counts only the first search
-    },
-  });
-  if (second.verdict.kind === "illegal") return { instead: second };
-  const isWhole = second.complete && !space.identities.hasMerged;
-  return { gaps: isWhole ? gaps : [...gaps, `some states that differ only in ${details}`] };
-}
-
-const details = "the order of keys, the sign of zero or the identity of objects";
 
 const livenessPropertiesOf = <State>({
   eventually = {},

@@ -79,7 +79,7 @@ describe("E3 the identity of plain data", () => {
           const identities = pool.map((value) => identity(hash, value));
           expect(identities).toEqual(pool.map((value) => identity(new StructuralHash(expectedForms), value)));
           expect(new Set(identities).size).toBe(new Set(pool.map(keyOf)).size);
-          expect(forms.mayDiffer).toBe(expectedForms.mayDiffer);
+          expect(forms.difference?.kind).toBe(expectedForms.difference?.kind);
           if (isParent) hash.compareWith(pool.at(-1));
         }
       }),

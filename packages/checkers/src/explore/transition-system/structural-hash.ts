@@ -1,4 +1,5 @@
 import type { SeenForms } from "./forms/seen-forms.ts";
+import { finished, mixedHigh, mixedLow } from "./mixing.ts";
 
 /** The number of strings whose hash is remembered at a time: enough for the strings that states repeat. */
 const mostTexts = 2 ** 14;
@@ -8,7 +9,6 @@ const mostMemos = 2 ** 16;
 /**
  * A 64-bit hash of plain data that ignores the order of keys in a record. Every value has two words: those of a list
  * combine the words of its elements in order, and those of a record add up the words of its fields. No text is built.
- * The two 32-bit lanes mix words in different ways (multiplication and rotation, as in Appleby's MurmurHash3).
  */
 export class StructuralHash {
   low = 0;
@@ -85,7 +85,7 @@ export class StructuralHash {
   }
 
   private readNumber(value: number): boolean {
-    if (Object.is(value, -0) && this.forms) this.forms.mayDiffer = true;
+    if (Object.is(value, -0)) this.forms?.note("zero");
     const integer = value | 0;
     if (integer === value) return this.leave(integer, integer ^ 0x59f111f1);
     if (!Number.isFinite(value)) return false;
@@ -162,11 +162,11 @@ export class StructuralHash {
       lows = (lows + low) | 0;
       highs = (highs + finished(mixedHigh(field.key.high, this.high) ^ low)) | 0;
     }
-    if (count > 1 && count !== memo.keys) this.noteKeys(memo, count);
+    if (count > 1 && count !== memo.keys) this.noteKeys(record, memo, count);
     return this.leave(mixedLow(0x3070dd17, lows), mixedHigh(0x76f988da, highs));
   }
 
-  private noteKeys(memo: Memo, count: number): void {
+  private noteKeys(record: object, memo: Memo, count: number): void {
     let lows = 0;
     let highs = 0;
     let order = 0;
@@ -176,7 +176,7 @@ export class StructuralHash {
       highs = (highs + high) | 0;
       order = mixedLow(order, low);
     }
-    this.forms?.noteKeys(lows, highs, order);
+    this.forms?.noteKeys(record, lows, highs, order);
     memo.keys = count;
   }
 }
@@ -223,21 +223,3 @@ function hasPlainPrototype(value: object): value is Readonly<Record<string, unkn
 
 const double = new Float64Array(1);
 const doubleBits = new Int32Array(double.buffer);
-
-/** Mixes one more word into the first lane. */
-function mixedLow(lane: number, word: number): number {
-  const mixed = Math.imul(lane ^ Math.imul(word, 0xcc9e2d51), 0x1b873593);
-  return (mixed << 13) | (mixed >>> 19);
-}
-
-/** Mixes one more word into the second lane. */
-function mixedHigh(lane: number, word: number): number {
-  const mixed = Math.imul(lane ^ Math.imul(word, 0x85ebca6b), 0xc2b2ae35);
-  return (((mixed << 17) | (mixed >>> 15)) + 0x52dce729) | 0;
-}
-
-function finished(word: number): number {
-  word = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
-  word = Math.imul(word ^ (word >>> 13), 0xc2b2ae35);
-  return word ^ (word >>> 16);
-}

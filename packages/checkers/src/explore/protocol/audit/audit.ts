@@ -1,6 +1,7 @@
 import type { NodeView } from "@lightcone/simulation";
 import type { Exploration } from "../../exploration.ts";
 import type { Audit, FailingRun } from "../../explore-space.ts";
+import type { Cause } from "../../second-search.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { ProtocolSpace } from "../protocol-space.ts";
 import { CachedCalls } from "./calls.ts";
@@ -16,6 +17,11 @@ export type ExploreAgain = (changes: Partial<Plan>, states?: number) => Explorat
 /** Interleaving the turns multiplies the states of a round, so that search has a limit of its own. */
 const mostInterleavedStates = 20_000;
 
+export const formsCause: Cause = {
+  reason: "equal states or messages differ in the order of keys or the sign of zero",
+  advice: "build records with sorted keys, and write x + 0 if x can be -0",
+};
+
 /**
  * A search saves states in four ways that can change its verdict: it merges renamed worlds, forms of equal data and equal
  * messages, and it fixes the order of turns. This function checks each of them afterward.
@@ -28,7 +34,10 @@ export function audit(
   const { plan } = space.universe;
   const gaps: string[] = [];
   checkSymmetry(space);
-  if (formsMayMatter(space)) return { instead: exploreAgain({ keepsForms: true, symmetry: null }) };
+  if (formsMayMatter(space)) {
+    const instead = exploreAgain({ keepsForms: true, symmetry: null });
+    return { instead, secondSearch: { ...formsCause, distinct: instead.distinct } };
+  }
   if (run && losesByMerging(space, run))
     return { instead: exploreAgain({ network: { ...plan.network, isSet: false, keepsDelivered: false } }) };
   if (!run && plan.time === "rounds" && !plan.interleavesTurns) {

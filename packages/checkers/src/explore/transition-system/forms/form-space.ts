@@ -1,11 +1,12 @@
+import { absent, PairTable } from "@lightcone/base";
 import type { Purity } from "../../purity/purity.ts";
 import type { SpaceStep } from "../../search/space.ts";
 import { type Identities, identitiesOf, keyOf } from "../identities.ts";
-import { StructuralHash } from "../structural-hash.ts";
 import { SystemSpace } from "../system-space.ts";
 import type { Transition, TransitionSystem } from "../transition-system.ts";
 import { transitionsFrom } from "../transitions-from.ts";
-import { compareWithCopy, containersIn, copyOf, FormWriter } from "./form-writer.ts";
+import { compareWithCopy, containersIn, copyOf } from "./containers.ts";
+import { FormHash } from "./form-hash.ts";
 
 /** A record with n keys has n! forms. So each state keeps only a few, once the spare ones are used up. */
 const formsPerState = 4;
@@ -24,10 +25,10 @@ export class FormSpace<State> extends SystemSpace<State> {
   ) {
     const { symmetry: _, encode: __, decode: ___, ...plain } = system;
     super(plain, isWithin, "breadth-first", purity);
-    this.identities = new FormIdentities(identitiesOf(system), (state) => this.broken(state) !== null);
+    this.identities = new FormIdentities(system, (state) => this.broken(state) !== null);
     this.findsConstants = findsConstants;
     if (findsConstants)
-      for (const part of containersIn(system.initial)) this.identities.writer.distinguish(part);
+      for (const part of containersIn(system.initial)) this.identities.hash.distinguish(part);
   }
 
   protected override transitions(state: State): readonly Transition<State>[] {
@@ -36,7 +37,7 @@ export class FormSpace<State> extends SystemSpace<State> {
     const constants = new Set<object>();
     const successors = transitions.map((step) => step.state);
     compareWithCopy(successors, this.successorsOfCopy(state), constants);
-    for (const constant of constants) this.identities.writer.distinguish(constant);
+    for (const constant of constants) this.identities.hash.distinguish(constant);
     return transitions;
   }
 
@@ -64,16 +65,17 @@ class FormIdentities<State> implements Identities<State> {
   high = 0;
   /** Whether a state had too many forms to keep them all. */
   hasMerged = false;
-  readonly writer = new FormWriter();
+  readonly hash: FormHash;
   readonly data: Identities<State>;
   private readonly isBroken: (state: State) => boolean;
-  private readonly hash = new StructuralHash();
-  /** The hashes of the forms of each state. */
-  private readonly forms = new Map<string, number[]>();
+  /** The hashes of the forms of each state, and their index by the identity of its data. */
+  private readonly forms: number[][] = [];
+  private readonly indexes = new PairTable();
   private spare = spareForms;
 
-  constructor(data: Identities<State>, isBroken: (state: State) => boolean) {
-    this.data = data;
+  constructor(system: TransitionSystem<State>, isBroken: (state: State) => boolean) {
+    this.hash = new FormHash(!system.encode);
+    this.data = identitiesOf(system);
     this.isBroken = isBroken;
   }
 
@@ -82,19 +84,26 @@ class FormIdentities<State> implements Identities<State> {
   }
 
   take(state: State): void {
-    const { data, hash } = this;
-    const key = keyOf(data, state);
-    const forms = this.forms.get(key) ?? [];
-    if (forms.length === 0) this.forms.set(key, forms);
-    hash.take(this.writer.textOf(state));
-    const isKept = forms.includes(hash.low) || this.keep(forms, hash.low, state);
+    const { data } = this;
+    data.take(state);
+    const forms = this.formsOf(data.low, data.high);
+    const form = this.hash.of(state);
+    const isKept = forms.includes(form) || this.keep(forms, form, state);
     this.hasMerged ||= !isKept;
-    this.low = data.low ^ (isKept ? hash.low : forms[0]!);
+    this.low = data.low ^ (isKept ? form : forms[0]!);
     this.high = data.high;
   }
 
   compareWith(state: State): void {
     this.data.compareWith(state);
+  }
+
+  private formsOf(low: number, high: number): number[] {
+    const index = this.indexes.get(low, high);
+    if (index !== absent) return this.forms[index]!;
+    const forms: number[] = [];
+    this.indexes.set(low, high, this.forms.push(forms) - 1);
+    return forms;
   }
 
   private keep(forms: number[], form: number, state: State): boolean {

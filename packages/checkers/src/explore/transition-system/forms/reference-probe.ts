@@ -1,6 +1,7 @@
 import { StructuralHash } from "../structural-hash.ts";
 import type { TransitionSystem } from "../transition-system.ts";
-import { compareWithCopy, containersIn, copyOf, FormWriter, isContainer } from "./form-writer.ts";
+import { compareWithCopy, containersIn, copyOf, isContainer } from "./containers.ts";
+import { FormHash } from "./form-hash.ts";
 
 /** The sharing of objects is compared among this many generated states. */
 const mostStates = 10_000;
@@ -11,7 +12,7 @@ export class ReferenceProbe<State> {
   isSuspicious = false;
   private readonly system: TransitionSystem<State>;
   private readonly successorsOf: (state: State) => State[];
-  private readonly writer = new FormWriter();
+  private readonly formHash: FormHash;
   private readonly hash = new StructuralHash();
   /** The constants and the parts of the first initial state, by their data. */
   private readonly constants = new Map<string, object>();
@@ -21,6 +22,7 @@ export class ReferenceProbe<State> {
   constructor(system: TransitionSystem<State>, successorsOf: (state: State) => State[]) {
     this.system = system;
     this.successorsOf = successorsOf;
+    this.formHash = new FormHash(!system.encode);
     for (const part of containersIn(system.initial[0])) this.constants.set(this.keyOf(part), part);
   }
 
@@ -39,7 +41,7 @@ export class ReferenceProbe<State> {
   }
 
   private noteConstant(constant: object): void {
-    this.writer.distinguish(constant);
+    this.formHash.distinguish(constant);
     if (Array.isArray(constant) && constant.length === 0) return;
     const key = this.keyOf(constant);
     // Decoding makes a double of every constant.
@@ -51,10 +53,10 @@ export class ReferenceProbe<State> {
   sawOtherSharing(): boolean {
     const initial = this.system.initial.filter(isContainer).map((state) => this.keyOf(state));
     if (new Set(initial).size < initial.length) return true;
-    const forms = new Map<string, string>();
+    const forms = new Map<string, number>();
     for (const state of this.states) {
       const key = this.keyOf(state);
-      const form = this.writer.textOf(state);
+      const form = this.formHash.of(state);
       if ((forms.get(key) ?? form) !== form) return true;
       forms.set(key, form);
     }

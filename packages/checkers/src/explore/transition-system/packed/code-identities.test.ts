@@ -1,7 +1,7 @@
 import { covered } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { strategies } from "../../exploration.ts";
+import { type Exploration, strategies } from "../../exploration.ts";
 import { explore } from "../../explore.ts";
 import { packedTwoPhaseCommit } from "../../fixtures/two-phase-commit.ts";
 import type { TransitionSystem } from "../transition-system.ts";
@@ -31,6 +31,11 @@ const graphs = fc
 
 const asCodes = { encode: (code: Code) => code, decode: (code: Code) => code };
 
+/** Decoding copies every constant, so only one of the two may need a second search. */
+function withoutCosts({ bytes: _, secondSearch: __, checked, ...rest }: Exploration<Code>) {
+  return { ...rest, checked: checked.split("; second search: ")[0] };
+}
+
 describe("E28 states with codes", () => {
   it.each(strategies)("give the same results as states without, %s", (strategy) => {
     let states = 0;
@@ -49,8 +54,8 @@ describe("E28 states with codes", () => {
         };
         const bounds = beyond === null ? {} : { within: (state: Code) => nodeOf(state) !== beyond };
         const options = { strategy, bounds, ...(strategy === "random-walk" && { walks: 2 }) };
-        const { bytes: _, ...expected } = explore(system, options);
-        expect(explore({ ...system, ...asCodes }, options)).toMatchObject(expected);
+        const expected = withoutCosts(explore(system, options));
+        expect(withoutCosts(explore({ ...system, ...asCodes }, options))).toEqual(expected);
         states += expected.distinct;
       }),
     );

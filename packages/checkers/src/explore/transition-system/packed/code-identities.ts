@@ -1,5 +1,6 @@
 import { Mistake } from "@lightcone/simulation";
 import type { SeenForms } from "../forms/seen-forms.ts";
+import { mixedHigh, mixedLow } from "../mixing.ts";
 import { RoundTrip } from "./round-trip.ts";
 
 /**
@@ -39,8 +40,7 @@ export class CodeIdentities<State> {
   compareWith(): void {}
 }
 
-// The hash of a code. Two 32-bit lanes mix its integers in different ways (multiplication and rotation, as in Appleby's
-// MurmurHash3). Zeros fill up a code of fewer than four. Finishing is reversible, so equal lanes mean equal identities.
+// The hash of a code. Zeros fill up a code of fewer than four. Finishing is reversible, so equal lanes mean equal identities.
 
 /** The lanes at the start. The low one is combined with the code's length. */
 const firstLow = 0x2545f491;
@@ -54,16 +54,6 @@ function refuse(word: unknown, place: number): never {
     `encode returned ${String(word)} at place ${place}: a code consists of integers from -2^31 to 2^31 - 1.`,
   );
 }
-
-const mixedLow = (lane: number, word: number): number => {
-  const mixed = Math.imul(lane ^ Math.imul(word, 0xcc9e2d51), 0x1b873593);
-  return (mixed << 13) | (mixed >>> 19);
-};
-
-const mixedHigh = (lane: number, word: number): number => {
-  const mixed = Math.imul(lane ^ Math.imul(word, 0x85ebca6b), 0xc2b2ae35);
-  return (((mixed << 17) | (mixed >>> 15)) + 0x52dce729) | 0;
-};
 
 const finishedLow = (low: number, high: number): number => {
   const mixed = Math.imul(low ^ (low >>> 16) ^ (high >>> 7), 0x85ebca6b);

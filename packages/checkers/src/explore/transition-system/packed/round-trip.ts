@@ -26,23 +26,26 @@ export class RoundTrip<State> {
 
   private areEqual(one: unknown, other: unknown, depth: number): boolean {
     if (one === other) {
-      if (Object.is(one, -0) || Object.is(other, -0)) this.forms.mayDiffer = true;
+      if (Object.is(one, -0) || Object.is(other, -0)) this.forms.note("zero");
       return true;
     }
-    if (typeof one === "function" && typeof other === "function") return (this.forms.mayDiffer = true);
+    if (typeof one === "function" && typeof other === "function") {
+      this.forms.note("decoded objects");
+      return true;
+    }
     if (typeof one !== "object" || typeof other !== "object" || one === null || other === null)
       return Object.is(one, other);
     if (depth > deepest) throw new Mistake("A state contains itself: refer to its parts by index or name.");
     if (one.constructor === Object && other.constructor === Object)
       return this.haveEqualFields(one as Fields, other as Fields, depth + 1);
-    if (one.constructor !== other.constructor) this.forms.mayDiffer = true;
+    if (one.constructor !== other.constructor) this.forms.note("decoded objects");
     if (isList(one) || isList(other))
       return isList(one) && isList(other) && this.areEqualLists(one, other, depth + 1);
     if (isCollection(one) || isCollection(other))
       return (
         isCollection(one) && isCollection(other) && this.haveEqualMembers([...one], [...other], depth + 1)
       );
-    if (Object.getPrototypeOf(one) !== null) this.forms.mayDiffer = true; // it may have private fields
+    if (Object.getPrototypeOf(one) !== null) this.forms.note("decoded objects"); // it may have private fields
     return this.haveEqualFields(one as Fields, other as Fields, depth + 1);
   }
 
@@ -62,7 +65,7 @@ export class RoundTrip<State> {
       if (key !== keys[count++]) isInOrder = false;
     }
     if (isInOrder && count === keys.length) return true;
-    this.forms.mayDiffer = true;
+    this.forms.note("decoded keys", one);
     return keys.every((key) => key in one || other[key] === undefined);
   }
 
@@ -70,7 +73,7 @@ export class RoundTrip<State> {
     for (const member of members) {
       const index = others.findIndex((other) => this.areEqual(member, other, depth));
       if (index < 0) return false;
-      if (index > 0) this.forms.mayDiffer = true;
+      if (index > 0) this.forms.note("decoded objects");
       others.splice(index, 1);
     }
     return others.length === 0;

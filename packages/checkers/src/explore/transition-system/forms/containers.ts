@@ -47,29 +47,3 @@ export function compareWithCopy(one: unknown, other: unknown, constants: Set<obj
   for (const key of keys) if (!compareWithCopy(one[key], other[key], constants)) isAlike = false;
   return isAlike && keys.length === Object.keys(other).length;
 }
-
-/** Writes states as texts that differ whenever their forms do. */
-export class FormWriter {
-  private readonly numbers = new WeakMap<object, number>();
-  private count = 0;
-
-  /** From now on, this object differs from all its copies. Returns its number. */
-  distinguish(object: object): number {
-    if (!this.numbers.has(object)) this.numbers.set(object, this.count++);
-    return this.numbers.get(object)!;
-  }
-
-  textOf(value: unknown, seen = new Map<object, number>()): string {
-    if (typeof value === "string") return JSON.stringify(value);
-    if (typeof value === "function") return `#${this.distinguish(value)}`;
-    if (typeof value !== "object" || value === null) return Object.is(value, -0) ? "-0" : String(value);
-    if (seen.has(value)) return `@${seen.get(value)}`;
-    seen.set(value, seen.size);
-    if (value instanceof Set || value instanceof Map) return `<${this.textOf([...value], seen)}>`;
-    // An instance of a class may have private fields, so it equals only itself.
-    if (!isContainer(value) && !ArrayBuffer.isView(value)) return `#${this.distinguish(value)}`;
-    let text = `${this.numbers.get(value) ?? ""}${Array.isArray(value) ? "" : JSON.stringify(Object.keys(value))}(`;
-    for (const part of Object.values(value)) text += `${this.textOf(part, seen)},`;
-    return `${text})`;
-  }
-}
