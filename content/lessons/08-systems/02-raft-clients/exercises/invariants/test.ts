@@ -31,13 +31,22 @@ const _asked = {
 /** A log no longer has the entries that are in a snapshot. So in scenes with snapshots, only the history is checked. */
 const _onlyClients = { always: {}, onStep: {}, monitors: {}, sometimes: {} };
 
+/** Partial-order reduction costs more than it saves, except in these two large scenes. */
+const _isLarge = (mistake: string) => mistake === _members[0] || mistake === _clients[0];
+
+/** Nobody sees the counterexample of a broken version, so it may be long. A depth-first search finds one much sooner. */
 const _in = (mistake: string, rules?: Rules) => {
   const { scene } = mutants[mistake]!;
   const { protocol, options } = stage(scene, rules);
   const isOfRegister = scene.workload && !_members.includes(mistake);
   return explore(
     { ...protocol, ...(scene.options?.compactAfter ? _onlyClients : _asked) },
-    { ...options, ...(isOfRegister ? { history: clientsSaw } : {}) },
+    {
+      ...options,
+      ...(isOfRegister ? { history: clientsSaw } : {}),
+      strategy: rules ? "depth-first" : "breadth-first",
+      partialOrder: _isLarge(mistake),
+    },
   );
 };
 
@@ -133,10 +142,13 @@ judge({
       });
     },
   },
-  "they are true in the correct Raft, in every order of events in fifteen situations": () =>
-    [..._votes, ..._copies, ..._leaders, ..._members, ..._steps, ..._clients]
-      .map((mistake) => _in(mistake))
-      .find(({ verdict }) => verdict.kind !== "ok") ?? true,
+  "they are true in the correct Raft, in every order of events in fifteen situations"() {
+    for (const mistake of [..._votes, ..._copies, ..._leaders, ..._members, ..._steps, ..._clients]) {
+      const found = _in(mistake);
+      if (found.verdict.kind !== "ok") return found;
+    }
+    return true;
+  },
   "they are true in the correct Raft, in 15 executions with faults": () =>
     overSeeds(
       { ...raft(), ..._asked },

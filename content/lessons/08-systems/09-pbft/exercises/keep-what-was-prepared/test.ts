@@ -1,6 +1,7 @@
 import { explore } from "@lightcone/checkers";
 import { fails, judge } from "@lightcone/checkers/judge";
-import { castroAndLiskovsRules, type Certificate, takeover } from "@lightcone/protocols/pbft";
+import { castroAndLiskovsRules, type Certificate, takeover, viewOf } from "@lightcone/protocols/pbft";
+import { simulate } from "@lightcone/simulation";
 
 /** A certificate as `takesOver` sees it, for a request that was prepared in this view. */
 const _prepared = (view: number, value: string): Certificate => ({
@@ -10,6 +11,19 @@ const _prepared = (view: number, value: string): Certificate => ({
   },
   prepares: [],
 });
+
+/**
+ * In the small scene, only D has executed y, so C's report hides whatever D leaves out. The scene in which both may execute y
+ * is five times as large, and is needed only if D does not report y.
+ */
+const _scene = () => {
+  const rules = { ...castroAndLiskovsRules, tells, takesOver };
+  const small = takeover(rules, { hasCommitted: true });
+  const { nodes, model } = small.options;
+  const start = simulate(small.protocol, { nodes, model, until: { timeMs: 0 } });
+  const { state } = start.worldAt(start.metrics.events - 1).nodes.find(({ id }) => id === "D")!;
+  return tells(state!).some((certificate) => viewOf(certificate) === 1) ? small : takeover(rules);
+};
 
 judge({
   "the order of the certificates does not matter": () => {
@@ -31,7 +45,7 @@ judge({
 
   "no order of events loses a committed request when view 2 begins, after x was prepared in view 0 and y in view 1":
     () => {
-      const { protocol, options } = takeover({ ...castroAndLiskovsRules, tells, takesOver });
+      const { protocol, options } = _scene();
       return explore(protocol, options);
     },
 
