@@ -5,7 +5,7 @@
  */
 import { fails, stalled } from "lightcone/checkers/judge";
 import type { RaftServer } from "lightcone/checkers/raft";
-import { type Context, delay, duplicate, type NodeView, type Run, simulate } from "lightcone/simulation";
+import { delay, duplicate, type Run, simulate } from "lightcone/simulation";
 import {
   type Answer,
   type Cluster,
@@ -18,13 +18,23 @@ import {
 } from "./cluster.ts";
 import { messagesOf } from "./traffic.ts";
 import { instantMs, Schedule, type Setting } from "./schedule.ts";
+import { type Moment, Scout } from "./scout.ts";
 
 type Condition = (cluster: Cluster, answered: ReadonlySet<string>) => boolean;
 /** The client or the server that waits in vain. */
 type Waiting = { readonly node: string; readonly sinceMs: number };
 type Verdict = (run: Run) => ReturnType<typeof fails> | null;
 
-/** Ends a script or a trial run early. */
+/** A trial run: its schedule, its moments, and the ids of its answered requests in order. */
+type TrialRun = { readonly plan: string; readonly moments: Moment[]; readonly answered: readonly string[] };
+
+/** "broken" means that an exception or a flood of messages has ended the search. The judged run will report that. */
+type Found = Moment | "none" | "broken";
+
+/** A trial run goes on by this share of its length, because a script often seeks again without changing anything. */
+const lookAhead = 0.1;
+
+/** Ends a script early. */
 class Stop extends Error {}
 
 export class Director extends Schedule {
@@ -37,6 +47,7 @@ export class Director extends Schedule {
   readonly answer: Answer;
   private answered = new Set<string>();
   private seenMs = 0;
+  private latest: TrialRun | null = null;
 
   constructor(answer: Answer, setting: Setting) {
     super(setting);
@@ -56,38 +67,49 @@ export class Director extends Schedule {
 
   /** Advances to just after the first event at which a condition holds, or else by `withinMs`. */
   seek(condition: Condition, withinMs = deadlineMs): boolean {
-    const { raft } = this.answer;
-    const answered = (this.answered = new Set());
-    let clock: Context;
-    let foundMs = null as number | null;
-    const hasEnded = () => this.endsAt.some((ends) => ends(this.cluster, answered));
-    const look = () => {
-      if (clock.clock < this.seenMs) return;
-      if (!hasEnded() && (clock.clock < this.nowMs || !condition(this.cluster, answered))) return;
-      foundMs = clock.clock;
-      throw new Stop();
+    const endMs = this.nowMs + withinMs;
+    const hasEnded = () => this.endsAt.some((ends) => ends(this.cluster, this.answered));
+    const isWanted = (moment: Moment) => {
+      if (moment.atMs < this.seenMs) return false;
+      this.goTo(moment);
+      return hasEnded() || (moment.atMs >= this.nowMs && condition(this.cluster, this.answered));
     };
-    const step = (_memory: unknown, _event: unknown, nodes: readonly NodeView<unknown>[]) => {
-      this.cluster = clusterOf(this.answer, nodes);
-      look();
-      return null;
-    };
-    const watched = {
-      ...raft,
-      init: (context: Context) => raft.init((clock = context)),
-      monitors: { director: { init: null, step, holds: () => true } },
-    };
-    const options = this.options(this.nowMs + withinMs, (id) => {
-      answered.add(id);
-      look();
-    });
-    const run = simulate(watched, { ...options, trace: false, onException: "stop" });
-    this.nowMs = foundMs === null ? this.nowMs + withinMs : foundMs + instantMs;
-    // The judged run will meet the same exception or flood of messages, and report it.
-    if (foundMs === null && (run.exception || run.metrics.events >= run.options.maxEvents)) throw new Stop();
-    if (hasEnded()) throw new Stop();
+    const found = this.recall(endMs, isWanted) ?? this.tryOut(endMs, isWanted);
+    this.nowMs = typeof found === "string" ? endMs : found.atMs + instantMs;
+    if (found === "broken" || hasEnded()) throw new Stop();
     this.seenMs = this.nowMs - 2 * instantMs; // a script may step back
-    return condition(this.cluster, answered);
+    return condition(this.cluster, this.answered);
+  }
+
+  /** Searches the latest trial run, unless the schedule has changed since. */
+  private recall(endMs: number, isWanted: (moment: Moment) => boolean): Found | undefined {
+    if (this.plan !== this.latest?.plan) return undefined;
+    try {
+      return this.latest.moments.find((moment) => moment.atMs < endMs && isWanted(moment));
+    } catch {
+      return "broken"; // the answer's facts are wrong
+    }
+  }
+
+  private tryOut(endMs: number, isWanted: (moment: Moment) => boolean): Found {
+    const moments: Moment[] = [];
+    let place = -1;
+    const scout = new Scout(this.answer, (moment) => {
+      if (place < 0 && isWanted(moment)) place = moments.length;
+      moments.push(moment);
+      return place >= 0 && moments.length > place * (1 + lookAhead);
+    });
+    this.latest = { plan: this.plan, moments, answered: scout.answered };
+    this.answered = new Set();
+    const isSound = scout.run(this.options(endMs, scout.onResult));
+    if (place >= 0) return moments[place]!;
+    if (moments.length > 0) this.goTo(moments.at(-1)!);
+    return isSound ? "none" : "broken";
+  }
+
+  private goTo({ nodes, results }: Moment): void {
+    this.cluster = clusterOf(this.answer, nodes);
+    if (results !== this.answered.size) this.answered = new Set(this.latest!.answered.slice(0, results));
   }
 
   /** Goes to just before the event that was found. A partition from here on loses the messages of that step. */

@@ -119,8 +119,10 @@ function randomCheck(answer: Answer, options: Random): Check {
       const isSlow = seed % 10 === 0;
       const setting = { ...settingOf(options, seed), ...(isSlow && { workload: clientsAt("slow") }) };
       const timeMs = isSlow ? untilMs : calmAtMs;
-      const run = preview({ ...setting, until: { timeMs } });
-      return { ...setting, until: { timeMs: firstSnapshotMs(answer, run) ?? timeMs } };
+      // An empty run reveals the harsh faults that the judge has planned for this seed.
+      const { nodes, model, faults, workload } = preview({ ...setting, until: { timeMs: 0 } }).options;
+      const planned = { nodes, model, faults, seed, until: { timeMs }, ...(workload && { workload }) };
+      return { ...setting, until: { timeMs: firstSnapshotMs(answer, planned) ?? timeMs } };
     },
     workload: mix && clientsAt(isBusy ? "busy" : "usual"),
     ...(!mix && { wrong: (run: Run) => withoutLeader(answer, run) }),

@@ -54,6 +54,11 @@ export class Schedule {
     return { ...this.setting, faults, ...clients, until: { timeMs: untilMs } };
   }
 
+  /** Equal plans give equal runs. */
+  protected get plan(): string {
+    return JSON.stringify([this.options().faults, this.orders]);
+  }
+
   wait(ms: number): void {
     this.nowMs += ms;
   }

@@ -5,8 +5,9 @@
  */
 import { type Check, type Outcome, serviceModel } from "lightcone/checkers/judge";
 import { type RaftFacts, readRaftFacts } from "lightcone/checkers/raft";
-import { closedLoop, type Run, simulate } from "lightcone/simulation";
+import { closedLoop, simulate, type SimulateOptions } from "lightcone/simulation";
 import { type Answer, write } from "./cluster.ts";
+import { type Moment, Scout } from "./scout.ts";
 
 export const withoutLogs = ({ raft, facts }: Answer): Answer => ({
   raft,
@@ -21,15 +22,18 @@ export const withSnapshots = (answer: Answer): Answer => ({ ...answer, judgesSna
 /** Most scripts commit fewer than ten entries, so even a snapshot after every entry cannot cut them short. */
 export const endsRun = ({ snapshotIndex = 0 }: RaftFacts): boolean => snapshotIndex >= 10;
 
-/** The time of the first snapshot that ends a run, if there is one before any violation. */
-export function firstSnapshotMs(
-  { facts }: Answer,
-  { trace: { events }, nodes, violations }: Run,
-): number | null {
-  for (let event = 0; event < (violations[0]?.event ?? events.length); event++)
-    if (events.node.at(event) < nodes.length && endsRun(facts(events.state[event])))
-      return events.at.at(event) / 1000;
-  return null;
+/** The time of the first snapshot that ends a run with these options, if there is one. */
+export function firstSnapshotMs(answer: Answer, options: SimulateOptions): number | null {
+  let foundMs: number | null = null;
+  let before: Moment["nodes"] = [];
+  const scout = new Scout(answer, ({ atMs, nodes }) => {
+    if (nodes.some((node, place) => node !== before[place] && endsRun(answer.facts(node.state))))
+      foundMs = atMs;
+    before = nodes;
+    return foundMs !== null;
+  });
+  scout.run(options);
+  return foundMs;
 }
 
 export function takesSnapshots({ raft, facts }: Answer): boolean {
