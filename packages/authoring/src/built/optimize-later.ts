@@ -10,8 +10,8 @@ export const optimizeLater = {
   24: "--invocation-count-for-turbofan=30000",
 }[Number(process.versions.node.split(".")[0])];
 
-/** Sets the flag for this process if the command runs lessons. Other commands gain nothing, and their threads would start more slowly. */
+/** Sets the flag for this process if the command runs lessons or labs. Other commands gain nothing, and their threads would start more slowly. */
 export function tuneEngineFor({ name }: { readonly name: string }) {
-  if (optimizeLater !== undefined && (name === "check" || name === "record"))
+  if (optimizeLater !== undefined && ["check", "record", "lab"].includes(name))
     setFlagsFromString(optimizeLater);
 }

@@ -1,4 +1,5 @@
 import { writeFile } from "node:fs/promises";
+import { availableParallelism } from "node:os";
 import { relative, resolve } from "node:path";
 import {
   answerTypeProblems,
@@ -58,6 +59,13 @@ export async function checkAnswer(command: CheckAnswer, context: LabContext): Pr
 /** The exit status after Ctrl+C during a check. */
 const unfinished = 130;
 
+/** The latest stage repeats earlier checks and takes longest. With a core to spare it starts at once, or it would end alone. */
+function startingOrder(stages: readonly LabStage[]): readonly LabStage[] {
+  if (availableParallelism() === 1) return stages;
+  const latest = stages.reduce((a, b) => (b.number > a.number ? b : a));
+  return [latest, ...stages.filter((stage) => stage !== latest)];
+}
+
 /** Runs the stages side by side, and reports them in order up to the first that fails. */
 async function checkOnce(
   answer: LabAnswer,
@@ -76,13 +84,13 @@ async function checkOnce(
   const show = (stage: LabStage, status: string) =>
     stage === stages[results.length] && progress.set(`Stage ${stage.number}: ${status}`);
   try {
-    const running = stages.map((stage) =>
-      judge(answer, stage, { seed, first: failed.get(stage) }, (status) => show(stage, status)),
-    );
-    for (const each of running) each.catch(() => {}); // it is awaited in its turn, or no longer needed
-    for (const [place, stage] of stages.entries()) {
+    const start = (stage: LabStage) =>
+      judge(answer, stage, { seed, first: failed.get(stage) }, (status) => show(stage, status));
+    const running = new Map(startingOrder(stages).map((stage) => [stage, start(stage)]));
+    for (const each of running.values()) each.catch(() => {}); // it is awaited in its turn, or no longer needed
+    for (const stage of stages) {
       show(stage, stage.title);
-      const result = await Promise.race([stopped.then(() => null), running[place]!]);
+      const result = await Promise.race([stopped.then(() => null), running.get(stage)!]);
       if (result === null) return unfinished;
       results.push(result);
       if (result.judgment) failed.set(stage, failingSeeds(result.judgment.findings));
