@@ -69,7 +69,7 @@ for (const [reason, script] of Object.entries(reasonsToWait))
 test("a saved edit does not reach the sandbox while the reader reads", async ({ course, page }) => {
   const sent = await watchSandbox(page);
   await course.open();
-  await course.cell("gst").write('"my own code";');
+  await course.cell("gst").write("// my own code");
   await expect.poll(async () => (await savedEdits(page)).length).toBe(1);
   await page.goto("about:blank");
   await course.open();
