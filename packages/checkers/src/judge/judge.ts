@@ -25,6 +25,7 @@ import { runCheck } from "./run-check.ts";
 import type { ServiceOptions } from "./scenarios/options.ts";
 import { readScenarios } from "./scenarios/read-scenarios.ts";
 import { runScenario } from "./scenarios/run-scenario.ts";
+import { Score } from "./score.ts";
 import { checkSeedChoice, type SeedChoice, seedChoiceKeys } from "./seed-choice.ts";
 
 /**
@@ -59,7 +60,11 @@ export type Verbs = {
 };
 
 /** Creates the functions for writing tests from the library functions of a host. */
-export const judging = (verbs: Verbs) => ({
+export const judging = (verbs: Verbs) => functionsFor({ ...verbs, score: new Score(verbs.meter) });
+
+type Host = Verbs & { readonly score: Score };
+
+const functionsFor = (verbs: Host) => ({
   /**
    * Runs all checks in order. An answer passes if every check does. A check that throws fails with the thrown error,
    * because the error may come from the answer's own code.
@@ -155,7 +160,7 @@ export const { judge, overSeeds, privateSeed, serviceChecks, testService } = jud
 function checksOfService(
   protocol: AnyProtocol,
   options: ServiceOptions<unknown>,
-  { meter }: Verbs,
+  { score: { meter } }: Host,
 ): Record<string, Check> {
   checkProtocol(protocol);
   const checks = readScenarios(options).map((scenario) => {
@@ -173,13 +178,14 @@ function checksOfService(
 
 const notRun = { passes: false, says: null, reason: null, code: null, shows: null, skipped: true } as const;
 
-function runChecks(checks: Checks, options: JudgeOptions, host: Verbs): Judgment {
+function runChecks(checks: Checks, options: JudgeOptions, host: Host): Judgment {
   refuseUnknownKeys(options, ["stopAtFailure", ...seedChoiceKeys], "judge");
   checkSeedChoice(options, "judge");
   let unnamed = 0;
   const failing: Finding[] = [];
-  const report = () => host.meter?.spend(0, "Reading the run");
-  const findings = Object.entries(checks).map(([name, given]): Finding => {
+  const { score } = host;
+  const report = () => score.meter?.spend(0, "Reading the run");
+  const findings = Object.entries(checks).map(([name, given], place, { length }): Finding => {
     const [id, { sentence, check, withSeeds }]: [string, Check] =
       typeof given === "function"
         ? [`check ${(unnamed += 1)}`, { sentence: name, check: given }]
@@ -187,6 +193,8 @@ function runChecks(checks: Checks, options: JudgeOptions, host: Verbs): Judgment
     // An untested check has found nothing, so the others still run.
     if (options.stopAtFailure && failing.some(({ untested }) => !untested))
       return { id, check: sentence, ...notRun };
+    score.set(place - failing.length, length);
+    score.meter?.spend(0, sentence);
     // The hundreds of runs of a service would flood a terminal.
     const finding = withSeeds
       ? withHeartbeat(report, () =>
@@ -197,6 +205,7 @@ function runChecks(checks: Checks, options: JudgeOptions, host: Verbs): Judgment
     if (!finding.passes) failing.push(finding);
     return finding;
   });
+  score.set(0, 0);
   if (findings.length === 0)
     throw new Mistake('judge was given no checks: give { "a sentence that should be true": () => ... }.');
   return {

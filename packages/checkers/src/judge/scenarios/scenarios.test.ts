@@ -38,6 +38,19 @@ describe("testService", () => {
     expect([...statuses].slice(-2)).toEqual(["Checking that the handlers are pure", "Reading the run"]);
   });
 
+  it("says how many checks have passed while the others run", () => {
+    const statuses = new Set();
+    const host = judging({ ...verbs, meter: { spend: (_, status) => statuses.add(status) } });
+    const service = host.serviceChecks(tally, { ...usual, scenarios: { calm: {} }, seeds: 0 });
+    host.judge({ first: () => true, second: () => "No.", ...service });
+    expect([...statuses].slice(0, 4)).toEqual([
+      "first",
+      "second (1 of 3 checks passed)",
+      "calm (1 of 3 checks passed)",
+      "calm: run 1 of 1 (1 of 3 checks passed)",
+    ]);
+  });
+
   it("passes a correct service, also if a fault picks its node during the run", () => {
     const busiest = (nodes) => nodes.find(({ state }) => state.sum > 0).id;
     const scenarios = { "cut off": { faults: [isolate(busiest, { atMs: 900, forMs: 4_000 })] } };
