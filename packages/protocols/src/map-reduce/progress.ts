@@ -1,4 +1,4 @@
-import { executionOf, type Run } from "@lightcone/simulation";
+import type { Run } from "@lightcone/simulation";
 import type { Message, State } from "./map-reduce.ts";
 
 /**
@@ -15,11 +15,10 @@ import type { Message, State } from "./map-reduce.ts";
 export function completedOverTime(run: Run<State>): [timeMs: number, tasks: number][] {
   const done = new Set<string>();
   const points = new Map([[0, 0]]);
-  const { envelopes, messages } = executionOf(run, { limit: run.metrics.events });
-  for (const envelope of envelopes) {
-    const message = messages[envelope.message] as Message;
+  const { envelopes } = run.trace;
+  for (const [row, message] of (envelopes.message as readonly Message[]).entries()) {
     if (message.type === "Done" && !done.has(message.task))
-      points.set(envelope.sentAt / 1_000, done.add(message.task).size);
+      points.set(envelopes.sentAt.at(row) / 1_000, done.add(message.task).size);
   }
   return [...points];
 }
