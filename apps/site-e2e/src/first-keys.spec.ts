@@ -37,6 +37,17 @@ async function expectPlace(line: Locator, before: { x: number; y: number }) {
   expect(Math.abs(y - before.y), "the move up or down").toBeLessThanOrEqual(1);
 }
 
+/** Runs in the page. Resolves when Monaco is ready and has looked for a pause so often that only a composition can stop it. */
+const manyChecksForPause = () =>
+  new Promise<void>((resolve) => {
+    const later = window.setTimeout;
+    let checks = 0;
+    window.setTimeout = ((run: TimerHandler, ms?: number) => {
+      if (ms === 50 && ++checks === 20) resolve();
+      return later(run, ms);
+    }) as typeof later;
+  });
+
 const longCode = Array.from({ length: 90 }, (_, line) => `// line_${line}_ ${"word ".repeat(30)}`).join("\n");
 
 test("the keys right after Edit are kept, with their selection and their undo history @quick", async ({
@@ -101,11 +112,8 @@ test("a lab takes keys at once, and Monaco waits for the end of a composition", 
   const input = await page.context().newCDPSession(page);
   await input.send("Input.imeSetComposition", { text: "に", selectionStart: 1, selectionEnd: 1 });
 
-  await page.clock.install();
-  const types = page.waitForResponse(/\/generated\/doors/);
   monaco.release();
-  await types;
-  await page.clock.runFor(5_000);
+  await page.evaluate(manyChecksForPause);
   await expect(lightIn(pane)).toBeFocused();
   const line = await placeOf(lineWith(pane, "last_"));
 
