@@ -63,8 +63,9 @@ export const stopwatch = {
     time(() => typedText().includes(character), since === "action" ? nextAction() : Promise.resolve(0));
   },
   isInEditor: () => document.activeElement?.matches(editable) === true,
-  /** Returns whether an editor has taken the focus. */
+  /** Returns whether a lab's editor has taken the focus. On a phone, it is behind a tab. */
   focusEditor() {
+    document.querySelector<HTMLElement>("[role=tab][aria-controls$=code][aria-selected=false]")?.click();
     document.querySelector<HTMLElement>(editable)?.focus();
     return stopwatch.isInEditor();
   },
