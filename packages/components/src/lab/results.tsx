@@ -1,18 +1,10 @@
-import { checkingOrder, labAnswer } from "@lightcone/notebook/exercises";
+import { checkingOrder } from "@lightcone/notebook/exercises";
 import { useState } from "react";
-import { VerdictView } from "../exercise/verdict-view.tsx";
 import { words } from "../exercise/words.ts";
 import { useNotebook } from "../page/context.ts";
-import {
-  answerIn,
-  runOf,
-  statusOf,
-  testOf,
-  type LabData,
-  type StageData,
-  type StageStatus,
-} from "../session/lab/lab.ts";
-import { PassingRun } from "./passing-run.tsx";
+import { runOf, statusOf, type LabData, type StageData, type StageStatus } from "../session/lab/lab.ts";
+import { useLoaded } from "../use-loaded.ts";
+import { words as loadingWords } from "../words.ts";
 
 /** The latest check: the stage that the reader wants to pass, and the code at its start. */
 export type Check = { readonly goal: StageData; readonly answer: string; readonly isRunning: boolean };
@@ -31,12 +23,11 @@ const marks: Record<StageStatus, readonly [mark: string, text: string]> = {
   stopped: ["", "did not finish"],
 };
 
-const exercise = { id: labAnswer, wrong: [] };
-
 /** The status of every stage in the latest check, and the findings of one of them. */
 export function Results({ lab, check, onStage }: Props) {
   const { state } = useNotebook();
   const [chosen, choose] = useState<{ readonly check: Check; readonly stage: StageData } | null>(null);
+  const views = useLoaded(check !== null, () => import("./findings.tsx"));
   if (check === null) return <p className="lc-remark">{words.notChecked}</p>;
   const goal = lab.stages[check.goal.number - 1]!;
   const status = (stage: StageData) => statusOf(runOf(state, stage), check.answer);
@@ -88,16 +79,9 @@ export function Results({ lab, check, onStage }: Props) {
         )}
       </div>
       <div key={shown.id}>
-        {status(shown) !== "open" && (
-          <VerdictView
-            exercise={exercise}
-            test={testOf(shown)}
-            run={runOf(state, shown)}
-            answer={answerIn(state)}
-          />
-        )}
-        {!check.isRunning && status(shown) !== "open" && (
-          <PassingRun cell={testOf(shown)} run={runOf(state, shown)} />
+        {views === "failed" && <p role="alert">{loadingWords.notLoaded}</p>}
+        {views !== null && views !== "failed" && status(shown) !== "open" && (
+          <views.Findings stage={shown} isChecking={check.isRunning} />
         )}
       </div>
     </>
