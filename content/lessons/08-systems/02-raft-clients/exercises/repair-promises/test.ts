@@ -15,9 +15,6 @@ const _history = {
   [linearizable]: (seen: readonly HistoryEvent[]) => checkLinearizability(casRegister, seen).kind === "ok",
 };
 
-/** Partial-order reduction costs more than it saves, except in the two large scenes of these rules. */
-const _inLargeScenes = ["readsWait", "mayReconfigure"];
-
 /** Combines the reader's rule with Raft's other rules, in the scene that finds this mistake. */
 const _inSceneOf = (mistake: string, rule: keyof typeof promiseRules) => () => {
   const rules: Rules = { ...raftsRules, [rule]: promiseRules[rule] };
@@ -26,7 +23,6 @@ const _inSceneOf = (mistake: string, rule: keyof typeof promiseRules) => () => {
   const found = explore(protocol, {
     ...options,
     ...(killedBy === linearizable ? { history: _history } : {}),
-    partialOrder: _inLargeScenes.includes(rule),
   });
   return found.verdict.kind === "ok" || found;
 };
