@@ -35,6 +35,7 @@ export const parts: Readonly<Record<string, Part>> = {
 
 /** These parts run only if they are named. */
 export const extraParts: Readonly<Record<string, Part>> = {
+  start: async (context) => (await import("./start.ts")).start(context),
   reductions: nowOnly(workload("reductions")),
   transactions: nowOnly(workload("transactions")),
 };
