@@ -43,8 +43,13 @@ test("an open page keeps its version, a reload shows the new one, and the old fi
   const asked: string[] = [];
   page.on("request", (request) => asked.push(request.url()));
   await page.bringToFront();
+  // The page has loaded the lesson's own modules while the reader read, but not this one.
+  const cell = course.cell("timeouts");
+  await cell.write('import { raft } from "lightcone/protocols/raft"; `raft is a ${typeof raft}`;');
+  await cell.run();
+  await expect(cell.value).toContainText("raft is a function");
+  expect(asked.join()).toContain("/generated/doors/protocols-raft.js");
   await editAndRun(course);
-  expect(asked.join()).toContain("/generated/doors/");
   expect(asked.join()).not.toContain(nextMark);
   expect(await oldFiles()).not.toEqual([]);
 

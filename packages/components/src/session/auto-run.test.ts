@@ -5,12 +5,11 @@ import { createAutoRun } from "./auto-run.ts";
 /** Lets all pending callbacks run. */
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
-/** Cells that all read one number. The test controls frames, time and the ends of runs. */
+/** Cells that all read one number. The test controls time and the ends of runs. */
 function play(cells: readonly string[] = ["a"]) {
   let value = 0;
   const shown = new Map(cells.map((cell) => [cell, 0]));
   const log: string[] = [];
-  let draw = () => {};
   let end = () => {};
   let timeIsUp = () => {};
   const autoRun = createAutoRun({
@@ -30,7 +29,6 @@ function play(cells: readonly string[] = ["a"]) {
         };
       });
     },
-    nextFrame: () => new Promise((resolve) => void (draw = resolve)),
     after(_, callback) {
       timeIsUp = callback;
       return () => void (timeIsUp = () => {});
@@ -49,37 +47,31 @@ function play(cells: readonly string[] = ["a"]) {
         autoRun.wake();
       }),
     rest: () => then(() => autoRun.rest()),
-    frame: () => then(() => draw()),
     end: () => then(() => end()),
     late: () => then(() => timeIsUp()),
   };
 }
 
-test("several changes within a frame cause one run, with the last value", async () => {
-  const { change, frame, end, log, shown } = play();
-  for (const value of [1, 2, 3]) await change(value);
-  expect(log).toEqual([]);
-  await frame();
+test("several changes by one event cause one run, at once and with the last value", async () => {
+  const { change, end, log, shown } = play();
+  await Promise.all([1, 2, 3].map(change));
+  expect(log).toEqual(["a begins with 3"]);
   await end();
-  await frame();
   expect(log).toEqual(["a begins with 3"]);
   expect(shown()).toEqual({ a: 3 });
 });
 
 test("a short run finishes although newer values wait; then the newest one runs", async () => {
-  const { change, frame, end, log } = play();
+  const { change, end, log } = play();
   await change(1);
-  await frame();
   for (const value of [2, 3, 4]) await change(value);
   await end();
-  await frame();
   expect(log).toEqual(["a begins with 1", "a begins with 4"]);
 });
 
 test("a long run is stopped as soon as its value is out of date, and not before", async () => {
-  const { change, frame, late, log, end, shown } = play();
+  const { change, late, log, end, shown } = play();
   await change(1);
-  await frame();
   await late();
   expect(log).toEqual(["a begins with 1"]);
   await change(2);
@@ -92,25 +84,20 @@ test("a long run is stopped as soon as its value is out of date, and not before"
 });
 
 test("the first cell runs again before the others if a newer value waits", async () => {
-  const { change, frame, end, log } = play(["a", "b"]);
+  const { change, end, log } = play(["a", "b"]);
   await change(1);
-  await frame();
   await change(2);
   await end();
   await end();
-  await frame();
   expect(log).toEqual(["a begins with 1", "a begins with 2", "b begins with 2"]);
 });
 
 test("`rest` stops at once, and the next change starts again", async () => {
-  const { change, rest, frame, end, log, shown } = play(["a", "b"]);
+  const { change, rest, end, log, shown } = play(["a", "b"]);
   await change(1);
-  await frame();
   await rest();
   expect(log).toEqual(["a begins with 1", "a is cut short"]);
-  await frame();
   await change(2);
-  await frame();
   await end();
   await end();
   expect(shown()).toEqual({ a: 2, b: 2 });
@@ -119,17 +106,14 @@ test("`rest` stops at once, and the next change starts again", async () => {
 test("in the end, all cells always show the last value", async () => {
   const step = fc.oneof(
     fc.nat(9).map((to) => ["change", to] as const),
-    fc.constantFrom("frame", "end", "late", "rest").map((kind) => [kind, 0] as const),
+    fc.constantFrom("end", "late", "rest").map((kind) => [kind, 0] as const),
   );
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
       const played = play(["a", "b", "c"]);
       for (const [kind, to] of steps) await (kind === "change" ? played.change(to) : played[kind]());
       await played.change(77);
-      for (let i = 0; i < 12; i += 1) {
-        await played.frame();
-        await played.end();
-      }
+      for (let i = 0; i < 12; i += 1) await played.end();
       expect(played.shown()).toEqual({ a: 77, b: 77, c: 77 });
     }),
     { numRuns: 60 },

@@ -16,8 +16,6 @@ export type AutoRunParts = {
    * early, and its result is not shown.
    */
   readonly rerun: (cell: string, superseded: AbortSignal) => Promise<void>;
-  /** Resolves just before the browser draws its next frame. */
-  readonly nextFrame?: () => Promise<void>;
   /** Calls back after `ms` milliseconds; returns a function that cancels the call. */
   readonly after?: (ms: number, callback: () => void) => () => void;
 };
@@ -28,13 +26,7 @@ export type AutoRunParts = {
  */
 const toleratedMs = 500;
 
-export function createAutoRun({
-  outdatedCells,
-  idle,
-  rerun,
-  nextFrame = animationFrame,
-  after = timer,
-}: AutoRunParts): AutoRun {
+export function createAutoRun({ outdatedCells, idle, rerun, after = timer }: AutoRunParts): AutoRun {
   let isFollowing = false;
   let isResting = false;
   let hasChanged = false;
@@ -62,7 +54,6 @@ export function createAutoRun({
 
   async function followAll(): Promise<void> {
     await idle();
-    if (outdatedCells().length > 0) await nextFrame(); // all changes within a frame are one run
     // After each run the first cell is next again if it is out of date: the reader looks at it while moving an input.
     for (let [cell] = outdatedCells(); cell !== undefined && !isResting; [cell] = outdatedCells()) {
       await follow(cell);
@@ -88,8 +79,6 @@ export function createAutoRun({
     },
   };
 }
-
-const animationFrame = () => new Promise<void>((resolve) => requestAnimationFrame(() => resolve()));
 
 function timer(ms: number, callback: () => void): () => void {
   const id = setTimeout(callback, ms);

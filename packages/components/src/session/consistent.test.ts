@@ -1,5 +1,5 @@
 /** The code and the output of a cell belong together after every sequence of a reader's steps, or the page says so. */
-import { beforeAll, describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
 import { cellOf, resultOf, valueOf } from "../../test/examples/lesson.ts";
@@ -34,8 +34,6 @@ const lesson: Lesson = {
 /** The recorded outputs of the lesson. */
 const recorded = { first: resultOf("first", valueOf("2")), later: resultOf("later", valueOf("3")) };
 type Cell = keyof typeof recorded;
-
-beforeAll(() => void vi.stubGlobal("requestAnimationFrame", setImmediate));
 
 async function open(browser = fakeBrowser(), opened = lesson) {
   const page = openLesson(opened, browser);

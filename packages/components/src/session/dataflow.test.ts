@@ -5,7 +5,7 @@
  */
 import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
-import { beforeAll, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import type { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
 import { cellOf } from "../../test/examples/lesson.ts";
@@ -64,8 +64,6 @@ const open = (browser?: ReturnType<typeof fakeBrowser>) =>
 type Page = ReturnType<typeof open>;
 /** What a reader does. A page that it returns replaces the one before. */
 type Action = (page: Page) => unknown;
-
-beforeAll(() => void vi.stubGlobal("requestAnimationFrame", setImmediate));
 
 const cell = fc.constantFrom(...ids);
 const action: fc.Arbitrary<Action> = fc.oneof(

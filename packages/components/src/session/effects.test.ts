@@ -1,4 +1,4 @@
-import { beforeAll, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { cellOf } from "../../test/examples/lesson.ts";
 import { openLesson } from "../../test/open-lesson.ts";
 
@@ -14,8 +14,6 @@ const lesson = {
   ],
   silentCells: ["idea", "scenery"],
 };
-
-beforeAll(() => void vi.stubGlobal("requestAnimationFrame", setImmediate));
 
 /** Types the edits, presses Run on each of `pressed`, and returns what ran without a press. */
 async function follow(edits, ...pressed) {

@@ -1,4 +1,4 @@
-import { beforeAll, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { cellOf, resultOf, valueOf } from "../../test/examples/lesson.ts";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
@@ -17,8 +17,6 @@ const choices = [
   { inputs: { big: false }, result: resultOf("bill", valueOf("recorded 6")) },
   { inputs: { big: true }, result: resultOf("bill", valueOf("recorded 10")) },
 ];
-
-beforeAll(() => void vi.stubGlobal("requestAnimationFrame", setImmediate));
 
 async function open(recordedChoices = async () => choices, browser = fakeBrowser()) {
   const page = openLesson(lesson, browser, { recordedChoices });

@@ -1,5 +1,5 @@
 /** A lesson is split or renamed: the reader's work appears in the lesson that has the part today. */
-import { beforeAll, describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
 import { cellOf } from "../../test/examples/lesson.ts";
@@ -48,8 +48,6 @@ const before: Lesson = {
 const first: Lesson = { slug: "models", cells: [timeouts, setup], inputs: [input("seed")] };
 const former: FormerLesson = { slug: "models", shared: { edits: ["setup"], answers: ["input.seed"] } };
 const second: Lesson = { ...before, slug: "liveness", cells: [setup, election], formerLessons: [former] };
-
-beforeAll(() => void vi.stubGlobal("requestAnimationFrame", setImmediate));
 
 async function open(lesson: Lesson, browser: ReturnType<typeof fakeBrowser>) {
   const page = openLesson(lesson, browser);
