@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Receipt2 } from "@lightcone/notebook/exercises";
 import { courseIn } from "../../test/course-in.ts";
 import { receiptFor } from "../../test/receipt-for.ts";
+import { packageVersions } from "./package-versions.ts";
 import recorded from "../../test/fixtures/arithmetic/content/lessons/sound/recorded/exercises/double.json" with { type: "json" };
 
 const root = join(import.meta.dirname, "../../test/fixtures/arithmetic");
@@ -87,7 +88,8 @@ describe("a receipt", () => {
     });
     expect(status).toBe(0);
     expect(printed).toContain('The cell "given" has changed.');
-    expect(printed).toContain("made with @lightcone/simulation 9.9.9. The version here is 0.1.0.");
+    const here = packageVersions["@lightcone/simulation"];
+    expect(printed).toContain(`made with @lightcone/simulation 9.9.9. The version here is ${here}.`);
   });
 
   test("has no verdict if its answer does not run", async () => {
