@@ -1,5 +1,5 @@
 // @ts-check
-/** Publishes a course as the tutorial says, with local stand-ins for the hosts. */
+/** Publishes a course as docs/publishing.md says, with local stand-ins for the hosts. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -126,7 +126,7 @@ async function trySite(origin, base, hasHeaders) {
   }
 }
 
-/** @param {string} program @param {string} text The settings in the tutorial. @param {Trial} trial */
+/** @param {string} program @param {string} text The settings in the manual. @param {Trial} trial */
 async function tryNginx(program, text, { terminal, base, remote }) {
   const probe = createServer().listen(0, "127.0.0.1");
   await once(probe, "listening");

@@ -1,12 +1,18 @@
 // @ts-check
-/** Reads the tutorial, so that the proof runs the commands that readers see. */
+/** Reads the guides on making and publishing a course, so that the proof runs the commands that readers see. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../src/places.mjs";
 
-const file = "docs/your-own-course.md";
-const sections = readFileSync(join(root, file), "utf8").split(/^#+ /m);
+const files = ["docs/your-own-course.md", "docs/publishing.md"];
+
+/** The commands of this section work in a clone, not with the package. */
+const forClones = "Build this repository's site";
+
+const sections = files
+  .flatMap((file) => readFileSync(join(root, file), "utf8").split(/^#+ /m))
+  .filter((text) => !text.startsWith(`${forClones}\n`));
 
 /** @param {string} text */
 const blocksIn = (text) =>
@@ -17,11 +23,14 @@ export const unusedBlocks = new Set(sections.flatMap(blocksIn));
 
 /** @param {string} heading */
 export function section(heading) {
-  const text = sections.find((each) => each.startsWith(`${heading}\n`));
-  assert(text !== undefined, `${file} has no heading "${heading}".`);
+  const [text, ...others] = sections.filter((each) => each.startsWith(`${heading}\n`));
+  assert(
+    text !== undefined && others.length === 0,
+    `The heading "${heading}" must occur once in ${files.join(" and ")}.`,
+  );
   const block = (index = 0) => {
     const found = blocksIn(text)[index];
-    assert(found !== undefined, `${file} has no block ${index + 1} under "${heading}".`);
+    assert(found !== undefined, `The manual has no block ${index + 1} under "${heading}".`);
     unusedBlocks.delete(found);
     return found;
   };
@@ -31,7 +40,7 @@ export function section(heading) {
     /** The code that follows these words in a sentence. @param {string} words */
     codeAfter(words) {
       const code = text.replaceAll("\n", " ").split(`${words} \``)[1]?.split("`")[0];
-      assert(code !== undefined, `${file} has no code after "${words}" under "${heading}".`);
+      assert(code !== undefined, `The manual has no code after "${words}" under "${heading}".`);
       return code;
     },
   };

@@ -11,6 +11,8 @@ export const importNotes = command({
     ),
   },
   choosesCourse: true,
+  notes:
+    "The exit status is 1 if the course or a note cannot be read, and 2 if the folder cannot be imported.",
   read({ positionals: [path, ...more], values: { publish } }) {
     if (!path) throw new Error("The folder is missing: write import FOLDER.");
     noMore(more, `: the command imports one folder${useQuotes}`);

@@ -14,8 +14,17 @@ export const provided = `/** Every cell can use these names without an import. A
  * - A run becomes a diagram of its messages, which you can explore and break.
  * - The history of a run's clients, or \`{ history, verdict }\`, becomes a timeline of operations.
  * - The results of \`sweep\`, \`explore\` and \`judge\` become summaries.
- * - \`{ columns, rows }\` becomes a table, if it has at most 100 rows of texts and numbers.
- * - \`{ chart, x, y, points }\` becomes a chart.
+ * - \`{ columns, rows }\` becomes a table, if it has at most 100 rows of texts and numbers. An entry that begins with a
+ *   verdict, such as "holds", gets its color. \`{ text, turns: { quorum: "all" } }\` is a button that sets inputs.
+ * - \`{ chart, x, y, points }\` becomes a chart of the kind \`"line"\`, \`"points"\` or \`"bars"\`.
+ *
+ * A chart's axes \`x\` and \`y\` are labels, or \`{ label, unit, scale }\` with the scale \`"linear"\` or \`"log"\`. With \`upTo: 2000\`,
+ * the y axis reaches at least that value, so it stands still while a slider moves the points.
+ *
+ * \`points\` is a list of pairs \`[x, y]\`, where x is a number or a name. For up to six series, write
+ * \`series: [{ name, points }]\` instead. A line connects its points in the order of x, and names keep the order of their
+ * first use. A y that is null, NaN or infinite leaves a gap, as does a value of 0 or less on a logarithmic axis. A chart can
+ * have 100,000 points, 500 bars and 100 names. A crowded chart is drawn with fewer points, but a line keeps its peaks.
  *
  * @example
  * const greeting = simulate(ping(), {
