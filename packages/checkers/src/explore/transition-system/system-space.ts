@@ -24,8 +24,12 @@ type Named<State> = readonly { readonly name: string; readonly holds: (state: St
 const named = <State>(predicates: Predicates<State> | undefined): Named<State> =>
   Object.entries(predicates ?? {}).map(([name, holds]) => ({ name, holds }));
 
-const targetsOf = <State>(transitions: readonly Transition<State>[]): State[] =>
-  transitions.map(({ state }) => state);
+/** A loop, because `map` costs a short search up to a fifth of its time. */
+function targetsOf<State>(transitions: readonly Transition<State>[]): State[] {
+  const targets = new Array<State>(transitions.length);
+  for (let i = 0; i < targets.length; i++) targets[i] = transitions[i]!.state;
+  return targets;
+}
 
 /** The state space of a transition system. */
 export class SystemSpace<State> implements Space<State> {
