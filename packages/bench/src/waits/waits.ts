@@ -51,7 +51,9 @@ export const waits: Part = async ({ rounds, isSelected, earlier }) => {
         if (finished.has(side)) continue;
         const startMs = performance.now();
         const sample = await visitSite(browser, dir, device, visit).catch((error: Error) => {
-          failures.push(`${title} (${name}): ${error.message}`);
+          const message = `${title} (${name}): ${error.message}`;
+          if (side === 0) failures.push(message);
+          else console.log(`${message}\n`); // nobody can repair an earlier commit
           return {};
         });
         samples[side]!.push(sample);
