@@ -36,7 +36,7 @@ export function findRoot(from: string): string | null {
  * Whether a course has claims.
  * @param course Its folder.
  */
-export const hasClaims = (course: string) => existsSync(join(course, claims));
+export const hasClaims = (course: string) => claimModules(course).length > 0;
 
 /**
  * The paths of the modules that export the claims of a course: `claims.ts`, then those of lessons.

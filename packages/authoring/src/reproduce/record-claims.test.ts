@@ -1,6 +1,7 @@
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { hasClaims } from "../course/course-files.ts";
 import { openCache } from "../cache/result-cache.ts";
 import { figures, row } from "./compute.ts";
 import { resultOf, type Computers } from "./over-cores.ts";
@@ -58,6 +59,14 @@ test("results of claims are recorded, and later checks compare them", async () =
     expect.stringMatching(/^-.*"ours": 20/),
     expect.stringMatching(/^\+.*"ours": 21/),
   ]);
+});
+
+test("a course has claims also if only a lesson defines them", async () => {
+  const course = join(root, "content");
+  await rm(join(course, "claims.ts"));
+  expect(hasClaims(course)).toBe(true);
+  await rm(join(course, "lessons/dice/claims.ts"));
+  expect(hasClaims(course)).toBe(false);
 });
 
 test("recording the claims of one model leaves the others unchanged", async () => {
