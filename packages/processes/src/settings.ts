@@ -6,7 +6,7 @@ export const latencyDistributions = ["constant", "uniform", "exponential"] as co
 
 export type FaultName = (typeof faultNames)[number];
 
-/** The settings of one test. docs/real-processes.md describes the option behind each of them. */
+/** The settings of one test. `lightcone test --help` describes the option behind each of them. */
 export type Settings = {
   readonly program: string;
   readonly args: readonly string[];

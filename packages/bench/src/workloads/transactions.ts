@@ -1,4 +1,4 @@
-/** The table of limits in docs/transactions.md. */
+/** The figures of the transaction checker in docs/performance.md. */
 import { checkTransactions } from "@lightcone/checkers/transactions";
 import { record, type Recording } from "../../../histories/src/transactions/fixtures/database.ts";
 import type { StrongLevel } from "../../../histories/src/transactions/levels.ts";

@@ -12,7 +12,12 @@ import { checkRegister } from "./registers.ts";
 import { checkSequential } from "./sequential.ts";
 import { checkSessions, type SessionGuarantee, sessionGuarantees } from "./sessions.ts";
 
-/** The models that `classify` checks, the strongest first. */
+/**
+ * The models that `classify` checks, the strongest first: linearizability, sequential consistency (Lamport 1979), causal
+ * memory (Ahamad et al. 1995), the four session guarantees (Terry et al. 1994), regular and safe registers (Lamport 1986;
+ * Shao et al. 2003 for several writers), and eventual convergence, as far as a finite history can show it. Each client
+ * must do one operation after another.
+ */
 export type ConsistencyModel =
   | "linearizable"
   | "sequential"

@@ -1,4 +1,4 @@
-/** The output of `check-history --json`. docs/check-history.md describes it. Within a version, fields are only added. */
+/** The output of `check-history --json`. `Entry` describes its reports. Within a version, fields are only added. */
 import type { Value } from "@lightcone/simulation";
 import type { TransactionVerdict } from "../transactions/verdict.ts";
 import { escaped, invisible } from "./phrases.ts";
@@ -6,23 +6,37 @@ import type { CheckedReport, Choice, Report, ReportOutcome, Source } from "./rep
 import { wordsOf } from "./words.ts";
 import { isUntested } from "./workloads/check.ts";
 
-/** A report without its history. Every entry has all fields. */
+/**
+ * A report without its history, as `check-history --json` prints it. Every entry has all fields. Those that do not
+ * apply are null or empty.
+ */
 export type Entry = {
   readonly file: string;
+  /** "empty" means that there is nothing to check, and "stopped" that the check was stopped before the file was read. */
   readonly outcome: ReportOutcome | "unclear" | "unreadable" | "stopped";
   /** Whether the check was stopped before its end. */
   readonly partial: boolean;
   /** The verdict and its explanation, or why there is none. */
   readonly message: string;
+  /** The line of the file that `message` is about. */
   readonly line: number | null;
+  /** The ways to go on, if an option would give a verdict or change it. */
   readonly choices: readonly Choice[];
+  /** How the file was read, and how much it contains. */
   readonly source: Source | null;
+  /** The data type. */
   readonly model: CheckedReport["model"] | null;
+  /** The property or isolation level that decided the outcome. */
   readonly property: CheckedReport["property"] | null;
+  /** Sentences about what was recognized and assumed. */
   readonly notes: readonly string[];
+  /** The initial values that were inferred from the history. */
   readonly initial: CheckedReport["initial"];
+  /** The results by key, if the history has several independent keys. */
   readonly keys: CheckedReport["keys"];
+  /** The result of the weaker test of a set, counter or queue. */
   readonly weaker: NonNullable<CheckedReport["weaker"]> | null;
+  /** With the option `workload`: the result of each promise. */
   readonly workload: NonNullable<CheckedReport["workload"]> | null;
   /** The operation that no linearization can place. `event` is the index of its response. */
   readonly violation: {
@@ -33,7 +47,9 @@ export type Entry = {
     readonly event: number;
     readonly why: string;
   } | null;
+  /** For transactions: the finding for each level. Among independent keys, it is that of `keys.shown`. */
   readonly levels: TransactionVerdict["levels"] | null;
+  /** For transactions: one example of each anomaly. */
   readonly anomalies: TransactionVerdict["anomalies"];
 };
 

@@ -28,6 +28,29 @@ const SYNTAX = 0.8;
  * notes of the result say what the reader assumed. A file that cannot be read is a result, too, with the line and the
  * reason.
  *
+ * In Jepsen's operations:
+ *
+ * - Keywords, symbols and strings with the same text are equal. Integers beyond 2^53 keep all their digits.
+ * - A value such as `[[:r 1 nil] [:append 2 5]]` is a transaction, whatever its `:f` is. Its completion must repeat the
+ *   key and the steps of its invocation.
+ * - A `:final-read` is a read. A `:drain` is one dequeue for each item, and one that finds the queue empty.
+ * - If a history has only completions, each operation may have begun at any time after the previous one of its process.
+ * - Independent keys are recognized if all invocations have the form `[key value]`, or if a read or a compare-and-set
+ *   names its key. A compare-and-set is `[key [old new]]` or `[key old new]`. In a transaction, the object `x` of the key
+ *   3 is called `3/x`.
+ * - With `failMeans: "happened"`, a failed `:cas` has compared if it has no error, or `:not-found`,
+ *   `:precondition-failed`, `:cas-failed`, `:compare-failed` or `:mismatch`. After any other error, it did not happen.
+ *   If other operations of a log fail without an error, its client reports no errors, and the default is "not".
+ *
+ * A table may have commas, semicolons, tabs or bars, quotation marks, a title above its header, and empty rows. Its times
+ * are exact to the nanosecond. Dates are those of ISO 8601, or look like `31.12.2024 23:59`, `31-Dec-24 23:59` or
+ * `12/31/2024 11:59 PM`. Without `to`, a `cas` writes its `value`.
+ *
+ * PolySI's files have no times. `examine` begins their registers at 0, and checks strong session snapshot isolation by
+ * default.
+ *
+ * Brackets may be nested 200 deep, and a list or map that is the key of a map may have 10,000 characters.
+ *
  * @example
  * const _table = `who,op,arg,got,start,end
  * Ann,write,1,,0,10

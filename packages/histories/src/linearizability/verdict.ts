@@ -30,7 +30,10 @@ export type Evidence = {
     readonly events: number;
     readonly linearization: readonly Placement[];
   };
-  /** The operation that cannot be placed: with its response, no order explains the history. */
+  /**
+   * The operation that cannot be placed: with its response, no order explains the history. If the search for the first
+   * such operation takes too long, this may be a later one.
+   */
   readonly blocking: Operation;
   /** The possible states of the object just before that response; empty if `why` gives another reason. */
   readonly states: readonly unknown[];

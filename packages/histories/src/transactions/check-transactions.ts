@@ -12,11 +12,22 @@ import { totalsWorkloadOf } from "./workload.ts";
  * Checks which isolation levels a history of transactions satisfies, and explains each anomaly that it finds.
  *
  * A transaction is an operation `{ f: "txn", value: steps }`. A step is `["r", key, null]`, `["w", key, value]`,
- * `["append", key, value]` or `["add", key, value]`. The result repeats the steps, with the values that were read. The
- * check also accepts bank transfers, and one set with `add` and `read`.
+ * `["append", key, value]` or `["add", key, value]`. The result repeats the steps, with the values that were read.
+ * `"read"` and `"write"` mean the same as `"r"` and `"w"`. The check also accepts bank transfers, and one set
+ * with `add` and `read`.
  *
  * A level holds if some order of the writes satisfies it, and is violated if no order does. Otherwise it is unknown,
- * and the verdict says why. A transaction with an unknown outcome counts as committed only if a read saw it.
+ * and the verdict says why. A transaction with an unknown outcome counts as committed only if a read saw it. If an
+ * anomaly could also be a read of its rolled-back data, read uncommitted stays unknown.
+ *
+ * A read of a bank returns a record of balances, a list of `[account, balance]` pairs, or a list in which the index is
+ * the account. Amounts may have six decimal places. The accounts must exist before the history begins, and each committed
+ * transfer must move its whole amount. The initial balances are not needed. A level of a bank holds only if the check
+ * finds an order of the transfers, so the two weakest levels stay unknown after a wrong total. Many transfers with unknown
+ * outcomes can keep it from proving that no order exists.
+ *
+ * For a whole set, one committed read is enough to decide all six levels. Operations with different `key` fields belong
+ * to independent banks or sets.
  *
  * Throws a `Mistake` if the events are not such a history, or exceed `transactionLimits`. The check reports its work to
  * the host's `meter`.

@@ -1,4 +1,4 @@
-/** The simulated etcd must show clients what the real one did. docs/real-databases.md explains the exceptions. */
+/** The simulated etcd must show clients what the real one did. The README explains the exceptions. */
 import { casRegister, checkLinearizability } from "@lightcone/histories";
 import { deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";

@@ -28,6 +28,11 @@ export type JepsenOptions = {
  * the completion is the result. If the value does not contain the result, `:result` does. A `cas` that returned false
  * and a `dequeue` that found nothing end as `:fail`.
  *
+ * The other checkers ignore a failed comparison and an empty dequeue, and Knossos takes a read of nil as unknown. They may
+ * therefore accept a history that Lightcone rejects. Elle demands that all keys have one type. To check several keys with
+ * Jepsen, export each one with the option `key`, or restore the pairs after loading the file:
+ * `(mapv #(update % :value (fn [[k v]] (jepsen.independent/tuple k v))) history)`.
+ *
  * Throws a `Mistake` if the history is invalid (`checkHistory`), or if no operation has the given `key`.
  */
 export function toJepsenEdn(history: readonly HistoryEvent[], options: JepsenOptions = {}): string {
