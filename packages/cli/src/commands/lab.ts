@@ -36,7 +36,7 @@ export type VerifyLab = {
 const options = {
   stage: text(
     "NUMBER",
-    "checks this stage, and then the earlier ones (check); begins at this stage, with the reference version of the one before (new); the stage to show (task); only this stage (verify)",
+    "a stage, by its number or id: checks it, and then the earlier ones (check); begins there, with the reference version of the one before (new); shows it (task); only this stage (verify)",
   ),
   hint: text(
     "[NUMBER]",
@@ -44,7 +44,9 @@ const options = {
   ),
   seed: text("NUMBER", "tries only the runs with this seed (check)"),
   watch: flag("checks again whenever the file, or one that it imports, changes (check)"),
-  json: flag("prints only JSON (check)"),
+  json: flag(
+    "prints only one line of JSON: passes and stages, each with number, id, passes, skipped, error, checks and any hints; or error for bad input (check)",
+  ),
   html: text("OUT", "writes a self-contained page with the verdicts and the failing run (check)"),
   only: text("NAMES", "solutions, stages, bugs, or the names of some of them, with commas (verify)"),
   "seed-factor": text("NUMBER", "multiplies the number of seeds (verify)"),
@@ -74,7 +76,7 @@ export const lab = command({
   options,
   choosesCourse: true,
   notes:
-    "The exit status is 0 if the stages pass, 1 if one fails, and 2 if the arguments are wrong or the file is unreadable.",
+    "The exit status is 0 if the stages pass, 1 if one fails or the file has a syntax error, and 2 if the arguments are wrong or the file is unreadable. The file runs without a sandbox, so use grade for other people's code.",
   parse: (args) => parseOptions(withHintCount(args), options),
   read: readLab,
   refuseAsJson: (error) => labJson({ error }),
