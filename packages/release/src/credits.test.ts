@@ -49,7 +49,7 @@ test("grammars under the GPL, the LGPL, the MPL or no known license are forbidde
 });
 
 test("the manual lists exactly the forbidden grammars", () => {
-  const table = readFileSync(join(root, "docs/package.md"), "utf8").split("as plain code:")[1]!;
+  const table = readFileSync(join(root, "docs/installation.md"), "utf8").split("as plain code:")[1]!;
   expect(table.match(/(?<=`)[\w-]+(?=`)/g)!.sort()).toEqual(forbiddenGrammars(join(shiki, "dist")).sort());
 });
 
