@@ -3,7 +3,7 @@ import type { Command } from "./command.ts";
 import { commandNamed, commands } from "./commands/index.ts";
 import type { Option } from "./parse-options.ts";
 
-type Row = readonly [term: string, meaning: string];
+export type Row = readonly [term: string, meaning: string];
 
 const width = 120;
 const introduction = "Writes, checks and publishes courses whose code runs in the page.";
@@ -12,7 +12,7 @@ const helpUsage: readonly Row[] = [
   ["lightcone COMMAND --help", "explains one command"],
 ];
 const courseOption: Row = ["--course NAME", "only this course of a site with several courses"];
-const usualStatuses =
+export const usualStatuses =
   "The exit status is 0 if everything is right, 1 if there are problems, and 2 if the arguments are wrong or a file is unreadable.";
 
 /** The help of a command, or of all commands if none has this name. */
@@ -33,10 +33,10 @@ function section(command: Command): string[] {
   return [paragraph(command.about), table([...usageRows(command), ...options], 38), paragraph(command.notes)];
 }
 
-const usageRows = ({ usage }: Command) =>
+export const usageRows = ({ usage }: Command) =>
   Object.entries(usage).map(([form, meaning]): Row => [`lightcone ${form}`.trimEnd(), meaning]);
 
-const optionRows = ({ options }: Command) =>
+export const optionRows = ({ options }: Command) =>
   Object.entries(options).map(([name, option]): Row => [termOf(name, option), option.help]);
 
 const termOf = (name: string, { short, value }: Option) =>
