@@ -20,7 +20,7 @@ for (const [folder, base] of Object.entries({ root: "", course: "/course" })) {
     stdio: "inherit",
     env: {
       ...process.env,
-      LIGHTCONE_DOCS: "write-a-protocol,globals,simulation,checkers,protocols/hash-ring",
+      LIGHTCONE_DOCS: "write-a-protocol,debugging,scenes,globals,simulation,checkers,protocols/hash-ring",
     },
   });
   if (status !== 0) process.exit(1);

@@ -7,9 +7,9 @@ test("the docs begin with the first protocol, whose examples run in the page", a
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Write a protocol in ten minutes");
   await course.cell("handlers").run();
   await expect(course.cell("handlers").value).toContainText("lock");
-  await expect(page.getByRole("link", { name: "Checking protocols" })).toHaveAttribute(
+  await expect(page.getByRole("link", { name: "Reading and debugging runs" })).toHaveAttribute(
     "href",
-    "/docs/checking/",
+    "/docs/debugging/",
   );
 });
 

@@ -4,6 +4,7 @@
  */
 import type { Page } from "@playwright/test";
 import { expect, test } from "./course.ts";
+import { saveEdit } from "./saved-work.ts";
 
 /** Follows an old address. Returns the path and anchor at which the page ends up. */
 async function follow(page: Page, site: string, path: string): Promise<string> {
@@ -46,25 +47,7 @@ test("work that was saved under an earlier slug appears in the lesson", async ({
   const cell = course.cell("rounds");
   await cell.run(); // the page creates the database at its first use
   const source = 'console.log("mine");';
-  await page.evaluate(async (source) => {
-    const opening = indexedDB.open("lightcone");
-    const database = await new Promise<IDBDatabase>((resolve) => {
-      opening.onsuccess = () => resolve(opening.result);
-    });
-    const edit = {
-      lesson: "beginning",
-      cell: "rounds",
-      id: "1",
-      source,
-      original: "",
-      savedAt: 1,
-      isAside: false,
-    };
-    const writing = database.transaction("edits", "readwrite");
-    writing.objectStore("edits").put(edit, ["beginning", "rounds", "1"]);
-    await new Promise((resolve) => (writing.oncomplete = resolve));
-    database.close();
-  }, source);
+  await saveEdit(page, { lesson: "beginning", cell: "rounds", source });
   await page.reload();
   await expect(cell.locator.locator(".lc-listing")).toHaveText(source);
   await cell.run();

@@ -26,3 +26,20 @@ const savedRows = <Row>(page: Page, kind: "edits" | "answers"): Promise<Row[]> =
       }),
     kind,
   );
+
+/** Saves an edit as an earlier release did. The page must have made the database. */
+export const saveEdit = (
+  page: Page,
+  edit: { readonly lesson: string; readonly cell: string; readonly source: string },
+): Promise<void> =>
+  page.evaluate(async (edit) => {
+    const opening = indexedDB.open("lightcone");
+    const database = await new Promise<IDBDatabase>((resolve) => {
+      opening.onsuccess = () => resolve(opening.result);
+    });
+    const version = { ...edit, id: "1", original: "", savedAt: 1, isAside: false };
+    const writing = database.transaction("edits", "readwrite");
+    writing.objectStore("edits").put(version, [edit.lesson, edit.cell, version.id]);
+    await new Promise((resolve) => (writing.oncomplete = resolve));
+    database.close();
+  }, edit);

@@ -1,7 +1,8 @@
-/** Old addresses of lessons that were renamed or split. A server never sees the anchor of an address, so a script follows it. */
+/** Old addresses of lessons that were renamed or split. */
 import { formerLessonsOf, type LessonIR, movedAnchors } from "@lightcone/lessons";
 import { address } from "./address.ts";
 import type { ReadCourse } from "./content.ts";
+import { FollowAnchor, type Move, type Target } from "./moved-page.tsx";
 
 const addressOf = ({ slug }: Pick<LessonIR, "slug">) => address(`/lessons/${slug}/`);
 
@@ -25,42 +26,20 @@ export const movedPages = (course: ReadCourse): readonly `/${string}`[] =>
 export function MovedParts({ course, slug }: { readonly course: ReadCourse; readonly slug: string }) {
   const successors = successorsOf(course, slug);
   if (successors.length < 2) return null;
-  return <Follow successors={successors} otherwise={null} />;
+  return <FollowAnchor targets={targetsOf(successors)} otherwise={null} />;
 }
 
-/** The page at the old address of a renamed lesson; null if there was no such lesson. */
-export function movedLesson(course: ReadCourse, slug: string) {
+/** Where the old address of a renamed lesson leads; null if there was no such lesson. */
+export function movedLesson(course: ReadCourse, slug: string): Move | null {
   const successors = successorsOf(course, slug);
   const [lesson] = successors;
   if (lesson === undefined || lesson.slug === slug) return null;
-  return {
-    lesson,
-    script: <Follow successors={successors} otherwise={addressOf(lesson)} />,
-    address: addressOf(lesson),
-  };
+  return { path: `/lessons/${lesson.slug}/`, title: lesson.title, targets: targetsOf(successors) };
 }
 
-/** `otherwise` is the address for all other anchors; null to stay. */
-function Follow({
-  successors,
-  otherwise,
-}: {
-  readonly successors: readonly LessonIR[];
-  readonly otherwise: string | null;
-}) {
-  const moved = Object.entries(movedAnchors(successors)).map(([slug, anchors]) => [
-    addressOf({ slug }),
-    anchors,
-  ]);
-  // JSON may contain `</script>` or `<!--`.
-  const data = JSON.stringify([moved, otherwise]).replaceAll("<", "\\u003c");
-  return <script dangerouslySetInnerHTML={{ __html: `(${follow})(${data})` }} />;
-}
-
-/** In plain JavaScript, because it runs in the page as it is. The policy of the page allows it by its hash. */
-const follow = `([moved,otherwise])=>{const go=()=>{let a="";try{a=decodeURIComponent(location.hash.slice(1))}catch{}
-const to=moved.find(([,anchors])=>anchors.includes(a))?.[0]??otherwise;if(to)location.replace(to+location.search+location.hash)};
-go();addEventListener("hashchange",go)}`;
+/** The addresses of the successors other than the first, each with the anchors that have moved there. */
+const targetsOf = (successors: readonly LessonIR[]) =>
+  Object.entries(movedAnchors(successors)).map(([slug, anchors]): Target => [addressOf({ slug }), anchors]);
 
 /** What the notebook of a lesson needs to find work that was saved under earlier slugs. */
 export const formerLessons = (course: ReadCourse, lesson: LessonIR) =>

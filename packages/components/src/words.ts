@@ -22,6 +22,6 @@ export const words = {
   yourWork: "Your work",
   yourWorkLead:
     "Your changes are saved in this browser only. Export them to keep a copy or to continue in another browser.",
-  cutEdit: (cell: string) => `Your edit of the cell “${cell}”, which is no longer in this lesson`,
+  cutEdit: (cell: string) => `Your edit of the cell “${cell}”, which is no longer on this page`,
   importWork: "Import saved work",
 } as const;

@@ -47,8 +47,8 @@ export default async function Docs() {
           operations.
         </p>
         <div id="guides">
-          {groups.map(({ id, title, rows }) => (
-            <section key={id}>
+          {groups.map(({ id, formerId, title, rows }) => (
+            <section key={id} id={formerId}>
               <h2 id={id}>{title}</h2>
               <Pages rows={rows} />
             </section>

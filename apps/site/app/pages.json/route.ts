@@ -35,7 +35,7 @@ export async function GET(): Promise<Response> {
       ...embeds.files,
       ...new Set([...assetsOf(read), ...(await choicesAssets(read))].map(assetPath)),
     ];
-    const pages = [...pagesOf(read), ...movedPages(read), ...docs.pages, ...embeds.pages];
+    const pages = [...pagesOf(read), ...movedPages(read), ...docs.pages, ...docs.moved, ...embeds.pages];
     return Response.json({
       pages,
       files: files.filter((file) => origin() !== null || !needsOrigin.test(file)),

@@ -27,7 +27,7 @@ export default async function Syllabus() {
           Students hand in their answers as a receipt
           {builtIn && (
             <>
-              , and <a href={address("/docs/classes/")}>one command grades a class</a>
+              , and <a href={address("/docs/grading/")}>one command grades a class</a>
             </>
           )}
           .

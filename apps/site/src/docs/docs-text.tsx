@@ -1,17 +1,19 @@
-import { Cell, Notebook, Table } from "@lightcone/components";
+import { Cell, CutEdits, Notebook, Table } from "@lightcone/components";
 import { type GuideBlock, highlight } from "@lightcone/lessons/compile";
 import { createElement, type ReactNode } from "react";
 import { generated } from "../generated.ts";
 import { exampleLimits } from "./examples.ts";
+import { formerGuides, notebookSlug } from "./moved.ts";
 import { inRepository } from "../this-repository.ts";
 
-type Props = { readonly slug: string; readonly blocks: readonly GuideBlock[] };
+type Props = { readonly slug: string; readonly blocks: readonly GuideBlock[]; readonly isGuide: boolean };
 
 /** The text of a guide or of an entry point. Its examples are the cells of one notebook, and have no recorded output. */
-export async function DocsText({ slug, blocks }: Props) {
+export async function DocsText({ slug, blocks, isGuide }: Props) {
   const text = (
     <div className="prose">
       {await Promise.all(blocks.map((block, place) => blockOf(block, place, slug)))}
+      {isGuide && <CutEdits />}
     </div>
   );
   const cells = blocks
@@ -25,7 +27,7 @@ export async function DocsText({ slug, blocks }: Props) {
       expectThrows: null,
       expectError: null,
     }));
-  if (cells.length === 0) return text;
+  if (cells.length === 0 && !isGuide) return text; // a guide may have had examples, whose edits it still shows
   const [sandbox, entryPoints] = await Promise.all([
     generated("sandbox/index.html"),
     generated("doors.json"),
@@ -33,7 +35,7 @@ export async function DocsText({ slug, blocks }: Props) {
   return (
     <Notebook
       key={sandbox} // a new sandbox needs a new notebook
-      lesson={{ slug: `docs-${slug.replaceAll("/", "-")}`, cells }}
+      lesson={{ slug: notebookSlug(slug), cells, formerLessons: formerGuides(slug) }}
       urls={{ sandbox, entryPoints }}
       tellsOfWork={false}
     >

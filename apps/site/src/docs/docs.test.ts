@@ -45,7 +45,7 @@ describe("the guides", () => {
   test("link to each other in the site, and not to a repository without an address", () => {
     const { blocks } = guides.find(({ slug }) => slug === "simulation-model")!;
     const html = blocks.map((block) => (block.kind === "element" ? block.html : "")).join();
-    expect(html).toContain('href="/docs/histories/"');
+    expect(html).toContain('href="/docs/protocols/');
     expect(html).not.toMatch(/href="(?:null|[^"]*SPEC\.md)/);
   });
 

@@ -4,17 +4,28 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { guideGroups } from "./groups.ts";
 
+const files = readdirSync(compiled.guides).filter((name) => name.endsWith(".md"));
+
 test("every guide is in exactly one group", () => {
-  const files = readdirSync(compiled.guides).filter((name) => name.endsWith(".md"));
   expect(guideGroups.flatMap(({ slugs }) => slugs.map((slug) => `${slug}.md`)).sort()).toEqual(files.sort());
 });
 
-test("the table in the README has the same groups and guides, in the same order", () => {
+test("the README links every section to its first guide, in the same order", () => {
   const readme = readFileSync(join(compiled.guides, "../README.md"), "utf8");
   const section = readme.split(/^## /m).find((text) => text.startsWith("Documentation"))!;
-  const table = section.match(/^\|.*/gm)!.join("\n");
-  const listed = [...table.matchAll(/\*\*(.+?)\*\*|\(docs\/([\w-]+)\.md\)/g)].map(
-    ([, title, slug]) => title ?? slug,
+  const links = [...section.matchAll(/^\| \[(.+?)\]\(docs\/([\w-]+)\.md\)/gm)];
+  expect(links.map(([, title, slug]) => [title, slug])).toEqual(
+    guideGroups.map(({ title, slugs }) => [title, slugs[0]]),
   );
-  expect(listed).toEqual(guideGroups.flatMap(({ title, slugs }) => [title, ...slugs]));
+});
+
+test("the released anchors of the groups still exist", () => {
+  expect(guideGroups.flatMap(({ id, formerId }) => [id, formerId])).toEqual(
+    expect.arrayContaining(["learn", "teach", "test-your-system", "contribute"]),
+  );
+});
+
+test("the manual has at most 42,000 words", () => {
+  const text = files.map((name) => readFileSync(join(compiled.guides, name), "utf8")).join("\n");
+  expect(text.match(/\S+/g)!.length, "counted as by wc -w").toBeLessThanOrEqual(42_000);
 });

@@ -1,28 +1,26 @@
-/** The guides by audience, in reading order. A test compares them with the folder `docs` and with the table in the README. */
-export const guideGroups = [
+type GuideGroup = {
+  /** Its anchor in `/docs/`. */
+  readonly id: string;
+  /** A released anchor that leads to the same place. */
+  readonly formerId?: string;
+  readonly title: string;
+  readonly slugs: readonly string[];
+};
+
+/** The sections of the manual, in reading order. A test compares them with the folder `docs` and with the README. */
+export const guideGroups: readonly GuideGroup[] = [
+  { id: "start", title: "Start", slugs: ["overview", "installation", "write-a-protocol"] },
+  { id: "learn", title: "Learn", slugs: ["typescript", "notebook", "debugging", "labs", "saved-work"] },
   {
-    id: "learn",
-    title: "Learn",
-    slugs: [
-      "write-a-protocol",
-      "typescript",
-      "debugging",
-      "workbench",
-      "labs",
-      "notebook",
-      "scenes",
-      "diagrams",
-      "views",
-      "simulation-model",
-      "writing-protocols",
-      "protocols",
-      "impossibility",
-      "agreement-matrix",
-      "saved-work",
-      "offline",
-      "notebook-exports",
-      "notebook-format",
-    ],
+    id: "test-a-protocol",
+    formerId: "test-your-system",
+    title: "Test a protocol",
+    slugs: ["testing-services", "async-code", "exploration", "large-runs"],
+  },
+  {
+    id: "test-a-real-system",
+    title: "Test a real system",
+    slugs: ["check-history", "transactions", "real-processes"],
   },
   {
     id: "teach",
@@ -30,40 +28,25 @@ export const guideGroups = [
     slugs: [
       "your-own-course",
       "writing-lessons",
-      "markdown-notes",
       "importing-notes",
-      "judging",
-      "writing-labs",
-      "claims",
+      "scenes",
+      "exercises",
       "presenting",
-      "classes",
       "grading",
-      "themes-and-components",
-      "modules-for-cells",
-      "embedding",
       "publishing",
     ],
   },
   {
-    id: "test-your-system",
-    title: "Test your system",
+    id: "reference",
+    title: "Reference",
     slugs: [
-      "check-history",
-      "history-files",
-      "transactions",
-      "real-processes",
-      "real-databases",
+      "commands",
+      "simulation-model",
+      "protocols",
+      "file-formats",
       "package",
-      "checking",
-      "histories",
-      "shrinking",
-      "async-code",
-      "testing-services",
-      "mutants-and-trials",
-      "exploration",
-      "large-explorations",
-      "large-sweeps",
       "performance",
+      "upgrading",
     ],
   },
   { id: "contribute", title: "Contribute", slugs: ["architecture", "code-style", "security"] },

@@ -1,9 +1,12 @@
+import { successorsOfGuide } from "@lightcone/lessons/moved-guides";
 import type { ReadCourse } from "../content.ts";
 import { guideGroups } from "./groups.ts";
 
 /** Readers can write protocols in the notebook of every course. */
 const forAllReaders = [
-  ...guideGroups.find(({ id }) => id === "learn")!.slugs,
+  ...guideGroups.filter(({ id }) => id === "start" || id === "learn").flatMap(({ slugs }) => slugs),
+  ...["simulation-model", "protocols", "scenes", "package", "file-formats"],
+  "exploration", // every course has the released address `/docs/impossibility/`, which leads there
   ...["globals", "simulation", "simulation/draft", "checkers"],
 ];
 
@@ -24,5 +27,5 @@ export function neededDocs({
     ]),
   ]);
   const named = texts.match(/(?<=(?<!\w)\/docs\/|lightcone\/)[\w-]+(?:\/[\w-]+)?/g) ?? [];
-  return new Set([...forAllReaders, ...named]);
+  return new Set([...forAllReaders, ...named.flatMap(successorsOfGuide)]);
 }

@@ -1,5 +1,6 @@
 /** Reads the texts of `/docs/`: the data of the API reference, and the guides. */
 import { type Guide, readGuide } from "@lightcone/lessons/compile";
+import { successorsOfGuide } from "@lightcone/lessons/moved-guides";
 import { readdir, readFile } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { cache } from "react";
@@ -35,7 +36,7 @@ async function read(): Promise<Docs> {
   const file = process.env["LIGHTCONE_REFERENCE"] ?? here("public/generated/reference.json");
   const entryPoints = JSON.parse(await readFile(/* turbopackIgnore: true */ file, "utf8")) as EntryPoint[];
   // The sites for tests are exported often, so they have only a few pages.
-  const only = process.env["LIGHTCONE_DOCS"]?.split(",");
+  const only = process.env["LIGHTCONE_DOCS"]?.split(",").flatMap(successorsOfGuide);
   const shown = await course();
   const needed = shown.builtIn || only ? null : neededDocs(shown);
   const isLinked = (slug: string) => needed?.has(slug) ?? true;

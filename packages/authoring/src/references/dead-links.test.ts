@@ -9,6 +9,7 @@ test("check warns about dead links into the manual and the glossary", async () =
   const live = [
     "/docs/",
     "/docs/grading#cheating",
+    "/docs/classes/#points",
     "/docs/protocols/raft/",
     "/docs/globals/",
     "/glossary",

@@ -2,6 +2,7 @@ import { readdir } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
 import { didYouMean, targetKey, type LessonIR } from "@lightcone/lessons";
 import type { References } from "@lightcone/lessons/load";
+import { removedGuides } from "@lightcone/lessons/moved-guides";
 import { builtFile } from "../built/built.ts";
 import { guides } from "../folders.ts";
 import type { Problem } from "../course/problem.ts";
@@ -23,6 +24,7 @@ export async function deadLinks(
     const [, section, name = ""] = /^\/(docs|glossary)(?:\/([^#?]*?))?\/?(?:[#?]|$)/.exec(url ?? "") ?? [];
     if ((section !== "docs" && section !== "glossary") || address.isMdxTag) continue;
     const names = section === "docs" ? await (docsPages ??= readDocsPages()) : terms;
+    if (section === "docs" && removedGuides.includes(name)) continue; // its address leads to its successor
     if (name === "" ? names.length > 0 : names.includes(name)) continue;
     problems.push({
       file: address.file,

@@ -1,12 +1,7 @@
 /** A lesson as its page has it: cells, inputs, exercises and questions. */
-import type {
-  FormerLesson,
-  LessonCell,
-  LessonExercise,
-  LessonInput,
-  LessonQuestion,
-} from "@lightcone/lessons";
+import type { LessonCell, LessonExercise, LessonInput, LessonQuestion } from "@lightcone/lessons";
 import { testId } from "@lightcone/notebook/exercises";
+import type { FormerLesson } from "./saved-work/former-work.ts";
 
 export type Lesson = {
   readonly slug: string;

@@ -1,6 +1,6 @@
 import { choose, discard, reconcile, save, type Step } from "./saved-work/cell-steps.ts";
 import type { CellWork } from "./saved-work/cell-work.ts";
-import { adopt, withMovedRows, type FormerLesson, type Heir } from "./saved-work/former-work.ts";
+import { adopt, withMovedRows, withoutCell, type FormerLesson, type Heir } from "./saved-work/former-work.ts";
 import { createKeeper, type KeeperParts } from "./saved-work/keeper.ts";
 import { type PageLife, afterPause, type Later } from "./saved-work/page-life.ts";
 import { createStudentName, type StudentName } from "./saved-work/student-name.ts";
@@ -28,8 +28,8 @@ export type SavedWork = StudentName & {
   save(): void;
   /** All saved work of every lesson. If the store cannot be read, only this lesson's work, from the page itself. */
   everything(): Promise<Work>;
-  /** The saved versions of these cells, also under the earlier slugs of the lesson. */
-  editsOf(cells: readonly string[]): Promise<readonly Version[]>;
+  /** The saved versions of cells that the lesson does not have, also under its earlier slugs. */
+  editsWithoutCell(): Promise<readonly Version[]>;
   /** An imported file, with the work on parts that this lesson has got from a former one as its own. */
   placed(file: WorkFile): WorkFile | Promise<WorkFile>;
   /** Applies an import, which may change any lesson. Resolves when the store has accepted or refused it. */
@@ -179,10 +179,11 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       saveAll();
       return keeper.read().catch(() => onScreen(lesson, store.get()));
     },
-    async editsOf(cells) {
+    async editsWithoutCell() {
       const slugs = [lesson, ...formerLessons.map(({ slug }) => slug)];
       const works = await Promise.all(slugs.map((slug) => keeper.read(slug)));
-      return works.flatMap(({ edits }) => edits).filter(({ cell }) => cells.includes(cell));
+      const saved = works.flatMap(({ edits }) => edits);
+      return withoutCell(saved, heir(), formerLessons);
     },
     placed: (file) => withMovedRows(file, heir(), formerLessons),
     async change(changes) {

@@ -162,6 +162,16 @@ test("after a lesson was renamed, all work is found under its new slug", async (
   expect(new Set(browser.kept().edits.map(({ lesson }) => lesson))).toEqual(new Set(["system-models"]));
 });
 
+test("an edit that no cell takes over stays readable, also if its id now means other code", async () => {
+  const browser = await browserWithWork();
+  const formerLessons = [{ slug: "models", shared: { edits: [], answers: [] }, unrelated: ["setup"] }];
+  const page = await open({ slug: "merged", cells: [setup, election], formerLessons }, browser);
+  expect(page.work()).toMatchObject({ ...mine("election"), setup: setup.source });
+  const [readable] = await Promise.all([page.savedWork.editsWithoutCell(), page.calm()]);
+  expect(readable.map(({ cell }) => cell).sort()).toEqual(["setup", "timeouts", "vote"]);
+  await page.leave();
+});
+
 test("an input that changes while the page reads earlier work keeps its value", async () => {
   const formerLessons = ["models", "networks"].map((slug) => ({ slug, shared: former.shared }));
   for (let moment = 0; moment < 8; moment += 1) {

@@ -8,6 +8,7 @@ import { ContentsButton, CourseContents } from "../../../src/contents/course-con
 import { Frame } from "../../../src/frame.tsx";
 import { referencesHeading } from "../../../src/lesson-references.tsx";
 import { formerLessons, movedLesson, MovedParts } from "../../../src/moved.tsx";
+import { movedMetadata, MovedPage } from "../../../src/moved-page.tsx";
 import { LessonText } from "../../../src/lesson-text.tsx";
 import { LessonHead } from "../../../src/lesson-head.tsx";
 import { outlineOf } from "../../../src/list-entries.ts";
@@ -20,8 +21,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const all = await courseFor(`/lessons/${(await params).slug}/`);
   const { slug } = await params;
   const moved = movedLesson(all, slug);
-  if (moved !== null)
-    return { title: moved.lesson.title, robots: { index: false }, alternates: { canonical: moved.address } };
+  if (moved !== null) return movedMetadata(moved);
   const { lesson } = find(all, slug);
   const { title, summary: description } = lesson;
   const images = previewImages(lesson.slug, title);
@@ -31,7 +31,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function LessonPage({ params }: Props) {
   const all = await courseFor(`/lessons/${(await params).slug}/`);
   const moved = movedLesson(all, (await params).slug);
-  if (moved !== null) return <MovedLesson {...moved} />;
+  if (moved !== null) return <MovedPage kind="lesson" {...moved} />;
   const { part, lesson } = find(all, (await params).slug);
   const { title, slug, headings, mentions, exercises } = lesson;
   const references = referencesHeading(mentions);
@@ -51,24 +51,6 @@ export default async function LessonPage({ params }: Props) {
         <LessonText lesson={lesson} data={all.data} course={all.title} former={formerLessons(all, lesson)} />
         <Neighbors course={all} slug={slug} />
       </article>
-    </Frame>
-  );
-}
-
-/** The page at an address that a lesson had earlier. The link and the refresh are for browsers without scripts. */
-function MovedLesson({ lesson, address, script }: NonNullable<ReturnType<typeof movedLesson>>) {
-  return (
-    <Frame path={`/lessons/${lesson.slug}/`} title={lesson.title}>
-      {script}
-      <noscript>
-        <meta httpEquiv="refresh" content={`0; url=${address}`} />
-      </noscript>
-      <div className="plain">
-        <h1>This lesson has moved</h1>
-        <p>
-          Its new address is <a href={address}>{lesson.title}</a>.
-        </p>
-      </div>
     </Frame>
   );
 }

@@ -9,6 +9,8 @@ import type { WorkFile } from "./work-file.ts";
 export type FormerLesson = {
   readonly slug: string;
   readonly shared: { readonly edits: readonly string[]; readonly answers: readonly string[] };
+  /** The ids of its cells that the heir uses for other code. Their work stays where it is. */
+  readonly unrelated?: readonly string[];
 };
 
 /** A lesson, and the ids of its cells with its exercises, and of its questions with its inputs. */
@@ -23,6 +25,10 @@ type Row = Omit<Version, "id"> | Answer | Done;
 const partOf = (row: Row) => ("cell" in row ? row.cell : row.id);
 const groupOf = (kind: Kind): "edits" | "answers" => (kind === "answers" ? "answers" : "edits");
 
+/** Whether the heir has this part of a former lesson. */
+const inherits = (heir: Heir, former: FormerLesson, kind: Kind, part: string) =>
+  heir[groupOf(kind)].includes(part) && !former.unrelated?.includes(part);
+
 /** Marks that the work on shared parts was copied. Without it, a value that the reader has reset would come back. */
 const markOf = ({ slug }: FormerLesson) => `former.${slug}`;
 
@@ -35,7 +41,7 @@ export function adopt(heir: Heir, own: Work, former: FormerLesson, theirs: Work,
   for (const kind of kinds)
     for (const row of theirs[kind]) {
       const part = partOf(row);
-      if (!heir[groupOf(kind)].includes(part)) continue;
+      if (!inherits(heir, former, kind, part)) continue;
       const mine = (own[kind] as readonly Row[]).filter((each) => partOf(each) === part);
       const put = { kind, put: { ...row, lesson } } as Change;
       if (former.shared[groupOf(kind)].includes(part)) {
@@ -49,6 +55,13 @@ export function adopt(heir: Heir, own: Work, former: FormerLesson, theirs: Work,
   const mark = { lesson, id: markOf(former), answer: true, savedAt: now };
   return [...moved, ...copied, { kind: "answers", put: mark }];
 }
+
+/** The edits that no cell of the heir shows, among those of the heir and of its former lessons. */
+export const withoutCell = (edits: readonly Version[], heir: Heir, formers: readonly FormerLesson[]) =>
+  edits.filter(({ lesson, cell }) => {
+    const former = formers.find(({ slug }) => slug === lesson);
+    return former === undefined ? !heir.edits.includes(cell) : !inherits(heir, former, "edits", cell);
+  });
 
 /** Versions of a cell stay side by side. Otherwise the latest answer counts, and a solved exercise keeps its receipt. */
 const isReplaced = (mine: Row, theirs: Row): boolean =>
@@ -65,7 +78,7 @@ export function withMovedRows(file: WorkFile, heir: Heir, formers: readonly Form
       const former = formers.find(({ slug }) => slug === row.lesson);
       const part = partOf(row);
       const group = groupOf(kind);
-      if (former === undefined || !heir[group].includes(part)) return [row];
+      if (former === undefined || !inherits(heir, former, kind, part)) return [row];
       const own = { ...row, lesson: heir.lesson };
       return former.shared[group].includes(part) ? [row, own] : [own];
     };

@@ -1,0 +1,71 @@
+import { movedGuides, successorsOfGuide } from "@lightcone/lessons/moved-guides";
+import { compiled } from "@lightcone/site-builder/folders";
+import { describe, expect, test } from "vitest";
+import { formerGuides, guideTargets, movedGuide, movedGuidePages } from "./moved.ts";
+import { neededDocs } from "./needed.ts";
+import released from "./released-guides.json" with { type: "json" };
+import { docsPath, readGuides } from "./sources.ts";
+
+const guides = await readGuides(compiled.guides, []);
+const addressesOf = (shown) => [...shown.map(({ slug }) => docsPath(slug)), ...movedGuidePages(shown)];
+
+test("every released guide is a page or leads to one", () => {
+  expect(addressesOf(guides)).toEqual(expect.arrayContaining(released.map(docsPath)));
+});
+
+test("every successor exists, and no redirect hides a guide", () => {
+  const slugs = guides.map(({ slug }) => slug);
+  expect(slugs).toEqual(expect.arrayContaining([...movedGuides.values()].flat()));
+  expect(slugs.filter((slug) => successorsOfGuide(slug)[0] !== slug)).toEqual([]);
+});
+
+/** The page that the script of an address opens. */
+const opened = (slug, anchor) =>
+  guideTargets(guides, slug).find(([, anchors]) => anchors.includes(anchor))?.[0] ??
+  movedGuide(guides, slug)?.path ??
+  docsPath(slug);
+
+test.each([
+  ["diagrams", "read-a-space-time-diagram", "debugging"],
+  ["diagrams", "draw-from-code", "scenes"],
+  ["diagrams", "check-a-file-on-the-page", "check-history"],
+  ["diagrams", "no-such-heading", "debugging"],
+  ["scenes", "watch-and-touch-a-scene", "debugging"],
+  ["scenes", "write-a-scene", "scenes"],
+  ["writing-lessons", "exercises", "exercises"],
+  ["writing-lessons", "upgrading-lightcone", "upgrading"],
+  ["writing-lessons", "cells", "writing-lessons"],
+  ["your-own-course", "github-pages", "publishing"],
+  ["package", "install", "installation"],
+])("/docs/%s/#%s leads to %s", (slug, anchor, successor) => {
+  expect(opened(slug, anchor)).toBe(docsPath(successor));
+});
+
+test("a guide looks for saved edits under the names of the guides that it has absorbed", () => {
+  expect(formerGuides("large-runs")).toMatchObject([
+    { slug: "docs-large-explorations", unrelated: expect.arrayContaining(["start"]) },
+    { slug: "docs-large-sweeps" },
+  ]);
+  expect(formerGuides("typescript")).toEqual([]);
+});
+
+describe("another course", () => {
+  const publishedWith = (body) => {
+    const needed = neededDocs({ opening: { body, exercises: [] }, parts: [], labs: [] });
+    return addressesOf(guides.filter(({ slug }) => needed.has(slug)));
+  };
+
+  test("keeps the addresses that every course had", () => {
+    const always = `write-a-protocol typescript debugging workbench labs notebook scenes diagrams views simulation-model
+      writing-protocols protocols impossibility agreement-matrix saved-work offline notebook-exports notebook-format`;
+    expect(publishedWith("")).toEqual(expect.arrayContaining(always.split(/\s+/).map(docsPath)));
+  });
+
+  test("publishes the successors of the guides that it links to", () => {
+    const linked = ["classes", "grading", "writing-lessons", "exercises"].map(docsPath);
+    expect(publishedWith("").filter((path) => linked.includes(path))).toEqual([]);
+    expect(publishedWith("[a](/docs/classes/) [b](/docs/writing-lessons/#the-test)")).toEqual(
+      expect.arrayContaining(linked),
+    );
+  });
+});
