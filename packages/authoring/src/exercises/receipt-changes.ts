@@ -51,11 +51,12 @@ export function changesSince(
   };
 }
 
+/** The packages of a release share its version, so one sentence is enough if all of them differ in the same way. */
 function otherVersions({ packages }: Receipt, here: Readonly<Record<string, string>>): string[] {
-  return Object.entries(packages)
-    .filter(([name, version]) => here[name] !== version)
-    .map(
-      ([name, version]) =>
-        `The receipt was made with ${name} ${version}. The version here is ${here[name] ?? "unknown"}.`,
-    );
+  const sentence = (subject: string, name: string) =>
+    `The receipt was made with ${subject} ${packages[name]}. The version here is ${here[name] ?? "unknown"}.`;
+  const changed = Object.keys(packages).filter((name) => here[name] !== packages[name]);
+  const ofRelease = new Set(changed.map((name) => sentence("Lightcone", name)));
+  const isOtherRelease = ofRelease.size === 1 && Object.keys(here).every((name) => changed.includes(name));
+  return isOtherRelease ? [...ofRelease] : changed.map((name) => sentence(name, name));
 }
