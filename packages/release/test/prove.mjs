@@ -26,6 +26,7 @@ import { findSources } from "./source-maps.mjs";
 import { withHost } from "./static-host.mjs";
 import { quoted, succeeded, terminalIn } from "./terminal.mjs";
 import { assertLocalSource, proveSeveral, proveTutorial } from "./tutorial.mjs";
+import { packEarlierRelease, proveUpgrade } from "./upgrade.mjs";
 
 const pnpm = "pnpm@12.30.1";
 
@@ -153,14 +154,24 @@ const parts = {
       await terminalIn(place).run(`git -C source.git fetch --depth=1 ${quoted(root)} HEAD:source`);
       await installFromGit("source");
     }),
+  async upgrade() {
+    const source = await tarball();
+    await step("a course of the earlier release is upgraded", async () =>
+      proveUpgrade(emptyFolder("upgrade"), await packEarlierRelease(emptyFolder("earlier")), source),
+    );
+  },
 };
+
+/** These parts build Lightcone again, so they run only if they are named. */
+const slowParts = ["source", "upgrade"];
 
 try {
   const names = Object.keys(parts);
   for (const name of positionals)
     assert(names.includes(name), `There is no part "${name}". The parts are ${names.join(", ")}.`);
   const isAll = positionals.length === 0;
-  for (const name of names) if (isAll ? name !== "source" : positionals.includes(name)) await parts[name]?.();
+  for (const name of names)
+    if (isAll ? !slowParts.includes(name) : positionals.includes(name)) await parts[name]?.();
   if (isAll) {
     assert.deepEqual([...unusedBlocks], [], "The tutorial has commands that the proof does not run.");
     const help = await (await tutorial()).run("npx --no lightcone help");

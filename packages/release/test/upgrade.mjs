@@ -1,0 +1,49 @@
+// @ts-check
+/** Makes a course with an earlier release, and upgrades it with the commands in the manual. */
+import assert from "node:assert/strict";
+import { cpSync, readdirSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { root } from "../src/places.mjs";
+import { readCourse } from "./browser.mjs";
+import { quoted } from "./terminal.mjs";
+
+/** @typedef {import("./terminal.mjs").Terminal} Terminal */
+
+/** The commit of release 0.1.0. */
+const earlierRelease = "adc264d5";
+
+/** Builds the earlier release from the history, and returns the path of its tarball. @param {Terminal} terminal In an empty folder. */
+export async function packEarlierRelease(terminal) {
+  await terminal.run(`git init --quiet && git -C ${quoted(root)} archive ${earlierRelease} | tar -x`);
+  await terminal.run("npm ci && npm pack");
+  return terminal.path(readdirSync(terminal.path()).find((name) => name.endsWith(".tgz")));
+}
+
+/**
+ * @param {Terminal} terminal In an empty folder.
+ * @param {string} earlier The tarball of the earlier release.
+ * @param {string} current
+ */
+export async function proveUpgrade(terminal, earlier, current) {
+  cpSync(current, terminal.path(basename(current)));
+  await terminal.run(`npx --yes --package=${quoted(earlier)} lightcone new my-course`);
+  await terminal.run("cd my-course");
+  await terminal.run("npm install");
+  await terminal.run("npx --no lightcone check"); // it also fills the cache with the earlier results
+  assert.notEqual(installedVersion(terminal), versionIn(root));
+
+  const commands = readFileSync(join(root, "docs/upgrading.md"), "utf8").match(/(?<=^\$ ).*/gm) ?? [];
+  for (const command of commands) await terminal.run(command);
+  assert.equal(installedVersion(terminal), versionIn(root));
+  assert.deepEqual(readdirSync(terminal.path("vendor")), [basename(current)]);
+  await terminal.serve("npx --no lightcone start", readCourse);
+
+  await terminal.run("npm ci"); // as on a host, which has only the committed files
+  assert.equal(installedVersion(terminal), versionIn(root));
+}
+
+/** @param {string} folder @returns {string} */
+const versionIn = (folder) => JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).version;
+
+/** @param {Terminal} terminal */
+const installedVersion = (terminal) => versionIn(terminal.path("node_modules/lightcone"));
