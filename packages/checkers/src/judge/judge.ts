@@ -80,6 +80,7 @@ const functionsFor = (verbs: Host) => ({
 
   /**
    * Runs a range of seeds. It fails with the first seed whose run is wrong, or if a `sometimes` was never reached.
+   * The check is also untested if its runs leave a gap in their coverage; with `wrong`, only faults that never struck count.
    *
    * @example
    * const options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 500 } };
@@ -141,7 +142,8 @@ const functionsFor = (verbs: Host) => ({
 });
 
 /**
- * Reports that a check fails, why, and what shows it.
+ * Reports that a check fails, why, and what shows it. The sentence may become the headline of a scene, so it should make
+ * sense without the name of its check.
  *
  * @example
  * const timeoutMs = 30;

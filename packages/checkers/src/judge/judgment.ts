@@ -21,7 +21,10 @@ export type Account = {
   readonly advice?: string;
   /** More sentences about the end of a run in which something did not happen. */
   readonly clues?: string;
-  /** The number of the run's event that shows the failure; missing if there is no run. */
+  /**
+   * The number of the run's event at which the scene ends: the violation, the wrong answer, or the `event` given to
+   * `fails`. If a refusal arrives after its value was read, it is the refusal. Missing if there is no run.
+   */
   readonly event?: number;
   /** The run around that event, unless `shows` has it. */
   readonly execution?: Execution;

@@ -23,6 +23,8 @@ export const grade = command({
     seeds: text("SECRET", "also runs each test with private seeds, which are derived from this text"),
   },
   choosesCourse: true,
+  notes:
+    "The exit status is 1 if an answer fails. Otherwise it is 2 if the input is refused, a file is not judged, a student is not matched, a correction is not applied or an edited file is kept, and 0 if all is well.",
   read({ positionals: [path, ...more], values }): GradeCommand {
     const { out = null, gradebook: file, column, marks, feedback, assignment, seeds } = values;
     if (path === undefined) throw new Error("The folder is missing: write grade FOLDER.");

@@ -29,7 +29,10 @@ export type AnswerVerdict = {
 
 /** What one scene shows and offers. Pass it to `run.drawn`, or set it as the `picture` of a protocol. */
 export type PictureOptions<State = Fields> = {
-  /** The main view. By default it follows from the protocol's `view`. */
+  /**
+   * The main view. By default it follows from the protocol's `view`. With many nodes, cards lose their fields and then
+   * become discs. In a cluster of more than three, a scene without moves or a goal leaves out nodes to which nothing happens.
+   */
   readonly as?: MainView;
   /**
    * Words the label of any message. Undefined keeps the protocol's label. The label of a `Request` or `Reply` is what
@@ -39,13 +42,20 @@ export type PictureOptions<State = Fields> = {
     message: DrawnMessage,
     about: { readonly operation: Fields | null },
   ) => string | undefined;
-  /** The messages whose labels are placed before all others: names of types, or tests. */
+  /**
+   * The messages whose labels are placed before all others: names of types, or tests. A type selects all its messages, and
+   * each type gets one label anyway, so prefer a test in a crowded picture. A label without room is cut before its first
+   * parenthesis or number.
+   */
   readonly mustLabel?: readonly (string | MessageTest)[];
   /** The decisive moment, which a still scene shows; null for no states. Default: the first violation, or the end. */
   readonly stateAtMs?: number | null;
   /** Nodes that stand for users. They are drawn as clients, and readers cannot crash them. */
   readonly clients?: readonly string[];
-  /** The caption of an event, or undefined if it is no step. It also tells the runs that a reader has disturbed. */
+  /**
+   * The caption of an event, or undefined if it is not a step. It also tells the runs that a reader has disturbed. Crashes,
+   * cuts and lost messages get generated captions beside it.
+   */
   narrate?(event: SceneEvent<State>): string | undefined | false;
   /** Checks the history, as `checkLinearizability` does. The scene marks the answer that the verdict rejects. */
   readonly check?: (history: readonly HistoryEvent[]) => AnswerVerdict;

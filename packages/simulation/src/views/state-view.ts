@@ -25,7 +25,7 @@ export type VersionsView = {
   }[];
 };
 
-/** A ring. Each token owns the arc that ends at it, and the keys on that arc. */
+/** A ring. Each token owns the arc that ends at it, and the keys on that arc. Different rings are marked. */
 export type RingView = {
   readonly ring: readonly { readonly at: number; readonly owner: string }[];
   readonly keys?:
@@ -39,7 +39,10 @@ export type RingView = {
   readonly size?: number | undefined;
 };
 
-/** A tree, such as the blocks that a miner knows. The trees of all nodes are drawn as one. */
+/**
+ * A tree, such as the blocks that a miner knows. The trees of all nodes are drawn as one, and heads on different branches
+ * are marked.
+ */
 export type TreeView = {
   readonly tree: readonly {
     readonly id: string | number;
@@ -86,8 +89,14 @@ export type ViewPart =
 /**
  * How a node's state looks. `role` and `term` appear along the node's line. Every other field is drawn under its name
  * for all nodes, unless it is undefined.
+ *
+ * A figure has at most 24 nodes, 12 keys of a store and 300 keys on a ring. Long logs and trees keep the places where they
+ * differ, change or end. An algorithm for `inRounds`, a client's protocol, a Byzantine node and each of `versions` can
+ * have a view of its own. Without a view, the state's `role` and `term` are used, and a list named `log` or `entries` is
+ * drawn as a log.
  */
 export type StateView = {
+  /** A role is emphasized if it begins with leader, leading, primary, master, coordinator or holder. */
   readonly role?: string | null | undefined;
   /** A number reads "term 3". Give a string for another word: "ballot 3", "view 1". */
   readonly term?: number | string | null | undefined;

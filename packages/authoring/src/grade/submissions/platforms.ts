@@ -1,6 +1,6 @@
 /** How learning platforms name the files and folders in their downloads. */
 
-/** The more specific patterns come first. `docs/grading.md` has an example and the source of each. */
+/** The more specific patterns come first. `docs/grading.md` has an example of each, and this package's README its source. */
 const patterns = {
   Moodle: /^(?<name>[^_]*(?:_[^_\d]+)*)_(?<id>\d+)_assignsubmission_[a-z]+(?:_|$)/,
   Brightspace: /^(?<id>\d+-\d+) - (?<name>.+?) ?- (?=[^-]*\d{4})(?:(?! - ).){6,40}(?: - |$)/,
