@@ -64,7 +64,13 @@ const SEED_BYTES = 4;
 
 /**
  * Makes a protocol from ordinary async code. Each service is a function that starts a node, and may return a handler from
- * `Request` to `Response`. A node runs the service with its name; `api1` and `api2` both run `api`.
+ * `Request` to `Response`. A node runs the service with its name; `api1` and `api2` both run `api`. If there is only
+ * one service, all nodes run it. The fact `role` is shown next to the name of a node.
+ *
+ * `fetch` sends one message for the call and one for the answer. Bodies are texts, and no redirect is followed. Timers
+ * use the node's clock and wait at least 1 ms. `Date` is in UTC, and needs a model with clocks. Random numbers depend
+ * only on the seed and the node. A `fetch` without its `await`, or a wait for a promise from outside the simulation,
+ * ends the run.
  *
  * @example
  * const greeting = defineServices({

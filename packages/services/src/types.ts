@@ -21,7 +21,10 @@ export type ServiceContext = {
   readonly report: (facts: Readonly<Record<string, unknown>>) => void;
 };
 
-/** A node's own store, which survives its crashes. Values are copied as JSON. Operations take effect in the order of their calls. */
+/**
+ * A node's own store, which survives its crashes. Values are copied as JSON. Operations take effect in the order of
+ * their calls. Each takes 1 ms, and also waits for earlier writes.
+ */
 export type Store = {
   get<Value = Untyped>(key: string): Promise<Value | undefined>;
   /** Resolves when the value is on disk. */

@@ -10,6 +10,7 @@ import * as lessons from "@lightcone/lessons";
 import * as notebook from "@lightcone/notebook";
 import * as inputs from "@lightcone/notebook/inputs";
 import * as abd from "@lightcone/protocols/abd";
+import * as floodSet from "@lightcone/protocols/flood-set";
 import * as hashRing from "@lightcone/protocols/hash-ring";
 import * as ping from "@lightcone/protocols/ping";
 import * as raft from "@lightcone/protocols/raft";
@@ -38,6 +39,7 @@ const modules: Readonly<Record<string, object>> = {
   "@lightcone/notebook": notebook,
   "@lightcone/notebook/inputs": inputs,
   "@lightcone/protocols/abd": abd,
+  "@lightcone/protocols/flood-set": floodSet,
   "@lightcone/protocols/hash-ring": hashRing,
   "@lightcone/protocols/ping": ping,
   "@lightcone/protocols/raft": raft,

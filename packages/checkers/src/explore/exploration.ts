@@ -19,7 +19,12 @@ export type Counterexample<State> = {
   readonly execution: Execution | null;
 };
 
-/** A search that follows the first one, because that may have merged states that code can distinguish. */
+/**
+ * A search that follows the first one, because that may have merged states that code can distinguish: by the order of
+ * keys, by `-0`, or by the identity of objects. For a protocol, it replaces the first search, and runs on one core
+ * without symmetry. For a transition system, it visits at most 200,000 forms, and `notCovered` says if that was not
+ * enough.
+ */
 export type SecondSearch = {
   /** What made it necessary, as a clause. */
   readonly reason: string;
@@ -33,7 +38,10 @@ export type SecondSearch = {
 export type Exploration<State> = {
   /** The number of distinct states that were found. */
   readonly distinct: number;
-  /** The initial states and every successor that was computed, duplicates included. */
+  /**
+   * The initial states and every successor that was computed, duplicates included. Unlike TLC, it leaves out states
+   * beyond the bounds. TLC also generates a successor for each alternative of a guard that holds.
+   */
   readonly generated: number;
   /** The number of states on the longest of the shortest paths; an initial state alone counts as 1. */
   readonly depth: number;

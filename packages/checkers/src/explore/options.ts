@@ -18,6 +18,9 @@ export type SearchOptions = {
   /**
    * In a cell: whether a long search uses all cores. The counts and the counterexample stay the same, but `bytes` is 0
    * and `effort` is null. Outside of cells, `explore` uses one core, and `exploreOverCores` uses all.
+   *
+   * Other workers join after 100,000 generated states, unless the search prints or would be faster alone. Their memory
+   * comes on top of `limits.memoryMb`. `onProgress`, `partialOrder` and other strategies are refused.
    */
   readonly parallel?: boolean;
 };

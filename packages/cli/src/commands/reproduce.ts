@@ -11,6 +11,8 @@ export const reproduce = command({
     "reproduce wars --n 5 --r 2 --w 1": "a model with other parameters",
   },
   options: { json: flag("the results as JSON") },
+  notes:
+    "A parameter such as --seeds or --trials sets how thoroughly to compute. The exit status is 1 if a claim fails, and 2 if the command is wrong.",
   choosesCourse: true,
   // Every other option is a parameter, and only the model knows their names.
   parse: (args) => ({ positionals: args, values: {} }),

@@ -18,6 +18,8 @@ const mostWorkers = 256;
 /**
  * Explores a protocol or a transition system on all cores, breadth-first. Functions cannot be sent to another thread, so
  * each thread imports the module itself. The counts of a complete search, and every counterexample, are those of `explore`.
+ * The counts of a search that ends at a limit can differ from run to run. For a protocol without failures, FIFO links
+ * or budgets, two cores can be slower than one.
  * @throws the errors of the module and of `explore`, or a `TypeError` if the module has no such export.
  */
 export async function exploreOverCores(

@@ -1,4 +1,4 @@
-/** Behavior that recordings of a real cluster have shown; see docs/real-databases.md. */
+/** Behavior that recordings of a real cluster have shown; see docs/real-processes.md. */
 import {
   type Fault,
   partition,

@@ -100,7 +100,8 @@ type Outside = { readonly outsideModel?: boolean };
 
 /**
  * Crashes a node at a given moment, before its other events at that time; or within one of its steps, after some of the
- * step's effects.
+ * step's effects. `disk` chooses the snapshot that is left. `inStep` is the number of the node's step, and `keeping` is the
+ * number of its effects that still happen.
  *
  * @example
  * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), failures: crashStop({ f: 1 }) });

@@ -10,7 +10,7 @@ import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts"
 import { crash, type Cut, type Fault, partition, pause, restart } from "./fault.ts";
 import { type Draws, drawsOf, shuffled } from "./random-plan.ts";
 
-/** A kind of fault for `harshFaults`. */
+/** A kind of fault for `harshFaults`. A partition changes every 150 to 550 ms. */
 export type HarshKind =
   | "loss"
   | "duplicates"

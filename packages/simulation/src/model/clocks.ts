@@ -82,7 +82,8 @@ export const ntp = ({ errorMs = 10, everyMs = 64_000, rho = 50e-6 } = {}): Clock
   stepping({ errorMs, everyMs, rho });
 
 /**
- * Clocks that give handlers an interval that contains true time, as `context.interval`.
+ * Clocks that give handlers an interval that contains true time, as `context.interval`. By default, the uncertainty
+ * is 1 ms after a poll, and grows by 200 ppm until the next poll, 30 seconds later.
  *
  * @example
  * const uncertainty = defineProtocol<number>({

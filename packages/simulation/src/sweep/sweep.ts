@@ -40,6 +40,7 @@ const endedByProgress = orInfinity(counts, "if onProgress ends the sweep");
 /**
  * Runs a protocol with one seed after another and summarizes the results. The runs keep no trace unless the options say
  * `trace: true`. Summaries of different ranges can be merged, so a large sweep can be divided among workers.
+ * `counts.atEventLimit` is the number of runs that ended at `until.events`.
  *
  * @example
  * sweep(

@@ -33,7 +33,9 @@ export type FlpOptions = {
 const theoremAdversary: Adversary = { crashes: "at any time", timing: "asynchronous" };
 
 /**
- * Searches all asynchronous schedules with one crash for a run with two decisions, or without any.
+ * Searches all asynchronous schedules with one crash for a run with two decisions, or without any. Timers
+ * fire in any order. An undecided run "of any length" has as many `steps` as you ask for, and each of its configurations
+ * still allows either decision.
  *
  * @example
  * const _effects = effects<{ type: "Vote"; bit: Bit }>();

@@ -31,24 +31,40 @@ export type ServiceSetting<State> = {
   readonly targets?: readonly NodeId[];
   /**
    * Each seed restarts one of the `targets` just after one kind of message that it sends, or that changes its disk. The
-   * crash loses everything that is not synced. Successive seeds take all kinds in turn, and a scenario has 40 by default.
+   * crash loses everything that is not synced. Successive seeds take all kinds in turn, and a scenario has 40 by
+   * default.
+   *
+   * A sender crashes at a time when it has unsynced changes, if there is one. A receiver first handles the message, a
+   * duplicate and the next 50 ms of messages at once, as far as the model allows, and crashes before a write ends.
    */
   readonly crashAfterMessages?: boolean;
   /** The names of nodes, messages and timers that belong to the test. Clues about missing progress leave them out. */
   readonly supplied?: readonly string[];
   /** When the faults end. Default: 3,000 with harsh faults, otherwise the end of the last fault. */
   readonly calmAtMs?: number;
-  /** After the faults, no client may wait this long for a success of any kind of operation that it invokes. Default 2,000. */
+  /**
+   * After the faults, no client may wait this long for a success of any kind of operation that it invokes. Default
+   * 2,000. If the default delays of `asynchronous()` may be the cause, the run is repeated with the same events up to
+   * the end of the faults, and with later delays of at most a twentieth of this time.
+   */
   readonly recoverMs?: number;
   /** Default: `calmAtMs` plus one and a half times `recoverMs`. */
   readonly untilMs?: number;
   /** False if clients may wait forever, for example because a majority stays down. */
   readonly progress?: boolean;
-  /** The kinds of operation that need not succeed, such as `["write"]` on the minority side of a partition. */
+  /**
+   * The kinds of operation that need not succeed, such as `["write"]` on the minority side of a partition. The kind of
+   * `{ method: "PUT", path: "/users/7" }` is "PUT /users". To demand a refusal, look for a `fail` event in
+   * `wrongHistory`.
+   */
   readonly mayRefuse?: readonly string[];
   /** Situations that some run must reach, by their sentences. Otherwise the scenario is untested. The runs have a trace. */
   readonly sometimes?: Readonly<Record<string, (run: Run<State>) => boolean>>;
-  /** False keeps the faults and the clients of a failing run, and only ends it at the failure. */
+  /**
+   * False keeps the faults and the clients of a failing run, and only ends it at the failure. Shrinking keeps the
+   * reason and the nodes. For missing progress it also keeps the clients, the duration, the scenario's own faults and
+   * the restart after each crash, because a correct service would fail without them.
+   */
   readonly shrink?: boolean;
   /** Each name is a sentence that should always be true. */
   readonly invariants?: Readonly<Record<string, Invariant<State>>>;
@@ -63,7 +79,15 @@ export type ServiceSetting<State> = {
 /** The options of one seed. Its faults are added to the scenario's. */
 export type Variation = Partial<SimulateOptions> & { readonly calmAtMs?: number };
 
-/** A named situation that a service must handle. */
+/**
+ * A named situation that a service must handle. It is untested if one of these happened in none of its runs:
+ *
+ * - Each of its `faults` struck, and each kind of fault in its `harsh` and from its `vary`.
+ * - Each kind of operation succeeded, unless it failed only while the scenario's own faults were in effect.
+ * - An operation succeeded after the faults, and so did each kind that failed then.
+ * - An operation ended after the first fault, if only the history is judged.
+ * - Each of its `sometimes` held.
+ */
 export type Scenario<State> = ServiceSetting<State> & {
   /** Default: the scenario's key. */
   readonly sentence?: string;

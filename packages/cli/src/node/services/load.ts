@@ -21,6 +21,11 @@ export type LoadServiceOptions = {
 /**
  * Bundles a module with its npm packages, and compiles it for the simulator. The module exports an object with `fetch`, such as
  * a Hono app, or a function that starts a node. A relative path begins at the working directory.
+ *
+ * Packages are bundled in their form for browsers. Besides the simulated names, a module has `console`, `TextEncoder`,
+ * `TextDecoder`, `structuredClone`, `atob`, `btoa`, `EventTarget`, `setImmediate`, `process.env` and
+ * `process.nextTick`. A bug that a framework catches still ends the run if it is passed to `console.error`, as Hono
+ * does.
  */
 export async function loadService(
   file: string | { readonly href: string },

@@ -45,7 +45,11 @@ export type ExploreOptions<State> = SearchOptions & {
    */
   readonly versions?: Readonly<Record<NodeId, unknown>>;
   readonly workload?: Workload;
-  /** Default: "rounds" for a synchronous model, otherwise "any order". */
+  /**
+   * Default: "rounds" for a synchronous model, otherwise "any order". Ticks ignore the duration of steps. In rounds,
+   * nodes take turns in one order, and a second search of at most 20,000 states tries deliveries and crashes out of
+   * turn. Nodes pause if the timing allows it, but `onStep` and monitors see no event for a pause.
+   */
   readonly time?: Time;
   /**
    * Whether two equal messages in transit count as one ("set") or two ("multiset"). Default: a set if the links
@@ -54,10 +58,17 @@ export type ExploreOptions<State> = SearchOptions & {
    */
   readonly network?: "set" | "multiset";
   readonly bounds?: Bounds<State>;
+  /**
+   * Counts all renamings of the nodes in a state as one state. Every handler, property and monitor is checked under
+   * every renaming, and a symmetry that fails is refused. It cannot be combined with clients or liveness.
+   */
   readonly symmetry?: NodeSymmetry<State>;
   /**
    * Whether to leave out orders of steps that no property can distinguish. The verdict and `unreached` stay the same.
    * Fewer states are counted, and a counterexample may not be a shortest one. Default false.
+   *
+   * The search may start again, so `onProgress` may see the counts start over. It may also call handlers and properties
+   * with events that cannot happen, and ignores their errors. `checked` says which steps could not be reduced.
    */
   readonly partialOrder?: boolean;
   /** Properties of what clients saw: `{ "is linearizable": (history) => ... }`. The history becomes part of a world. */
