@@ -116,4 +116,20 @@ test.describe("on a phone", () => {
     await expect(workbench.locator(".lc-line-shown")).toContainText("Hop6(");
     await expect(workbench.locator(".lc-line-shown")).toBeInViewport();
   });
+
+  test("an exercise opens at its task, and at its code once the reader edits it", async ({
+    course,
+    page,
+  }) => {
+    await course.open();
+    const exercise = page.locator("#exercise-tight-timeout");
+    const workbench = page.getByRole("dialog", { name: "Workbench" });
+    const front = workbench.getByRole("tab", { selected: true });
+    await button(exercise, "Workbench").tap();
+    await expect(front).toHaveText("Task");
+    await button(workbench, "Close the workbench").tap();
+    await button(exercise, "Edit").tap();
+    await button(exercise, "Workbench").tap();
+    await expect(front).toHaveText("Code");
+  });
 });

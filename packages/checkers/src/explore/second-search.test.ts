@@ -26,8 +26,8 @@ function listening() {
 
 describe("E47 a second search", () => {
   it("is named in the result, with its reason and a way to avoid it", () => {
-    const reason = 'records have the keys "B", "A" in different orders';
-    const advice = "give records all their keys from the start, or sort the keys";
+    const reason = 'objects in the states list the keys "B", "A" in different orders';
+    const advice = "give these objects all their keys from the start, or sort the keys";
     const { distinct, secondSearch, checked } = explore(voting);
     expect([distinct, secondSearch]).toEqual([32, { reason, advice, distinct: 326 }]);
     expect(checked).toContain(`; second search: 326 states, because ${reason} (to avoid it, ${advice})`);
@@ -71,7 +71,7 @@ describe("E47 a second search", () => {
       secondSearch: { reason: secondSearch!.reason },
     });
     expect(statuses[0]).not.toContain("second search");
-    expect(statuses.at(-1)).toContain(`in a second search, because ${secondSearch!.reason}`);
+    expect(statuses.at(-1)).toMatch(/ in a second search$/);
   });
 
   it("can be ended by onProgress, and then proves nothing", () => {

@@ -13,7 +13,7 @@ export function announcing({ limits, onProgress, meter }: Watch, cause: Cause): 
       onProgress &&
       ((progress) => onProgress({ ...progress, secondSearch: { ...cause, distinct: progress.distinct } })),
     meter: meter && {
-      spend: (events, status) => meter.spend(events, `${status} in a second search, because ${cause.reason}`),
+      spend: (events, status) => meter.spend(events, `${status} in a second search`),
       left: () => meter.left?.() ?? Infinity,
     },
   };

@@ -3,16 +3,16 @@ import { useMedia } from "../use-media.ts";
 
 const names = { task: "Task", code: "Code", result: "Result", state: "State" } as const;
 
-type Pane = keyof typeof names;
+export type Pane = keyof typeof names;
 
 /** The style sheet uses the same width. */
 const narrow = "(width < 56rem)";
 
 /** The tabs of a workbench. A narrow window shows one pane. A wide one shows the code, and the task or the result beside it. */
-export function usePanes(hasTask: boolean, hasState: boolean, startsAtResult: boolean) {
+export function usePanes(hasTask: boolean, hasState: boolean, first: Pane) {
   const id = useId();
   const isNarrow = useMedia(narrow);
-  const [wanted, setFront] = useState<Pane>(hasTask ? "task" : startsAtResult ? "result" : "code");
+  const [wanted, setFront] = useState(first);
   const front = wanted === "state" && !hasState ? "result" : wanted;
   const [side, setSide] = useState<Pane>(hasTask ? "task" : "result");
   const show = (pane: Pane) => {

@@ -9,7 +9,8 @@ import { CellChoice } from "./code-pane.tsx";
 import { coverPage } from "../page/covered.ts";
 import { Workbench, type WorkbenchProps } from "./workbench.tsx";
 
-type WorkbenchDialogProps = Pick<WorkbenchProps, "cell" | "task" | "result" | "startsAtResult"> & {
+type WorkbenchDialogProps = Pick<WorkbenchProps, "cell" | "task" | "result"> & {
+  readonly startsAtResult?: boolean;
   readonly name: string;
   readonly recorded?: CellResult | null;
   /** The check of an exercise. Without one, the main button runs the cell. */
@@ -23,6 +24,7 @@ export function WorkbenchDialog({
   name,
   result,
   recorded = null,
+  startsAtResult = false,
   check,
   onClose,
   ...rest
@@ -63,6 +65,7 @@ export function WorkbenchDialog({
       <Workbench
         {...rest}
         cell={shown}
+        firstPane={startsAtResult ? "result" : state.cells[cell]?.editing ? "code" : undefined}
         title={<h2>{name}</h2>}
         action={check ?? run}
         tools={

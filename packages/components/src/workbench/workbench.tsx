@@ -17,7 +17,7 @@ import { Divider } from "./divider.tsx";
 import { isKeyboardOpen } from "../editor/light/above-keyboard.ts";
 import { CellTools, useCellTools } from "../cell/cell-tools.tsx";
 import { StatePaneContext } from "../page/state-pane.tsx";
-import { usePanes } from "./use-panes.tsx";
+import { type Pane, usePanes } from "./use-panes.tsx";
 
 export type WorkbenchProps = {
   /** The cell whose code produces the result. The editor starts with it. */
@@ -29,8 +29,8 @@ export type WorkbenchProps = {
   /** The task comes to the front whenever this changes. */
   readonly taskKey?: string | number;
   readonly result: ReactNode;
-  /** Whether a narrow window shows the result first, instead of the code. */
-  readonly startsAtResult?: boolean;
+  /** The pane that a narrow window shows first. By default, that is the task if there is one, and otherwise the code. */
+  readonly firstPane?: Pane | undefined;
   /** The main button, which Ctrl+Enter also presses. `stop` is null while nothing runs. */
   readonly action: { readonly label: string; readonly run: () => void; readonly stop: (() => void) | null };
 };
@@ -43,7 +43,7 @@ export function Workbench({
   task,
   taskKey,
   result,
-  startsAtResult = false,
+  firstPane = task === undefined ? "code" : "task",
   action,
 }: WorkbenchProps) {
   const { session, project, state } = useNotebook(null);
@@ -53,7 +53,7 @@ export function Workbench({
   const [element, setElement] = useState<HTMLElement | null>(null);
   const [pictures, setPictures] = useState<readonly string[]>([]);
   const statePane = useMemo(() => ({ element, pictures, setPictures }), [element, pictures]);
-  const { tabs, pane, side, show } = usePanes(task !== undefined, pictures.length > 0, startsAtResult);
+  const { tabs, pane, side, show } = usePanes(task !== undefined, pictures.length > 0, firstPane);
   const [shownTask, setShownTask] = useState(taskKey);
   if (shownTask !== taskKey) {
     setShownTask(taskKey);

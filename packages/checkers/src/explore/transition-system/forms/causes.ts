@@ -6,8 +6,8 @@ export const causeOf = ({ kind, keys }: Difference): Cause => causes[kind](liste
 
 const causes: Readonly<Record<Difference["kind"], (keys: string) => Cause>> = {
   keys: (keys) => ({
-    reason: `records have the keys ${keys} in different orders`,
-    advice: "give records all their keys from the start, or sort the keys",
+    reason: `objects in the states list the keys ${keys} in different orders`,
+    advice: "give these objects all their keys from the start, or sort the keys",
   }),
   "many keys": () => ({
     reason: "records have too many different sets of keys to compare their orders",
