@@ -3,10 +3,13 @@ import { expect, test } from "vitest";
 import { examplesIn, read } from "./examples.ts";
 import { problemsOf } from "./run-cells.ts";
 
-test.each(["docs/typescript.md", "docs/debugging.md"])("the cells of %s have correct types", (page) => {
-  const cells = examplesIn(read(page)).map(({ code }, place) => ({ id: `example-${place}`, source: code }));
-  expect(problemsOf(cells)).toEqual([]);
-});
+test.each(["README.md", "docs/typescript.md", "docs/debugging.md"])(
+  "the cells of %s have correct types",
+  (page) => {
+    const cells = examplesIn(read(page)).map(({ code }, place) => ({ id: `example-${place}`, source: code }));
+    expect(problemsOf(cells)).toEqual([]);
+  },
+);
 
 test("handlers can use disks, choices, operations, memories and the globals of cells without casts", () => {
   const source = `import { closedLoop, defineProtocol } from "lightcone/simulation";

@@ -1,0 +1,101 @@
+/** Films a part of a page. The page's clock advances only between frames, so a slow machine records the same motion. */
+import type { Locator, Page } from "@playwright/test";
+import { expect } from "../src/expect.ts";
+import type { Frame } from "./gif.ts";
+
+type Point = { readonly x: number; readonly y: number };
+type Box = Point & { readonly width: number; readonly height: number };
+
+/** A GIF counts time in hundredths of a second. */
+const frameMs = 60;
+const framesPerGlide = 7;
+const longestRollMs = 20_000;
+
+export class Camera {
+  readonly frames: Frame[] = [];
+  private readonly page: Page;
+  private readonly clip: Box;
+  private pointer: Point;
+
+  private constructor(page: Page, clip: Box) {
+    this.page = page;
+    this.clip = clip;
+    this.pointer = { x: clip.x + clip.width / 2, y: clip.y + clip.height - 30 };
+  }
+
+  /** Stops the clock, which must have been installed before the page was opened. */
+  static async start(subject: Locator): Promise<Camera> {
+    const page = subject.page();
+    const now = await page.evaluate(async () => {
+      await document.fonts.ready;
+      return Date.now();
+    });
+    await page.clock.pauseAt(now + 2_000);
+    await page.evaluate(addPointer);
+    const camera = new Camera(page, await boxOf(subject));
+    await page.mouse.move(camera.pointer.x, camera.pointer.y);
+    return camera;
+  }
+
+  /** Shows the page as it is, without advancing its clock. */
+  async hold(durationMs: number): Promise<void> {
+    const png = await this.page.screenshot({ clip: this.clip, animations: "disabled" });
+    this.frames.push({ png, durationMs });
+  }
+
+  /** Films the page until something appears. The time that a cell needs to run is left out. */
+  async rollUntil(sign: Locator): Promise<void> {
+    for (let elapsedMs = 0; elapsedMs < longestRollMs; elapsedMs += frameMs) {
+      await this.page.clock.runFor(frameMs);
+      await expect(this.page.locator(".lc-scene-player[aria-busy=true]")).toHaveCount(0);
+      await this.hold(frameMs);
+      if (await sign.isVisible()) return;
+    }
+    throw new Error(`${sign} did not appear within ${longestRollMs} ms. Has the lesson changed?`);
+  }
+
+  /** Moves the pointer to a target, and clicks it. */
+  async click(target: Locator): Promise<void> {
+    const { x, y, width, height } = await boxOf(target);
+    await this.glideTo({ x: x + width / 2, y: y + height / 2 });
+    await this.hold(250);
+    await this.page.mouse.down();
+    await this.hold(150);
+    await this.page.mouse.up();
+  }
+
+  private async glideTo(to: Point): Promise<void> {
+    const from = this.pointer;
+    for (let frame = 1; frame <= framesPerGlide; frame++) {
+      const share = (1 - Math.cos((Math.PI * frame) / framesPerGlide)) / 2;
+      await this.page.mouse.move(from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share);
+      await this.hold(frameMs);
+    }
+    this.pointer = to;
+  }
+}
+
+async function boxOf(locator: Locator): Promise<Box> {
+  const box = await locator.boundingBox();
+  if (box === null) throw new Error(`${locator} is not visible. Has the lesson changed?`);
+  return box;
+}
+
+/** Runs in the page. Screenshots have no pointer, so a ring follows the mouse, and fills while its button is down. */
+function addPointer(): void {
+  const ring = document.createElement("div");
+  ring.style.cssText = `position: fixed; z-index: 2147483647; width: 30px; height: 30px; translate: -50% -50%;
+    border: 3px solid #e8590c; border-radius: 50%; pointer-events: none`;
+  document.body.append(ring);
+  for (const type of ["pointermove", "pointerdown", "pointerup"] as const) {
+    addEventListener(
+      type,
+      ({ clientX, clientY, buttons }) => {
+        ring.style.left = `${clientX}px`;
+        ring.style.top = `${clientY}px`;
+        ring.style.background = buttons === 0 ? "#e8590c22" : "#e8590caa";
+      },
+      { capture: true },
+    );
+  }
+}
