@@ -1,6 +1,6 @@
 /**
  * The layers of the workspace: the platform of each, and the layers that it may import.
- * ESLint enforces this table, the tidy tests compare every package with it, and docs/architecture.md shows the imports.
+ * ESLint enforces this table, the tidy tests compare every package with it, and the README shows the imports.
  *
  * @typedef {"pure" | "browser" | "node"} Platform
  * `pure` runs anywhere: no DOM, no Node, no clock, no randomness.

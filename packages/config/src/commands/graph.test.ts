@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { currentGraph, drawGraph, shownGraph } from "../../bin/graph.mjs";
 
-test("docs/architecture.md shows the current graph", () => {
-  expect(shownGraph(), "docs/architecture.md is out of date; run npm run graph").toBe(currentGraph());
+test("packages/config/README.md shows the current graph", () => {
+  expect(shownGraph(), "packages/config/README.md is out of date; run npm run graph").toBe(currentGraph());
 });
 
 test("draws each dependency once, in order, without libraries and config", () => {
