@@ -1,5 +1,6 @@
 import { library, names } from "@lightcone/cell-library";
 import { notebook } from "@lightcone/notebook";
+import { homesNeededBy } from "@lightcone/notebook/root-module";
 import { executeChain } from "@lightcone/runtime";
 import { describe, expect, test } from "vitest";
 import { compiled } from "@lightcone/site-builder/folders";
@@ -60,6 +61,7 @@ describe("the guides", () => {
       await library.load(
         names.filter((name) => cells.some(({ source }) => source.includes(`${name.slice(1)}"`))),
       );
+      await library.load(cells.flatMap(({ source }) => homesNeededBy(source)));
       const page = notebook(cells);
       const last = cells.filter(({ id }) =>
         cells.every((other) => !page.dependenciesOf(other.id).includes(id)),
