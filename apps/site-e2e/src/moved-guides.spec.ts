@@ -36,9 +36,9 @@ test("a saved edit of a removed guide appears in its example, or as text if the 
   page,
 }) => {
   await course.open("docs/scenes/");
-  const cell = course.cell("draw-from-code");
+  const cell = course.cell("figures-without-a-run");
   await cell.run(); // the page creates the database at its first use
-  await saveEdit(page, { lesson: "docs-diagrams", cell: "draw-from-code", source: '"moved";' });
+  await saveEdit(page, { lesson: "docs-views", cell: "figures-without-a-run", source: '"moved";' });
   await saveEdit(page, { lesson: "docs-views", cell: "start", source: '"removed";' });
   await page.reload();
   await expect(cell.locator.locator(".lc-listing")).toHaveText('"moved";');
