@@ -39,6 +39,7 @@ describe("the workspace is tidy:", () => {
     ["no file contains a path of one machine", rules.machinePathProblems],
     ["protocols do not depend on their evidence", rules.evidenceProblems],
     ["package.json files agree with the layers", rules.layerProblems],
+    ["every project has the version of the release", rules.versionProblems],
     ["every project has a README, and its entry points exist", rules.entryPointProblems],
     ["every project uses the shared presets", rules.presetProblems],
     ["pure packages are compiled as pure", rules.purityProblems],

@@ -1,7 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { layers } from "../../layers.mjs";
 import type { File } from "../workspace.ts";
-import { entryPointProblems, layerProblems, presetProblems, purityProblems } from "./manifests.ts";
+import {
+  entryPointProblems,
+  layerProblems,
+  presetProblems,
+  purityProblems,
+  versionProblems,
+} from "./manifests.ts";
 
 type Json = Record<string, unknown>;
 const json = (path: string, value: Json): File => ({ path, text: JSON.stringify(value) });
@@ -113,4 +119,13 @@ test("reports a pure package that could use Node", () => {
     "packages/notebook/tsconfig.json: missing",
     'packages/runtime/tsconfig.json: it must exclude "src/**/*.test.ts", which may use Node',
   ]);
+});
+
+test("a project with another version than the root is reported", () => {
+  const files = [
+    json("package.json", { version: "2.0.0" }),
+    json("packages/a/package.json", { version: "2.0.0" }),
+    json("packages/b/package.json", { version: "1.0.0" }),
+  ];
+  expect(versionProblems(files)).toEqual(["packages/b/package.json: the version is 1.0.0; write 2.0.0"]);
 });

@@ -6,6 +6,7 @@ import type { File } from "../workspace.ts";
 /** The parts of a package.json that the checks read. */
 export type Manifest = {
   readonly name?: string;
+  readonly version?: string;
   readonly private?: boolean;
   readonly license?: string;
   readonly type?: string;
@@ -26,6 +27,15 @@ export function manifests(files: readonly File[]): Map<string, Manifest> {
     ({ path }) => posix.basename(path) === "package.json" && !path.includes("/fixtures/"),
   );
   return new Map(found.map(({ path, text }) => [path.replace(/\/?package\.json$/, ""), JSON.parse(text)]));
+}
+
+/** Every project has the version of the root, because receipts and share links name a release by the versions of projects. */
+export function versionProblems(files: readonly File[]): string[] {
+  const found = manifests(files);
+  const release = found.get("")?.version;
+  return [...found]
+    .filter(([, { version }]) => version !== release)
+    .map(([folder, { version }]) => `${folder}/package.json: the version is ${version}; write ${release}`);
 }
 
 /** Each layer has a project and each project a layer, and they agree. */
