@@ -19,6 +19,12 @@ test("ignores links in code", () => {
   expect(linkProblems(page("`[TCP](/lessons/tcp/)`\n\n```md\n[no](no.md)\n```\n"))).toEqual([]);
 });
 
+test("a block may contain a block with a shorter fence", () => {
+  const text = "````md\n```sh\n# no heading\n[no](no.md)\n```\n````\n\n`[no](no.md)`\n";
+  expect(linkProblems(page(text))).toEqual([]);
+  expect([...anchorsIn(text)]).toEqual([]);
+});
+
 test("accepts an address of the site in a lab, but not in a guide", () => {
   expect(linkProblems(page("[TCP](/lessons/tcp/)", "content/labs/a/lab.md"))).toEqual([]);
   expect(linkProblems(page("[TCP](/lessons/tcp/)"))).toHaveLength(1);

@@ -1,7 +1,7 @@
 /** Checks the links between the pages of the manual. */
 import { posix } from "node:path";
 import type { File } from "../workspace.ts";
-import { pagesOf, proseOf } from "./pages.ts";
+import { pagesOf, proseOf, withoutBlocks } from "./pages.ts";
 
 /** The target of a link or picture is a file or folder of the workspace, and its anchor is a heading. Links to other sites are not checked. */
 export function linkProblems(files: readonly File[]): string[] {
@@ -29,7 +29,7 @@ const linksIn = (text: string): readonly string[] =>
 /** The anchors that GitHub creates for the headings of a page. It adds a number to a repeated one. */
 export function anchorsIn(text: string): ReadonlySet<string> {
   const found = new Set<string>();
-  for (const [, heading = ""] of text.replace(/^```[^]*?^```/gm, "").matchAll(/^#+ (.+)$/gm)) {
+  for (const [, heading = ""] of withoutBlocks(text).matchAll(/^#+ (.+)$/gm)) {
     const words = heading.replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1").toLowerCase();
     const anchor = words.replaceAll(/[^\p{L}\p{N}\s_-]/gu, "").replaceAll(/\s/g, "-");
     let name = anchor;

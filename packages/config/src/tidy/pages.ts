@@ -5,16 +5,19 @@ import type { File } from "../workspace.ts";
 export const pagesOf = (files: readonly File[]): readonly File[] =>
   files.filter(({ path }) => path.endsWith(".md") && !/\/(fixtures|exercises)\//.test(path));
 
-const fence = /^ *```[^\n]*\n([^]*?)^ *```/gm;
+/** A block with a longer fence may contain other blocks. */
+const fence = /^ *(`{3,})[^\n]*\n([^]*?)^ *\1/gm;
 const span = /(`+)([^]+?)\1/g;
 
+export const withoutBlocks = (text: string): string => text.replace(fence, "");
+
 /** A page without its code blocks and code spans. */
-export const proseOf = (text: string): string => text.replace(fence, "").replace(span, "");
+export const proseOf = (text: string): string => withoutBlocks(text).replace(span, "");
 
 /** The code of a page: each line of a block, and each span with its line breaks as spaces. */
 export function codeOf(text: string): readonly string[] {
-  const lines = [...text.matchAll(fence)].flatMap(([, code = ""]) => code.split("\n"));
-  const spans = [...text.replace(fence, "").matchAll(span)].map(([, , code = ""]) =>
+  const lines = [...text.matchAll(fence)].flatMap(([, , code = ""]) => code.split("\n"));
+  const spans = [...withoutBlocks(text).matchAll(span)].map(([, , code = ""]) =>
     code.replaceAll(/\s+/g, " "),
   );
   return [...lines, ...spans].map((line) => line.trim());
