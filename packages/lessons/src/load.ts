@@ -55,6 +55,7 @@ export type LessonTexts = {
   readonly text: string;
   readonly files: ExerciseFiles;
   readonly language?: string | undefined;
+  readonly shufflesOptions?: boolean;
 };
 
 /** Parses a lesson, or gives the result from an earlier time when the texts were the same. */

@@ -19,6 +19,11 @@ test("the README links every section to its first guide, in the same order", () 
   );
 });
 
+test("the overview lists every guide, in the same order", () => {
+  const list = readFileSync(join(compiled.guides, "overview.md"), "utf8").split("## All guides")[1]!;
+  expect(list.match(/[\w-]+(?=\.md\))/g)).toEqual(guideGroups.flatMap(({ slugs }) => slugs));
+});
+
 test("the released anchors of the groups still exist", () => {
   expect(guideGroups.flatMap(({ id, formerId }) => [id, formerId])).toEqual(
     expect.arrayContaining(["learn", "teach", "test-your-system", "contribute"]),

@@ -3,7 +3,7 @@ import { isPresenting } from "../presenting.ts";
 /** Only Chromium reports these. The memory is in gigabytes. */
 type Device = { readonly connection?: { readonly saveData?: boolean }; readonly deviceMemory?: number };
 
-/** Whether the device may load Monaco with its compiler, which weigh 2.3 MB. */
+/** Whether the device may load Monaco with its compiler, which weigh several megabytes. */
 export function canAffordCompiler(): boolean {
   const { connection, deviceMemory = 8 } = navigator as Device;
   return connection?.saveData !== true && deviceMemory > 2;
