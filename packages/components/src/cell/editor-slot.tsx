@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useId, useMemo, useRef, useState } from "react";
-import { takeEarlyKeys } from "../editor/early-keys.ts";
+import { takeEarlyKeys } from "../shortcuts/early-keys.ts";
 import type { Editor, EditorOptions, WantedPlace } from "../editor/editor.ts";
 import { openEditor, type EditorStatus } from "../editor/open-editor.ts";
 import { useNotebook } from "../page/context.ts";

@@ -1,7 +1,7 @@
 /** The only part of the workbench that a page loads at its start. */
 import { type RefObject, useCallback, useContext, useEffect, useMemo, useRef, useState } from "react";
 import type { SceneHost } from "../diagram/scene/context.ts";
-import { keepEarlyKeys, takeEarlyKeys } from "../editor/early-keys.ts";
+import { keepEarlyKeys, takeEarlyKeys } from "../shortcuts/early-keys.ts";
 import { EmbedContext } from "../page/embed-context.ts";
 import { useIsHydrated } from "../hydration.ts";
 import type { WorkbenchDialog } from "../workbench/workbench-dialog.tsx";

@@ -1,5 +1,5 @@
 /** Keeps the text that a reader types while a workbench loads. The page would take these keys for shortcuts. */
-import { isTyping } from "../shortcuts/single-keys.ts";
+import { isTyping } from "./single-keys.ts";
 
 let typed: string[] = [];
 
