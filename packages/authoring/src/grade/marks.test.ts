@@ -108,7 +108,7 @@ test("a Canvas download becomes rows, marks, a gradebook and feedback", async ()
   );
 });
 
-test("a mark entered by hand survives, and corrections reach all outputs", async () => {
+test("a mark entered by hand survives, and corrections reach all outputs", { tags: "deep" }, async () => {
   const again = () =>
     lightcone(
       ..."grade canvas.zip --marks marks.csv --feedback pages --gradebook export.csv --column".split(" "),
