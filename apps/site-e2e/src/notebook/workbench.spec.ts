@@ -125,11 +125,11 @@ test.describe("on a phone", () => {
     const exercise = page.locator("#exercise-tight-timeout");
     const workbench = page.getByRole("dialog", { name: "Workbench" });
     const front = workbench.getByRole("tab", { selected: true });
-    await button(exercise, "Workbench").tap();
+    await button(exercise, "Open in the workbench").tap();
     await expect(front).toHaveText("Task");
     await button(workbench, "Close the workbench").tap();
     await button(exercise, "Edit").tap();
-    await button(exercise, "Workbench").tap();
+    await button(exercise, "Open in the workbench").tap();
     await expect(front).toHaveText("Code");
   });
 });

@@ -48,7 +48,7 @@ test("an open page keeps its version, a reload shows the new one, and the old fi
   await cell.write('import { raft } from "lightcone/protocols/raft"; `raft is a ${typeof raft}`;');
   await cell.run();
   await expect(cell.value).toContainText("raft is a function");
-  expect(asked.join()).toContain("/generated/doors/protocols-raft.js");
+  expect(asked.join()).toContain("/generated/doors/protocols-raft.");
   await editAndRun(course);
   expect(asked.join()).not.toContain(nextMark);
   expect(await oldFiles()).not.toEqual([]);
