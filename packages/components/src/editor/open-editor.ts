@@ -1,6 +1,6 @@
 /**
- * Opens an editor that takes keys at once. Monaco needs seconds to load, so the light editor stands in for it, and hands over
- * the text, the undo history and the reader's place in a pause.
+ * Opens an editor in which the reader can type at once. Monaco takes seconds to load, so the light editor opens first. When
+ * the reader pauses, Monaco replaces it and keeps the text, the undo history and the selection.
  */
 import { prefersLightEditor } from "./choose-editor.ts";
 import type { Editor, EditorOptions, Mark, Project } from "./editor.ts";
@@ -89,7 +89,7 @@ function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatu
   };
 }
 
-/** Tab indents in Monaco. If it left the editor that stands in, the next keys would be shortcuts of the page. */
+/** Makes Tab indent, as in Monaco. Otherwise it would move the focus, and the next keys would trigger the page's shortcuts. */
 function indentWithTab(event: KeyboardEvent): void {
   const { selectionStart, selectionEnd } = event.target as HTMLTextAreaElement;
   if (event.key !== "Tab" || event.shiftKey || event.isComposing || selectionStart !== selectionEnd) return;
