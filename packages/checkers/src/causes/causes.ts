@@ -55,8 +55,10 @@ export function causesOf(
     ...sends,
     ...framing,
   ];
+  // The server of the contradicting operation may be the one that went wrong, such as a second primary.
+  const witnessed = answer?.witness?.received.slice(0, 1) ?? [];
   const background = direct.some((event) => isServer(execution, event))
-    ? earlierChanges(execution, direct)
+    ? earlierChanges(execution, [...direct, ...witnessed])
     : latestSteps(execution, failing);
   const chosen = [...new Set([...essential, ...direct, ...background])]
     .slice(0, most - cuts.length)

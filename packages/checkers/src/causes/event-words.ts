@@ -25,7 +25,16 @@ export function eventWords(execution: Execution, event: number, missed?: Executi
   const changed = told.length > 0 ? `: ${told.join(", ")}` : "";
   const sent = missed ? `; ${missing(execution, missed)}` : changed === "" ? sending(execution, event) : "";
   const site = ["message", "timer"].includes(execution.events[event]!.kind) ? resumedAt : null;
-  return happening(execution, event) + (site ? `, and continues at ${site}` : "") + changed + sent;
+  const continued = site ? `, and continues at ${site}` : "";
+  return happening(execution, event) + crashTime(execution, event) + continued + changed + sent;
+}
+
+/** A restart names the time of its crash, so that the crash needs no line of its own. */
+function crashTime({ events }: Execution, event: number): string {
+  const { kind, node } = events[event]!;
+  if (kind !== "restart") return "";
+  const crash = events.findLast((other, i) => i < event && other.node === node && other.kind === "crash");
+  return crash ? ` at ${ms(crash.at)}` : "";
 }
 
 /** An event without its time and its data: "B receives Vote from C". */

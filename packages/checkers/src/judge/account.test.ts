@@ -19,7 +19,7 @@ import { causesOf } from "../causes/causes.ts";
 import { wrongAnswerSentence } from "../causes/wrong-answer.ts";
 import { fails, judge, judgmentText, overSeeds, testService } from "./index.ts";
 
-const { send, reply, refuse, redirect } = effects();
+const { send, reply, refuse, redirect, setTimer } = effects();
 const model = systemModel({
   timing: asynchronous(),
   links: links({ latency: uniform({ betweenMs: [5, 5] }), loss: 0 }),
@@ -109,6 +109,19 @@ it.each([
     new RegExp(`A receives Request.*${missed}[^]*Ann receives Reply[^]*B receives Request`),
   );
   expect(texts.at(-1)).toContain("Bob receives Reply");
+});
+
+it("a stale read is told with the takeover of the server that accepted the write", () => {
+  const usurping = defineProtocol({
+    ...hasty,
+    init: ({ self }) => [{ value: null }, ...(self === "A" ? [setTimer("takeover", { afterMs: 5 })] : [])],
+    onTimer: { takeover: (state) => [{ ...state, role: "primary" }] },
+  });
+  const run = simulate(usurping, { nodes: 2, model, workload, faults: [drop("A", "B", { nth: 1 })] });
+  const { account, shows } = failureOf(() => fails("wrong", { shows: run, checked: checkedOf(run) }));
+  expect(causesOf(shows.data, account.event)[0].text).toBe(
+    `At 5 ms A's timer "takeover" fires: role = "primary".`,
+  );
 });
 
 it("a refusal that arrives after its value was read is the failing event, and the read is among its causes", () => {

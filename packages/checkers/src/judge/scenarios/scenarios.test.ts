@@ -74,7 +74,7 @@ describe("testService", () => {
       { passes: false, skipped: true },
     ]);
     expect(judgment.findings[0].shows.data.total).toBeLessThan(30);
-    expect(judgmentText(judgment)).toContain("A restarts after a crash: sum 1 → 0");
+    expect(judgmentText(judgment)).toMatch(/A restarts after a crash at [\d.]+ ms: sum 1 → 0/);
   });
 
   it("says so if the wrong result is null", () => {
