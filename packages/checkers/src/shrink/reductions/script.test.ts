@@ -1,7 +1,10 @@
 import {
   asynchronous,
+  closedLoop,
   constant,
+  defineProtocol,
   drop,
+  effects,
   links,
   lossy,
   scripted,
@@ -36,4 +39,25 @@ it("Z13 only the needed lines of a handwritten script are kept", () => {
     { f: "write", value: 2 },
     { f: "read" },
   ]);
+});
+
+it("operations are removed even if a redirect has moved the client to another node", () => {
+  const { reply, redirect } = effects<never>();
+  const counting = defineProtocol<number>({
+    name: "counting",
+    init: () => [0],
+    onMessage: {},
+    onTimer: {},
+    onRequest(count, { id }, { self }) {
+      if (self === "A") return [count + 1, reply(id, count + 1)];
+      return [1, count === 0 ? redirect(id, "A") : reply(id, 0)];
+    },
+  });
+  const run = simulate(counting, {
+    nodes: 2,
+    model: systemModel({ timing: asynchronous() }),
+    workload: closedLoop({ clients: 1, operations: 20, at: "B", mix: [{ operation: { f: "add" } }] }),
+  });
+  const { after } = shrink(run, ({ history }) => history.some(({ result }) => result === 5));
+  expect(after.operations).toBe(5);
 });

@@ -3,7 +3,7 @@ import { type Script, scriptOf } from "@lightcone/simulation/parts";
 import { minimize } from "../minimize.ts";
 import type { Search } from "../search.ts";
 import { offerWithFewer } from "./retarget-faults.ts";
-import { recordedScript, workloadFrom } from "./script.ts";
+import { recordedScript, withRecordedNodes, workloadFrom } from "./script.ts";
 import { seedsToTry } from "./seed.ts";
 
 /**
@@ -64,9 +64,15 @@ function fewerKinds(search: Search): void {
 function asScript(search: Search): void {
   const script = recordedScript(search.current);
   if (!script) return;
+  if (failsWithScript(search, script)) return shorterScript(search, script);
+  const redirected = withRecordedNodes(script, search.current);
+  if (redirected && failsWithScript(search, redirected)) shorterScript(search, redirected);
+}
+
+/** Scripted clients may wait differently than the original ones. */
+function failsWithScript(search: Search, script: Script): boolean {
   const whole = withWorkload(search.options, workloadFrom(script));
-  if (!search.offer(whole) && !search.failing(whole)) return; // scripted clients may wait differently than the original ones
-  shorterScript(search, script);
+  return search.offer(whole) || search.failing(whole) !== null;
 }
 
 function shorterScript(search: Search, script: Script): void {
