@@ -1,4 +1,13 @@
-import { defineProtocol, effects, Mistake, simulate, synchronous, systemModel } from "@lightcone/simulation";
+import {
+  defineProtocol,
+  effects,
+  executionOf,
+  Mistake,
+  optionsOf,
+  simulate,
+  synchronous,
+  systemModel,
+} from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
 import { isNoRegister, leaderRun, registerRun } from "./fixtures/failing-runs.ts";
 import { shrink } from "./shrink.ts";
@@ -46,6 +55,13 @@ describe("Z10 mistakes", () => {
     ],
   ])("%s", (_, act, sentence) => {
     expect(act).toThrowError(new Mistake(sentence));
+  });
+
+  it("an execution or nothing instead of a run", () => {
+    for (const given of [executionOf(simulate(telling, { nodes: 2, model })), undefined] as never[]) {
+      expect(() => shrink(given)).toThrowError("shrink needs a run: give the result of simulate.");
+      expect(() => optionsOf(given)).toThrowError("Only a run has options to repeat");
+    }
   });
 
   it("an impure handler is detected, because the run does not fail again", () => {

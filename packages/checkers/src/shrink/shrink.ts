@@ -81,6 +81,10 @@ export function shrink<State>(
   options: ShrinkOptions<State> = {},
   meter: Meter | null = null,
 ): Shrunk<State> {
+  if (!(run as Partial<Run> | null)?.options)
+    throw new Mistake(
+      "shrink needs a run: give the result of simulate. An execution, such as a finding's shows.data, is only a picture of a run. testService shrinks its own failures, and judgmentText tells them.",
+    );
   refuseUnknownKeys(options, ["limit", "onProgress", "claims", "keep"], "shrink");
   const { limit = 2_000, onProgress, claims, keep } = options;
   requireNumber(limit, "shrink({ limit })", 1);

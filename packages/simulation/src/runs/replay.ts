@@ -3,10 +3,16 @@ import { withoutPrints } from "../engine/printing.ts";
 import { type Meter, simulate } from "../engine/simulate.ts";
 import type { Protocol } from "../protocol/protocol.ts";
 import { storyOf } from "../trace/story.ts";
+import { Mistake } from "../values/mistake.ts";
 import type { Run } from "./run.ts";
 
 /** The options that give this run again, with a trace. */
-export function optionsOf({ options }: Run): SimulateOptions {
+export function optionsOf(run: Run): SimulateOptions {
+  const options = (run as Partial<Run> | null)?.options;
+  if (!options)
+    throw new Mistake(
+      "Only a run has options to repeat: give the result of simulate. An execution, such as a finding's shows.data, is only a picture of a run. To repeat a failure of testService, give it the finding's seed.",
+    );
   const { nodes, model, faults, byzantine, versions, workload, seed, untilMs, maxEvents } = options;
   return {
     nodes,
