@@ -16,8 +16,8 @@ let folder: string;
 beforeAll(async () => void (folder = await mkdtemp(join(tmpdir(), "read-receipt-"))));
 afterAll(() => rm(folder, { recursive: true }));
 
-async function read(content: string | Uint8Array) {
-  const file = join(folder, "receipt.json");
+async function read(content: string | Uint8Array, name = "receipt.json") {
+  const file = join(folder, name);
   await writeFile(file, content);
   return readReceipt(file);
 }
@@ -101,6 +101,11 @@ describe("another file is rejected with advice:", () => {
     const why = await withPart(part);
     expect(why).toContain(`\`${field}\` of this receipt is wrong (`);
     expect(why).toContain(again);
+  });
+
+  test("code, unless it is a renamed receipt", async () => {
+    expect(await read("export const server = {};", "store.ts")).toMatch(/^this is code.*File → Hand in/);
+    expect(await read(second, "store.ts")).toEqual(JSON.parse(second));
   });
 
   test("a folder, and a file that does not exist", async () => {

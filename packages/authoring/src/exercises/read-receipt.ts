@@ -15,6 +15,10 @@ const mostBytes = 1_000_000;
 
 const downloadAgain = "Download the receipt again, below the exercise on its page.";
 
+const codeFile = /\.[cm]?[jt]sx?$/i;
+const handInCode =
+  "this is code, not a receipt. To get the receipt of a lab, open the lab on your course's site, or on the one that `npx --no lightcone` serves. Choose File → Open a file…, press Check, and choose File → Hand in….";
+
 const answer = {
   lesson: z.string(),
   exercise: z.string(),
@@ -60,6 +64,7 @@ export async function readReceipt(path: PathLike): Promise<Receipt | string> {
     if (size > mostBytes)
       return `this file has ${(size / 1_000_000).toFixed(1)} MB, but a receipt has only a few kB. Name the file of the receipt.`;
     const receipt = receiptIn(await readFile(path));
+    if (typeof receipt === "string" && codeFile.test(String(path))) return handInCode;
     return typeof receipt !== "string" && receipt.version === 3
       ? "this is the receipt of a whole assignment. Judge it with `lightcone grade`."
       : receipt;

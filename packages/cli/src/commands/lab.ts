@@ -66,7 +66,7 @@ export const labJson = (fields: object): string =>
 export const lab = command({
   name: "lab",
   about:
-    "Labs. NAME is a lab of the course in this folder, or one that comes with Lightcone, such as store or raft.",
+    "Labs. NAME is a lab of the course in this folder, or one that comes with Lightcone: store, broadcast, primary-backup, raft or shards.",
   usage: {
     "lab new NAME FILE": "writes the starter into a new file",
     "lab task NAME": "prints the overview or, with --stage, the task of a stage",
@@ -76,7 +76,7 @@ export const lab = command({
   options,
   choosesCourse: true,
   notes:
-    "The exit status is 0 if the stages pass, 1 if one fails or the file has a syntax error, and 2 if the arguments are wrong or the file is unreadable. The file runs without a sandbox, so use grade for other people's code.",
+    "To hand in, open the lab on your course's site, or on the one that npx --no lightcone serves. Choose File → Open a file…, press Check, and choose File → Hand in…. The exit status is 0 if the stages pass, 1 if one fails or the file has a syntax error, and 2 if the arguments are wrong or the file is unreadable. The file runs without a sandbox, so use grade for other people's code.",
   parse: (args) => parseOptions(withHintCount(args), options),
   read: readLab,
   refuseAsJson: (error) => labJson({ error }),
@@ -94,7 +94,8 @@ function readLab({ positionals, values }: Parsed<typeof options>): LabCommand {
   const hasFile = action === "new" || action === "check";
   noMore(positionals.slice(hasFile ? 3 : 2), useQuotes);
   const usage = `write lab ${action} NAME${hasFile ? " FILE" : ""}.`;
-  if (!lab) throw new Error(`The name of the lab is missing: ${usage}`);
+  const isFileOnly = hasFile && !file && /[./\\]/.test(lab ?? "");
+  if (!lab || isFileOnly) throw new Error(`The name of the lab is missing: ${usage}`);
 
   const {
     stage = null,

@@ -107,6 +107,8 @@ test.each([
 test.each([
   ["lab check sets first.ts", "Did you mean `set`"],
   ["lab check set missing.ts --json", '"error":"There is no file'],
+  ["lab check first.ts", "^The name of the lab is missing"],
+  ["lab new work/first", "^The name of the lab is missing"],
   ["lab check set labs", "not a file"],
   ["lab check set course.json", "neither code nor a receipt"],
   ["lab check set first.ts --stage 3", "no stage"],

@@ -2,7 +2,7 @@ import { mkdir, readFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { suppliedFiles } from "@lightcone/notebook/exercises";
 import { writeNew } from "../new/new-course.ts";
-import { checkCommand, type LabContext, taskCommand } from "./context.ts";
+import { checkCommand, labCommand, type LabContext, taskCommand } from "./context.ts";
 import type { NewAnswer } from "../commands/lab.ts";
 
 /** Writes the starter, or the reference version with which a later stage begins, and the supplied files. It overwrites nothing. */
@@ -23,7 +23,7 @@ export async function newAnswer({ file }: NewAnswer, context: LabContext): Promi
   for (const [path, text] of suppliedFiles(lab.tests)) await write(join(dirname(file), path), text);
   print(`
 Read the overview and the task on the lab's page, /labs/${lab.name}/, or here:
-  lightcone lab task ${lab.name}
+  ${labCommand} task ${lab.name}
   ${taskCommand(lab, stage)}
 Then check your work:
   ${checkCommand(lab, file, stage)}

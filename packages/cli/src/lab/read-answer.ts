@@ -6,6 +6,7 @@ import { encodingOf } from "@lightcone/lessons/load";
 import { answerInFile, labAnswer, mostAnswerBytes } from "@lightcone/notebook/exercises";
 import { readOwnFiles } from "@lightcone/notebook/labs";
 import { explain } from "../histories/input.ts";
+import { labCommand } from "./context.ts";
 
 /** A file exists, but cannot be part of an answer. The message is for the student. */
 class Unreadable extends Error {}
@@ -23,7 +24,7 @@ export function readMainFile(
   return orMessage(() => {
     const text = textOf(file, cwd);
     if (text === null)
-      return `There is no file ${file}. To begin the lab, write \`lightcone lab new ${lab} FILE\`.`;
+      return `There is no file ${file}. To begin the lab, write \`${labCommand} new ${lab} FILE\`.`;
     const found = answerInFile(file, text, lab);
     return typeof found === "string" ? found : { ...found, isReceipt: found.answer !== text };
   });

@@ -23,6 +23,7 @@ function folderWith(files: Record<string, string> = {}) {
       ...more,
     });
     expect(text).not.toMatch(/stages\/|stage\.md|lab\.md|labs\/\w+\/\w/);
+    expect(text).not.toMatch(/(?<!npx --no )lightcone lab \w+ [a-z]/); // a suggestion must work when it is pasted
     return { status, text };
   }
   for (const [name, text] of Object.entries(files)) write(name, text);

@@ -51,6 +51,7 @@ const entryOf = ([term, meaning]: Row) => `\`${term}\`: ${inMarkdown(meaning)}.`
 /** The parts of a sentence that a reader types. As plain text, their hyphens and quotes would become typographic ones. */
 const typed = new RegExp(
   [
+    /\bnpx --no lightcone\b/,
     /--[a-z][a-z-]*(?: '[^']*'| \S+=[^\s.]+)?/, // an option, with a value that has quotes or an equals sign
     /--(?: [A-Z]+)?(?![\w-])/,
     /\bhttps?:\/\/[\w./]*\w/,

@@ -15,14 +15,15 @@ export function HandIn({ lab }: { readonly lab: LabData }) {
     <>
       {lab.assignments.map(({ title, href }) => (
         <p key={href}>
-          To hand in <a href={href}>{title}</a>, download the receipt on its page instead.
+          If your instructor has assigned <a href={href}>{title}</a>, download the receipt on its page
+          instead.
         </p>
       ))}
       <p>
         The receipt contains your code. It is graded stage by stage, up to the first stage that fails.{" "}
         {best
           ? `You have passed ${best.number} of ${lab.stages.length} stages`
-          : "You have not passed a stage yet"}
+          : "No stage has passed a check in this browser yet, but that does not affect the grade"}
         {passed === answer ? "." : ", but you have changed your code since."}
       </p>
       {passed !== answer && (
