@@ -14,7 +14,7 @@ import { Unreadable } from "../unreadable.ts";
 import { asIsoDate } from "./dates.ts";
 import { withDecimals } from "./decimals.ts";
 import { resolve, type Resolved } from "./fields.ts";
-import { type Mapping, outcomeOf, type Part } from "./mapping.ts";
+import { type Mapping, needsValue, outcomeOf, type Part } from "./mapping.ts";
 import { valueAt, wordOf } from "./paths.ts";
 import { instantsOf, type Time, timeOf } from "./times.ts";
 
@@ -149,7 +149,7 @@ class MappedRow {
 
   private named(record: Recorded): Recorded {
     if (record.f === null && !areSteps(record.value)) this.refuse("the row does not name its function (f)");
-    if (["write", "put", "append", "enqueue", "push"].includes(record.f!) && !this.has("value"))
+    if (needsValue(record.f!) && !this.has("value"))
       this.refuse(`the mapping needs value, the field with the argument of ${record.f}`);
     return record;
   }

@@ -18,6 +18,22 @@ describe("H9 a file without a mapping lists its fields and proposes one", () => 
     expect(withTimes("a,b")).toBe("client=thread,outcome=status,f=op,value=val,start=FIELD,end=FIELD");
   });
 
+  it.each([
+    ["ts_sent,ts_done,payload", "0,5,x", "value=payload,start=ts_sent,end=ts_done"],
+    [
+      "returnCode,wallBegin,wallEnd,argText",
+      "7,2024-05-06 07:08,2024-05-06 07:09,x",
+      "value=argText,start=wallBegin,end=wallEnd",
+    ],
+    [
+      "op_start_ms,op_end_ms,payload,result_data_size",
+      "0,5,x,1",
+      "value=FIELD,start=op_start_ms,end=op_end_ms",
+    ],
+  ])("with every needed part at once, from the words in %s", (names, cells, expected) => {
+    expect(proposalFor(`cmd,${names}\nSET,${cells}\n`)).toBe(`f=cmd,${expected},write=set`);
+  });
+
   it("for operations with nested fields", () => {
     const text = jsonLines(
       {

@@ -29,6 +29,9 @@ export const functions: readonly string[] =
     " ",
   );
 
+/** Whether a function makes no sense without an argument. */
+export const needsValue = (f: string): boolean => ["write", "put", "append", "enqueue", "push"].includes(f);
+
 /** The nanoseconds in each unit of time. */
 export const units = { ns: 1n, us: 1_000n, ms: 1_000_000n, s: 1_000_000_000n } as const;
 

@@ -1,5 +1,5 @@
 import type { Row } from "../record.ts";
-import { functions, type Mapping, outcomeOf, type Part, parts } from "./mapping.ts";
+import { functions, type Mapping, needsValue, outcomeOf, type Part, parts } from "./mapping.ts";
 import { leavesOf, valueAt, wordOf } from "./paths.ts";
 
 /** Common names of each part, without case and punctuation. They only make a proposal, which the user confirms. */
@@ -86,33 +86,69 @@ const commonFunctions: Readonly<Record<string, RegExp>> = {
   increment: /^incr?$/,
 };
 
+/** Stands for a field that a mapping needs, if no name suggests one. */
+const placeholder = "FIELD";
+
 /** A mapping to try, as text. It keeps what `mapping` says, except for fields that the file does not have. */
 export function proposal(rows: readonly Row[], paths: readonly string[], mapping: Mapping): string {
   const exists = (path: string) => rows.some(({ value }) => valueAt(value, path) !== undefined);
   const kept = Object.entries(mapping.fields).filter(([, own]) => own.every(exists));
   const fields = guessFields(rows, paths, { ...mapping, fields: Object.fromEntries(kept) });
+  const outcomes = fields.outcome === undefined ? [] : wordsAt(rows, fields.outcome);
+  const newOutcomes = outcomes
+    .filter((word) => outcomeOf(word, mapping) === undefined)
+    .slice(0, 10)
+    .map((word) => [word, guessOutcome(word, fields)] as const);
+  const types = [...mapping.outcomes, ...newOutcomes];
+  // Rows without invocations are whole operations, and only their times can order them.
+  const hasInvocations =
+    types.some(([, type]) => type === "invoke") ||
+    outcomes.some((word) => outcomeOf(word, mapping) === "invoke");
+  if (!hasInvocations || fields.start !== undefined || fields.end !== undefined)
+    for (const part of ["start", "end"] as const)
+      fields[part] ??= [timeField(part, rows, unusedIn(paths, fields)) ?? placeholder];
+  const names = fields.f === undefined ? [] : wordsAt(rows, fields.f).slice(0, 20);
+  const newFunctions = guessFunctions(names, fields).filter(([, word]) => !mapping.functions.has(word));
+  const called = [
+    ...names.map((word) => mapping.functions.get(word) ?? word),
+    ...newFunctions.map(([f]) => f),
+  ];
   const left = unusedIn(paths, fields);
-  if (fields.value === undefined && left.length === 1) fields.value = left;
+  if (left.length === 1) fields.value ??= left;
+  if (called.some(needsValue)) fields.value ??= [left.find(isValueField) ?? placeholder];
+
   const entries = new Map<string, readonly string[]>();
   const add = (name: string, word: string) => entries.set(name, [...(entries.get(name) ?? []), word]);
   if (mapping.rows !== undefined) add("rows", mapping.rows);
   for (const part of parts) if (fields[part] !== undefined) entries.set(part, fields[part]);
-  if (entries.has("start") !== entries.has("end")) add(entries.has("end") ? "start" : "end", "FIELD");
   if (mapping.unit !== undefined) add("unit", mapping.unit);
   if (mapping.dates !== undefined) add("dates", mapping.dates);
   for (const [word, type] of mapping.outcomes) add(type, word);
   for (const [word, f] of mapping.functions) add(f ?? "skip", word);
-  const outcomes = fields.outcome === undefined ? [] : wordsAt(rows, fields.outcome);
-  for (const word of outcomes.filter((each) => outcomeOf(each, mapping) === undefined).slice(0, 10))
-    add(guessOutcome(word, fields), word);
-  // Rows without invocations are whole operations, and only their times can order them.
-  const hasInvocations =
-    entries.has("invoke") || outcomes.some((word) => outcomeOf(word, mapping) === "invoke");
-  if (!hasInvocations && !entries.has("start")) for (const part of ["start", "end"]) add(part, "FIELD");
-  const names = fields.f === undefined ? [] : wordsAt(rows, fields.f).slice(0, 20);
-  for (const [f, word] of guessFunctions(names, fields)) if (!mapping.functions.has(word)) add(f, word);
+  for (const [word, type] of newOutcomes) add(type, word);
+  for (const [f, word] of newFunctions) add(f, word);
   return [...entries].map(([name, words]) => `${name}=${words.join("|")}`).join(",");
 }
+
+/** Whether a word of a name such as `ts_sent` or `tsSent` matches. */
+const hasWord = (path: string, pattern: RegExp): boolean =>
+  path.split(/[^a-zA-Z\d]+|(?<=[a-z])(?=[A-Z])/).some((word) => pattern.test(word.toLowerCase()));
+
+/** The word of the part is not enough, because `call_id` and `return_code` have such words too. */
+function timeField(
+  part: "start" | "end",
+  rows: readonly Row[],
+  paths: readonly string[],
+): string | undefined {
+  const isTime = (path: string) =>
+    hasWord(path, commonNames.time) ||
+    hasWord(path, /^[num]s$/) ||
+    wordsAt(rows.slice(0, 1000), [path]).some((word) => /\d:\d\d/.test(word));
+  return paths.find((path) => hasWord(path, commonNames[part]) && isTime(path));
+}
+
+const isValueField = (path: string): boolean =>
+  hasWord(path, commonNames.value) && !hasWord(path, commonNames.result);
 
 /** An unknown outcome never causes a false alarm. Porcupine writes the kind of a call as false. */
 function guessOutcome(word: string, { outcome, start }: Mapping["fields"]): string {
