@@ -10,6 +10,7 @@ import { problemOf, variantsOf, type Variant } from "./answer-problem.ts";
 import { withFinalTest } from "./final-test.ts";
 import { judgeRequest, judgingNotebook } from "./judge-request.ts";
 import { judgmentIn } from "./judgment.ts";
+import { missingNameWarnings } from "./missing-names.ts";
 import { untestedProblem } from "./untested-problem.ts";
 
 /** The verdicts on the author's answers to an exercise. */
@@ -101,7 +102,7 @@ export async function judgeExercises(
   const requests = tried.map(({ exercise, variant }) => judgeRequest(lesson, exercise, variant.text));
   const results = requests.length === 0 ? [] : await execute(requests, options);
   const judged: JudgedExercise[] = [];
-  const problems: Problem[] = [];
+  const problems = lesson.exercises.flatMap(missingNameWarnings);
   for (const { exercise, before } of exercises) {
     const first = tried.flatMap((one, place) =>
       one.exercise === exercise ? [{ ...one, result: results[place]! }] : [],
