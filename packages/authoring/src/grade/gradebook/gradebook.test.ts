@@ -88,6 +88,7 @@ describe("Canvas", () => {
     [`${header}\nLi, Wei,1,,,A,,,80`, "HW", "row 2 has more cells"],
     ["First name,Last name,HW\nAda,L,", "HW", "nor the grading worksheet"],
     ["", "HW", "not a table"],
+    ["Name,HW\nAda,", "HW", "use --marks FILE"],
     ["PK\x03\x04", "HW", "this is a workbook"],
   ])("%j with the column %s is refused", (table, column, message) => {
     expect(() => readGradebook(Buffer.from(table), column)).toThrow(message);

@@ -51,7 +51,7 @@ export function readGradebook(bytes: Buffer, columnName: string): Gradebook {
     };
   }
   throw new Refusal(
-    "this is not a table of Canvas, Blackboard or Brightspace, nor the grading worksheet of a Moodle assignment. Export it again, and do not edit it.",
+    "this is not a table of Canvas, Blackboard or Brightspace, nor the grading worksheet of a Moodle assignment. Export it again, and do not edit it. For your own spreadsheet, use --marks FILE instead.",
   );
 }
 
