@@ -57,7 +57,7 @@ test("existing files stay as they are", async () => {
   expect([status, printed]).toEqual([0, expect.stringContaining("stay as they are: package.json.")]);
   expect(await read("package.json")).toBe("{}");
   expect((await read(".gitignore")).split(/\r?\n/)).toEqual(
-    expect.arrayContaining(["node_modules/", "/grading/", "autograder.zip"]),
+    expect.arrayContaining(["node_modules/", "/grading/", ".lightcone-graded.json", "autograder.zip"]),
   );
 
   await writeFile(join(folder, "course.json"), (await read("course.json")).replace("first-lesson", "moved"));
