@@ -31,7 +31,7 @@ describe.each(["pn-counter", ...deep([], ["broadcast", "txn-list-append", "kafka
       expect(resultText(result)).toMatch(/n0 makes no progress.*error 13.*the program fails/s);
     });
 
-    test("may fail for a while, and no read needs to show the final ones", async () => {
+    test("may fail for a while, and no read needs to show the final ones", { tags: "deep" }, async () => {
       const result = await tested(["workloads.mjs", workload, "recovers"], { workload });
       expect(result.statistics.operations.info).toBe(2); // n1 gets only final requests
       expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
@@ -91,12 +91,12 @@ test("a program that reads a missing key as 0, as a map of Go does, is told to r
   expect(resultText(result)).toMatch(/must read as null, not as 0.*the program fails/s);
 });
 
-test("the page also draws the broadcast that a final read lacks", async () => {
+test("the page also draws the broadcast that a final read lacks", { tags: "deep" }, async () => {
   const result = await tested(["workloads.mjs", "broadcast", "broken"], { workload: "broadcast" });
   expect(/This diagram begins[^<]*/.exec(resultPage(result))?.[0]).toMatch(/sent broadcast \S+:0\} to n0/);
 });
 
-test("nodes may wait for each other before they confirm the topology", async () => {
+test("nodes may wait for each other before they confirm the topology", { tags: "deep" }, async () => {
   const result = await tested(["behaviors.mjs", "ring"], {
     workload: "broadcast",
     nodes: ["n0", "n1", "n2"],

@@ -72,28 +72,36 @@ test("any selection works in any order", { tags: "deep" }, () =>
   ),
 );
 
-test("a prerequisite is listed if it comes earlier, and is a warning if it comes later", async () => {
-  const [, inOrder] = (await load(["raft", "raft-clients"].map(from))).texts;
-  const [reversed] = (await load(["raft-clients", "raft"].map(from))).texts;
-  expect([inOrder!.needs, reversed!.needs]).toEqual([["raft"], []]);
-  expect(reversed!.links.map(({ slug }) => slug)).toContain("raft");
-  expect(reversed!.warnings!.map(formatProblem).join()).toContain("builds on `raft`, which comes later");
-});
+test(
+  "a prerequisite is listed if it comes earlier, and is a warning if it comes later",
+  { tags: "deep" },
+  async () => {
+    const [, inOrder] = (await load(["raft", "raft-clients"].map(from))).texts;
+    const [reversed] = (await load(["raft-clients", "raft"].map(from))).texts;
+    expect([inOrder!.needs, reversed!.needs]).toEqual([["raft"], []]);
+    expect(reversed!.links.map(({ slug }) => slug)).toContain("raft");
+    expect(reversed!.warnings!.map(formatProblem).join()).toContain("builds on `raft`, which comes later");
+  },
+);
 
-test("`assumes` ends the warnings about the prerequisites that it lists, and about no others", async () => {
-  async function warningsWith(assumes: string[]) {
-    const lessons = ["raft-clients", "raft"].map(from);
-    const { texts, labs } = await load(lessons, { labs: [from("store")], assumes });
-    return [...texts, ...labs].flatMap(({ warnings = [] }) => warnings.map(formatProblem));
-  }
-  const warnings = await warningsWith([]);
-  for (const kind of ["comes later", "is not in the course", "the lab `store`"])
-    expect(warnings.join()).toContain(kind);
-  const advised = warnings.map((warning) => /"assumes": \["(.*?)"\]/.exec(warning)![1]!);
-  expect(await warningsWith(advised)).toEqual([]);
-  expect(await warningsWith(["raft"])).toHaveLength(advised.filter((slug) => slug !== "raft").length);
-  await expect(warningsWith(["rafft"])).rejects.toThrow(/Lightcone has no lesson `rafft`[^]*`raft`/);
-});
+test(
+  "`assumes` ends the warnings about the prerequisites that it lists, and about no others",
+  { tags: "deep" },
+  async () => {
+    async function warningsWith(assumes: string[]) {
+      const lessons = ["raft-clients", "raft"].map(from);
+      const { texts, labs } = await load(lessons, { labs: [from("store")], assumes });
+      return [...texts, ...labs].flatMap(({ warnings = [] }) => warnings.map(formatProblem));
+    }
+    const warnings = await warningsWith([]);
+    for (const kind of ["comes later", "is not in the course", "the lab `store`"])
+      expect(warnings.join()).toContain(kind);
+    const advised = warnings.map((warning) => /"assumes": \["(.*?)"\]/.exec(warning)![1]!);
+    expect(await warningsWith(advised)).toEqual([]);
+    expect(await warningsWith(["raft"])).toHaveLength(advised.filter((slug) => slug !== "raft").length);
+    await expect(warningsWith(["rafft"])).rejects.toThrow(/Lightcone has no lesson `rafft`[^]*`raft`/);
+  },
+);
 
 test("an instructor's lesson with one of our slugs gets no links and keeps its saved work", async () => {
   const { course, texts } = await load([own("raft"), from("raft-clients")]);

@@ -265,7 +265,7 @@ describe("the point of no return", () => {
     );
   });
 
-  test("is the fatal one of the reader's faults if they make every seed fail", async () => {
+  test("is the fatal one of the reader's faults if they make every seed fail", { tags: "deep" }, async () => {
     const cells = firstRun(relay(5), true);
     const execution = executionIn(cells);
     const { point, text } = await search(cells, [

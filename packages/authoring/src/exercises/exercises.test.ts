@@ -92,7 +92,7 @@ describe("a receipt", () => {
     expect(printed).toContain(`made with @lightcone/simulation 9.9.9. The version here is ${here}.`);
   });
 
-  test("has no verdict if its answer does not run", async () => {
+  test("has no verdict if its answer does not run", { tags: "deep" }, async () => {
     const { status, printed } = await changed({ answer: "const double = (" });
     expect(status).toBe(1);
     expect(printed).toContain("cannot be judged");

@@ -128,7 +128,7 @@ describe("grade", () => {
     ]);
   });
 
-  test("of two equally good attempts, the one that was on time counts", async () => {
+  test("of two equally good attempts, the one that was on time counts", { tags: "deep" }, async () => {
     const { lines } = await graded({
       "li_LATE_7_2_receipt.json": {},
       "li_7_1_receipt.json": { answer: `${answer}\n` },
@@ -150,7 +150,7 @@ describe("grade", () => {
     expect(await readFile(out, "utf8")).toMatch(/^\uFEFFstudent,.+\r\nBo,.+\r\nZoë,double,passes,.+\r\n$/);
   });
 
-  test("says why there is no table", async () => {
+  test("says why there is no table", { tags: "deep" }, async () => {
     expect(await graded({ "a/essay.txt": "Hello" })).toEqual({
       status: 2,
       lines: ["✗ There are no receipts in FOLDER."],

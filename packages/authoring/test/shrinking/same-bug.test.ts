@@ -70,7 +70,7 @@ test("the first exercise shows how the photo is lost", async () => {
     expect(story).toContain(step);
 });
 
-test("the failures of overSeeds keep their bugs", async () => {
+test("the failures of overSeeds keep their bugs", { tags: "deep" }, async () => {
   expectSameBugs(await ofOne("remote-calls", "decide-by-key"), 1);
 });
 

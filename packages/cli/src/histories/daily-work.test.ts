@@ -73,7 +73,7 @@ test("files may be compressed or in other encodings", async () => {
   expect((await json(".", "--summary")).reports).toMatchObject(outcomes);
 });
 
-test("a Jepsen run counts once, and its other files point to history.edn", async () => {
+test("a Jepsen run counts once, and its other files point to history.edn", { tags: "deep" }, async () => {
   const run = {
     "history.edn": valid,
     "history.txt": "?",
@@ -132,12 +132,16 @@ describe("as a process", () => {
     return { child, status: once(child, "close").then(([status]) => status as number) };
   }
 
-  test("reads the standard input, and keeps its status if nobody reads its output", async () => {
-    const { child, status } = start(tmpdir(), "-");
-    child.stdout.destroy();
-    child.stdin.end(gzipSync(valid));
-    expect(await status).toBe(0);
-  });
+  test(
+    "reads the standard input, and keeps its status if nobody reads its output",
+    { tags: "deep" },
+    async () => {
+      const { child, status } = start(tmpdir(), "-");
+      child.stdout.destroy();
+      child.stdin.end(gzipSync(valid));
+      expect(await status).toBe(0);
+    },
+  );
 
   test("prints and writes the results so far after Ctrl+C", { tags: "posix" }, async () => {
     // No subset of these even amounts has an odd sum, but the search must try them all.

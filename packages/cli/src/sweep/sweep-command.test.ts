@@ -43,19 +43,23 @@ export default (range) => sweep(ping(), options, range);`);
   );
 });
 
-test("a sweep that decides nothing has status 2, except for one seed or a part", async () => {
-  const { run } = project(`import { ping } from "lightcone/protocols/ping";
+test(
+  "a sweep that decides nothing has status 2, except for one seed or a part",
+  { tags: "deep" },
+  async () => {
+    const { run } = project(`import { ping } from "lightcone/protocols/ping";
 import { asynchronous, sweep, systemModel } from "lightcone/simulation";
 export const seeds = { from: 1, count: 3 };
 const late = { ...ping(), eventually: { "it ends": { withinMs: 900, holds: () => false } } };
 const options = { nodes: 3, model: systemModel({ timing: asynchronous() }), until: { events: 4 } };
 export default (range) => sweep(late, options, range);`);
-  const untested = { status: 2, printed: expect.stringContaining("? it ends: never decided") };
-  expect(await run("sweep rally.ts --workers 1")).toEqual(untested);
-  expect((await run("sweep rally.ts --workers 1 --count 1")).status).toBe(0);
-  expect((await run("sweep rally.ts --workers 1 --part 1/1")).status).toBe(0);
-  expect(await run("merge rally.parts")).toEqual(untested);
-});
+    const untested = { status: 2, printed: expect.stringContaining("? it ends: never decided") };
+    expect(await run("sweep rally.ts --workers 1")).toEqual(untested);
+    expect((await run("sweep rally.ts --workers 1 --count 1")).status).toBe(0);
+    expect((await run("sweep rally.ts --workers 1 --part 1/1")).status).toBe(0);
+    expect(await run("merge rally.parts")).toEqual(untested);
+  },
+);
 
 test(
   "tasks of Slurm and Kubernetes in different folders give the output and the file of a single run",

@@ -116,7 +116,7 @@ describe("a cell that has run", () => {
     await expect.poll(() => status("alone")).toBe("up to date");
   });
 
-  test("does not follow if its code was edited: it waits for Run", async () => {
+  test("does not follow if its code was edited: it waits for Run", { tags: "deep" }, async () => {
     const { page, cell, slider, run, output, status } = await open();
     await run("told");
     await cell("wait").button("Edit").click();
@@ -177,25 +177,29 @@ describe("every kind of input", () => {
     await expect.poll(() => output("told")).toContain("seed 41");
   });
 
-  test("is saved, and Reset restores the lesson's value and focuses the input", async () => {
-    const first = await open();
-    await first.slider.focus();
-    await press(first.page, "ArrowRight", 2);
-    await first.control("Answers to wait for").selectOption("all");
-    const address = first.page.url();
-    await first.page.goto("about:blank"); // during the pause before the value is saved
-    await first.page.goto(address);
-    const { page, control, slider, run, output, focused } = await open();
-    await expect.poll(() => slider.inputValue()).toBe("70");
-    await run("told");
-    await expect.poll(() => output("told")).toContain("140 ms, all");
-    await page.getByRole("button", { name: "Reset Longest delay to 50 ms" }).click();
-    await expect.poll(focused).toBe("range");
-    await expect.poll(() => output("told")).toContain("100 ms, all");
-    await page.reload();
-    await expect.poll(() => control("Answers to wait for").inputValue()).toBe("all");
-    await expect.poll(() => slider.inputValue()).toBe("50");
-  });
+  test(
+    "is saved, and Reset restores the lesson's value and focuses the input",
+    { tags: "deep" },
+    async () => {
+      const first = await open();
+      await first.slider.focus();
+      await press(first.page, "ArrowRight", 2);
+      await first.control("Answers to wait for").selectOption("all");
+      const address = first.page.url();
+      await first.page.goto("about:blank"); // during the pause before the value is saved
+      await first.page.goto(address);
+      const { page, control, slider, run, output, focused } = await open();
+      await expect.poll(() => slider.inputValue()).toBe("70");
+      await run("told");
+      await expect.poll(() => output("told")).toContain("140 ms, all");
+      await page.getByRole("button", { name: "Reset Longest delay to 50 ms" }).click();
+      await expect.poll(focused).toBe("range");
+      await expect.poll(() => output("told")).toContain("100 ms, all");
+      await page.reload();
+      await expect.poll(() => control("Answers to wait for").inputValue()).toBe("all");
+      await expect.poll(() => slider.inputValue()).toBe("50");
+    },
+  );
 
   test("changes in another tab too, where cells become stale but do not run", { tags: "deep" }, async () => {
     const here = await open();

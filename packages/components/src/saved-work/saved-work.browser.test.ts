@@ -56,29 +56,33 @@ describe("an edit", () => {
 });
 
 describe("two tabs", () => {
-  test("offer both versions of simultaneous edits, and merge them without conflicts", async () => {
-    const reader = await newReader();
-    const one = await openLesson(reader);
-    const two = await openLesson(reader);
-    for (const { page, cell } of [one, two]) {
-      await page.clock.install();
-      await cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 3; ");
-    }
-    // The test decides when a pause in typing ends. Otherwise a slow second tab would take over the first one's edit.
-    for (const { page } of [one, two]) await page.clock.pauseAt(Date.now() + 600_000);
-    await one.cell("quorum").write("const nodes = 7;\nconst crashed = 1;\nconst quorum = 3;");
-    await two.cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 4;");
-    for (const { page } of [one, two]) await page.clock.runFor(1_000);
-    for (const { page } of [one, two]) await page.clock.resume();
-    for (const { cell } of [one, two])
-      await expect.poll(() => cell("quorum").root.textContent()).toContain("at the same time");
-    await one.cell("quorum").button("Compare and merge").click();
-    await one.cell("quorum").button("Use the merged code").click();
-    for (const { cell } of [one, two])
-      await expect
-        .poll(() => cell("quorum").code())
-        .toBe("const nodes = 7;\nconst crashed = 1;\nconst quorum = 4;");
-  });
+  test(
+    "offer both versions of simultaneous edits, and merge them without conflicts",
+    { tags: "deep" },
+    async () => {
+      const reader = await newReader();
+      const one = await openLesson(reader);
+      const two = await openLesson(reader);
+      for (const { page, cell } of [one, two]) {
+        await page.clock.install();
+        await cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 3; ");
+      }
+      // The test decides when a pause in typing ends. Otherwise a slow second tab would take over the first one's edit.
+      for (const { page } of [one, two]) await page.clock.pauseAt(Date.now() + 600_000);
+      await one.cell("quorum").write("const nodes = 7;\nconst crashed = 1;\nconst quorum = 3;");
+      await two.cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 4;");
+      for (const { page } of [one, two]) await page.clock.runFor(1_000);
+      for (const { page } of [one, two]) await page.clock.resume();
+      for (const { cell } of [one, two])
+        await expect.poll(() => cell("quorum").root.textContent()).toContain("at the same time");
+      await one.cell("quorum").button("Compare and merge").click();
+      await one.cell("quorum").button("Use the merged code").click();
+      for (const { cell } of [one, two])
+        await expect
+          .poll(() => cell("quorum").code())
+          .toBe("const nodes = 7;\nconst crashed = 1;\nconst quorum = 4;");
+    },
+  );
 });
 
 describe("a changed lesson", () => {

@@ -52,7 +52,7 @@ export const quick: Suite = {
       covers: "every lesson and lab, their pages, and the quick claims",
       seconds: 130,
       projects: ["lightcone", "site-e2e"],
-      targets: ["lessons", "claims", "site", "sites"],
+      targets: ["lessons", "claims", "site", "sites", "build"],
     },
     {
       name: "site",

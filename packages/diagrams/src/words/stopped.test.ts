@@ -54,7 +54,7 @@ test("a picture without the last events says so", () => {
   );
 });
 
-test("a run with too many events says so", () => {
+test("a run with too many events says so", { tags: "deep" }, () => {
   expect(greeting(0.05, {})).toMatch(
     /^The run was stopped after 100,000 events, at .* add `until: \{ timeMs: 1_000 \}`/,
   );

@@ -57,10 +57,14 @@ function obstacleIn(inputs: readonly LessonInput[]): { reason: string; remedy: s
   };
 }
 
+/** The site asks for the combinations of all lessons whenever it serves those of one, and would parse their cells each time. */
+const knownAncestors = new WeakMap<LessonIR, ReturnType<typeof ancestorsOf>>();
+
 function recordedCells(lesson: LessonIR): { cell: LessonCell; inputs: readonly LessonInput[] }[] {
   const cells = lesson.cells.filter(({ recordsChoices }) => recordsChoices);
   if (cells.length === 0) return []; // most lessons need not be parsed
-  const ancestors = ancestorsOf(lesson);
+  const ancestors = knownAncestors.get(lesson) ?? ancestorsOf(lesson);
+  knownAncestors.set(lesson, ancestors);
   return cells.map((cell) => ({
     cell,
     inputs: lesson.inputs.filter(({ name }) => ancestors[cell.id]!.includes(inputId(name))),

@@ -1,3 +1,4 @@
+import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { inspect, longestInspection } from "./inspect.ts";
@@ -163,7 +164,7 @@ describe("for any value", () => {
         expect(text.length).toBeLessThanOrEqual(longestInspection);
         expect(inspect(make())).toBe(text);
       }),
-      { numRuns: 1000 },
+      { numRuns: deep(200, 1000) },
     );
   });
 

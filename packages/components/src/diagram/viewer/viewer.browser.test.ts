@@ -51,7 +51,7 @@ const focusedEvent = () =>
   page.waitForFunction(() => (document.activeElement as HTMLElement | null)?.dataset["event"] ?? null);
 
 describe("a long picture", () => {
-  test("can be explored by keyboard, far beyond the part that is drawn first", async () => {
+  test("can be explored by keyboard, far beyond the part that is drawn first", { tags: "deep" }, async () => {
     await open("long");
     await expect.poll(() => page.locator(".lc-stage [data-event]").count()).toBeLessThan(400);
     await event(0).focus();
