@@ -2,18 +2,9 @@
 import type { Locator, Page } from "@playwright/test";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { expect, test } from "./course.ts";
+import { holdBack } from "./hold-back.ts";
 
-/** Holds back Monaco's script, until the test lets it arrive or fail. */
-async function holdBack(page: Page) {
-  let decide: (arrives: boolean) => void;
-  const decision = new Promise<boolean>((resolve) => (decide = resolve));
-  await page.route("**/_next/static/chunks/*.js", async (route) => {
-    const response = await route.fetch();
-    if ((await response.text()).includes("MonacoEnvironment") && !(await decision)) return route.abort();
-    return route.fulfill({ response });
-  });
-  return { release: () => decide(true), fail: () => decide(false) };
-}
+const holdBackMonaco = (page: Page) => holdBack(page, "MonacoEnvironment");
 
 test.afterEach(({ page }) => page.unrouteAll({ behavior: "ignoreErrors" }));
 
@@ -54,7 +45,7 @@ test("the keys right after Edit are kept, with their selection and their undo hi
   course,
   page,
 }) => {
-  const monaco = await holdBack(page);
+  const monaco = await holdBackMonaco(page);
   await course.open();
   const cell = course.cell("timeouts");
   await cell.button("Edit").click();
@@ -83,7 +74,7 @@ test("the keys right after Edit are kept, with their selection and their undo hi
 });
 
 test("nothing moves when Monaco arrives in a long cell, and Redo still works", async ({ course, page }) => {
-  const monaco = await holdBack(page);
+  const monaco = await holdBackMonaco(page);
   await course.open();
   const cell = course.cell("timeouts");
   await cell.button("Edit").click();
@@ -105,7 +96,7 @@ test("nothing moves when Monaco arrives in a long cell, and Redo still works", a
 });
 
 test("a lab takes keys at once, and Monaco waits for the end of a composition", async ({ course, page }) => {
-  const monaco = await holdBack(page);
+  const monaco = await holdBackMonaco(page);
   await course.open("labs/set/");
   const pane = page.locator(".lc-pane-code");
   await lightIn(pane).fill(`${longCode}\n// last_`);
@@ -128,7 +119,7 @@ test("a workbench gets the keys that were typed while it loaded, and shares them
   course,
   page,
 }) => {
-  const monaco = await holdBack(page);
+  const monaco = await holdBackMonaco(page);
   await course.open();
   const cell = course.cell("timeouts");
   await cell.button("Edit").click();
@@ -152,7 +143,7 @@ test("a workbench gets the keys that were typed while it loaded, and shares them
 });
 
 test("Monaco leaves the focus and the page where the reader has gone", async ({ course, page }) => {
-  const monaco = await holdBack(page);
+  const monaco = await holdBackMonaco(page);
   await course.open();
   await course.cell("timeouts").button("Edit").click();
   const elsewhere = course.cell("after-gst").button("Run");
@@ -165,7 +156,7 @@ test("Monaco leaves the focus and the page where the reader has gone", async ({ 
 });
 
 test("if Monaco cannot be loaded, the light editor stays and says so", async ({ course, page }) => {
-  const monaco = await holdBack(page);
+  const monaco = await holdBackMonaco(page);
   await course.open();
   const cell = course.cell("timeouts");
   await cell.button("Edit").click();

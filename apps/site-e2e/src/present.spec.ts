@@ -1,6 +1,7 @@
 import type { Page } from "@playwright/test";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { type Course, expect, test } from "./course.ts";
+import { holdBack } from "./hold-back.ts";
 import { eachSlide, projector } from "./slides.ts";
 
 test.use({ viewport: projector });
@@ -103,11 +104,16 @@ for (const isAnswered of [false, true])
     await expect(page.locator(".lc-cover:visible")).toHaveCount(isAnswered ? 0 : 1);
   });
 
-test("a clicker steps through a scene, even from its bar", async ({ course, page }) => {
+test("a clicker steps through a scene, even before its code arrives and from its bar", async ({
+  course,
+  page,
+}) => {
+  const scenes = await holdBack(page, "lc-scene-switch");
   await present(course, "cell-register", "first-run");
   const caption = page.locator("#cell-register .lc-scene-caption [aria-live]");
   await expect(caption).toContainText("The run begins");
   await page.keyboard.press("PageDown");
+  scenes.release();
   await expect(caption).toContainText("Ann asks A");
   await page.locator("#cell-register").getByRole("button", { name: "Next" }).focus();
   await page.keyboard.press("PageDown");
@@ -118,6 +124,7 @@ test("a clicker steps through a scene, even from its bar", async ({ course, page
   await expect(page.locator(".lc-slide-title")).toHaveText("Key points");
   await page.keyboard.press("PageUp");
   await expect(caption).toContainText("A majority has the value");
+  await page.unrouteAll({ behavior: "ignoreErrors" });
 });
 
 test("inputs and the editor stay live, and keep their own keys", async ({ course, page }) => {

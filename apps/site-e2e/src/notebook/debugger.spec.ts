@@ -49,7 +49,7 @@ test("a sweep leads to a failing run, which shrinks and stays open after a fix",
   const source = `import { sweep } from "lightcone/simulation";\nsweep(store(9), options, { from: 3, count: 5 });`;
   await start(page, source);
   await button(page, /^Open seed 3/).click();
-  await expect(page.locator(".lc-requested-run .lc-scene-caption")).toContainText("few ticks");
+  await expect(page.locator(".lc-requested-run .lc-scene-verdict")).toContainText("few ticks");
   await inspect(page);
   await expect(panel(page)).toContainText("ticks from 8 to 9");
   await page.getByLabel("Find changes of a field").selectOption("A: ticks");

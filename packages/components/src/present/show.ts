@@ -1,4 +1,5 @@
 /** A running presentation: where it is, how it moves, and how it follows the window, the address and live cells. */
+import { liveEvent } from "../diagram/scene/context.ts";
 import { addressOf, slideAt } from "./address.ts";
 import { sceneSteps } from "./scene-steps.ts";
 import type { Slide } from "./outline.ts";
@@ -118,18 +119,17 @@ export function startShow(screen: Screen, readSlides: () => Slide[], onChange: (
     put({});
   }
 
-  const changes = new MutationObserver((records) => {
-    steps.deliver();
-    if (!records.some(({ target }) => target === body)) return;
+  const changes = new MutationObserver(() => {
     readAgain();
     put({});
   });
-  changes.observe(body, { childList: true, subtree: true });
+  changes.observe(body, { childList: true });
   const ended = new AbortController();
   const listeners = {
     pointerdown: ({ target }: Event) => void (isDragging = target instanceof HTMLInputElement),
     pointerup: endDrag,
     pointercancel: endDrag,
+    [liveEvent]: steps.deliver,
     resize: layOutSoon,
     hashchange: followAddress,
     beforeprint: beforePrint,

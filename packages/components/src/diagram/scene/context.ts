@@ -15,6 +15,9 @@ export const SceneHostContext = createContext<SceneHost | null>(null);
 /** The DOM event by which slides ask a scene for the step with the index `detail`. A live scene cancels it. */
 export const stepEvent = "lc-step";
 
+/** The DOM event that a scene sends when it has become live, and hears `stepEvent`. */
+export const liveEvent = "lc-live";
+
 /** The DOM event that plays a scene from its start, and the one that a scene sends when the reader reaches its end. */
 export const playEvent = "lc-play";
 export const playedEvent = "lc-played";

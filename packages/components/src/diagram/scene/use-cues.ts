@@ -2,7 +2,7 @@
 import { type RefObject, useEffect, useEffectEvent, useState } from "react";
 import { flushSync } from "react-dom";
 import { isPresenting } from "../../presenting.ts";
-import { playedEvent, playEvent, stepEvent } from "./context.ts";
+import { liveEvent, playedEvent, playEvent, stepEvent } from "./context.ts";
 import { type Playhead, prefersStill } from "./use-playhead.ts";
 
 /** A scene that nobody sees must not run on. */
@@ -56,6 +56,7 @@ export function useCues(
     figure.current!.addEventListener(playEvent, () => play(), { signal });
     figure.current!.addEventListener(stepEvent, onStep, { signal });
     begin();
+    figure.current!.dispatchEvent(new Event(liveEvent, { bubbles: true }));
     return () => ended.abort();
   }, [figure]);
 
