@@ -16,8 +16,7 @@ const rules = fileURLToPath(new URL("../eslint.mjs", import.meta.url));
 const cache = cacheFile();
 const caching = ["--cache", "--cache-strategy", "content", "--cache-location", cache];
 const args = ["--max-warnings=0", "--config", rules, ...caching, ...process.argv.slice(2), "."];
-// With more memory for new objects, a file's syntax tree is garbage before the collector has to copy it.
-const run = spawnSync(process.execPath, ["--max-semi-space-size=64", eslint, ...args], { encoding: "utf8" });
+const run = spawnSync(process.execPath, [eslint, ...args], { encoding: "utf8" });
 process.stdout.write(run.stdout);
 process.stderr.write(run.stderr);
 
