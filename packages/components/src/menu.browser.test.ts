@@ -51,7 +51,7 @@ describe("the menu", () => {
     expect(await press("Escape", "Space")).toBe("Compare with the lesson’s code");
   });
 
-  test("moves with arrow keys, Home, End and first letters, and wraps around", async () => {
+  test("moves with arrow keys, Home, End and first letters, and wraps around", { tags: "deep" }, async () => {
     expect(await press("ArrowDown", "ArrowDown")).toBe("Reset to the lesson’s code");
     expect(await press("End")).toBe("Export all saved work");
     expect(await press("ArrowDown")).toBe("Compare with the lesson’s code");
@@ -61,7 +61,7 @@ describe("the menu", () => {
     expect(await press("d", "x")).toBe("Download the lesson as a project");
   });
 
-  test("does not activate a disabled item", async () => {
+  test("does not activate a disabled item", { tags: "deep" }, async () => {
     expect(await press("ArrowDown", "o")).toBe("Other versions (0)");
     expect(await press("Enter")).toBe("Other versions (0)");
     await expect.poll(() => menu().isVisible()).toBe(true);

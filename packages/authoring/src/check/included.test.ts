@@ -103,14 +103,18 @@ test(
   },
 );
 
-test("an instructor's lesson with one of our slugs gets no links and keeps its saved work", async () => {
-  const { course, texts } = await load([own("raft"), from("raft-clients")]);
-  expect([texts[1]!.links, texts[1]!.needs, successorsIn(course).size]).toEqual([[], [], 0]);
-  const split = await load(["raft", "raft-clients"].map(from));
-  expect(successorsIn(split.course).get("raft")).toEqual(["raft", "raft-clients"]);
-});
+test(
+  "an instructor's lesson with one of our slugs gets no links and keeps its saved work",
+  { tags: "deep" },
+  async () => {
+    const { course, texts } = await load([own("raft"), from("raft-clients")]);
+    expect([texts[1]!.links, texts[1]!.needs, successorsIn(course).size]).toEqual([[], [], 0]);
+    const split = await load(["raft", "raft-clients"].map(from));
+    expect(successorsIn(split.course).get("raft")).toEqual(["raft", "raft-clients"]);
+  },
+);
 
-test("an edited copy may lose the anchors that included lessons link to", async () => {
+test("an edited copy may lose the anchors that included lessons link to", { tags: "deep" }, async () => {
   const { texts } = await load([{ ...from("synchronous"), path: "own.mdx" }, from("time-and-order")]);
   expect(texts[1]!.links).toContainEqual(expect.objectContaining({ anchor: expect.any(String) }));
 });
@@ -137,7 +141,7 @@ test("terms and works with the same ids keep their meanings on both sides", { ta
   expect(references.definitions.map(({ source }) => source)).not.toContain("flp85");
 });
 
-test("copied reference files cause no duplicates", async () => {
+test("copied reference files cause no duplicates", { tags: "deep" }, async () => {
   const names = ["glossary.json", "bibliography.json", "claims.json"];
   const files = Object.fromEntries(names.map((name) => [name, readFileSync(join(builtIn, name), "utf8")]));
   const { references } = await load([from("flp")], { files });

@@ -33,7 +33,7 @@ test("prints published figures beside ours, and fails if one does not hold", asy
   `);
 });
 
-test("computes a model for any parameters", async () => {
+test("computes a model for any parameters", { tags: "deep" }, async () => {
   const { status, printed } = await reproduce("coin", "--sides", "5");
   expect(status).toBe(0);
   expect(printed).toMatchInlineSnapshot(`
@@ -65,7 +65,7 @@ test("judges the published figures again with more effort", { tags: "deep" }, as
   expect(printed).toMatch(/sides 2 .*9 throws\n.*sides 4 .*9 throws/);
 });
 
-test("prints JSON for programs", async () => {
+test("prints JSON for programs", { tags: "deep" }, async () => {
   const { status, printed } = await reproduce("die", "--json");
   expect(status).toBe(1);
   expect(JSON.parse(printed)).toEqual([

@@ -118,7 +118,7 @@ describe("one history", () => {
 });
 
 describe("a folder", () => {
-  test("gives one line for each file, and totals", async () => {
+  test("gives one line for each file, and totals", { tags: "deep" }, async () => {
     expect(await check(".", "--summary")).toEqual({
       status: 1,
       printed: [

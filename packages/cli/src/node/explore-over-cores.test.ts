@@ -14,7 +14,7 @@ const { exploreOverCores } = built;
 const source = join(import.meta.dirname, "../../test/fixtures/explorations.ts");
 const module = pathToFileURL(compileModule(source)).href;
 
-test.each([1, 3])(
+test.each(deep([3], [1, 3]))(
   "%i threads count the same states as explore, and report their progress",
   async (workers) => {
     const heard: number[] = [];

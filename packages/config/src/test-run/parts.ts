@@ -9,8 +9,8 @@ export type Part = {
   /** Nx runs each target in each of these projects that has it. */
   readonly projects: readonly string[];
   readonly targets: readonly string[];
-  /** Each task uses all cores, so only one runs at a time. */
-  readonly isSerial?: boolean;
+  /** How many tasks run at a time, if not the two of `nx.json`. */
+  readonly parallel?: number;
 };
 
 export type Suite = {
@@ -53,6 +53,7 @@ export const quick: Suite = {
       seconds: 130,
       projects: ["lightcone", "site-e2e"],
       targets: ["lessons", "claims", "site", "sites", "build"],
+      parallel: 3, // the lessons take longest, and would otherwise wait for the compiled site
     },
     {
       name: "site",
@@ -75,7 +76,7 @@ export const full: Suite = {
       seconds: 290,
       projects: corePackages.filter((name) => name !== "protocols"),
       targets: ["test"],
-      isSerial: true,
+      parallel: 1, // each task uses all cores
     },
     {
       name: "protocols",

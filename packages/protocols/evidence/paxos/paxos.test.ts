@@ -172,10 +172,14 @@ describe("flexible quorums (Howard, Malkhi and Spiegelman 2016)", () => {
     return verdict.kind === "illegal" ? verdict.counterexample.property : verdict.kind;
   };
 
-  it("for up to three nodes, the full protocol is safe if and only if quorums always intersect", () => {
-    for (const pair of pairs.filter(({ nodes }) => nodes <= 3))
-      expect(explored(pair, null), JSON.stringify(pair)).toBe(mustIntersect(pair) ? "ok" : consistency);
-  });
+  it(
+    "for up to three nodes, the full protocol is safe if and only if quorums always intersect",
+    { tags: "deep" },
+    () => {
+      for (const pair of pairs.filter(({ nodes }) => nodes <= 3))
+        expect(explored(pair, null), JSON.stringify(pair)).toBe(mustIntersect(pair) ? "ok" : consistency);
+    },
+  );
 
   // Proposers and messages multiply the states: up to a million for four nodes with the smallest intersecting quorums.
   it("for four nodes (deep: and five), only quorums that need not intersect fail, as far as was explored", () => {

@@ -196,7 +196,7 @@ describe("EP1 a shared table", () => {
     expect([result.distinct, result.generated, isRepeated]).toEqual([296_448, 2_744_706, false]);
   });
 
-  it("leaves the search to one worker if a single state fills it", () => {
+  it("leaves the search to one worker if a single state fills it", { tags: "deep" }, () => {
     const range = (from, length) => Array.from({ length }, (_, i) => from + i);
     const next = (n) => range(2, n === 1 ? 140_000 : 0).map((state) => ({ label: "jumps", state }));
     const { result, isRepeated } = together({ initial: [0, 1], next }, {}, 2, {
@@ -236,7 +236,7 @@ describe("EP1 a worker that runs ahead", () => {
     expect(() => together(lanes(edges), {}, 2, sharing)).toThrow("This state has no steps.");
   });
 
-  it("claims more states than the table has room for", () => {
+  it("claims more states than the table has room for", { tags: "deep" }, () => {
     const many = () => Array.from({ length: 200_000 }, (_, i) => 100 + i);
     const { result, isRepeated } = together(lanes({ 0: () => ["hub"], hub: many }), {}, 2, sharing);
     expect([result.distinct, result.depth, isRepeated]).toEqual([200_101, 3, false]);

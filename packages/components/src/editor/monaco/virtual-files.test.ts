@@ -75,7 +75,7 @@ test("reports the wrong use of another cell's value", async () => {
   expect(await problems("b")).toEqual(["TS2322", "TS2304"]);
 });
 
-test("private names of cells do not conflict", async () => {
+test("private names of cells do not conflict", { tags: "deep" }, async () => {
   const { problems } = open({
     a: "const twice = 1;",
     b: "const f = () => { const twice = 2; return twice; };",
@@ -83,7 +83,7 @@ test("private names of cells do not conflict", async () => {
   expect([...(await problems("a")), ...(await problems("b"))]).toEqual([]);
 });
 
-test("a cell with a syntax error hides only its own names from the others", async () => {
+test("a cell with a syntax error hides only its own names from the others", { tags: "deep" }, async () => {
   const { problems } = open({ a: "const rate = ;", b: "const other = 1;", c: "other + 1;\nrate;" });
   expect(await problems("c")).toEqual(["TS2304"]);
 });

@@ -76,7 +76,7 @@ function runOf(view, nodes) {
 }
 
 const longNames = ["the first server", "the second server", "the third server"];
-const clusters = (deep ? [1, 2, 3, 4, 5, 7, 13, 40, longNames] : [3, 13]).map((nodes) => [nodes]);
+const clusters = deep([3, 13], [1, 2, 3, 4, 5, 7, 13, 40, longNames]).map((nodes) => [nodes]);
 
 describe.each(Object.keys(views))("as %s", (name) =>
   test.each(clusters)("with the nodes %s, no text overlaps another or leaves the frame", (nodes) => {

@@ -87,7 +87,7 @@ describe.each(["BCD", "CBD", "DBC", "DCB"])("E41 the order of keys %s is found",
   });
 });
 
-it("E41 the verdict is unknown if there are too many orders to try", () => {
+it("E41 the verdict is unknown if there are too many orders to try", { tags: "deep" }, () => {
   const keys = [..."abcd"];
   const parts = {
     init: () => [{}, ...keys.map((key) => setTimer("wake", { afterMs: 1 }, key))],
