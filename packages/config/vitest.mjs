@@ -39,7 +39,7 @@ const shared = defineConfig({
       },
     ],
     // Only stops a test that hangs. It is long because the machine may be busy, and a deep run tries more.
-    testTimeout: isDeep ? 1_200_000 : 120_000,
+    testTimeout: isDeep ? 3_600_000 : 120_000,
     server: { deps: { external: [/\/cli\/dist\//] } }, // the built command needs no compiler
     isolate: false, // test files share loaded modules, which saves half of the time; no test may change global state
     expect: { poll: { timeout: 60_000 } }, // also only for hangs: a browser is slow on a busy machine

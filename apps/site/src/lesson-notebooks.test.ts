@@ -22,7 +22,7 @@ function expectSameNotebook(lesson) {
   const answers = lesson.exercises.map(({ id }) => id);
   const withoutPlace = ({ position, ...rest }: { readonly position: unknown }) => rest;
   expect(cells.filter(({ id }) => !answers.includes(id)).map(withoutPlace)).toEqual(
-    lesson.cells.map(withoutPlace),
+    lesson.cells.map(({ recordsChoices, ...cell }) => withoutPlace(cell)), // a notebook has no recordings
   );
   expect(cells.length).toBe(lesson.cells.length + answers.length);
   expect(inputs.map(withoutPlace)).toEqual(lesson.inputs.map(withoutPlace));

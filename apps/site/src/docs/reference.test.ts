@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
 import { library, names as allNames } from "@lightcone/cell-library";
-import { notebook, parseCell } from "@lightcone/notebook";
+import { declareGlobals, notebook, parseCell } from "@lightcone/notebook";
 import { executeChain } from "@lightcone/runtime";
 import { beforeAll, describe, expect, test } from "vitest";
 import { cellsOf, exampleLimits } from "./examples.ts";
@@ -158,7 +158,11 @@ describe("examples", () => {
         ]),
       ),
     );
-    const checked = programOf(names, files, program);
+    // As in the editor, a cell that imports the services also gets `fetch` and its classes.
+    const ofServices = notebook([{ id: "services", source: 'import {} from "lightcone/services";' }]);
+    const globals = declareGlobals(ofServices, null, String).replace('"lightcone/', '"@lightcone/');
+    const globalsFile = join(site, "globals.ts").replaceAll("\\", "/");
+    const checked = programOf(names, { ...files, [globalsFile]: globals }, program);
     const errors = Object.keys(files).flatMap((file) =>
       checked
         .getSemanticDiagnostics(checked.getSourceFile(file))
