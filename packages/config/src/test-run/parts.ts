@@ -4,7 +4,7 @@ import { corePackages } from "../../layers.mjs";
 export type Part = {
   readonly name: string;
   readonly covers: string;
-  /** On two fast cores, with nothing cached. */
+  /** On two cores, with nothing cached. */
   readonly seconds: number;
   /** Nx runs each target in each of these projects that has it. */
   readonly projects: readonly string[];
@@ -23,7 +23,7 @@ export type Suite = {
 const gates: Part = {
   name: "gates",
   covers: "format, lint, types, dead code and the public API",
-  seconds: 55,
+  seconds: 85,
   projects: ["lightcone"],
   targets: ["lint", "typecheck", "knip", "api", "format"],
 };
@@ -36,21 +36,21 @@ export const quick: Suite = {
     {
       name: "core",
       covers: "the simulator, the checkers, the protocols and the diagrams",
-      seconds: 60,
+      seconds: 90,
       projects: ["lightcone"],
       targets: ["test-core"],
     },
     {
       name: "platform",
       covers: "notebooks, the sandbox, components, grading and the commands",
-      seconds: 110,
+      seconds: 140,
       projects: ["lightcone"],
       targets: ["test-platform"],
     },
     {
       name: "course",
       covers: "every lesson and lab, their pages, and the quick claims",
-      seconds: 130,
+      seconds: 165,
       projects: ["lightcone", "site-e2e"],
       targets: ["lessons", "claims", "site", "sites", "build"],
       parallel: 3, // the lessons take longest, and would otherwise wait for the compiled site
@@ -58,7 +58,7 @@ export const quick: Suite = {
     {
       name: "site",
       covers: "the main things that a reader does, in Chromium",
-      seconds: 55,
+      seconds: 70,
       projects: ["site-e2e"],
       targets: ["e2e-quick"],
     },
@@ -73,7 +73,7 @@ export const full: Suite = {
     {
       name: "core",
       covers: "the simulator, the checkers and the diagrams, with many seeds",
-      seconds: 290,
+      seconds: 470,
       projects: corePackages.filter((name) => name !== "protocols"),
       targets: ["test"],
       parallel: 1, // each task uses all cores
@@ -81,42 +81,42 @@ export const full: Suite = {
     {
       name: "protocols",
       covers: "many random trials, and large explorations",
-      seconds: 550,
+      seconds: 840,
       projects: ["protocols"],
       targets: ["test"],
     },
     {
       name: "platform",
       covers: "all tests of notebooks, the sandbox, components, grading and the commands",
-      seconds: 640,
+      seconds: 1260,
       projects: ["lightcone"],
       targets: ["test-platform"],
     },
     {
       name: "course",
       covers: "every answer, planted bug and claim, and the pages",
-      seconds: 660,
+      seconds: 850,
       projects: ["lightcone"],
       targets: ["again", "site"],
     },
     {
       name: "site",
       covers: "everything that a reader does, in Chromium",
-      seconds: 745,
+      seconds: 1080,
       projects: ["site-e2e"],
       targets: ["e2e"],
     },
     {
       name: "lessons",
       covers: "every lesson and its slides, in Chromium",
-      seconds: 660,
+      seconds: 1420,
       projects: ["site-e2e"],
       targets: ["e2e-lessons"],
     },
     {
       name: "engines",
       covers: "the site in all three engines, and every lesson's cells in Firefox and WebKit",
-      seconds: 720,
+      seconds: 1150,
       projects: ["site-e2e"],
       targets: ["e2e-engines"],
     },

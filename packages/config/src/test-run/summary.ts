@@ -17,8 +17,7 @@ export const estimate = (seconds: number): string =>
 const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0);
 
 export const announcement = (parts: readonly Part[]): string =>
-  `The tests take ${estimate(sum(parts.map(({ seconds }) => seconds)))} on two fast cores, and up to twice as long on slow ones. ` +
-  "Unchanged parts are cached.";
+  `The tests take ${estimate(sum(parts.map(({ seconds }) => seconds)))} on two cores. Unchanged parts are cached.`;
 
 /** The parts that a suite has, and how to choose some. */
 export function usage({ command, parts }: Suite): string {
