@@ -81,7 +81,7 @@ export const full: Suite = {
     {
       name: "protocols",
       covers: "many random trials, and large explorations",
-      seconds: 840,
+      seconds: 690,
       projects: ["protocols"],
       targets: ["test"],
     },
