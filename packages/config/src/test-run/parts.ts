@@ -23,7 +23,7 @@ export type Suite = {
 const gates: Part = {
   name: "gates",
   covers: "format, lint, types, dead code and the public API",
-  seconds: 85,
+  seconds: 100,
   projects: ["lightcone"],
   targets: ["lint", "typecheck", "knip", "api", "format"],
 };
@@ -36,29 +36,28 @@ export const quick: Suite = {
     {
       name: "core",
       covers: "the simulator, the checkers, the protocols and the diagrams",
-      seconds: 90,
+      seconds: 95,
       projects: ["lightcone"],
       targets: ["test-core"],
     },
     {
       name: "platform",
       covers: "notebooks, the sandbox, components, grading and the commands",
-      seconds: 140,
+      seconds: 160,
       projects: ["lightcone"],
       targets: ["test-platform"],
     },
     {
       name: "course",
       covers: "every lesson and lab, their pages, and the quick claims",
-      seconds: 165,
+      seconds: 205,
       projects: ["lightcone", "site-e2e"],
       targets: ["lessons", "claims", "site", "sites", "build"],
-      parallel: 3, // the lessons take longest, and would otherwise wait for the compiled site
     },
     {
       name: "site",
       covers: "the main things that a reader does, in Chromium",
-      seconds: 70,
+      seconds: 75,
       projects: ["site-e2e"],
       targets: ["e2e-quick"],
     },
