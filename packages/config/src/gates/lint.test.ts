@@ -1,4 +1,3 @@
-// @module-tag deep
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -38,7 +38,7 @@ test("tsconfig/pure.json rejects each global of the browser and of Node", () => 
 });
 
 // One `/// <reference types="node" />` in a dependency would silently allow Node in the whole package.
-test("no import brings the types of the browser or of Node into a pure package", { tags: "deep" }, () => {
+test("no import brings the types of the browser or of Node into a pure package", () => {
   const pure = Object.values(layers).filter(({ platform }) => platform === "pure");
   const found = pure.map(({ folder }) => {
     const { include, exclude } = JSON.parse(readFileSync(join(root, folder, "tsconfig.json"), "utf8"));

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { root } from "../root.ts";
 
-test("a run with an unhandled rejection fails, and prints what its tests covered", { tags: "deep" }, () => {
+test("a run with an unhandled rejection fails, and prints what its tests covered", () => {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [join(root, "node_modules/vitest/vitest.mjs"), "run", "--dir", "src/fixtures/test-run"],

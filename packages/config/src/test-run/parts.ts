@@ -9,8 +9,8 @@ export type Part = {
   /** Nx runs each target in each of these projects that has it. */
   readonly projects: readonly string[];
   readonly targets: readonly string[];
-  /** How many tasks run at a time, if not the two of `nx.json`. */
-  readonly parallel?: number;
+  /** Each task uses all cores, so only one runs at a time. */
+  readonly isSerial?: boolean;
 };
 
 export type Suite = {
@@ -49,7 +49,7 @@ export const quick: Suite = {
     },
     {
       name: "course",
-      covers: "every lesson and lab, their pages, and the quick claims",
+      covers: "every lesson and lab, a sample of their pages, and the quick claims",
       seconds: 205,
       projects: ["lightcone", "site-e2e"],
       targets: ["lessons", "claims", "site", "sites", "build"],
@@ -75,7 +75,7 @@ export const full: Suite = {
       seconds: 470,
       projects: corePackages.filter((name) => name !== "protocols"),
       targets: ["test"],
-      parallel: 1, // each task uses all cores
+      isSerial: true,
     },
     {
       name: "protocols",

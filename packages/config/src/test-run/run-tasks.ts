@@ -31,13 +31,13 @@ type ProfileEvent = {
 const nx = createRequire(import.meta.url).resolve("nx/bin/nx.js");
 const profile = "test-results/tasks.json";
 
-export const argumentsFor = ({ projects, targets, parallel }: Part): string[] => [
+export const argumentsFor = ({ projects, targets, isSerial }: Part): string[] => [
   "run-many",
   "-p",
   ...projects,
   "-t",
   ...targets,
-  ...(parallel === undefined ? [] : [`--parallel=${parallel}`]),
+  ...(isSerial ? ["--parallel=1"] : []),
 ];
 
 /** Runs the tasks of a part in a workspace. It prints a line for each task that passes, and the output of each one that fails. */
