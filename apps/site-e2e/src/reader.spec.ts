@@ -10,7 +10,7 @@ const recordedValue = (id: string): string => {
   return outputs.find(({ kind }) => kind === "value")!.text;
 };
 
-test("a cell can be run by keyboard, and shows the recorded value @quick", async ({ course }) => {
+test("a cell can be run by keyboard, and shows the recorded value", async ({ course }) => {
   await course.open();
   const cell = course.cell("timeouts");
   await expect(cell.value).toHaveText(recordedValue("timeouts"));

@@ -20,11 +20,11 @@ const pages = {
   missing: "no-such-page/",
 };
 
-/** The other pages share their frame and their styles with these. */
-const everyTime = ["home", "another lesson"];
+/** The other pages share their frame and their styles with this one. */
+const everyTime = "another lesson";
 
 for (const [name, path] of Object.entries(pages))
-  test(`axe finds no problem, and the page fits on a phone: ${name}${everyTime.includes(name) ? " @quick" : ""}`, async ({
+  test(`axe finds no problem, and the page fits on a phone: ${name}${name === everyTime ? " @quick" : ""}`, async ({
     course,
     page,
   }) => {

@@ -12,8 +12,8 @@ const repeating = [
   /^\/lessons\/.+\/notebook\.json$/,
 ];
 
-/** `lightcone check` reads every lesson and runs its cells, so a quick test renders only every fourth one. */
-const lessonStep = process.env["LIGHTCONE_DEEP"] ? 1 : 4;
+/** `lightcone check` reads every lesson and runs its cells, so a quick test renders only every eighth one. */
+const lessonStep = process.env["LIGHTCONE_DEEP"] ? 1 : 8;
 
 const renderer = await startRenderer({ stays: true, origin: "https://example.org" });
 try {

@@ -2,6 +2,7 @@
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { deep } from "@lightcone/config/covered";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { built } from "../test/built.ts";
 import { openCache } from "./cache/result-cache.ts";
@@ -33,7 +34,7 @@ function edit(file: string, from: string | RegExp, to: string) {
   writeFileSync(join(cwd, file), read(file).replace(from, to));
 }
 
-describe.each(["e2b1c9e", "03b44aab"])("a course that release %s recorded", (release) => {
+describe.each(deep(["e2b1c9e"], ["e2b1c9e", "03b44aab"]))("a course that release %s recorded", (release) => {
   beforeEach(() => restore(release));
 
   test("passes without a new recording", async () => {

@@ -1,3 +1,4 @@
+// @module-tag deep
 /** The menu of a cell and its panels: by keyboard, by pointer, and with assistive technology. */
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
@@ -51,7 +52,7 @@ describe("the menu", () => {
     expect(await press("Escape", "Space")).toBe("Compare with the lesson’s code");
   });
 
-  test("moves with arrow keys, Home, End and first letters, and wraps around", { tags: "deep" }, async () => {
+  test("moves with arrow keys, Home, End and first letters, and wraps around", async () => {
     expect(await press("ArrowDown", "ArrowDown")).toBe("Reset to the lesson’s code");
     expect(await press("End")).toBe("Export all saved work");
     expect(await press("ArrowDown")).toBe("Compare with the lesson’s code");
@@ -61,7 +62,7 @@ describe("the menu", () => {
     expect(await press("d", "x")).toBe("Download the lesson as a project");
   });
 
-  test("does not activate a disabled item", { tags: "deep" }, async () => {
+  test("does not activate a disabled item", async () => {
     expect(await press("ArrowDown", "o")).toBe("Other versions (0)");
     expect(await press("Enter")).toBe("Other versions (0)");
     await expect.poll(() => menu().isVisible()).toBe(true);
@@ -69,7 +70,7 @@ describe("the menu", () => {
     await expect.poll(() => menu().isVisible()).toBe(true);
   });
 
-  test("closes when the focus leaves it or the reader clicks elsewhere", { tags: "deep" }, async () => {
+  test("closes when the focus leaves it or the reader clicks elsewhere", async () => {
     await press("ArrowDown", "Tab");
     await expect.poll(() => menu().count()).toBe(0);
     await more().click();
@@ -93,7 +94,7 @@ describe("the menu", () => {
     await expect.poll(() => cell.panel.count()).toBe(0);
   });
 
-  test("fits a page of 360 pixels", { tags: "deep" }, async () => {
+  test("fits a page of 360 pixels", async () => {
     await more().click();
     const box = await menu().boundingBox();
     expect(box!.x).toBeGreaterThanOrEqual(0);
@@ -101,7 +102,7 @@ describe("the menu", () => {
   });
 });
 
-test("the focus stays in the cell when the focused element disappears", { tags: "deep" }, async () => {
+test("the focus stays in the cell when the focused element disappears", async () => {
   await cell.write("const votes = 9;");
   await cell.button("Reset").click();
   await cell.choose("Other versions (1)");
@@ -118,7 +119,7 @@ test("the focus stays in the cell when the focused element disappears", { tags: 
 /** The problems that axe finds in the cell and at the end of the lesson. */
 const complaints = () => barriers(page);
 
-test("axe finds no problems in the menu, the panels and the import", { tags: "deep" }, async () => {
+test("axe finds no problems in the menu, the panels and the import", async () => {
   await cell.write("const votes = 9;\nvotes >= quorum;");
   await more().click();
   await menu().waitFor();

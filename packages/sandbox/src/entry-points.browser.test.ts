@@ -1,3 +1,4 @@
+// @module-tag deep
 /** Modules whose code is sent with a run, in a real browser. */
 import type { Page } from "@playwright/test";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -50,7 +51,7 @@ describe("MODULE-1 the code of an entry point is sent with each run that imports
     expect(stage.seen(), "no request was sent").toEqual([]);
   });
 
-  test("the next run has it only if it is sent again", { tags: "deep" }, async () => {
+  test("the next run has it only if it is sent again", async () => {
     const source = 'import { answer } from "toy-entry-point"; answer';
     expect(await run(source, [])).toContain('The module "toy-entry-point" is not loaded.');
     expect(await run(source, [entryPoint])).toBe("value: 42");
@@ -62,15 +63,11 @@ describe("MODULE-1 the code of an entry point is sent with each run that imports
     );
   });
 
-  test(
-    "invalid code, or code that throws, ends the run, and the next one works",
-    { tags: "deep" },
-    async () => {
-      for (const code of ["function (", 'function () { throw new Error("no entry point"); }'])
-        expect(await run("1", [{ name: "toy-other", code }])).toMatch(/^crashed/);
-      expect(await run("1", [entryPoint])).toBe("value: 1");
-    },
-  );
+  test("invalid code, or code that throws, ends the run, and the next one works", async () => {
+    for (const code of ["function (", 'function () { throw new Error("no entry point"); }'])
+      expect(await run("1", [{ name: "toy-other", code }])).toMatch(/^crashed/);
+    expect(await run("1", [entryPoint])).toBe("value: 1");
+  });
 });
 
 test("MODULE-3 a cell cannot access the variable that contains the entry points", async () => {

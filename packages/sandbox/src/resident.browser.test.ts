@@ -1,3 +1,4 @@
+// @module-tag deep
 /** Runs in quick succession that share a worker, in a real browser. */
 import type { CellResult } from "@lightcone/runtime";
 import type { Page } from "@playwright/test";
@@ -37,7 +38,7 @@ const follow = async (values: readonly number[], ...sources: string[]) =>
   (await runs("rerun", values, ...sources)).map(formatResult);
 
 describe("STAY-1 runs in a resident worker", () => {
-  test("have the same results as in new workers", { tags: "deep" }, async () => {
+  test("have the same results as in new workers", async () => {
     const lessons = [
       [
         'import { count } from "toy"; const base = count(100);',

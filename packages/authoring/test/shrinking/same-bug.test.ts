@@ -1,3 +1,4 @@
+// @module-tag deep
 /** A shrunk failure must still show the answer's bug, so the reference solution must pass the smaller scenario. */
 import { stageRequest } from "@lightcone/notebook/labs";
 import { beforeAll, expect, test } from "vitest";
@@ -10,10 +11,14 @@ import { compare } from "./compare.ts";
 import { loadLibrary, observe } from "./observe.ts";
 
 const reader = openCourseAt(folder);
-const course = (await reader.course()).value;
-const lessons = course.parts.flatMap((part) => part.lessons);
+let course;
+let lessons;
 
-beforeAll(loadLibrary);
+beforeAll(async () => {
+  course = (await reader.course()).value;
+  lessons = course.parts.flatMap((part) => part.lessons);
+  await loadLibrary();
+});
 
 const named = (name, comparisons) => comparisons.map((comparison) => ({ name, ...comparison }));
 
@@ -70,17 +75,17 @@ test("the first exercise shows how the photo is lost", async () => {
     expect(story).toContain(step);
 });
 
-test("the failures of overSeeds keep their bugs", { tags: "deep" }, async () => {
+test("the failures of overSeeds keep their bugs", async () => {
   expectSameBugs(await ofOne("remote-calls", "decide-by-key"), 1);
 });
 
-test("the failures of all starters and wrong answers keep their bugs", { tags: "deep" }, async () => {
+test("the failures of all starters and wrong answers keep their bugs", async () => {
   const comparisons = [];
   for (const entry of lessons) comparisons.push(...(await ofLesson(entry)));
   expectSameBugs(comparisons, 135);
 });
 
-test("the failures of all planted bugs keep their bugs", { tags: "deep" }, async () => {
+test("the failures of all planted bugs keep their bugs", async () => {
   const comparisons = [];
   for (const lab of course.labs) comparisons.push(...(await ofLab(lab)));
   expectSameBugs(comparisons, 130);

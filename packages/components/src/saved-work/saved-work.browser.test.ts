@@ -1,3 +1,4 @@
+// @module-tag deep
 /** Saved work in a real browser: database, tabs and storage limits. */
 import type { Download } from "@playwright/test";
 import { unzipSync } from "fflate";
@@ -41,7 +42,7 @@ describe("an edit", () => {
     await expect.poll(() => cell("vote").code()).toContain("votes = 9");
   });
 
-  test("can be restored after Reset, even on a later visit", { tags: "deep" }, async () => {
+  test("can be restored after Reset, even on a later visit", async () => {
     const lesson = await openAnew();
     const vote = lesson.cell("vote");
     await vote.write(newVote);
@@ -56,65 +57,57 @@ describe("an edit", () => {
 });
 
 describe("two tabs", () => {
-  test(
-    "offer both versions of simultaneous edits, and merge them without conflicts",
-    { tags: "deep" },
-    async () => {
-      const reader = await newReader();
-      const one = await openLesson(reader);
-      const two = await openLesson(reader);
-      for (const { page, cell } of [one, two]) {
-        await page.clock.install();
-        await cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 3; ");
-      }
-      // The test decides when a pause in typing ends. Otherwise a slow second tab would take over the first one's edit.
-      for (const { page } of [one, two]) await page.clock.pauseAt(Date.now() + 600_000);
-      await one.cell("quorum").write("const nodes = 7;\nconst crashed = 1;\nconst quorum = 3;");
-      await two.cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 4;");
-      for (const { page } of [one, two]) await page.clock.runFor(1_000);
-      for (const { page } of [one, two]) await page.clock.resume();
-      for (const { cell } of [one, two])
-        await expect.poll(() => cell("quorum").root.textContent()).toContain("at the same time");
-      await one.cell("quorum").button("Compare and merge").click();
-      await one.cell("quorum").button("Use the merged code").click();
-      for (const { cell } of [one, two])
-        await expect
-          .poll(() => cell("quorum").code())
-          .toBe("const nodes = 7;\nconst crashed = 1;\nconst quorum = 4;");
-    },
-  );
+  test("offer both versions of simultaneous edits, and merge them without conflicts", async () => {
+    const reader = await newReader();
+    const one = await openLesson(reader);
+    const two = await openLesson(reader);
+    for (const { page, cell } of [one, two]) {
+      await page.clock.install();
+      await cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 3; ");
+    }
+    // The test decides when a pause in typing ends. Otherwise a slow second tab would take over the first one's edit.
+    for (const { page } of [one, two]) await page.clock.pauseAt(Date.now() + 600_000);
+    await one.cell("quorum").write("const nodes = 7;\nconst crashed = 1;\nconst quorum = 3;");
+    await two.cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 4;");
+    for (const { page } of [one, two]) await page.clock.runFor(1_000);
+    for (const { page } of [one, two]) await page.clock.resume();
+    for (const { cell } of [one, two])
+      await expect.poll(() => cell("quorum").root.textContent()).toContain("at the same time");
+    await one.cell("quorum").button("Compare and merge").click();
+    await one.cell("quorum").button("Use the merged code").click();
+    for (const { cell } of [one, two])
+      await expect
+        .poll(() => cell("quorum").code())
+        .toBe("const nodes = 7;\nconst crashed = 1;\nconst quorum = 4;");
+  });
 });
 
 describe("a changed lesson", () => {
-  test(
-    "can be merged with the edit, with a choice if both changed the same line",
-    { tags: "deep" },
-    async () => {
-      const { page, cell, name } = await openAnew();
-      const vote = cell("vote");
-      await vote.write("const votes = 9;\nconst mine = true;\nvotes >= quorum;");
-      await page.goto(`/?changed&what=${name}`);
-      await expect.poll(() => vote.root.textContent()).toContain("has changed since you edited it");
-      await vote.button("Compare and merge").click();
-      const panel = vote.panel;
-      await panel.getByRole("group", { name: /Conflict/ }).waitFor();
-      await panel.getByRole("radio", { name: "Both, mine first" }).check();
-      await vote.button("Use the merged code").click();
-      await expect.poll(() => vote.root.textContent()).not.toContain("has changed since");
-      const merged = (await vote.code()).split("\n");
-      expect(merged).toEqual(
-        expect.arrayContaining(["const votes = 9;", "const mine = true;", "const votes = 2;"]),
-      );
-      expect(merged.at(-1)).toBe("votes >= quorum; // wins");
-      await vote.choose("Other versions (1)");
-      await panel.getByRole("button", { name: /^Restore/ }).click();
-      await expect.poll(() => vote.code()).toBe("const votes = 9;\nconst mine = true;\nvotes >= quorum;");
-    },
-  );
+  test("can be merged with the edit, with a choice if both changed the same line", async () => {
+    const { page, cell, name } = await openAnew();
+    const vote = cell("vote");
+    await vote.write("const votes = 9;\nconst mine = true;\nvotes >= quorum;");
+    await page.goto(`/?changed&what=${name}`);
+    await expect.poll(() => vote.root.textContent()).toContain("has changed since you edited it");
+    await vote.button("Compare and merge").click();
+    const panel = vote.panel;
+    await panel.getByRole("group", { name: /Conflict/ }).waitFor();
+    await panel.getByRole("radio", { name: "Both, mine first" }).check();
+    await vote.button("Use the merged code").click();
+    await expect.poll(() => vote.root.textContent()).not.toContain("has changed since");
+    const merged = (await vote.code()).split("\n");
+    expect(merged).toEqual(
+      expect.arrayContaining(["const votes = 9;", "const mine = true;", "const votes = 2;"]),
+    );
+    expect(merged.at(-1)).toBe("votes >= quorum; // wins");
+    await vote.choose("Other versions (1)");
+    await panel.getByRole("button", { name: /^Restore/ }).click();
+    await expect.poll(() => vote.code()).toBe("const votes = 9;\nconst mine = true;\nvotes >= quorum;");
+  });
 });
 
 describe("a browser that cannot save work", () => {
-  test("because it has no space left: the page says so, works and exports", { tags: "deep" }, async () => {
+  test("because it has no space left: the page says so, works and exports", async () => {
     const reader = await newReader();
     const lesson = await openLesson(reader);
     const debug = await reader.newCDPSession(lesson.page);
@@ -132,7 +125,7 @@ describe("a browser that cannot save work", () => {
     await expect.poll(() => said.count()).toBe(0);
   });
 
-  test("because it refuses a database: the page says so, works and exports", { tags: "deep" }, async () => {
+  test("because it refuses a database: the page says so, works and exports", async () => {
     const reader = await newReader();
     await reader.addInitScript(() => {
       indexedDB.open = () => {
@@ -150,31 +143,27 @@ describe("a browser that cannot save work", () => {
 });
 
 describe("a file", () => {
-  test(
-    "moves work to another browser, which asks before it overwrites anything and can undo the import",
-    { tags: "deep" },
-    async () => {
-      const lesson = await openLesson(await newReader());
-      await lesson.cell("vote").write(newVote);
-      await lesson.cell("quorum").write("const quorum = 2;");
-      const downloading = lesson.page.waitForEvent("download");
-      await lesson.page.getByRole("button", { name: "Export all saved work" }).click();
-      const file = await (await downloading).path();
+  test("moves work to another browser, which asks before it overwrites anything and can undo the import", async () => {
+    const lesson = await openLesson(await newReader());
+    await lesson.cell("vote").write(newVote);
+    await lesson.cell("quorum").write("const quorum = 2;");
+    const downloading = lesson.page.waitForEvent("download");
+    await lesson.page.getByRole("button", { name: "Export all saved work" }).click();
+    const file = await (await downloading).path();
 
-      const there = await openLesson(await newReader());
-      await there.cell("vote").write("const votes = 1;");
-      await there.page.locator("input[type=file]").setInputFiles(file);
-      const form = there.page.getByRole("region", { name: "Import" });
-      await expect.poll(() => form.textContent()).toContain("New: 1 edit.");
-      await form.getByRole("radio", { name: "Use the one from the file" }).check();
-      await form.getByRole("button", { name: "Import" }).click();
-      await expect.poll(() => there.cell("vote").code()).toBe(newVote);
-      await expect.poll(() => there.cell("quorum").code()).toBe("const quorum = 2;");
-      await form.getByRole("button", { name: "Undo the import" }).click();
-      await expect.poll(() => there.cell("vote").code()).toBe("const votes = 1;");
-      await expect.poll(() => there.cell("quorum").code()).toContain("const nodes = 5;");
-    },
-  );
+    const there = await openLesson(await newReader());
+    await there.cell("vote").write("const votes = 1;");
+    await there.page.locator("input[type=file]").setInputFiles(file);
+    const form = there.page.getByRole("region", { name: "Import" });
+    await expect.poll(() => form.textContent()).toContain("New: 1 edit.");
+    await form.getByRole("radio", { name: "Use the one from the file" }).check();
+    await form.getByRole("button", { name: "Import" }).click();
+    await expect.poll(() => there.cell("vote").code()).toBe(newVote);
+    await expect.poll(() => there.cell("quorum").code()).toBe("const quorum = 2;");
+    await form.getByRole("button", { name: "Undo the import" }).click();
+    await expect.poll(() => there.cell("vote").code()).toBe("const votes = 1;");
+    await expect.poll(() => there.cell("quorum").code()).toContain("const nodes = 5;");
+  });
 
   test("without saved work is refused with a reason", async () => {
     const lesson = await openAnew();
@@ -187,7 +176,7 @@ describe("a file", () => {
   });
 });
 
-test("the downloaded project has the current code of the cells", { tags: "deep" }, async () => {
+test("the downloaded project has the current code of the cells", async () => {
   const lesson = await openAnew();
   await lesson.cell("vote").write(`import { quarter } from "@lightcone/protocols/toy";\n\n${newVote}`);
   const downloading = lesson.page.waitForEvent("download");

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { explore } from "@lightcone/checkers";
 import { covered } from "@lightcone/config/covered";
 import { asynchronous, crashStop, noFailures, systemModel } from "@lightcone/simulation";

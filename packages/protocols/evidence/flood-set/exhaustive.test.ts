@@ -1,4 +1,5 @@
-import { covered, deep } from "@lightcone/config/covered";
+// @module-tag deep
+import { covered } from "@lightcone/config/covered";
 import type { RoundAlgorithm } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
 import { playRounds } from "../../src/shared/lock-step.ts";
@@ -44,13 +45,7 @@ const scopes = [
   {
     n: 4,
     f: 2,
-    vectors: deep(
-      [
-        [0, 1, 1, 1],
-        [1, 2, 3, 3],
-      ],
-      inputVectors(4, [0, 1, 2]),
-    ),
+    vectors: inputVectors(4, [0, 1, 2]),
   },
 ];
 
@@ -68,7 +63,7 @@ describe("all crash patterns", () => {
     expect(reached).toEqual(Object.keys(floodSetRounds({ inputs: [], f: 1 }).sometimes!).sort());
   });
 
-  it.each(scopes)("OptFloodSet holds: n = $n, f = $f", { tags: "deep" }, (scope) => {
+  it.each(scopes)("OptFloodSet holds: n = $n, f = $f", (scope) => {
     const { violated, reached } = everyPattern(optFloodSetRounds, scope);
     expect(violated).toEqual([]);
     expect(reached).toEqual(Object.keys(optFloodSetRounds({ inputs: [], f: 1 }).sometimes!).sort());

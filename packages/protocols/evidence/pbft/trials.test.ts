@@ -1,4 +1,5 @@
-import { covered, deep } from "@lightcone/config/covered";
+// @module-tag deep
+import { covered } from "@lightcone/config/covered";
 import {
   constant,
   crash,
@@ -18,13 +19,13 @@ import { pbft } from "../../src/pbft/pbft.ts";
 import { diskTrials, trials } from "./trials.ts";
 
 it("PBFT satisfies its properties in random trials", () => {
-  const count = deep(25, 3_000);
+  const count = 3_000;
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("PBFT satisfies its properties in random trials if replicas restart with their disks", () => {
-  const count = deep(12, 500);
+  const count = 500;
   expect(firstFailure(diskTrials, { count })).toBeNull();
   covered({ seeds: count });
 });

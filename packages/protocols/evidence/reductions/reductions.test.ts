@@ -89,7 +89,9 @@ describe("partial-order reduction and symmetry agree with the full search", () =
     Object.entries(make(deep(0, 1))).map(([name, one]) => [`${entryPoint}: ${name}`, one] as const),
   );
 
-  describe.each(cases)("%s", (_, { protocol, options, symmetry, mutants = {}, asymmetric = [] }) => {
+  const sample = cases.filter((_, place) => place % deep(5, 1) === 0);
+
+  describe.each(sample)("%s", (_, { protocol, options, symmetry, mutants = {}, asymmetric = [] }) => {
     it("as it is", () => {
       const { complete } = compare({ protocol, options }, symmetry);
       // Timers in any order break the properties that depend on time. Without them, the search goes on to the end.

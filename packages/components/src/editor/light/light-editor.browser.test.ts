@@ -1,3 +1,4 @@
+// @module-tag deep
 /** The light editor in a real browser: it must work like a text area and keep its colored copy up to date. */
 import type { Locator, Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
@@ -26,7 +27,7 @@ const copy = () => lesson.cell("vote").root.locator(".lc-light-copy").textConten
 const end = "ControlOrMeta+End";
 
 describe("typing", () => {
-  test("starts at the top, and the colored copy follows", { tags: "deep" }, async () => {
+  test("starts at the top, and the colored copy follows", async () => {
     await expect.poll(() => area.evaluate((element) => document.activeElement === element)).toBe(true);
     await page.keyboard.type("// first\n");
     await expect.poll(() => area.inputValue()).toMatch(/^\/\/ first\nconst votes = 3;/);
@@ -36,7 +37,7 @@ describe("typing", () => {
       .toBe("// first");
   });
 
-  test("indents a new line like the one before, as one step to undo", { tags: "deep" }, async () => {
+  test("indents a new line like the one before, as one step to undo", async () => {
     await area.focus();
     await page.keyboard.press(end);
     await page.keyboard.type("\n  if (votes) {");
@@ -78,7 +79,7 @@ test("text from outside replaces the shown text and is not an edit", async () =>
   await expect.poll(async () => (await edits()).map(({ isAside }) => isAside)).toEqual([true]);
 });
 
-test("a long line scrolls together with its copy", { tags: "deep" }, async () => {
+test("a long line scrolls together with its copy", async () => {
   await area.fill(`const long = "${"x".repeat(400)}";`);
   await area.focus();
   await page.keyboard.press(end);
