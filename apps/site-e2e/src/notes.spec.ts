@@ -84,6 +84,23 @@ test("notes pass the check, and work under a base path", async ({ folder, page }
   }
 });
 
+test("a page follows a change that comes before React has started", async ({ folder, page }) => {
+  const served = await serveCourse({ folder, live: true });
+  await page.addInitScript(() => {
+    MessagePort.prototype.postMessage = () => {}; // React schedules its work with messages
+  });
+  try {
+    await page.goto(`${served.url}lessons/exam/`);
+    await expect.poll(() => page.evaluate(() => "router" in (Reflect.get(window, "next") ?? {}))).toBe(true);
+    await appendFile(join(folder, "notes/exam.md"), "\nA new sentence.\n");
+    await served.update();
+    await expect(page.getByText("A new sentence.")).toBeVisible();
+  } finally {
+    await page.close();
+    await served.close();
+  }
+});
+
 test("while a lesson is broken, a draft still follows its file", async ({ folder, page }) => {
   const served = await serveCourse({ folder, live: true });
   try {

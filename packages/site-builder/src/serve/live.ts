@@ -40,7 +40,9 @@ function listen() {
     shown = version;
     // Next renders the page again and keeps the state of its parts, such as edited cells and the place in the text.
     const { next } = window as { next?: { router?: { refresh(): void } } };
-    if (isPage && next?.router) next.router.refresh();
+    // The router exists before React has started, but works only afterwards. Next then adds this element.
+    const hasStarted = document.querySelector("next-route-announcer") !== null;
+    if (hasStarted && next?.router) next.router.refresh();
     else location.reload();
   };
 }
