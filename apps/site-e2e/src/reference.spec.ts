@@ -47,7 +47,9 @@ test.describe("the search", () => {
   });
 
   test("opens with a slash, unless the reader has turned off single keys", async ({ course, page }) => {
-    await page.addInitScript(() => localStorage.setItem("lightcone-single-keys", "off"));
+    await page.addInitScript(() => {
+      if (top === self) localStorage.setItem("lightcone-single-keys", "off"); // the sandbox has no storage
+    });
     await course.open("");
     await expect(page.getByRole("button", { name: "Search" })).toBeEnabled();
     const dialog = page.getByRole("dialog", { name: "Search the course" });

@@ -145,6 +145,7 @@ test.describe("with a data saver", () => {
     page,
   }) => {
     await page.addInitScript(() => {
+      if (top !== self) return; // the sandbox may have no service worker
       Object.defineProperty(document, "prerendering", { value: true, writable: true });
       window.requestIdleCallback = (run) => {
         run({ didTimeout: false, timeRemaining: () => 50 });
