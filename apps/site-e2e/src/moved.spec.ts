@@ -54,7 +54,7 @@ test("work that was saved under an earlier slug appears in the lesson", async ({
   await expect(cell.console).toHaveText("mine");
 });
 
-test("the earlier address of an embed keeps its oEmbed file, and names the current one @quick", async ({
+test("the earlier address of an embed keeps its oEmbed file, and names the current one", async ({
   request,
   site,
 }) => {

@@ -1,3 +1,4 @@
+// @module-tag deep
 /** How the sandbox document treats other pages, and how the page treats any document that answers, in a real browser. */
 import type { Frame, Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

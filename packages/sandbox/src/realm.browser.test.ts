@@ -1,3 +1,4 @@
+// @module-tag deep
 /** The globals of a cell, and its attempts to forge a result, in a real browser. */
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

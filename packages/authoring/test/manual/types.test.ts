@@ -1,3 +1,4 @@
+// @module-tag deep
 /** Correct code has no type errors, with the real types of the library. */
 import { expect, test } from "vitest";
 import { examplesIn, read } from "./examples.ts";

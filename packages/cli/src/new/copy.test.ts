@@ -1,3 +1,4 @@
+// @module-tag deep
 /** Includes and copies the real lessons, as an instructor would. */
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -48,44 +49,36 @@ test("check warns about prerequisites, and no command edits an included lesson",
   expect(await readdir(cwd)).toEqual(["course.json"]);
 });
 
-test(
-  "a copy shows the same text even if ids collide, and is never overwritten",
-  { tags: "deep" },
-  async () => {
-    const { id } = (await lesson("cap")).mentions.find(({ element }) => element === "Term")!;
-    await write("glossary.json", JSON.stringify({ [id]: { term: "Wort", definition: "Anders." } }));
-    const { body } = await lesson("cap");
-    expect(await lightcone("copy cap")).toMatch(/^0 Copied the lesson to lessons\/cap/);
-    expect(await read("course.json")).toBe(table.replace('"cap"', '$&, "path": "lessons/cap/lesson.mdx"'));
-    expect(await lesson("cap")).toMatchObject({ body, reuse: "copied" });
-    await write("lessons/cap/lesson.mdx", "Edited");
-    expect(await lightcone("copy cap")).toMatch(/^2 .*already has its own lesson/);
-    await write("course.json", table);
-    expect(await lightcone("copy cap")).toMatch(/^2 .*exists already/);
-    expect(await read("lessons/cap/lesson.mdx")).toBe("Edited");
-  },
-);
+test("a copy shows the same text even if ids collide, and is never overwritten", async () => {
+  const { id } = (await lesson("cap")).mentions.find(({ element }) => element === "Term")!;
+  await write("glossary.json", JSON.stringify({ [id]: { term: "Wort", definition: "Anders." } }));
+  const { body } = await lesson("cap");
+  expect(await lightcone("copy cap")).toMatch(/^0 Copied the lesson to lessons\/cap/);
+  expect(await read("course.json")).toBe(table.replace('"cap"', '$&, "path": "lessons/cap/lesson.mdx"'));
+  expect(await lesson("cap")).toMatchObject({ body, reuse: "copied" });
+  await write("lessons/cap/lesson.mdx", "Edited");
+  expect(await lightcone("copy cap")).toMatch(/^2 .*already has its own lesson/);
+  await write("course.json", table);
+  expect(await lightcone("copy cap")).toMatch(/^2 .*exists already/);
+  expect(await read("lessons/cap/lesson.mdx")).toBe("Edited");
+});
 
-test(
-  "copy distinguishes labs from lessons, adds unlisted ones, and reads UTF-16",
-  { tags: "deep" },
-  async () => {
-    await write("course.json", Buffer.from(`\uFEFF${table}`, "utf16le"));
-    for (const name of ["lab raft", "store", "flp"]) expect(await lightcone(`copy ${name}`)).toMatch(/^0 /);
-    const { labs, parts } = JSON.parse(await read("course.json"));
-    expect([...labs, ...parts[0].lessons].map(({ path }) => path)).toEqual([
-      "labs/raft",
-      "labs/store",
-      undefined,
-      undefined,
-      "lessons/flp/lesson.mdx",
-    ]);
-    expect(await lightcone("copy paxoss")).toMatch(/^2 .*Did you mean `paxos`/);
-    expect(await lightcone("copy lab")).toMatch(/^2 Name one/);
-  },
-);
+test("copy distinguishes labs from lessons, adds unlisted ones, and reads UTF-16", async () => {
+  await write("course.json", Buffer.from(`\uFEFF${table}`, "utf16le"));
+  for (const name of ["lab raft", "store", "flp"]) expect(await lightcone(`copy ${name}`)).toMatch(/^0 /);
+  const { labs, parts } = JSON.parse(await read("course.json"));
+  expect([...labs, ...parts[0].lessons].map(({ path }) => path)).toEqual([
+    "labs/raft",
+    "labs/store",
+    undefined,
+    undefined,
+    "lessons/flp/lesson.mdx",
+  ]);
+  expect(await lightcone("copy paxoss")).toMatch(/^2 .*Did you mean `paxos`/);
+  expect(await lightcone("copy lab")).toMatch(/^2 Name one/);
+});
 
-test("answers to included exercises are graded", { tags: "deep" }, async () => {
+test("answers to included exercises are graded", async () => {
   const { id, solution, start } = (await lesson("cap")).exercises[0]!;
   await mkdir(join(cwd, "in"));
   const receipt = {

@@ -1,8 +1,8 @@
+// @module-tag deep
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { explore } from "@lightcone/checkers";
-import { deep } from "@lightcone/config/covered";
 import { expect, test } from "vitest";
 import { compileModule } from "@lightcone/authoring/course";
 import { built } from "../../test/built.ts";
@@ -14,7 +14,7 @@ const { exploreOverCores } = built;
 const source = join(import.meta.dirname, "../../test/fixtures/explorations.ts");
 const module = pathToFileURL(compileModule(source)).href;
 
-test.each(deep([3], [1, 3]))(
+test.each([1, 3])(
   "%i threads count the same states as explore, and report their progress",
   async (workers) => {
     const heard: number[] = [];
@@ -27,21 +27,17 @@ test.each(deep([3], [1, 3]))(
   },
 );
 
-test(
-  "threads that fill one table at the same time, and make it grow, count each state once",
-  { tags: "deep" },
-  async () => {
-    const { distinct, generated, depth } = await exploreOverCores({ module, name: "large" }, { workers: 3 });
-    expect([distinct, generated, depth]).toEqual([25 ** 4, 1 + 4 * 24 * 25 ** 3, 1 + 4 * 24]);
-  },
-);
+test("threads that fill one table at the same time, and make it grow, count each state once", async () => {
+  const { distinct, generated, depth } = await exploreOverCores({ module, name: "large" }, { workers: 3 });
+  expect([distinct, generated, depth]).toEqual([25 ** 4, 1 + 4 * 24 * 25 ** 3, 1 + 4 * 24]);
+});
 
 const ways = [
   { language: "JavaScript", run: exploreOverCores, module },
   { language: "TypeScript", run: fromSources, module: pathToFileURL(source).href }, // its threads take seconds to start
 ];
 
-test.each(deep(ways.slice(0, 1), ways))(
+test.each(ways)(
   "the counterexample is that of explore, for a module in $language",
   async ({ run, module }) => {
     const result = await run({ module, name: "broken" }, { workers: 2 });

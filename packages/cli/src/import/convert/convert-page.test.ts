@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, test } from "vitest";
 import { notesWith } from "../../../test/notes.ts";
 
