@@ -5,8 +5,8 @@ import { corePackages } from "../../layers.mjs";
 import { root } from "../root.ts";
 
 test("a change of any package of the core runs its tests again", () => {
-  const { nx } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
-  expect(nx.targets["test-core"].inputs).toContain(
+  const { targets } = JSON.parse(readFileSync(join(root, "project.json"), "utf8"));
+  expect(targets["test-core"].inputs).toContain(
     `{workspaceRoot}/packages/{${corePackages.join()},config}/**/*`,
   );
 });

@@ -14,13 +14,13 @@ type Workspace = {
 type HelpFor = (subcommand: string) => string;
 
 /**
- * A script or target must be in the package.json of the root, of the project that the command names, or of the page's own
+ * A script or target must belong to the root, to the project that the command names, or to the page's own
  * project. The subcommands and options of `lightcone` must be in its help. A file that Node runs must exist.
  */
 export function commandProblems(files: readonly File[], helpFor: HelpFor): string[] {
   const workspace: Workspace = {
     paths: new Set(files.map(({ path }) => path)),
-    projects: manifests(files),
+    projects: projectsOf(files),
     helpFor,
   };
   return pagesOf(files).flatMap(({ path, text }) =>
@@ -30,6 +30,13 @@ export function commandProblems(files: readonly File[], helpFor: HelpFor): strin
       return problem === null ? [] : [`${path}: \`${command}\`: ${problem}`];
     }),
   );
+}
+
+/** The root's package.json is published, so its targets are in project.json. */
+function projectsOf(files: readonly File[]): Map<string, Manifest> {
+  const projects = manifests(files);
+  const nx = JSON.parse(files.find(({ path }) => path === "project.json")?.text ?? "{}");
+  return projects.set("", { ...projects.get(""), nx });
 }
 
 function problemOf(command: string, folder: string, workspace: Workspace): string | null {
