@@ -70,6 +70,7 @@ export {
   omission,
 } from "./model/failures.ts";
 export { type Links, links, lossy, reliable } from "./model/links.ts";
+export { steady } from "./model/steady.ts";
 export { amnesic, durable, type Storage, torn } from "./model/storage.ts";
 export { describeModel, type SystemModel, systemModel } from "./model/system-model.ts";
 export {
