@@ -4,19 +4,41 @@ on:
   schedule:
     - cron: "17 3 * * *"
   workflow_dispatch:
+  workflow_call: # a release requires it
 
 permissions:
   contents: read
 
 concurrency:
-  group: full-test
+  group: full-test-${{ github.workflow }}-${{ github.ref }}
 
 jobs:
-  test:
+  parts:
     runs-on: ubuntu-24.04
-    timeout-minutes: 300 # about three times the usual duration
+    timeout-minutes: 10
+    outputs:
+      names: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: "24"
+      - id: list
+        run: node packages/config/src/test-run/print-parts.ts >> "$GITHUB_OUTPUT"
+
+  test:
+    name: ${{ matrix.part }}
+    needs: parts
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90 # about three times the duration of the longest part
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # tests read the lessons of released commits
       - uses: actions/setup-node@v5
         with:
           node-version: "24"
@@ -27,11 +49,13 @@ jobs:
           sudo apt-get update
           install() { sudo apt-get install -y --no-install-recommends xvfb "$1"; }
           install webkitgtk-webdriver || install webkit2gtk-driver
-      - run: npm run test:full
+      - run: npm run test:full -- ${{ matrix.part }}
         env:
-          CHROMIUM_PATH: /usr/bin/google-chrome # Ubuntu allows only this build to use its sandbox
+          # Unlike Playwright, Puppeteer keeps Chromium's sandbox, which Ubuntu allows only in this build.
+          CHROMIUM_PATH: /usr/bin/google-chrome
 
   advisories:
+    if: github.ref_type != 'tag' # an advisory without a fix must not block a release
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:

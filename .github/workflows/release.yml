@@ -6,21 +6,17 @@ on:
   workflow_dispatch:
 
 permissions:
-  contents: write
+  contents: read
 
 concurrency:
   group: release
 
 jobs:
-  release:
+  tag:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60 # about three times the usual duration
+    timeout-minutes: 10
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
-        with:
-          node-version: "24"
-          cache: npm
       # A run that is started by hand must name the tag too.
       - name: Compare the tag with the version
         run: |
@@ -29,6 +25,23 @@ jobs:
             echo "::error::This version must be released from the tag $tag, not from $GITHUB_REF."
             exit 1
           fi
+
+  full-test:
+    needs: tag
+    uses: ./.github/workflows/full-test.yml
+
+  release:
+    needs: full-test
+    permissions:
+      contents: write
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60 # about three times the usual duration
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: "24"
+          cache: npm
       - run: npm ci
       - run: npm test
       - run: npx nx run @lightcone/release:prove

@@ -1,12 +1,18 @@
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { corePackages } from "../../layers.mjs";
 import { root } from "../root.ts";
+import { full } from "./parts.ts";
 
-test("a change of any package of the core runs its tests again", () => {
-  const { targets } = JSON.parse(readFileSync(join(root, "project.json"), "utf8"));
-  expect(targets["test-core"].inputs).toContain(
-    `{workspaceRoot}/packages/{${corePackages.join()},config}/**/*`,
-  );
+test("the workflow of the full test gets the name of every part", () => {
+  const workflow = readFileSync(join(root, ".github/workflows/full-test.yml"), "utf8");
+  const [, script] = /run: node (\S+) >> "\$GITHUB_OUTPUT"/.exec(workflow)!;
+  const printed = execFileSync(process.execPath, ["--import", "tsx/esm", script], {
+    cwd: root,
+    encoding: "utf8",
+  });
+  const [output, names] = printed.split("=");
+  expect(JSON.parse(names)).toEqual(full.parts.map(({ name }) => name));
+  expect(workflow).toContain(`fromJSON(needs.parts.outputs.${output})`);
 });
