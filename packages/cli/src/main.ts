@@ -2,6 +2,11 @@ import { readCommand } from "./arguments.ts";
 import type { MainOptions } from "./context.ts";
 import { installation } from "./installation.ts";
 
+/** Plug'n'Play leaves the package in an archive. Some commands work there, so only a failure shows this advice. */
+const needsNodeModules = `This project uses Yarn's Plug'n'Play, but Lightcone's commands need a node_modules folder.
+Run \`yarn config set nodeLinker node-modules\` and \`yarn install\`, and try again.
+`;
+
 /**
  * Runs the `lightcone` command. Returns the exit status: 0, or 1 if it finds problems, or 2 if the arguments are wrong.
  * Each command imports only the modules that it needs.
@@ -13,5 +18,11 @@ export async function main(args: readonly string[], given: Partial<MainOptions> 
     print(read.text);
     return read.status;
   }
-  return read.command.run(read.request, { installation, ...given, cwd, print, chosen: read.chosen });
+  try {
+    return await read.command.run(read.request, { installation, ...given, cwd, print, chosen: read.chosen });
+  } catch (error) {
+    if (process.versions["pnp"] === undefined) throw error;
+    print(`✗ ${String(error)}\n${needsNodeModules}`);
+    return 1;
+  }
 }

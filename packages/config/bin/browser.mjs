@@ -22,7 +22,11 @@ function fromPlaywright() {
 }
 
 function fromDebian() {
-  return isRoot && run("apt-get", ["update"]) && run("apt-get", ["install", "-y", "chromium-headless-shell"]);
+  return (
+    isRoot &&
+    run("apt-get", ["update"]) &&
+    run("apt-get", ["install", "-y", "--no-install-recommends", "chromium-headless-shell"])
+  );
 }
 
 try {
@@ -31,7 +35,7 @@ try {
     throw new Error(
       [
         "The browser tests need Chromium, which was not found and could not be installed. Use one of these:",
-        "  Debian, Ubuntu     sudo apt-get install -y chromium-headless-shell",
+        "  Debian, Ubuntu     sudo apt-get install -y --no-install-recommends chromium-headless-shell",
         "  macOS, Windows     npx playwright install chromium",
         "  anywhere           CHROMIUM_PATH=/path/to/chrome npm test",
       ].join("\n"),

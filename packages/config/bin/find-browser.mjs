@@ -63,7 +63,7 @@ export function findBrowser() {
   return null;
 }
 
-/** Chromium refuses to run its sandbox as root. The tests need no network beyond this machine. */
+/** Chromium refuses to run its sandbox as root. Playwright switches it off for every user. */
 function args() {
   return process.getuid?.() === 0 ? ["--no-sandbox", ...quiet] : quiet;
 }

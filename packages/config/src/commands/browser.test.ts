@@ -80,7 +80,8 @@ test("passes --no-sandbox only for root, and always disables background requests
   }
 });
 
-test("the command fails and prints what to install if it can neither find nor install a browser", () => {
+/** Runs the command where it can neither find nor install a browser. */
+function runWithoutBrowser({ user }: { user: number }) {
   const scripts = join(folder, "scripts");
   cpSync(resolve(import.meta.dirname, "../../bin"), scripts, { recursive: true });
   const playwright = join(folder, "node_modules/playwright-core");
@@ -88,12 +89,29 @@ test("the command fails and prints what to install if it can neither find nor in
   writeFileSync(join(playwright, "package.json"), "{}");
   writeFileSync(join(playwright, "index.js"), "exports.chromium = { executablePath: () => 'none' };");
   writeFileSync(join(playwright, "cli.js"), "process.exit(1); // it finds nothing to download");
-  program("apt-get", 1);
-  const { status, stdout, stderr } = spawnSync(process.execPath, [join(scripts, "browser.mjs")], {
+  program("apt-get"); // it installs nothing
+  // On Linux, the command searches only the PATH. On other systems, it would find the browsers of this machine.
+  const system = join(folder, "system.cjs");
+  writeFileSync(
+    system,
+    `Object.defineProperty(process, "platform", { value: "linux" }); process.getuid = () => ${user};`,
+  );
+  return spawnSync(process.execPath, ["--require", system, join(scripts, "browser.mjs")], {
     encoding: "utf8",
   });
+}
+
+test("the command fails and prints what to install if it can neither find nor install a browser", () => {
+  const { status, stdout, stderr } = runWithoutBrowser({ user: 1000 });
   expect(status).toBe(1);
-  expect(stdout).toMatch(/trying: .*playwright-core.cli\.js install .*chromium\n/);
-  expect(stderr).toContain("sudo apt-get install -y chromium-headless-shell");
+  expect(stdout).toMatch(/trying: .*playwright-core.cli\.js install chromium\n/);
+  expect(stdout).not.toContain("apt-get");
+  expect(stderr).toContain("sudo apt-get install -y --no-install-recommends chromium-headless-shell");
   expect(stderr).toContain("npx playwright install chromium");
+});
+
+test("as root, the command asks apt only for the packages that Chromium needs", { tags: "posix" }, () => {
+  expect(runWithoutBrowser({ user: 0 }).stdout).toContain(
+    "trying: apt-get install -y --no-install-recommends chromium-headless-shell\n",
+  );
 });

@@ -12,7 +12,7 @@ const compile = (project, ...options) =>
   spawnSync(process.execPath, [join(compiler, "bin/tsc"), "-p", project, "--pretty", "false", ...options], {
     cwd: root,
     encoding: "utf8",
-  }).stdout.split("\n");
+  }).stdout.split(/\r?\n/);
 
 test("tsconfig/pure.json rejects each global of the browser and of Node", () => {
   const output = compile(join(import.meta.dirname, "../fixtures/broken-purity"));
@@ -42,7 +42,7 @@ test("no import brings the types of the browser or of Node into a pure package",
   const pure = Object.values(layers).filter(({ platform }) => platform === "pure");
   const found = pure.map(({ folder }) => {
     const { include, exclude } = JSON.parse(readFileSync(join(root, folder, "tsconfig.json"), "utf8"));
-    const inFolder = (paths) => paths.map((path) => join(root, folder, path));
+    const inFolder = (paths) => paths.map((path) => join(root, folder, path).replaceAll("\\", "/"));
     return { include: inFolder(include), exclude: inFolder(exclude) };
   });
   // All have the same options, so one call of the compiler lists the files of all.
@@ -56,7 +56,7 @@ test("no import brings the types of the browser or of Node into a pure package",
   writeFileSync(project, JSON.stringify(config));
   const files = compile(project, "--listFilesOnly")
     .filter(Boolean)
-    .map((path) => relative(root, path));
+    .map((path) => relative(root, path).replaceAll("\\", "/"));
   const isEmpty = ({ folder }) => !files.some((path) => path.startsWith(`${folder}/`));
   expect(pure.filter(isEmpty), "their tsconfig.json matches no source file").toEqual([]);
   const forbidden = /lib\.(dom|webworker|scripthost)|node_modules\/(@types\/|undici-types|vitest)|\.test\./;

@@ -42,6 +42,7 @@ function projectsOf(files: readonly File[]): Map<string, Manifest> {
 function problemOf(command: string, folder: string, workspace: Workspace): string | null {
   const words = command.replace(/^(?:[A-Z_]+=\S+ )+/, "").split(" ");
   const [program, first = "", ...rest] = words;
+  if (program === "node" && first === "example.mts") return null; // the reader saves this file
   if (program === "node" && /\.m?[jt]s$/.test(first)) {
     const exists = [first, posix.join(folder, first)].some((path) =>
       workspace.paths.has(posix.normalize(path)),
