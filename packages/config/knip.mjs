@@ -20,11 +20,16 @@ const notImported = {
   bench: { entry: ["src/{main,measure}.ts", "src/workloads/*.ts", "src/workloads/services/*.js"] },
   "cell-library": { ignoreDependencies: ["@lightcone/matrix"] },
   cli: {
-    entry: ["batch/*.ts", "src/{lightcone,root,authoring,dev/recorder,*/*-thread}.ts", "test/fixtures/*.ts"],
+    entry: [
+      "batch/*.ts",
+      "build/hash.mjs",
+      "src/{lightcone,root,authoring,dev/recorder,*/*-thread}.ts",
+      "test/fixtures/*.ts",
+    ],
   },
   components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
   config: {
-    entry: ["src/*.setup.ts", "src/covered-reporter.ts"],
+    entry: ["src/*.setup.ts", "src/covered-reporter.ts", "src/*/print-*.ts"],
     ignoreDependencies: ["@nx/js", "@oxc-node/core", "typescript-native"],
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix", "@lightcone/services"] },

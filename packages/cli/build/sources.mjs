@@ -30,7 +30,8 @@ export function sourceFiles() {
   ];
 }
 
-const ignored = /^packages\/[^/]+\/(node_modules|dist|test|bench|template)$|\/fixtures$|\/\.|\.test\.|\.md$/;
+const ignored =
+  /^packages\/[^/]+\/(node_modules|dist|test|test-results|bench|template)$|\/fixtures$|\/\.|\.test\.|\.md$/;
 
 /** @param {string} folder @returns {string[]} */
 const sourcesIn = (folder) =>

@@ -2,12 +2,13 @@
 // Runs ESLint in the current folder: a project or the whole workspace. It skips unchanged files without problems until
 // a rule or a package.json changes, because those decide which imports are allowed.
 // Without Nx's project graph, the boundary rule allows every import and only prints a warning. This command then fails.
-import { execFileSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { listFiles } from "./list-files.mjs";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const eslint = join(dirname(createRequire(import.meta.url).resolve("eslint/package.json")), "bin/eslint.js");
@@ -32,16 +33,10 @@ process.exit(run.status ?? 1);
 
 /** ESLint's cache. Its file name depends on everything besides a file's text that affects the result. */
 function cacheFile() {
-  const listed = [
-    "-c",
-    "safe.directory=*",
-    "ls-files",
-    "*package.json",
-    "package-lock.json",
-    "packages/config/*.mjs",
-  ];
+  const settings = /^[^/]+\.json$|\/package\.json$|^packages\/config\/.*\.mjs$/;
   const hash = createHash("sha256").update(process.cwd());
-  for (const path of execFileSync("git", listed, { cwd: root, encoding: "utf8" }).split("\n"))
-    if (path !== "" && existsSync(join(root, path))) hash.update(path).update(readFileSync(join(root, path)));
+  for (const path of listFiles(root))
+    if (settings.test(path) && existsSync(join(root, path)))
+      hash.update(path).update(readFileSync(join(root, path)));
   return join(root, "node_modules/.cache/lightcone/lint", hash.digest("hex").slice(0, 16));
 }

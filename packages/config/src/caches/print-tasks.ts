@@ -1,0 +1,24 @@
+/** Prints every cached task as JSON. It runs in a process of its own, because Nx changes global state. */
+import { HashPlanInspector } from "nx/src/hasher/hash-plan-inspector";
+import { createProjectGraphAsync } from "nx/src/project-graph/project-graph";
+
+const graph = await createProjectGraphAsync();
+const inspector = new HashPlanInspector(graph);
+await inspector.init();
+
+const tasks = Object.values(graph.nodes).flatMap(({ name: project, data: { root, targets = {} } }) =>
+  Object.entries(targets)
+    .filter(([, { cache }]) => cache)
+    .map(([target, { options, metadata }]) => {
+      const id = `${project}:${target}`;
+      const { files, runtime } = inspector.inspectTaskInputs({ project, target }, {}, {}, true)[id]!;
+      return {
+        id,
+        command: options.command ?? metadata?.["scriptContent"],
+        folder: options.command === undefined ? root : (options.cwd ?? "."),
+        files,
+        runtime,
+      };
+    }),
+);
+console.log(JSON.stringify(tasks));
