@@ -3,6 +3,8 @@ import { MenuButton, type MenuButtonProps, type OpenMenu } from "./menu-button.t
 
 export type MenuItem = {
   readonly label: string;
+  /** A second line, such as the reason why the item is disabled. */
+  readonly note?: string | null;
   readonly isDisabled?: boolean;
   readonly onChoose: () => void;
 };
@@ -54,6 +56,7 @@ export function MenuList({ id, label, start, close, items }: OpenMenu & Pick<Men
           onPointerMove={() => setAt(place)}
         >
           {item.label}
+          {item.note && <small> {item.note}</small>}
         </li>
       ))}
     </ul>

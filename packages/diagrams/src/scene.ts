@@ -1,5 +1,4 @@
 /** A run as a scene: one moment at a time, with a caption, and what a reader can do to it. */
-export { editsBefore, endingAt, keepsPast } from "./cluster/actions.ts";
 export { type Instant, spanOf } from "./cluster/clock.ts";
 export { countdownsAt } from "./cluster/countdowns.ts";
 export type { Floor, Size, Target } from "./scene/floor/floor.ts";
@@ -23,6 +22,5 @@ export {
   sharedStory,
 } from "./scene/story/shared-story.ts";
 export type { Step } from "./scene/story/steps.ts";
-export { type Change, storyOf } from "./scene/story/story.ts";
+export { storyOf } from "./scene/story/story.ts";
 export { sceneStyleSheet } from "./scene/style-sheet.ts";
-export { countMoves, menuOf, movesOf, type Thing, timeOf, type Touch } from "./scene/touches.ts";

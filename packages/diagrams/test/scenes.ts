@@ -6,23 +6,12 @@ import {
   crashRecovery,
   defineProtocol,
   effects,
-  executionOf,
-  fork,
   links,
   simulate,
   systemModel,
 } from "@lightcone/simulation";
-import {
-  countMoves,
-  endingAt,
-  menuOf,
-  momentAt,
-  movesOf,
-  restaged,
-  stagingOf,
-  storyOf,
-  timeOf,
-} from "../src/scene.ts";
+import { follow, tableFor } from "../src/opponent.ts";
+import { momentAt } from "../src/scene.ts";
 
 const { broadcast, reply } = effects();
 
@@ -57,28 +46,12 @@ export const game = simulate(eager, { nodes: 2, model }).drawn({
 export const captionsOf = ({ steps }) =>
   steps.map(({ words, stress }) => `${words()} ${stress?.text ?? ""}`.trim());
 
-/** Makes each move at the end of the story so far, or at `step`. A move is a button's text, or a thing and an item of its menu. */
-export function play(run, ...moves) {
-  const original = stagingOf(executionOf(run));
-  let staging = original;
-  let story = storyOf(staging);
-  let edits = [];
-  const momentOf = (step = -1) => momentAt(staging, story.steps.at(step), { since: null, subject: null });
-  for (const move of moves) {
-    const moment = momentOf(move.step);
-    const offered = move.thing ? menuOf(staging, moment, move.thing) : movesOf(staging, moment, edits);
-    const added = offered.find(({ label }) => label === (move.item ?? move)).edits;
-    edits = endingAt([...edits, ...added], moment.now.micros + 500_000);
-    staging = restaged(original, executionOf(fork(run, { at: 0, edits: edits.map(({ edit }) => edit) })));
-    const times = edits.slice(1).map((edit) => timeOf(staging, edit));
-    const change = {
-      original,
-      common: 0,
-      first: times[0],
-      last: times.at(-1),
-      moves: countMoves(staging, edits),
-    };
-    story = storyOf(staging, { change });
-  }
-  return { staging, story, edits, momentOf, captions: captionsOf(story) };
+/** Presses buttons and items of menus by their texts. */
+export function play(run, ...script) {
+  const { position, problem } = follow(tableFor(run), script);
+  if (problem !== null) throw new Error(problem);
+  const { staging, story } = position;
+  const end = story.steps.at(-1);
+  const moment = momentAt(staging, end, { since: null, subject: null });
+  return { position, staging, story, end, moment, captions: captionsOf(story) };
 }

@@ -43,6 +43,8 @@ export { signaturesIn } from "./protocol/signature.ts";
 export { canonicalText, Digest, flawOfArray, freezeValue, freezeValue as seal } from "./values/canonical.ts";
 export { readView } from "./views/read-view.ts";
 export type { Allowed } from "./views/allowed.ts";
+export type { StoredGoal } from "./views/goal.ts";
+export { guestPatienceMs } from "./clients/guests.ts";
 export type { StoredAction, StoredMove } from "./views/moves.ts";
 export { withAppearance } from "./views/with-appearance.ts";
 export { groupDigits, nearest } from "@lightcone/base";

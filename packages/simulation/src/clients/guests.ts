@@ -1,7 +1,7 @@
 /** Guests are clients that join a run with their first request, so the events before it keep their numbers. */
 import { microseconds } from "../protocol/delay.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
-import { Mistake } from "../values/mistake.ts";
+import { Mistake, requireNumber } from "../values/mistake.ts";
 import { scripted, type ScriptLine } from "./scripted.ts";
 import type { Workload } from "./workload.ts";
 
@@ -26,7 +26,17 @@ export function guestNames(
 }
 
 /** A guest does not know the time scale of its run, and never retries, so it waits long. */
-const patienceMs = 3_600_000;
+export const guestPatienceMs = 3_600_000;
+
+/** The workload, with guests that give up after this time. */
+export function withPatience(workload: Workload | null, patienceMs: number): Workload {
+  requireNumber(patienceMs, "simulate({ patienceMs })", 0.001);
+  if (workload?.guests)
+    throw new Mistake(
+      "simulate({ patienceMs }) cannot apply, because the workload has its own guests: set their patience there.",
+    );
+  return { ...(workload ?? scripted([])), guests: (lines) => scripted(lines, { patienceMs }).client };
+}
 
 /** The protocol of the guests, and the time at which each one starts (microseconds). */
 export function guestsOf(requests: readonly ScriptLine[], server: AnyProtocol, workload: Workload | null) {
@@ -43,6 +53,7 @@ export function guestsOf(requests: readonly ScriptLine[], server: AnyProtocol, w
   }));
   return {
     starts,
-    protocol: (workload?.guests?.(lines) ?? scripted(lines, { patienceMs }).client) as AnyProtocol,
+    protocol: (workload?.guests?.(lines) ??
+      scripted(lines, { patienceMs: guestPatienceMs }).client) as AnyProtocol,
   };
 }

@@ -1,4 +1,4 @@
-import { guestNames } from "../clients/guests.ts";
+import { guestNames, withPatience } from "../clients/guests.ts";
 import type { ScriptLine } from "../clients/scripted.ts";
 import type { Workload } from "../clients/workload.ts";
 import { checkWorkload, clientNames } from "../clients/workload.ts";
@@ -30,6 +30,8 @@ export type SimulateOptions = {
   readonly workload?: Workload;
   /** Requests in addition to the workload. Their clients join with their first request, so nothing before it changes. */
   readonly requests?: readonly ScriptLine[];
+  /** How long the clients of `requests` and of a scene's moves wait for an answer. Default: an hour. */
+  readonly patienceMs?: number;
   /** An integer. The same protocol, options and seed give the same run in every engine. Default 1. */
   readonly seed?: number;
   /** A run ends when no events are left, or at one of these limits. Default 10 s and 100,000 events. */
@@ -71,6 +73,7 @@ const known = [
   "versions",
   "workload",
   "requests",
+  "patienceMs",
   "seed",
   "until",
   "trace",
@@ -110,7 +113,7 @@ export function readOptions(options: SimulateOptions): ReadOptions {
     faults,
     byzantine,
     versions,
-    workload,
+    workload: options.patienceMs === undefined ? workload : withPatience(workload, options.patienceMs),
     ...(requests && { requests }),
     seed,
     untilMs: timeMs,

@@ -41,13 +41,13 @@ export function simulate<State, Message extends Tagged, Timer extends string>(
   protocol: Protocol<State, Message, Timer>,
   options: SimulateOptions,
   meter?: Meter,
-): Run<State> {
+): Run<State, Message> {
   const record = protocol as unknown as AnyProtocol;
   checkProtocol(record);
   const simulation = new Simulation(record, readOptions(options));
   if (meter) runMetered(simulation, meter);
   else simulation.run(Infinity);
-  return new Run<State>(record, simulation.finish());
+  return new Run<State, Message>(record, simulation.finish());
 }
 
 function runMetered(simulation: Simulation, meter: Meter): void {

@@ -5,13 +5,14 @@ import type { Verdicts, Violation } from "../engine/properties.ts";
 import type { StruckFault } from "../faults/fault.ts";
 import { missingAssumptions } from "../protocol/assumptions.ts";
 import type { NodeView } from "../protocol/property-types.ts";
-import type { AnyProtocol, NodeId, Protocol } from "../protocol/protocol.ts";
+import type { AnyProtocol, NodeId, Protocol, Tagged } from "../protocol/protocol.ts";
 import type { ExecutionCaption } from "../trace/execution.ts";
 import { fingerprint } from "../trace/fingerprint.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import { none, type Trace } from "../trace/trace.ts";
 import { type Sight, viewOf } from "../trace/view.ts";
 import { Mistake } from "../values/mistake.ts";
+import type { Fields } from "../views/caption-event.ts";
 import { type PictureOptions, readPictureOptions } from "../views/picture-options.ts";
 
 /** The totals of a run. Times are integer microseconds of virtual time. */
@@ -45,7 +46,7 @@ export type Outcome = Verdicts & {
 export type WorldView<State> = { readonly timeMs: number; readonly nodes: readonly NodeView<State | null>[] };
 
 /** A finished run and its results. */
-export class Run<State = unknown> {
+export class Run<State = unknown, Message = Tagged> {
   readonly protocol: AnyProtocol;
   readonly options: ReadOptions;
   readonly violations: readonly Violation[];
@@ -131,25 +132,28 @@ export class Run<State = unknown> {
   }
 
   /** A copy with captions on given events. `guided` finds the events by conditions. */
-  withCaptions(captions: readonly ExecutionCaption[]): Run<State> {
+  withCaptions(captions: readonly ExecutionCaption[]): Run<State, Message> {
     return this.#copy(this.protocol, captions);
   }
 
-  /** The same run for another scene: with another `view`, other labels, a narrator, moves or a goal. */
-  drawn({
+  /** The same run for another scene: with another `view`, other labels, a narrator, moves or a goal. `Operation` is the type of `call.operation`. */
+  drawn<Operation = Fields>({
     view,
     ...picture
-  }: PictureOptions<State> & Pick<Protocol<State, never, never>, "view">): Run<State> {
+  }: PictureOptions<State, Message, NoInfer<Operation>> & Pick<Protocol<State, never, never>, "view">): Run<
+    State,
+    Message
+  > {
     const { protocol } = this;
     const merged = { ...protocol.picture, ...readPictureOptions(picture, "drawn(options)") };
     return this.#copy({ ...protocol, ...(view && { view }), picture: merged }, this.#captions);
   }
 
-  #copy(protocol: AnyProtocol, captions: readonly ExecutionCaption[]): Run<State> {
+  #copy(protocol: AnyProtocol, captions: readonly ExecutionCaption[]): Run<State, Message> {
     const downAtEnd = this.#downAtEnd && { downAtEnd: this.#downAtEnd };
     const { exception, printCount, endedBy, undecided, struckFaults } = this;
     const hidden = { trace: this.#trace, exception, printCount, endedBy, undecided, struckFaults };
-    const copy = new Run<State>(protocol, { ...this, ...downAtEnd, ...hidden });
+    const copy = new Run<State, Message>(protocol, { ...this, ...downAtEnd, ...hidden });
     copy.#captions = captions;
     return copy;
   }
@@ -188,6 +192,11 @@ export class Run<State = unknown> {
     if (place === none)
       throw new Mistake(`viewOf("${node}"): there is no such node, use one of ${this.names.join(", ")}.`);
     return viewOf(this.trace, this.names, place, before) as Sight<State>[];
+  }
+
+  /** The state of all nodes after the last event. */
+  get end(): WorldView<State> {
+    return this.worldAt(this.trace.length - 1);
   }
 
   /**

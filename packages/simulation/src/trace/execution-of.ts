@@ -89,7 +89,7 @@ export function executionOf(
   };
   return withAppearance(execution, run.protocol, programsOf(run), {
     history: run.history,
-    model: options.model,
+    options,
   });
 }
 

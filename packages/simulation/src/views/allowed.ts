@@ -1,5 +1,6 @@
-import type { SystemModel } from "../model/system-model.ts";
-import { check, flag, orNull, record } from "../values/shape.ts";
+import type { ReadOptions } from "../engine/options.ts";
+import { makesFaulty } from "../faults/legality.ts";
+import { check, count, flag, listOf, orAbsent, orNull, record, text } from "../values/shape.ts";
 
 /** The faults that a model allows, as far as the menus of a scene need to know. The simulator checks each fault again. */
 export type Allowed = {
@@ -8,6 +9,10 @@ export type Allowed = {
   readonly lose: boolean;
   /** The longest delay of a message; null if there is no bound. */
   readonly delayMs: number | null;
+  /** How many nodes may fail. If nodes restart, it is how many may be down at once. */
+  readonly f?: number;
+  /** The nodes that count toward `f` even while they run: Byzantine nodes, and those that a planned fault names. */
+  readonly faulty?: readonly string[];
 };
 
 export const readAllowed = record<Allowed>({
@@ -15,11 +20,22 @@ export const readAllowed = record<Allowed>({
   restart: flag,
   lose: flag,
   delayMs: orNull(check<number>(Number.isFinite, "a time")),
+  f: orAbsent(count),
+  faulty: orAbsent(listOf(text)),
 });
 
-export const allowedBy = ({ failures, links, timing }: SystemModel): Allowed => ({
-  crash: failures.kind !== "none",
-  restart: failures.kind === "crashRecovery",
-  lose: links.loss !== null,
-  delayMs: timing.kind === "synchronous" ? timing.deltaMs : null,
-});
+export function allowedBy({ model: { failures, links, timing }, faults, byzantine }: ReadOptions): Allowed {
+  const restart = failures.kind === "crashRecovery";
+  const named = faults.filter(makesFaulty).map((fault) => "node" in fault && fault.node);
+  const faulty = [
+    ...new Set([...Object.keys(byzantine), ...named.filter((node) => typeof node === "string")]),
+  ];
+  return {
+    crash: failures.kind !== "none",
+    restart,
+    lose: links.loss !== null,
+    delayMs: timing.kind === "synchronous" ? timing.deltaMs : null,
+    ...(failures.kind !== "none" && { f: failures.f }),
+    ...(!restart && faulty.length > 0 && { faulty }),
+  };
+}

@@ -1,6 +1,7 @@
 /** The stored results of a protocol's `view`, `label` and `picture`. Equal parts of views are stored once. */
 import { count, flag, listOf, orAbsent, orNull, record, refuse, type Shape, text } from "../values/shape.ts";
 import { type Allowed, readAllowed } from "./allowed.ts";
+import { readStoredGoal, type StoredGoal } from "./goal.ts";
 import { readStoredMove, type StoredMove } from "./moves.ts";
 import type { Told } from "./narration.ts";
 import { type MainView, readMainView } from "./picture-options.ts";
@@ -25,13 +26,14 @@ export type Appearance = {
   readonly as?: MainView;
   /** The nodes that are drawn as clients. */
   readonly clients?: readonly string[];
+  /** The caption of the first step. */
+  readonly opening?: string;
   /** The captions of the narrator, in the order of time. */
   readonly narration?: readonly Told[];
   /** The event at which a client receives an answer that the picture's `check` rejects. */
   readonly wrongAnswer?: number;
   readonly moves?: readonly StoredMove[];
-  /** `reached` is the first event that reaches the goal, with its caption, which may be empty. */
-  readonly goal?: { readonly text: string; readonly moves?: number; readonly reached?: Told };
+  readonly goal?: StoredGoal;
   /** The faults that the model allows. Only a scene with a goal has it, and keeps to it. */
   readonly allowed?: Allowed;
   readonly plays?: boolean;
@@ -53,12 +55,11 @@ export const readAppearance = record<Appearance>({
   stateAt: orAbsent(orNull(count)),
   as: orAbsent(readMainView),
   clients: orAbsent(listOf(text)),
+  opening: orAbsent(text),
   narration: orAbsent(listOf(told)),
   wrongAnswer: orAbsent(count),
   moves: orAbsent(listOf(readStoredMove)),
-  goal: orAbsent(
-    record<NonNullable<Appearance["goal"]>>({ text, moves: orAbsent(count), reached: orAbsent(told) }),
-  ),
+  goal: orAbsent(readStoredGoal),
   allowed: orAbsent(readAllowed),
   plays: orAbsent(flag),
   mistakes: orAbsent(listOf(text)),

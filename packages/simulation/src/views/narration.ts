@@ -1,57 +1,21 @@
 /** Calls the narrator and the goal of a scene for each event. They belong to the protocol, so changed runs have them too. */
-import type { NodeId } from "../protocol/protocol.ts";
+import { noExceptions } from "../engine/exception.ts";
 import type { Execution } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
-import { isRecord } from "../values/is-record.ts";
 import { Mistake } from "../values/mistake.ts";
-import { check, orAbsent, record, type Shape, text } from "../values/shape.ts";
-import { type CaptionEvent, described, type Fields, timeOrder } from "./caption-event.ts";
+import { text } from "../values/shape.ts";
+import type { Fields } from "./caption-event.ts";
+import type { Goal, StoredGoal } from "./goal.ts";
 import type { AnswerVerdict } from "./picture-options.ts";
-
-/** An event as the narrator and the goal of a scene see it. */
-export type SceneEvent<State> = CaptionEvent<State> & {
-  /** The nodes that are crashed. */
-  readonly down: readonly NodeId[];
-  /** The operations of the clients up to this time. */
-  readonly history: readonly HistoryEvent[];
-  /** Whether a client receives the answer that the scene's `check` rejects. */
-  readonly isWrongAnswer: boolean;
-};
-
-/** A task for the reader of a scene. */
-export type Goal<State> = {
-  readonly text: string;
-  /** The largest number of moves, including the faults from the menus. */
-  readonly moves?: number;
-  /** Whether an event reaches the goal. By default, a violation or a wrong answer does. */
-  when?(event: SceneEvent<State>): boolean | undefined;
-  /** The caption of that event. */
-  won?(event: SceneEvent<State>): string;
-};
+import { eventFinder } from "./scene-calls.ts";
+import { asEnd, type Seen, type SceneEvent, sceneEvents } from "./scene-event.ts";
 
 /** A caption and its event. */
 export type Told = { readonly event: number; readonly text: string };
 
-const aFunction = check<never>((value) => typeof value === "function", "a function");
-const readGoal = record<Goal<Fields>>({
-  text,
-  moves: orAbsent(check((value) => Number.isInteger(value) && (value as number) > 0, "a number from 1")),
-  when: orAbsent(aFunction),
-  won: orAbsent(aFunction),
-});
-
-export const checkGoal: Shape<string | Goal<Fields>> = (value, where) =>
-  typeof value === "string" ? value : readGoal(value, where);
-
-type Seen = {
-  readonly execution: Execution;
-  readonly history: readonly HistoryEvent[];
-  readonly wrongAnswer: number | undefined;
-};
-
 /** The event at which a client receives the answer that a verdict rejects. */
 export function wrongAnswerIn(
-  { events, envelopes, messages, nodes }: Execution,
+  execution: Execution,
   history: readonly HistoryEvent[],
   verdict: AnswerVerdict,
 ): number | undefined {
@@ -59,23 +23,18 @@ export function wrongAnswerIn(
     throw new Mistake("Return a verdict, as in check: (history) => checkLinearizability(register, history).");
   const { client, id } = verdict.evidence?.blocking ?? {};
   const end = history.find((event) => event.kind !== "invoke" && event.client === client && event.id === id);
-  if (end === undefined) return undefined;
-  const then = [...events.keys()].filter(
-    (i) => events[i]!.at === end.at && nodes[events[i]!.node] === client,
-  );
-  const hasId = (event: number) => {
-    const message = messages[envelopes[events[event]!.envelope ?? -1]?.message ?? -1];
-    return isRecord(message) && message["id"] === id;
-  };
-  return then.find(hasId) ?? then.at(-1);
+  return end && eventFinder(execution)(end);
 }
 
 const MOST = { captions: 2_000, characters: 400 };
 
+/** The handler of such an event has not done what a caption or a goal would expect. */
+const throws = ({ violates }: SceneEvent<Fields>) => violates.includes(noExceptions);
+
 export function narrationOf(seen: Seen, narrate: (event: SceneEvent<Fields>) => unknown): Told[] {
   const told: Told[] = [];
   for (const [event, described] of sceneEvents(seen)) {
-    const caption = narrate(described);
+    const caption = !throws(described) && narrate(described);
     if (caption) told.push({ event, text: text(caption, "The caption").slice(0, MOST.characters) });
     if (told.length === MOST.captions) break;
   }
@@ -84,44 +43,27 @@ export function narrationOf(seen: Seen, narrate: (event: SceneEvent<Fields>) => 
 
 const isFailure = ({ violates, isWrongAnswer }: SceneEvent<Fields>) => violates.length > 0 || isWrongAnswer;
 
-export function goalIn(seen: Seen, given: string | Goal<Fields>) {
-  const {
-    text: task,
-    moves,
-    when = isFailure,
-    won,
-  } = typeof given === "string" ? ({ text: given } as Goal<Fields>) : given;
-  const goal = { text: task, ...(moves !== undefined && { moves }) };
-  for (const [event, described] of sceneEvents(seen)) {
-    if (!when(described)) continue;
-    return { ...goal, reached: { event, text: text(won?.(described) ?? "", "The result of won") } };
-  }
-  return goal;
-}
+/** Calls one of the author's functions, and notes its mistake if it throws. */
+export type Tried = <Result>(name: string, compute: () => Result) => Result | undefined;
 
-function* sceneEvents({ execution, history, wrongAnswer }: Seen): Generator<[number, SceneEvent<Fields>]> {
-  const { events, nodes, clients } = execution;
-  const order = timeOrder(execution);
-  const states: Record<NodeId, Fields> = {};
-  let down: readonly NodeId[] = [];
-  for (const event of order) {
-    const { kind, node, at, after } = events[event]!;
-    const name = nodes[node]!;
-    if (node < nodes.length - clients) states[name] = execution.states[after] as Fields;
-    if (kind === "crash") down = [...down, name];
-    if (kind === "restart") down = down.filter((other) => other !== name);
-    yield [
-      event,
-      {
-        ...described<Fields>(execution, event),
-        states,
-        down,
-        isLast: event === order.at(-1),
-        isWrongAnswer: event === wrongAnswer,
-        get history() {
-          return history.filter((operation) => operation.at <= at);
-        },
-      },
-    ];
+/** Judges a run. A caption that throws is left out, and changes no verdict. */
+export function goalIn(seen: Seen, given: string | Goal<Fields>, tried: Tried): StoredGoal {
+  const goal: Goal<Fields> = typeof given === "string" ? { text: given } : given;
+  const { atEnd, when = atEnd ? undefined : isFailure, won, missed, duty: _duty, ...rules } = goal;
+  const caption = (name: string, write: () => unknown) =>
+    tried(name, () => text(write() || "", `The result of ${name}`)) ?? "";
+  const reachedAt = (event: number, described: SceneEvent<Fields>) => ({
+    reached: { event, text: caption("won", () => won?.(described)) },
+  });
+  const { events, skipped = 0, total } = seen.execution;
+  for (const [event, described] of sceneEvents(seen)) {
+    if (throws(described)) break;
+    if (when?.(described)) return { ...rules, ...reachedAt(event, described) };
+    if (!described.isLast || skipped + events.length < total) continue;
+    const end = asEnd(seen.execution, described);
+    if (atEnd?.(end)) return { ...rules, isJudgedAtEnd: true, ...reachedAt(event, end) };
+    const reason = caption("missed", () => missed?.(end));
+    return { ...rules, ...(atEnd && { isJudgedAtEnd: true }), ...(reason !== "" && { missed: reason }) };
   }
+  return rules;
 }

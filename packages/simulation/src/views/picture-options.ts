@@ -1,9 +1,11 @@
+import type { Tagged } from "../protocol/protocol.ts";
 import type { Value } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import { check, dictionaryOf, flag, listOf, oneOf, orAbsent, orNull, record, text } from "../values/shape.ts";
 import type { Fields } from "./caption-event.ts";
+import { checkGoal, type Goal } from "./goal.ts";
 import { checkMove, type Move } from "./moves.ts";
-import { checkGoal, type Goal, type SceneEvent } from "./narration.ts";
+import type { SceneEvent } from "./scene-event.ts";
 
 /** A message as `PictureOptions` see it: any record with a type, also a client's request or its reply. */
 export type DrawnMessage = { readonly type: string; readonly [field: string]: Value };
@@ -28,7 +30,7 @@ export type AnswerVerdict = {
 };
 
 /** What one scene shows and offers. Pass it to `run.drawn`, or set it as the `picture` of a protocol. */
-export type PictureOptions<State = Fields> = {
+export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields> = {
   /**
    * The main view. By default it follows from the protocol's `view`. With many nodes, cards lose their fields and then
    * become discs. In a cluster of more than three, a scene without moves or a goal leaves out nodes to which nothing happens.
@@ -52,17 +54,19 @@ export type PictureOptions<State = Fields> = {
   readonly stateAtMs?: number | null;
   /** Nodes that stand for users. They are drawn as clients, and readers cannot crash them. */
   readonly clients?: readonly string[];
+  /** The caption of the first step. */
+  readonly opening?: string;
   /**
    * The caption of an event, or undefined if it is not a step. It also tells the runs that a reader has disturbed. Crashes,
    * cuts and lost messages get generated captions beside it.
    */
-  narrate?(event: SceneEvent<State>): string | undefined | false;
+  narrate?(event: SceneEvent<State, Message, Operation>): string | undefined | false;
   /** Checks the history, as `checkLinearizability` does. The scene marks the answer that the verdict rejects. */
   readonly check?: (history: readonly HistoryEvent[]) => AnswerVerdict;
   /** Buttons by their texts. A list is several actions in one move. */
   readonly moves?: Readonly<Record<string, Move | readonly Move[]>>;
   /** A task for the reader. A text alone asks for a violation or a wrong answer. */
-  readonly goal?: string | Goal<State>;
+  readonly goal?: string | Goal<State, Message, Operation>;
   /** Whether the scene plays by itself when it comes into view. */
   readonly plays?: boolean;
 };
@@ -79,6 +83,7 @@ export const readPictureOptions = record<PictureOptions>({
   ),
   stateAtMs: orAbsent(orNull(check((value) => typeof value === "number" && value >= 0, "a time, or null"))),
   clients: orAbsent(listOf(text)),
+  opening: orAbsent(text),
   narrate: orAbsent(aFunction()),
   check: orAbsent(aFunction()),
   moves: orAbsent(dictionaryOf(checkMove)),

@@ -1,5 +1,5 @@
 /** Calls the functions that describe a picture. If one fails, the picture says so and is drawn without it. */
-import type { SystemModel } from "../model/system-model.ts";
+import type { ReadOptions } from "../engine/options.ts";
 import type { AnyProtocol } from "../protocol/protocol.ts";
 import type { Execution } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
@@ -10,7 +10,7 @@ import { allowedBy } from "./allowed.ts";
 import type { Appearance } from "./appearance.ts";
 import type { Fields } from "./caption-event.ts";
 import { storedMoves } from "./moves.ts";
-import { goalIn, narrationOf, wrongAnswerIn } from "./narration.ts";
+import { goalIn, narrationOf, type Tried, wrongAnswerIn } from "./narration.ts";
 import { type DrawnMessage, type PictureOptions, readPictureOptions } from "./picture-options.ts";
 import { readView } from "./read-view.ts";
 import type { ViewPart } from "./state-view.ts";
@@ -19,7 +19,7 @@ import type { ViewPart } from "./state-view.ts";
 type Programs = readonly (readonly AnyProtocol[])[];
 
 /** What a simulated run knows beyond its execution. The counterexample of an exploration has neither. */
-type Background = { readonly history?: readonly HistoryEvent[]; readonly model?: SystemModel };
+type Background = { readonly history?: readonly HistoryEvent[]; readonly options?: ReadOptions };
 
 /**
  * Adds `appearance` to a new execution. It is computed when it is first read, because sweeps and checkers make many
@@ -45,10 +45,10 @@ function appearanceOf(
   execution: Execution,
   protocol: AnyProtocol,
   programs: Programs,
-  { history = [], model }: Background,
+  { history = [], options }: Background,
 ): Appearance {
   const mistakes: string[] = [];
-  const tried = <Result>(name: string, compute: () => Result): Result | undefined => {
+  const tried: Tried = (name, compute) => {
     try {
       return compute();
     } catch (cause) {
@@ -57,7 +57,7 @@ function appearanceOf(
     }
   };
   const picture = tried("picture", () => readPictureOptions(protocol.picture ?? {}, "picture")) ?? {};
-  const { as, mustLabel, stateAtMs, check, plays } = picture;
+  const { as, mustLabel, stateAtMs, check, opening, plays } = picture;
   const views = hasViews(programs) && tried("view", () => viewsOf(execution, programs));
   const labels = tried("label", () => labelsOf(execution, protocol, picture));
   const named = mustLabel && tried("mustLabel", () => envelopesNamed(execution, mustLabel));
@@ -65,7 +65,7 @@ function appearanceOf(
   const wrongAnswer = check && tried("check", () => wrongAnswerIn(execution, history, check(history)));
   const seen = { execution, history, wrongAnswer };
   const narration = picture.narrate && tried("narrate", () => narrationOf(seen, picture.narrate!));
-  const goal = picture.goal && tried("goal", () => goalIn(seen, picture.goal!));
+  const goal = picture.goal && tried("goal", () => goalIn(seen, picture.goal!, tried));
   const moves = picture.moves && tried("moves", () => storedMoves(picture.moves!));
   return {
     ...(views && { views }),
@@ -74,11 +74,12 @@ function appearanceOf(
     ...(stateAtMs !== undefined && { stateAt: stateAtMs === null ? null : eventBy(execution, stateAtMs) }),
     ...(as && { as }),
     ...(clients && { clients }),
+    ...(opening && { opening }),
     ...(narration && { narration }),
     ...(wrongAnswer !== undefined && { wrongAnswer }),
     ...(moves && { moves }),
     ...(goal && { goal }),
-    ...(goal && model && { allowed: allowedBy(model) }),
+    ...(goal && options && { allowed: allowedBy(options) }),
     ...(plays && { plays }),
     ...(mistakes.length > 0 && { mistakes }),
   };

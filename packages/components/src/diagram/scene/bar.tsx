@@ -9,6 +9,7 @@ export type Control =
   | "pause"
   | "replay"
   | "go on"
+  | "undo"
   | "reset"
   | "inspect"
   | `move ${number}`;
@@ -16,7 +17,8 @@ export type Control =
 export type BarProps = {
   readonly step: number;
   readonly steps: number;
-  readonly moves: readonly { readonly label: string; readonly isPossible: boolean }[];
+  readonly moves: readonly { readonly label: string; readonly reason: string | null }[];
+  readonly isGame: boolean;
   readonly isPlaying?: boolean;
   /** Whether the scene is meant to play, rather than to be stepped through. */
   readonly runsOn: boolean;
@@ -26,6 +28,13 @@ export type BarProps = {
   readonly tools?: ReactNode;
   /** Missing in the served page, where the scene notes a press for later. */
   readonly onControl?: (control: Control) => void;
+};
+
+type Look = {
+  readonly isMain?: boolean;
+  readonly isDisabled?: boolean;
+  readonly reason?: string | null;
+  readonly key?: string;
 };
 
 /** With more steps than this, dots become a line, and playing is quicker than stepping. */
@@ -40,12 +49,12 @@ const texts = {
   "go on": "Keep running",
 };
 
-/** At most five controls besides the author's moves. */
 export function Bar(props: BarProps) {
   const {
     step,
     steps,
     moves,
+    isGame,
     isPlaying = false,
     runsOn,
     isChanged = false,
@@ -57,27 +66,31 @@ export function Bar(props: BarProps) {
   const isLast = step === steps - 1;
   const hasMoves = moves.length > 0;
   const isLong = runsOn || steps > FEW_STEPS;
-  const main = isPlaying
-    ? "pause"
-    : !isLast
-      ? isLong || isChanged
-        ? "play"
-        : "next"
-      : canGoOn
-        ? "go on"
-        : "replay";
-  const button = (control: Control, text: string, look = "", isPossible = true, key: string = control) => (
+  const isStepped = !isLong && !isChanged;
+  const atEnd = canGoOn ? "go on" : "replay";
+  const onTheWay = isStepped ? "next" : "play";
+  // In a game, Next never turns into another button, which a quick reader would press by mistake.
+  const main = isGame && isStepped ? "next" : isPlaying ? "pause" : isLast ? atEnd : onTheWay;
+  const hasOwnNext = isGame ? !isStepped : isLong && !isChanged;
+  // A disabled button is passed on too: it may be possible after the presses that are waiting, or the scene says why not.
+  const button = (
+    control: Control,
+    text: string,
+    { isMain, isDisabled, reason, key = control }: Look = {},
+  ) => (
     <button
       key={key}
       type="button"
-      className={`lc-button ${look}`}
+      className={isMain ? "lc-button lc-scene-main" : "lc-button"}
       data-do={control}
-      aria-disabled={!isPossible || undefined}
-      onClick={onControl && (() => isPossible && onControl(control))}
+      aria-disabled={isDisabled || undefined}
+      title={reason ?? undefined}
+      onClick={onControl && (() => onControl(control))}
     >
       {text}
     </button>
   );
+  const next = steps > 1 && hasOwnNext && button("next", texts.next, { isDisabled: isLast });
   const onKeyDown = (press: KeyboardEvent) => {
     const control = ({ ArrowLeft: "back", ArrowRight: "next" } as const)[press.key];
     if (control === undefined || press.altKey || press.ctrlKey || press.metaKey || press.shiftKey) return;
@@ -88,17 +101,24 @@ export function Bar(props: BarProps) {
     <div className="lc-scene-bar" data-has-moves={hasMoves || undefined}>
       {hasMoves && (
         <div className="lc-scene-moves" role="group" aria-label="Your moves">
-          {moves.map(({ label, isPossible }, place) =>
-            button(`move ${place}`, label, "lc-scene-main", isPossible),
+          {moves.map(({ label, reason }, place) =>
+            button(`move ${place}`, label, { isMain: true, isDisabled: reason !== null, reason }),
           )}
         </div>
       )}
       <div className="lc-scene-time" role="group" aria-label="Steps" onKeyDown={onControl && onKeyDown}>
-        {steps > 1 && !hasMoves && button("back", texts.back, "", step > 0)}
-        {steps > 1 && button(main, texts[main], hasMoves ? "" : "lc-scene-main", true, "main")}
-        {steps > 1 && !hasMoves && isLong && !isChanged && button("next", texts.next, "", !isLast)}
-        {isChanged && button("reset", "Start again")}
-        {steps > 1 && !hasMoves && !isChanged && <Progress step={step} steps={steps} />}
+        {steps > 1 && button("back", texts.back, { isDisabled: step === 0 })}
+        {isGame && next}
+        {steps > 1 &&
+          button(main, texts[main], {
+            isMain: !hasMoves,
+            isDisabled: main === "next" && isLast,
+            key: "main",
+          })}
+        {!isGame && next}
+        {isChanged && button("undo", "Undo")}
+        {(isChanged || (isGame && isStepped && step > 0)) && button("reset", "Start again")}
+        {steps > 1 && !isChanged && <Progress step={step} steps={steps} />}
       </div>
       <div className="lc-scene-tools">
         {tools}

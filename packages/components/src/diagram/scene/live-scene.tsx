@@ -1,30 +1,14 @@
 /** A scene that plays and can be touched. Loaded when the reader first uses the page, or when a scene is to play. */
 import { indexIn } from "@lightcone/diagrams/executions";
-import {
-  countMoves,
-  editsBefore,
-  momentAt,
-  movesOf,
-  panelAt,
-  sizeOf,
-  type Touch,
-} from "@lightcone/diagrams/scene";
-import {
-  memo,
-  type ReactNode,
-  type RefObject,
-  useContext,
-  useEffect,
-  useEffectEvent,
-  useMemo,
-  useState,
-} from "react";
+import { momentAt, panelAt, sizeOf } from "@lightcone/diagrams/scene";
+import { memo, type ReactNode, type RefObject, useContext, useMemo, useState } from "react";
 import { NotebookContext } from "../../page/context.ts";
 import { useIsPresenting } from "../../presenting.ts";
 import { runsCells } from "../../session/session.ts";
 import { useIsPrinting } from "../../use-printing.ts";
 import { words } from "../../words.ts";
 import { ErrorBoundary } from "../error-boundary.tsx";
+import { arrivalIn } from "./arrival.ts";
 import { Bar, type Control } from "./bar.tsx";
 import { SceneHostContext } from "./context.ts";
 import { Caption, captionNodes, isGame, OnPaper, plays, stopsOf } from "./frame.tsx";
@@ -37,6 +21,7 @@ import { useChanges } from "./use-changes.ts";
 import { useCues, useIsSeen } from "./use-cues.ts";
 import type { EarlyUse } from "./use-early-use.ts";
 import { useKeptFocus } from "./use-kept-focus.ts";
+import { useMoves } from "./use-moves.ts";
 import { usePlayhead } from "./use-playhead.ts";
 import { useStory } from "./use-story.ts";
 
@@ -86,29 +71,19 @@ function Player({
   early,
   onInspect,
 }: PlayerProps) {
-  const { forking, changed, wish, canChange, request, reset } = useChanges(originals);
+  const changes = useChanges(originals);
+  const { forking, changed, canChange } = changes;
   const failing = failure === undefined ? null : indexIn(originals[0]!.staging.execution, failure.event);
   const { panels, stagings, story, unchanged } = useStory(originals, changed, { caption, failing });
 
   const [hasMenu, setHasMenu] = useState(false);
-  const [wasReset, setWasReset] = useState(false);
   const isSeen = useIsSeen(figure);
-  const isPending = forking.pending !== null;
   const runsOn = plays(panels);
   const playhead = usePlayhead(story, {
     stagings,
     runsOn,
-    isHeld: !isSeen || hasMenu || isPending,
-    // After an edit or a changed input, the reader wants to see the result at once. A game that they have played begins again.
-    arrival() {
-      if (changed !== null && wish !== null && !forking.isReplayed)
-        return { micros: Math.floor(wish.now.micros) + 1 };
-      const waitsForMoves = wish !== null || runsOn || stagings[0]!.execution.appearance?.moves !== undefined;
-      const startsAgain = changed === null && (wasReset || (isGame(panels) && waitsForMoves && !story.isWon));
-      return startsAgain && runsOn && isGame(panels)
-        ? { micros: 0 }
-        : { step: startsAgain ? 0 : story.decisive };
-    },
+    isHeld: !isSeen || hasMenu || changes.isBusy,
+    arrival: (previous) => arrivalIn(story, previous, panels, changes),
   });
   const { place } = playhead;
   const step = story.steps[place.step]!;
@@ -119,47 +94,31 @@ function Player({
     return { moment, stateKey: [now.event, emphasis.since, emphasis.subject, ...cuts].join() };
   });
 
-  const touched = changed?.panel ?? 0;
-  const { now } = moments[touched]!.moment;
-  const { execution } = stagings[touched]!;
-  const earlier = editsBefore(execution, now, forking.edits);
-  const isOver = story.isWon && place.step === story.steps.length - 1;
-  const hasMovesLeft =
-    countMoves(stagings[touched]!, earlier) < (execution.appearance?.goal?.moves ?? Infinity);
-  const mayMove = canChange && hasMovesLeft && !isOver && !isPending;
-  const moves = panels.length === 1 ? movesOf(stagings[0]!, moments[0]!.moment, earlier) : [];
-  const touch = (panel: number, { edits }: Touch) => {
-    if (edits.length > 0) request({ panel, now: moments[panel]!.moment.now, edits });
-  };
+  const isPlayed = isGame(panels) && failing === null;
+  const moves = useMoves(story, playhead, changes, isPlayed);
 
   const host = useContext(SceneHostContext);
   const onControl = (control: Control | "code") => {
-    forking.dismiss();
     if (control === "code") host?.code?.toggle();
     else if (control === "inspect")
       onInspect(
         changed === null && panels.length === 1 && step.subject !== null
-          ? step.subject + (execution.skipped ?? 0)
+          ? step.subject + (stagings[0]!.execution.skipped ?? 0)
           : undefined,
       );
-    else if (control === "go on") request({ panel: touched, now, edits: [] });
-    else if (control === "reset") {
-      setWasReset(true);
-      reset();
+    else moves.press(control);
+    if (control === "reset")
       figure.current!.querySelector<HTMLElement>(".lc-scene-bar button")?.focus({ preventScroll: true });
-    } else if (control.startsWith("move")) touch(0, moves[Number(control.slice(5))]!);
-    else playhead[control as "back" | "next" | "play" | "pause" | "replay"]();
   };
-  useEffect(() => setWasReset(false), [story]);
   const [point, setPoint] = useState<EarlyUse["point"]>();
-  const catchUp = useEffectEvent(() => {
+  const catchUp = () => {
     const used = early();
     if (used.focus)
       figure.current!.querySelector<HTMLElement>(`[data-do="${used.focus}"]`)?.focus({ preventScroll: true });
-    if (used.press) onControl(used.press as Control);
+    for (const press of used.presses ?? []) onControl(press as Control);
     setPoint(used.point);
-    return used.press !== undefined || used.point !== undefined;
-  });
+    return used.presses !== undefined;
+  };
   const cues = useCues(figure, playhead, { steps: story.steps.length, playsByItself: runsOn, catchUp });
 
   const [isSwitched, setSwitched] = useState(false);
@@ -170,7 +129,6 @@ function Player({
   const session = useContext(NotebookContext)?.session;
   const prepare = isGame(panels) && session && runsCells(session) ? session.prepare : undefined;
   const isLast = place.step === story.steps.length - 1;
-  const isBusy = moments[touched]!.moment.members.some(({ timers }) => timers.length > 0);
   const refusal = refusalWords(forking);
   const weakening = forking.fork && weakeningWords(forking.fork.weakening);
   const keptFocus = useKeptFocus(figure);
@@ -183,7 +141,7 @@ function Player({
         data-stops={stopsOf(story)}
         data-step={playhead.destination}
         data-moving={playhead.isMoving || undefined}
-        aria-busy={isPending}
+        aria-busy={moves.isBusy}
         onPointerEnter={prepare}
         onFocus={prepare}
         {...keptFocus}
@@ -206,7 +164,7 @@ function Player({
                 {...{ name, staging, ...size, ...moments[panel]! }}
                 view={viewOf(staging)}
                 touching={
-                  canChange && !isOver && (hasMovesLeft || panel !== touched)
+                  canChange && !(story.isWon && isLast)
                     ? {
                         isMoving: playhead.isMoving,
                         early: point,
@@ -214,7 +172,8 @@ function Player({
                           setHasMenu(isOpen);
                           if (isOpen && session && runsCells(session)) session.prepare();
                         },
-                        onTouch: (one) => !isPending && touch(panel, one),
+                        menuOf: (thing) => moves.menuOf(panel, thing),
+                        onChoose: (thing, item) => moves.press({ panel, thing, name: item }),
                       }
                     : null
                 }
@@ -230,13 +189,15 @@ function Player({
         <Bar
           step={playhead.destination}
           steps={story.steps.length}
-          moves={moves.map(({ label, edits }) => ({ label, isPossible: mayMove && edits.length > 0 }))}
+          moves={moves.buttons}
+          isGame={isPlayed}
           isPlaying={playhead.isPlaying}
           isChanged={changed !== null}
-          canGoOn={canChange && isBusy && !story.isWon && (changed !== null || (runsOn && isGame(panels)))}
+          canGoOn={canChange && moves.canWait && (changed !== null || (runsOn && isGame(panels)))}
           {...{ runsOn, tools, onControl }}
         />
       </div>
+      <div aria-live="polite">{moves.notice !== null && <p className="lc-scene-note">{moves.notice}</p>}</div>
       <Notes forking={forking} stagings={stagings} />
       {isOnPaper && <Paper panels={panels} story={story} failing={changed === null ? failing : null} />}
     </>

@@ -1,6 +1,7 @@
 /** A scene in the served page: its opening step, and what paper and pages without scripts show. */
 import { indexIn } from "@lightcone/diagrams/executions";
-import { momentAt, movesOf, panelAt, stepPicture } from "@lightcone/diagrams/scene";
+import { buttonsAt, startOf } from "@lightcone/diagrams/game";
+import { stepPicture } from "@lightcone/diagrams/scene";
 import { words } from "../../words.ts";
 import { nodeOf } from "../nodes.tsx";
 import { Bar } from "./bar.tsx";
@@ -20,9 +21,7 @@ export function StillScene({ runs, caption, failure }: StillSceneProps) {
   const failing = failure === undefined ? null : indexIn(read[0]!.staging.execution, failure.event);
   const { panels, story } = toldRuns(read, { caption, failing });
   const { steps, opening } = story;
-  const { staging } = panels[0]!;
-  const { now, emphasis } = panelAt(story, { step: opening, micros: steps[opening]!.micros }, staging, 0);
-  const moves = panels.length === 1 ? movesOf(staging, momentAt(staging, now, emphasis), []) : [];
+  const moves = panels.length === 1 ? buttonsAt(startOf(panels[0]!.staging), steps[opening]!) : [];
   return (
     <div className="lc-scene-still">
       <div className="lc-scene-player" data-stops={stopsOf(story)} data-plays={plays(panels) || undefined}>
@@ -34,7 +33,8 @@ export function StillScene({ runs, caption, failure }: StillSceneProps) {
           step={opening}
           steps={steps.length}
           runsOn={plays(panels)}
-          moves={moves.map(({ label, edits }) => ({ label, isPossible: edits.length > 0 }))}
+          isGame={isGame(panels)}
+          moves={moves}
         />
       </div>
       <OnPaper panels={panels} story={story} failing={failing} />

@@ -1,13 +1,5 @@
-import {
-  memberWords,
-  menuOf,
-  type Moment,
-  type Size,
-  type Staging,
-  type Target,
-  type Thing,
-  type Touch,
-} from "@lightcone/diagrams/scene";
+import type { Offer, Thing } from "@lightcone/diagrams/game";
+import { memberWords, type Moment, type Size, type Staging, type Target } from "@lightcone/diagrams/scene";
 import {
   type FocusEvent,
   type KeyboardEvent,
@@ -31,7 +23,8 @@ export type TargetsProps = {
   readonly early: EarlyUse["point"];
   /** The scene holds still while a menu is open. */
   readonly onMenu: (isOpen: boolean) => void;
-  readonly onTouch: (touch: Touch) => void;
+  readonly menuOf: (thing: Thing) => readonly Offer[];
+  readonly onChoose: (thing: Thing, name: string) => void;
 };
 
 const keyOf = (thing: Thing) => Object.values(thing).join(" ");
@@ -42,7 +35,17 @@ const REACH = 12;
 const MENU = { width: 220, item: 44 };
 
 /** Buttons over the nodes, links and messages of a drawing, and the menu of one of them. Arrow keys move between them. */
-export function Targets({ staging, moment, targets, size, isMoving, early, onMenu, onTouch }: TargetsProps) {
+export function Targets({
+  staging,
+  moment,
+  targets,
+  size,
+  isMoving,
+  early,
+  onMenu,
+  menuOf,
+  onChoose,
+}: TargetsProps) {
   const root = useRef<HTMLDivElement>(null);
   const id = useId();
   const [open, setOpen] = useState<Target | null>(null);
@@ -51,7 +54,7 @@ export function Targets({ staging, moment, targets, size, isMoving, early, onMen
     setOpen(target);
     onMenu(target !== null);
   };
-  const hasMenu = ({ thing }: Target) => menuOf(staging, moment, thing).length > 0;
+  const hasMenu = ({ thing }: Target) => menuOf(thing).length > 0;
   // Buttons that move in every frame would be costly, and hard to hit. A moving message is found by `targetAt`.
   const listed = isMoving ? targets.filter(({ thing }) => thing.kind !== "message") : targets.filter(hasMenu);
   const stopKey = listed.some(({ thing }) => keyOf(thing) === stop)
@@ -111,7 +114,7 @@ export function Targets({ staging, moment, targets, size, isMoving, early, onMen
   const onBlur = ({ currentTarget, relatedTarget }: FocusEvent) => {
     if (open !== null && !currentTarget.contains(relatedTarget)) show(null);
   };
-  const touches = open === null ? [] : menuOf(staging, moment, open.thing);
+  const touches = open === null ? [] : menuOf(open.thing);
   return (
     <div
       ref={root}
@@ -164,7 +167,12 @@ export function Targets({ staging, moment, targets, size, isMoving, early, onMen
             label={nameOf(staging, moment, open.thing)}
             start={0}
             close={close}
-            items={touches.map((touch) => ({ label: touch.label, onChoose: () => onTouch(touch) }))}
+            items={touches.map(({ label, name, reason }) => ({
+              label,
+              note: reason,
+              isDisabled: reason !== null,
+              onChoose: () => onChoose(open.thing, name),
+            }))}
           />
         </div>
       )}

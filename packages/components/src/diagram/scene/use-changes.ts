@@ -1,17 +1,16 @@
 import type { ForkEdit } from "@lightcone/diagrams/executions";
 import {
-  type Change,
-  countdownsAt,
-  countMoves,
-  editsBefore,
-  endingAt,
-  type Instant,
-  keepsPast,
-  restaged,
-  spanOf,
-  type Staging,
-  timeOf,
-} from "@lightcone/diagrams/scene";
+  editsOf,
+  keepsModel,
+  objectionTo,
+  type Offer,
+  positionOf,
+  resumed,
+  startOf,
+  type Turn,
+  turnsAfter,
+} from "@lightcone/diagrams/game";
+import type { Instant } from "@lightcone/diagrams/scene";
 import { useContext, useEffect, useEffectEvent, useMemo, useState } from "react";
 import { type AskRun, AskRunContext } from "../context.ts";
 import { useFork } from "../fork/use-fork.ts";
@@ -19,24 +18,28 @@ import { useKeptFaults } from "../fork/use-kept-faults.ts";
 import { insist } from "./insist.ts";
 import type { StagedRun } from "./read-runs.ts";
 
-/** What the reader has asked for last. Without edits, the run is to go on. */
-type Wish = {
+/** What the reader has asked for last: the run of one panel after these turns. */
+export type Wish = {
+  readonly kind: "move" | "undo" | "reset";
   readonly panel: number;
+  readonly turns: readonly Turn[];
+  /** The instant of the move that is made or undone. */
   readonly now: Instant;
-  readonly edits: readonly ForkEdit[];
   /** The result of the cell at that time. */
   readonly of: readonly StagedRun[];
 };
 
 export type Changes = ReturnType<typeof useChanges>;
 
-const changesPast = "It would alter events that have already happened. Go back, and make the change earlier.";
+/** A picture keeps only edits. Those that a scene has made lead back to their turns, also after a visit to Inspect. */
+const turnsByEdits = new WeakMap<readonly ForkEdit[], readonly Turn[]>();
 
-/** The reader's changes to the runs of a scene. Only one run is changed at a time, and its past always stays the same. */
+/** Has the sandbox run the reader's moves. Only one run of a scene is changed at a time. */
 export function useChanges(originals: readonly StagedRun[]) {
   const askRun = useContext(AskRunContext);
   const { faults } = useKeptFaults();
   const [wish, setWish] = useState<Wish | null>(null);
+  const [awaited, setAwaited] = useState<Wish | null>(null);
   const kept = originals.findIndex(({ staging }) => staging.execution.fingerprint === faults?.of);
   const panel = Math.min(wish?.panel ?? Math.max(0, kept), originals.length - 1);
   const { name, staging: original } = originals[panel]!;
@@ -46,77 +49,74 @@ export function useChanges(originals: readonly StagedRun[]) {
     ((question) =>
       askRun({ ...question, ...(skipped && { skipped }), ...(name !== "" && { of: { run: panel } }) }));
   const forking = useFork(ask, fingerprint);
-  const { fork, edits } = forking;
+  const { fork, edits, without } = forking;
 
   // Edited code can give the same run and still react differently to a fault. A game begins again, and other faults are repeated.
   const isGame = appearance?.goal !== undefined || appearance?.moves !== undefined;
-  const isStale = wish !== null && wish.of !== originals;
+  const [seen, setSeen] = useState(originals);
+  const isStale = seen !== originals;
 
   const changed = useMemo(() => {
     if (fork === null || isStale) return null;
-    const staging = restaged(original, fork.execution);
-    const times = edits.filter(({ edit }) => edit.kind !== "until").map((edit) => timeOf(staging, edit));
-    const first = Math.min(original.execution.endedAt, ...times);
-    const change: Change = {
-      original,
-      common: fork.common,
-      first,
-      last: Math.max(first, ...times),
-      moves: countMoves(staging, edits),
-    };
-    return { panel, staging, change };
-  }, [fork, isStale, edits, original, panel]);
+    const turns = turnsByEdits.get(edits);
+    const position = turns ? positionOf(original, turns, fork) : resumed(original, { edits, without }, fork);
+    return { panel, position };
+  }, [fork, isStale, edits, without, original, panel]);
+  const starts = useMemo(() => originals.map(({ staging }) => startOf(staging)), [originals]);
+  const positions = changed === null ? starts : starts.with(panel, changed.position);
 
-  const current = changed?.staging ?? original;
-  const grant = useEffectEvent(({ now, edits: added }: Wish) => {
-    const { execution, layout } = current;
-    const earlier = added.length === 0 ? edits : editsBefore(execution, now, edits);
-    // A run that is to go on reaches at least its next timer.
-    const wait = added.length === 0 ? (countdownsAt(layout, now)[0]?.left ?? 0) : 0;
-    const lasting = Math.max(0, ...added.map(lengthOf));
-    const end = Math.max(spanOf(layout).end, now.micros + wait + lasting + aftermath(original, current));
-    void insist(forking, {
-      edits: endingAt([...earlier, ...added], end),
-      cuts: added.some(({ edit }) => edit.kind === "partition"),
-      keepsModel: appearance?.goal !== undefined,
-      objection: (other) => (keepsPast(execution, other, now) ? null : changesPast),
+  const grant = useEffectEvent(async (granted: Wish) => {
+    const { kind, turns, now } = granted;
+    const before = positions[panel]!;
+    const wanted = editsOf(turns);
+    turnsByEdits.set(wanted, turns);
+    await insist(forking, {
+      edits: wanted,
+      cuts: turns.at(-1)!.edits.some(({ edit }) => edit.kind === "partition"),
+      keepsModel: keepsModel(before),
+      objection: (other) => (kind === "move" ? objectionTo(before, now, other) : null),
     });
+    setAwaited((latest) => (latest === granted ? null : latest));
   });
   // A wish for another panel needs a render first, which connects `forking` with that run.
   useEffect(() => {
-    if (wish !== null) grant(wish);
-  }, [wish]);
+    if (awaited !== null) void grant(awaited);
+  }, [awaited]);
 
-  const reset = () => {
-    setWish(null);
-    forking.discard();
-  };
   const renew = useEffectEvent(() => {
-    if (isGame) return reset();
+    setSeen(originals);
     setWish(null);
-    return forking.accept();
+    setAwaited(null);
+    if (fork === null && forking.pending === null) return;
+    if (isGame) forking.discard();
+    else forking.accept();
   });
   useEffect(() => {
-    if (isStale && fork !== null) renew();
-  }, [isStale, fork]);
+    if (isStale) renew();
+  }, [isStale, originals]);
 
-  const request = (asked: Omit<Wish, "of">) => setWish({ ...asked, of: originals });
-  return { forking, changed, wish, canChange: askRun !== null, request, reset };
-}
-
-/** How long a pause or a delay lasts, in microseconds. Its consequences come only after that. */
-const lengthOf = ({ edit }: ForkEdit): number =>
-  edit.kind === "pause" || edit.kind === "delay" ? edit.forMs * 1_000 : 0;
-
-const SECOND = 1_000_000;
-
-/** How long a run goes on after a change, in microseconds. A run that waits for the reader's moves has no length of its own. */
-function aftermath({ execution, layout }: Staging, current: Staging): number {
-  // A message that a cut holds back has a huge delay, which says nothing about the pace of the run.
-  const longest = 10 * (layout.timetable.typicalDelay || SECOND / 10);
-  const delay = current.layout.timetable.typicalDelay;
-  const typical = delay === null ? null : Math.min(delay, longest);
-  if (execution.envelopes.length === 0) return Math.max(SECOND, 20 * (typical ?? 0), execution.endedAt);
-  const { start, end } = spanOf(layout);
-  return Math.max(20 * (typical ?? 5_000), end - start, 1_000);
+  const request = (asked: Omit<Wish, "of">) => {
+    const next = { ...asked, of: originals };
+    // Two runs side by side may have the same fingerprint, so the other one's changes are dropped here.
+    if (next.turns.length === 0 || next.panel !== panel) forking.discard();
+    setWish(next);
+    setAwaited(next.turns.length === 0 ? null : next);
+  };
+  return {
+    forking,
+    changed,
+    /** For each panel. */
+    positions,
+    wish: wish?.of === originals ? wish : null,
+    canChange: askRun !== null,
+    isBusy: awaited !== null || forking.pending !== null,
+    move: (at: number, offer: Offer) =>
+      request({ kind: "move", panel: at, turns: turnsAfter(positions[at]!, offer), now: offer.now }),
+    undo() {
+      const { turns } = positions[panel]!;
+      if (turns.length > 0)
+        request({ kind: "undo", panel, turns: turns.slice(0, -1), now: turns.at(-1)!.now });
+    },
+    reset: () => request({ kind: "reset", panel, turns: [], now: { micros: 0, event: 0 } }),
+  };
 }

@@ -3,7 +3,7 @@ import { type MouseEvent, type RefObject, type SyntheticEvent, useEffect, useRef
 /** What the reader has done to the served picture. Controls are named by their `data-do`. */
 export type EarlyUse = {
   readonly focus?: string | undefined;
-  readonly press?: string | undefined;
+  readonly presses?: readonly string[];
   /** A click into the drawing, in the coordinates of the window. */
   readonly point?: { readonly x: number; readonly y: number };
 };
@@ -49,8 +49,11 @@ export function useEarlyUse(figure: RefObject<HTMLElement | null>) {
       },
       onClick(event: MouseEvent) {
         const press = controlAt(event);
+        const { presses = [] } = used.current;
         used.current =
-          press === undefined ? { point: { x: event.clientX, y: event.clientY } } : { press, focus: press };
+          press === undefined
+            ? { presses, point: { x: event.clientX, y: event.clientY } }
+            : { presses: [...presses, press], focus: press };
         setWantsCode(true);
         release();
       },

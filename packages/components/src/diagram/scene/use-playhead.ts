@@ -17,7 +17,14 @@ type State = Place & {
   readonly isPlaying: boolean;
   /** Whether the scene has just played up to its step, so that the caption is still unread. */
   readonly hasArrived?: boolean;
+  /** The step that the reader has chosen. Playing chooses none, so that a move never depends on an animation. */
+  readonly chosen: number | null;
+  /** Whether the scene is playing the consequences of a move. */
+  readonly isAftermath?: boolean | undefined;
 };
+
+/** A step, or a time from which the scene plays on. */
+export type Arrival = { readonly step: number } | { readonly micros: number; readonly isAftermath?: boolean };
 
 /** The longest time for one Next, and for playing all that is left of a run that does not run on. */
 const SECONDS = { step: 2.2, rest: 16 };
@@ -29,6 +36,7 @@ const at = (story: SharedStory, step: number): State => ({
   from: 0,
   until: null,
   isPlaying: false,
+  chosen: step,
 });
 
 export type Playhead = ReturnType<typeof usePlayhead>;
@@ -38,8 +46,8 @@ type Options = {
   /** Whether the scene must wait, because nobody sees it or a change is on its way. */
   readonly isHeld: boolean;
   readonly runsOn: boolean;
-  /** Where the scene goes when the story is replaced: to a step, or to a time from which it plays on. */
-  readonly arrival: (place: Place) => { readonly step: number } | { readonly micros: number };
+  /** Where the scene goes when the story is replaced. */
+  readonly arrival: (previous: SharedStory) => Arrival;
 };
 
 /** The place of a scene in its story, and its motion. It rests at each step for as long as the caption takes to read. */
@@ -54,10 +62,11 @@ export function usePlayhead(story: SharedStory, { stagings, isHeld, runsOn, arri
     from: place.micros,
     until: last,
     isPlaying: true,
+    chosen: null,
   });
   let state = held;
   if (held.story !== story) {
-    const to = arrival(held);
+    const to = arrival(held.story);
     const step =
       "step" in to
         ? to.step
@@ -65,15 +74,20 @@ export function usePlayhead(story: SharedStory, { stagings, isHeld, runsOn, arri
             0,
             steps.findLastIndex(({ micros }) => micros < to.micros),
           );
-    state = "step" in to || step === last ? at(story, step) : playingFrom({ step, micros: to.micros });
+    state =
+      "step" in to || step === last
+        ? at(story, step)
+        : { ...playingFrom({ step, micros: to.micros }), isAftermath: to.isAftermath };
     setState(state);
   }
-  const { step, micros, from, until, isPlaying } = state;
+  const { step, micros, from, until, isPlaying, chosen, isAftermath = false } = state;
   const layouts = useMemo(() => stagings.map(({ layout }) => layout), [stagings]);
 
   const arrive = () => {
-    const next = at(story, step + 1);
-    setState(step + 1 >= until! ? next : { ...next, until, from, isPlaying, hasArrived: isPlaying });
+    const next = { ...at(story, step + 1), chosen };
+    setState(
+      step + 1 >= until! ? next : { ...next, until, from, isPlaying, isAftermath, hasArrived: isPlaying },
+    );
   };
   const isMoving = until !== null && step < last && !isHeld;
   const destinationMicros = until === null ? null : steps[until]!.micros;
@@ -117,8 +131,10 @@ export function usePlayhead(story: SharedStory, { stagings, isHeld, runsOn, arri
     destination: isPlaying ? step : (until ?? step),
     isPlaying,
     isMoving,
+    chosen,
+    isAftermath,
     goTo,
-    back: () => goTo(micros > steps[step]!.micros ? step : step - 1),
+    back: () => goTo(micros > steps[step]!.micros || (until !== null && !isPlaying) ? step : step - 1),
     /** Moves to the next step. While the scene is on its way there, it arrives at once and goes on to the one after. */
     next() {
       const start = until !== null && !isPlaying ? at(story, until) : state;
@@ -127,6 +143,8 @@ export function usePlayhead(story: SharedStory, { stagings, isHeld, runsOn, arri
         ...start,
         from: start.micros,
         until: start.step + 1,
+        chosen: start.step + 1,
+        isAftermath: false,
         isPlaying: false,
         hasArrived: false,
       });
@@ -137,7 +155,7 @@ export function usePlayhead(story: SharedStory, { stagings, isHeld, runsOn, arri
     replay() {
       if (last > 0) setState({ ...playingFrom(at(story, 0)), hasArrived: true });
     },
-    pause: () => setState({ ...state, until: null, isPlaying: false }),
+    pause: () => setState({ ...state, until: null, isPlaying: false, chosen: step, isAftermath: false }),
   };
 }
 

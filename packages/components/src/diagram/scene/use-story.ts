@@ -1,4 +1,4 @@
-import { sharedStory, storyOf } from "@lightcone/diagrams/scene";
+import { sharedStory } from "@lightcone/diagrams/scene";
 import { useMemo } from "react";
 import { type StagedRun, type Telling, toldRuns } from "./read-runs.ts";
 import type { Changes } from "./use-changes.ts";
@@ -12,9 +12,9 @@ export function useStory(
   const unchanged = useMemo(() => toldRuns(originals, { caption, failing }), [originals, caption, failing]);
   return useMemo(() => {
     if (changed === null) return { ...unchanged, unchanged };
-    const { panel, staging, change } = changed;
+    const { panel, position } = changed;
     const { name } = unchanged.panels[panel]!;
-    const panels = unchanged.panels.with(panel, { name, staging, story: storyOf(staging, { change }) });
+    const panels = unchanged.panels.with(panel, { name, staging: position.staging, story: position.story });
     const stagings = panels.map((one) => one.staging);
     return { panels, stagings, story: sharedStory(panels, caption ?? null), unchanged };
   }, [unchanged, changed, caption]);

@@ -5,7 +5,7 @@ import type { SvgElement } from "../../svg/element.ts";
 import { nodeClass } from "../../svg/style-sheet.ts";
 import type { Moment } from "../moment.ts";
 import type { Staging } from "../staging.ts";
-import type { Thing } from "../touches.ts";
+import type { Thing } from "../../game/menus.ts";
 import { cardSeating } from "./cards.ts";
 import { type ClientSeat, drawClient, seatClients, sidesOf } from "./clients.ts";
 import { clockStrip } from "./clock-strip.ts";

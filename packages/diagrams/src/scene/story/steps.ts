@@ -8,6 +8,7 @@ import { nodeName } from "../../words/message.ts";
 import { brief } from "../../words/visible.ts";
 import { speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
+import { effectOf, type Turn } from "./change.ts";
 import { changesOf, deedOf, eventWords, messageWords } from "./event-words.ts";
 
 export type Step = Instant & {
@@ -116,6 +117,27 @@ export const outageSteps = (staging: Staging): Step[] =>
   staging.execution.events.flatMap(({ kind }, event) =>
     ["crash", "restart", "pause"].includes(kind) ? [generatedStep(staging, [event])] : [],
   );
+
+/** A step for each client that gives up from this time on. A narrator rarely expects that. */
+export const despairSteps = (staging: Staging, since: number): Step[] =>
+  staging.clients
+    .flatMap(({ node }) => (node === null ? [] : speechOf(staging.execution, node)))
+    .filter(({ mood, event }) => mood === "gave up" && staging.execution.events[event]!.at >= since)
+    .map(({ event }) => generatedStep(staging, [event]));
+
+/** A step for each move of the reader that no caption follows before the next move. */
+export const moveSteps = (staging: Staging, turns: readonly Turn[], told: readonly Step[]): Step[] =>
+  turns.flatMap((turn, place) => {
+    const since = effectOf(turn);
+    const until = turns[place + 1]?.now.micros ?? Infinity;
+    const hasOwnStep = turn.edits.every(({ edit }) => "nth" in edit);
+    if (hasOwnStep || told.some(({ micros }) => since <= micros && micros <= until)) return [];
+    return {
+      ...instantAt(staging.layout, since),
+      subject: null,
+      words: () => `Your move: ${brief(turn.name, 120)}.`,
+    };
+  });
 
 /** A step for each partition and repair, and for each message that a fault has struck or, in a short run, that is lost. */
 export function networkSteps(staging: Staging): Step[] {

@@ -89,7 +89,7 @@ test("compared runs share a clock", () => {
 
 test("the outcome of a change ends a shared story, although another run takes longer", () => {
   const short = simulate(eager, { nodes: 2, model });
-  const { staging, story } = play(short, { thing: { kind: "node", node: 1 }, item: "Crash B" });
+  const { staging, story } = play(short, "Crash B");
   const late = scripted([{ client: "Ann", atMs: 900, at: "A", operation: { f: "read" } }]);
   const long = stagingOf(executionOf(simulate(eager, { nodes: 2, model, workload: late })));
   const panels = [

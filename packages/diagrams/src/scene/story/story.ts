@@ -2,16 +2,16 @@
 import { listed } from "@lightcone/base";
 import { causesOf } from "@lightcone/checkers/causes";
 import { type Instant, instantAt, spanOf } from "../../cluster/clock.ts";
-import { countdownsAt } from "../../cluster/countdowns.ts";
-import { latestBy } from "../../space-time/moment.ts";
-import { viewAt } from "../../state/view-at.ts";
 import { nodeName } from "../../words/message.ts";
 import { brief } from "../../words/visible.ts";
 import type { Staging } from "../staging.ts";
-import { changesOf } from "./event-words.ts";
+import { type Change, firstChange } from "./change.ts";
+import { closingStep, exceptionStep, horizonWords } from "./ending.ts";
 import {
   completed,
+  despairSteps,
   generatedStep,
+  moveSteps,
   networkSteps,
   outageSteps,
   type Step,
@@ -37,15 +37,6 @@ export type StoryOptions = {
   readonly change?: Change | null | undefined;
 };
 
-export type Change = {
-  readonly original: Staging;
-  /** The number of events that both runs share, and the times of the first and the last change. */
-  readonly common: number;
-  readonly first: number;
-  readonly last: number;
-  readonly moves: number;
-};
-
 export function storyOf(staging: Staging, options: StoryOptions = {}): Story {
   const story = plainStory(staging, options);
   return { ...story, steps: completed(staging, story.steps) };
@@ -54,6 +45,7 @@ export function storyOf(staging: Staging, options: StoryOptions = {}): Story {
 function plainStory(staging: Staging, { title = null, failing = null, change = null }: StoryOptions): Story {
   const { appearance = {}, captions = [] } = staging.execution;
   const isTold =
+    appearance.opening !== undefined ||
     appearance.narration !== undefined ||
     appearance.goal !== undefined ||
     appearance.moves !== undefined ||
@@ -69,10 +61,16 @@ function plainStory(staging: Staging, { title = null, failing = null, change = n
   );
 
   const reached = appearance.goal?.reached;
-  if (reached && failing === null) {
-    const won = winningStep(staging, steps, reached);
-    const before = steps.filter((step, place) => place === 0 || compare(staging, step, won) < 0);
-    return { steps: [...before, won], opening: 0, decisive: before.length, isWon: true };
+  const isWon = reached !== undefined && failing === null && !change?.isOutsideRules;
+  const ending = isWon
+    ? winningStep(staging, steps, reached, change)
+    : change && exceptionStep(staging, change);
+  if (ending) {
+    const isAtEnd = ending.subject === null;
+    const before = steps.filter(
+      (step, place) => place === 0 || isAtEnd || compare(staging, step, ending) < 0,
+    );
+    return { steps: [...before, ending], opening: 0, decisive: before.length, isWon };
   }
   if (change !== null) steps.push(closingStep(staging, steps, change));
   else if (failing === null) return settled(staging, steps, { title, opensAtStart, isTold });
@@ -89,7 +87,10 @@ function settled(staging: Staging, given: readonly Step[], { title, opensAtStart
   const end = instantAt(layout, Infinity);
   const steps = [...given];
   const goesOn = !isTold || plays === true || goal !== undefined;
-  if (goesOn && compare(staging, steps.at(-1)!, end) < 0)
+  // A game that is played with inputs has no moves, so each of its runs is a play that needs an ending.
+  if (goal?.inputs !== undefined && goal.missed !== undefined)
+    steps.push({ ...end, subject: null, isWritten: true, words: () => brief(goal.missed!, 400) });
+  else if (goesOn && compare(staging, steps.at(-1)!, end) < 0)
     steps.push({
       ...steps.at(-1)!,
       ...end,
@@ -121,7 +122,9 @@ function firstStep(staging: Staging, title: string | null): Step {
   const names =
     servers.length > 5 ? `${servers.length} nodes` : listed(servers.map((node) => nodeName(execution, node)));
   const goal = execution.appearance?.goal?.text;
-  const told = execution.appearance?.narration?.findLast((one) => one.event <= event)?.text;
+  const { opening, narration } = execution.appearance ?? {};
+  const told =
+    opening === undefined ? narration?.findLast((one) => one.event <= event)?.text : brief(opening, 400);
   const text = told ?? (title === null ? null : sentence(title));
   return {
     micros: start,
@@ -139,12 +142,11 @@ function firstStep(staging: Staging, title: string | null): Step {
 function toldSteps(staging: Staging, change: Change | null): Step[] {
   const { appearance, captions, events, skipped } = staging.execution;
   const original = change?.original.execution;
+  const first = change === null ? Infinity : firstChange(change);
   const guide = (original?.captions ?? captions ?? []).flatMap(({ text, event }) => {
     const isShared = change === null || (original!.skipped === skipped && (event ?? 0) < change.common);
     const isThere = event !== null && isShared && event < events.length;
-    return isThere && events[event]!.at < (change?.first ?? Infinity)
-      ? [writtenStep(staging, event, text)]
-      : [];
+    return isThere && events[event]!.at < first ? [writtenStep(staging, event, text)] : [];
   });
   const isGuided = (original?.captions ?? captions ?? []).some(({ event }) => event !== null);
   if (isGuided && change === null) return guide;
@@ -153,10 +155,12 @@ function toldSteps(staging: Staging, change: Change | null): Step[] {
   );
   const steps = [
     ...(narrated ? outageSteps(staging) : visibleSteps(staging)),
+    ...(narrated && change ? despairSteps(staging, first) : []),
     ...(narrated ?? []).map(({ event, text }) => writtenStep(staging, event, text)),
     ...networkSteps(staging),
   ];
-  return isGuided ? [...guide, ...steps.filter(({ micros }) => micros >= change!.first)] : steps;
+  steps.push(...moveSteps(staging, change?.turns ?? [], steps));
+  return isGuided ? [...guide, ...steps.filter(({ micros }) => micros >= first)] : steps;
 }
 
 const MOST_FAULTS = 3;
@@ -224,61 +228,18 @@ function winningStep(
   staging: Staging,
   steps: readonly Step[],
   { event, text }: { event: number; text: string },
+  change: Change | null,
 ): Step {
+  const stress = { text: "You win.", tone: "good" } as const;
+  if (staging.execution.appearance?.goal?.isJudgedAtEnd) {
+    const words = () =>
+      `${brief(text, 400) || "The run has reached the goal."}${horizonWords(staging, change)}`;
+    return { ...instantAt(staging.layout, Infinity), subject: null, words, isWritten: true, stress };
+  }
   const told = steps.find(({ subject }) => subject === event) ?? generatedStep(staging, [event]);
   const words =
     text === "" ? () => `${told.words()} ${told.stress?.text ?? ""}`.trim() : () => brief(text, 400);
-  return { ...told, words, isWritten: true, stress: { text: "You win.", tone: "good" } };
-}
-
-/** Says what has followed from the reader's changes, also if nothing has. */
-function closingStep(staging: Staging, steps: readonly Step[], change: Change): Step {
-  const { appearance, violations } = staging.execution;
-  const previous = steps.at(-1)!;
-  const verdict = steps.findLast(({ stress }) => stress?.tone === "bad")?.stress;
-  const end = { ...instantAt(staging.layout, Infinity), subject: null, isClosing: true };
-  if (appearance?.goal !== undefined || appearance?.moves !== undefined) {
-    const hasFollowed = steps.some(({ micros, subject }) => subject !== null && micros > change.last);
-    const words = () =>
-      `${previous.words()}${hasFollowed ? "" : " Nothing has followed from that yet."}`.trim();
-    const left = appearance.goal?.moves === undefined ? null : appearance.goal.moves - change.moves;
-    const status =
-      left === null
-        ? appearance.goal?.text
-        : left > 0
-          ? `${left} ${left === 1 ? "move" : "moves"} left.`
-          : waitsForClient(staging)
-            ? "No moves left: keep running, or start again."
-            : "The system has survived your moves.";
-    const stress = status === undefined ? verdict : { text: brief(status, 200), tone: "plain" as const };
-    return { ...end, words, ...(stress && { stress }) };
-  }
-  const isRepaired = violations.length === 0 && change.original.execution.violations.length > 0;
-  const stress = isRepaired ? { text: "This time, nothing is violated.", tone: "good" as const } : verdict;
-  return { ...end, words: () => outcomeWords(staging, change.original), ...(stress && { stress }) };
-}
-
-/** Whether the run ends while the timer of a client is still running. */
-const waitsForClient = ({ layout, servers }: Staging): boolean =>
-  countdownsAt(layout, instantAt(layout, Infinity)).some(({ node }) => !servers.includes(node));
-
-function outcomeWords(staging: Staging, original: Staging): string {
-  const ends = ({ execution, layout }: Staging) =>
-    latestBy(layout, instantAt(layout, Infinity).event).map((event) => ({
-      view: event === null ? {} : viewAt(execution, event),
-      isDown: execution.events[event ?? -1]?.kind === "crash",
-    }));
-  const before = ends(original);
-  const after = ends(staging);
-  const differences = staging.servers.flatMap((node) => {
-    const name = nodeName(staging.execution, node);
-    if (after[node]!.isDown) return before[node]!.isDown ? [] : [`${name} is down.`];
-    const [first] = changesOf(staging, before[node]!.view, after[node]!.view);
-    return first === undefined ? [] : [`${name}: ${first}.`];
-  });
-  return differences.length === 0
-    ? "In the end, your change made no difference to what the nodes show."
-    : `The run ends differently. ${differences.slice(0, 3).join(" ")}`;
+  return { ...told, words, isWritten: true, stress };
 }
 
 const sentence = (title: string) => `${brief(title, 400)}${/[.?!:]["”]?$/.test(title) ? "" : "."}`;

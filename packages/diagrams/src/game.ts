@@ -1,0 +1,15 @@
+/** The rules by which a reader changes a scene: the possible moves, when they take effect, and the outcome. The page, the opponent and `check` share them. */
+export type { Thing } from "./game/menus.ts";
+export { buttonsAt, menuAt, type Offer, waitingIn } from "./game/offers.ts";
+export {
+  editsOf,
+  goalOf,
+  type Outcome,
+  outcomeOf,
+  type Position,
+  positionOf,
+  startOf,
+} from "./game/position.ts";
+export { resumed } from "./game/resume.ts";
+export { firstOpenStep, keepsModel, objectionTo, restingStep, turnsAfter } from "./game/timing.ts";
+export { movesIn, type Turn } from "./scene/story/change.ts";

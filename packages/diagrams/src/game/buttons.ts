@@ -1,0 +1,82 @@
+/** The author's moves at a moment. */
+import type { StoredAction, StoredMove } from "@lightcone/simulation/parts";
+import { guest } from "../cluster/actions.ts";
+import type { ForkEdit } from "../fork/edits.ts";
+import type { Moment } from "../scene/moment.ts";
+import type { Staging } from "../scene/staging.ts";
+import { messageType } from "../words/message.ts";
+import { type Attempt, handOf } from "./hand.ts";
+
+/** `earlier` are the edits so far, by which a request takes its next operation. */
+export function pressed(
+  staging: Staging,
+  moment: Moment,
+  { actions }: StoredMove,
+  earlier: readonly ForkEdit[],
+): Attempt {
+  const edits: ForkEdit[] = [];
+  for (const action of actions) {
+    const attempt = attemptOf(staging, moment, action, earlier);
+    if (typeof attempt === "string") return attempt;
+    edits.push(...attempt);
+  }
+  const [only] = actions;
+  if (actions.length === 1 && only!.kind === "isolate") {
+    const node = nodeCalled(staging, moment, only!.targets[0]!)!;
+    const { isCut } = handOf(staging, moment);
+    if (staging.servers.every((other) => other === node || isCut(node, other)))
+      return `${moment.members[node]!.name} is already cut off.`;
+  }
+  return edits.length > 0 ? edits : "No link is cut.";
+}
+
+function attemptOf(
+  staging: Staging,
+  moment: Moment,
+  action: StoredAction,
+  earlier: readonly ForkEdit[],
+): Attempt {
+  const { kind, targets, client = guest, operations = [], forMs = 1 } = action;
+  const hand = handOf(staging, moment);
+  if (kind === "repair") return moment.links.some(({ isCut }) => isCut) ? hand.act({ kind: "heal all" }) : [];
+  if (kind === "lose" || kind === "delay") {
+    const next = hand.nextMessage(
+      ({ message }) => messageType(staging.execution.messages[message]!) === targets[0],
+    );
+    if (next === null) return "No such message is on its way from this step on.";
+    return kind === "lose" ? hand.lose(next) : hand.delay(next, forMs);
+  }
+  const named = targets.map((target) => nodeCalled(staging, moment, target));
+  const missing = targets[named.indexOf(undefined)];
+  if (missing !== undefined)
+    return missing === "crashed" ? "No node is down." : `There is no ${missing} at this step.`;
+  const [node, other] = named as [number, number];
+  if (kind === "cut")
+    return hand.isCut(node, other) ? "That link is already cut." : hand.act({ kind, a: node, b: other });
+  if (kind === "request") {
+    const texts = operations.map((operation) => JSON.stringify(operation));
+    const uses = earlier.filter(
+      ({ edit }) =>
+        edit.kind === "request" &&
+        edit.line.client === client &&
+        texts.includes(JSON.stringify(edit.line.operation)),
+    );
+    return hand.request(client, node, operations[uses.length % operations.length] ?? null);
+  }
+  return kind === "pause" ? hand.pause(node, forMs) : hand[kind](node);
+}
+
+/** The node with a name, or else with a role. Of two leaders, the one with the later term is meant. */
+function nodeCalled(
+  { execution, servers }: Staging,
+  { members }: Moment,
+  target: string,
+): number | undefined {
+  const termOf = (node: number) => Number(/\d+/.exec(String(members[node]!.view.term))?.[0] ?? 0);
+  const fits = (node: number) => {
+    const { condition, view } = members[node]!;
+    return condition === "crashed" ? target === "crashed" : view.role?.split(/[ ,]/)[0] === target;
+  };
+  const named = servers.find((node) => execution.nodes[node] === target);
+  return named ?? servers.filter(fits).sort((a, b) => termOf(b) - termOf(a))[0];
+}

@@ -1,0 +1,97 @@
+/** Turns a reader's actions into edits that take effect in the microsecond after a moment, or says why that is impossible. */
+import { listed, plainCount } from "@lightcone/base";
+import { type ExecutionEnvelope, partition, pause, type Value } from "@lightcone/simulation";
+import type { Allowed } from "@lightcone/simulation/parts";
+import { type Action, editFor } from "../cluster/actions.ts";
+import { describeFault, type ForkEdit, onMessage } from "../fork/edits.ts";
+import type { Moment } from "../scene/moment.ts";
+import type { Staging } from "../scene/staging.ts";
+
+/** The edits of an action, or the reason against it. */
+export type Attempt = readonly ForkEdit[] | string;
+
+export type Hand = ReturnType<typeof handOf>;
+
+/** Without a goal, the page gives up an assumption that forbids a fault, and says so. */
+const anything: Allowed = { crash: true, restart: true, lose: true, delayMs: null };
+
+export function handOf(staging: Staging, moment: Moment) {
+  const { execution, layout, servers } = staging;
+  const { now, links, members } = moment;
+  const { nodes, envelopes, appearance } = execution;
+  const { ranks } = layout.timetable;
+  const allowed = appearance?.allowed ?? anything;
+  const at = now.event + (execution.skipped ?? 0);
+  const on = { atMs: (Math.floor(now.micros) + 1) / 1_000 };
+  const told = (edit: ForkEdit["edit"]): ForkEdit[] => [{ at, edit, words: describeFault(edit) }];
+  const act = (action: Action) => [editFor(execution, now, action)];
+  const isDown = (node: number) => members[node]!.condition === "crashed";
+  const name = (node: number) => members[node]!.name;
+  const canStrike = (envelope: number) => {
+    const { fate, isCopy, deliveredBy, arrivesAt } = envelopes[envelope]!;
+    const isAhead =
+      deliveredBy === null ? (arrivesAt ?? 0) > now.micros : ranks[deliveredBy]! > ranks[now.event]!;
+    return fate !== "lost" && !isCopy && isAhead;
+  };
+  return {
+    allowed,
+    act,
+    canStrike,
+    isCut: (a: number, b: number) =>
+      links.some((link) => link.isCut && link.a === Math.min(a, b) && link.b === Math.max(a, b)),
+    nextMessage(fits: (envelope: ExecutionEnvelope) => boolean): number | null {
+      const found = envelopes.findIndex((envelope, index) => canStrike(index) && fits(envelope));
+      return found === -1 ? null : found;
+    },
+    crash(node: number): Attempt {
+      if (isDown(node)) return `${name(node)} is already down.`;
+      return reasonAgainstCrash(staging, moment, allowed, node) ?? act({ kind: "crash", node });
+    },
+    restart(node: number): Attempt {
+      if (!isDown(node)) return `${name(node)} is running.`;
+      return allowed.restart
+        ? act({ kind: "restart", node })
+        : "In this model, a crashed node never comes back.";
+    },
+    pause: (node: number, forMs: number): Attempt =>
+      isDown(node) ? `${name(node)} is down.` : told(pause(nodes[node]!, { ...on, forMs })),
+    lose: (envelope: number): Attempt =>
+      allowed.lose ? [{ ...onMessage.lose(execution, envelope), at }] : "This network loses no messages.",
+    delay(envelope: number, wantedMs: number): Attempt {
+      const { sentAt, arrivesAt } = envelopes[envelope]!;
+      const forMs = Math.min(wantedMs, allowed.delayMs ?? Infinity);
+      const arrival = sentAt + Math.round(forMs * 1_000);
+      if (arrival !== arrivesAt && arrival > now.micros)
+        return [{ ...onMessage.delay(execution, envelope, forMs), at }];
+      return forMs < wantedMs
+        ? `This network delivers every message within ${forMs} ms.`
+        : "That message is already late.";
+    },
+    isolate(node: number) {
+      const others = servers.filter((other) => other !== node).map((other) => nodes[other]!);
+      return told(partition({ groups: [[nodes[node]!], others] }, on));
+    },
+    request: (client: string, node: number, operation: Value) =>
+      told({ kind: "request", line: { client, ...on, at: nodes[node]!, operation } }),
+  };
+}
+
+/** Crashes that are still to come count too, because the simulator would refuse them after this one. */
+function reasonAgainstCrash(
+  { execution: { events, nodes } }: Staging,
+  { now }: Moment,
+  { crash, restart, f = Infinity, faulty = [] }: Allowed,
+  target: number,
+): string | null {
+  if (!crash || f === 0) return "In this model, no node fails.";
+  const others = new Set(faulty.filter((node) => node !== nodes[target]));
+  for (const { kind, node, at } of events) {
+    const isLater = at > now.micros;
+    if (isLater && (others.size >= f || (node === target && kind === "restart"))) break;
+    if (kind === "crash" && node !== target) others.add(nodes[node]!);
+    if (kind === "restart") others.delete(nodes[node]!);
+  }
+  if (others.size < f) return null;
+  const limit = `Only ${plainCount(f, "node")} may ${restart ? "be down at a time" : "fail"}`;
+  return `${limit}, and in this run ${listed([...others])} ${others.size === 1 ? "fails" : "fail"}.`;
+}

@@ -1,0 +1,124 @@
+/** The menus of nodes, links and messages. They have the faults that both the model and the goal allow. */
+import type { GoalFaults, Value } from "@lightcone/simulation";
+import { guest } from "../cluster/actions.ts";
+import type { Moment } from "../scene/moment.ts";
+import { operationWords } from "../scene/part-words.ts";
+import { isOfClient } from "../scene/speech.ts";
+import type { Staging } from "../scene/staging.ts";
+import { messageWords } from "../scene/story/event-words.ts";
+import { isRecord } from "../words/inspect.ts";
+import { messageType, nodeName } from "../words/message.ts";
+import { type Attempt, type Hand, handOf } from "./hand.ts";
+
+/** Something in the picture that has a menu. */
+export type Thing =
+  | { readonly kind: "node"; readonly node: number }
+  | { readonly kind: "link"; readonly a: number; readonly b: number }
+  | { readonly kind: "message"; readonly envelope: number };
+
+/** `name` says the same as `label` to someone who does not see whose menu it is. */
+export type Item = { readonly label: string; readonly name: string; readonly attempt: Attempt };
+
+const item = (label: string, attempt: Attempt, name = label): Item => ({ label, name, attempt });
+
+export function itemsOf(staging: Staging, moment: Moment, thing: Thing): Item[] {
+  const hand = handOf(staging, moment);
+  if (thing.kind === "node") return nodeItems(staging, moment, hand, thing.node);
+  if (thing.kind === "link") return linkItems(staging, hand, thing.a, thing.b);
+  return hand.canStrike(thing.envelope) ? messageItems(staging, hand, thing.envelope, "it") : [];
+}
+
+/** Whether the goal accepts a kind of fault on one of these nodes or types of messages. */
+export function counts(
+  { execution }: Staging,
+  kind: keyof GoalFaults,
+  ...targets: readonly string[]
+): boolean {
+  const faults = execution.appearance?.goal?.faults;
+  const named = faults === undefined || (faults[kind] ?? false);
+  return typeof named === "boolean" ? named : targets.some((target) => named.includes(target));
+}
+
+function messageItems(staging: Staging, hand: Hand, envelope: number, shortName?: string): Item[] {
+  const { execution } = staging;
+  const { from, to, message } = execution.envelopes[envelope]!;
+  const type = messageType(execution.messages[message]!);
+  const words = messageWords(staging, message);
+  const route = `from ${nodeName(execution, from)} to ${nodeName(execution, to)}`;
+  const named = (verb: string, attempt: Attempt) =>
+    item(`${verb} ${shortName ?? words}`, attempt, `${verb} ${words} ${route}`);
+  const items: Item[] = [];
+  if (hand.allowed.lose && counts(staging, "lose", type)) items.push(named("Lose", hand.lose(envelope)));
+  if (counts(staging, "delay", type))
+    items.push(named("Delay", hand.delay(envelope, lateMs(staging, envelope))));
+  return items;
+}
+
+function linkItems(staging: Staging, hand: Hand, a: number, b: number): Item[] {
+  const { execution, servers } = staging;
+  const mayCut = counts(staging, "cut", execution.nodes[a]!, execution.nodes[b]!);
+  const between = `between ${nodeName(execution, a)} and ${nodeName(execution, b)}`;
+  const named = (label: string, kind: "cut" | "heal") =>
+    item(label, hand.act({ kind, a, b }), `${label} ${between}`);
+  if (hand.isCut(a, b)) return mayCut ? [named("Repair the link", "heal")] : [];
+  const items: Item[] = [];
+  if (mayCut && hand.allowed.lose && servers.includes(a) && servers.includes(b))
+    items.push(named("Cut the link", "cut"));
+  const next = hand.nextMessage(({ from, to }) => [from, to].includes(a) && [from, to].includes(b));
+  if (next !== null) items.push(...messageItems(staging, hand, next));
+  return items;
+}
+
+function nodeItems(staging: Staging, { members }: Moment, hand: Hand, node: number): Item[] {
+  const { name, condition, isClient } = members[node]!;
+  if (isClient) return [];
+  const may = (kind: keyof GoalFaults) => counts(staging, kind, staging.execution.nodes[node]!);
+  const isUp = condition !== "crashed";
+  const others = staging.servers.filter((other) => other !== node);
+  const cut = others.filter((other) => hand.isCut(node, other));
+  const items: Item[] = [];
+  if (isUp && hand.allowed.crash && may("crash")) items.push(item(`Crash ${name}`, hand.crash(node)));
+  if (!isUp && hand.allowed.restart && may("restart"))
+    items.push(item(`Restart ${name}`, hand.restart(node)));
+  if (hand.allowed.lose && cut.length < others.length && may("cut"))
+    items.push(item(`Cut ${name} off`, hand.isolate(node)));
+  if (cut.length > 0 && may("cut")) {
+    const repairs = cut.flatMap((b) => hand.act({ kind: "heal", a: node, b }));
+    items.push(item(`Reconnect ${name}`, repairs));
+  }
+  for (const operation of isUp ? usualOperations(staging) : [])
+    items.push(item(`Ask ${name}: ${operationWords(operation)}`, hand.request(guest, node, operation)));
+  return items;
+}
+
+/** A delay that matters: longer than most timeouts of the run, and than a few usual messages. */
+function lateMs({ execution, layout, servers }: Staging, envelope: number): number {
+  const { sentAt, arrivesAt } = execution.envelopes[envelope]!;
+  const waits = execution.timers
+    .slice(0, 200)
+    .filter(({ node }) => servers.includes(node) || node < execution.nodes.length - execution.clients)
+    .map(({ setAt, dueAt }) => dueAt - setAt)
+    .sort((a, b) => a - b);
+  const usual = layout.timetable.typicalDelay ?? 10_000;
+  const micros = Math.max(
+    5 * usual,
+    1.5 * (waits[waits.length >> 1] ?? 0),
+    2 * ((arrivesAt ?? sentAt) - sentAt),
+  );
+  return Math.ceil(micros / 1_000);
+}
+
+const MOST_OPERATIONS = 2;
+
+/** One operation of each kind that the run's own clients use. A scene with moves or a goal offers only those. */
+function usualOperations({ execution: { messages, appearance } }: Staging): Value[] {
+  if (appearance?.moves || appearance?.goal) return [];
+  const kinds = new Map<Value | undefined, Value>();
+  for (const message of messages) {
+    if (!isRecord(message) || message["type"] !== "Request" || !isOfClient(message)) continue;
+    const operation = message["operation"]!;
+    const kind = isRecord(operation) ? (operation["f"] ?? operation["type"]) : null;
+    if (!kinds.has(kind)) kinds.set(kind, operation);
+  }
+  return [...kinds.values()].slice(0, MOST_OPERATIONS);
+}

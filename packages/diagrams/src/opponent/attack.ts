@@ -1,0 +1,132 @@
+/** Searches for the shortest play that wins a game, or that makes its code throw. */
+import { counted } from "@lightcone/base";
+import type { Meter, Run } from "@lightcone/simulation";
+import { goalOf, type Outcome, outcomeOf, type Position } from "../game/position.ts";
+import { horizonOf } from "../game/timing.ts";
+import { movesIn, type Turn } from "../scene/story/change.ts";
+import { dutyOf, neglectOf } from "./duty.ts";
+import { costOf, playsOf, type Reach } from "./plays.ts";
+import { follow, type Play } from "./script.ts";
+import { type Table, tableFor } from "./table.ts";
+
+/** How far a search has come with one reach. */
+export type Covered = {
+  readonly plays: number;
+  /** It has tried all plays with up to this many moves. */
+  readonly moves: number;
+};
+
+/** The result of a search, as plain data. */
+export type Attack =
+  /** This play ends the game. It has no turns if the unchanged run does. */
+  | {
+      readonly kind: "won" | "threw" | "unjudged";
+      readonly turns: readonly Turn[];
+      readonly script: readonly string[];
+    }
+  /** No play wins, but after this one the code has not done its job, which `duty` names. */
+  | {
+      readonly kind: "idle";
+      readonly duty: string;
+      readonly turns: readonly Turn[];
+      readonly script: readonly string[];
+    }
+  | {
+      readonly kind: "survived";
+      readonly tried: Readonly<Record<Reach, Covered>>;
+      /** The most moves that it would have tried: the goal's limit, if it has one. */
+      readonly moves: number;
+      readonly isFinished: boolean;
+      readonly hasTriedSolution: boolean;
+      /** Without a duty, survival says little, because the code may do nothing. */
+      readonly hasDuty: boolean;
+      /** How long a run went on after a first move. */
+      readonly horizonMs: number;
+    };
+
+export type AttackOptions = {
+  readonly meter?: Meter | undefined;
+  /** The limit of the work, in events. It is no time, so that every machine gives the same verdict. */
+  readonly effort?: number | undefined;
+  /** False for a run whose inputs are already an attack. */
+  readonly checksDuty?: boolean | undefined;
+};
+
+const USUAL_EFFORT = 120_000;
+
+/** The shares of the effort. Once an attack is known, a shorter one is worth only a short wait. */
+const SHARES = { buttons: 0.3, everything: 0.7, shorter: 0.05 };
+
+/** The moves to try in a game without a limit, unless its solution has more. */
+const USUAL_MOVES = 3;
+
+/** Null if the run has no goal. */
+export function attack(
+  run: Run,
+  { meter, effort = USUAL_EFFORT, checksDuty = true }: AttackOptions = {},
+): Attack | null {
+  let plays = 0;
+  // The search has its own limit, so it only tells the host that it is alive.
+  const progress: Meter = { spend: () => meter?.spend(0, `${counted(plays, "play")} tried`) };
+  const table = tableFor(run, progress);
+  const goal = goalOf(table.start);
+  if (goal === undefined) return null;
+  const solved = follow(table, goal.solution ?? []);
+  let best: Play | null = endsGame(solved.position) ? solved : null;
+  const moves = depthOf(table.start);
+  const tried = { buttons: { plays: 0, moves: 0 }, everything: { plays: 0, moves: 0 } };
+  for (const reach of ["buttons", "everything"] as const) {
+    const most = best === null ? moves : movesIn(best.position.turns).length - 1;
+    const share = best === null ? SHARES[reach] : SHARES.shorter;
+    const { found, ...covered } = search(table, reach, most, effort * share, () => plays++);
+    tried[reach] = covered;
+    best = found ?? best;
+  }
+  if (best !== null)
+    return { kind: outcomeOf(best.position) as Ending, turns: best.position.turns, script: best.script };
+  const neglect = checksDuty ? neglectOf(run, progress) : null;
+  if (neglect !== null) return { kind: "idle", ...neglect };
+  return {
+    kind: "survived",
+    tried,
+    moves,
+    isFinished: tried.everything.moves === moves,
+    hasTriedSolution: solved.problem === null && solved.script.length > 0,
+    hasDuty: dutyOf(run) !== undefined,
+    horizonMs: horizonOf(table.start) / 1_000,
+  };
+}
+
+/** The number of moves up to which a game is searched. */
+export function depthOf(start: Position): number {
+  const { moves, solution = [] } = goalOf(start) ?? {};
+  const pressed = solution.filter((step) => typeof step === "string" && step !== "Next" && step !== "Back");
+  return moves ?? Math.max(USUAL_MOVES, pressed.length);
+}
+
+type Ending = Exclude<Outcome, "open" | "out of moves">;
+
+const endsGame = (position: Position) => !["open", "out of moves"].includes(outcomeOf(position));
+
+function search(
+  table: Table,
+  reach: Reach,
+  most: number,
+  effort: number,
+  onPlay: () => void,
+): Covered & { found?: Play } {
+  let plays = 0;
+  let moves = 0;
+  let spent = 0;
+  for (const play of playsOf(table, reach, most)) {
+    onPlay();
+    if ("position" in play) {
+      plays++;
+      moves = play.position.turns.length - 1;
+      if (endsGame(play.position)) return { plays, moves, found: play };
+    }
+    spent += costOf(play);
+    if (spent > effort) return { plays, moves };
+  }
+  return { plays, moves: most };
+}

@@ -1,0 +1,88 @@
+/** Collects the distinct endings and captions of a game, so that an author can read them against the run. */
+import type { Meter, Run } from "@lightcone/simulation";
+import { goalOf, type Outcome, outcomeOf, type Position } from "../game/position.ts";
+import { momentAt, momentWords } from "../scene/moment.ts";
+import type { Step } from "../scene/story/steps.ts";
+import { depthOf } from "./attack.ts";
+import { costOf, playsOf, type RefusedPlay } from "./plays.ts";
+import { follow, type Play } from "./script.ts";
+import { tableFor } from "./table.ts";
+
+/** A caption, with its shortest play and the picture at that step in words. */
+export type Sighting = {
+  readonly caption: string;
+  readonly script: readonly string[];
+  readonly state: string;
+};
+
+export type Survey = {
+  /** One for each pair of a last caption and a final state. */
+  readonly endings: readonly (Sighting & { readonly outcome: Outcome })[];
+  /** One for each other caption that the author wrote. */
+  readonly captions: readonly Sighting[];
+  /** One for each reason. */
+  readonly refused: readonly RefusedPlay[];
+  readonly plays: number;
+  readonly isFinished: boolean;
+};
+
+export type SurveyOptions = {
+  readonly meter?: Meter | undefined;
+  /** The limit of the work for each reach, in events. */
+  readonly effort?: number | undefined;
+  readonly onPlay?: (play: Play) => void;
+};
+
+export function survey(run: Run, { meter, effort = 30_000, onPlay }: SurveyOptions = {}): Survey {
+  const table = tableFor(run, { spend: () => meter?.spend(0) });
+  const endings = new Map<string, Survey["endings"][number]>();
+  const captions = new Map<string, Sighting>();
+  const refused = new Map<string, RefusedPlay>();
+  let plays = 0;
+  const note = (play: Play) => {
+    plays++;
+    onPlay?.(play);
+    const { position, script } = play;
+    const { steps } = position.story;
+    const last = steps.at(-1)!;
+    const ending = {
+      caption: captionAt(last),
+      state: stateAt(position, last),
+      script,
+      outcome: outcomeOf(position),
+    };
+    const key = `${ending.caption} ${ending.state}`;
+    if (script.length < (endings.get(key)?.script.length ?? Infinity)) endings.set(key, ending);
+    for (const step of steps.slice(0, -1).filter(({ isWritten }) => isWritten)) {
+      const caption = captionAt(step);
+      if (!captions.has(caption)) captions.set(caption, { caption, script, state: stateAt(position, step) });
+    }
+  };
+  note({ position: table.start, script: [] });
+  const solved = follow(table, goalOf(table.start)?.solution ?? []);
+  if (solved.script.length > 0) note(solved);
+  let isFinished = true;
+  for (const reach of ["buttons", "everything"] as const) {
+    let spent = 0;
+    for (const play of playsOf(table, reach, depthOf(table.start))) {
+      if ("position" in play) note(play);
+      else if (!refused.has(play.refusal)) refused.set(play.refusal, play);
+      spent += costOf(play);
+      if (spent <= effort) continue;
+      isFinished = false;
+      break;
+    }
+  }
+  return {
+    endings: [...endings.values()],
+    captions: [...captions.values()],
+    refused: [...refused.values()],
+    plays,
+    isFinished,
+  };
+}
+
+const captionAt = ({ words, stress }: Step) => `${words()} ${stress?.text ?? ""}`.trim();
+
+const stateAt = ({ staging }: Position, step: Step) =>
+  momentWords(staging, momentAt(staging, step, { since: null, subject: step.subject }));

@@ -1,0 +1,78 @@
+import { effects, simulate } from "@lightcone/simulation";
+import { expect, test } from "vitest";
+import { game, model, play } from "../../test/scenes.ts";
+import { attack, follow, survey, tableFor } from "../opponent.ts";
+
+const { reply } = effects();
+const { goal } = game.protocol.picture;
+const duty = {
+  text: "A write is answered.",
+  play: ["write"],
+  atEnd: ({ history }) => history.at(-1).kind === "ok",
+};
+const edited = (handlers, rules = {}) =>
+  simulate({ ...game.protocol, ...handlers }, { nodes: 2, model }).drawn({
+    goal: { ...goal, faults: {}, ...rules },
+  });
+
+test("the opponent finds an attack, which wins when a reader repeats it", () => {
+  const { kind, script } = attack(edited({}));
+  expect([kind, script]).toEqual(["won", ["cut", "write", "read"]]);
+  expect(play(game, ...script).story.isWon).toBe(true);
+});
+
+test("it shortens the author's solution", () => {
+  const forgetful = edited(
+    { onMessage: { Copy: (value) => [value] } },
+    { solution: ["cut", "write", "read"] },
+  );
+  expect(attack(forgetful).script).toEqual(["write", "read"]);
+});
+
+test("it uses menus and earlier steps if buttons are not enough", () => {
+  const atEnd = ({ states, down }) => down.includes("A") && states.A === null && states.B === null;
+  const late = (end) => atEnd(end) && end.past.findIndex(({ node }) => node === "Ann") === 2;
+  const { script } = attack(edited({}, { faults: { crash: ["A"] }, atEnd: late }));
+  expect(script.join()).toMatch(/^write(,Back)+,Crash A$/);
+});
+
+test("it says how far it has come", () => {
+  const safe = edited({}, { moves: 2, duty });
+  expect(attack(safe)).toMatchObject({
+    kind: "survived",
+    isFinished: true,
+    hasDuty: true,
+    tried: { buttons: { plays: 11, moves: 2 } },
+  });
+  expect(attack(safe, { effort: 300 })).toMatchObject({
+    isFinished: false,
+    tried: { everything: { moves: 1 } },
+  });
+});
+
+test("code that survives by doing nothing has not won", () =>
+  expect(attack(edited({ onRequest: (value) => [value] }, { moves: 2, duty }))).toMatchObject({
+    kind: "idle",
+    duty: duty.text,
+    script: ["write"],
+  }));
+
+test("a play that throws, or that the goal cannot judge, is no survival", () => {
+  expect(attack(edited({ onRequest: (value, { id }) => [value, reply(id, value.length)] })).kind).toBe(
+    "threw",
+  );
+  expect(attack(edited({}, { when: ({ call }) => call?.result.length })).kind).toBe("unjudged");
+});
+
+test("a script with an unknown move is told the possible ones", () =>
+  expect(follow(tableFor(edited({})), ["wirte"]).problem).toBe(
+    "“wirte” is impossible. Step 1 offers write; read; cut.",
+  ));
+
+test("each ending of a survey comes back with its play, and the simulator refuses no offered move", () => {
+  const run = game.drawn({ goal: { ...goal, moves: 2 } });
+  const { endings, refused, isFinished } = survey(run);
+  expect([refused, isFinished]).toEqual([[], true]);
+  expect(endings.length).toBeGreaterThan(20);
+  for (const { script, caption } of endings) expect(play(run, ...script).captions.at(-1)).toBe(caption);
+});

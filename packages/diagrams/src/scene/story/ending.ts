@@ -1,0 +1,143 @@
+/** The last step of a run that the reader has changed. Its sentences come from the run's final state. */
+import { listed, plainCount } from "@lightcone/base";
+import { type Execution, noExceptions } from "@lightcone/simulation";
+import { guestPatienceMs, type StoredGoal } from "@lightcone/simulation/parts";
+import { instantAfter, instantAt, spanOf } from "../../cluster/clock.ts";
+import { countdownsAt } from "../../cluster/countdowns.ts";
+import { latestBy } from "../../space-time/moment.ts";
+import { viewAt } from "../../state/view-at.ts";
+import { duration } from "../../words/duration.ts";
+import { nodeName } from "../../words/message.ts";
+import { brief } from "../../words/visible.ts";
+import { isOfClient, speechOf } from "../speech.ts";
+import type { Staging } from "../staging.ts";
+import { type Change, movesIn } from "./change.ts";
+import { changesOf } from "./event-words.ts";
+import type { Step } from "./steps.ts";
+
+/** Whether nothing more can happen at the end of a run. A client without a patience of its own waits forever. */
+export function isSettled({ execution, layout }: Staging): boolean {
+  const timers = countdownsAt(layout, instantAt(layout, Infinity));
+  const isEndless = ({ left, share }: (typeof timers)[number]) =>
+    Math.round(left / share / 1_000) === guestPatienceMs;
+  return timers.every(isEndless) && execution.envelopes.every(({ fate }) => fate !== "pending");
+}
+
+/** The event whose handler threw, if one did. */
+export const throwingEvent = ({ violations }: Execution): number | undefined =>
+  violations.find(({ property }) => property === noExceptions)?.event;
+
+export function exceptionStep({ execution, layout }: Staging, { thrown }: Change): Step | null {
+  const event = throwingEvent(execution);
+  if (event === undefined) return null;
+  const node = nodeName(execution, execution.events[event]!.node);
+  return {
+    ...instantAfter(layout, event),
+    subject: event,
+    isClosing: true,
+    words: () => `The code threw an error at ${node}, so the run stops here.`,
+    stress: { text: brief(thrown ?? "Inspect shows where.", 300), tone: "bad" },
+  };
+}
+
+/** States the horizon of a verdict on a run that could have gone on. It is empty, or begins with a space. */
+export function horizonWords(staging: Staging, change: Change | null): string {
+  if (!staging.execution.appearance?.goal?.isJudgedAtEnd || isSettled(staging)) return "";
+  const { end } = spanOf(staging.layout);
+  const last = movesIn(change?.turns ?? []).at(-1);
+  if (last === undefined) return ` (Judged after ${duration(end)}.)`;
+  return ` (Judged ${duration(1_000 * Math.floor((end - last.now.micros) / 1_000))} after the last move.)`;
+}
+
+/** Says what has followed from the reader's changes, and what a goal still lacks. */
+export function closingStep(staging: Staging, steps: readonly Step[], change: Change): Step {
+  const { appearance: { goal, moves } = {}, violations } = staging.execution;
+  const verdict = steps.findLast(({ stress }) => stress?.tone === "bad")?.stress;
+  const end = { ...instantAt(staging.layout, Infinity), subject: null, isClosing: true };
+  if (goal !== undefined) {
+    const missed = change.isOutsideRules ? undefined : goal.missed;
+    const outcome = () => (missed === undefined ? playWords(staging, change) : brief(missed, 400));
+    const words = () => outcome() + horizonWords(staging, change);
+    return { ...end, words, stress: { text: statusWords(goal, change), tone: "plain" } };
+  }
+  if (moves !== undefined)
+    return { ...end, words: () => playWords(staging, change), ...(verdict && { stress: verdict }) };
+  const isRepaired = violations.length === 0 && change.original.execution.violations.length > 0;
+  const stress = isRepaired ? { text: "This time, nothing is violated.", tone: "good" as const } : verdict;
+  return { ...end, words: () => differenceWords(staging, change.original), ...(stress && { stress }) };
+}
+
+function statusWords({ text, moves, missed }: StoredGoal, { turns, isOutsideRules }: Change): string {
+  if (isOutsideRules) return "The game does not allow these faults. Start again to play it.";
+  const task = brief(text, 200);
+  if (moves === undefined) return missed === undefined ? `Not yet: ${task}` : task;
+  const left = moves - movesIn(turns).length;
+  const status = left > 0 ? `${plainCount(left, "move")} left.` : "No moves left.";
+  if (missed === undefined) return `${status} Still open: ${task}`;
+  return left > 0 ? status : `${status} Undo, or start again.`;
+}
+
+const MOST_FACTS = 3;
+
+/** The outcome of a play: what clients have heard since the last move, the faults that remain, and what has changed. */
+function playWords(staging: Staging, { turns }: Change): string {
+  const { execution, layout, servers } = staging;
+  const since = (movesIn(turns).at(-1) ?? turns[0])?.now ?? instantAt(layout, 0);
+  const after = nodesAt(staging);
+  const names = (nodes: readonly number[]) =>
+    nodes.length > 4 ? `${nodes.length} nodes` : listed(nodes.map((node) => nodeName(execution, node)));
+  const down = servers.filter((node) => after[node]!.isDown);
+  const cuts = execution.cuts.filter(({ until }) => until === null);
+  const facts = [
+    ...clientWords(staging, since.micros),
+    ...(down.length === 0 ? [] : [`${names(down)} ${down.length === 1 ? "is" : "are"} down.`]),
+    ...cuts.slice(-1).map(({ from, to }) => `${names(from)} cannot reach ${names(to)}.`),
+    ...changeWords(staging, nodesAt(staging, since.event), after),
+  ];
+  return facts.slice(0, MOST_FACTS).join(" ") || "The nodes show the same as before.";
+}
+
+/** Only a standard request is known to expect an answer. */
+function clientWords({ execution, clients }: Staging, since: number): string[] {
+  const { events, envelopes, messages } = execution;
+  return clients.flatMap(({ node, name }) => {
+    const last = node === null ? undefined : speechOf(execution, node).at(-1);
+    if (last === undefined) return [];
+    if (last.mood !== "waits") return events[last.event]!.at > since ? (last.caption ?? []) : [];
+    const isRequest = envelopes.some(
+      ({ sentBy, message }) => sentBy === last.event && isOfClient(messages[message]),
+    );
+    return isRequest ? `${name} has no answer to “${last.text}”.` : [];
+  });
+}
+
+type Nodes = ReturnType<typeof nodesAt>;
+
+/** By default, at the end. */
+const nodesAt = ({ execution, layout }: Staging, last = instantAt(layout, Infinity).event) =>
+  latestBy(layout, last).map((event) => ({
+    view: event === null ? {} : viewAt(execution, event),
+    isDown: execution.events[event ?? -1]?.kind === "crash",
+  }));
+
+/** The first difference of each running server. */
+const changeWords = (staging: Staging, before: Nodes, after: Nodes): string[] =>
+  staging.servers.flatMap((node) => {
+    const [first] = changesOf(staging, before[node]!.view, after[node]!.view);
+    return first === undefined || after[node]!.isDown
+      ? []
+      : `${nodeName(staging.execution, node)}: ${first}.`;
+  });
+
+function differenceWords(staging: Staging, original: Staging): string {
+  const before = nodesAt(original);
+  const after = nodesAt(staging);
+  const crashed = staging.servers.filter((node) => after[node]!.isDown && !before[node]!.isDown);
+  const differences = [
+    ...crashed.map((node) => `${nodeName(staging.execution, node)} is down.`),
+    ...changeWords(staging, before, after),
+  ];
+  return differences.length === 0
+    ? "In the end, your change made no difference to what the nodes show."
+    : `The run ends differently. ${differences.slice(0, MOST_FACTS).join(" ")}`;
+}

@@ -1,0 +1,144 @@
+/** The goal of a game: what an author writes, and the plain data that an execution keeps of it. */
+import type { Tagged } from "../protocol/protocol.ts";
+import {
+  check,
+  count,
+  dictionaryOf,
+  flag,
+  listOf,
+  orAbsent,
+  record,
+  type Shape,
+  text,
+} from "../values/shape.ts";
+import type { Fields } from "./caption-event.ts";
+import type { Told } from "./narration.ts";
+import type { SceneEvent } from "./scene-event.ts";
+
+/** For each kind of fault, `true` for all targets, or a list of nodes or of types of messages. `cut` includes repairs. */
+export type GoalFaults = Readonly<
+  Partial<Record<"crash" | "restart" | "cut" | "lose" | "delay", boolean | readonly string[]>>
+>;
+
+/**
+ * One thing that a reader does: the text of a button, such as "Next", "Back" or a move; an item of a menu, such as "Crash A" or
+ * "Lose Copy from A to B"; or new values for inputs.
+ */
+export type PlayStep = string | { readonly set: Readonly<Record<string, string | number | boolean>> };
+
+/** The second round of a game, which follows a win. */
+export type SecondRound = {
+  /** The task, such as "Can you repair the register?" */
+  readonly text: string;
+  /** The cell to edit, if it is not the game's own. */
+  readonly cell?: string;
+  /** The exercise that is the repair, in place of an edit. */
+  readonly exercise?: string;
+  /** If no repair can exist, the id of the heading above the proof. */
+  readonly proof?: string;
+};
+
+/** The parts of a goal that are plain data. */
+type GoalRules = {
+  readonly text: string;
+  /** The largest number of moves, including the faults from the menus. */
+  readonly moves?: number;
+  /** The faults that menus offer: `{}` for none. By default, they offer all that the model allows. Buttons always count. */
+  readonly faults?: GoalFaults;
+  /** The names of the lesson's inputs with which this game is played. */
+  readonly inputs?: readonly string[];
+  /** How long the run goes on after each move. Give it with `atEnd` if timers never stop. */
+  readonly horizonMs?: number;
+  /** Help for a reader who is stuck. By default, it names the first move of a solution. */
+  readonly hint?: string;
+  /** A winning play, which `lightcone check` replays. */
+  readonly solution?: readonly PlayStep[];
+  readonly repair?: SecondRound;
+};
+
+/** A task for the reader of a scene. */
+export type Goal<State, Message = Tagged, Operation = Fields> = GoalRules & {
+  /** Whether an event reaches the goal. Without `when` and `atEnd`, a violation or a wrong answer does. */
+  when?(event: SceneEvent<State, Message, Operation>): boolean | undefined;
+  /** Whether the outcome reaches the goal. It sees the last event, once the run has settled or is at its horizon. */
+  atEnd?(end: SceneEvent<State, Message, Operation>): boolean | undefined;
+  /** The caption of the winning event. An empty one is replaced by a generated caption. */
+  won?(event: SceneEvent<State, Message, Operation>): string;
+  /** The last caption of a play that has not won: what has happened, and why that is not enough. By default it is generated. */
+  missed?(end: SceneEvent<State, Message, Operation>): string | undefined | false;
+  /** What a repair must still achieve, so that doing nothing does not count. */
+  readonly duty?: {
+    /** A sentence, such as "Without faults, the phone must hear that its photo is saved." */
+    readonly text: string;
+    /** The moves after which `atEnd` must hold. Default: none. */
+    readonly play?: readonly string[];
+    atEnd(end: SceneEvent<State, Message, Operation>): boolean | undefined;
+  };
+};
+
+/** A goal in an execution, with the verdict on that run. */
+export type StoredGoal = GoalRules & {
+  /** The first event that reaches the goal, with its caption, which may be empty. */
+  readonly reached?: Told;
+  /** Whether the end of the run has decided, for or against the goal. */
+  readonly isJudgedAtEnd?: boolean;
+  readonly missed?: string;
+};
+
+const aFunction = check<never>((value) => typeof value === "function", "a function");
+
+const targets = orAbsent(
+  check<boolean | readonly string[]>(
+    (value) =>
+      typeof value === "boolean" || (Array.isArray(value) && value.every((one) => typeof one === "string")),
+    'true, or a list such as ["A"]',
+  ),
+);
+
+const inputValue = check<string | number | boolean>(
+  (value) => ["string", "number", "boolean"].includes(typeof value),
+  "a text, a number, true or false",
+);
+const setting = record<Exclude<PlayStep, string>>({ set: dictionaryOf(inputValue) });
+const playStep: Shape<PlayStep> = (value, where) =>
+  typeof value === "string" ? value : setting(value, where);
+
+const rules = {
+  text,
+  moves: orAbsent(
+    check<number>((value) => Number.isInteger(value) && (value as number) > 0, "a number from 1"),
+  ),
+  faults: orAbsent(
+    record<GoalFaults>({ crash: targets, restart: targets, cut: targets, lose: targets, delay: targets }),
+  ),
+  inputs: orAbsent(listOf(text)),
+  horizonMs: orAbsent(
+    check<number>((value) => Number.isFinite(value) && (value as number) > 0, "a time above 0"),
+  ),
+  hint: orAbsent(text),
+  solution: orAbsent(listOf(playStep)),
+  repair: orAbsent(
+    record<SecondRound>({ text, cell: orAbsent(text), exercise: orAbsent(text), proof: orAbsent(text) }),
+  ),
+};
+
+const readGoal = record<Goal<Fields>>({
+  ...rules,
+  when: orAbsent(aFunction),
+  atEnd: orAbsent(aFunction),
+  won: orAbsent(aFunction),
+  missed: orAbsent(aFunction),
+  duty: orAbsent(
+    record<NonNullable<Goal<Fields>["duty"]>>({ text, play: orAbsent(listOf(text)), atEnd: aFunction }),
+  ),
+});
+
+export const checkGoal: Shape<string | Goal<Fields>> = (value, where) =>
+  typeof value === "string" ? value : readGoal(value, where);
+
+export const readStoredGoal = record<StoredGoal>({
+  ...rules,
+  reached: orAbsent(record<Told>({ event: count, text })),
+  isJudgedAtEnd: orAbsent(flag),
+  missed: orAbsent(text),
+});
