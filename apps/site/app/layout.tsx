@@ -1,3 +1,4 @@
+import { earlyClicksScript } from "@lightcone/components/early-clicks";
 import type { Metadata, Viewport } from "next";
 import type { ReactNode } from "react";
 import { preload } from "react-dom";
@@ -81,6 +82,7 @@ export default async function Layout({ children }: { children: ReactNode }) {
     <html {...inLanguage(language)} data-course={id} data-base={address("/")} suppressHydrationWarning>
       <head>
         <script dangerouslySetInnerHTML={{ __html: themeScript }} />
+        <script dangerouslySetInnerHTML={{ __html: earlyClicksScript }} />
         {/* The site builder adds these to the policy of the page. */}
         {allowedHosts && <meta name="allowed-hosts" content={allowedHosts.join(" ")} />}
         {style !== "" && <style dangerouslySetInnerHTML={{ __html: style }} />}

@@ -15,6 +15,7 @@ import type { OpenQuestion, RunAddress } from "@lightcone/simulation/parts";
 import { findRun, type FoundRun, type Shrink } from "./find-run.ts";
 import { failureIn, openRun } from "./open-run.ts";
 import { present, presentRun } from "./present.ts";
+import { type Describer, outputOf } from "./run-events.ts";
 
 /** The assumptions of the model that the reader can drop, to see why they matter. */
 const assumptions = ["nodes stay up", "messages arrive", "messages arrive once"] as const;
@@ -36,7 +37,13 @@ type About = { readonly of?: RunAddress; readonly skipped?: number };
 type Answer = { readonly type: string; readonly data: unknown };
 
 /** Answers a question about a shown run, or about a run behind a shown result. Null for other values and other questions. */
-export function answer(value: unknown, question: unknown, meter: Meter, shrink?: Shrink): Answer | null {
+export function answer(
+  value: unknown,
+  question: unknown,
+  meter: Meter,
+  shrink?: Shrink,
+  describer?: Describer,
+): Answer | null {
   if (!isOpenQuestion(question) && !isQuestion(question)) return null;
   if (!(value instanceof Run) && question.of === undefined)
     return present(value)?.type === "execution" ? refusal(noRun) : null;
@@ -44,7 +51,7 @@ export function answer(value: unknown, question: unknown, meter: Meter, shrink?:
     const found = findRun(value, question.of ?? {}, meter, shrink);
     return question.kind === "open"
       ? { type: "opened", data: openRun(found, question, meter) }
-      : afterChanges(found, question, meter);
+      : afterChanges(found, question, meter, describer);
   } catch (cause) {
     if (!(cause instanceof Mistake)) throw cause;
     return refusal(cause.message);
@@ -65,7 +72,7 @@ function untilException(simulation: () => Run): Run {
   }
 }
 
-function afterChanges(found: FoundRun, question: Question, meter: Meter): Answer {
+function afterChanges(found: FoundRun, question: Question, meter: Meter, describer?: Describer): Answer {
   const { run } = found;
   const problem = problemIn(question);
   if (problem !== null) return refusal(problem);
@@ -74,7 +81,7 @@ function afterChanges(found: FoundRun, question: Question, meter: Meter): Answer
     let end = run;
     for (const step of stepsOf(question)) end = untilException(() => fork(end, { ...step, model }, meter));
     return question.kind === "fork"
-      ? { type: "fork", data: differences(found, end, question, meter) }
+      ? { type: "fork", data: { ...differences(found, end, question, meter), ...outputOf(end, describer) } }
       : { type: "seeds", data: failingSeeds(end, question, meter) };
   } catch (cause) {
     if (!(cause instanceof Mistake)) throw cause;
@@ -95,7 +102,7 @@ function differences(
   end: Run,
   { edits, of, skipped = 0 }: Question,
   meter: Meter,
-): unknown {
+): object {
   const { common, onlyInA, onlyInB, changed, indistinguishableTo } = compare(run, end);
   const before = run.options.model;
   const after = end.options.model;

@@ -6,7 +6,7 @@ import { answer } from "./answer.ts";
 import { bindToMeter, type Divide, type Module } from "./bind-to-meter.ts";
 import type { Shrink } from "./find-run.ts";
 import { present } from "./present.ts";
-import { runEvents } from "./run-events.ts";
+import { type Describer, runEvents } from "./run-events.ts";
 
 /** Every protocol is a folder with an `index.ts`. The package also exports its claims and its package.json. */
 const protocolNames = Object.entries(protocols.exports)
@@ -43,8 +43,8 @@ export const libraryOf = (loaded: Loaded) => ({
   classes: sharedClasses,
   present,
   runEvents,
-  answer: (value: unknown, question: unknown, meter: Meter) =>
-    answer(value, question, meter, loaded["@lightcone/checkers"]?.["shrink"] as Shrink),
+  answer: (value: unknown, question: unknown, meter: Meter, describer?: Describer) =>
+    answer(value, question, meter, loaded["@lightcone/checkers"]?.["shrink"] as Shrink, describer),
 });
 
 const loaded: Record<string, Module> = {};

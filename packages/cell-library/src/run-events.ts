@@ -61,6 +61,15 @@ export const runEvents = {
   },
 };
 
+/** What a run that no cell shows has printed and thrown, such as one that a reader has changed. */
+export function outputOf(run: Run, describer: Describer | undefined): object {
+  const prints = run.printCount > 0 && { prints: printsOf(run) };
+  if (run.exception === null) return { ...prints };
+  const { text, stack, during } = thrownOf(run.exception.error, run);
+  const exception = describer && { callers: describer.callersIn(stack), during: eventOf(during!, describer) };
+  return { ...prints, thrown: text, ...(exception && { exception }) };
+}
+
 /** Replaces the `sweep` of a module with one that still throws, but lets the cell show the results of the other seeds. */
 export function withFailedSweeps(module: { readonly sweep: typeof sweep }, meter: Meter): typeof module {
   return {

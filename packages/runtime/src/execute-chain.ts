@@ -6,7 +6,7 @@ import { evaluate } from "./evaluate.ts";
 import { failureOf, overBudget } from "./failure.ts";
 import { hostGlobalError } from "./host-globals.ts";
 import { inspect } from "./inspect/inspect.ts";
-import type { Library, Meter } from "./library.ts";
+import type { Describer, Library, Meter } from "./library.ts";
 import { type Marks, openMarks } from "./locate/marks.ts";
 import { type LoopListener, type LoopWatch, openLoopWatch } from "./loops/watch.ts";
 import { openBudget, type Budget } from "./meter.ts";
@@ -147,10 +147,10 @@ function runOnce(
 function askingOf({ ask, budget: limit }: RunRequest, { library, onProgress }: Host): Asking | null {
   if (!ask) return null;
   const { shown, question } = ask;
-  const answer = (value: unknown): Shown | null => {
+  const answer = (value: unknown, describer?: Describer): Shown | null => {
     const budget = openBudget(limit, (events, status) => onProgress?.(events, status));
     try {
-      return library.answer?.(value, question, budget) ?? null;
+      return library.answer?.(value, question, budget, describer) ?? null;
     } catch (thrown) {
       const { message } = budget.exhaustion() === null ? failureOf(thrown) : overBudget(budget);
       return { type: "refused", data: { message } };

@@ -54,7 +54,7 @@ export type Library = {
    * Answers a question about such a value; null if the question does not apply. The meter has a new budget, as large as
    * that of the whole chain. An error becomes the answer `{ type: "refused", data: { message } }`.
    */
-  answer?(value: unknown, question: unknown, meter: Meter): Shown | null;
+  answer?(value: unknown, question: unknown, meter: Meter, describer?: Describer): Shown | null;
 };
 
 /** Describes stacks and values for the library, in the way that the runtime does. */

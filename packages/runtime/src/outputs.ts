@@ -26,7 +26,7 @@ export type Outputs = {
 };
 
 /** A question about one of the pictures. Its answer is then the only output. */
-export type Asking = { readonly shown: number; answer(value: unknown): Shown | null };
+export type Asking = { readonly shown: number; answer(value: unknown, describer?: Describer): Shown | null };
 
 /** Marks an output of another cell's function, or of the runtime. */
 type Source = { readonly from?: string; readonly isOfError?: true };
@@ -85,7 +85,7 @@ export function openOutputs(
       const prints = orNull(() => printedRuns.fieldsOf(value));
       return put({ kind: "shown", caption, shown: known, ...prints, ...source });
     }
-    const answer = place === asking.shown ? asking.answer(value) : null;
+    const answer = place === asking.shown ? asking.answer(value, describer) : null;
     if (answer !== null) put({ kind: "shown", caption, shown: answer });
   };
   const describe = (value: unknown, caption: string | null, source: Source = {}) => {

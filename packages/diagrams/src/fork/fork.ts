@@ -1,6 +1,7 @@
 import { isBoolean, isInteger, isText, listOf, orAbsent, orNull, record } from "@lightcone/base";
 import { type Execution, type Failures, readExecution } from "@lightcone/simulation";
 import type { ForkEdit } from "./edits.ts";
+import { type ForkOutput, readForkOutput } from "./fork-output.ts";
 
 /** A request to change a run. Each edit applies to the run that results from the previous edits. */
 export type ForkQuestion = {
@@ -23,7 +24,7 @@ export type Differences = ReadonlyMap<number, Difference>;
 export const noDifferences: Differences = new Map();
 
 /** A changed run, and how its events differ from those of the original. */
-export type Fork = {
+export type Fork = ForkOutput & {
   readonly kind: "fork";
   readonly execution: Execution;
   /** The number of events at the beginning that are the same. */
@@ -96,6 +97,7 @@ export function readForkAnswer({
   return {
     kind: "fork",
     execution,
+    ...readForkOutput(data),
     ...(verdict !== undefined && { verdict }),
     common,
     inOriginal: differences({ gone, changed: changed.before }),

@@ -182,7 +182,7 @@ describe("endings", () => {
     const broken = { ...game.protocol, onMessage: { Copy: () => [null.value] } };
     const { position, captions } = play(simulate(broken, { nodes: 2, model }), "write");
     expect(outcomeOf(position)).toBe("threw");
-    expect(captions.at(-1)).toMatch(/^The code threw an error at B, so the run stops here\. TypeError/);
+    expect(captions.at(-1)).toMatch(/^The code failed at B\. TypeError/);
   });
 
   test("a caption that throws changes no verdict", () => {

@@ -73,12 +73,15 @@ export function attack(
   if (goal === undefined) return null;
   const solved = follow(table, goal.solution ?? []);
   let best: Play | null = endsGame(solved.position) ? solved : null;
+  // Most plays are only judged, which needs no picture.
+  const undrawn = run.drawn({ view: () => ({}), narrate: () => undefined, moves: {} });
+  const searched = { ...table, move: tableFor(undrawn, progress).move };
   const moves = depthOf(table.start);
   const tried = { buttons: { plays: 0, moves: 0 }, everything: { plays: 0, moves: 0 } };
   for (const reach of ["buttons", "everything"] as const) {
     const most = best === null ? moves : movesIn(best.position.turns).length - 1;
     const share = best === null ? SHARES[reach] : SHARES.shorter;
-    const { found, ...covered } = search(table, reach, most, effort * share, () => plays++);
+    const { found, ...covered } = search(searched, reach, most, effort * share, () => plays++);
     tried[reach] = covered;
     best = found ?? best;
   }

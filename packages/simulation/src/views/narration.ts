@@ -8,7 +8,7 @@ import type { Fields } from "./caption-event.ts";
 import type { Goal, StoredGoal } from "./goal.ts";
 import type { AnswerVerdict } from "./picture-options.ts";
 import { eventFinder } from "./scene-calls.ts";
-import { asEnd, type Seen, type SceneEvent, sceneEvents } from "./scene-event.ts";
+import { asEnd, type SceneEvent, type SceneEvents } from "./scene-event.ts";
 
 /** A caption and its event. */
 export type Told = { readonly event: number; readonly text: string };
@@ -31,9 +31,9 @@ const MOST = { captions: 2_000, characters: 400 };
 /** The handler of such an event has not done what a caption or a goal would expect. */
 const throws = ({ violates }: SceneEvent<Fields>) => violates.includes(noExceptions);
 
-export function narrationOf(seen: Seen, narrate: (event: SceneEvent<Fields>) => unknown): Told[] {
+export function narrationOf(seen: SceneEvents, narrate: (event: SceneEvent<Fields>) => unknown): Told[] {
   const told: Told[] = [];
-  for (const [event, described] of sceneEvents(seen)) {
+  for (const [event, described] of seen) {
     const caption = !throws(described) && narrate(described);
     if (caption) told.push({ event, text: text(caption, "The caption").slice(0, MOST.characters) });
     if (told.length === MOST.captions) break;
@@ -47,7 +47,12 @@ const isFailure = ({ violates, isWrongAnswer }: SceneEvent<Fields>) => violates.
 export type Tried = <Result>(name: string, compute: () => Result) => Result | undefined;
 
 /** Judges a run. A caption that throws is left out, and changes no verdict. */
-export function goalIn(seen: Seen, given: string | Goal<Fields>, tried: Tried): StoredGoal {
+export function goalIn(
+  execution: Execution,
+  seen: SceneEvents,
+  given: string | Goal<Fields>,
+  tried: Tried,
+): StoredGoal {
   const goal: Goal<Fields> = typeof given === "string" ? { text: given } : given;
   const { atEnd, when = atEnd ? undefined : isFailure, won, missed, duty: _duty, ...rules } = goal;
   const caption = (name: string, write: () => unknown) =>
@@ -55,12 +60,12 @@ export function goalIn(seen: Seen, given: string | Goal<Fields>, tried: Tried): 
   const reachedAt = (event: number, described: SceneEvent<Fields>) => ({
     reached: { event, text: caption("won", () => won?.(described)) },
   });
-  const { events, skipped = 0, total } = seen.execution;
-  for (const [event, described] of sceneEvents(seen)) {
+  const { events, skipped = 0, total } = execution;
+  for (const [event, described] of seen) {
     if (throws(described)) break;
     if (when?.(described)) return { ...rules, ...reachedAt(event, described) };
     if (!described.isLast || skipped + events.length < total) continue;
-    const end = asEnd(seen.execution, described);
+    const end = asEnd(execution, described);
     if (atEnd?.(end)) return { ...rules, isJudgedAtEnd: true, ...reachedAt(event, end) };
     const reason = caption("missed", () => missed?.(end));
     return { ...rules, ...(atEnd && { isJudgedAtEnd: true }), ...(reason !== "" && { missed: reason }) };

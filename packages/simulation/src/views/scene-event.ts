@@ -24,23 +24,56 @@ export type SceneEvent<State, Message = Tagged, Operation = Fields> = CaptionEve
   readonly past: readonly SceneEvent<State, Message, Operation>[];
 };
 
-export type Seen = {
-  readonly execution: Execution;
+/** The events of a run with their indexes, in the order of time. */
+export type SceneEvents = readonly (readonly [index: number, event: SceneEvent<Fields>])[];
+
+/** Where an event is in its run. The lists are cut from this on demand, because most captions read none of them. */
+type Place = {
+  readonly all: SceneEvents;
+  readonly rank: number;
+  readonly at: number;
   readonly history: readonly HistoryEvent[];
-  readonly wrongAnswer: number | undefined;
+  readonly faults: ReturnType<typeof faultsIn>;
 };
 
-/** The events with their indexes, in the order of time. */
-export function* sceneEvents({
-  execution,
-  history,
-  wrongAnswer,
-}: Seen): Generator<[number, SceneEvent<Fields>]> {
+const place = Symbol("place");
+type Placed = { readonly [place]: Place };
+
+/** All events share these getters: with its own, each event took several times as long to make. */
+const lists = {
+  history: {
+    enumerable: true,
+    get(this: Placed) {
+      const { history, at } = this[place];
+      return history.filter((operation) => operation.at <= at);
+    },
+  },
+  faults: {
+    enumerable: true,
+    get(this: Placed) {
+      const { faults, all, rank } = this[place];
+      return faults.filter(({ since }) => since <= all[rank]![0]).map(({ fault }) => fault);
+    },
+  },
+  // An event that listed its own past could not be printed or turned into JSON.
+  past: {
+    get(this: Placed) {
+      const { all, rank } = this[place];
+      return all.slice(0, rank + 1).map(([, event]) => event);
+    },
+  },
+};
+
+export function sceneEvents(
+  execution: Execution,
+  history: readonly HistoryEvent[],
+  wrongAnswer: number | undefined,
+): SceneEvents {
   const { events, nodes, clients } = execution;
   const order = timeOrder(execution);
   const calls = callsIn(execution, history);
   const faults = faultsIn(execution);
-  const all: SceneEvent<Fields>[] = [];
+  const all: [number, SceneEvent<Fields>][] = [];
   let states: Readonly<Record<NodeId, Fields>> = {};
   let down: readonly NodeId[] = [];
   for (const [rank, event] of order.entries()) {
@@ -54,28 +87,18 @@ export function* sceneEvents({
     const isLast = rank === order.length - 1;
     const isOfClient = [plain.node, plain.from].some((one) => nodes.includes(one!, nodes.length - clients));
     const isCall = isOfClient && ["Request", "Reply"].includes(plain.message?.type ?? "");
-    const seen: SceneEvent<Fields> = {
-      ...plain,
+    const seen = Object.assign(plain, {
       states,
       down,
       isLast,
       isWrongAnswer: event === wrongAnswer,
       received: isCall ? null : plain.message,
       call: calls.get(event) ?? null,
-      get history() {
-        return history.filter((operation) => operation.at <= at);
-      },
-      get faults() {
-        return faults.filter(({ since }) => since <= event).map(({ fault }) => fault);
-      },
-      get past() {
-        return all.slice(0, rank + 1);
-      },
-    };
-    // An event that listed its own past could not be printed or turned into JSON.
-    all.push(Object.defineProperty(seen, "past", { enumerable: false }));
-    yield [event, seen];
+    });
+    Object.defineProperty(seen, place, { value: { all, rank, at, history, faults } satisfies Place });
+    all.push([event, Object.defineProperties(seen, lists) as typeof seen & SceneEvent<Fields>]);
   }
+  return all;
 }
 
 /** The last event, with the faults that came after it. A cut, for example, is not an event. */

@@ -13,6 +13,7 @@ import { storedMoves } from "./moves.ts";
 import { goalIn, narrationOf, type Tried, wrongAnswerIn } from "./narration.ts";
 import { type DrawnMessage, type PictureOptions, readPictureOptions } from "./picture-options.ts";
 import { readView } from "./read-view.ts";
+import { sceneEvents } from "./scene-event.ts";
 import type { ViewPart } from "./state-view.ts";
 
 /** For each of the execution's nodes, the protocols that it runs from crash to crash. */
@@ -63,9 +64,9 @@ function appearanceOf(
   const named = mustLabel && tried("mustLabel", () => envelopesNamed(execution, mustLabel));
   const clients = picture.clients && tried("clients", () => knownNodes(execution, picture.clients!));
   const wrongAnswer = check && tried("check", () => wrongAnswerIn(execution, history, check(history)));
-  const seen = { execution, history, wrongAnswer };
+  const seen = picture.narrate || picture.goal ? sceneEvents(execution, history, wrongAnswer) : [];
   const narration = picture.narrate && tried("narrate", () => narrationOf(seen, picture.narrate!));
-  const goal = picture.goal && tried("goal", () => goalIn(seen, picture.goal!, tried));
+  const goal = picture.goal && tried("goal", () => goalIn(execution, seen, picture.goal!, tried));
   const moves = picture.moves && tried("moves", () => storedMoves(picture.moves!));
   return {
     ...(views && { views }),

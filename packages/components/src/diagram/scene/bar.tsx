@@ -98,7 +98,7 @@ export function Bar(props: BarProps) {
     onControl?.(control);
   };
   return (
-    <div className="lc-scene-bar" data-has-moves={hasMoves || undefined}>
+    <div className="lc-scene-bar" data-is-game={isGame || hasMoves || undefined}>
       {hasMoves && (
         <div className="lc-scene-moves" role="group" aria-label="Your moves">
           {moves.map(({ label, reason }, place) =>
@@ -116,7 +116,7 @@ export function Bar(props: BarProps) {
             key: "main",
           })}
         {!isGame && next}
-        {isChanged && button("undo", "Undo")}
+        {isChanged && isGame && button("undo", "Undo")}
         {(isChanged || (isGame && isStepped && step > 0)) && button("reset", "Start again")}
         {steps > 1 && !isChanged && <Progress step={step} steps={steps} />}
       </div>

@@ -1,10 +1,11 @@
 import type { Staging } from "@lightcone/diagrams/scene";
 import type { Forking } from "../fork/use-fork.ts";
+import { RunOutput } from "./run-output.tsx";
 
 type NotesProps = { readonly forking: Forking; readonly stagings: readonly Staging[] };
 
-/** What a scene says below its frame: mistakes in its options, and saved faults that belong to an earlier run. */
-export function Notes({ forking: { offered, refused, accept, discard }, stagings }: NotesProps) {
+/** What a scene says below its frame: the output of a changed run, mistakes in its options, and saved faults that belong to an earlier run. */
+export function Notes({ forking: { fork, offered, refused, accept, discard }, stagings }: NotesProps) {
   const mistakes = new Set(stagings.flatMap(({ execution }) => execution.appearance?.mistakes ?? []));
   const button = (text: string, action: () => void) => (
     <button type="button" className="lc-button" onClick={action}>
@@ -13,6 +14,7 @@ export function Notes({ forking: { offered, refused, accept, discard }, stagings
   );
   return (
     <>
+      {fork !== null && <RunOutput fork={fork} />}
       {[...mistakes].map((mistake) => (
         <p key={mistake} className="lc-scene-note lc-sc-bad-news">
           {mistake.slice(0, 600)}

@@ -1,4 +1,5 @@
 import { type MouseEvent, type RefObject, type SyntheticEvent, useEffect, useRef, useState } from "react";
+import type { ClickedFigure } from "./early-clicks.ts";
 
 /** What the reader has done to the served picture. Controls are named by their `data-do`. */
 export type EarlyUse = {
@@ -8,19 +9,20 @@ export type EarlyUse = {
   readonly point?: { readonly x: number; readonly y: number };
 };
 
-const controlAt = ({ target }: SyntheticEvent) =>
+const controlAt = ({ target }: { readonly target: EventTarget | null }) =>
   (target as Element).closest<HTMLElement>("[data-do]")?.dataset["do"];
 
 /**
  * Keeps what a reader does before the code of a scene has arrived, so that the live scene can carry it out. The served
  * picture must stay while a finger is on it, or the browser would send no click.
  */
-export function useEarlyUse(figure: RefObject<HTMLElement | null>) {
-  const used = useRef<EarlyUse>({});
+export function useEarlyUse(figure: RefObject<ClickedFigure | null>) {
+  const focused = useRef<string>(undefined);
   const [isPressed, setPressed] = useState(false);
   const [wantsCode, setWantsCode] = useState(false);
   useEffect(() => {
     const element = figure.current!;
+    if (element.earlyClicks !== undefined) setWantsCode(true);
     if (element.querySelector("[data-plays]") === null) return undefined;
     const observer = new IntersectionObserver(
       (entries) => entries.at(-1)!.isIntersecting && setWantsCode(true),
@@ -34,26 +36,28 @@ export function useEarlyUse(figure: RefObject<HTMLElement | null>) {
     wantsCode,
     /** Returns the uses once. */
     take(): EarlyUse {
-      const { current } = used;
-      used.current = {};
-      return current;
+      const clicks = [...(figure.current!.earlyClicks ?? [])];
+      figure.current!.earlyClicks?.clear();
+      const focus = focused.current;
+      focused.current = undefined;
+      const last = clicks.at(-1);
+      if (last === undefined) return { focus };
+      const presses = clicks.flatMap((click) => controlAt(click) ?? []);
+      return controlAt(last) === undefined
+        ? { presses, point: { x: last.clientX, y: last.clientY } }
+        : { presses, focus: focus ?? controlAt(last) };
     },
     listeners: {
       onPointerDown: ({ button }: MouseEvent) => setPressed(button === 0),
       onPointerCancel: release,
       onPointerLeave: ({ pointerType }: { pointerType: string }) => pointerType !== "touch" && release(),
       onContextMenu: release,
-      onFocus: (event: SyntheticEvent) => void (used.current = { ...used.current, focus: controlAt(event) }),
+      onFocus: (event: SyntheticEvent) => void (focused.current = controlAt(event)),
       onBlur: (event: SyntheticEvent) => {
-        if ((event.target as Element).isConnected) used.current = { ...used.current, focus: undefined };
+        if ((event.target as Element).isConnected) focused.current = undefined;
       },
       onClick(event: MouseEvent) {
-        const press = controlAt(event);
-        const { presses = [] } = used.current;
-        used.current =
-          press === undefined
-            ? { presses, point: { x: event.clientX, y: event.clientY } }
-            : { presses: [...presses, press], focus: press };
+        (figure.current!.earlyClicks ??= new Set()).add(event.nativeEvent);
         setWantsCode(true);
         release();
       },

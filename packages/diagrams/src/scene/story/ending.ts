@@ -35,8 +35,8 @@ export function exceptionStep({ execution, layout }: Staging, { thrown }: Change
     ...instantAfter(layout, event),
     subject: event,
     isClosing: true,
-    words: () => `The code threw an error at ${node}, so the run stops here.`,
-    stress: { text: brief(thrown ?? "Inspect shows where.", 300), tone: "bad" },
+    words: () => `The code failed at ${node}.`,
+    stress: { text: brief(thrown?.replace(/^Mistake: /, "") ?? "Inspect shows where.", 400), tone: "bad" },
   };
 }
 
