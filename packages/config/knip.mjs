@@ -60,7 +60,7 @@ export default {
   // Tests and commands read these files as data.
   ignoreFiles: ["**/{fixtures,template}/**", "{content,apps/site-e2e/course}/**/{exercises,labs}/**"],
   // All projects get their tools through this package.
-  ignoreDependencies: ["fast-check", "nx", "tsx", "vitest"],
+  ignoreDependencies: ["fast-check", "tsx", "vitest"],
   ignoreBinaries: ["gcc", "lint", "oxfmt", "pandoc", "spin", "typecheck", "vitest"],
   workspaces: {
     ".": { entry: ["{eslint,vitest}.config.*"], ignoreDependencies: ["@lightcone/config"] },
