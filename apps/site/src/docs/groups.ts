@@ -30,6 +30,7 @@ export const guideGroups: readonly GuideGroup[] = [
       "writing-lessons",
       "importing-notes",
       "scenes",
+      "games",
       "exercises",
       "presenting",
       "grading",
