@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { feedbackPages } from "../feedback-pages.ts";
 import { readGradebook } from "../gradebook/gradebook.ts";
 import { fillGradebook } from "../gradebook/fill.ts";
 import { marksOf } from "../marks.ts";
@@ -104,4 +105,14 @@ describe("corrections", () => {
   test("add the members of a group if there is no gradebook", () => {
     expect(corrected({ "Ann/r.json": 5 }, ["Bob,,,ann", "bob,,1"]).points).toEqual({ Ann: 5, Bob: 6 });
   });
+});
+
+test("students read their comments, and never a note, even in a row without a comment", () => {
+  const table = "assignment,student,points,comment,note\nhw,Ann,5,Well done.,PRIVATE\nhw,Bob,4,,PRIVATE";
+  const { marks } = applyCorrections([], read(table), false);
+  const [ann, bob] = feedbackPages("HW", { subjects: [], possible: 10 }, marks);
+  expect(marks.map(({ corrected }) => corrected.notes)).toEqual([["PRIVATE"], ["PRIVATE"]]);
+  expect(ann.html).toContain("Well done.");
+  expect(bob.html).toContain("4 of 10 points");
+  expect(ann.html + bob.html).not.toContain("PRIVATE");
 });

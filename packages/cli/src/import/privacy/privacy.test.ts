@@ -73,6 +73,14 @@ describe("a page becomes a draft, with the reason", () => {
     ["a.md", head("visibility: instructors"), {}, '"visibility" may hide it'],
     ["a.md", head("build:\n  render: never"), {}, '"render" may hide it'],
     ["w/a.md", "", { "w/_index.md": head("cascade:\n  draft: true") }, '"draft" may hide it'],
+    [
+      "w/a.md",
+      "",
+      { "_config.yml": "defaults: [{ scope: { path: w }, values: { visibility: staff } }]" },
+      '"visibility" may hide it',
+    ],
+    ["w/a.md", "", { "_quarto.yml": "", "w/_metadata.yml": "visibility: staff" }, '"visibility" may hide it'],
+    ["w/a.md", "", { "mkdocs.yml": "", "w/.meta.yml": "visibility: staff" }, '"visibility" may hide it'],
     ["_keys/a.md", "", { "_config.yml": "collections: [keys]" }, 'lacks "output: true"'],
     ["a.md", "{% if site.time < page.opens %}Soon.{% else %}A{% endif %}", jekyll, "today's date"],
     [

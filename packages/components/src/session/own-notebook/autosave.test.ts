@@ -1,3 +1,4 @@
+import { encodeLink } from "@lightcone/lessons/notebook";
 import { expect, test } from "vitest";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { importChanges, planImport } from "../saved-work/import-work.ts";
@@ -66,6 +67,17 @@ test("a notebook is saved from its first change on, and opens again at its addre
   page.rename("Ring");
   await settle();
   expect((await visit(`#my/${page.saved.id}`)).draft.content()).toEqual(page.draft.content());
+});
+
+test("a notebook from a link is still a stranger's when it is opened again", async () => {
+  const { settle, visit } = openBrowser();
+  const notebook = { title: "Theirs", blocks: [newCode([])] };
+  const link = encodeLink({ notebook, release: "1", fingerprints: {}, faults: [] });
+  const page = await visit(`#${link}`);
+  page.rename("Kept");
+  await settle();
+  const again = await visit(`#my/${page.saved.id}`);
+  expect(again.draft.content()).toMatchObject({ notebook: { title: "Kept" }, isFromLink: true });
 });
 
 test("a change just before the tab closes reaches the next visit through the journal", async () => {
