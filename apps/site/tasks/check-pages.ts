@@ -12,8 +12,12 @@ const repeating = [
   /^\/lessons\/.+\/notebook\.json$/,
 ];
 
-/** `lightcone check` reads every lesson and runs its cells, so a quick test renders only every eighth one. */
-const lessonStep = process.env["LIGHTCONE_DEEP"] ? 1 : 8;
+/**
+ * A quick test renders only every eighth page of these kinds. `lightcone check` reads every lesson and runs its cells, and the
+ * same code generates the reference page of every protocol.
+ */
+const sampled = [/^\/lessons\/[^/]+\/$/, /^\/docs\/protocols\/./];
+const step = process.env["LIGHTCONE_DEEP"] ? 1 : 8;
 
 const renderer = await startRenderer({ stays: true, origin: "https://example.org" });
 try {
@@ -21,8 +25,10 @@ try {
   const all = [...pages, ...files];
   // The first and the last address of each repeating kind are enough. An export renders all of them.
   const repeated = repeating.flatMap((kind) => all.filter((address) => kind.test(address)).slice(1, -1));
-  const lessons = pages.filter((address) => /^\/lessons\/[^/]+\/$/.test(address));
-  const skipped = new Set([...repeated, ...lessons.filter((_, place) => place % lessonStep !== 0)]);
+  const outsideSample = sampled.flatMap((kind) =>
+    pages.filter((address) => kind.test(address)).filter((_, place) => place % step !== 0),
+  );
+  const skipped = new Set([...repeated, ...outsideSample]);
   for (const address of all) if (!skipped.has(address)) await renderer.render(address);
   console.log(`Rendered ${all.length - skipped.size} pages and files.`);
 } finally {

@@ -1,3 +1,4 @@
+import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { notebook } from "./notebook.ts";
@@ -35,7 +36,7 @@ describe("problems between cells", () => {
           expect(line).toBe(1);
         }
       }),
-      { numRuns: 300 },
+      { numRuns: deep(75, 300) },
     );
   });
 
@@ -50,7 +51,7 @@ describe("problems between cells", () => {
           expect(again.map((problem) => problem.message)).not.toContain(message);
         }
       }),
-      { numRuns: 300 },
+      { numRuns: deep(75, 300) },
     );
   });
 
@@ -65,7 +66,7 @@ describe("problems between cells", () => {
           expect(after).toEqual(notebook(cells).problems.filter((problem) => problem.cell !== cell));
         }
       }),
-      { numRuns: 300 },
+      { numRuns: deep(75, 300) },
     );
   });
 
@@ -84,7 +85,7 @@ describe("problems between cells", () => {
               if (need !== each) expect(place.get(need)!).toBeLessThan(place.get(each)!);
         }
       }),
-      { numRuns: 300 },
+      { numRuns: deep(75, 300) },
     );
   });
 });

@@ -1,3 +1,4 @@
+import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseCell, type Cell } from "./parse-cell.ts";
@@ -223,7 +224,7 @@ describe("code that a cell cannot contain", () => {
           expect(column).toBeLessThanOrEqual((lines[line - 1]?.length ?? 0) + 1);
         },
       ),
-      { numRuns: 1000 },
+      { numRuns: deep(200, 1000) },
     );
   });
 });

@@ -1,3 +1,4 @@
+import { deep } from "@lightcone/config/covered";
 import { type HistoryEvent, historyToJson, toJepsenEdn } from "@lightcone/simulation";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -259,7 +260,7 @@ describe("H4 files from any program", () => {
         expect(operationsOf(reading.events).length).toBeLessThanOrEqual(reading.events.length);
         read++;
       }),
-      { numRuns: 1500 },
+      { numRuns: deep(300, 1500) },
     );
     expect(read).toBeGreaterThan(0);
   });

@@ -1,3 +1,4 @@
+import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -139,7 +140,7 @@ describe("classes", () => {
           else if (found.includes(large)) left.add(`${small} ${large}`);
         }
       }),
-      { numRuns: 2_000 },
+      { numRuns: deep(400, 2_000) },
     );
     expect([...met].sort()).toEqual(Object.keys(classes).sort());
     expect(left.size).toBe(inclusions.length); // every inclusion is proper

@@ -1,3 +1,4 @@
+import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { fullName, ownersOf } from "./owners.ts";
@@ -148,7 +149,7 @@ test("neither an outer folder nor the name that a student gives a file changes i
         ]);
       },
     ),
-    { numRuns: 2000 },
+    { numRuns: deep(300, 2000) },
   );
 });
 
