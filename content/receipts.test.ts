@@ -1,4 +1,3 @@
-// @module-tag deep
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { fileURLToPath } from "node:url";

@@ -17,6 +17,16 @@ const lightcone = (...args: readonly string[]) =>
 
 test.use({ isLight: true });
 
+test("an answer earns points in its assignment, and is in the receipt @quick", async ({ course, page }) => {
+  const answer = "const settings = { periodMs: 500, timeoutMs: 80 };";
+  await course.open();
+  await course.cell("tight-timeout").write(answer);
+  await page.locator("#exercise-tight-timeout").getByRole("link", { name: "Homework on <models>" }).click();
+  await expect(page.locator(".lc-assignment-total")).toHaveText("4 of 20 points");
+  const { buffer } = await downloaded(page, () => button(page, "Download").click());
+  expect(buffer.toString()).toContain(answer);
+});
+
 test("a student hands in unfinished work, and `grade` gives the points that the page shows", async ({
   course,
   page,

@@ -58,7 +58,7 @@ const fitsOnPhone = async (page: Page) => {
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
 };
 
-test("a dropped file is checked in the browser, and its page works from the disk", async ({
+test("a dropped file is checked in the browser, and its page works from the disk @quick", async ({
   course,
   page,
   site,

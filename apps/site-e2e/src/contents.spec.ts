@@ -13,7 +13,7 @@ const contentsOf = (page: Page) => page.getByRole("navigation", { name: "Content
 
 test.use({ viewport: { width: 1280, height: 720 }, isLight: true });
 
-test("the contents follow the reader through a lesson, and the header leads to the labs", async ({
+test("the contents follow the reader through a lesson, and the header leads to the labs @quick", async ({
   course,
   page,
 }) => {

@@ -18,7 +18,7 @@ async function work(course: Course, text: string): Promise<void> {
   await expect.poll(async () => JSON.stringify(await savedEdits(course.page))).toContain(text);
 }
 
-test("Safari's readers hear of the limit with their first edit, and one click saves a copy", async ({
+test("Safari's readers hear of the limit with their first edit, and one click saves a copy @quick", async ({
   course,
   page,
 }) => {

@@ -1,7 +1,10 @@
 import { barriersInBothPalettes } from "./barriers.ts";
 import { expect, test } from "./course.ts";
 
-test("the docs begin with the first protocol, whose examples run in the page", async ({ course, page }) => {
+test("the docs begin with the first protocol, whose examples run in the page @quick", async ({
+  course,
+  page,
+}) => {
   await course.open("docs/");
   await page.getByRole("main").getByRole("link").first().click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Write a protocol in ten minutes");

@@ -115,7 +115,7 @@ test("an embedded exercise is checked, and its answer replaces saved work only b
   await expect.poll(versions).toEqual(["// saved", "const gr"]);
 });
 
-test("other sites can frame an embed from its oEmbed file, and no other page", async ({
+test("other sites can frame an embed from its oEmbed file, and no other page @quick", async ({
   page,
   basePathSite: site,
   otherSite,

@@ -139,7 +139,7 @@ for (const viewport of [
     ]);
   });
 
-test("a prediction by keyboard shows the output, and is saved", async ({ course }) => {
+test("a prediction by keyboard shows the output, and is saved @quick", async ({ course }) => {
   await course.open();
   const { page } = course;
   const cell = course.cell("three-networks");
@@ -186,7 +186,7 @@ test("buttons put options in order, and the focus moves with the option", async 
   await expect(asked.locator(".lc-quiz-verdict")).toContainText("Correct.");
 });
 
-test("a quiz can be answered again, and shows the new verdict", async ({ course }) => {
+test("a quiz can be answered again, and shows the new verdict @quick", async ({ course }) => {
   await course.open();
   const asked = question(course.page, "safety");
   const button = (name: string) => asked.getByRole("button", { name });

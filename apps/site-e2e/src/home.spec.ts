@@ -93,7 +93,7 @@ test("a returning reader continues at the last change, and nothing on the page m
   await expect(place).toBeInViewport({ ratio: 1 });
 });
 
-test("an instructor finds the syllabus, its homework and the chapters of a textbook", async ({
+test("an instructor finds the syllabus, its homework and the chapters of a textbook @quick", async ({
   course,
   page,
 }) => {

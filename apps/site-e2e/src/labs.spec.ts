@@ -27,7 +27,7 @@ async function check(page: Page, verdict: string) {
 
 test.use({ isLight: true });
 
-test("a student passes one stage, fails the next as in the terminal, and hands in", async ({
+test("a student passes one stage, fails the next as in the terminal, and hands in @quick", async ({
   course,
   page,
   basePathSite,

@@ -14,7 +14,7 @@ async function follow(page: Page, site: string, path: string): Promise<string> {
   return page.url().slice(new URL(site).origin.length);
 }
 
-test("old addresses lead to the lesson that has the part today, also under a base path", async ({
+test("old addresses lead to the lesson that has the part today, also under a base path @quick", async ({
   page,
   site,
   basePathSite,

@@ -75,7 +75,7 @@ test.describe("the search", () => {
   });
 });
 
-test("a term leads to its own page, and from there to the lesson that introduces it", async ({
+test("a term leads to its own page, and from there to the lesson that introduces it @quick", async ({
   course,
   page,
 }) => {
@@ -91,7 +91,7 @@ test("a term leads to its own page, and from there to the lesson that introduces
 });
 
 test.describe("claims", () => {
-  test("have their published and computed figures", async ({ course, page }) => {
+  test("have their published and computed figures @quick", async ({ course, page }) => {
     await course.open("claims/");
     const claim = page.locator('[id="claim-wars.visibility"]');
     await claim.getByText("Published and computed figures").click();

@@ -1,4 +1,3 @@
-// @module-tag deep
 /** The menu of a cell and its panels: by keyboard, by pointer, and with assistive technology. */
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
@@ -42,7 +41,7 @@ describe("the menu", () => {
     await press("Escape");
   });
 
-  test("opens with arrow keys, Enter and Space, at the first or last item", async () => {
+  test("opens with arrow keys, Enter and Space, at the first or last item", { tags: "deep" }, async () => {
     expect(await press("ArrowDown")).toBe("Compare with the lesson’s code");
     await expect.poll(() => more().getAttribute("aria-expanded")).toBe("true");
     expect(await press("Escape")).toBe("More actions for vote");
@@ -52,7 +51,7 @@ describe("the menu", () => {
     expect(await press("Escape", "Space")).toBe("Compare with the lesson’s code");
   });
 
-  test("moves with arrow keys, Home, End and first letters, and wraps around", async () => {
+  test("moves with arrow keys, Home, End and first letters, and wraps around", { tags: "deep" }, async () => {
     expect(await press("ArrowDown", "ArrowDown")).toBe("Reset to the lesson’s code");
     expect(await press("End")).toBe("Export all saved work");
     expect(await press("ArrowDown")).toBe("Compare with the lesson’s code");
@@ -62,7 +61,7 @@ describe("the menu", () => {
     expect(await press("d", "x")).toBe("Download the lesson as a project");
   });
 
-  test("does not activate a disabled item", async () => {
+  test("does not activate a disabled item", { tags: "deep" }, async () => {
     expect(await press("ArrowDown", "o")).toBe("Other versions (0)");
     expect(await press("Enter")).toBe("Other versions (0)");
     await expect.poll(() => menu().isVisible()).toBe(true);
@@ -70,7 +69,7 @@ describe("the menu", () => {
     await expect.poll(() => menu().isVisible()).toBe(true);
   });
 
-  test("closes when the focus leaves it or the reader clicks elsewhere", async () => {
+  test("closes when the focus leaves it or the reader clicks elsewhere", { tags: "deep" }, async () => {
     await press("ArrowDown", "Tab");
     await expect.poll(() => menu().count()).toBe(0);
     await more().click();
@@ -79,7 +78,7 @@ describe("the menu", () => {
     await expect.poll(() => menu().count()).toBe(0);
   });
 
-  test("goes back to its button with Shift+Tab", async () => {
+  test("goes back to its button with Shift+Tab", { tags: "deep" }, async () => {
     expect(await press("ArrowDown", "Shift+Tab")).toBe("More actions for vote");
     await expect.poll(() => menu().count()).toBe(0);
   });
@@ -94,7 +93,7 @@ describe("the menu", () => {
     await expect.poll(() => cell.panel.count()).toBe(0);
   });
 
-  test("fits a page of 360 pixels", async () => {
+  test("fits a page of 360 pixels", { tags: "deep" }, async () => {
     await more().click();
     const box = await menu().boundingBox();
     expect(box!.x).toBeGreaterThanOrEqual(0);
@@ -102,7 +101,7 @@ describe("the menu", () => {
   });
 });
 
-test("the focus stays in the cell when the focused element disappears", async () => {
+test("the focus stays in the cell when the focused element disappears", { tags: "deep" }, async () => {
   await cell.write("const votes = 9;");
   await cell.button("Reset").click();
   await cell.choose("Other versions (1)");
@@ -119,7 +118,7 @@ test("the focus stays in the cell when the focused element disappears", async ()
 /** The problems that axe finds in the cell and at the end of the lesson. */
 const complaints = () => barriers(page);
 
-test("axe finds no problems in the menu, the panels and the import", async () => {
+test("axe finds no problems in the menu, the panels and the import", { tags: "deep" }, async () => {
   await cell.write("const votes = 9;\nvotes >= quorum;");
   await more().click();
   await menu().waitFor();

@@ -1,18 +1,18 @@
-// @module-tag deep
 import { entryOf, reportText, workloadNames } from "@lightcone/histories/examine";
+import { deep } from "@lightcone/config/covered";
 import { describe, expect, test } from "vitest";
 import { degenerate } from "../test/fixtures/degenerate.mjs";
 import { judgedInProcess } from "../test/in-process.ts";
 import { tested } from "../test/programs.ts";
 import { resultText } from "./index.ts";
 
-const seeds = Array.from({ length: 10 }, (_, i) => i + 1);
+const seeds = Array.from({ length: deep(1, 10) }, (_, i) => i + 1);
 
 /** Without isolation and with any share of failed requests, a program has the best chance to slip through. */
 const lenient = { consistencyModels: ["read-uncommitted"], availability: 0 } as const;
 
 describe.each(workloadNames)("%s", (workload) => {
-  const programs = Object.entries(degenerate(workload, [11, 13, 20, 22]));
+  const programs = Object.entries(degenerate(workload, deep([11], [11, 13, 20, 22])));
 
   async function outcomesOf(answer, operationLimit: number) {
     const reports = [];
@@ -48,8 +48,12 @@ test.each([
   ["lin-kv", "refuses-cas-20", /✗ linearizable/],
   ["txn-rw-register", "refuses-writes-11", /No transaction with a write succeeded/],
   ["kafka", "refuses-list_committed_offsets-11", /3 "list_committed_offsets" requests in a row failed/],
-] as const)("real processes of %s fail as the program %s", async (workload, name, reason) => {
-  const text = resultText(await tested(["workloads.mjs", workload, name], { workload }));
-  expect(text).toMatch(reason);
-  expect(text).toMatch(/the program fails/);
-});
+] as const)(
+  "real processes of %s fail as the program %s",
+  { tags: "deep" },
+  async (workload, name, reason) => {
+    const text = resultText(await tested(["workloads.mjs", workload, name], { workload }));
+    expect(text).toMatch(reason);
+    expect(text).toMatch(/the program fails/);
+  },
+);

@@ -1,11 +1,11 @@
-// @module-tag deep
 import { workloadNames } from "@lightcone/histories/examine";
+import { deep } from "@lightcone/config/covered";
 import { describe, expect, test } from "vitest";
 import { neverMs, tested } from "../test/programs.ts";
 import { resultEntry, resultPage, resultText } from "./index.ts";
 
 // The checkers test how each workload is judged. Here every case starts processes.
-describe.each(workloadNames)("%s", (workload) => {
+describe.each(deep(["broadcast"], workloadNames))("%s", (workload) => {
   test("a correct program passes", async () => {
     const result = await tested(["workloads.mjs", workload], { workload });
     expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
@@ -23,20 +23,23 @@ describe.each(workloadNames)("%s", (workload) => {
   });
 });
 
-describe.each(["pn-counter", "broadcast", "txn-list-append", "kafka"])("the writes of %s", (workload) => {
-  test("must not stall for good, even if reads go on", async () => {
-    const result = await tested(["workloads.mjs", workload, "stalls"], { workload });
-    expect(resultText(result)).toMatch(/n0 makes no progress.*error 13.*the program fails/s);
-  });
+describe.each(["pn-counter", ...deep([], ["broadcast", "txn-list-append", "kafka"])])(
+  "the writes of %s",
+  (workload) => {
+    test("must not stall for good, even if reads go on", async () => {
+      const result = await tested(["workloads.mjs", workload, "stalls"], { workload });
+      expect(resultText(result)).toMatch(/n0 makes no progress.*error 13.*the program fails/s);
+    });
 
-  test("may fail for a while, and no read needs to show the final ones", async () => {
-    const result = await tested(["workloads.mjs", workload, "recovers"], { workload });
-    expect(result.statistics.operations.info).toBe(2); // n1 gets only final requests
-    expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
-  });
-});
+    test("may fail for a while, and no read needs to show the final ones", { tags: "deep" }, async () => {
+      const result = await tested(["workloads.mjs", workload, "recovers"], { workload });
+      expect(result.statistics.operations.info).toBe(2); // n1 gets only final requests
+      expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
+    });
+  },
+);
 
-test("a log that drops committed offsets fails", async () => {
+test("a log that drops committed offsets fails", { tags: "deep" }, async () => {
   const result = await tested(["workloads.mjs", "kafka", "forgets"], {
     workload: "kafka",
     operationLimit: 400,
@@ -53,8 +56,13 @@ test.each([
   ["wrongType", "malformed-reply", /must be "echo_ok"/, {}],
   ["missingField", "malformed-reply", /"echo" is missing/, {}],
   ["throws", "crash", /exited with status 1.*out of cheese/s, {}],
-  ["longLine", "flood", /more than 16 MB on one line/, {}],
-  ["storm", "flood", /in transit.*gossip/, { latencyMs: neverMs }],
+  ...deep(
+    [],
+    [
+      ["longLine", "flood", /more than 16 MB on one line/, {}],
+      ["storm", "flood", /in transit.*gossip/, { latencyMs: neverMs }],
+    ],
+  ),
   ["refuses", "no-progress", /n1 makes no progress.*error 11/s, {}],
   ["silent", "no-progress", /no reply/, { timeoutMs: 1, operationLimit: 3 }],
 ])("the node %s fails with the cause %s", async (name, cause, message, settings) => {
@@ -73,7 +81,7 @@ test.each([
   ["ids beyond 2^53 stay distinct", "longIds", "unique-ids"],
   ["offsets may be beyond 2^53", "longOffsets", "kafka"],
   ["a follower may refuse requests", "follower", "lin-kv"],
-] as const)("%s", async (_, name, workload) => {
+] as const)("%s", { tags: "deep" }, async (_, name, workload) => {
   const result = await tested(["behaviors.mjs", name], { workload });
   expect(resultEntry(result).outcome, resultText(result)).toBe("valid");
 });
@@ -83,12 +91,12 @@ test("a program that reads a missing key as 0, as a map of Go does, is told to r
   expect(resultText(result)).toMatch(/must read as null, not as 0.*the program fails/s);
 });
 
-test("the page also draws the broadcast that a final read lacks", async () => {
+test("the page also draws the broadcast that a final read lacks", { tags: "deep" }, async () => {
   const result = await tested(["workloads.mjs", "broadcast", "broken"], { workload: "broadcast" });
   expect(/This diagram begins[^<]*/.exec(resultPage(result))?.[0]).toMatch(/sent broadcast \S+:0\} to n0/);
 });
 
-test("nodes may wait for each other before they confirm the topology", async () => {
+test("nodes may wait for each other before they confirm the topology", { tags: "deep" }, async () => {
   const result = await tested(["behaviors.mjs", "ring"], {
     workload: "broadcast",
     nodes: ["n0", "n1", "n2"],
@@ -97,7 +105,7 @@ test("nodes may wait for each other before they confirm the topology", async () 
   expect([result.problem, result.statistics.messages.servers]).toEqual([null, 6]);
 });
 
-test("every fault has healed before the final requests", async () => {
+test("every fault has healed before the final requests", { tags: "deep" }, async () => {
   const faults = ["partition", "pause", "loss", "duplicate", "kill"] as const;
   const result = await tested(["behaviors.mjs", "windows"], {
     faults,
@@ -123,7 +131,11 @@ test("every fault has healed before the final requests", async () => {
 test.each([
   ["late", /✓ the program passes/],
   ["split", /✗ convergence: The final reads differ.*the same before a pause/],
-])("if final reads differ, the nodes of the counter %s are read again", async (name, verdict) => {
-  const result = await tested(["behaviors.mjs", name], { workload: "g-counter", operationLimit: 20 });
-  expect(resultText(result)).toMatch(verdict);
-});
+])(
+  "if final reads differ, the nodes of the counter %s are read again",
+  { tags: "deep" },
+  async (name, verdict) => {
+    const result = await tested(["behaviors.mjs", name], { workload: "g-counter", operationLimit: 20 });
+    expect(resultText(result)).toMatch(verdict);
+  },
+);

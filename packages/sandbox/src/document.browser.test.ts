@@ -1,4 +1,3 @@
-// @module-tag deep
 /** How the sandbox document treats other pages, and how the page treats any document that answers, in a real browser. */
 import type { Frame, Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -100,13 +99,13 @@ describe("DOC-1 the document", () => {
     expect(await workersAfterHello(frame, page)).toBe(1);
   });
 
-  test("does nothing at the top level, and says so", async () => {
+  test("does nothing at the top level, and says so", { tags: "deep" }, async () => {
     const page = await openCounting("/sandbox/index.html");
     expect(await workersAfterHello(page, page)).toBe(0);
     expect(await page.innerText("p")).toContain("By itself it does nothing.");
   });
 
-  test("also does nothing at the top level with an opaque origin", async () => {
+  test("also does nothing at the top level with an opaque origin", { tags: "deep" }, async () => {
     const page = await openCounting("/sandbox/alone.html");
     expect(await page.evaluate(() => self.origin)).toBe("null");
     expect(await workersAfterHello(page, page)).toBe(0);
@@ -115,7 +114,7 @@ describe("DOC-1 the document", () => {
   test.each([
     ["no sandbox at all", null],
     ["the site's own origin", "allow-scripts allow-same-origin"],
-  ])("does nothing in a frame with %s", async (_, sandbox) => {
+  ])("does nothing in a frame with %s", { tags: "deep" }, async (_, sandbox) => {
     const page = await openPlain();
     const frame = await frameIn(page, sandbox);
     expect(await workersAfterHello(frame, page)).toBe(0);
@@ -176,7 +175,7 @@ describe("MSG-2 the page handles a document that sends invalid messages", () => 
     page.on("pageerror", (error) => complaints.push(error.message));
   });
 
-  test.each(invalidAnswers)("%s", async (path) => {
+  test.each(invalidAnswers)("%s", { tags: "deep" }, async (path) => {
     const errors = await page.evaluate(async (url) => {
       const sandbox = createSandbox({ url });
       const request = { chain: [{ id: "cell", source: "return 1" }], seed: 1, budget: 1 };

@@ -1,4 +1,3 @@
-// @module-tag deep
 /** Modules whose code is sent with a run, in a real browser. */
 import type { Page } from "@playwright/test";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -51,23 +50,27 @@ describe("MODULE-1 the code of an entry point is sent with each run that imports
     expect(stage.seen(), "no request was sent").toEqual([]);
   });
 
-  test("the next run has it only if it is sent again", async () => {
+  test("the next run has it only if it is sent again", { tags: "deep" }, async () => {
     const source = 'import { answer } from "toy-entry-point"; answer';
     expect(await run(source, [])).toContain('The module "toy-entry-point" is not loaded.');
     expect(await run(source, [entryPoint])).toBe("value: 42");
   });
 
-  test("an unknown name is an error", async () => {
+  test("an unknown name is an error", { tags: "deep" }, async () => {
     expect(await run('import { a } from "toy-nothing"; a', [entryPoint])).toContain(
       'There is no module "toy-nothing" for cells.',
     );
   });
 
-  test("invalid code, or code that throws, ends the run, and the next one works", async () => {
-    for (const code of ["function (", 'function () { throw new Error("no entry point"); }'])
-      expect(await run("1", [{ name: "toy-other", code }])).toMatch(/^crashed/);
-    expect(await run("1", [entryPoint])).toBe("value: 1");
-  });
+  test(
+    "invalid code, or code that throws, ends the run, and the next one works",
+    { tags: "deep" },
+    async () => {
+      for (const code of ["function (", 'function () { throw new Error("no entry point"); }'])
+        expect(await run("1", [{ name: "toy-other", code }])).toMatch(/^crashed/);
+      expect(await run("1", [entryPoint])).toBe("value: 1");
+    },
+  );
 });
 
 test("MODULE-3 a cell cannot access the variable that contains the entry points", async () => {

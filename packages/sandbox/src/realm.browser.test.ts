@@ -1,5 +1,5 @@
-// @module-tag deep
 /** The globals of a cell, and its attempts to forge a result, in a real browser. */
+import { deep } from "@lightcone/config/covered";
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { setStage, type Stage } from "../test/stage.ts";
@@ -20,7 +20,7 @@ const run = (source: string) =>
   );
 
 describe("REALM-1 a missing global throws an error that explains why", () => {
-  test.each([
+  const globals = [
     ["fetch('/')", "There is no fetch here: a cell has no network"],
     ["new XMLHttpRequest()", "There is no XMLHttpRequest here: a cell has no network"],
     ["new WebSocket('ws://x')", "There is no WebSocket here: a cell has no network"],
@@ -34,7 +34,9 @@ describe("REALM-1 a missing global throws an error that explains why", () => {
     ["document.cookie", "document is not defined"],
     ["localStorage.a", "localStorage is not defined"],
     ["window.parent", "window is not defined"],
-  ])("%s", async (source, message) => {
+  ];
+
+  test.each(deep(globals.slice(0, 1), globals))("%s", async (source, message) => {
     const { error } = await run(source);
     expect(error?.message).toContain(message);
     expect(error).toMatchObject({ cell: "cell", line: 1 });
@@ -93,7 +95,7 @@ describe("WALL-4 a cell cannot reach the port or forge a result", () => {
     ],
   ];
 
-  test.each(attempts)("%s", async (_, source, expected) =>
+  test.each(deep(attempts.slice(0, 3), attempts))("%s", async (_, source, expected) =>
     expect(formatResult(await run(source))).toBe(expected),
   );
 

@@ -1,4 +1,3 @@
-// @module-tag deep
 /** Runs in quick succession that share a worker, in a real browser. */
 import type { CellResult } from "@lightcone/runtime";
 import type { Page } from "@playwright/test";
@@ -38,7 +37,7 @@ const follow = async (values: readonly number[], ...sources: string[]) =>
   (await runs("rerun", values, ...sources)).map(formatResult);
 
 describe("STAY-1 runs in a resident worker", () => {
-  test("have the same results as in new workers", async () => {
+  test("have the same results as in new workers", { tags: "deep" }, async () => {
     const lessons = [
       [
         'import { count } from "toy"; const base = count(100);',
@@ -89,8 +88,11 @@ describe("STAY-4 code that an earlier run left running", () => {
     ]);
   });
 
-  test("cannot reach the port, through the prototype of messages or through an event", async () => {
-    const steal = `
+  test(
+    "cannot reach the port, through the prototype of messages or through an event",
+    { tags: "deep" },
+    async () => {
+      const steal = `
       if (n === 1) Promise.resolve().then(() => {
         const { prototype } = MessageEvent;
         const get = Object.getOwnPropertyDescriptor(prototype, "data").get;
@@ -104,10 +106,15 @@ describe("STAY-4 code that an earlier run left running", () => {
         MessagePort.prototype.postMessage = function (message) { forge.call(null, { postMessage: (m) => postMessage.call(this, m) }); };
       });
       "mine " + n`;
-    expect(await follow([1, 2, 3], steal)).toEqual(['value: "mine 1"', 'value: "mine 2"', 'value: "mine 3"']);
-  });
+      expect(await follow([1, 2, 3], steal)).toEqual([
+        'value: "mine 1"',
+        'value: "mine 2"',
+        'value: "mine 3"',
+      ]);
+    },
+  );
 
-  test("is killed with the run that waits for it, and the next one works", async () => {
+  test("is killed with the run that waits for it, and the next one works", { tags: "deep" }, async () => {
     const hang = "if (n === 1) { const go = () => Promise.resolve().then(go); go(); } n";
     const results = await page.evaluate(async (source) => {
       const request = (n: number) => ({

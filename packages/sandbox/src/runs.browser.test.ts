@@ -1,4 +1,3 @@
-// @module-tag deep
 /** Cells that run, misbehave and are stopped in the complete sandbox, in a real browser. */
 import type { CellResult } from "@lightcone/runtime";
 import type { Page } from "@playwright/test";
@@ -28,13 +27,13 @@ describe("RUN-1 the outputs of a cell are returned in order", () => {
     ["the console", `console.log("a"); console.warn("b");`, "log: a\nwarn: b"],
     ["a picture", `import { picture } from "toy"; show(picture([1, 2]));`, "shown: toy [1,2]"],
     ["an error, after earlier outputs", `console.log("a"); null.x;`, /^log: a\nruntime: /],
-  ])("%s", async (_, source, expected) => {
+  ])("%s", { tags: "deep" }, async (_, source, expected) => {
     const result = formatResult(await run(source));
     if (typeof expected === "string") expect(result).toBe(expected);
     else expect(result).toMatch(expected);
   });
 
-  test("the example in the README has the stated result", async () => {
+  test("the example in the README has the stated result", { tags: "deep" }, async () => {
     const readme = await readFile(new URL("../README.md", import.meta.url), "utf8");
     const code = /```ts\n[^\n]*import[^\n]*\n([\s\S]*?)\/\/ (.*)\n```/.exec(readme);
     const [, example = "", expected = ""] = code ?? [];
@@ -43,11 +42,11 @@ describe("RUN-1 the outputs of a cell are returned in order", () => {
     expect(result).toEqual(await page.evaluate(`(${expected})`));
   });
 
-  test("a cell sees the names of earlier cells", async () => {
+  test("a cell sees the names of earlier cells", { tags: "deep" }, async () => {
     expect(formatResult(await run("const a = 20", "const b = 2 * a", "a + b"))).toBe("value: 60");
   });
 
-  test("events are counted, and progress is reported during the run", async () => {
+  test("events are counted, and progress is reported during the run", { tags: "deep" }, async () => {
     const { result, progress } = await page.evaluate(async () => {
       const progress: number[] = [];
       const source = `import { count } from "toy"; count(8_000_000);`;
@@ -75,7 +74,7 @@ describe("RUN-3 each run has a new worker", () => {
 describe("a run ends because of (and RUN-4 the next one works)", () => {
   const works = async () => expect(formatResult(await run("6 * 7"))).toBe("value: 42");
 
-  test("TIME-7 an endless loop, which the error names", async () => {
+  test("TIME-7 an endless loop, which the error names", { tags: "deep" }, async () => {
     const { error } = await page.evaluate(async () => {
       const sandbox = createSandbox({ url: "/sandbox/index.html" });
       const source = "for (let i = 0; i < 5000; i++);\nwhile (true) {}";
@@ -90,7 +89,7 @@ describe("a run ends because of (and RUN-4 the next one works)", () => {
     });
   });
 
-  test("TIME-1 an endless loop, while the page still draws frames", async () => {
+  test("TIME-1 an endless loop, while the page still draws frames", { tags: "deep" }, async () => {
     const { results, frames } = await page.evaluate(async () => {
       const impatient = createSandbox({ url: "/sandbox/index.html", stallSeconds: 3 });
       const run = (source: string, listen = {}) =>
@@ -154,13 +153,13 @@ describe("a run ends because of (and RUN-4 the next one works)", () => {
     ]);
   });
 
-  test("the budget", async () => {
+  test("the budget", { tags: "deep" }, async () => {
     const result = await run(`import { count } from "toy"; count(2_000_000);`);
     expect(result.error?.kind).toBe("budget");
     await works();
   });
 
-  test("MSG-3 a picture that is too large to be sent is left out", async () => {
+  test("MSG-3 a picture that is too large to be sent is left out", { tags: "deep" }, async () => {
     const result = formatResult(
       await run(`import { picture } from "toy"; show(picture("x".repeat(9e6))); 1`),
     );
@@ -170,7 +169,7 @@ describe("a run ends because of (and RUN-4 the next one works)", () => {
     await works();
   });
 
-  test("dispose removes the frame, and the next run opens it again", async () => {
+  test("dispose removes the frame, and the next run opens it again", { tags: "deep" }, async () => {
     const frames = () => page.evaluate(() => document.querySelectorAll("iframe").length);
     await works();
     await expect.poll(frames).toBe(1);

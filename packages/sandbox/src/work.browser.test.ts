@@ -1,5 +1,5 @@
-// @module-tag deep
 /** Long work of a cell, divided among the workers of the sandbox, in a real browser. */
+import { deep } from "@lightcone/config/covered";
 import { executeChain, type CellResult, type WorkProgress } from "@lightcone/runtime";
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -71,13 +71,16 @@ describe("WORK-1 long work is divided", () => {
     ],
     ["a budget that is too small", [`${total}\n\ntotal(1_000_000)`], 300_000],
   ];
-  test.each(cases)("with the same result as a single thread in Node: %s", async (_, sources, budget) => {
-    const { result } = await run(sources, budget);
-    const request = requestOf(sources, budget);
-    expect(result).toEqual(executeChain(request, { library: toyLibrary, realm: globalThis }));
-  });
+  test.each(deep(cases.slice(0, 1), cases))(
+    "with the same result as a single thread in Node: %s",
+    async (_, sources, budget) => {
+      const { result } = await run(sources, budget);
+      const request = requestOf(sources, budget);
+      expect(result).toEqual(executeChain(request, { library: toyLibrary, realm: globalThis }));
+    },
+  );
 
-  test("among several workers, while the page still draws", async () => {
+  test("among several workers, while the page still draws", { tags: "deep" }, async () => {
     const { result, frames } = await run(['import { workers } from "toy"; workers(4_000_000)']);
     const [output] = result.outputs;
     expect(output?.kind).toBe("value");
@@ -89,7 +92,7 @@ describe("WORK-1 long work is divided", () => {
 describe("WORK-6 a team", () => {
   const team = 'import { team } from "toy";';
 
-  test("exchanges messages in rounds, and its events count once", async () => {
+  test("exchanges messages in rounds, and its events count once", { tags: "deep" }, async () => {
     const { result } = await run([`${team} team(200) > 1`]);
     expect(result).toMatchObject({ outputs: [{ text: "true" }], error: null, events: 2_000_000 });
   });
@@ -97,21 +100,25 @@ describe("WORK-6 a team", () => {
   test.each([
     ["a member throws", "(round) => (round === 50 ? null.x : 1)"],
     ["a message is too large", "(round) => (round === 50 ? 2_000_001 : 1)"],
-  ])("leaves the work to one worker if %s", async (_, words) => {
+  ])("leaves the work to one worker if %s", { tags: "deep" }, async (_, words) => {
     expect(formatResult((await run([`${team} team(200, ${words})`])).result)).toBe("value: 1");
   });
 });
 
-test("WORK-2 the page receives the results of all parts, which add up to the total", async () => {
-  const { result, work } = await run([`${total} total(5); total(60_000)`]);
-  expect(formatResult(result)).toBe(`value: ${(60_000 * 59_999) / 2}`);
-  expect(work.length).toBeGreaterThan(3);
-  expect(work.map(({ work, count }) => [work, count])).toEqual(work.map(() => [1, 60_000]));
-  const dones = work.map(({ done }) => done);
-  expect(dones).toEqual(dones.toSorted((a, b) => a - b));
-  expect(work.at(-1)).toMatchObject({ done: 60_000, events: 600_000 });
-  expect(work.reduce((sum, { text }) => sum + Number(text), 0)).toBe((60_000 * 59_999) / 2);
-});
+test(
+  "WORK-2 the page receives the results of all parts, which add up to the total",
+  { tags: "deep" },
+  async () => {
+    const { result, work } = await run([`${total} total(5); total(60_000)`]);
+    expect(formatResult(result)).toBe(`value: ${(60_000 * 59_999) / 2}`);
+    expect(work.length).toBeGreaterThan(3);
+    expect(work.map(({ work, count }) => [work, count])).toEqual(work.map(() => [1, 60_000]));
+    const dones = work.map(({ done }) => done);
+    expect(dones).toEqual(dones.toSorted((a, b) => a - b));
+    expect(work.at(-1)).toMatchObject({ done: 60_000, events: 600_000 });
+    expect(work.reduce((sum, { text }) => sum + Number(text), 0)).toBe((60_000 * 59_999) / 2);
+  },
+);
 
 describe("WORK-3 a run and its helpers end because of", () => {
   const works = async () => expect(formatResult((await run(["6 * 7"])).result)).toBe("value: 42");
@@ -135,7 +142,7 @@ describe("WORK-3 a run and its helpers end because of", () => {
     await works();
   });
 
-  test("a helper that makes no progress", async () => {
+  test("a helper that makes no progress", { tags: "deep" }, async () => {
     const result = await page.evaluate(
       async (request): Promise<CellResult> => {
         const impatient = createSandbox({ url: "/sandbox/index.html", stallSeconds: 1.5 });
@@ -151,7 +158,7 @@ describe("WORK-3 a run and its helpers end because of", () => {
     await works();
   });
 
-  test("the crash of a helper", async () => {
+  test("the crash of a helper", { tags: "deep" }, async () => {
     const cell = `${total} total(60_000, (n) => { if (n === 50_000) { reportError(new Error("no more")); hang(); } return n; })`;
     const { result } = await run([cell]);
     expect(formatResult(result)).toBe("crashed: The cell's worker broke down: Uncaught Error: no more");
@@ -159,9 +166,13 @@ describe("WORK-3 a run and its helpers end because of", () => {
   });
 });
 
-test("WORK-4 outputs before and after the work are reported once and in order", async () => {
-  const cell = `${total} console.log("before"); show(total(30_000)); console.log("between"); total(30_000); console.log("after");`;
-  const { result, outputs } = await run([cell]);
-  expect(formatResult(result)).toBe("log: before\nvalue: 449985000\nlog: between\nlog: after");
-  expect(outputs).toEqual(["console", "value", "console", "console"]);
-});
+test(
+  "WORK-4 outputs before and after the work are reported once and in order",
+  { tags: "deep" },
+  async () => {
+    const cell = `${total} console.log("before"); show(total(30_000)); console.log("between"); total(30_000); console.log("after");`;
+    const { result, outputs } = await run([cell]);
+    expect(formatResult(result)).toBe("log: before\nvalue: 449985000\nlog: between\nlog: after");
+    expect(outputs).toEqual(["console", "value", "console", "console"]);
+  },
+);

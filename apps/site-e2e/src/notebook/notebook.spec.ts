@@ -4,7 +4,7 @@ import { addCode, button, choose, downloaded } from "./notebook.ts";
 
 test.use({ isLight: true });
 
-test("a reader adds, moves, deletes and restores cells, and finds the notebook after a reload", async ({
+test("a reader adds, moves, deletes and restores cells, and finds the notebook after a reload @quick", async ({
   course,
   page,
 }) => {

@@ -117,7 +117,7 @@ test.describe("on a phone", () => {
     await expect(workbench.locator(".lc-line-shown")).toBeInViewport();
   });
 
-  test("an exercise opens at its task, and at its code once the reader edits it", async ({
+  test("an exercise opens at its task, and at its code once the reader edits it @quick", async ({
     course,
     page,
   }) => {

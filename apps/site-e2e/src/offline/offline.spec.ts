@@ -11,7 +11,7 @@ import {
   test,
 } from "./reader.ts";
 
-test("a reader who has only read two lessons can read, edit and run them offline", async ({
+test("a reader who has only read two lessons can read, edit and run them offline @quick", async ({
   course,
   host,
   page,

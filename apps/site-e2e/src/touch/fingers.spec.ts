@@ -5,7 +5,7 @@ for (const [name, device] of Object.entries(devices))
   test.describe(`on a ${name}`, () => {
     test.use({ ...device, reducedMotion: "no-preference" });
 
-    test("a finger moves a slider and steps through seeds, and the picture follows", async ({
+    test(`a finger moves a slider and steps through seeds, and the picture follows${name === "phone" ? " @quick" : ""}`, async ({
       course,
       page,
     }) => {

@@ -62,23 +62,19 @@ test("an answer may give its own objects the names of built-in properties", { ta
   ]);
 });
 
-test(
-  "an answer has a browser's methods of collections in every version of Node",
-  { tags: "deep" },
-  async () => {
-    const values = [
-      "[...new Set([1]).union(new Set([2]))]",
-      "new Set([0, 1]).values().map((n) => n + 1).toArray()",
-      "Object.groupBy([1, 2, 3], (n) => n < 3).true",
-      "Map.groupBy([], Boolean).getOrInsert(0, [1, 2])",
-    ];
-    expect(await outcomes(values.map((value) => requestFor(`return String(${value});`)))).toEqual(
-      values.map(() => "1,2"),
-    );
-  },
-);
+test("an answer has a browser's methods of collections in every version of Node", async () => {
+  const values = [
+    "[...new Set([1]).union(new Set([2]))]",
+    "new Set([0, 1]).values().map((n) => n + 1).toArray()",
+    "Object.groupBy([1, 2, 3], (n) => n < 3).true",
+    "Map.groupBy([], Boolean).getOrInsert(0, [1, 2])",
+  ];
+  expect(await outcomes(values.map((value) => requestFor(`return String(${value});`)))).toEqual(
+    values.map(() => "1,2"),
+  );
+});
 
-test("private seeds replace the public ones, unless a test names its seeds", { tags: "deep" }, async () => {
+test("private seeds replace the public ones, unless a test names its seeds", async () => {
   const wrong = "wrong: (run) => `seed ${run.options.seed}`";
   const requests = [
     "return `seed ${privateSeed(2)}`;",
@@ -125,19 +121,18 @@ test.each([
 
 test.each([
   ["partial-synchrony", "learn-the-bound", "rules", 'const learn = (ms) => rules["twice as long"](ms);'],
-  ["specify-then-explore", "repair-the-cache", "latestReader", "const repaired = { ...latestReader };"],
-])(
-  "%s/%s refuses the lesson's %s, but not an own value with that name",
-  { tags: "deep" },
-  async (slug, id, name, borrowed) => {
-    const { lesson, exercise } = await findExercise(course, slug, id);
-    const answers = [borrowed, `const ${name} = 1; ${name};\n${exercise.solution.text}`];
-    expect(await outcomes(answers.map((answer) => judgeRequest(lesson, exercise, answer)))).toEqual([
-      `Line 1: This answer may not use \`${name}\` from the lesson.`,
-      "passes",
-    ]);
-  },
-);
+  ...deep(
+    [],
+    [["specify-then-explore", "repair-the-cache", "latestReader", "const repaired = { ...latestReader };"]],
+  ),
+])("%s/%s refuses the lesson's %s, but not an own value with that name", async (slug, id, name, borrowed) => {
+  const { lesson, exercise } = await findExercise(course, slug, id);
+  const answers = [borrowed, `const ${name} = 1; ${name};\n${exercise.solution.text}`];
+  expect(await outcomes(answers.map((answer) => judgeRequest(lesson, exercise, answer)))).toEqual([
+    `Line 1: This answer may not use \`${name}\` from the lesson.`,
+    "passes",
+  ]);
+});
 
 test("Raft's rules cannot be imported as the answer", { tags: "deep" }, async () => {
   const { lesson, exercise } = await findExercise(course, "raft", "repair-log");

@@ -74,7 +74,7 @@ describe("cells whose work is divided among threads", () => {
     },
   );
 
-  test("are run by several threads", { tags: "deep" }, async () => {
+  test("are run by several threads", async () => {
     const [cell] = requests({ many: 'import { threads } from "toy"; threads(400)' });
     const division = { workers: 3, handOver: 1, eventsPerPart: 1 };
     const [result] = await execute([cell!], { ...toy, division });

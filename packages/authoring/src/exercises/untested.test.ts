@@ -38,21 +38,17 @@ async function run(cwd: string, ...args: string[]) {
   return { status, printed };
 }
 
-test(
-  "grade excuses the check that the reference solution leaves untested, but no other",
-  { tags: "deep" },
-  async () => {
-    const { folder, write } = courseWith(files);
-    const receipt = async (answer: string) => JSON.stringify(await receiptFor(folder, "sound", answer, ""));
-    write({
-      "class/ada.json": await receipt("const double = (n: number) => n + n;"),
-      "class/bob.json": await receipt("const double = (n: number) => n + 1;"),
-    });
-    const { printed } = await run(folder, "grade", "class");
-    expect(printed).toMatch(/^ada,double,passes/m);
-    expect(printed).toMatch(/^bob,double,fails,"?The solution gets here: The pause of A/im);
-  },
-);
+test("grade excuses the check that the reference solution leaves untested, but no other", async () => {
+  const { folder, write } = courseWith(files);
+  const receipt = async (answer: string) => JSON.stringify(await receiptFor(folder, "sound", answer, ""));
+  write({
+    "class/ada.json": await receipt("const double = (n: number) => n + n;"),
+    "class/bob.json": await receipt("const double = (n: number) => n + 1;"),
+  });
+  const { printed } = await run(folder, "grade", "class");
+  expect(printed).toMatch(/^ada,double,passes/m);
+  expect(printed).toMatch(/^bob,double,fails,"?The solution gets here: The pause of A/im);
+});
 
 test("check warns, and record tells the page", { tags: "deep" }, async () => {
   const { folder } = courseWith(files);

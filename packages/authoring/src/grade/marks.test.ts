@@ -40,7 +40,7 @@ write({
   }),
 });
 
-test("a Canvas download becomes rows, marks, a gradebook and feedback", { tags: "deep" }, async () => {
+test("a Canvas download becomes rows, marks, a gradebook and feedback", async () => {
   const { status, text } = await lightcone(
     ..."grade canvas.zip --out rows.csv --marks marks.csv --feedback pages --gradebook export.csv --column".split(
       " ",

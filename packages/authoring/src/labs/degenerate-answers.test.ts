@@ -1,4 +1,3 @@
-// @module-tag deep
 /** Answers that do next to nothing must fail the new checks of every stage of our labs, without help from earlier stages. */
 import { openCourse } from "@lightcone/lessons/load";
 import { afterAll, describe, expect, test } from "vitest";
@@ -147,7 +146,7 @@ async function expectRejected(name: string, number: number, degenerate: Degenera
   expect(failure.says).not.toMatch(/TypeError|ReferenceError/); // the wrapper itself must work
 }
 
-describe.each(Object.entries(table))("the lab %s", (name, rows) => {
+describe.each(Object.entries(table))("the lab %s", { tags: "deep" }, (name, rows) => {
   const cases = rows.flatMap(([stages, degenerates]) =>
     stages.flatMap((number) => degenerates.map((degenerate) => [number, degenerate[0], degenerate] as const)),
   );
@@ -166,4 +165,9 @@ describe.each(Object.entries(table))("the lab %s", (name, rows) => {
     const findings = await findingsOf(name, number, degenerate, { stopAtFailure: false });
     expect(findings.filter(({ passes }) => passes).map(({ id }) => id)).toEqual([]);
   });
+});
+
+test("stage 6 of the lab raft rejects facts that claim a snapshot, and a silent server", async () => {
+  await expectRejected("raft", 6, raftLogs[2]);
+  await expectRejected("raft", 6, ["raft is silent", "raft", silent]);
 });

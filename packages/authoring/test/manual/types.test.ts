@@ -1,4 +1,3 @@
-// @module-tag deep
 /** Correct code has no type errors, with the real types of the library. */
 import { expect, test } from "vitest";
 import { examplesIn, read } from "./examples.ts";
@@ -6,6 +5,7 @@ import { problemsOf } from "./run-cells.ts";
 
 test.each(["README.md", "docs/typescript.md", "docs/debugging.md"])(
   "the cells of %s have correct types",
+  { tags: "deep" },
   (page) => {
     const cells = examplesIn(read(page)).map(({ code }, place) => ({ id: `example-${place}`, source: code }));
     expect(problemsOf(cells)).toEqual([]);
@@ -30,14 +30,18 @@ test("handlers can use disks, choices, operations, memories and the globals of c
   expect(problemsOf([{ id: "correct", source }])).toEqual([]);
 });
 
-test("names from the root have their types, also beside the same names from their own modules", () => {
-  const cells = [
-    'import { crash, type Fault } from "lightcone"; const fault: Fault = crash("A", { atMs: 1 });',
-    'import { crash, type Fault } from "lightcone/simulation"; const faults: Fault[] = [fault, crash("B", { atMs: 1 })];',
-    'import { synchronous, fork } from "lightcone"; synchronous({ deltaMs: "1" });',
-  ].map((source, place) => ({ id: `c${place}`, source }));
-  expect(problemsOf(cells)).toMatchObject([
-    { cell: "c2", code: "TS2305", hint: 'Import it from "lightcone/simulation".' },
-    { cell: "c2", code: "TS2322" },
-  ]);
-});
+test(
+  "names from the root have their types, also beside the same names from their own modules",
+  { tags: "deep" },
+  () => {
+    const cells = [
+      'import { crash, type Fault } from "lightcone"; const fault: Fault = crash("A", { atMs: 1 });',
+      'import { crash, type Fault } from "lightcone/simulation"; const faults: Fault[] = [fault, crash("B", { atMs: 1 })];',
+      'import { synchronous, fork } from "lightcone"; synchronous({ deltaMs: "1" });',
+    ].map((source, place) => ({ id: `c${place}`, source }));
+    expect(problemsOf(cells)).toMatchObject([
+      { cell: "c2", code: "TS2305", hint: 'Import it from "lightcone/simulation".' },
+      { cell: "c2", code: "TS2322" },
+    ]);
+  },
+);

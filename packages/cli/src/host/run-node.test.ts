@@ -1,4 +1,3 @@
-// @module-tag deep
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -59,7 +58,7 @@ test.each([
   ["let = =", "bad.ts:1:7"],
   ["export const a = null;", "exports no protocol"],
   ["export const a = { onRequest() {} }, b = { ...a };", "--export a or --export b"],
-])("the file `%s` is refused", (code, message) => {
+])("the file `%s` is refused", { tags: "deep" }, (code, message) => {
   writeFileSync(join(cwd, "bad.ts"), code);
   expect(spawnSync(process.execPath, [...command, "bad.ts"], { cwd, encoding: "utf8" })).toMatchObject({
     status: 2,

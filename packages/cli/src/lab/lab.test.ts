@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(outside, { recursive: true }));
 
-test("a new lab catches its bugs, and a harmless bug is reported", { tags: "deep" }, async () => {
+test("a new lab catches its bugs, and a harmless bug is reported", async () => {
   const file = "labs/set/stages/02-restarts/bugs.md";
   write(file, `${read(file)}\n## harmless\n- says: x\n\`\`\`diff\n- [saved]\n+ [{ ...saved }]\n\`\`\`\n`);
   expect(await lightcone("lab verify set")).toEqual(
@@ -120,7 +120,7 @@ test.each([
   expect(await lightcone(line)).toEqual(saying(2, text));
 });
 
-test("--watch follows a file that an editor replaces", { tags: "deep" }, async () => {
+test("--watch follows a file that an editor replaces", async () => {
   write("watched.ts", "export const server = (");
   const verdicts: boolean[] = [];
   let interrupt: (value?: unknown) => void;

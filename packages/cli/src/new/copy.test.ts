@@ -1,4 +1,3 @@
-// @module-tag deep
 /** Includes and copies the real lessons, as an instructor would. */
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -37,17 +36,21 @@ async function lesson(slug: string) {
   return loaded.value;
 }
 
-test("check warns about prerequisites, and no command edits an included lesson", async () => {
-  const checked = await lightcone("check");
-  expect(checked).toMatch(/^0 ✓ raft {2}from Lightcone/);
-  expect(checked).toContain("course.json:6:28  warning: `cap` builds on");
-  expect(checked).toContain(
-    "course.json:3:35  warning: the lab `raft` builds on Lightcone's lesson `raft-clients`",
-  );
-  expect(await lightcone("record --lesson cap --again")).toBe("0 ✓ cap  from Lightcone, not run again\n");
-  expect(await lightcone("new exercise cap More")).toMatch(/^2 .*lightcone copy cap/);
-  expect(await readdir(cwd)).toEqual(["course.json"]);
-});
+test(
+  "check warns about prerequisites, and no command edits an included lesson",
+  { tags: "deep" },
+  async () => {
+    const checked = await lightcone("check");
+    expect(checked).toMatch(/^0 ✓ raft {2}from Lightcone/);
+    expect(checked).toContain("course.json:6:28  warning: `cap` builds on");
+    expect(checked).toContain(
+      "course.json:3:35  warning: the lab `raft` builds on Lightcone's lesson `raft-clients`",
+    );
+    expect(await lightcone("record --lesson cap --again")).toBe("0 ✓ cap  from Lightcone, not run again\n");
+    expect(await lightcone("new exercise cap More")).toMatch(/^2 .*lightcone copy cap/);
+    expect(await readdir(cwd)).toEqual(["course.json"]);
+  },
+);
 
 test("a copy shows the same text even if ids collide, and is never overwritten", async () => {
   const { id } = (await lesson("cap")).mentions.find(({ element }) => element === "Term")!;
@@ -63,22 +66,26 @@ test("a copy shows the same text even if ids collide, and is never overwritten",
   expect(await read("lessons/cap/lesson.mdx")).toBe("Edited");
 });
 
-test("copy distinguishes labs from lessons, adds unlisted ones, and reads UTF-16", async () => {
-  await write("course.json", Buffer.from(`\uFEFF${table}`, "utf16le"));
-  for (const name of ["lab raft", "store", "flp"]) expect(await lightcone(`copy ${name}`)).toMatch(/^0 /);
-  const { labs, parts } = JSON.parse(await read("course.json"));
-  expect([...labs, ...parts[0].lessons].map(({ path }) => path)).toEqual([
-    "labs/raft",
-    "labs/store",
-    undefined,
-    undefined,
-    "lessons/flp/lesson.mdx",
-  ]);
-  expect(await lightcone("copy paxoss")).toMatch(/^2 .*Did you mean `paxos`/);
-  expect(await lightcone("copy lab")).toMatch(/^2 Name one/);
-});
+test(
+  "copy distinguishes labs from lessons, adds unlisted ones, and reads UTF-16",
+  { tags: "deep" },
+  async () => {
+    await write("course.json", Buffer.from(`\uFEFF${table}`, "utf16le"));
+    for (const name of ["lab raft", "store", "flp"]) expect(await lightcone(`copy ${name}`)).toMatch(/^0 /);
+    const { labs, parts } = JSON.parse(await read("course.json"));
+    expect([...labs, ...parts[0].lessons].map(({ path }) => path)).toEqual([
+      "labs/raft",
+      "labs/store",
+      undefined,
+      undefined,
+      "lessons/flp/lesson.mdx",
+    ]);
+    expect(await lightcone("copy paxoss")).toMatch(/^2 .*Did you mean `paxos`/);
+    expect(await lightcone("copy lab")).toMatch(/^2 Name one/);
+  },
+);
 
-test("answers to included exercises are graded", async () => {
+test("answers to included exercises are graded", { tags: "deep" }, async () => {
   const { id, solution, start } = (await lesson("cap")).exercises[0]!;
   await mkdir(join(cwd, "in"));
   const receipt = {

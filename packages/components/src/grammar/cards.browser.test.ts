@@ -1,4 +1,3 @@
-// @module-tag deep
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { barriers } from "../../test/barriers.ts";
@@ -23,30 +22,38 @@ async function open(options: Parameters<Stage["reader"]>[0] = {}): Promise<Page>
 const card = (page: Page) => page.locator(".lc-card");
 const shown = (page: Page) => card(page).and(page.locator(":popover-open"));
 
-test("a card opens for the pointer, stays while the pointer is on it, and closes", async () => {
-  const page = desktop;
-  await page.getByRole("link", { name: "bivalent" }).hover();
-  await shown(page).waitFor();
-  await expect.poll(() => card(page).innerText()).toBe("bivalent: Both decisions are still possible.");
-  await card(page).hover();
-  await expect.poll(() => shown(page).count()).toBe(1);
-  await page.getByRole("heading", { name: "Words" }).hover();
-  await card(page).waitFor({ state: "hidden" });
-});
+test(
+  "a card opens for the pointer, stays while the pointer is on it, and closes",
+  { tags: "deep" },
+  async () => {
+    const page = desktop;
+    await page.getByRole("link", { name: "bivalent" }).hover();
+    await shown(page).waitFor();
+    await expect.poll(() => card(page).innerText()).toBe("bivalent: Both decisions are still possible.");
+    await card(page).hover();
+    await expect.poll(() => shown(page).count()).toBe(1);
+    await page.getByRole("heading", { name: "Words" }).hover();
+    await card(page).waitFor({ state: "hidden" });
+  },
+);
 
-test("a card opens even if the pointer reached the link before the code loaded", async () => {
-  const page = await (await stage.reader()).newPage();
-  let isPointedAt = () => {};
-  const pointedAt = new Promise<void>((resolve) => (isPointedAt = resolve));
-  await page.route("**/attach-cards-*.js", async (route) => {
-    await pointedAt;
-    await route.continue();
-  });
-  await page.goto("/");
-  await page.getByRole("link", { name: "bivalent" }).hover();
-  isPointedAt();
-  await shown(page).waitFor();
-});
+test(
+  "a card opens even if the pointer reached the link before the code loaded",
+  { tags: "deep" },
+  async () => {
+    const page = await (await stage.reader()).newPage();
+    let isPointedAt = () => {};
+    const pointedAt = new Promise<void>((resolve) => (isPointedAt = resolve));
+    await page.route("**/attach-cards-*.js", async (route) => {
+      await pointedAt;
+      await route.continue();
+    });
+    await page.goto("/");
+    await page.getByRole("link", { name: "bivalent" }).hover();
+    isPointedAt();
+    await shown(page).waitFor();
+  },
+);
 
 test("a card opens for the focus, closes with Escape, and adds no tab stop", async () => {
   const page = desktop;
@@ -71,7 +78,7 @@ test("screen readers get the definition with the term", async () => {
     .toContain("Both decisions are still possible.");
 });
 
-test("the first tap opens the card, the second follows the link", async () => {
+test("the first tap opens the card, the second follows the link", { tags: "deep" }, async () => {
   const page = await open(phone);
   const citation = page.getByRole("link", { name: "(Fischer and Lynch 1985, section 3)" });
   await citation.tap();
@@ -87,6 +94,7 @@ test("the first tap opens the card, the second follows the link", async () => {
 
 test.each(["light", "dark"] as const)(
   "axe finds no problems while a card is open: %s",
+  { tags: "deep" },
   async (colorScheme) => {
     const page = desktop;
     await page.emulateMedia({ colorScheme });

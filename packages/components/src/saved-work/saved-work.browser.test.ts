@@ -1,4 +1,3 @@
-// @module-tag deep
 /** Saved work in a real browser: database, tabs and storage limits. */
 import type { Download } from "@playwright/test";
 import { unzipSync } from "fflate";
@@ -42,7 +41,7 @@ describe("an edit", () => {
     await expect.poll(() => cell("vote").code()).toContain("votes = 9");
   });
 
-  test("can be restored after Reset, even on a later visit", async () => {
+  test("can be restored after Reset, even on a later visit", { tags: "deep" }, async () => {
     const lesson = await openAnew();
     const vote = lesson.cell("vote");
     await vote.write(newVote);
@@ -57,29 +56,33 @@ describe("an edit", () => {
 });
 
 describe("two tabs", () => {
-  test("offer both versions of simultaneous edits, and merge them without conflicts", async () => {
-    const reader = await newReader();
-    const one = await openLesson(reader);
-    const two = await openLesson(reader);
-    for (const { page, cell } of [one, two]) {
-      await page.clock.install();
-      await cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 3; ");
-    }
-    // The test decides when a pause in typing ends. Otherwise a slow second tab would take over the first one's edit.
-    for (const { page } of [one, two]) await page.clock.pauseAt(Date.now() + 600_000);
-    await one.cell("quorum").write("const nodes = 7;\nconst crashed = 1;\nconst quorum = 3;");
-    await two.cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 4;");
-    for (const { page } of [one, two]) await page.clock.runFor(1_000);
-    for (const { page } of [one, two]) await page.clock.resume();
-    for (const { cell } of [one, two])
-      await expect.poll(() => cell("quorum").root.textContent()).toContain("at the same time");
-    await one.cell("quorum").button("Compare and merge").click();
-    await one.cell("quorum").button("Use the merged code").click();
-    for (const { cell } of [one, two])
-      await expect
-        .poll(() => cell("quorum").code())
-        .toBe("const nodes = 7;\nconst crashed = 1;\nconst quorum = 4;");
-  });
+  test(
+    "offer both versions of simultaneous edits, and merge them without conflicts",
+    { tags: "deep" },
+    async () => {
+      const reader = await newReader();
+      const one = await openLesson(reader);
+      const two = await openLesson(reader);
+      for (const { page, cell } of [one, two]) {
+        await page.clock.install();
+        await cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 3; ");
+      }
+      // The test decides when a pause in typing ends. Otherwise a slow second tab would take over the first one's edit.
+      for (const { page } of [one, two]) await page.clock.pauseAt(Date.now() + 600_000);
+      await one.cell("quorum").write("const nodes = 7;\nconst crashed = 1;\nconst quorum = 3;");
+      await two.cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 4;");
+      for (const { page } of [one, two]) await page.clock.runFor(1_000);
+      for (const { page } of [one, two]) await page.clock.resume();
+      for (const { cell } of [one, two])
+        await expect.poll(() => cell("quorum").root.textContent()).toContain("at the same time");
+      await one.cell("quorum").button("Compare and merge").click();
+      await one.cell("quorum").button("Use the merged code").click();
+      for (const { cell } of [one, two])
+        await expect
+          .poll(() => cell("quorum").code())
+          .toBe("const nodes = 7;\nconst crashed = 1;\nconst quorum = 4;");
+    },
+  );
 });
 
 describe("a changed lesson", () => {
@@ -107,7 +110,7 @@ describe("a changed lesson", () => {
 });
 
 describe("a browser that cannot save work", () => {
-  test("because it has no space left: the page says so, works and exports", async () => {
+  test("because it has no space left: the page says so, works and exports", { tags: "deep" }, async () => {
     const reader = await newReader();
     const lesson = await openLesson(reader);
     const debug = await reader.newCDPSession(lesson.page);
@@ -125,7 +128,7 @@ describe("a browser that cannot save work", () => {
     await expect.poll(() => said.count()).toBe(0);
   });
 
-  test("because it refuses a database: the page says so, works and exports", async () => {
+  test("because it refuses a database: the page says so, works and exports", { tags: "deep" }, async () => {
     const reader = await newReader();
     await reader.addInitScript(() => {
       indexedDB.open = () => {
@@ -165,7 +168,7 @@ describe("a file", () => {
     await expect.poll(() => there.cell("quorum").code()).toContain("const nodes = 5;");
   });
 
-  test("without saved work is refused with a reason", async () => {
+  test("without saved work is refused with a reason", { tags: "deep" }, async () => {
     const lesson = await openAnew();
     const buffer = Buffer.from("{}");
     await lesson.page

@@ -1,4 +1,3 @@
-// @module-tag deep
 /** The shortcuts of the page in a real browser: the list, their effects, and where they are ignored. */
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
@@ -27,28 +26,32 @@ const focused = () =>
     return `${activeElement?.closest(".lc-cell")?.id ?? "page"}: ${activeElement?.textContent}`;
   });
 
-test("a question mark or the button shows all shortcuts; Escape closes the list", async () => {
-  const button = page.getByRole("button", { name: "Keyboard shortcuts" });
-  await page.keyboard.press("Shift+?");
-  await dialog().waitFor();
-  for (const text of [
-    "Run the cell",
-    "Stop the run",
-    "Move the time cursor by one event",
-    "Compare your code",
-    "Format the code",
-  ])
-    await expect.poll(() => dialog().textContent()).toContain(text);
-  expect(await barriers(page, "dialog")).toEqual([]);
-  await page.keyboard.press("Escape");
-  await expect.poll(() => dialog().count()).toBe(0);
-  await button.focus();
-  await page.keyboard.press("Enter");
-  await dialog().waitFor();
-  await page.keyboard.press("Enter"); // on Close
-  await expect.poll(() => dialog().count()).toBe(0);
-  await expect.poll(() => button.evaluate((element) => element === document.activeElement)).toBe(true);
-});
+test(
+  "a question mark or the button shows all shortcuts; Escape closes the list",
+  { tags: "deep" },
+  async () => {
+    const button = page.getByRole("button", { name: "Keyboard shortcuts" });
+    await page.keyboard.press("Shift+?");
+    await dialog().waitFor();
+    for (const text of [
+      "Run the cell",
+      "Stop the run",
+      "Move the time cursor by one event",
+      "Compare your code",
+      "Format the code",
+    ])
+      await expect.poll(() => dialog().textContent()).toContain(text);
+    expect(await barriers(page, "dialog")).toEqual([]);
+    await page.keyboard.press("Escape");
+    await expect.poll(() => dialog().count()).toBe(0);
+    await button.focus();
+    await page.keyboard.press("Enter");
+    await dialog().waitFor();
+    await page.keyboard.press("Enter"); // on Close
+    await expect.poll(() => dialog().count()).toBe(0);
+    await expect.poll(() => button.evaluate((element) => element === document.activeElement)).toBe(true);
+  },
+);
 
 test("j and k move between cells and stop at the ends", async () => {
   const places: string[] = [];
@@ -81,7 +84,7 @@ test("e edits the cell, and d and r compare and reset it only if it was edited",
   await cell.getByRole("button", { name: "Undo reset" }).waitFor();
 });
 
-test("single-key shortcuts can be turned off and stay off", async () => {
+test("single-key shortcuts can be turned off and stay off", { tags: "deep" }, async () => {
   await page.keyboard.press("Shift+?");
   await dialog().getByRole("checkbox").uncheck();
   await page.keyboard.press("Escape");

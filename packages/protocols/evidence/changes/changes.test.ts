@@ -1,4 +1,4 @@
-// @module-tag deep
+import { deep } from "@lightcone/config/covered";
 import { expect, it } from "vitest";
 import { appended, lastIndexWhere, sharedPrefix } from "../../src/shared/changes.ts";
 import { properties as ofEtcd } from "../../src/etcd/properties.ts";
@@ -62,7 +62,7 @@ it.each([
   "the properties of %s judge copies, in which they can skip nothing, like the originals",
   (_, properties, walk) => {
     const found = new Set();
-    for (let seed = 0; seed < 200; seed++) {
+    for (let seed = 0; seed < deep(70, 200); seed++) {
       const skipping = violations(properties, walk, seed);
       expect(skipping, `seed ${seed}`).toEqual(violations(properties, walk, seed, structuredClone));
       for (const name of skipping.flat()) found.add(name);

@@ -1,5 +1,4 @@
-// @module-tag deep
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import {
   partiallySynchronous,
   pause,
@@ -52,18 +51,22 @@ const liar3: Liar<never, never> = (options, face) => traitor(algorithm3Rounds, o
 
 describe("consensus by the bound after GST, seed by seed", () => {
   it("Algorithm 1, if some nodes omit messages", () => {
-    expect(broken(algorithm1Rounds, null, three, seedsFrom(1, 600))).toEqual(fine);
-    expect(broken(algorithm1Rounds, null, { ...three, n: 5, t: 2 }, seedsFrom(1, 120))).toEqual(fine);
+    expect(broken(algorithm1Rounds, null, three, seedsFrom(1, deep(30, 600)))).toEqual(fine);
+    expect(broken(algorithm1Rounds, null, { ...three, n: 5, t: 2 }, seedsFrom(1, deep(12, 120)))).toEqual(
+      fine,
+    );
   });
 
   it("Algorithm 2, if some nodes lie or forge", () => {
-    expect(broken(algorithm2Rounds, liar2 as never, four, seedsFrom(1, 400))).toEqual(fine);
-    expect(broken(algorithm2Rounds, forger, four, seedsFrom(1, 400))).toEqual(fine);
-    expect(broken(algorithm2Rounds, liar2 as never, { ...four, n: 7, t: 2 }, seedsFrom(1, 60))).toEqual(fine);
+    expect(broken(algorithm2Rounds, liar2 as never, four, seedsFrom(1, deep(20, 400)))).toEqual(fine);
+    expect(broken(algorithm2Rounds, forger, four, seedsFrom(1, deep(20, 400)))).toEqual(fine);
+    expect(
+      broken(algorithm2Rounds, liar2 as never, { ...four, n: 7, t: 2 }, seedsFrom(1, deep(6, 60))),
+    ).toEqual(fine);
   });
 
   it("Algorithm 3, if some nodes lie", () => {
-    expect(broken(algorithm3Rounds, liar3 as never, fourSlowly, seedsFrom(1, 120))).toEqual(fine);
+    expect(broken(algorithm3Rounds, liar3 as never, fourSlowly, seedsFrom(1, deep(12, 120)))).toEqual(fine);
   });
 });
 
@@ -101,13 +104,13 @@ describe("mutants are killed", () => {
 
 describe("on the simulator, in random trials", () => {
   it("Algorithm 1, if nodes pause and crash", () => {
-    const count = 10_000;
+    const count = deep(10, 10_000);
     expect(firstFailure(crashTrials, { count })).toBeNull();
     covered({ seeds: count });
   });
 
   it.each([signedTrials, unsignedTrials])("$name, if some nodes lie", (trials) => {
-    const count = 400;
+    const count = deep(20, 400);
     expect(firstFailure(trials, { count })).toBeNull();
     covered({ seeds: count });
   });

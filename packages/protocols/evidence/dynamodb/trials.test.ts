@@ -1,11 +1,10 @@
-// @module-tag deep
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import { expect, it } from "vitest";
 import { firstFailure } from "../trials/first-failure.ts";
 import { trials } from "./trials.ts";
 
 it("DynamoDB keeps its properties in random trials", () => {
-  const count = 3_000;
+  const count = deep(25, 3_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

@@ -1,5 +1,4 @@
-// @module-tag deep
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import {
   constant,
   crash,
@@ -19,13 +18,13 @@ import { pbft } from "../../src/pbft/pbft.ts";
 import { diskTrials, trials } from "./trials.ts";
 
 it("PBFT satisfies its properties in random trials", () => {
-  const count = 3_000;
+  const count = deep(25, 3_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("PBFT satisfies its properties in random trials if replicas restart with their disks", () => {
-  const count = 500;
+  const count = deep(12, 500);
   expect(firstFailure(diskTrials, { count })).toBeNull();
   covered({ seeds: count });
 });

@@ -1,5 +1,4 @@
-// @module-tag deep
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import { expect, it } from "vitest";
 import { firstFailure } from "../trials/first-failure.ts";
 import { strictSerializability } from "../../src/spanner/client-history.ts";
@@ -8,7 +7,7 @@ import { spanner } from "../../src/spanner/spanner.ts";
 import { trials } from "./trials.ts";
 
 it("Spanner keeps its properties in random trials", () => {
-  const count = 3_000;
+  const count = deep(25, 3_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

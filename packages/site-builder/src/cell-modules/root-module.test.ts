@@ -1,4 +1,3 @@
-// @module-tag deep
 /** Monaco's TypeScript with the root module, while it has only the sources of the simulator. */
 import { importBundled } from "@lightcone/config/import-bundled";
 import { untypedProtocols } from "@lightcone/lessons/lenient-types";

@@ -1,4 +1,3 @@
-// @module-tag deep
 /** Runs the scripts of the zip in Gradescope's layout, far from this repository and its packages. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -102,6 +101,7 @@ describe.runIf(process.platform === "linux")("the autograder", { timeout: 300_00
 
   test.each(["new Uint8Array(8e6).fill(1)", "new Array(1e6).fill(0.5)"])(
     "stays within 768 MB if an answer hoards %s",
+    { tags: "deep" },
     async (piece) => {
       const { status, score, tests, peak } = await submit({
         "receipt.json": receiptWith([hog(piece), code.full[1]]),
@@ -111,32 +111,32 @@ describe.runIf(process.platform === "linux")("the autograder", { timeout: 300_00
     },
   );
 
-  test("gives an endless loop nothing, and judges the other answers", async () => {
+  test("gives an endless loop nothing, and judges the other answers", { tags: "deep" }, async () => {
     const { status, score, tests } = await submit({
       "receipt.json": receiptWith([patience("{ for (;;); }"), code.full[1]]),
     });
     expect([status, score, tests[0].output]).toEqual([0, 6, expect.stringContaining("was stopped")]);
   });
 
-  test("ends an endless loop before the time limit", async () => {
+  test("ends an endless loop before the time limit", { tags: "deep" }, async () => {
     const files = { "receipt.json": receiptWith([patience("{ for (;;); }"), code.full[1]]) };
     const { status, score, tests } = await withPlan({ minutes: 0.05 }, () => submit(files));
     expect([status, score, tests[2].output]).toEqual([0, 0, "✗ The time for grading has run out."]);
   });
 
-  test("leaves a result if it is killed", async () => {
+  test("leaves a result if it is killed", { tags: "deep" }, async () => {
     const files = { "receipt.json": receiptWith([hog("new Uint8Array(8e6).fill(1)")]) };
     expect(await submit(files, 300)).toMatchObject({ status: null, score: 0 });
   });
 
-  test("tells a student what is wrong with the files", async () => {
+  test("tells a student what is wrong with the files", { tags: "deep" }, async () => {
     expect(await submit({ "book.ts": "", "receipt.json": "{" })).toMatchObject({
       score: 0,
       output: expect.stringMatching(/book.ts: This file is not a receipt.*\nreceipt.json: This is not JSON/),
     });
   });
 
-  test("is not written if the reference solution fails", async () => {
+  test("is not written if the reference solution fails", { tags: "deep" }, async () => {
     write({ [`${exercise}/solution.ts`]: code.half[0] });
     expect(await lightcone("gradescope", "week-1")).toEqual({
       status: 2,

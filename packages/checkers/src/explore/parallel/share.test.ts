@@ -1,5 +1,4 @@
-// @module-tag deep
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import {
   asynchronous,
   crashRecovery,
@@ -83,7 +82,7 @@ describe("EP1 several workers have the result of one", () => {
     ["CBD", "illegal"],
     ["DCB", "illegal"],
     ["none", "ok"],
-  ])("if the order of keys %s violates a property", (order, kind) => {
+  ])("if the order of keys %s violates a property", { tags: "deep" }, (order, kind) => {
     const protocol = {
       name: "greetings",
       init: ({ peers }) => [{}, ...effects().broadcast(peers, { type: "Hello" })],
@@ -114,7 +113,7 @@ describe("EP1 several workers have the result of one", () => {
         expect(findings(result)).toEqual(findings(explore(system, { limits })));
         kinds.add(result.verdict.kind);
       }),
-      { numRuns: 2_000 },
+      { numRuns: deep(50, 2_000) },
     );
     expect([...kinds].sort()).toEqual(["illegal", "ok", "unknown"]);
   });
@@ -141,7 +140,7 @@ describe("EP1 several workers have the result of one", () => {
         expect([findings(result), isRepeated]).toEqual([findings(alone), false]);
         states += alone.distinct;
       }),
-      { numRuns: 100 },
+      { numRuns: deep(5, 100) },
     );
     expect(states).toBeGreaterThan(100);
     covered({ states });
@@ -156,19 +155,24 @@ describe("EP1 several workers have the result of one", () => {
       raftElection,
       { nodes: 3, model: modelWith({ failures: crashStop({ f: 1 }) }), bounds: termsUpTo(1) },
     ],
-  ])("for %s, and each state is expanded once", (_, subject, options) => {
+  ])("for %s, and each state is expanded once", { tags: "deep" }, (_, subject, options) => {
     const { result, isRepeated } = together(subject, options, 3, { width: 4, round: 1_000 });
     expect([findings(result), isRepeated]).toEqual([findings(explore(subject, options)), false]);
   });
 });
 
-it("EP1 workers that skip each other's packed states still find the common successors of those states", () => {
-  const { result, isRepeated } = together(packedTwoPhaseCommit(6), {}, 5, { width: 4, round: 1_000_000 });
-  expect([result.distinct, isRepeated]).toEqual([50_816, false]);
-});
+it(
+  "EP1 workers that skip each other's packed states still find the common successors of those states",
+  { tags: "deep" },
+  () => {
+    const { result, isRepeated } = together(packedTwoPhaseCommit(6), {}, 5, { width: 4, round: 1_000_000 });
+    expect([result.distinct, isRepeated]).toEqual([50_816, false]);
+  },
+);
 
 it.each([false, true])(
   "EP1 workers that read ahead in short rounds lose no packed state; shared memory: %s",
+  { tags: "deep" },
   (sharesMemory) => {
     const { result, isRepeated } = together(packedTwoPhaseCommit(6), {}, 3, { round: 3_000, sharesMemory });
     expect([findings(result), isRepeated]).toEqual([findings(explore(packedTwoPhaseCommit(6))), false]);
@@ -187,12 +191,12 @@ it("only a protocol with sleep sets is faster alone, and only without shared mem
 });
 
 describe("EP1 a shared table", () => {
-  it.each([2, 3])("loses no identity when %i workers make it grow", (workers) => {
+  it.each([2, 3])("loses no identity when %i workers make it grow", { tags: "deep" }, (workers) => {
     const { result, isRepeated } = together(packedTwoPhaseCommit(7), {}, workers, { sharesMemory: true });
     expect([result.distinct, result.generated, isRepeated]).toEqual([296_448, 2_744_706, false]);
   });
 
-  it("leaves the search to one worker if a single state fills it", () => {
+  it("leaves the search to one worker if a single state fills it", { tags: "deep" }, () => {
     const range = (from, length) => Array.from({ length }, (_, i) => from + i);
     const next = (n) => range(2, n === 1 ? 140_000 : 0).map((state) => ({ label: "jumps", state }));
     const { result, isRepeated } = together({ initial: [0, 1], next }, {}, 2, {
@@ -232,14 +236,14 @@ describe("EP1 a worker that runs ahead", () => {
     expect(() => together(lanes(edges), {}, 2, sharing)).toThrow("This state has no steps.");
   });
 
-  it("claims more states than the table has room for", () => {
+  it("claims more states than the table has room for", { tags: "deep" }, () => {
     const many = () => Array.from({ length: 200_000 }, (_, i) => 100 + i);
     const { result, isRepeated } = together(lanes({ 0: () => ["hub"], hub: many }), {}, 2, sharing);
     expect([result.distinct, result.depth, isRepeated]).toEqual([200_101, 3, false]);
   });
 });
 
-it.each([2, 5])("EP2 each of %i workers does a fair share of the search", (workers) => {
+it.each([2, 5])("EP2 each of %i workers does a fair share of the search", { tags: "deep" }, (workers) => {
   const { result, generated } = together(packedTwoPhaseCommit(6), {}, workers, { width: 64 });
   for (const own of generated) expect((workers * own) / result.generated).toBeCloseTo(1, 0.5);
 });

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, test } from "vitest";
 import { notesWith } from "../../../test/notes.ts";
 

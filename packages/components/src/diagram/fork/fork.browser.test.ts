@@ -1,4 +1,3 @@
-// @module-tag deep
 /** A reader changes a run in a real browser: by mouse, by keyboard only, on a phone, and with assistive technology. */
 import type { BrowserContextOptions, Page } from "@playwright/test";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -62,7 +61,7 @@ test("a reader loses a message against the model, and the changed run appears ne
   expect([await fork().count(), await page.locator(".lc-is-gone").count()]).toEqual([0, 0]);
 });
 
-test("everything works by keyboard, and the focus stays in place", async () => {
+test("everything works by keyboard, and the focus stays in place", { tags: "deep" }, async () => {
   await open();
   await original(3).focus();
   await page.keyboard.press("Enter");
@@ -90,7 +89,7 @@ test("everything works by keyboard, and the focus stays in place", async () => {
   await expect.poll(() => fork().textContent()).toContain("Hello from A to B takes 45 ms.");
 });
 
-test("a picture without a run offers no changes", async () => {
+test("a picture without a run offers no changes", { tags: "deep" }, async () => {
   await open("short");
   await original(3).click();
   await page.getByRole("region", { name: "Selected moment" }).waitFor();
@@ -105,6 +104,7 @@ const sights = [
 // A phone has the least room, and the tests above use a wide window.
 test.each(sights)(
   "every tool of a changed run works, axe finds no problems, and nothing is too wide: %s, %i pixels",
+  { tags: "deep" },
   async (colorScheme, width) => {
     const isPhone = width < 600;
     await open("disturbed", {

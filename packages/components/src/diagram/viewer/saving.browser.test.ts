@@ -1,4 +1,3 @@
-// @module-tag deep
 /** A reader saves pictures and their data as files. */
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -43,7 +42,7 @@ test("an execution is saved as a picture, as data, and as a log for ShiViz", asy
   expect([logName, log.split("\n")[1]]).toEqual(["greeting-1.shiviz.log", 'A {"A":1}']);
 });
 
-test("the chart of a sweep is saved with its legend and its styles", async () => {
+test("the chart of a sweep is saved with its legend and its styles", { tags: "deep" }, async () => {
   await open("sweep");
   await page.locator(".lc-chart svg").first().waitFor();
   await expect.poll(() => page.locator(".lc-chart").first().textContent()).toContain("published median 4");
@@ -52,7 +51,7 @@ test("the chart of a sweep is saved with its legend and its styles", async () =>
   expect(svg).toMatch(/<style>.*published median 4/s);
 });
 
-test("a sweep, an exploration and a history are saved as data", async () => {
+test("a sweep, an exploration and a history are saved as data", { tags: "deep" }, async () => {
   for (const what of ["sweep", "exploration", "history"]) {
     await open(what);
     const [name, json] = await save(what, "Data (JSON)");

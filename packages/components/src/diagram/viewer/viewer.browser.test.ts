@@ -1,4 +1,3 @@
-// @module-tag deep
 /** Executions in a real browser: by keyboard, mouse and touch, and with assistive technology. */
 import type { BrowserContextOptions, Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -52,7 +51,7 @@ const focusedEvent = () =>
   page.waitForFunction(() => (document.activeElement as HTMLElement | null)?.dataset["event"] ?? null);
 
 describe("a long picture", () => {
-  test("can be explored by keyboard, far beyond the part that is drawn first", async () => {
+  test("can be explored by keyboard, far beyond the part that is drawn first", { tags: "deep" }, async () => {
     await open("long");
     await expect.poll(() => page.locator(".lc-stage [data-event]").count()).toBeLessThan(400);
     await event(0).focus();
@@ -65,46 +64,54 @@ describe("a long picture", () => {
     await expect.poll(async () => (await focusedEvent()).jsonValue()).toBe("1");
   });
 
-  test("zooms around an event by keyboard, and out to the whole run, shown as bars", async () => {
-    await open("long");
-    const widths = () => page.locator(".lc-view-horizontal").evaluate((view) => view.scrollWidth);
-    const before = await widths();
-    await event(5).focus();
-    await press("+");
-    await expect.poll(widths).toBeGreaterThan(before * 1.4);
-    await expect.poll(async () => (await focusedEvent()).jsonValue()).toBe("5");
-    await press("0");
-    await expect.poll(widths).toBeLessThanOrEqual(1_000);
-    await expect.poll(() => page.locator(".lc-dense").textContent()).toContain("Bars show 3,002 events");
-    await expect
-      .poll(() => page.evaluate(() => document.activeElement?.className))
-      .toContain("lc-view-horizontal");
-    await page.locator(".lc-dense").getByRole("button").click();
-    await expect.poll(widths).toBeGreaterThan(2_000);
-  });
+  test(
+    "zooms around an event by keyboard, and out to the whole run, shown as bars",
+    { tags: "deep" },
+    async () => {
+      await open("long");
+      const widths = () => page.locator(".lc-view-horizontal").evaluate((view) => view.scrollWidth);
+      const before = await widths();
+      await event(5).focus();
+      await press("+");
+      await expect.poll(widths).toBeGreaterThan(before * 1.4);
+      await expect.poll(async () => (await focusedEvent()).jsonValue()).toBe("5");
+      await press("0");
+      await expect.poll(widths).toBeLessThanOrEqual(1_000);
+      await expect.poll(() => page.locator(".lc-dense").textContent()).toContain("Bars show 3,002 events");
+      await expect
+        .poll(() => page.evaluate(() => document.activeElement?.className))
+        .toContain("lc-view-horizontal");
+      await page.locator(".lc-dense").getByRole("button").click();
+      await expect.poll(widths).toBeGreaterThan(2_000);
+    },
+  );
 
-  test("zooms around the mouse, and a drag moves it without selecting anything", async () => {
-    await open("long");
-    const box = (await event(20).boundingBox())!;
-    const x = box.x + box.width / 2;
-    const y = box.y + box.height / 2;
-    await page.mouse.move(x, y);
-    await page.keyboard.down("Control");
-    await page.mouse.wheel(0, -300);
-    await page.keyboard.up("Control");
-    await expect
-      .poll(async () => Math.abs((await event(20).boundingBox())!.x + box.width / 2 - x))
-      .toBeLessThan(3);
-    await page.mouse.down();
-    await page.mouse.move(x - 150, y, { steps: 4 });
-    await page.mouse.up();
-    await expect
-      .poll(async () => Math.round(x - ((await event(20).boundingBox())!.x + box.width / 2)))
-      .toBeGreaterThan(140);
-    await expect.poll(() => panel().count()).toBe(0);
-  });
+  test(
+    "zooms around the mouse, and a drag moves it without selecting anything",
+    { tags: "deep" },
+    async () => {
+      await open("long");
+      const box = (await event(20).boundingBox())!;
+      const x = box.x + box.width / 2;
+      const y = box.y + box.height / 2;
+      await page.mouse.move(x, y);
+      await page.keyboard.down("Control");
+      await page.mouse.wheel(0, -300);
+      await page.keyboard.up("Control");
+      await expect
+        .poll(async () => Math.abs((await event(20).boundingBox())!.x + box.width / 2 - x))
+        .toBeLessThan(3);
+      await page.mouse.down();
+      await page.mouse.move(x - 150, y, { steps: 4 });
+      await page.mouse.up();
+      await expect
+        .poll(async () => Math.round(x - ((await event(20).boundingBox())!.x + box.width / 2)))
+        .toBeGreaterThan(140);
+      await expect.poll(() => panel().count()).toBe(0);
+    },
+  );
 
-  test("zooms with two fingers", async () => {
+  test("zooms with two fingers", { tags: "deep" }, async () => {
     await openOn({ hasTouch: true, viewport: { width: 360, height: 740 } }, "long");
     const view = page.locator(".lc-view-vertical");
     const { x, y, width } = (await view.boundingBox())!;
@@ -123,7 +130,7 @@ describe("a long picture", () => {
     await expect.poll(() => view.evaluate(({ scrollHeight }) => scrollHeight)).toBeGreaterThan(before * 1.8);
   });
 
-  test("has a table with pages", async () => {
+  test("has a table with pages", { tags: "deep" }, async () => {
     await open("long");
     await page.getByText("Show as table").click();
     await button("Last").click();
@@ -155,16 +162,20 @@ describe("the time cursor", () => {
     await expect.poll(() => panel().count()).toBe(0);
   });
 
-  test("has a card at the bottom of a phone's screen until its panel is visible", async () => {
-    await openOn({ hasTouch: true, isMobile: true, viewport: { width: 360, height: 400 } }, "short");
-    await event(3).tap();
-    const card = page.locator(".lc-inspector");
-    await expect.poll(() => card.isVisible()).toBe(true);
-    await panel().evaluate((element) => element.scrollIntoView());
-    await expect.poll(() => card.isVisible()).toBe(false);
-  });
+  test(
+    "has a card at the bottom of a phone's screen until its panel is visible",
+    { tags: "deep" },
+    async () => {
+      await openOn({ hasTouch: true, isMobile: true, viewport: { width: 360, height: 400 } }, "short");
+      await event(3).tap();
+      const card = page.locator(".lc-inspector");
+      await expect.poll(() => card.isVisible()).toBe(true);
+      await panel().evaluate((element) => element.scrollIntoView());
+      await expect.poll(() => card.isVisible()).toBe(false);
+    },
+  );
 
-  test("moves to the sender of a lost message that the reader opens", async () => {
+  test("moves to the sender of a lost message that the reader opens", { tags: "deep" }, async () => {
     await open("short");
     await page.locator('.lc-arrow[data-envelope="1"] .lc-end').click({ force: true });
     await expect.poll(() => panel().textContent()).toContain("Hello from A to C, sent at 0 ms, was lost.");
@@ -172,7 +183,7 @@ describe("the time cursor", () => {
   });
 });
 
-test("the filter hides nodes and message types, and shows them again", async () => {
+test("the filter hides nodes and message types, and shows them again", { tags: "deep" }, async () => {
   await open("short");
   await page.getByText("Filter", { exact: true }).click();
   await page.getByLabel("C", { exact: true }).uncheck();
@@ -189,61 +200,73 @@ test("the filter hides nodes and message types, and shows them again", async () 
 test.each([
   ["light", 1_000],
   ["dark", 360],
-] as const)("axe finds no problems in any picture: %s, %i pixels wide", async (colorScheme, width) => {
-  for (const what of ["short", "long", "exploration", "history", "sweep"]) {
-    await open(what, { colorScheme, width, reducedMotion: "reduce" });
-    for (const table of await page.getByText("Show as table").all()) await table.click();
-    if (what === "short") {
-      await event(3).click();
-      await page.getByText("Filter", { exact: true }).click();
-    } else if (what === "long") {
-      await event(5).focus();
-      await press("0"); // bars instead of hundreds of events, which would only repeat the check
-      await page.locator(".lc-dense").waitFor();
-      await button("Last").click(); // a page with two rows instead of a hundred
+] as const)(
+  "axe finds no problems in any picture: %s, %i pixels wide",
+  { tags: "deep" },
+  async (colorScheme, width) => {
+    for (const what of ["short", "long", "exploration", "history", "sweep"]) {
+      await open(what, { colorScheme, width, reducedMotion: "reduce" });
+      for (const table of await page.getByText("Show as table").all()) await table.click();
+      if (what === "short") {
+        await event(3).click();
+        await page.getByText("Filter", { exact: true }).click();
+      } else if (what === "long") {
+        await event(5).focus();
+        await press("0"); // bars instead of hundreds of events, which would only repeat the check
+        await page.locator(".lc-dense").waitFor();
+        await button("Last").click(); // a page with two rows instead of a hundred
+      }
+      const rules = colorScheme === "dark" ? ["color-contrast"] : undefined; // the themes differ only in colors
+      expect([what, await barriers(page, "html", rules)]).toEqual([what, []]);
+      const isWide = await page.evaluate(() => document.documentElement.scrollWidth > innerWidth);
+      expect([what, isWide]).toEqual([what, false]);
     }
-    const rules = colorScheme === "dark" ? ["color-contrast"] : undefined; // the themes differ only in colors
-    expect([what, await barriers(page, "html", rules)]).toEqual([what, []]);
-    const isWide = await page.evaluate(() => document.documentElement.scrollWidth > innerWidth);
-    expect([what, isWide]).toEqual([what, false]);
-  }
-});
+  },
+);
 
-test("another run of the same nodes keeps the zoom, and the time if it is long enough", async () => {
-  await open("changing");
-  await button("Zoom in").click();
-  await slider().focus();
-  await press("ArrowRight", "ArrowRight", "ArrowRight", "ArrowRight");
-  await expect.poll(now).toBe("20 ms, event 4 of 302");
-  const width = () => page.locator(".lc-canvas").evaluate((canvas) => canvas.clientWidth);
-  const before = await width();
-  await button("Run longer").click();
-  await expect.poll(now).toBe("20 ms, event 4 of 402");
-  await expect.poll(width).toBeGreaterThan(before);
-  await slider().focus();
-  await press("PageUp", "PageUp");
-  await button("Run shorter").click();
-  await expect.poll(now).toBe("no time selected");
-  await expect.poll(() => page.locator(".lc-stage [data-event]").count()).toBeGreaterThan(3);
-});
+test(
+  "another run of the same nodes keeps the zoom, and the time if it is long enough",
+  { tags: "deep" },
+  async () => {
+    await open("changing");
+    await button("Zoom in").click();
+    await slider().focus();
+    await press("ArrowRight", "ArrowRight", "ArrowRight", "ArrowRight");
+    await expect.poll(now).toBe("20 ms, event 4 of 302");
+    const width = () => page.locator(".lc-canvas").evaluate((canvas) => canvas.clientWidth);
+    const before = await width();
+    await button("Run longer").click();
+    await expect.poll(now).toBe("20 ms, event 4 of 402");
+    await expect.poll(width).toBeGreaterThan(before);
+    await slider().focus();
+    await press("PageUp", "PageUp");
+    await button("Run shorter").click();
+    await expect.poll(now).toBe("no time selected");
+    await expect.poll(() => page.locator(".lc-stage [data-event]").count()).toBeGreaterThan(3);
+  },
+);
 
 // This test must be the last: it leaves a clock on the page that runs six times as fast.
-test("an execution plays to its end; with reduced motion, it jumps from event to event", async () => {
-  await open("short", { reducedMotion: "reduce" });
-  await button("Play").click();
-  await expect.poll(now).toBe("0 ms, event 1 of 7");
-  await expect.poll(now).toBe("0 ms, event 2 of 7");
-  await button("Pause").click();
-  await open("short");
-  await page.evaluate(() => {
-    const frame = requestAnimationFrame.bind(window);
-    const now = performance.now.bind(performance);
-    performance.now = () => now() * 6;
-    globalThis.requestAnimationFrame = (next) => frame((time) => next(time * 6));
-  });
-  await event(4).click();
-  await expect.poll(now).toBe("25 ms, event 5 of 7");
-  await button("Play").click();
-  await expect.poll(now).toBe("30 ms, event 7 of 7");
-  await button("Play").waitFor();
-});
+test(
+  "an execution plays to its end; with reduced motion, it jumps from event to event",
+  { tags: "deep" },
+  async () => {
+    await open("short", { reducedMotion: "reduce" });
+    await button("Play").click();
+    await expect.poll(now).toBe("0 ms, event 1 of 7");
+    await expect.poll(now).toBe("0 ms, event 2 of 7");
+    await button("Pause").click();
+    await open("short");
+    await page.evaluate(() => {
+      const frame = requestAnimationFrame.bind(window);
+      const now = performance.now.bind(performance);
+      performance.now = () => now() * 6;
+      globalThis.requestAnimationFrame = (next) => frame((time) => next(time * 6));
+    });
+    await event(4).click();
+    await expect.poll(now).toBe("25 ms, event 5 of 7");
+    await button("Play").click();
+    await expect.poll(now).toBe("30 ms, event 7 of 7");
+    await button("Play").waitFor();
+  },
+);

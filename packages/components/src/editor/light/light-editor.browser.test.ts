@@ -1,4 +1,3 @@
-// @module-tag deep
 /** The light editor in a real browser: it must work like a text area and keep its colored copy up to date. */
 import type { Locator, Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
@@ -27,7 +26,7 @@ const copy = () => lesson.cell("vote").root.locator(".lc-light-copy").textConten
 const end = "ControlOrMeta+End";
 
 describe("typing", () => {
-  test("starts at the top, and the colored copy follows", async () => {
+  test("starts at the top, and the colored copy follows", { tags: "deep" }, async () => {
     await expect.poll(() => area.evaluate((element) => document.activeElement === element)).toBe(true);
     await page.keyboard.type("// first\n");
     await expect.poll(() => area.inputValue()).toMatch(/^\/\/ first\nconst votes = 3;/);
@@ -37,7 +36,7 @@ describe("typing", () => {
       .toBe("// first");
   });
 
-  test("indents a new line like the one before, as one step to undo", async () => {
+  test("indents a new line like the one before, as one step to undo", { tags: "deep" }, async () => {
     await area.focus();
     await page.keyboard.press(end);
     await page.keyboard.type("\n  if (votes) {");
@@ -65,12 +64,12 @@ describe("leaving", () => {
     await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toBe("Run");
   });
 
-  test("has an accessible name", async () => {
+  test("has an accessible name", { tags: "deep" }, async () => {
     await expect.poll(() => area.getAttribute("aria-label")).toBe("Code of vote");
   });
 });
 
-test("text from outside replaces the shown text and is not an edit", async () => {
+test("text from outside replaces the shown text and is not an edit", { tags: "deep" }, async () => {
   await area.fill("const votes = 9;");
   await lesson.cell("vote").button("Reset").click();
   await expect.poll(() => area.inputValue()).toContain("const votes = 3;");
@@ -79,7 +78,7 @@ test("text from outside replaces the shown text and is not an edit", async () =>
   await expect.poll(async () => (await edits()).map(({ isAside }) => isAside)).toEqual([true]);
 });
 
-test("a long line scrolls together with its copy", async () => {
+test("a long line scrolls together with its copy", { tags: "deep" }, async () => {
   await area.fill(`const long = "${"x".repeat(400)}";`);
   await area.focus();
   await page.keyboard.press(end);

@@ -1,4 +1,3 @@
-// @module-tag deep
 /** Links from a cell in Monaco, in a real browser: to another cell and to a package's source; and automatic imports. */
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
@@ -36,7 +35,7 @@ async function pressUntil(key: string, isThere: () => Promise<boolean>) {
 }
 
 // This test must be the first: loaded sources stay loaded.
-test("the sources of a package load only when a cell mentions it", async () => {
+test("the sources of a package load only when a cell mentions it", { tags: "deep" }, async () => {
   const sources = () =>
     asked.filter((path) => /^\/doors\/\w+\.json$/.test(path) && !path.includes("exports"));
   await showNew(page, "alone");
@@ -57,7 +56,7 @@ describe("Go to definition", () => {
     await expect.poll(() => cell("share").text()).toContain("const our_share = ");
   });
 
-  test("scrolls to the definition in a long cell that was never opened", async () => {
+  test("scrolls to the definition in a long cell that was never opened", { tags: "deep" }, async () => {
     await showNew(page, "long");
     await cell("free").open();
     await cell("free").write("last;");
@@ -76,7 +75,7 @@ describe("Go to definition", () => {
     await expect.poll(() => cell("long").text()).toContain("const the_last = 1;");
   });
 
-  test("moves into an open editor and uses its current text", async () => {
+  test("moves into an open editor and uses its current text", { tags: "deep" }, async () => {
     await cell("share").open();
     await cell("share").write("const before = 1;\nconst share = (n: number) => n;");
     await cell("use").open();
@@ -88,7 +87,7 @@ describe("Go to definition", () => {
       .toBe("const before = 1;\nconst my_share = (n: number) => n;");
   });
 
-  test("keeps the types of the other cell up to date", async () => {
+  test("keeps the types of the other cell up to date", { tags: "deep" }, async () => {
     await cell("use").open();
     await cell("use").goTo(1, 15);
     await pressUntil("F12", async () => (await editedCell(page)) === "share");
@@ -101,7 +100,7 @@ describe("Go to definition", () => {
     await expect.poll(() => cell("use").root.locator(".squiggly-error").count()).toBe(0);
   });
 
-  test("shows the source of a package; Escape returns to the editor", async () => {
+  test("shows the source of a package; Escape returns to the editor", { tags: "deep" }, async () => {
     await cell("share").open();
     await cell("share").goTo(3, 30); // quarter
     await pressUntil("F12", async () => (await dialog().count()) > 0);
@@ -116,7 +115,7 @@ describe("Go to definition", () => {
     await expect.poll(() => cell("share").text()).toContain("xquarter(n)");
   });
 
-  test("works with Ctrl and a click", async () => {
+  test("works with Ctrl and a click", { tags: "deep" }, async () => {
     await cell("share").open();
     const name = cell("share")
       .root.locator(".view-line span", { hasText: /^quarter$/ })
@@ -134,7 +133,7 @@ describe("Go to definition", () => {
   });
 });
 
-test("after a paste of long lines, the start of the code is visible", async () => {
+test("after a paste of long lines, the start of the code is visible", { tags: "deep" }, async () => {
   await cell("free").open();
   await cell("free").write(`const short = 1;\nconst long = "${"long ".repeat(60)}";`);
   await page.keyboard.press("ControlOrMeta+A");
@@ -162,7 +161,7 @@ describe("completion", () => {
     await cell("free").root.locator(".squiggly-error").first().waitFor();
   });
 
-  test("offers names of whole packages before those of their parts", async () => {
+  test("offers names of whole packages before those of their parts", { tags: "deep" }, async () => {
     await showNew(page, "alone");
     await cell("free").open();
     await cell("free").write("");
@@ -172,7 +171,7 @@ describe("completion", () => {
     expect(names.filter((name) => /^ha/.test(name))).toEqual(["half", "habit"]);
   });
 
-  test("extends an existing import", async () => {
+  test("extends an existing import", { tags: "deep" }, async () => {
     await cell("share").open();
     await page.keyboard.press("ControlOrMeta+End");
     await page.keyboard.type("\nrul");
@@ -183,7 +182,7 @@ describe("completion", () => {
       .toMatch(/^import \{ quarter, rule \} from "@lightcone\/protocols\/toy";[^]*\nrule$/);
   });
 
-  test("offers package names in an import", async () => {
+  test("offers package names in an import", { tags: "deep" }, async () => {
     await cell("free").open();
     await cell("free").write("");
     await page.keyboard.type('import { quarter } from "');
@@ -194,7 +193,7 @@ describe("completion", () => {
   });
 });
 
-test("the type errors after a failed check know the supplied files of a lab", async () => {
+test("the type errors after a failed check know the supplied files of a lab", { tags: "deep" }, async () => {
   await showNew(page, "supplied");
   await page.getByRole("button", { name: "Check types" }).click();
   expect(await page.locator("output").textContent()).toBe(

@@ -1,5 +1,4 @@
-// @module-tag deep
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
 import { checkTransactions } from "../check-transactions.ts";
 import { isolationLevels } from "../levels.ts";
@@ -8,7 +7,7 @@ import { objectionsTo, openLevels } from "./fixtures/objections.ts";
 import { randomAttempts } from "./fixtures/random-attempts.ts";
 import { shapes } from "./fixtures/shapes.ts";
 
-const seeds = 3000;
+const seeds = deep(400, 3000);
 
 const everywhere = [
   "G1a",

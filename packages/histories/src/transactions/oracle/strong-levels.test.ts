@@ -1,4 +1,3 @@
-// @module-tag deep
 import { expect, it } from "vitest";
 import { checkTransactions } from "../check-transactions.ts";
 import { baseLevels, type StrongLevel, strongLevels } from "../levels.ts";
