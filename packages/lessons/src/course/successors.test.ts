@@ -78,6 +78,15 @@ describe("the former lessons of a lesson", () => {
     ]);
   });
 
+  test.each([
+    ["const members = 3;", ["setup"]],
+    ["const network = 2;\nconst members = 3;", undefined],
+  ])("keep the edit of a cell only if its namesake defines none of its names: %j", (source, unrelated) => {
+    const former = { ...models, cells: [{ id: "setup", source: "const network = 1;" }] };
+    const heir = { ...liveness, cells: [{ id: "setup", source }] };
+    expect(formerLessonsOf(heir, new Map([["models", [former, heir]]]))[0].unrelated).toEqual(unrelated);
+  });
+
   test("do not include the lesson itself", () => {
     expect(formerLessonsOf(models, successors)).toEqual([]);
   });

@@ -1,7 +1,8 @@
 /** Where the parts of a renamed or split lesson are today. All functions are pure. */
+import { parseCell } from "@lightcone/notebook";
 import { inputId } from "@lightcone/notebook/inputs";
 import { findSuccessors, textsOf } from "./course.ts";
-import type { Course, LessonIR } from "../text/ir.ts";
+import type { Course, LessonCell, LessonIR } from "../text/ir.ts";
 
 /** The parts of a lesson that links and saved work refer to. */
 type Parts = Pick<
@@ -62,6 +63,8 @@ export type FormerLesson = {
    * `edits` are cells and exercises, `answers` questions and inputs.
    */
   readonly shared: { readonly edits: readonly string[]; readonly answers: readonly string[] };
+  /** The ids that the former lesson uses for other code. Their saved edits are not copied. */
+  readonly unrelated?: readonly string[];
 };
 
 /** The former lessons of a lesson. `successors` has the successors of each former slug. */
@@ -76,8 +79,28 @@ export function formerLessonsOf(
       const theirs = heirs.filter((heir) => heir.slug !== lesson.slug).map(partIds);
       const shared = (kind: keyof typeof own) =>
         own[kind].filter((id) => theirs.some((ids) => ids[kind].includes(id)));
-      return { slug, shared: { edits: shared("edits"), answers: shared("answers") } };
+      const remaining = heirs.find((heir) => heir.slug === slug)?.cells ?? [];
+      const unrelated = lesson.cells
+        .filter((cell) => remaining.some((other) => other.id === cell.id && areUnrelated(cell, other)))
+        .map(({ id }) => id);
+      return {
+        slug,
+        shared: { edits: shared("edits"), answers: shared("answers") },
+        ...(unrelated.length > 0 && { unrelated }),
+      };
     });
+}
+
+/** Two cells that define entirely different names share their id by chance. An edit of one would break the other's lesson. */
+function areUnrelated(one: LessonCell, other: LessonCell): boolean {
+  if (one.source === other.source) return false;
+  const names = namesIn(one);
+  return names.length > 0 && !namesIn(other).some((name) => names.includes(name));
+}
+
+function namesIn({ source }: LessonCell): string[] {
+  const parsed = parseCell(source);
+  return parsed.ok ? parsed.cell.declares.map(({ name }) => name) : [];
 }
 
 const partIds = ({ cells, exercises, questions, inputs }: Parts) => ({
