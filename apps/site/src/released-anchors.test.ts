@@ -1,18 +1,16 @@
-import { anchorsOf } from "@lightcone/lessons";
+import { createHash } from "node:crypto";
+import { anchorsOf, formerLessonsOf } from "@lightcone/lessons";
 import { cutCellsOf } from "@lightcone/lessons/successors";
 import { parseCell } from "@lightcone/notebook";
 import { expect, test } from "vitest";
 import { realCourse } from "./fixtures/real-course.ts";
+import questionOptions from "./question-options.json" with { type: "json" };
 import released from "./released-anchors.json" with { type: "json" };
 import releasedNames from "./released-names.json" with { type: "json" };
 
 const course = await realCourse();
-const successorsOf = (slug) =>
-  course.successors.get(slug) ??
-  course.parts
-    .flatMap((part) => part.lessons)
-    .concat(course.opening)
-    .filter((lesson) => lesson.slug === slug);
+const texts = course.parts.flatMap((part) => part.lessons).concat(course.opening);
+const successorsOf = (slug) => course.successors.get(slug) ?? texts.filter((lesson) => lesson.slug === slug);
 
 /** The ids of the parts of a lesson that links and saved work use. */
 function partsOf(lesson) {
@@ -45,6 +43,25 @@ test("every part of a released lesson can still be found under its old address, 
   }
 });
 
+/** A hash of everything that gives a saved answer its meaning. */
+function hashOf({ kind, range, options }) {
+  const labels = options.map(({ label, isRight }) => [label.replace(/\s+/g, " "), isRight]);
+  return createHash("sha256")
+    .update(JSON.stringify([kind, range?.unit, labels]))
+    .digest("hex")
+    .slice(0, 8);
+}
+
+test("the options of a question change only on purpose, because saved answers are their positions", () => {
+  const retired = Object.keys(questionOptions).map((name) => [name, "retired"]);
+  const today = texts.flatMap(({ slug, questions }) =>
+    questions.map((question) => [`${slug}/${question.id}`, hashOf(question)]),
+  );
+  const advice =
+    "If an option has another meaning, give its question an id that was never used. Then update question-options.json";
+  expect(Object.fromEntries([...retired, ...today]), advice).toEqual(questionOptions);
+});
+
 /** The names that each input, cell, solution and test of a lesson defines and uses. */
 function namesIn({ inputs, cells, exercises }) {
   const read = (id, source) => {
@@ -72,15 +89,20 @@ function undefinedNames(cells, edit) {
 
 // Each line describes a released version of a cell or an answer: "id: defined names <- names of other cells".
 test.each(Object.entries(releasedNames))("a saved edit in %s leaves no name undefined", (slug, lines) => {
-  const today = successorsOf(slug).map(namesIn);
+  const today = successorsOf(slug).map((lesson) => ({
+    cells: namesIn(lesson),
+    former: formerLessonsOf(lesson, course.successors).find((former) => former.slug === slug),
+  }));
   const cutCells = successorsOf(slug).flatMap(cutCellsOf);
   const missing = lines.flatMap((line) => {
     const [[id], defines, uses] = line.split(/:|<-/).map((part) => part.match(/\S+/g) ?? []);
     if (cutCells.includes(id)) return []; // the page shows its edit as text
-    const lessons = today.filter((cells) => cells.some((cell) => cell.id === id));
+    const lessons = today.filter(
+      ({ cells, former }) => cells.some((cell) => cell.id === id) && !former?.unrelated?.includes(id),
+    );
     expect(lessons, id).not.toEqual([]);
     return lessons
-      .flatMap((cells) => undefinedNames(cells, { id, defines, uses }))
+      .flatMap(({ cells }) => undefinedNames(cells, { id, defines, uses }))
       .map((name) => `${id}: ${name}`);
   });
   expect(missing, "Keep released names, and define new shared names in a new cell").toEqual([]);
