@@ -1,0 +1,117 @@
+/** Compares today's lessons with all releases. `LIGHTCONE_SLUGS=tcp,etcd` limits the deep tests to these lessons. */
+import {
+  anchorsOf,
+  findSuccessors,
+  formerLessonsOf,
+  textsOf,
+  type LessonIR,
+  type LessonQuestion,
+} from "@lightcone/lessons";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { loadLesson, openCourseAt } from "../../src/course/load.ts";
+import { course as folder } from "../../src/folders.ts";
+import { releasedLessons, releases, valueOf } from "./history.ts";
+import sample from "./introduction-adc264d5.json" with { type: "json" };
+import { editsOf, openRunner, type SavedEdit } from "./saved-edits.ts";
+
+const reader = openCourseAt(folder);
+const course = valueOf(await reader.course());
+const { failuresOf, end } = openRunner();
+afterAll(end);
+
+const today = async (slug: string) => valueOf(await loadLesson(folder, slug));
+
+const successorsOf = async (slug: string) =>
+  (await Promise.all(findSuccessors(course, slug).map(reader.lesson))).map(valueOf);
+
+/** The code of a released lesson that the page of today's lesson would take as its own saved work. */
+async function inheritedEdits(lesson: LessonIR, old: LessonIR) {
+  const [former] = formerLessonsOf(lesson, new Map([[old.slug, await successorsOf(old.slug)]]));
+  const ids = editsOf(lesson).map(({ id }) => id);
+  return editsOf(old).filter(({ id }) => ids.includes(id) && !former?.unrelated?.includes(id));
+}
+
+/** These released solutions were wrong, so they must fail. */
+const corrected = {
+  "raft-clients": [expect.stringMatching(/^With repair-promises of e2b1c9e, .* a late copy of a request/)],
+};
+
+/** The names that links and saved work contain. A lesson may stop citing a work. */
+const namesOf = (lesson: LessonIR) => [
+  ...anchorsOf({ ...lesson, mentions: [] }),
+  ...lesson.inputs.map(({ name }) => `input ${name}`),
+];
+
+/** Rewording a question changes none of this. */
+const shapeOf = ({ kind, options, range }: LessonQuestion) => [
+  kind,
+  options.map(({ isRight }) => isRight),
+  range?.unit,
+];
+
+describe("a sample that needs no history", () => {
+  test.each(sample)("the released $id works as a saved edit", async (edit) => {
+    expect(await failuresOf(await today("introduction"), edit)).toEqual([]);
+  });
+
+  test("an edit that breaks another cell is found, and so is an answer that fails", async () => {
+    const lesson = await today("introduction");
+    const { id, start } = lesson.exercises[0]!;
+    const emptied = { id: "phone-and-servers", source: "" };
+    expect(await failuresOf(lesson, emptied)).toContain("lose-the-photo: upload is not defined.");
+    expect((await failuresOf(lesson, { id, source: start.text })).join()).toContain(`${id}: ✗`);
+  });
+});
+
+test("a missing release is an error, so a shallow clone cannot pass the deep tests", async () => {
+  await expect(releasedLessons("0000000", () => true)).rejects.toThrow("git fetch --unshallow");
+});
+
+const chosen = process.env["LIGHTCONE_SLUGS"]?.split(",");
+const slugs = chosen ?? textsOf(course).map(({ slug }) => slug);
+
+describe("all releases", { tags: "deep" }, () => {
+  const released: (LessonIR & { release: string })[] = [];
+  const isSuccessor = (slug: string, former: string) =>
+    findSuccessors(course, former).some((entry) => entry.slug === slug);
+
+  beforeAll(async () => {
+    const isWanted = (former: string) => chosen?.some((slug) => isSuccessor(slug, former)) ?? true;
+    for (const release of releases)
+      for (const lesson of await releasedLessons(release, isWanted)) released.push({ ...lesson, release });
+    expect(released.length, `No release has a lesson ${slugs.join(" or ")}`).toBeGreaterThan(0);
+  }, 3_600_000);
+
+  test("every anchor and input is still in the lesson or in one of its successors", async () => {
+    for (const old of released) {
+      const kept = (await successorsOf(old.slug)).flatMap(namesOf);
+      const lost = namesOf(old).filter((name) => !kept.includes(name));
+      expect.soft(lost, `${old.slug} of ${old.release}`).toEqual([]);
+    }
+  });
+
+  test("a question that has kept its id has its right options in the same positions", async () => {
+    for (const old of released)
+      for (const question of (await successorsOf(old.slug)).flatMap(({ questions }) => questions))
+        for (const earlier of old.questions.filter(({ id }) => id === question.id))
+          expect
+            .soft(shapeOf(question), `${old.slug}/${earlier.id} of ${old.release}`)
+            .toEqual(shapeOf(earlier));
+  });
+
+  test.for(slugs)("the released cells and solutions work as saved edits in %s", async (slug, { skip }) => {
+    const lesson = await today(slug);
+    const edits = new Map<string, SavedEdit & { release: string }>();
+    for (const old of released.filter((each) => isSuccessor(slug, each.slug)))
+      for (const edit of await inheritedEdits(lesson, old))
+        edits.set(`${edit.id} ${edit.source}`, { ...edit, release: old.release });
+    // The test is skipped because nobody can have saved an edit in a new lesson.
+    skip(edits.size === 0 && chosen === undefined);
+    expect(edits.size, "The lesson has no released code").toBeGreaterThan(0);
+    const failures: string[] = [];
+    for (const edit of edits.values())
+      for (const failure of await failuresOf(lesson, edit))
+        failures.push(`With ${edit.id} of ${edit.release}, ${failure}`);
+    expect(failures).toEqual(corrected[slug] ?? []);
+  });
+});

@@ -1,0 +1,77 @@
+/** Runs saved edits in today's lessons, as the page does. */
+import { join } from "node:path";
+import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/lessons";
+import { answerRequest, notebook } from "@lightcone/notebook";
+import type { CellResult, RunRequest } from "@lightcone/runtime";
+import { resultProblems } from "../../src/check/cell-problems.ts";
+import { lostCaptions } from "../../src/check/lost-captions.ts";
+import { libraryFile } from "../../src/course/course-files.ts";
+import { locateCompiled } from "../../src/course/locate.ts";
+import { execute, type Runner } from "../../src/execute/execute.ts";
+import { judgeRequest } from "../../src/exercises/judge-request.ts";
+import { complaintsOf, judgmentIn } from "../../src/exercises/judgment.ts";
+import { course } from "../../src/folders.ts";
+
+/** The code of a cell, or an answer that passed. */
+export type SavedEdit = {
+  readonly id: string;
+  readonly source: string;
+  /** The error that this code was written to show. */
+  readonly expectThrows?: string | null;
+};
+
+export const editsOf = ({ cells, exercises }: LessonIR): SavedEdit[] => [
+  ...cells,
+  ...exercises.map(({ id, solution }) => ({ id, source: solution.text })),
+];
+
+/** Many edits lead to the same chains, so each distinct chain runs once. */
+export function openRunner() {
+  const runners: Runner[] = [];
+  const results = new Map<string, CellResult>();
+  const options = { library: locateCompiled(join(course, libraryFile)), stallSeconds: 600, runners };
+
+  async function run(request: RunRequest): Promise<CellResult> {
+    const key = JSON.stringify(request);
+    if (!results.has(key)) results.set(key, (await execute([request], options))[0]!);
+    return results.get(key)!;
+  }
+
+  /** The failures of the edited cell or answer, and of the cells and exercises that use it with or without the edit. */
+  async function failuresOf(lesson: LessonIR, edit: SavedEdit): Promise<string[]> {
+    const pieces = piecesOf(lesson);
+    const withEdit = pieces.map((piece) =>
+      piece.id === edit.id ? { ...piece, source: edit.source, original: piece.source } : piece,
+    );
+    const edited = notebook(withEdit);
+    const affected = [edit.id, ...notebook(pieces).dependentsOf(edit.id), ...edited.dependentsOf(edit.id)];
+    const failures = edited.problems.map(({ cell, message }) => `${cell}: ${message}`);
+    for (const cell of lesson.cells.filter(({ id }) => affected.includes(id))) {
+      const chain = edited.chainOf(cell.id).map((id) => {
+        const { source, privateNames } = edited.cells.find((each) => each.id === id)!;
+        return { id, source, privateNames };
+      });
+      const result = await run({ chain, seed: cell.seed, budget: cell.budget });
+      const shown = cell.id === edit.id ? { ...cell, expectThrows: null, ...edit } : cell;
+      // Any edit may change a run so that a caption finds no event. The run is still shown.
+      const lost = lostCaptions(shown.source, result.outputs).map(({ message }) => message);
+      const problems = resultProblems({ ...lesson, cells: [shown] }, [result]).filter(
+        ({ message }) => !lost.includes(message),
+      );
+      failures.push(...problems.map(({ message }) => `${cell.id}: ${message}`));
+    }
+    for (const exercise of lesson.exercises) {
+      const answer = exercise.id === edit.id ? edit.source : exercise.solution.text;
+      const request = answerRequest(withEdit, exerciseTest(exercise), answer);
+      const chains = [...request.chain, ...judgeRequest(lesson, exercise, answer).chain];
+      if (!chains.some(({ id }) => id === edit.id)) continue;
+      const result = await run(request);
+      const judgment = judgmentIn(result);
+      const reason = judgment ? complaintsOf(judgment).join(" ") : result.error?.message;
+      if (!judgment?.passes) failures.push(`${exercise.id}: ${reason}`);
+    }
+    return failures;
+  }
+
+  return { failuresOf, end: () => Promise.all(runners.map((runner) => runner.end())) };
+}
