@@ -4,10 +4,11 @@
  */
 import { assignmentProblems } from "./assignments/assignment-problems.ts";
 import { markGradedExercises, markGradedLab } from "./assignments/mark-graded.ts";
+import { followMovedExercises } from "./assignments/moved-exercises.ts";
 import type { Bundle } from "./components/bundle.ts";
 import { courseProblems, nameProblems } from "./diagnostics/course-problems.ts";
 import { languageOf, textsOf, type CourseLesson, readCourse } from "./course/course.ts";
-import { completeFolder, openFolder, type OwnFolder } from "./course/course-folder.ts";
+import { completeFolder, openFolder, type CourseFolder, type OwnFolder } from "./course/course-folder.ts";
 import { readText, readTexts } from "./course/course-texts.ts";
 import type { ExerciseFiles } from "./exercises/exercise-files.ts";
 import { textElements } from "./text/element-names.ts";
@@ -113,8 +114,16 @@ export function openCourse(
   builtIn?: string,
 ): CourseReader {
   const folder = typeof place === "string" ? openFolder(place, shownAs) : completeFolder(place);
-  if (builtIn !== undefined)
-    return withIncluded(folder, openFolder(builtIn), (each) => openCourse(each, parseOnce));
+  if (builtIn === undefined) return openReader(folder, parseOnce);
+  return withIncluded(folder, openFolder(builtIn), (each, complete) => openReader(each, parseOnce, complete));
+}
+
+/** `complete` adds to the table of contents what only the built-in course knows. */
+function openReader(
+  folder: CourseFolder,
+  parseOnce: ParseMemory,
+  complete = async (value: Course): Promise<Loaded<Course>> => ({ ok: true, value }),
+): CourseReader {
   const table = folder.nameOf("course.json");
   const lessons = new Map<string, Promise<Loaded<LessonIR>>>();
   const labs = new Map<string, Promise<Loaded<Lab>>>();
@@ -126,7 +135,8 @@ export function openCourse(
     if (json.value === null)
       return refused(table, "there is no such file", "Write it: it is the table of contents.");
     const reading = readCourse(json.value, table);
-    return reading.ok ? { ok: true, value: reading.course } : reading;
+    const course = reading.ok ? await complete(reading.course) : reading;
+    return course.ok ? { ok: true, value: await followMovedExercises(course.value, folder) } : course;
   }
 
   async function loadLesson(entry: CourseLesson): Promise<Loaded<LessonIR>> {

@@ -86,7 +86,7 @@ function OneWeek({ number, week, language, assignment, lessons, labs, works }: W
   ]);
   const exercises = new Set([
     ...week.exercises,
-    ...tasks.flatMap((task) => ("exercise" in task ? [task.name] : [])),
+    ...tasks.flatMap((task) => ("exercise" in task ? [`${task.lesson.slug}/${task.exercise.id}`] : [])),
   ]);
   const hasLab = goals.size > 0;
   const read = week.lessons.map((slug) => lessons.get(slug)!);

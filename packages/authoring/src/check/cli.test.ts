@@ -224,7 +224,7 @@ describe("check", () => {
       printed: [
         "",
         "content/course.json:7:80  unknown key `parts[0].lessons[0].file`",
-        "  Did you mean `path`? Possible names are slug, path, formerSlugs, from and language.",
+        "  Did you mean `path`? Possible names are slug, path, formerSlugs, from, without and language.",
       ],
     });
   });

@@ -46,7 +46,7 @@ async function expectSelfContained(lessons: string[], labs: string[]) {
   const whole = await load([own("own"), ...lessons.map(from)], { labs: labs.map(from) });
   const text = JSON.stringify([whole.texts.map(({ body, exercises }) => [body, exercises]), whole.labs]);
   for (const [, kind, name] of text.matchAll(/[("]\/(lessons|labs)\/([\w-]+)/g))
-    expect(kind === "labs" ? labs : lessons).toContain(name);
+    expect(kind === "labs" ? labs : whole.texts.map(({ slug }) => slug)).toContain(name);
   const terms = whole.texts.flatMap(({ mentions }) => mentions.filter(({ element }) => element === "Term"));
   expect(new Set(whole.references.definitions.map(({ id }) => id))).toEqual(
     new Set(terms.map(({ id }) => id)),

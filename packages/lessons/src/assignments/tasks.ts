@@ -26,7 +26,8 @@ export const tasksOf = (
     const exercise = lesson?.exercises.find(({ id }) => name === `${lesson.slug}/${id}`);
     if (!lesson || !exercise) return [];
     const answer = { lesson: lesson.slug, exercise: exercise.id };
-    return [{ name, title: exercise.title, points, answer, lesson, exercise }];
+    const written = assignment.writtenNames?.[name] ?? name;
+    return [{ name: written, title: exercise.title, points, answer, lesson, exercise }];
   }),
   ...Object.entries(assignment.labs).flatMap(([name, points]) => {
     const lab = labs.find((each) => each.name === ownerOf(name));

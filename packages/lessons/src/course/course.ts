@@ -18,6 +18,8 @@ const slug = 'Write `"slug"` in lower-case words joined by hyphens: it is the le
 const formerSlugs =
   'Write `"formerSlugs"`, a list of the slugs that the lesson, or the lesson that it was a part of, had earlier.';
 const file = 'Write `"path"`, the lesson\'s MDX file, from the folder of course.json.';
+const without =
+  'Write `"without"` in an entry with `"from"`, as a list of the split-off lessons that you do not want.';
 const lesson = z
   .strictObject(
     {
@@ -29,11 +31,13 @@ const lesson = z
         formerSlugs,
       ).optional(),
       from: from.optional(),
+      without: z.array(text(without), { error: without }).optional(),
       language: languageTag.optional(),
     },
     { error: 'Write `{ "slug": ..., "path": ... }`.' },
   )
-  .refine((entry) => (entry.path ?? entry.from) !== undefined, { path: ["path"], error: file });
+  .refine((entry) => (entry.path ?? entry.from) !== undefined, { path: ["path"], error: file })
+  .refine((entry) => !entry.without || entry.from !== undefined, { path: ["without"], error: without });
 
 const part = z.strictObject(
   {

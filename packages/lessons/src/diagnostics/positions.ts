@@ -16,3 +16,10 @@ export function remember(value: object, locate: Locate): void {
 export function positionOf(value: object, ...path: readonly PropertyKey[]): Position {
   return positions.get(value)?.(path) ?? { line: 1, column: 1 };
 }
+
+/** A changed copy of a value, with the same positions. */
+export function withChanges<Value extends object>(value: Value, changes: Partial<Value>): Value {
+  const changed = { ...value, ...changes };
+  remember(changed, (path) => positionOf(value, ...path));
+  return changed;
+}

@@ -4,10 +4,10 @@ import { withYears } from "../course/bibliography.ts";
 import { inGlossaryOrder } from "../course/glossary.ts";
 import type { Element } from "../text/ir.ts";
 import type { References } from "../course/references.ts";
+import { prefix } from "./reuse.ts";
 
 export type BothReferences = { readonly own: References; readonly builtIn: References };
 
-const prefix = "lightcone-";
 const mention = /(<(Cite|Term|Claim)\b[^<>]*?\sid\s*=\s*["'])([^"']+)/g;
 
 const find = <Entry extends { readonly id: string }>(entries: readonly Entry[], id: string) =>

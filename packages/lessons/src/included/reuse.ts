@@ -8,3 +8,6 @@ export const isIncluded = (path: string): boolean => path.startsWith(builtInFold
 export type Reuse = "included" | "copied";
 
 export const reuseOf = (path: string): Reuse => (isIncluded(path) ? "included" : "copied");
+
+/** If a course uses one of our ids or slugs for something else, ours gets this prefix. */
+export const prefix = "lightcone-";

@@ -1,16 +1,11 @@
-import {
-  findLesson,
-  findRenamedLesson,
-  findSuccessors,
-  textsOf,
-  type CourseLesson,
-} from "../course/course.ts";
+import { findLesson, findSuccessors, textsOf, type CourseLesson } from "../course/course.ts";
 import type { Course, LessonProblem, Position } from "../text/ir.ts";
 import { labName, labNames } from "../labs/names.ts";
 import { suggest } from "../diagnostics/nearest.ts";
-import { positionOf, remember } from "../diagnostics/positions.ts";
+import { positionOf, withChanges } from "../diagnostics/positions.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 import { builtInFolder, isIncluded } from "./reuse.ts";
+import { originalsOf, withSplitLessons, withSplitWeeks } from "./split-lessons.ts";
 
 /** The lessons and labs that a course takes from the built-in one. */
 export type Selection = {
@@ -24,7 +19,8 @@ export type Selection = {
 };
 
 /** Finds the originals of a course's entries. A lesson that a later release renames keeps its slug in this course. */
-export function select(course: Course, builtIn: Course, file: string): Loaded<Selection> {
+export function select(written: Course, builtIn: Course, file: string): Loaded<Selection> {
+  const course = withSplitLessons(written, builtIn);
   const problems: LessonProblem[] = [];
   const unknown = (noun: string, slug: string, known: readonly string[], at: Position) =>
     problems.push({
@@ -38,33 +34,36 @@ export function select(course: Course, builtIn: Course, file: string): Loaded<Se
   function resolve(entry: CourseLesson): CourseLesson {
     if (entry.from === undefined) return entry;
     const isCopy = !isIncluded(entry.path);
-    const names = [entry.slug, ...(isCopy ? (entry.formerSlugs ?? []) : [])];
-    const [original] = names.flatMap((name) => findRenamedLesson(builtIn, name) ?? []);
+    const [original, ...splitOff] = originalsOf(entry, builtIn);
     if (original === undefined) {
       if (!isCopy) unknown("lesson", entry.slug, [...lessons.keys()], positionOf(entry, "slug"));
       return entry;
     }
+    const parts = splitOff.map(({ slug }) => slug);
+    for (const [i, slug] of (entry.without ?? []).entries())
+      if (!parts.includes(slug))
+        problems.push({
+          file,
+          ...positionOf(entry, "without", i),
+          message: `\`${entry.slug}\` brings no lesson \`${slug}\``,
+          hint: parts.length > 0 ? suggest(slug, parts) : 'Remove `"without"`.',
+        });
     if (entry !== course.opening && lessons.get(original.slug) !== original.slug)
       lessons.set(original.slug, entry.slug);
     // Saved work moves between the halves of a split lesson, but never out of an instructor's lesson with the same slug.
     const inherited = original.formerSlugs?.filter(
       (slug) => slug !== entry.slug && findLesson(course, slug)?.from !== undefined,
     );
-    const resolved = {
-      ...entry,
+    return withChanges(entry, {
       path: isCopy ? entry.path : builtInFolder + original.path,
       formerSlugs: [...new Set([...(entry.formerSlugs ?? []), ...(inherited ?? [])])],
-    };
-    remember(resolved, (inside) => positionOf(entry, ...inside));
-    return resolved;
+    });
   }
 
-  const resolved = {
-    ...course,
+  const resolved = withChanges(course, {
     opening: course.opening && resolve(course.opening),
     parts: course.parts.map((part) => ({ ...part, lessons: part.lessons.map(resolve) })),
-  };
-  remember(resolved, (inside) => positionOf(course, ...inside));
+  });
   const labs = new Map<string, string | null>(labNames(builtIn).map((name) => [name, null]));
   for (const path of course.reusedLabs ?? []) {
     const name = labName(path);
@@ -80,7 +79,7 @@ export function select(course: Course, builtIn: Course, file: string): Loaded<Se
   }
   return problems.length > 0
     ? { ok: false, problems }
-    : { ok: true, value: { course: resolved, lessons, labs, assumed } };
+    : { ok: true, value: { course: withSplitWeeks(resolved), lessons, labs, assumed } };
 }
 
 export const positionOfLab = (course: Course, path: string): Position =>

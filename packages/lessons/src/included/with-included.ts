@@ -22,27 +22,28 @@ const isReused = (course: Course, file: string) =>
 export function withIncluded(
   own: CourseFolder,
   builtIn: CourseFolder,
-  open: (folder: CourseFolder) => CourseReader,
+  open: (folder: CourseFolder, complete?: (written: Course) => Promise<Loaded<Course>>) => CourseReader,
 ): CourseReader {
   const mounted = mount(own, builtIn);
   const adapted = { ...mounted, read: readAdapted };
-  const reader = open(adapted);
+  const reader = open(adapted, complete);
   const original = open(builtIn);
   const table = own.nameOf("course.json");
-  let selected: Promise<Loaded<Selection | null>> | undefined;
+  let selected: Selection | null = null;
   let merged: Promise<Loaded<References>> | undefined;
 
-  async function loadSelection(): Promise<Loaded<Selection | null>> {
-    const course = await reader.course();
-    if (!course.ok) return course;
-    if (reusedTexts(course.value).length === 0 && !course.value.reusedLabs) return { ok: true, value: null };
+  async function complete(written: Course): Promise<Loaded<Course>> {
+    if (reusedTexts(written).length === 0 && !written.reusedLabs) return { ok: true, value: written };
     const offered = await original.course();
-    return offered.ok ? select(course.value, offered.value, table) : offered;
+    const chosen = offered.ok ? select(written, offered.value, table) : offered;
+    if (!chosen.ok) return chosen;
+    selected = chosen.value;
+    return { ok: true, value: selected.course };
   }
 
   async function selection(): Promise<Selection | null> {
-    const loaded = await (selected ??= loadSelection());
-    return loaded.ok ? loaded.value : null;
+    await reader.course(); // calls `complete`
+    return selected;
   }
 
   const bothReferences = async () => pair(await reader.references(), await original.references());
@@ -68,11 +69,6 @@ export function withIncluded(
 
   return {
     ...reader,
-    async course() {
-      const chosen = await (selected ??= loadSelection());
-      if (!chosen.ok) return chosen;
-      return chosen.value === null ? reader.course() : { ok: true, value: chosen.value.course };
-    },
     async lesson(entry) {
       const [lesson, chosen] = await Promise.all([reader.lesson(entry), selection()]);
       if (!lesson.ok || chosen === null || entry.from === undefined) return lesson;

@@ -176,6 +176,10 @@ type CourseText = {
   readonly language?: string | undefined;
   /** Earlier slugs, also of a lesson that was split. Old addresses, saved work and receipts contain them. */
   readonly formerSlugs?: readonly string[] | undefined;
+  /** The lessons that were split off this included one, and that the course does not want. */
+  readonly without?: readonly string[] | undefined;
+  /** Marks a lesson that is in the course only because it was split off an included one. */
+  readonly isUnlisted?: boolean;
 };
 
 /** The table of contents, `content/course.json`. */
@@ -238,6 +242,8 @@ export type Assignment = {
   readonly deadline?: string | undefined;
   /** Points by `SLUG/ID`. */
   readonly exercises: Readonly<Record<string, number>>;
+  /** The keys that `course.json` has for exercises that have moved to another lesson, by their keys in `exercises`. */
+  readonly writtenNames?: Readonly<Record<string, string>>;
   /** Points by `NAME/STAGE`, or by `NAME` if all stages share them equally. */
   readonly labs: Readonly<Record<string, number>>;
   /** Without it, the exercises and labs count as `graded`. */

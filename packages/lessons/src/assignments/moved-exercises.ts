@@ -1,0 +1,43 @@
+/** Assignments and the syllabus may name an exercise by the slug of a lesson that was renamed or split since. */
+import { posix } from "node:path";
+import type { CourseFolder } from "../course/course-folder.ts";
+import { findSuccessors } from "../course/course.ts";
+import { withChanges } from "../diagnostics/positions.ts";
+import type { Assignment, Course, Week } from "../text/ir.ts";
+import { ownerOf } from "./tasks.ts";
+
+/** Gives these exercises their present names. It looks for their folders, because reading a lesson needs the assignments. */
+export async function followMovedExercises(course: Course, folder: CourseFolder): Promise<Course> {
+  async function presentName(name: string): Promise<string> {
+    const id = name.slice(ownerOf(name).length + 1);
+    for (const { slug, path } of findSuccessors(course, ownerOf(name)))
+      if (await folder.hasFile(posix.join(path, "../exercises", id, "test.ts"))) return `${slug}/${id}`;
+    return name;
+  }
+
+  async function inAssignment(assignment: Assignment): Promise<Assignment> {
+    const exercises = new Map<string, number>();
+    const writtenNames = new Map<string, string>();
+    for (const [written, points] of Object.entries(assignment.exercises)) {
+      const name = await presentName(written);
+      // If an exercise is listed under two names, the old one stays and is reported.
+      const isMoved = !Object.hasOwn(assignment.exercises, name) && !exercises.has(name);
+      exercises.set(isMoved ? name : written, points);
+      if (isMoved) writtenNames.set(name, written);
+    }
+    if (writtenNames.size === 0) return assignment;
+    return withChanges(assignment, {
+      exercises: Object.fromEntries(exercises),
+      writtenNames: Object.fromEntries(writtenNames),
+    });
+  }
+
+  const inWeek = async (week: Week) =>
+    withChanges(week, { exercises: await Promise.all(week.exercises.map(presentName)) });
+
+  const { assignments, syllabus } = course;
+  return withChanges(course, {
+    ...(assignments && { assignments: await Promise.all(assignments.map(inAssignment)) }),
+    ...(syllabus && { syllabus: { ...syllabus, weeks: await Promise.all(syllabus.weeks.map(inWeek)) } }),
+  });
+}
