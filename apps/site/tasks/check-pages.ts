@@ -5,7 +5,6 @@ import "./check-examples.ts";
 /** These pages and files are numerous, and repeat what the page of a lesson or the glossary shows. */
 const repeating = [
   /^\/embed\/[^/]+\/[^/]+\/$/,
-  /^\/embed\/.+\/oembed\.json$/,
   /^\/embed\/.+\/index\.html$/,
   /^\/cards\//,
   /^\/glossary\/./,

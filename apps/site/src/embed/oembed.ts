@@ -12,7 +12,8 @@ export async function oEmbedOf({ lesson, id, title, path }: Embed, course: strin
   const cells = lesson.cells.filter((cell) => cell.id === id);
   const exercise = lesson.exercises.find((each) => each.id === id);
   const result = (await recorded({ ...lesson, cells })).get(id) ?? null;
-  const height = estimatedHeight(exercise?.start.text ?? cells[0]!.source, result, exercise !== undefined);
+  const source = exercise?.start.text ?? cells[0]?.source ?? ""; // the page of a removed cell has only a link
+  const height = estimatedHeight(source, result, exercise !== undefined);
   return {
     version: "1.0",
     type: "rich",
