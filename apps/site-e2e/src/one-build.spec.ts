@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { Course, expect, test as base } from "./course.ts";
+import { withPlainHost } from "./plain-host.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const command = join(root, "packages/cli/bin/lightcone.mjs");
@@ -53,7 +54,11 @@ test("the served course has its own address, its headers and its modules, and wo
   const ended = once(server, "exit");
   const course = new Course(page, "");
   try {
-    const printed = String(await Promise.race([once(server.stdout, "data"), ended]));
+    let printed = "";
+    for await (const chunk of server.stdout.iterator({ destroyOnReturn: false })) {
+      printed += String(chunk);
+      if (printed.includes("Ctrl+C")) break;
+    }
     expect(printed).toContain("The course is at");
     const url = /http:\S+/.exec(printed)![0];
     const get = (path: string) => page.request.get(url + path);
@@ -61,11 +66,13 @@ test("the served course has its own address, its headers and its modules, and wo
     expect(await (await get("embed/half/size/oembed.json")).json()).toMatchObject({ provider_url: url });
     expect(await (await get("search.json")).text()).toContain("Half");
     expect((await get("lessons/unknown/")).status()).toBe(404);
+    expect((await get("lessons.json")).status(), "secret solutions").toBe(404);
     expect((await page.goto(`${url}lessons/half`))!.headers()).toMatchObject({
       "content-encoding": expect.stringMatching(/^(?:br|gzip)$/),
       "content-security-policy": expect.stringMatching(/sha256.*frame-ancestors 'none'/),
     });
     await expect(page.locator("script[data-offline]")).toHaveAttribute("data-state", "stored");
+    await expect(course.cell("size").value, "an output that was never recorded").toContainText("41");
     expect(course.messages).toEqual([]);
   } finally {
     server.kill();
@@ -90,4 +97,41 @@ test("a build without an origin and without compression has no local address and
     expect(await readFile(join(out, file), "utf8"), file).not.toMatch(
       /localhost|127\.0\.0\.1|\bnull\/|oembed\.json/,
     );
+});
+
+test("a build has the embed of a removed cell, and never an outdated output @quick", async ({
+  folder,
+  page,
+}) => {
+  const lightcone = (...args: string[]) =>
+    promisify(execFile)(process.execPath, [command, ...args], { cwd: folder, env: environment(folder) });
+  const write = (sum: string, text: string) =>
+    writeFile(
+      join(folder, "half/lesson.mdx"),
+      [
+        "---\ntitle: Half\nsummary: Majorities.\nobjectives: [count]\nformerAnchors: { cell-gone: sums }\n---",
+        "## Sums",
+        `\`\`\`ts cell id=sum\n${sum};\n\`\`\``,
+        `\`\`\`ts cell id=parsed code=folded\nJSON.parse("${text}");\n\`\`\`\n`,
+      ].join("\n\n"),
+    );
+  await rm(join(folder, "modules"), { recursive: true });
+  await write("40 + 1", "7");
+  await lightcone("record");
+  await write("40 + 2", "{");
+  const { stdout } = await lightcone("build", "--origin=https://example.org", "--no-compress");
+  expect(stdout).toContain("warning: the site shows no output for cell `parsed`");
+  const read = (path: string) => readFile(join(folder, path), "utf8");
+  expect(await read("half/recorded/sum.json")).toContain('"41"');
+  expect(await read("out/embed/half/gone/oembed.json")).toContain("https://example.org/embed/half/gone/");
+  expect(await readdir(join(folder, "out")), "secret solutions").not.toContain("lessons.json");
+
+  await withPlainHost(join(folder, "out"), async (url) => {
+    const course = new Course(page, url);
+    await course.open("lessons/half/");
+    await expect(course.cell("sum").value).toContainText("42");
+    await expect(course.cell("parsed").status).toHaveText("not run yet");
+    await expect(course.cell("parsed").value).toHaveCount(0);
+    expect(course.messages).toEqual([]);
+  });
 });

@@ -1,4 +1,5 @@
 /** The course for the pages of the site, and the outputs that were recorded for its lessons. */
+import { posix } from "node:path";
 import type { CellResult } from "@lightcone/components";
 import type { Course, Definition, LessonIR, LessonReading, RecordedClaim, Work } from "@lightcone/lessons";
 import { successorsIn } from "@lightcone/lessons";
@@ -40,7 +41,11 @@ export type ReferenceData = {
 };
 
 /** Next loads this module once for pages and once for other routes, so they share the course through a global. */
-const shared = globalThis as { lightconeCourse?: Promise<ReadCourse> };
+const shared = globalThis as {
+  lightconeCourse?: Promise<ReadCourse>;
+  /** In a build, these texts replace all files in `recorded/`, which may be outdated. */
+  lightconeRecordings?: Readonly<Record<string, string>>;
+};
 
 /**
  * The course, or one error that lists all its problems. A build sets LIGHTCONE_COURSE_STAYS and reads the files once for all
@@ -141,7 +146,8 @@ export const recordedVerdicts = (lesson: LessonIR, exercise: string): Promise<Re
  */
 export async function recording<Value>(lesson: LessonIR, name: string): Promise<Value | null> {
   const path = `${recordingsFolder(lesson)}/${name}`;
-  const text = await open().text(inCourse(path));
+  const given = shared.lightconeRecordings;
+  const text = given ? (given[posix.normalize(path)] ?? null) : await open().text(inCourse(path));
   if (text === null) return null;
   const reading = readRecording(text, { file: path, slug: lesson.slug });
   if (!reading.ok) throw new Error(report(reading.problems));

@@ -40,6 +40,19 @@ export async function readOutput(
   return readRecording(text, { file, slug: lesson.slug });
 }
 
+/** The texts of a lesson's recordings, by their ids. */
+export type RecordedTexts = ReadonlyMap<string, string>;
+
+export async function recordedTexts(course: CourseReader, lesson: LessonIR): Promise<RecordedTexts> {
+  const texts = new Map<string, string>();
+  for (const folder of ["", "choices/", "exercises/"])
+    for (const name of await recordingsIn(course, lesson, folder)) {
+      const text = await readIfPresent(course.pathOf(recordingFile(lesson, folder + name)));
+      if (text !== null) texts.set(folder + name, text);
+    }
+  return texts;
+}
+
 /** The ids of the cells whose recorded error has the text of their `expect-throws`. */
 export async function thrownAsDeclared(course: CourseReader, lesson: LessonIR): Promise<string[]> {
   const ids: string[] = [];

@@ -24,7 +24,7 @@ function packagesAbove(folder: string): string | null {
 }
 
 /** A hash of a course's own library and of its imports; empty if the course has none, and null if it does not compile. */
-function libraryHash(file: string): string | null {
+export function libraryHash(file: string): string | null {
   if (!existsSync(file)) return "";
   try {
     const { outputFiles } = loadBundler().buildSync({

@@ -9,6 +9,7 @@ import { judgedDrift, readJudged, writeJudged } from "../exercises/exercise-reco
 import type { MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { openCourseAt } from "../course/load.ts";
 import type { Problem } from "../course/problem.ts";
+import { libraryHashOf, writeChecksum } from "../publish/checksum.ts";
 import { brokenRecordings, thrownAsDeclared, writeRecordings } from "../recording.ts";
 import { deadLinks } from "../references/dead-links.ts";
 import { lessonProblems } from "../references/lesson-problems.ts";
@@ -71,6 +72,15 @@ export async function checkLesson(context: CheckContext, entry: CourseLesson): P
 
 /** Runs a lesson and, if nothing is wrong, records the outputs of its cells and the verdicts on its exercises. */
 export async function recordLesson(context: CheckContext, entry: CourseLesson): Promise<Outcome> {
+  return recordWithLibrary(context, entry, libraryHashOf(courseOf(context)));
+}
+
+/** The same for a caller that loaded the course's library earlier, when it had this hash. */
+export async function recordWithLibrary(
+  context: CheckContext,
+  entry: CourseLesson,
+  libraryHash: string | null,
+): Promise<Outcome> {
   const course = courseOf(context);
   const loaded = await course.lesson(entry);
   if (!loaded.ok) return loaded;
@@ -82,5 +92,6 @@ export async function recordLesson(context: CheckContext, entry: CourseLesson): 
   await writeRecordings(course, run.lesson, run.results);
   await writeChoices(course, run.lesson, run.choices ?? []);
   await writeJudged(course, run.lesson, run.judged);
+  await writeChecksum({ course, libraryHash }, run.lesson);
   return run;
 }

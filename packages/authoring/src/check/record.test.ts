@@ -25,6 +25,7 @@ describe("record", () => {
       printed: ["✓ broken-recordings  4 cells, 0 events"],
     });
     expect((await readdir(folder("broken-recordings"))).sort()).toEqual([
+      "checksum.txt",
       "drifted.json",
       "merged.json",
       "same.json",

@@ -16,16 +16,19 @@ export type ChoiceResult = Combination & { readonly result: CellResult };
 
 const mostLines = 20;
 
-/** The results for all values other than the lesson's own. `requests` run the cells with those. */
+/** The results of the cells in `requests`, for all values other than the lesson's own. */
 export async function runChoices(
   lesson: LessonIR,
   requests: readonly RunRequest[],
   options: Parameters<typeof execute>[1],
 ): Promise<ChoiceResult[]> {
-  const combinations = combinationsOf(lesson).filter(({ cell, recording }) => recording !== cell);
+  const requestOf = new Map(requests.map((request) => [request.chain.at(-1)!.id, request]));
+  const combinations = combinationsOf(lesson).filter(
+    ({ cell, recording }) => recording !== cell && requestOf.has(cell),
+  );
   if (combinations.length === 0) return [];
   const changed = combinations.map(({ cell, inputs }) => {
-    const request = requests.find(({ chain }) => chain.at(-1)!.id === cell)!;
+    const request = requestOf.get(cell)!;
     const chosen = lesson.inputs.map((input) => inputCell(input, inputs[input.name]));
     return { ...request, chain: request.chain.map((own) => chosen.find(({ id }) => id === own.id) ?? own) };
   });
@@ -89,7 +92,7 @@ export async function writeChoices(
 }
 
 /** The file names its values, so that a page never shows it for others after the options have been reordered. */
-const contentOf = ({ inputs, result }: ChoiceResult) => ({ inputs, ...result });
+export const contentOf = ({ inputs, result }: ChoiceResult) => ({ inputs, ...result });
 
 async function differenceOf(course: CourseReader, lesson: LessonIR, recorded: unknown, choice: ChoiceResult) {
   const { inputs, ...result } = recorded as { readonly inputs?: unknown };

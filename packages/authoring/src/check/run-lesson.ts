@@ -2,7 +2,7 @@ import { dirname, join } from "node:path";
 import { isError, type LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { notebook, type Notebook } from "@lightcone/notebook";
-import type { CellResult } from "@lightcone/runtime";
+import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { libraryFile } from "../course/course-files.ts";
 import { execute, type Runner } from "../execute/execute.ts";
 import {
@@ -95,11 +95,7 @@ export async function runLesson(
   ];
   if (typed.length > 0) return { ok: false, problems: typed };
 
-  const sourceOf = new Map(sources.map(({ id, source }) => [id, source]));
-  const requests = lesson.cells.map(({ id, seed, budget }) => {
-    const chain = cells.chainOf(id).map((each) => ({ id: each, source: sourceOf.get(each)! }));
-    return { chain, seed, budget };
-  });
+  const requests = cellRequests(lesson, cells);
   try {
     const { locate = locateCompiled, stallSeconds, cache, runners = context.lanes } = context;
     const options = {
@@ -129,7 +125,16 @@ export async function runLesson(
   }
 }
 
-const libraryProblem = ({ message }: LibraryError, file: string): Problem => ({
+/** The request that runs each cell after those that it needs. */
+export function cellRequests(lesson: LessonIR, cells: Notebook): RunRequest[] {
+  const sourceOf = new Map(piecesOf(lesson).map(({ id, source }) => [id, source]));
+  return lesson.cells.map(({ id, seed, budget }) => {
+    const chain = cells.chainOf(id).map((each) => ({ id: each, source: sourceOf.get(each)! }));
+    return { chain, seed, budget };
+  });
+}
+
+export const libraryProblem = ({ message }: LibraryError, file: string): Problem => ({
   file,
   line: 1,
   column: 1,
@@ -137,7 +142,7 @@ const libraryProblem = ({ message }: LibraryError, file: string): Problem => ({
   hint: "Correct it: it must export `library`, the modules that cells may import.",
 });
 
-function dependencyProblems(lesson: LessonIR, { problems }: Notebook): Problem[] {
+export function dependencyProblems(lesson: LessonIR, { problems }: Notebook): Problem[] {
   return problems.map((problem) => {
     const cell = lesson.cells.find(({ id }) => id === problem.cell);
     const hint = problem.hint ?? "Correct the cell.";

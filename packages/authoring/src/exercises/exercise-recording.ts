@@ -33,7 +33,7 @@ async function read(course: CourseReader, lesson: LessonIR, id: string) {
   return { recorded, problems: reading.ok ? [] : reading.problems };
 }
 
-function recordingOf(
+export function recordingOf(
   lesson: LessonIR,
   { id, solution, wrong, untested }: JudgedExercise,
   before: Recorded | null,
@@ -43,7 +43,7 @@ function recordingOf(
 }
 
 /** The recorded verdicts on the exercises of a lesson. */
-export async function readJudged(course: CourseReader, lesson: LessonIR): Promise<JudgedExercise[]> {
+export async function readJudged(course: CourseReader, lesson: LessonIR): Promise<Recorded[]> {
   const all = await Promise.all(lesson.exercises.map(({ id }) => read(course, lesson, id)));
   return all
     .flatMap(({ recorded }) => recorded ?? [])

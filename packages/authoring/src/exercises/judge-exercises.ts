@@ -73,7 +73,9 @@ export function exerciseTypeProblems(lesson: LessonIR, found: readonly TypeProbl
   );
 }
 
-type Earlier = {
+type Scope = {
+  /** The exercises to judge; by default, all. */
+  readonly only?: readonly LessonExercise[];
   readonly recorded?: readonly JudgedExercise[];
   /** Judges only the solution, the first wrong answer and new wrong answers of a recorded exercise, and keeps the other verdicts. */
   readonly quick?: boolean | undefined;
@@ -87,9 +89,9 @@ export async function judgeExercises(
   course: CourseReader,
   lesson: LessonIR,
   options: ExecuteOptions,
-  { recorded = [], quick = false }: Earlier = {},
+  { recorded = [], quick = false, only = lesson.exercises }: Scope = {},
 ): Promise<{ readonly judged: readonly JudgedExercise[]; readonly problems: readonly Problem[] }> {
-  const exercises = lesson.exercises.map((exercise) => ({
+  const exercises = only.map((exercise) => ({
     exercise,
     before: recorded.find(({ id }) => id === exercise.id),
   }));
@@ -102,7 +104,7 @@ export async function judgeExercises(
   const requests = tried.map(({ exercise, variant }) => judgeRequest(lesson, exercise, variant.text));
   const results = requests.length === 0 ? [] : await execute(requests, options);
   const judged: JudgedExercise[] = [];
-  const problems = lesson.exercises.flatMap(missingNameWarnings);
+  const problems = only.flatMap(missingNameWarnings);
   for (const { exercise, before } of exercises) {
     const first = tried.flatMap((one, place) =>
       one.exercise === exercise ? [{ ...one, result: results[place]! }] : [],

@@ -41,7 +41,7 @@ export const build = command({
     const { build } = await import("../site/build.ts");
     return onCourse(
       call,
-      { onSite: ({ top, list }, contextOf) => build(request, contextOf(top), list) },
+      { onSite: ({ top, list }, contextOf) => build(request, contextOf(top), list, contextOf) },
       (context) => build(request, context),
     );
   },

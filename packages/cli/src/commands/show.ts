@@ -1,3 +1,4 @@
+import { resolve } from "node:path";
 import { command, noMore, onCourse } from "../command.ts";
 import { portOption, readPort } from "../site/port.ts";
 
@@ -9,8 +10,11 @@ export const show = command({
     noMore(positionals);
     return { port: readPort(values.port) };
   },
-  run: (request, call) =>
-    onCourse(call, { folder: call.cwd }, async (context) =>
+  run(request, call) {
+    const chosen = process.env["LIGHTCONE_COURSE"];
+    const course = chosen ? resolve(call.cwd, chosen) : call.installation.course;
+    return onCourse({ ...call, course }, {}, async (context) =>
       (await import("../site/show.ts")).show(request, context),
-    ),
+    );
+  },
 });

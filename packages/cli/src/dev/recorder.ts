@@ -13,8 +13,9 @@ import {
   checkModules,
   concernsModules,
   createTypeCheck,
+  libraryHashOf,
   piecesOf,
-  recordLesson,
+  recordWithLibrary,
 } from "@lightcone/authoring/check";
 import { openCourseAt } from "@lightcone/authoring/load";
 import { formatProblem, openCache } from "@lightcone/authoring/course";
@@ -22,6 +23,8 @@ import type { FromRecorder, RecorderData, ToRecorder } from "./messages.ts";
 
 const { course: root, cwd, library, stallSeconds, cache: source } = workerData as RecorderData;
 const cache = source === null ? undefined : openCache(source.folder, source.build);
+/** The library is compiled only once, so the outputs do not belong to later versions of its file. */
+const libraryHash = libraryHashOf({ folder: root });
 let typeCheck = createTypeCheck(cache);
 
 /** The folder of a lesson, from that of the course, with a slash at its end. */
@@ -99,7 +102,7 @@ async function record(reader: CourseReader, changed: ToRecorder, hasNewModules =
     if (!lesson.ok) continue; // the page reports its problems
     if (changed?.includes(entry.path)) post({ warnings: (lesson.value.warnings ?? []).map(formatProblem) });
     const bench = { root, typeCheck, stallSeconds, locate: () => library, cache, course: reader };
-    const outcome = await recordLesson(bench, entry);
+    const outcome = await recordWithLibrary(bench, entry, libraryHash);
     if (outcome.ok) problems.delete(entry.slug);
     else problems.set(entry.slug, outcome.problems.map(formatProblem).join("\n\n"));
     tell();

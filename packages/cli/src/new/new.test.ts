@@ -44,7 +44,7 @@ test(
       stderr: "",
     });
     const recorded = "lessons/first-lesson/recorded";
-    for (const name of (await readdir(join(course, recorded))).filter((each) => each.endsWith(".json")))
+    for (const name of (await readdir(join(course, recorded))).filter((each) => /\.(?:json|txt)$/.test(each)))
       expect(await readFile(join(installation.template, "course", recorded, name), "utf8")).toBe(
         await read("first-steps", recorded, name),
       );

@@ -1,21 +1,23 @@
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import path, { relative, resolve, sep } from "node:path";
+import type { LessonIR } from "@lightcone/lessons";
 import type { CourseList } from "@lightcone/lessons/load";
 import type { BuildCommand } from "../commands/build.ts";
-import { modulesForSite } from "@lightcone/authoring/check";
+import { modulesForSite, recordingsForSite } from "@lightcone/authoring/check";
 import type { CourseContext } from "../context.ts";
 import { quoted } from "../new/new-course.ts";
 import { warningAboutLargeFiles } from "./large-files.ts";
 
 /**
  * Writes the site of the course to a folder, which may contain an earlier one. The exit status is 1 if the course has mistakes, and
- * 2 if the folder contains other files. With a list, `course` is the folder of several courses.
+ * 2 if the folder contains other files. With a list, `course` is the folder of several courses, and each has its own context.
  */
 export async function build(
   { out, basePath, origin: given, compress = true }: BuildCommand,
   context: CourseContext,
   list?: CourseList,
+  contextOf: (course: string) => CourseContext = () => context,
 ): Promise<number> {
   const { course, cwd, print, installation } = context;
   const origin = given ?? originInEnvironment();
@@ -36,6 +38,8 @@ export async function build(
       basePath,
       shownAs,
       modulesOf: modulesForSite(context),
+      recordingsOf: (each: string, lessons: readonly LessonIR[], name?: string) =>
+        recordingsForSite(contextOf(each), lessons, name),
       origin,
       compress,
     };

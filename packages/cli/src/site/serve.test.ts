@@ -53,6 +53,7 @@ test("without a command, the course that comes with Lightcone is shown", async (
   const { status, printed } = await lightcone(["--port", "80"], { previewCourse });
   expect([status, printed]).toEqual([0, expect.stringContaining("The course is at http://localhost/")]);
   expect(previewCourse).toHaveBeenCalledWith({
+    recordingsOf: expect.any(Function),
     folder: "the own course",
     port: 80,
     basePath: "",
@@ -111,6 +112,7 @@ test("build writes the site for a host, and reports mistakes in the course", asy
   expect(exportCourse).toHaveBeenCalledWith({
     ...options,
     modulesOf: expect.any(Function),
+    recordingsOf: expect.any(Function),
     origin: "https://example.org",
   });
 

@@ -1,15 +1,17 @@
 /** The build of one course. An export writes all of its files, and a preview writes those that a browser asks for. */
 import { cp } from "node:fs/promises";
 import { basename, join } from "node:path";
+import type { LessonIR } from "@lightcone/lessons";
 import { openCourseModules, type Modules } from "../cell-modules/course-modules.ts";
 import { compiled } from "../folders.ts";
 import { moveScripts } from "../html/base-path.ts";
 import { prepareOffline } from "../offline/manifests.ts";
 import {
-  partsOf,
+  lessonsOf,
   requireCompiledSite,
   startRenderer,
   type Course,
+  type Recordings,
   type Renderer,
 } from "../render/renderer.ts";
 import { openPages } from "./export-pages.ts";
@@ -17,10 +19,16 @@ import { openPages } from "./export-pages.ts";
 export type BuildOptions = Omit<Course, "generated" | "isExport" | "stays"> & {
   /** The own modules of the course in a folder. Rejects with their mistakes. */
   readonly modulesOf?: (folder: string) => Promise<Modules | null>;
+  /** The current outputs of the lessons of that course. By default, the site shows the files in `recorded/` as they are. */
+  readonly recordingsOf?: (
+    folder: string,
+    lessons: readonly LessonIR[],
+    shownAs?: string,
+  ) => Promise<Recordings>;
 };
 
 /** Copies the scripts and the modules for cells to `out`, and starts the renderer. Rejects with all mistakes of the course. */
-export async function openBuild({ modulesOf, ...course }: BuildOptions, out: string) {
+export async function openBuild({ modulesOf, recordingsOf, ...course }: BuildOptions, out: string) {
   requireCompiledSite();
   const { folder, basePath = "" } = course;
   const own = folder === undefined ? null : await modulesOf?.(folder);
@@ -32,12 +40,16 @@ export async function openBuild({ modulesOf, ...course }: BuildOptions, out: str
   };
   try {
     renderer = await startRenderer({ ...course, generated: modules?.generated, stays: true, isExport: true });
-    partsOf(renderer).catch(() => {}); // it reads the course while the files are copied; `openPages` reports the mistakes
+    const reading = lessonsOf(renderer);
+    reading.catch(() => {}); // it reads the course while the files are copied, and is awaited below
     await cp(compiled.scripts, join(out, "_next/static"), { recursive: true });
     // Only the renderer reads the data of the reference.
     await cp(compiled.files, out, { recursive: true, filter: (path) => basename(path) !== "reference.json" });
     modules?.addTo(out);
     if (basePath !== "") await moveScripts(join(out, "_next/static/chunks"), basePath);
+    const lessons = await reading;
+    if (recordingsOf !== undefined)
+      await renderer.setRecordings(await recordingsOf(folder ?? compiled.builtIn, lessons, course.shownAs));
     return { ...(await openPages(renderer, out, basePath, await prepareOffline(out, basePath))), close };
   } catch (error) {
     await close();

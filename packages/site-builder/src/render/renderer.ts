@@ -3,6 +3,7 @@ import { fork } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import type { LessonIR } from "@lightcone/lessons";
 import { compiled } from "../folders.ts";
 
 export type Course = {
@@ -36,9 +37,14 @@ type Rendered = {
   body: Buffer;
 };
 
+/** The texts of recordings, by the names that their files have in messages. */
+export type Recordings = Readonly<Record<string, string>>;
+
 export type Renderer = {
   /** The page or file at an address. Rejects with the reason if it cannot be rendered. */
   readonly render: (path: string, headers?: Readonly<Record<string, string>>) => Promise<Rendered>;
+  /** Pages then show only these recordings, and none from the folder of the course. */
+  readonly setRecordings: (recordings: Recordings) => Promise<void>;
   readonly close: () => Promise<void>;
 };
 
@@ -131,6 +137,10 @@ export async function startRenderer({
       const location = response.headers.get("Location");
       return { status: response.status, type, location, headers: response.headers, body };
     },
+    async setRecordings(recordings) {
+      child.send({ recordings });
+      await answer();
+    },
     async close() {
       if (child.exitCode !== null || child.signalCode !== null) return;
       const exited = new Promise((done) => child.once("exit", done)); // after our own disconnect(), Node emits no "close"
@@ -141,9 +151,16 @@ export async function startRenderer({
 }
 
 /** The addresses of all pages and files of a course's site. Rejects with all problems of the course. */
-export async function partsOf(renderer: Renderer): Promise<{ pages: string[]; files: string[] }> {
-  const { body } = await renderer.render("/pages.json");
-  const parts = JSON.parse(String(body));
-  if ("problem" in parts) throw new Error(parts.problem);
-  return parts;
+export const partsOf = (renderer: Renderer): Promise<{ pages: string[]; files: string[] }> =>
+  dataAt(renderer, "/pages.json");
+
+/** The lessons of an export, without their trees. Rejects with all problems of the course. */
+export const lessonsOf = (renderer: Renderer): Promise<readonly LessonIR[]> =>
+  dataAt(renderer, "/lessons.json");
+
+async function dataAt<Data>(renderer: Renderer, path: string): Promise<Data> {
+  const { body } = await renderer.render(path);
+  const data = JSON.parse(String(body));
+  if ("problem" in data) throw new Error(data.problem);
+  return data;
 }

@@ -1,0 +1,73 @@
+/**
+ * The checksum of a lesson's code together with its recordings. `record` stores it, so that a build knows without running a cell that
+ * the two still belong together. It covers the recordings because a merge or an earlier release may replace some of them.
+ */
+import { rm } from "node:fs/promises";
+import { join, posix } from "node:path";
+import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/lessons";
+import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
+import { libraryHash } from "../cache/course-cache.ts";
+import { sha256 } from "../cache/result-cache.ts";
+import { isOwnCourse } from "../compare/own-course.ts";
+import { libraryFile } from "../course/course-files.ts";
+import { readIfPresent, writeIfChanged } from "../course/files.ts";
+import { asidesOf } from "../exercises/judge-exercises.ts";
+import { packageVersions } from "../exercises/package-versions.ts";
+import { modulesOf } from "../modules/course-modules.ts";
+import { withModules } from "../modules/with-modules.ts";
+import { recordedTexts, type RecordedTexts } from "../recording.ts";
+
+/** A course, and the result of `libraryHashOf` for the library with which its cells run. */
+type Setting = { readonly course: CourseReader; readonly libraryHash: string | null };
+
+/** The library of the built-in course is the standard one, so copies of its lessons keep their checksums. */
+export const libraryHashOf = (course: { readonly folder: string }): string | null =>
+  isOwnCourse(course) ? "" : libraryHash(join(course.folder, libraryFile));
+
+/** Whether `record` wrote exactly these recordings for exactly this code. */
+export async function matchesChecksum(
+  setting: Setting,
+  lesson: LessonIR,
+  texts: RecordedTexts,
+): Promise<boolean> {
+  const stored = await readIfPresent(pathOf(setting, lesson));
+  return setting.libraryHash !== null && stored?.trim() === (await checksumOf(setting, lesson, texts));
+}
+
+/** Stores the checksum of a lesson that has just been recorded. */
+export async function writeChecksum(setting: Setting, lesson: LessonIR): Promise<void> {
+  const texts = await recordedTexts(setting.course, lesson);
+  const path = pathOf(setting, lesson);
+  if (texts.size === 0) await rm(path, { force: true });
+  else await writeIfChanged(path, `${await checksumOf(setting, lesson, texts)}\n`);
+}
+
+const pathOf = ({ course }: Setting, lesson: LessonIR) =>
+  course.pathOf(posix.join(recordingsFolder(lesson), "checksum.txt"));
+
+async function checksumOf({ course, libraryHash }: Setting, lesson: LessonIR, texts: RecordedTexts) {
+  const code = [...piecesOf(lesson), ...asidesOf(lesson)];
+  const { scripts = {} } = withModules({ chain: code, seed: 0, budget: 0 }, await modulesOf(course));
+  return sha256(
+    JSON.stringify({
+      packageVersions,
+      libraryHash,
+      scripts,
+      code,
+      cells: lesson.cells.map((cell) => [cell.seed, cell.budget, cell.expectThrows, cell.recordsChoices]),
+      options: lesson.inputs.map((input) => (input.kind === "choice" ? input.options : null)),
+      tests: lesson.exercises.map(exerciseTest),
+      explained: lesson.exercises.map(({ wrong }) => wrong.map(({ feedback }) => feedback !== "")),
+      // A formatter may change the layout of a recording.
+      recordings: [...texts].map(([id, text]) => [id, withoutLayout(text)]),
+    }),
+  );
+}
+
+function withoutLayout(json: string): unknown {
+  try {
+    return JSON.parse(json);
+  } catch {
+    return json; // the site reports a broken file
+  }
+}

@@ -1,0 +1,176 @@
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { textsOf } from "@lightcone/lessons";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { courseIn } from "../../test/course-in.ts";
+import { openCourseAt } from "../course/load.ts";
+import { locateCompiled } from "../course/locate.ts";
+import { recordedTexts } from "../recording.ts";
+import { libraryHashOf, matchesChecksum } from "./checksum.ts";
+import { recordingsForSite } from "./site-recordings.ts";
+
+const cell = (fence: string, code: string) => `\`\`\`ts cell id=${fence}\n${code}\n\`\`\``;
+const table = (lesson: object) =>
+  JSON.stringify({
+    title: "T",
+    description: "D.",
+    parts: [{ title: "P", summary: "S.", lessons: [lesson] }],
+  });
+const text = "a/lesson.mdx";
+const files = {
+  "course.json": table({ slug: "a", path: text }),
+  "modules/tax.ts": "export const tax = 100;",
+  "modules/unused.ts": "export const unused = 1;",
+  [text]: [
+    "---\ntitle: A\nsummary: Sums.\nobjectives: [add]\n---",
+    '<Choice name="size" label="Size" options={["S", "XL"]} value="S" />',
+    cell("price", "const price = 10;"),
+    cell("sum record=choices", 'import { tax } from "course/tax";\nprice + tax + size.length;'),
+    cell("alone seed=1", "6 * 7;"),
+    cell('refusal expect-throws="sold out"', 'throw new Error("sold out");'),
+    '<Exercise id="half" title="Half">\n\nHalve the price.\n\n</Exercise>\n',
+  ].join("\n\n"),
+  "a/exercises/half/start.ts": "const half: number = 0;",
+  "a/exercises/half/solution.ts": "const half = price / 2;",
+  "a/exercises/half/wrong-twice.ts": "/** That is twice the price. */\nconst half = price * 2;",
+  "a/exercises/half/test.ts":
+    'import { judge } from "lightcone/checkers/judge";\njudge({ "it is half": () => half * 2 === price });',
+};
+
+let root: string;
+let folder: string;
+async function write(path: string, content: string) {
+  await mkdir(dirname(join(folder, path)), { recursive: true });
+  await writeFile(join(folder, path), content);
+}
+async function edit(path: string, from: string, to: string) {
+  const before = await readFile(join(folder, path), "utf8");
+  expect(before).toContain(from);
+  await write(path, before.replaceAll(from, to));
+}
+
+beforeAll(async () => {
+  root = await mkdtemp(join(tmpdir(), "publish-"));
+  folder = join(root, "original");
+  for (const [path, content] of Object.entries(files)) await write(path, content);
+  const { status, printed } = await courseIn(folder, ["record"]);
+  expect(status, printed.join("\n")).toBe(0);
+});
+beforeEach(async () => {
+  folder = await mkdtemp(join(root, "copy-"));
+  await cp(join(root, "original"), folder, { recursive: true });
+});
+afterAll(() => rm(root, { recursive: true }));
+
+async function open() {
+  const course = openCourseAt(folder, { cwd: folder });
+  const lesson = await course.lesson(textsOf((await course.course()).value)[0]);
+  expect(lesson.problems).toBeUndefined();
+  return { course, lesson: lesson.value };
+}
+
+async function isCurrent() {
+  const { course, lesson } = await open();
+  return matchesChecksum(
+    { course, libraryHash: libraryHashOf(course) },
+    lesson,
+    await recordedTexts(course, lesson),
+  );
+}
+
+async function build(stallSeconds = 60) {
+  let printed = "";
+  const print = (more: string) => void (printed += more);
+  const context = { course: folder, print, locate: locateCompiled, stallSeconds };
+  const texts = await recordingsForSite(context, [(await open()).lesson], "");
+  const shown = Object.entries(texts).map(([file, json]) => [
+    /recorded\/(.*)\.json/.exec(file)![1],
+    JSON.parse(json),
+  ]);
+  return { printed, shown: Object.fromEntries(shown) };
+}
+
+test("other prose, line ends and layout are no reason to run a cell", async () => {
+  await edit(text, "Sums.", "More sums.");
+  await edit("a/recorded/sum.json", "\n  ", "\n\t");
+  for (const path of [text, "a/recorded/checksum.txt", "a/exercises/half/wrong-twice.ts"])
+    await edit(path, "\n", "\r\n");
+  await edit("modules/unused.ts", "1", "2");
+  expect(await build()).toMatchObject({ printed: "", shown: { sum: { outputs: [{ text: "111" }] } } });
+});
+
+test.each([
+  ["a cell", () => edit(text, "6 * 7", "6 * 8")],
+  ["a seed", () => edit(text, "seed=1", "seed=2")],
+  ["a budget", () => edit(text, "seed=1", "seed=1 budget=5")],
+  ["the value of an input", () => edit(text, 'value="S"', 'value="XL"')],
+  ["another option", () => edit(text, '"XL"', '"XXL"')],
+  ["a module", () => edit("modules/tax.ts", "100", "200")],
+  ["the library", () => write("library.ts", "export const library = {};")],
+  ["a solution", () => edit("a/exercises/half/solution.ts", "/ 2", "* 0.5")],
+  ["a test", () => edit("a/exercises/half/test.ts", "===", ">=")],
+  ["a wrong answer", () => edit("a/exercises/half/wrong-twice.ts", "* 2", "* 3")],
+  ["a recording", () => edit("a/recorded/alone.json", "42", "41")],
+  ["the set of recordings", () => rm(join(folder, "a/recorded/choices/sum.1.json"))],
+])("a change of %s makes the recordings outdated", async (_, change) => {
+  expect(await isCurrent()).toBe(true);
+  await change();
+  expect(await isCurrent()).toBe(false);
+});
+
+test("an unrecorded lesson gets what record would write, and its folder stays as it is", async () => {
+  const { shown: recorded } = await build();
+  await rm(join(folder, "a/recorded"), { recursive: true });
+  const { shown, printed } = await build();
+  expect(Object.keys(shown).sort()).toEqual(Object.keys(recorded).sort());
+  expect(recorded).toMatchObject(shown);
+  expect(printed).toMatch(/^- a {2}Computing its outputs.*record --lesson a`\.\n$/);
+  expect(await readdir(join(folder, "a"))).not.toContain("recorded");
+});
+
+test("recordings of an earlier release have no checksum, and are not trusted", async () => {
+  await rm(join(folder, "a/recorded/checksum.txt"));
+  await edit(text, "price = 10", "price = 20");
+  expect((await build()).shown).toMatchObject({
+    sum: { outputs: [{ text: "121" }] },
+    "choices/sum.1": { outputs: [{ text: "122" }] },
+  });
+});
+
+test.each([
+  ["throws", 'price = JSON.parse("{")'],
+  ["needs itself", "price = half"],
+])("a cell that %s has no output, and neither have those that need it", async (_, code) => {
+  await edit(text, "price = 10", code);
+  const { shown, printed } = await build();
+  expect(Object.keys(shown)).toEqual(["alone", "refusal"]);
+  expect(printed).toContain("no output for cell `sum`");
+  expect(printed).toMatch(/a\/lesson\.mdx:10:\d+ {2}warning: /);
+});
+
+test("a cell that hangs is stopped", { tags: "deep" }, async () => {
+  await edit(text, "price = 10;", "price = 10;\nwhile (price > 0);");
+  const { shown, printed } = await build(2);
+  expect(shown).not.toHaveProperty("sum");
+  expect(printed).toContain("warning: The cell ran for 2 s");
+});
+
+test("an exercise whose solution fails loses only its feedback", { tags: "deep" }, async () => {
+  await edit("a/exercises/half/solution.ts", "/ 2", "/ 3");
+  const { shown, printed } = await build();
+  expect(Object.keys(shown)).toEqual(["price", "sum", "alone", "refusal", "choices/sum.1"]);
+  expect(printed).toContain("lacks your feedback on wrong answers to `half`");
+});
+
+test("a recording of a newer release is refused", async () => {
+  await edit("a/recorded/sum.json", '"version": 1', '"version": 99');
+  await expect(build()).rejects.toThrow("this recording has version 99");
+});
+
+test("an included lesson runs only if the course has its own library", async () => {
+  await write("course.json", table({ from: "lightcone", slug: "cap" }));
+  expect(await build()).toMatchObject({ printed: "", shown: { eager: { error: null } } });
+  await write("library.ts", 'throw new Error("broken");');
+  expect(await build()).toEqual({ printed: expect.stringContaining("cannot be loaded"), shown: {} });
+});
