@@ -15,6 +15,7 @@ const lessons = [
   "two-editors.spec.ts",
   "cut-cell.spec.ts",
 ];
+const published = "published.spec.ts";
 const recorded = "engines/recorded.spec.ts";
 
 /** Set if Nx runs the tests. */
@@ -33,12 +34,14 @@ export default defineConfig<object, EngineOptions>({
   outputDir: `test-results/${target ?? "files"}`,
   projects: [
     // The site with the test course in `course/`.
-    { name: "site", testIgnore: [...lessons, "engines/*"] },
+    { name: "site", testIgnore: [...lessons, published, "engines/*"] },
     // The lessons of the real course.
     { name: "lessons", testMatch: lessons, testIgnore: "engines/*" },
-    // The same two sites in every installed engine.
+    // The real course on a plain host. The test builds it.
+    { name: "published", testMatch: published },
+    // The first two sites in every installed engine.
     ...installedEngines().flatMap((engine) => {
-      // The two projects above already run the hostile cells and the real lessons in Chromium.
+      // The first two projects already run the hostile cells and the real lessons in Chromium.
       const testIgnore = engine === "chromium" ? [recorded, "engines/hostile.spec.ts"] : [recorded];
       // Only Firefox reports invalid formulas.
       if (engine !== "firefox") testIgnore.push("engines/formulas.spec.ts");

@@ -107,10 +107,10 @@ export const full: Suite = {
     },
     {
       name: "lessons",
-      covers: "every lesson and its slides, in Chromium",
+      covers: "every lesson and its slides, and the course on a plain host, in Chromium",
       seconds: 1420,
       projects: ["site-e2e"],
-      targets: ["e2e-lessons"],
+      targets: ["e2e-lessons", "e2e-published"],
     },
     {
       name: "engines",
