@@ -174,3 +174,19 @@ test("an included lesson runs only if the course has its own library", async () 
   await write("library.ts", 'throw new Error("broken");');
   expect(await build()).toEqual({ printed: expect.stringContaining("cannot be loaded"), shown: {} });
 });
+
+test.for(["e2b1c9e", "03b44aab"])(
+  "a lesson of release %s keeps its outputs and its feedback",
+  { tags: "deep" },
+  async (release) => {
+    for (const part of ["all-releases", release])
+      await cp(join(import.meta.dirname, "../../test/fixtures/upgrades", part), folder, { recursive: true });
+    const { course, lesson } = await open();
+    const recorded = await recordedTexts(course, lesson);
+    const { shown, printed } = await build();
+    expect(printed).toMatch(/^- outputs {2}Computing.*\n$/);
+    expect(Object.keys(shown).sort()).toEqual([...recorded.keys()].sort());
+    const exercise = `exercises/${lesson.exercises[0].id}`;
+    expect(shown[exercise].wrong).toEqual(JSON.parse(recorded.get(exercise)).wrong);
+  },
+);
