@@ -2,6 +2,7 @@
  * The matrix: every agreement protocol of the course in every setting, with the number of nodes at the bound and with
  * one fewer.
  */
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { candidates } from "./candidates/index.ts";
 import { type Effort, type Entry, tryAttacks } from "./entry.ts";
 import { failures, type Setting, type Size, timings } from "./settings.ts";
@@ -9,6 +10,8 @@ import { sizesOf } from "./table-one.ts";
 
 /** The position of an entry. Protocols that need signatures are left out if signatures can be forged. */
 export type Place = Setting & Size & { readonly protocol: string };
+
+const settingRules = { timing: timings, failures };
 
 export const places: readonly Place[] = candidates.flatMap(({ name, signs }) =>
   failures
@@ -26,7 +29,20 @@ export const places: readonly Place[] = candidates.flatMap(({ name, signs }) =>
 );
 
 /** Computes the entry for this place. */
-export function entryAt({ protocol, timing, failures, nodes, faulty }: Place, effort: Effort): Entry {
+export function entryAt(place: Place, effort: Effort): Entry {
+  const rules = {
+    protocol: candidates.map(({ name }) => name),
+    ...settingRules,
+    nodes: "number",
+    faulty: "number",
+  } as const;
+  const { protocol, timing, failures, nodes, faulty } = checkedOptions(
+    "entryAt",
+    place,
+    rules,
+    Object.keys(rules),
+  );
+  checkedOptions("entryAt", effort, { seeds: "number", states: "number" }, ["seeds", "states"]);
   const candidate = candidates.find(({ name }) => name === protocol)!;
   return tryAttacks(candidate, { timing, failures }, { nodes, faulty }, effort);
 }

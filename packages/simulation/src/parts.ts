@@ -31,6 +31,7 @@ export {
 } from "./runs/prints.ts";
 export { type SoFar, simulateUntil } from "./engine/simulate.ts";
 export { knownMessages, readVersions, type Versions } from "./engine/versions.ts";
+export { checkModel } from "./model/system-model.ts";
 export { neighborsUnder } from "./model/topology.ts";
 export { missingAssumptions } from "./protocol/assumptions.ts";
 export { checkProtocol } from "./protocol/define-protocol.ts";
@@ -51,6 +52,7 @@ export { groupDigits, nearest } from "@lightcone/base";
 export { clockless } from "./engine/contexts.ts";
 export { isRecord } from "./values/is-record.ts";
 export { refuseUnknownKeys, requireNumber, truth } from "./values/mistake.ts";
+export { checkedOptions } from "./values/options.ts";
 export {
   orInfinity,
   positive,

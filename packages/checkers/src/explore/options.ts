@@ -1,5 +1,5 @@
 import { type Meter, Mistake } from "@lightcone/simulation";
-import { refuseUnknownKeys, requireNumber, truth } from "@lightcone/simulation/parts";
+import { checkedOptions, refuseUnknownKeys, requireNumber, truth } from "@lightcone/simulation/parts";
 import { strategies, type Strategy } from "./exploration.ts";
 import type { Progress, Watch } from "./search/guard.ts";
 import { type Limits, readLimits } from "./search/limits.ts";
@@ -42,6 +42,7 @@ export function readSearchOptions(
   requireNumber(walks, "explore({ walks })", 1);
   if (!Number.isSafeInteger(seed))
     throw new Mistake(`explore({ seed }) is ${String(seed)}: a seed is an integer.`);
+  checkedOptions("explore", { onProgress }, { onProgress: "function" });
   checkParallel(options);
   return { method: { strategy, walks, seed }, watch: { limits: readLimits(limits), onProgress, meter } };
 }
@@ -81,6 +82,8 @@ export function readConditions<Asked extends readonly unknown[]>(
   where: string,
 ): Bound<Asked> | null {
   if (conditions === undefined) return null;
+  if (conditions && typeof conditions !== "function" && typeof conditions !== "object")
+    throw new Mistake(`${where} is ${String(conditions)}: give a function that returns true or false.`);
   const named = typeof conditions === "function" ? { [where]: conditions } : conditions;
   for (const [name, holds] of Object.entries(named))
     if (typeof holds !== "function")

@@ -25,6 +25,7 @@ import {
   type Value,
 } from "@lightcone/simulation";
 import type { AnyProtocol, Tagged } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Answer } from "./answer.ts";
 import { bare } from "./consensus.ts";
 
@@ -69,9 +70,17 @@ export const availability = "availability: every request to a node that is up is
  */
 export function cap<State, Message extends Tagged, Timer extends string>(
   protocol: Protocol<State, Message, Timer>,
-  options: CapOptions = {},
+  given: CapOptions = {},
   meter?: Meter,
 ): Answer<CapEvidence> {
+  const options = checkedOptions("cap", given, {
+    nodes: "number",
+    withinMs: "number",
+    placement: { writer: "text", reader: "text", groups: "list" },
+    write: "any",
+    read: "any",
+    specification: "object",
+  });
   const { nodes = 2, withinMs = 5_000, placement } = options;
   const { write = { f: "write", value: 1 }, read = { f: "read" }, specification = register } = options;
   const names = Array.from({ length: nodes }, (_, i) => String.fromCharCode(65 + i));

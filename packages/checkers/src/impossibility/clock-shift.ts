@@ -20,7 +20,7 @@ import {
   synchronous,
   systemModel,
 } from "@lightcone/simulation";
-import { type AnyProtocol, canonicalText, type Tagged } from "@lightcone/simulation/parts";
+import { checkedOptions, type AnyProtocol, canonicalText, type Tagged } from "@lightcone/simulation/parts";
 import type { Answer, Shown } from "./answer.ts";
 import { bare } from "./consensus.ts";
 import { notDeterministic, watched } from "./hypotheses.ts";
@@ -74,9 +74,23 @@ const rounding = 1e-6;
  */
 export function clockShift<State, Message extends Tagged, Timer extends string>(
   { protocol: given, correctionMs }: ClockAttempt<State, Message, Timer>,
-  { nodes = 2, delayMs = 50, uncertaintyMs = 20, claimMs, untilMs = 10_000 }: ClockOptions = {},
+  options: ClockOptions = {},
   meter?: Meter,
 ): Answer<ClockEvidence> {
+  const {
+    nodes = 2,
+    delayMs = 50,
+    uncertaintyMs = 20,
+    claimMs,
+    untilMs = 10_000,
+  } = checkedOptions("clockShift", options, {
+    nodes: "number",
+    delayMs: "number",
+    uncertaintyMs: "number",
+    claimMs: "number",
+    untilMs: "number",
+  });
+  checkedOptions("clockShift", { correctionMs }, { correctionMs: "function" }, ["correctionMs"]);
   if (!Number.isInteger(nodes) || nodes < 2 || !(delayMs > uncertaintyMs) || !(uncertaintyMs > 0))
     throw new Mistake(
       `clockShift({ nodes: ${nodes}, delayMs: ${delayMs}, uncertaintyMs: ${uncertaintyMs} }): give at least 2 nodes (a whole number), and an uncertaintyMs greater than 0 and less than delayMs.`,

@@ -1,6 +1,7 @@
 /** The properties of consensus. The machines check them, and diagrams of their results show them. */
 import type { NodeId, NodeView } from "@lightcone/simulation";
 import type { AnyProtocol } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type AnyAttempt, type Bit, decisionOf } from "./attempt.ts";
 
 export const agreement = "agreement: no two nodes decide differently";
@@ -25,8 +26,13 @@ type ConsensusOptions = {
 export function asConsensus(
   attempt: AnyAttempt,
   inputs: readonly Bit[],
-  { withinMs = longest, binding = inputs, excused = [] }: ConsensusOptions = {},
+  options: ConsensusOptions = {},
 ): AnyProtocol {
+  const {
+    withinMs = longest,
+    binding = inputs,
+    excused = [],
+  } = checkedOptions("asConsensus", options, { withinMs: "number", binding: "list", excused: "list" });
   const isBound = ({ id, up }: NodeView<never>) => up && !excused.includes(id);
   const decisions = (nodes: Nodes): Bit[] =>
     nodes

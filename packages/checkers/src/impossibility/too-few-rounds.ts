@@ -16,6 +16,7 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import type { Tagged } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { explore } from "../explore/explore.ts";
 import type { Answer } from "./answer.ts";
 import { type AnyAttempt, anyAttempt, type Attempt, type Bit } from "./attempt.ts";
@@ -54,9 +55,17 @@ export type RoundsEvidence = {
  */
 export function tooFewRounds<State, Message extends Tagged, Timer extends string>(
   given: Attempt<State, Message, Timer>,
-  { nodes, f, states = 500_000 }: RoundsOptions,
+  chosen: RoundsOptions,
   meter?: Meter,
 ): Answer<RoundsEvidence> {
+  const {
+    nodes,
+    f,
+    states = 500_000,
+  } = checkedOptions("tooFewRounds", chosen, { nodes: "number", f: "number", states: "number" }, [
+    "nodes",
+    "f",
+  ]);
   const attempt = anyAttempt(given);
   if (![nodes, f].every(Number.isInteger) || nodes < f + 2)
     throw new Mistake(

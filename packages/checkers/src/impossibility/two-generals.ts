@@ -20,6 +20,7 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import type { Tagged } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Answer, Shown } from "./answer.ts";
 import { type AnyAttempt, anyAttempt, type Attempt, type Bit, decisionOf } from "./attempt.ts";
 import { asConsensus } from "./consensus.ts";
@@ -67,9 +68,10 @@ const generals = ["A", "B"] as const;
  */
 export function twoGenerals<State, Message extends Tagged, Timer extends string>(
   given: Attempt<State, Message, Timer>,
-  { untilMs = 10_000 }: TwoGeneralsOptions = {},
+  options: TwoGeneralsOptions = {},
   meter?: Meter,
 ): Answer<TwoGeneralsEvidence> {
+  const { untilMs = 10_000 } = checkedOptions("twoGenerals", options, { untilMs: "number" });
   const attempt = anyAttempt(given);
   const { protocol, uses } = watched(attempt.protocol([1, 1]));
   const scene = { attempt, untilMs, meter };

@@ -9,6 +9,7 @@ import {
   sweep,
 } from "@lightcone/simulation";
 import {
+  checkedOptions,
   type AnyProtocol,
   canonicalText,
   checkProtocol,
@@ -183,6 +184,12 @@ const notRun = { passes: false, says: null, reason: null, code: null, shows: nul
 function runChecks(checks: Checks, options: JudgeOptions, host: Host): Judgment {
   refuseUnknownKeys(options, ["stopAtFailure", ...seedChoiceKeys], "judge");
   checkSeedChoice(options, "judge");
+  checkedOptions(
+    "judge",
+    { checks, stopAtFailure: options.stopAtFailure },
+    { checks: "object", stopAtFailure: "flag" },
+    ["checks"],
+  );
   let unnamed = 0;
   const failing: Finding[] = [];
   const { score } = host;

@@ -11,6 +11,7 @@ import {
   type sweep as sweepMany,
 } from "@lightcone/simulation";
 import {
+  checkedOptions,
   describeException,
   gapsIn,
   isSameException,
@@ -65,7 +66,15 @@ export const overSeedsWith =
     options: Omit<SimulateOptions, "seed">,
     range: SeedRange<State>,
   ): Failure | Passed => {
-    refuseUnknownKeys(range, ["from", "count", "vary", "wrong", "stopAtFailure"], "overSeeds");
+    const rules = {
+      from: "any",
+      count: "any",
+      vary: "function",
+      wrong: "function",
+      stopAtFailure: "flag",
+    } as const;
+    refuseUnknownKeys(range, Object.keys(rules), "overSeeds");
+    checkedOptions("overSeeds", range, rules);
     const offset = meter?.seedOffset?.() ?? 0;
     const { from = 1 + offset, count, vary, wrong, stopAtFailure = false } = range;
     requireNumber(count, "overSeeds({ count })", 1);

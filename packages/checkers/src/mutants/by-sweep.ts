@@ -1,5 +1,6 @@
 import { type Meter, type Protocol, type Run, simulate, type SimulateOptions } from "@lightcone/simulation";
 import {
+  checkedOptions,
   type AnyProtocol,
   refuseUnknownKeys,
   requireNumber,
@@ -37,7 +38,15 @@ export function bySweep<State = unknown>(
   range: SweepCheck<State>,
   meter?: Meter,
 ): Check<AnyProtocol> {
-  refuseUnknownKeys(range, ["from", "count", "vary", "judge", "shrinkLimit"], "bySweep");
+  const rules = {
+    from: "any",
+    count: "any",
+    vary: "function",
+    judge: "function",
+    shrinkLimit: "number",
+  } as const;
+  refuseUnknownKeys(range, Object.keys(rules), "bySweep");
+  checkedOptions("bySweep", range, rules);
   const { from = 1, count, vary, judge = firstViolation, shrinkLimit = 0 } = range;
   requireNumber(count, "bySweep's count", 1);
   requireRanges("bySweep", { from: [from, anySeed], count: [count, whole(1)] });

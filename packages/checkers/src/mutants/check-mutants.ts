@@ -3,7 +3,7 @@
  * 11(4), 1978): a suite is evidence for a correct protocol only if it catches incorrect ones.
  */
 import { Mistake } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions, refuseUnknownKeys } from "@lightcone/simulation/parts";
 
 /** How a check caught a protocol. */
 export type Catch = {
@@ -53,7 +53,9 @@ export function checkMutants<Protocol>(options: {
   readonly mutants: Readonly<Record<string, Protocol>>;
   readonly suite: readonly Check<Protocol>[];
 }): MutantsReport {
-  refuseUnknownKeys(options, ["base", "mutants", "suite"], "checkMutants");
+  const rules = { base: "any", mutants: "object", suite: "list" } as const;
+  refuseUnknownKeys(options, Object.keys(rules), "checkMutants");
+  checkedOptions("checkMutants", options, rules, ["base", "mutants", "suite"]);
   const { base, mutants, suite } = options;
   const named = Object.entries(mutants);
   if (suite.length === 0)

@@ -2,6 +2,7 @@ import { availableParallelism } from "node:os";
 import { isMainThread, workerData } from "node:worker_threads";
 import type { Exploration, Explorer, SharedExploration } from "@lightcone/checkers";
 import type { Meter } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type ExplorationExport, loadExploration, type Reply, roleOfThread } from "./load-exploration.ts";
 import { moduleForThreads } from "./module-for-threads.ts";
 import { startExplorer } from "./start-explorer.ts";
@@ -24,8 +25,14 @@ const mostWorkers = 256;
  */
 export async function exploreOverCores(
   exported: ExplorationExport,
-  { workers = Math.min(mostWorkers, availableParallelism()), onProgress }: ExploreOverCores = {},
+  options: ExploreOverCores = {},
 ): Promise<Exploration<unknown>> {
+  checkedOptions("exploreOverCores", exported, { module: "any", name: "text" }, ["module", "name"]);
+  const { workers = Math.min(mostWorkers, availableParallelism()), onProgress } = checkedOptions(
+    "exploreOverCores",
+    options,
+    { workers: "any", onProgress: "function" },
+  );
   if (!Number.isInteger(workers) || workers < 1 || workers > mostWorkers)
     throw new RangeError(
       `exploreOverCores got ${workers} workers: give a whole number from 1 to ${mostWorkers}.`,

@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { emptySummary, merge, summaryFromJson, type Summary } from "@lightcone/simulation";
 import { startPool } from "@lightcone/authoring/threads";
+import { checkedOptions, requireNumber } from "@lightcone/simulation/parts";
 import { moduleForThreads } from "./module-for-threads.ts";
 
 /** A sweep that a module exports as a function from a range of seeds to a summary. */
@@ -27,12 +28,29 @@ const setsForEach = 8;
  * @throws the errors of the module, or a `TypeError` if it has no such function.
  */
 export async function sweepOverCores(
-  { module: url, name }: SweepExport,
-  { from, count }: { readonly from: number; readonly count: number },
+  exported: SweepExport,
+  range: { readonly from: number; readonly count: number },
   options: OverCores = {},
 ): Promise<Summary> {
-  const { workers = availableParallelism(), onProgress } = options;
-  const { seedsAtATime = Math.max(1, Math.ceil(count / (setsForEach * workers))) } = options;
+  const caller = "sweepOverCores";
+  const { module: url, name } = checkedOptions(caller, exported, { module: "any", name: "text" }, [
+    "module",
+    "name",
+  ]);
+  const { from, count } = checkedOptions(caller, range, { from: "number", count: "number" }, [
+    "from",
+    "count",
+  ]);
+  const chosen = checkedOptions(caller, options, {
+    workers: "number",
+    seedsAtATime: "number",
+    onProgress: "function",
+  });
+  const { workers = availableParallelism(), onProgress } = chosen;
+  const { seedsAtATime = Math.max(1, Math.ceil(count / (setsForEach * workers))) } = chosen;
+  requireNumber(count, "sweepOverCores({ count })", 0);
+  requireNumber(workers, "sweepOverCores({ workers })", 1);
+  requireNumber(seedsAtATime, "sweepOverCores({ seedsAtATime })", 1);
   const module = await moduleForThreads(url);
   const pool = startPool(workers);
   let summary = emptySummary;

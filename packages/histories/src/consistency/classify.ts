@@ -1,4 +1,5 @@
 import { type HistoryEvent, type Meter, Mistake } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Operation, operationsOf } from "../history/operation.ts";
 import { Allowance, type Limit } from "../linearizability/allowance.ts";
 import { checkOperations } from "../linearizability/check-linearizability.ts";
@@ -61,9 +62,13 @@ const mostAccesses = 2_000;
  */
 export function classify(
   history: readonly HistoryEvent[],
-  { specification = guessed(history), limit = {} }: ClassifyOptions = {},
+  options: ClassifyOptions = {},
   meter: Meter | null = null,
 ): readonly Classification[] {
+  const { specification = guessed(history), limit = {} } = checkedOptions("classify", options, {
+    specification: "object",
+    limit: { configurations: "any", megabytes: "any" },
+  });
   const operations = operationsOf(history);
   const linearizable = linearizability(specification, operations, limit, meter);
   const accesses = accessesOf(specification, operations);

@@ -1,5 +1,6 @@
 import { counted, groupDigits } from "@lightcone/base";
 import { type HistoryEvent, Mistake } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { readHistory, readRecords } from "../history/read-history.ts";
 import type { Reading, ReadOption } from "../history/reading.ts";
 import { isCutOffNote } from "../history/syntax/entries.ts";
@@ -39,8 +40,9 @@ import { requestsOf } from "./workloads/requests.ts";
  * console.log(reportText(examine(_text, { file: "history.edn" })));
  */
 export function examine(text: string, options: ExamineOptions, hooks: ExamineHooks = {}): Report {
-  const { file } = options;
+  const file = options?.file;
   try {
+    checkedOptions("examine", options, rules);
     requireKnown("model", options.model, dataTypes);
     for (const level of [options.level, ...(options.consistencyModels ?? [])])
       requireKnown("level", level, consistencyModelNames);
@@ -80,6 +82,27 @@ export function examine(text: string, options: ExamineOptions, hooks: ExamineHoo
     return { kind: "unreadable", file, line: null, reason };
   }
 }
+
+const rules = {
+  file: "any",
+  failMeans: "any",
+  nilMeans: "any",
+  mapping: "text",
+  independent: "flag",
+  run: "any",
+  model: "any",
+  level: "any",
+  consistency: "any",
+  workload: "any",
+  consistencyModels: "list",
+  availability: "number",
+  initial: "any",
+  total: "number",
+  accounts: "list",
+  allowsNegativeBalances: "flag",
+  allowsInternalAnomalies: "flag",
+  limit: "number",
+} as const;
 
 const collections: readonly string[] = ["set", "whole-set", "log"];
 

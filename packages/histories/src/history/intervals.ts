@@ -1,4 +1,5 @@
-import type { HistoryEvent, Value } from "@lightcone/simulation";
+import { type HistoryEvent, Mistake, type Value } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 
 /** An operation as drawn in a diagram: a bar over time, or an arrow without an end. */
 export type Interval = {
@@ -26,12 +27,23 @@ export type Interval = {
  */
 export function historyOf(intervals: readonly Interval[]): readonly HistoryEvent[] {
   return intervals
-    .flatMap(({ client, operation, result = null, from, to }, i): HistoryEvent[] => {
+    .flatMap((interval, i): HistoryEvent[] => {
+      const {
+        client,
+        operation,
+        result = null,
+        from,
+        to,
+      } = checkedOptions("historyOf", interval, rules, ["client", "from"]);
+      if (to === undefined)
+        throw new Mistake("historyOf({ to }) is missing: give a time, or null if no answer came.");
       const own = { client, id: `${i + 1}`, operation };
       const invoke: HistoryEvent = { kind: "invoke", ...own, result: null, at: from };
       return to === null ? [invoke] : [invoke, { kind: "ok", ...own, result, at: to }];
     })
     .sort((a, b) => a.at - b.at || rank(a) - rank(b));
 }
+
+const rules = { client: "any", operation: "any", result: "any", from: "number", to: "number" } as const;
 
 const rank = ({ kind }: HistoryEvent): number => (kind === "invoke" ? 0 : 1);

@@ -1,4 +1,5 @@
 import type { Value } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { eventsOf } from "./events.ts";
 import { formatOf, textOf } from "./format.ts";
 import { isJepsenOperation, readJepsenHistory } from "./jepsen-history.ts";
@@ -57,7 +58,16 @@ const SYNTAX = 0.8;
  * Bob,read,,1,5,15`;
  * readHistory(_table, { file: "calls.csv", mapping: "client=who,f=op,value=arg,result=got" });
  */
-export function readHistory(content: string, options: ReadOptions): Reading {
+export function readHistory(content: string, given: ReadOptions): Reading {
+  const options = checkedOptions("readHistory", given, {
+    file: "any",
+    failMeans: ["happened", "not"],
+    nilMeans: ["nothing", "unknown"],
+    mapping: "text",
+    independent: "flag",
+    run: "number",
+    onProgress: "function",
+  });
   return reading(content, options, ({ text, format, notes, listener }): Reading => {
     if (format === "polysi")
       return {

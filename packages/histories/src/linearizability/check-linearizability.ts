@@ -1,4 +1,5 @@
 import type { HistoryEvent, Meter } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Operation, operationsOf } from "../history/operation.ts";
 import type { AnySpecification } from "../specifications/specification.ts";
 import { Allowance, type Limit } from "./allowance.ts";
@@ -32,9 +33,12 @@ import type { Verdict } from "./verdict.ts";
 export function checkLinearizability(
   specification: AnySpecification,
   history: readonly HistoryEvent[],
-  { limit = {} }: { readonly limit?: Limit } = {},
+  options: { readonly limit?: Limit } = {},
   meter: Meter | null = null,
 ): Verdict {
+  const { limit = {} } = checkedOptions("checkLinearizability", options, {
+    limit: { configurations: "any", megabytes: "any" },
+  });
   return checkOperations(specification, operationsOf(history), limit, meter);
 }
 

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { raft } from "../../src/raft/index.ts";
 
 it("a leader that steps down within its term keeps its vote of that term", () => {
-  const model = systemModel({ timing: synchronous({ deltaMs: 10 }), links: lossy({ loss: 0 }) });
+  const model = systemModel({ timing: synchronous({ deltaMs: 10 }), links: lossy({ probability: 0 }) });
   // With PreVote, the isolated server never begins another term.
   const nodesAt = (timeMs: number, faults = []) => {
     const run = simulate(raft({ checkQuorum: true, preVote: true }), {

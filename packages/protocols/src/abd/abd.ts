@@ -10,6 +10,7 @@
  * Departs from the paper: a node handles its own messages at once.
  */
 import { type Context, defineProtocol, effects, isMajority, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { correctMajority, crashesOnly, noLoss } from "../shared/assumptions.ts";
 import { propertiesOf } from "./properties.ts";
 import { isNewer, oldest, type Tag } from "./tag.ts";
@@ -95,10 +96,12 @@ const withPending = (state: State, id: string, pending: Pending): State => ({
  *   workload: readersAndWriters({ writers: 1, readers: 1 }),
  * });
  */
-export const abd = (
-  { writer = null, writesBack = true, ignoresCopies = false }: Options = {},
-  rules: Rules = standardRules,
-) => {
+export const abd = (options: Options = {}, rules: Rules = standardRules) => {
+  const {
+    writer = null,
+    writesBack = true,
+    ignoresCopies = false,
+  } = checkedOptions("abd", options, { writer: "text", writesBack: "flag", ignoresCopies: "flag" });
   /** Stores the value if it is newer than the node's own. */
   const store = (state: State, tag: Tag, value: Value): State =>
     rules.isStored(tag, state.tag) ? { ...state, tag, value } : state;

@@ -3,6 +3,7 @@
  * partition. A labeled answer promises nothing. The unlabeled answers must still be linearizable.
  */
 import { defineProtocol, effects, type HistoryEvent } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { abd, type Message, type Pending, type State, type Value } from "./abd.ts";
 
 /**
@@ -31,8 +32,9 @@ const { reply, refuse, setTimer } = effects<Message, "patience">();
  */
 export function abdInDoubt(
   inDoubt: (pending: Pending) => InDoubt,
-  { patienceMs = 100 }: { readonly patienceMs?: number } = {},
+  options: { readonly patienceMs?: number } = {},
 ) {
+  const { patienceMs = 100 } = checkedOptions("abdInDoubt", options, { patienceMs: "number" });
   const patient = abd();
   return defineProtocol<State, Message, "patience">({
     ...patient,

@@ -9,6 +9,7 @@
  * long asks an acceptor, which then starts the next ballot.
  */
 import { type Context, defineProtocol } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults, noOmissions } from "../shared/assumptions.ts";
 import { acceptor, type Acceptor, type Message, notOnDisk } from "./acceptor.ts";
 import { leader } from "./leader.ts";
@@ -36,7 +37,17 @@ export type PaxosCommitOptions = TwoPhaseOptions & {
  * });
  */
 export function paxosCommit(given: Partial<PaxosCommitOptions> = {}) {
-  const { f = 1, isFaster = false, votes = ["prepared"], patienceMs = 500 } = given;
+  const {
+    f = 1,
+    isFaster = false,
+    votes = ["prepared"],
+    patienceMs = 500,
+  } = checkedOptions("paxosCommit", given, {
+    votes: "list",
+    patienceMs: "number",
+    f: "number",
+    isFaster: "flag",
+  });
   const acceptors = ({ cluster }: Context) => cluster.slice(-(2 * f + 1));
   const managers = ({ cluster }: Context) => cluster.slice(0, -(2 * f + 1));
   const roles = { managers, acceptors, isFaster };

@@ -7,6 +7,7 @@
  * asked before it has decided aborts.
  */
 import { type Context, defineProtocol, type MessageContext } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults, noOmissions } from "../shared/assumptions.ts";
 import { properties } from "./properties.ts";
 import { resourceManager } from "./participant.ts";
@@ -69,7 +70,11 @@ const coordinating = {
  *   until: { timeMs: 400 },
  * });
  */
-export function twoPhaseCommit({ votes = ["prepared"], patienceMs = 500 }: Partial<TwoPhaseOptions> = {}) {
+export function twoPhaseCommit(options: Partial<TwoPhaseOptions> = {}) {
+  const { votes = ["prepared"], patienceMs = 500 } = checkedOptions("twoPhaseCommit", options, {
+    votes: "list",
+    patienceMs: "number",
+  });
   const manager = resourceManager({
     managers,
     votesGoTo: coordinator,

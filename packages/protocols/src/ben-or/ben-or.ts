@@ -11,6 +11,7 @@
  * halts; a node handles its own messages at once.
  */
 import { type Context, defineProtocol, effects, Mistake, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly, noLoss, resilience } from "../shared/assumptions.ts";
 import { propertiesOf } from "./properties.ts";
 
@@ -82,7 +83,12 @@ const isLate = ({ phase, awaits }: State, message: Message): boolean =>
  *   model: systemModel({ timing: asynchronous() }),
  * });
  */
-export const benOr = ({ inputs, f, coin = "private" }: Options, rules: Rules = standardRules) => {
+export const benOr = (options: Options, rules: Rules = standardRules) => {
+  const {
+    inputs,
+    f,
+    coin = "private",
+  } = checkedOptions("benOr", options, { inputs: "list", f: "number", coin: "any" }, ["inputs", "f"]);
   /** Sends a message to all nodes, itself included. */
   function sendToAll(state: State, message: Message, context: Context) {
     const [next, ...rest] = advance(withVote(state, message, context.self), context);

@@ -3,9 +3,11 @@
  * They need no forged signature and no invalid block: everything they show is valid, only late.
  */
 import { defineProtocol, type NodeId, type Protocol } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { bitcoin, mainnet, standardRules } from "./bitcoin.ts";
 import { accept } from "./chain.ts";
 import { foundBlock, mine } from "./mining.ts";
+import { bitcoinOptions } from "./option-rules.ts";
 import {
   type Bitcoin,
   broadcast,
@@ -62,7 +64,7 @@ export const publish = (blocks: State["blocks"], hashes: readonly Hash[], to: re
 
 /** Keeps every block it finds secret forever. The chain loses its hash power and grows more slowly. */
 export function withholdingMiner(given: Partial<Options> = {}): Miner<State> {
-  const honest = secretiveNode(given);
+  const honest = secretiveNode(checkedOptions("withholdingMiner", given, bitcoinOptions));
   return defineProtocol<State, Message, Timer>({
     ...honest,
     onTimer: {
@@ -87,7 +89,8 @@ function isOwnTipContested({ blocks, tip }: State, node: NodeId): boolean {
  * wastes their work. If two blocks compete, the topology determines γ, the share of the other miners that see the
  * selfish miner's block first.
  */
-export function selfishMiner(given: Partial<Options> = {}): Miner<Secretive> {
+export function selfishMiner(chosen: Partial<Options> = {}): Miner<Secretive> {
+  const given = checkedOptions("selfishMiner", chosen, bitcoinOptions);
   const self: Bitcoin = { options: { ...mainnet, ...given }, rules: standardRules };
   const honest = withMore(secretiveNode(given), { hidden: [] as readonly Hash[] });
   return defineProtocol<Secretive, Message, Timer>({

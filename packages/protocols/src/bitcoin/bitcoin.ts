@@ -10,12 +10,14 @@
  * broken connection only with the option `reconnectMs`.
  */
 import { type Context, defineProtocol, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { atomicWrites, intactData } from "../shared/assumptions.ts";
 import { accept, firstBlocks, genesis, isKnown, missingBefore } from "./chain.ts";
 import { selectValid } from "./coins.ts";
 import { connect, headers, markingConnected, offerTip, onSilence } from "./connections.ts";
 import { difficultyAfter } from "./difficulty.ts";
 import { foundBlock, mine } from "./mining.ts";
+import { bitcoinOptions } from "./option-rules.ts";
 import { properties } from "./properties.ts";
 import {
   type Bitcoin,
@@ -112,7 +114,10 @@ export function receiveTransaction(
  * });
  */
 export function bitcoin(given: Partial<Options> = {}, rules: Rules = standardRules) {
-  const self: Bitcoin = { options: { ...mainnet, ...given }, rules };
+  const self: Bitcoin = {
+    options: { ...mainnet, ...checkedOptions("bitcoin", given, bitcoinOptions) },
+    rules,
+  };
 
   return defineProtocol<State, Message, Timer>({
     name: "Bitcoin",

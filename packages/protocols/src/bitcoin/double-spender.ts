@@ -1,5 +1,6 @@
 /** The attack of Nakamoto 2008, §11: a payment, and a secret chain without it. */
 import { defineProtocol, type NodeId, type Protocol } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { publicTip, publish, type Secretive, secretiveNode, withMore } from "./adversaries.ts";
 import { mainnet, standardRules } from "./bitcoin.ts";
 import { accept, confirmationsOf } from "./chain.ts";
@@ -30,13 +31,15 @@ type DoubleSpender = Secretive & {
  * chain once the merchant has handed over the goods and the chain has more work than the public one.
  */
 export function doubleSpender(
-  {
-    merchant,
-    amount,
-    giveUpBehind,
-  }: { readonly merchant: NodeId; readonly amount: number; readonly giveUpBehind: number },
+  chosen: { readonly merchant: NodeId; readonly amount: number; readonly giveUpBehind: number },
   given: Partial<Options> = {},
 ): Protocol<DoubleSpender, Message, Timer> {
+  const { merchant, amount, giveUpBehind } = checkedOptions(
+    "doubleSpender",
+    chosen,
+    { merchant: "text", amount: "number", giveUpBehind: "number" },
+    ["amount", "giveUpBehind"],
+  );
   const self: Bitcoin = { options: { ...mainnet, ...given }, rules: standardRules };
   const honest = withMore<Omit<DoubleSpender, keyof State>>(secretiveNode(given), {
     hidden: [],

@@ -12,6 +12,7 @@ import {
   type Value,
   type Workload,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { andThen } from "../shared/and-then.ts";
 import type { Operation } from "./operations.ts";
 
@@ -83,7 +84,13 @@ export type Adding = { readonly clients: number; readonly adds: number; readonly
  *   until: { timeMs: 600 },
  * }).history;
  */
-export function adders(way: Way, { clients, adds, lookAtMs }: Adding): Workload {
+export function adders(way: Way, options: Adding): Workload {
+  const { clients, adds, lookAtMs } = checkedOptions(
+    "adders",
+    options,
+    { clients: "number", adds: "number", lookAtMs: "number" },
+    ["clients", "adds", "lookAtMs"],
+  );
   const names = Array.from({ length: clients }, (_, i) => `c${i + 1}`);
   const next = setTimer("next", { betweenMs: [1, 50] });
 

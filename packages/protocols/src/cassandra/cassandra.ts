@@ -12,8 +12,10 @@
  * finds its own first update.
  */
 import { type Context, defineProtocol, type MessageContext, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults, noDuplicates, noOmissions } from "../shared/assumptions.ts";
 import { clocksWithinBounds } from "../shared/timing-assumptions.ts";
+import { cassandraOptions } from "./option-rules.ts";
 import { handlesOwnMessages } from "./own-messages.ts";
 import { acceptor } from "./acceptor.ts";
 import { compact, onCompaction, onRepair, repair, repairs } from "./anti-entropy.ts";
@@ -93,7 +95,7 @@ const highestGeneration = (heartbeats: Heartbeats): number =>
  * });
  */
 export function cassandra(given: Partial<Options> = {}, rules: Rules = standardRules) {
-  const options: Options = { ...standard, ...given };
+  const options: Options = { ...standard, ...checkedOptions("cassandra", given, cassandraOptions) };
   const self: Cassandra = { options, rules };
   const logSoon = setTimer("commitLog", { afterMs: options.commitLogMs });
 

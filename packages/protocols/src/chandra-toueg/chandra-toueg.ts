@@ -7,8 +7,10 @@
  * (§2), channels lose no messages, and crashed nodes do not recover.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { correctMajority, crashesOnly, noLoss } from "../shared/assumptions.ts";
 import { type State as Detector, suspect, trust, trustAll } from "../failure-detectors/heartbeat.ts";
+import { chandraTouegOptions } from "./option-rules.ts";
 import { properties } from "./properties.ts";
 import {
   advance,
@@ -52,12 +54,13 @@ export const inputOf = (inputs: readonly Value[], { self, cluster }: Context): V
  *   until: { timeMs: 150 },
  * });
  */
-export const chandraToueg = ({
-  inputs = [0, 1],
-  periodMs = 100,
-  firstTimeoutMs = 2 * periodMs,
-  rules: ruleSet = rules,
-}: Partial<Options> = {}) => {
+export const chandraToueg = (options: Partial<Options> = {}) => {
+  const {
+    inputs = [0, 1],
+    periodMs = 100,
+    firstTimeoutMs = 2 * periodMs,
+    rules: ruleSet = rules,
+  } = checkedOptions("chandraToueg", options, chandraTouegOptions);
   const proceed = (state: State, context: Context) =>
     advance(state, (node) => state.suspected.includes(node), context, ruleSet);
   const receive = (state: State, received: Received, context: Context) =>

@@ -6,9 +6,10 @@
  * out of the list. It checks its predecessor only when another node claims that place.
  */
 import { type Context, defineProtocol, effects, type NodeId, type Step } from "@lightcone/simulation";
-import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import { crashesOnly, noLoss } from "../shared/assumptions.ts";
 import { roundTripWithin } from "../shared/timing-assumptions.ts";
+import { chordOptions } from "./option-rules.ts";
 import {
   closestPreceding,
   fingerStart,
@@ -74,7 +75,8 @@ const later = (timer: Timer, afterMs: number | null, key?: string) =>
  *   until: { timeMs: 90 },
  * });
  */
-export function chord(options: Options = {}) {
+export function chord(given: Options = {}) {
+  const options = checkedOptions("chord", given, chordOptions);
   const { bits = 6, listLength = 3, stabilizeMs = 100, fixFingersMs = 200, timeoutMs = 50 } = options;
   const { joins = {}, lookups = [] } = options;
   requireRanges("chord", { bits: [bits, whole(1, 30)], listLength: [listLength, whole(1)] });

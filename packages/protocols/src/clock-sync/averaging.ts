@@ -8,6 +8,7 @@
  * Left out: drift, faulty clocks, and repeated synchronization.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly } from "../shared/assumptions.ts";
 import { deliveryWithin, driftWithin, noJumps } from "../shared/timing-assumptions.ts";
 import { rounding } from "./drift.ts";
@@ -53,9 +54,13 @@ export function skewMs(nodes: readonly NodeView<State>[]): number | null {
  * });
  */
 export const averaging = (
-  { delayMs = 50, uncertaintyMs = 20 }: Partial<Options> = {},
+  options: Partial<Options> = {},
   correction: (ahead: readonly number[], nodes: number, context: Context) => number = average,
 ) => {
+  const { delayMs = 50, uncertaintyMs = 20 } = checkedOptions("averaging", options, {
+    delayMs: "number",
+    uncertaintyMs: "number",
+  });
   const areWithinBound = (nodes: readonly NodeView<State>[]) =>
     (skewMs(nodes) ?? 0) <= uncertaintyMs * (1 - 1 / nodes.length) + rounding;
 

@@ -8,9 +8,11 @@
  * Left out: giving up if no round trip was fast enough, and setting the clock.
  */
 import { type Context, defineProtocol, effects, type NodeView } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { driftWithin, noJumps } from "../shared/timing-assumptions.ts";
 import { apartMs, toleranceMs } from "./drift.ts";
+import { cristianOptions } from "./option-rules.ts";
 
 export type Message =
   | { readonly type: "Ask"; readonly askedMs: number }
@@ -72,10 +74,13 @@ const clients = (nodes: readonly NodeView<State>[]) =>
  *   until: { timeMs: 500 },
  * });
  */
-export const cristian = (
-  { minMs = 5, attempts = 5, everyMs = 200, rho = 0 }: Partial<Options> = {},
-  estimate: typeof estimateOf = estimateOf,
-) => {
+export const cristian = (options: Partial<Options> = {}, estimate: typeof estimateOf = estimateOf) => {
+  const {
+    minMs = 5,
+    attempts = 5,
+    everyMs = 200,
+    rho = 0,
+  } = checkedOptions("cristian", options, cristianOptions);
   const start = (startedMs: number, { self, cluster }: Context) =>
     [
       { startedMs, left: attempts, best: null },

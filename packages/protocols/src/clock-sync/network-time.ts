@@ -9,6 +9,7 @@
  * Left out: selecting servers, filtering samples, and adjusting the clock, which are most of NTP.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { driftWithin, noJumps } from "../shared/timing-assumptions.ts";
 import { apartMs, toleranceMs } from "./drift.ts";
@@ -80,10 +81,12 @@ const samples = (nodes: readonly NodeView<State>[]) =>
  *   until: { timeMs: 2_000 },
  * });
  */
-export const networkTime = (
-  { workMs = [1, 40], everyMs = 1_000, rho = 0 }: Partial<Options> = {},
-  sample: typeof sampleOf = sampleOf,
-) => {
+export const networkTime = (options: Partial<Options> = {}, sample: typeof sampleOf = sampleOf) => {
+  const {
+    workMs = [1, 40],
+    everyMs = 1_000,
+    rho = 0,
+  } = checkedOptions("networkTime", options, { workMs: "list", everyMs: "number", rho: "number" });
   const start = (startedMs: number, { self, cluster }: Context) =>
     [
       { startedMs, waiting: {}, sample: null },

@@ -7,6 +7,7 @@
  * must be on disk before any message mentions it. A node that forgot an update would use its tag again.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { cached } from "../shared/cached.ts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { isSubset, union } from "./grow-only-set.ts";
@@ -72,10 +73,11 @@ export const kept = "what was heard of stays, as long as the node runs";
  *   workload: closedLoop({ clients: 2, operations: 1, mix: [{ operation: { f: "add", element: "milk" } }] }),
  * });
  */
-export function replicated<Copy>(
-  type: Replicated<Copy>,
-  { everyMs = 50, exchanges = 20 }: Partial<Options> = {},
-) {
+export function replicated<Copy>(type: Replicated<Copy>, options: Partial<Options> = {}) {
+  const { everyMs = 50, exchanges = 20 } = checkedOptions("replicated", options, {
+    everyMs: "number",
+    exchanges: "number",
+  });
   const { send, setTimer, choose, sync, reply, refuse } = effects<Message<Copy>, "exchange">();
   const exchange = setTimer("exchange", { exponentialMs: everyMs });
 

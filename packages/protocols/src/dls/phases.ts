@@ -9,11 +9,13 @@ import {
   type RoundAlgorithm,
   type Signature,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { intactData, noLossAfterGst, noRestarts } from "../shared/assumptions.ts";
 import { skewWithin, timelyRoundsFrom } from "../shared/timing-assumptions.ts";
 import { inputOf } from "../flood-set/consensus.ts";
 import { always, decision, hasTerminated, termination, type Value, values } from "./consensus.ts";
 import type { Lock } from "./locks.ts";
+import { dlsOptions } from "./option-rules.ts";
 
 type Consensus = {
   readonly initial: Value; //               its first value
@@ -184,7 +186,13 @@ export const onKernel =
     roundsInPhase: number,
     tolerates: (t: number) => Assumptions,
   ) =>
-  ({ roundMs = 100, byClock = false, gstMs, ...options }: Timed) => {
+  (given: Timed) => {
+    const {
+      roundMs = 100,
+      byClock = false,
+      gstMs,
+      ...options
+    } = checkedOptions("algorithm", given, dlsOptions, ["inputs", "t"]);
     const algorithm = make(options);
     const last =
       gstMs === undefined

@@ -4,8 +4,10 @@
  * choice is therefore, in each phase, which value to send to which node, with as many signatures as needed or with one.
  */
 import { inRounds, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Adversary, Sends } from "../shared/lock-step.ts";
 import { type Chain, dolevStrongRounds, type Options } from "./dolev-strong.ts";
+import { dolevStrongOptions } from "./option-rules.ts";
 
 /** Sends a value to a node in a phase (from 1). `isShort`: with one signature, even if more are needed. */
 export type Move = {
@@ -56,7 +58,8 @@ export const plotting =
  *   byzantine: { A: conspirator(options, plot, ["A"]) },
  * });
  */
-export function conspirator(options: Options, plot: Plot, coalition: readonly NodeId[]) {
+export function conspirator(given: Options, plot: Plot, coalition: readonly NodeId[]) {
+  const options = checkedOptions("conspirator", given, dolevStrongOptions);
   const correct = dolevStrongRounds(options);
   const send: typeof correct.send = (_state, phase) => sendsOf(plot, coalition, phase);
   return inRounds(

@@ -7,9 +7,11 @@
  * can create. A phase is a round of the simulator. A node that restarts counts as faulty.
  */
 import { type Inbox, inRounds, type NodeId, type NodeView, type RoundAlgorithm } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { intactData, lifetimeFaultLimit, noLoss, signatures } from "../shared/assumptions.ts";
 import { timelyRounds } from "../shared/timing-assumptions.ts";
 import { faultyAfterCrash } from "../shared/faulty-after-crash.ts";
+import { dolevStrongOptions } from "./option-rules.ts";
 
 /** A value signed by the transmitter, then by each node that forwarded it. The last signer is outermost. */
 export type Chain = { readonly by: NodeId; readonly value: number | Chain };
@@ -136,7 +138,11 @@ const decisionsOf = (nodes: readonly NodeView<{ readonly inner: State }>[]): rea
  *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: authenticatedByzantine({ f: 1 }) }),
  * });
  */
-export const dolevStrong = ({ phaseMs = 100, ...options }: Options) => {
+export const dolevStrong = (given: Options) => {
+  const { phaseMs = 100, ...options } = checkedOptions("dolevStrong", given, dolevStrongOptions, [
+    "f",
+    "value",
+  ]);
   const algorithm = dolevStrongRounds(options);
   const eventually = {
     "every correct node decides": {

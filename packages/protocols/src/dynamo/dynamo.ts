@@ -9,10 +9,12 @@
  * node that replaces another one also answers reads for it.
  */
 import { defineProtocol, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults, noOmissions, recovery } from "../shared/assumptions.ts";
 import { antiEntropy, antiEntropyTimer } from "./anti-entropy.ts";
 import { coordinator, serve } from "./coordinator.ts";
 import { change, firstMembers, gossipTimer, markReachable, membership } from "./membership.ts";
+import { dynamoOptions } from "./option-rules.ts";
 import { healthyListOf } from "./preference-list.ts";
 import { properties } from "./properties.ts";
 import { replica } from "./replica.ts";
@@ -86,7 +88,7 @@ const markingReachable = <Handlers extends object>(handlers: Handlers): Handlers
  * });
  */
 export function dynamo(given: Partial<Options> = {}, rules: Rules = standardRules) {
-  const self: Dynamo = { options: { ...standard, ...given }, rules };
+  const self: Dynamo = { options: { ...standard, ...checkedOptions("dynamo", given, dynamoOptions) }, rules };
   const coordinating = coordinator(self);
   const gossiping = membership(self);
   const comparing = antiEntropy(self);

@@ -13,6 +13,7 @@ import {
   type Request,
   type Workload,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { andThen } from "../shared/and-then.ts";
 import type { Found, Operation } from "./state.ts";
 import type { Past } from "./versions.ts";
@@ -70,8 +71,9 @@ const changed = (cart: Cart, errand: Errand): Cart | null => {
  */
 export function shoppers(
   errands: Readonly<Record<NodeId, readonly Errand[]>>,
-  { patienceMs = 300 }: { readonly patienceMs?: number } = {},
+  options: { readonly patienceMs?: number } = {},
 ): Workload {
+  const { patienceMs = 300 } = checkedOptions("shoppers", options, { patienceMs: "number" });
   const errandOf = ({ errand }: Shopper, { self }: Context) => errands[self]![errand - 1]!;
 
   const next = ({ errand }: Shopper, { self, clock }: Context) => {

@@ -17,11 +17,13 @@ import {
   type NodeId,
   type TimerContext,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { noJumps } from "../shared/timing-assumptions.ts";
 import { andThen } from "../shared/and-then.ts";
 import { cached } from "../shared/cached.ts";
 import { multiPaxos, standardRules as paxosRules } from "../multi-paxos/index.ts";
+import { dynamodbOptions } from "./option-rules.ts";
 import { nextWait } from "./retries.ts";
 import { afterPause, leases } from "./lease.ts";
 import { firstPartitions } from "./partitions.ts";
@@ -94,7 +96,7 @@ const beatsBetweenLooks = 10;
  * }).history;
  */
 export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRules) {
-  const options: Options = { ...standard, ...given };
+  const options: Options = { ...standard, ...checkedOptions("dynamodb", given, dynamodbOptions) };
   const { patienceMs, heartbeatMs } = options;
   const log = multiPaxos(
     { machine: { ...machine, apply: rules.apply as typeof machine.apply }, patienceMs, heartbeatMs },

@@ -15,6 +15,7 @@ import {
   type RequestContext,
   type TimerContext,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { andThen } from "../shared/and-then.ts";
 import { type Message, type Options, raft, standard as raftsStandard } from "../raft/index.ts";
 import { isAdministration } from "../raft/membership.ts";
@@ -29,6 +30,7 @@ import {
 } from "./leases.ts";
 import { apply, machine } from "./machine.ts";
 import type { Operation } from "./operations.ts";
+import { etcdOptions } from "./option-rules.ts";
 import { properties } from "./properties.ts";
 import {
   type Lifted,
@@ -79,10 +81,8 @@ export type EtcdOptions = Omit<Options, "machine"> & {
  *   until: { timeMs: 4_000 },
  * }).history;
  */
-export function etcd(
-  { leaseClock = "monotonic", ...given }: Partial<EtcdOptions> = {},
-  rules: Rules = standardRules,
-) {
+export function etcd(options: Partial<EtcdOptions> = {}, rules: Rules = standardRules) {
+  const { leaseClock = "monotonic", ...given } = checkedOptions("etcd", options, etcdOptions);
   const core = raft({ ...standard, ...given });
   const { reads, electionMs } = { ...raftsStandard, ...standard, ...given };
   const leases = timekeeper(leaseClock);

@@ -11,6 +11,7 @@ import {
   type Request,
   type Workload,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { andThen } from "../shared/and-then.ts";
 import type { Operation, Result } from "./operations.ts";
 
@@ -29,13 +30,11 @@ type Step = readonly [Watcher, ...Effect<Message, Timer>[]];
 
 const { send, setTimer, invoke, complete } = effects<Message, Timer>();
 
-export function watchers({
-  clients,
-  writes,
-}: {
-  readonly clients: number;
-  readonly writes: number;
-}): Workload {
+export function watchers(options: { readonly clients: number; readonly writes: number }): Workload {
+  const { clients, writes } = checkedOptions("watchers", options, { clients: "number", writes: "number" }, [
+    "clients",
+    "writes",
+  ]);
   /** Sends a new request. An older pending request of the same kind is given up. */
   const ask = (
     watcher: Watcher,

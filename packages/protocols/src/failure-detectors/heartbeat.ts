@@ -10,6 +10,7 @@
  * node therefore makes at most ceil(log2((period + delta) / first timeout)) mistakes about each other node.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults, noLossAfterGst } from "../shared/assumptions.ts";
 import { eventualBounds } from "../shared/timing-assumptions.ts";
 
@@ -66,11 +67,16 @@ export const trust = (module: State, peer: NodeId, learn: Learn = double): State
  *   until: { timeMs: 500 },
  * });
  */
-export const heartbeat = ({
-  periodMs = 100,
-  firstTimeoutMs = periodMs,
-  learn = double,
-}: Partial<Options> = {}) => {
+export const heartbeat = (options: Partial<Options> = {}) => {
+  const {
+    periodMs = 100,
+    firstTimeoutMs = periodMs,
+    learn = double,
+  } = checkedOptions("heartbeat", options, {
+    periodMs: "number",
+    firstTimeoutMs: "number",
+    learn: "function",
+  });
   const beat = (peers: readonly NodeId[]) => [
     ...broadcast(peers, { type: "Heartbeat" }),
     setTimer("beat", { afterMs: periodMs }),

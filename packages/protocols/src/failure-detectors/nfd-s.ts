@@ -11,6 +11,7 @@
  * Left out: the variants for unsynchronized clocks (NFD-U, NFD-E).
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { clocksWithinBounds } from "../shared/timing-assumptions.ts";
 
@@ -36,7 +37,11 @@ const judged = (state: Omit<State, "suspected">, monitored: NodeId): State => {
   return { ...state, suspected: isFresh ? [] : [monitored] };
 };
 
-export const nfdS = ({ etaMs = 1_000, deltaMs = 500 }: Partial<Options> = {}) => {
+export const nfdS = (options: Partial<Options> = {}) => {
+  const { etaMs = 1_000, deltaMs = 500 } = checkedOptions("nfdS", options, {
+    etaMs: "number",
+    deltaMs: "number",
+  });
   const start = (nowMs: number, { self, cluster }: Context) => {
     const isMonitored = self === cluster[0];
     const firstMs = isMonitored ? 0 : deltaMs;

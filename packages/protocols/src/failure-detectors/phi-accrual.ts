@@ -8,8 +8,10 @@
  * (`phi.ts` computes phi itself). The gap caused by a lost heartbeat counts like any other.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { clocksWithinBounds } from "../shared/timing-assumptions.ts";
+import { phiAccrualOptions } from "./option-rules.ts";
 import { describeGaps, type Gaps, silenceAt } from "./phi.ts";
 
 export type Message = { readonly type: "Heartbeat" };
@@ -54,13 +56,14 @@ const gap = (fromMs: number, toMs: number): number => Math.max(0, toMs - fromMs)
  *   until: { timeMs: 600 },
  * });
  */
-export const phiAccrual = ({
-  periodMs = 100,
-  threshold = 8,
-  distribution = "normal",
-  window = 100,
-  floorMs = 5,
-}: Partial<Options> = {}) => {
+export const phiAccrual = (options: Partial<Options> = {}) => {
+  const {
+    periodMs = 100,
+    threshold = 8,
+    distribution = "normal",
+    window = 100,
+    floorMs = 5,
+  } = checkedOptions("phiAccrual", options, phiAccrualOptions);
   const beat = (peers: readonly NodeId[]) => [
     ...broadcast(peers, { type: "Heartbeat" }),
     setTimer("beat", { afterMs: periodMs }),

@@ -10,6 +10,7 @@
  * member that returns after a crash need not join again.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly, noLoss } from "../shared/assumptions.ts";
 import { roundTripWithin } from "../shared/timing-assumptions.ts";
 
@@ -57,7 +58,12 @@ const judge = (state: State): readonly NodeId[] => {
  *   until: { timeMs: 700 },
  * });
  */
-export const swim = ({ periodMs = 200, timeoutMs = 50, helpers = 3 }: Partial<Options> = {}) => {
+export const swim = (options: Partial<Options> = {}) => {
+  const {
+    periodMs = 200,
+    timeoutMs = 50,
+    helpers = 3,
+  } = checkedOptions("swim", options, { periodMs: "number", timeoutMs: "number", helpers: "number" });
   /** Chooses one more helper, other than the target and those already asked. */
   const askForHelp = (state: State, { peers }: Context) => {
     const able = peers.filter((peer) => peer !== state.target && !state.helpers.includes(peer));

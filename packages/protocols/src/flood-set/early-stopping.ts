@@ -7,6 +7,7 @@
  * Left out: the same as in FloodSet. The decision is the smallest known value, not a default.
  */
 import { inRounds, type RoundAlgorithm } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly, faultLimit, noLoss } from "../shared/assumptions.ts";
 import { timelyRounds } from "../shared/timing-assumptions.ts";
 import { alwaysOf, eventuallyWithin, inputOf, sometimesOf } from "./consensus.ts";
@@ -94,7 +95,13 @@ export const earlyStoppingRounds = ({
   },
 });
 
-export const earlyStopping = ({ roundMs = 100, ...options }: Options) => {
+export const earlyStopping = (given: Options) => {
+  const { roundMs = 100, ...options } = checkedOptions(
+    "earlyStopping",
+    given,
+    { inputs: "list", f: "number", rounds: "number", roundMs: "number" },
+    ["inputs", "f"],
+  );
   const algorithm = earlyStoppingRounds(options);
   const eventually = eventuallyWithin((algorithm.rounds + 1) * roundMs);
   const assumes = {

@@ -9,6 +9,7 @@
  * tolerate.
  */
 import { inRounds, type RoundAlgorithm } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly, faultLimit, noLoss } from "../shared/assumptions.ts";
 import { areIdentical } from "../shared/cached.ts";
 import { timelyRounds } from "../shared/timing-assumptions.ts";
@@ -86,7 +87,13 @@ export const floodSetRounds = ({ inputs, f, rounds = f + 1 }: Options): RoundAlg
  *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
  * });
  */
-export const floodSet = ({ roundMs = 100, ...options }: Options) => {
+export const floodSet = (given: Options) => {
+  const { roundMs = 100, ...options } = checkedOptions(
+    "floodSet",
+    given,
+    { inputs: "list", f: "number", rounds: "number", roundMs: "number" },
+    ["inputs", "f"],
+  );
   const algorithm = floodSetRounds(options);
   const eventually = eventuallyWithin((algorithm.rounds + 1) * roundMs);
   const assumes = {

@@ -5,6 +5,7 @@
  * Left out: the same as in FloodSet.
  */
 import { inRounds, type RoundAlgorithm } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly, faultLimit, noLoss } from "../shared/assumptions.ts";
 import { timelyRounds } from "../shared/timing-assumptions.ts";
 import { alwaysOf, eventuallyWithin, inputOf, sometimesOf, union } from "./consensus.ts";
@@ -53,7 +54,13 @@ export const optFloodSetRounds = ({
   },
 });
 
-export const optFloodSet = ({ roundMs = 100, ...options }: Options) => {
+export const optFloodSet = (given: Options) => {
+  const { roundMs = 100, ...options } = checkedOptions(
+    "optFloodSet",
+    given,
+    { inputs: "list", f: "number", rounds: "number", roundMs: "number" },
+    ["inputs", "f"],
+  );
   const algorithm = optFloodSetRounds(options);
   const eventually = eventuallyWithin((algorithm.rounds + 1) * roundMs);
   const assumes = {

@@ -6,6 +6,7 @@
  * a failed write by a timeout. A secondary applies writes as they arrive, because appends never overlap.
  */
 import { defineProtocol, effects, Mistake, type NodeId, type Step } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly } from "../shared/assumptions.ts";
 
 export type Message =
@@ -60,7 +61,8 @@ const awaiting = (state: State, client: NodeId, offset: number, secondaries: rea
  *   model: systemModel({ timing: synchronous({ deltaMs: 10 }) }),
  * });
  */
-export function recordAppend(appends: Appends, { retryMs = 150 }: { readonly retryMs?: number } = {}) {
+export function recordAppend(appends: Appends, options: { readonly retryMs?: number } = {}) {
+  const { retryMs = 150 } = checkedOptions("recordAppend", options, { retryMs: "number" });
   const isServer = (node: NodeId) => node !== "Master" && !(node in appends);
 
   function attempt(state: State, client: NodeId): Next {

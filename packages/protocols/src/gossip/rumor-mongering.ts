@@ -22,8 +22,10 @@ import {
   type NodeId,
   type NodeView,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { afterCycle, pushFeedbackCounter, type Variant } from "./interest.ts";
+import { rumorMongeringOptions } from "./option-rules.ts";
 
 export type Message =
   /** An update, either pushed or in answer to a pull request. `cycle` is the sender's, and the feedback repeats it. */
@@ -81,12 +83,13 @@ const database: Monitor<State, { readonly onDisk: readonly NodeId[]; readonly is
  *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
  * });
  */
-export const rumorMongering = ({
-  variant = pushFeedbackCounter(2),
-  cycleMs = 100,
-  cycles = 40,
-  waitsForDisk = false,
-}: Partial<Options> = {}) => {
+export const rumorMongering = (options: Partial<Options> = {}) => {
+  const {
+    variant = pushFeedbackCounter(2),
+    cycleMs = 100,
+    cycles = 40,
+    waitsForDisk = false,
+  } = checkedOptions("rumorMongering", options, rumorMongeringOptions);
   const start = (knows: boolean) => {
     const none = { counter: 0, useful: 0, useless: 0, sent: 0 };
     const state: State = { cycle: 0, learnedIn: knows ? 0 : null, isHot: knows, ...none };

@@ -13,8 +13,9 @@ import {
   type NodeId,
   type Step,
 } from "@lightcone/simulation";
-import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import { crashesOnly } from "../shared/assumptions.ts";
+import { kademliaOptions } from "./option-rules.ts";
 
 export type Message =
   | { readonly type: "Find"; readonly key: number; readonly wantsValue: boolean }
@@ -76,7 +77,15 @@ export const closest = (ids: readonly number[], key: number, count: number): num
  * });
  */
 export function kademlia(options: Options = {}) {
-  const { bits = 4, k = 2, alpha = 3, timeoutMs = 100, holders = {}, joins = {}, lookups = [] } = options;
+  const {
+    bits = 4,
+    k = 2,
+    alpha = 3,
+    timeoutMs = 100,
+    holders = {},
+    joins = {},
+    lookups = [],
+  } = checkedOptions("kademlia", options, kademliaOptions);
   requireRanges("kademlia", { bits: [bits, whole(1, 30)], k: [k, whole(1)], alpha: [alpha, whole(1)] });
   for (const { key } of lookups) requireRanges("kademlia", { key: [key, whole(0, (1 << bits) - 1)] });
   const text = (id: number) => binary(id, bits);

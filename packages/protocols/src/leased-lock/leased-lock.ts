@@ -14,12 +14,14 @@ import {
   type NodeView,
   type Step,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { ofEachItem } from "../shared/each-item.ts";
 import { delayWithin, driftWithin, noJumps } from "../shared/timing-assumptions.ts";
 import * as clients from "./client.ts";
 import * as servers from "./lock-server.ts";
 import { type Message, type Options, type Timer } from "./messages.ts";
+import { leasedLockOptions } from "./option-rules.ts";
 import * as storages from "./storage.ts";
 import { view } from "./view.ts";
 
@@ -88,7 +90,7 @@ export const leasedLock = (given: Partial<Options> = {}) => {
     isFenced: true,
     looksAgain: true,
     leaseClock: "monotonic",
-    ...given,
+    ...checkedOptions("leasedLock", given, leasedLockOptions),
   };
   if (!["monotonic", "system"].includes(options.leaseClock))
     throw new Mistake(

@@ -6,8 +6,10 @@
  * Departures: the state also contains the physical time of the event, because a property needs it.
  */
 import { type Context, defineProtocol } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly } from "../shared/assumptions.ts";
 import { skewWithin } from "../shared/timing-assumptions.ts";
+import { hybridOptions } from "./option-rules.ts";
 import { type Clock, hasTime, type Options, received, stampedEvents } from "./stamped-events.ts";
 
 export type HybridTime = {
@@ -44,10 +46,11 @@ export const hybridClock: Clock<HybridTime> = {
 
 /** `epsilonMs`: the largest difference between two clocks of the model, rounded up to whole milliseconds. */
 export const hybrid = (
-  { epsilonMs = 0, ...options }: Partial<Options & { readonly epsilonMs: number }> = {},
+  given: Partial<Options & { readonly epsilonMs: number }> = {},
   clock: Clock<HybridTime> = hybridClock,
-) =>
-  defineProtocol({
+) => {
+  const { epsilonMs = 0, ...options } = checkedOptions("hybrid", given, hybridOptions);
+  return defineProtocol({
     ...stampedEvents(clock, options),
     assumes: { ...crashesOnly, ...skewWithin(epsilonMs) },
     always: {
@@ -70,3 +73,4 @@ export const hybrid = (
       "c counts events of one l": (nodes) => nodes.some(({ state }) => state.time.c > 0),
     },
   });
+};

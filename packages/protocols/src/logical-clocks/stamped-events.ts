@@ -3,6 +3,7 @@
  * another node, and the clock gives every event a time. The clocks are in `lamport.ts`, `vector.ts` and `hybrid.ts`.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly } from "../shared/assumptions.ts";
 
 /** A message carries the time of the event that sent it. */
@@ -33,10 +34,16 @@ export type Options = {
   readonly internalShare: number;
 };
 
-export const stampedEvents = <Time>(
-  clock: Clock<Time>,
-  { acts = 5, everyMs = 40, internalShare = 0.3 }: Partial<Options> = {},
-) => {
+export const stampedEvents = <Time>(clock: Clock<Time>, options: Partial<Options> = {}) => {
+  const {
+    acts = 5,
+    everyMs = 40,
+    internalShare = 0.3,
+  } = checkedOptions("stampedEvents", options, {
+    acts: "number",
+    everyMs: "number",
+    internalShare: "number",
+  });
   const { send, setTimer, choose } = effects<Message<Time>, "act">();
   const act = setTimer("act", { exponentialMs: everyMs });
 

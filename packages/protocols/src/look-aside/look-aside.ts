@@ -6,8 +6,10 @@
  * Left out: more than one key, eviction, stale values, deletes from the commit log, replicas, crashes and retransmission.
  */
 import { defineProtocol, effects } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { noCrashes, noDuplicates, noLiars } from "../shared/assumptions.ts";
 import { defaults, type Message, type Options, type State, type Timer } from "./messages.ts";
+import { lookAsideOptions } from "./option-rules.ts";
 import { label, view } from "./view.ts";
 
 const { send, setTimer, cancelTimer } = effects<Message, Timer>();
@@ -29,7 +31,7 @@ export const freshness = "the cache is fresh once all writes have finished";
 export function lookAside(options: Partial<Options> = {}) {
   const { script, isWarm, onWrite, leases, leaseMs, retryMs, ttlMs, queryMs, connections, deletesOnError } = {
     ...defaults,
-    ...options,
+    ...checkedOptions("lookAside", options, lookAsideOptions),
   };
   const deletesFirst = onWrite === "delete, then update";
   const expiry = ttlMs === null ? [] : [setTimer("expire", { afterMs: ttlMs })];

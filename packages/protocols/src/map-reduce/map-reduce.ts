@@ -13,9 +13,10 @@ import {
   type NodeId,
   type Step,
 } from "@lightcone/simulation";
-import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import { connections, crashesOnly } from "../shared/assumptions.ts";
 import { type Job, mapped, type Pair, reduced } from "./job.ts";
+import { mapReduceOptions } from "./option-rules.ts";
 
 /** "m0", "m1", ... are map tasks, and "r0", "r1", ... reduce tasks. */
 type Task = string;
@@ -78,10 +79,13 @@ const inWords = (pairs: readonly Pair[]) => pairs.map(([key, value]) => `${key} 
  *   { nodes: ["Master", "A", "B", "Files"], model: systemModel({ timing: synchronous({ deltaMs: 10 }) }) },
  * );
  */
-export function mapReduce(
-  job: Job,
-  { taskMs = () => 30, pingMs = 200, backups = false, commit = "rename" }: Options = {},
-) {
+export function mapReduce(job: Job, options: Options = {}) {
+  const {
+    taskMs = () => 30,
+    pingMs = 200,
+    backups = false,
+    commit = "rename",
+  } = checkedOptions("mapReduce", options, mapReduceOptions);
   requireRanges("mapReduce", {
     "splits.length": [job.splits.length, whole(1)],
     reducers: [job.reducers, whole(1, 10_000)],

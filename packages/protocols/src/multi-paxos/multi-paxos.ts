@@ -15,12 +15,14 @@ import {
   type Request,
   type RequestContext,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { proposerOf } from "../paxos/index.ts";
 import { register } from "../raft/register.ts";
 import { acceptor, patience } from "./acceptor.ts";
 import { isConfigure, isQuorumOf, membersAt } from "./configuration.ts";
 import { isUnderWay, leader, proposeNext, runOutOfPatience, sendHeartbeats, toFinish } from "./leader.ts";
+import { multiPaxosOptions } from "./option-rules.ts";
 import { properties } from "./properties.ts";
 import { replica } from "./replica.ts";
 import {
@@ -80,7 +82,7 @@ export const standard: Options = {
  * }).history;
  */
 export function multiPaxos(given: Partial<Options> = {}, rules: Rules = standardRules) {
-  const options: Options = { ...standard, ...given };
+  const options: Options = { ...standard, ...checkedOptions("multiPaxos", given, multiPaxosOptions) };
   const { machine } = options;
   const self: MultiPaxos = {
     options,

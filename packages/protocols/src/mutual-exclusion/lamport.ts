@@ -7,6 +7,7 @@
  * before the next message: a release removes all copies of the request.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly, fifo, noCrashes, noLoss } from "../shared/assumptions.ts";
 import { type Asked, type Contender, isEarlier, type Options, properties } from "./properties.ts";
 
@@ -31,10 +32,12 @@ export const mayEnter = ({ phase, asked, requests, heard }: State, { self, peers
   requests[0]?.node === self &&
   peers.every((peer) => isEarlier(asked!, { time: heard[peer] ?? 0, node: peer }));
 
-export const lamportExclusion = (
-  { turns = 2, insideMs = 20, awayMs = 50 }: Partial<Options> = {},
-  enters: typeof mayEnter = mayEnter,
-) => {
+export const lamportExclusion = (options: Partial<Options> = {}, enters: typeof mayEnter = mayEnter) => {
+  const {
+    turns = 2,
+    insideMs = 20,
+    awayMs = 50,
+  } = checkedOptions("lamportExclusion", options, { turns: "number", insideMs: "number", awayMs: "number" });
   const away = setTimer("ask", { exponentialMs: awayMs });
   const tryToEnter = (state: State, context: Context) =>
     enters(state, context)

@@ -8,8 +8,10 @@
  * Left out: nodes that join, leave, or come back after a crash.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly, noCrashes, noLoss } from "../shared/assumptions.ts";
 import { roundTripWithin } from "../shared/timing-assumptions.ts";
+import { ricartAgrawalaOptions } from "./option-rules.ts";
 import { type Asked, type Contender, isEarlier, type Options, properties } from "./properties.ts";
 
 export type Message =
@@ -53,9 +55,15 @@ export const defers = ({ phase, asked }: State, other: Asked): boolean =>
  * });
  */
 export const ricartAgrawala = (
-  { turns = 2, insideMs = 20, awayMs = 50, answersWithinMs = null }: Partial<Options & Timeouts> = {},
+  options: Partial<Options & Timeouts> = {},
   letsWait: typeof defers = defers,
 ) => {
+  const {
+    turns = 2,
+    insideMs = 20,
+    awayMs = 50,
+    answersWithinMs = null,
+  } = checkedOptions("ricartAgrawala", options, ricartAgrawalaOptions);
   const away = setTimer("ask", { exponentialMs: awayMs });
   const patience = answersWithinMs === null ? [] : [setTimer("missing", { afterMs: answersWithinMs })];
   const tryToEnter = (state: State, { peers }: Context) =>

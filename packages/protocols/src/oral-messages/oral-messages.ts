@@ -9,9 +9,11 @@
  * value has the path of generals through whom it came. A general that restarts counts as a traitor.
  */
 import { type Inbox, inRounds, type NodeId, type NodeView, type RoundAlgorithm } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { intactData, lifetimeFaultLimit, noLoss, resilience } from "../shared/assumptions.ts";
 import { timelyRounds } from "../shared/timing-assumptions.ts";
 import { faultyAfterCrash } from "../shared/faulty-after-crash.ts";
+import { oralMessagesOptions } from "./option-rules.ts";
 
 export type Order = "attack" | "retreat";
 
@@ -145,7 +147,8 @@ const decisionsOf = (
  *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
  * });
  */
-export const oralMessages = ({ roundMs = 100, ...options }: Options) => {
+export const oralMessages = (given: Options) => {
+  const { roundMs = 100, ...options } = checkedOptions("oralMessages", given, oralMessagesOptions, ["m"]);
   const algorithm = oralMessagesRounds(options);
   const eventually = {
     "every loyal general decides": {

@@ -3,7 +3,9 @@
  * messages are detected and ignored, so silence and contradictory orders are the worst that a traitor can do.
  */
 import { draw, inRounds, type NodeId, stream } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Adversary, Sends } from "../shared/lock-step.ts";
+import { oralMessagesOptions } from "./option-rules.ts";
 import { type Content, type Options, type Order, oralMessagesRounds } from "./oral-messages.ts";
 
 /** What a traitor says in place of a loyal general's report; null for nothing. */
@@ -59,7 +61,8 @@ const distorted = (sends: Sends<Content>, lie: Lie): Sends<Content> =>
  *   byzantine: { D: traitor(_order, silent) },
  * });
  */
-export function traitor(options: Options, lie: Lie) {
+export function traitor(given: Options, lie: Lie) {
+  const options = checkedOptions("traitor", given, oralMessagesOptions);
   const loyal = oralMessagesRounds(options);
   const send: typeof loyal.send = (...asked) => distorted(loyal.send(...asked), lie);
   return inRounds(

@@ -16,9 +16,11 @@ import {
   type NodeId,
   type Step as StepOf,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { andThen } from "../shared/and-then.ts";
 import { type Ballot, ballotAfter } from "./ballot.ts";
+import { singleDecreeOptions } from "./option-rules.ts";
 import { propertiesOf } from "./properties.ts";
 
 export type Value = number | string;
@@ -124,15 +126,13 @@ const recovered = (durable: Durable): State => ({
  *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
  * });
  */
-export function singleDecree(
-  {
+export function singleDecree(options: Partial<Options> = {}, rules: Rules = standardRules) {
+  const {
     values = { A: "x", B: "y" },
     headStartMs = 15,
     patience = { afterMs: 100 },
     pause = patience,
-  }: Partial<Options> = {},
-  rules: Rules = standardRules,
-) {
+  } = checkedOptions("singleDecree", options, singleDecreeOptions);
   const onDisk = rules.waitsForDisk ? [sync()] : [];
 
   const wait = (self: NodeId) => {

@@ -12,8 +12,10 @@ import {
   type ScriptLine,
   type Workload,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { digestOf } from "../shared/digest.ts";
 import { primaryOf } from "./certificates.ts";
+import { pbftClientsOptions } from "./option-rules.ts";
 import type { Message, Request, View } from "./state.ts";
 
 type Asking = {
@@ -48,14 +50,15 @@ const { send, broadcast, setTimer, cancelTimer, invoke, complete } = effects<Mes
  *   until: { timeMs: 500 },
  * }).history;
  */
-export function pbftClients({
-  clients,
-  operations,
-  operation,
-  f = 1,
-  think = { afterMs: 10 },
-  patienceMs = 300,
-}: Clients): Workload {
+export function pbftClients(options: Clients): Workload {
+  const {
+    clients,
+    operations,
+    operation,
+    f = 1,
+    think = { afterMs: 10 },
+    patienceMs = 300,
+  } = checkedOptions("pbftClients", options, pbftClientsOptions, ["operations", "operation"]);
   const idOf = (timestamp: number, { self }: Context) => `${self}-${timestamp}`;
   const patience = setTimer("patience", { afterMs: patienceMs });
   const ignore = (state: Asking) => [state] as const;

@@ -10,6 +10,7 @@
  * faulty replica could therefore fill the memory of others, which the paper's watermarks prevent.
  */
 import { type Context, defineProtocol, type MessageContext } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { atomicWrites, intactData, noRestarts, resilience, signatures } from "../shared/assumptions.ts";
 import { andThen } from "../shared/and-then.ts";
 import { register } from "../raft/register.ts";
@@ -17,6 +18,7 @@ import { install, receiveCheckpoint, sendState } from "./checkpoints.ts";
 import { isExecuted, patience, resume } from "./execution.ts";
 import { latest } from "./new-view.ts";
 import { order, propose, receiveRequest, timeOf } from "./normal-case.ts";
+import { pbftOptions } from "./option-rules.ts";
 import { properties } from "./properties.ts";
 import { isWaiting, repeatMessages, sendStatus, startStatusTimer } from "./resending.ts";
 import {
@@ -88,7 +90,7 @@ const initialState = ({ machine }: Options): State => {
  * });
  */
 export function pbft(given: Partial<Options> = {}, rules: Rules = standardRules) {
-  const options: Options = { ...standard, ...given };
+  const options: Options = { ...standard, ...checkedOptions("pbft", given, pbftOptions) };
   const self: Pbft = { options, rules };
 
   /** With `writesFirst`, no message leaves before the state is on disk. Timers do not wait for that. */

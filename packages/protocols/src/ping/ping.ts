@@ -9,6 +9,7 @@
  * never expires, and the monitor notices no crash.
  */
 import { defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly, noLoss } from "../shared/assumptions.ts";
 import { roundTripWithin } from "../shared/timing-assumptions.ts";
 
@@ -45,7 +46,11 @@ const without = (nodes: readonly NodeId[], node: NodeId) => nodes.filter((other)
  *   until: { timeMs: 400 },
  * });
  */
-export const ping = ({ periodMs = 200, timeoutMs = 100 }: Partial<Options> = {}) => {
+export const ping = (options: Partial<Options> = {}) => {
+  const { periodMs = 200, timeoutMs = 100 } = checkedOptions("ping", options, {
+    periodMs: "number",
+    timeoutMs: "number",
+  });
   const startRound = (state: State, peers: readonly NodeId[]) => {
     const round = state.round + 1;
     return [

@@ -8,9 +8,11 @@
  * `carriesRemainingTime` change that.
  */
 import { type Context, defineProtocol } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { frontOf, type FrontRules, placeOf, soundFront } from "./front.ts";
 import type { Message, Server, State, Timer } from "./messages.ts";
+import { profileCallOptions } from "./option-rules.ts";
 import { type Options, shop, type Work } from "./options.ts";
 import { propertiesOf } from "./properties.ts";
 import { withRemainingTime } from "./remaining-time.ts";
@@ -27,7 +29,7 @@ export const soundRules: Rules = { ...soundFront, ...soundServer };
  * simulate(profileCall(), underLoad({}, { pages: 1, everyMs: 100, seed: 1 }));
  */
 export const profileCall = (changed: Partial<Options> = {}, rules: Rules = soundRules) => {
-  const options: Options = { ...shop, ...changed };
+  const options: Options = { ...shop, ...checkedOptions("profileCall", changed, profileCallOptions) };
   const front = frontOf(options, rules);
   const server = serverOf(options, rules);
 

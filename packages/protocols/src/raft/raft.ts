@@ -11,6 +11,7 @@
  * request starts it again.
  */
 import { type Context, defineProtocol, type RequestContext, type Request } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { driftWithin, noJumps } from "../shared/timing-assumptions.ts";
 import { andThen } from "../shared/and-then.ts";
@@ -22,6 +23,7 @@ import { checkLeadership, sendHeartbeats } from "./leadership.ts";
 import { merge } from "./log.ts";
 import { administer, isAdministration, mayReconfigure } from "./membership.ts";
 import { type Message, reply, send, sync, type Timer } from "./messages.ts";
+import { raftOptions } from "./option-rules.ts";
 import { properties } from "./properties.ts";
 import { confirm, read } from "./reads.ts";
 import { advanceCommit, ownLogWritten, replication } from "./replication.ts";
@@ -85,7 +87,8 @@ export const standard: Options = {
  *   until: { timeMs: 500 },
  * });
  */
-export function raft(given: Partial<Options> = {}, rules: Rules = standardRules) {
+export function raft(chosen: Partial<Options> = {}, rules: Rules = standardRules) {
+  const given = checkedOptions("raft", chosen, raftOptions);
   // Leases work only if servers that hear from a leader refuse to vote, so they turn CheckQuorum on by default.
   const options: Options = { ...standard, checkQuorum: given.reads === "lease", ...given };
   const self: Raft = {

@@ -8,6 +8,7 @@
  * Left out: several broadcasts, and so an id for each. A node's own echo and ready count at once, without a message.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { intactData, noLoss, noRestarts, resilience } from "../shared/assumptions.ts";
 
 export type Message =
@@ -87,7 +88,12 @@ const isQuiet = (nodes: Nodes): boolean =>
  *   model: systemModel({ timing: asynchronous() }),
  * });
  */
-export const brachaBroadcast = ({ f, sender = "A", value = 7 }: Options, rules: Rules = brachaRules) => {
+export const brachaBroadcast = (options: Options, rules: Rules = brachaRules) => {
+  const {
+    f,
+    sender = "A",
+    value = 7,
+  } = checkedOptions("brachaBroadcast", options, { f: "number", sender: "text", value: "any" }, ["f"]);
   /** Becomes ready and delivers once enough nodes have sent a message for the same value. */
   function advance(state: State, { self, peers, cluster }: Context) {
     const { echoes, readies } = state;

@@ -7,6 +7,7 @@
  * Left out: more than one message, and so its sequence number; links that lose messages, and nodes that restart.
  */
 import { defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly, noLoss } from "../shared/assumptions.ts";
 
 export type Message = { readonly type: "Message"; readonly value: number };
@@ -45,8 +46,12 @@ export const integrity = "integrity: a message is delivered once at most, and on
  *   model: systemModel({ timing: asynchronous() }),
  * });
  */
-export const reliableBroadcast = ({ sender = "A", value = 7 }: Options = {}) =>
-  defineProtocol<State, Message>({
+export const reliableBroadcast = (options: Options = {}) => {
+  const { sender = "A", value = 7 } = checkedOptions("reliableBroadcast", options, {
+    sender: "text",
+    value: "any",
+  });
+  return defineProtocol<State, Message>({
     name: "reliable broadcast",
     view: ({ delivered }) => ({ role: delivered.length > 0 ? "has delivered" : null }),
     assumes: { ...crashesOnly, ...noLoss },
@@ -92,3 +97,4 @@ export const reliableBroadcast = ({ sender = "A", value = 7 }: Options = {}) =>
         new Set(living(nodes).map(({ state }) => state.delivered.length)).size > 1,
     },
   });
+};

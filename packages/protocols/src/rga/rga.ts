@@ -6,6 +6,7 @@
  * and retransmission.
  */
 import { defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { noCrashes, noLiars, noLoss } from "../shared/assumptions.ts";
 import { type Change, type Items, type Operation, operationsFor, standardRules } from "./sequence.ts";
 import { label, view } from "./view.ts";
@@ -39,7 +40,8 @@ export const keepsIds = "a replica keeps every id that an edit may refer to";
  * ];
  * simulate(rga({ text: "Hi!", script: _script }), { nodes: 2, model: systemModel({ timing: asynchronous() }) });
  */
-export function rga({ text = "", script = [] }: Options = {}, rules = standardRules) {
+export function rga(options: Options = {}, rules = standardRules) {
+  const { text = "", script = [] } = checkedOptions("rga", options, { text: "text", script: "list" });
   function apply(state: State, operations: readonly Operation[]): State {
     let { items } = state;
     const waiting: Operation[] = [];

@@ -8,7 +8,7 @@
  * Added: with `againMs`, an election survives lost messages and restarts. The abstract of the paper mentions neither.
  */
 import { type Context, defineProtocol, effects, type NodeId, type Step } from "@lightcone/simulation";
-import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import { benignFaults, noCrashes, noLoss } from "../shared/assumptions.ts";
 
 export type Message =
@@ -48,7 +48,13 @@ export const beats = (candidate: number, own: number): boolean => candidate > ow
  *   model: systemModel({ timing: asynchronous() }),
  * });
  */
-export const changRoberts = ({ numbers, againMs = null }: Options, passesOn: typeof beats = beats) => {
+export const changRoberts = (options: Options, passesOn: typeof beats = beats) => {
+  const { numbers, againMs = null } = checkedOptions(
+    "changRoberts",
+    options,
+    { numbers: "list", againMs: "number" },
+    ["numbers"],
+  );
   const isReliable = againMs !== null;
   const again = isReliable ? [setTimer("again", { afterMs: againMs })] : [];
 

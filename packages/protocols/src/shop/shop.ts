@@ -7,6 +7,7 @@
  * Left out: several browsers, and sold-out articles.
  */
 import { defineProtocol, type NodeView } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { browserOf } from "./browser.ts";
 import {
@@ -18,6 +19,7 @@ import {
   type State,
   type Timer,
 } from "./messages.ts";
+import { shopOptions } from "./option-rules.ts";
 import { frontOf, paymentOf, stockOf } from "./services.ts";
 import { label, view } from "./view.ts";
 
@@ -45,7 +47,7 @@ const browserIn = (nodes: Nodes): Browser => nodes[0]!.state as Browser;
  * });
  */
 export const shop = (changed: Partial<Options> = {}) => {
-  const options: Options = { ...careful, ...changed };
+  const options: Options = { ...careful, ...checkedOptions("shop", changed, shopOptions) };
   const browser = browserOf(options);
   const front = frontOf(options);
   const stock = stockOf(options);

@@ -7,8 +7,10 @@
  * announced a later phase. Left out: the proper sets of strong unanimity (Algorithm 6).
  */
 import { type Context, defineProtocol, effects, type Step as StepOf } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { intactData, noLiars, noLoss, noRestarts, resilience, signatures } from "../shared/assumptions.ts";
 import { deliveryWithin, driftWithin } from "../shared/timing-assumptions.ts";
+import { slowNodesOptions } from "./option-rules.ts";
 import {
   type Bit,
   bits,
@@ -100,13 +102,14 @@ const withOwnMessage = ([state, ...effects]: Step, message: Message, { peers }: 
  *   until: { timeMs: 300 },
  * });
  */
-export function slowNodes({
-  inputs = [0, 1, 1],
-  t = 0,
-  deltaMs = 20,
-  rho = 0,
-  rules: by = rules,
-}: Partial<Options> = {}) {
+export function slowNodes(options: Partial<Options> = {}) {
+  const {
+    inputs = [0, 1, 1],
+    t = 0,
+    deltaMs = 20,
+    rho = 0,
+    rules: by = rules,
+  } = checkedOptions("slowNodes", options, slowNodesOptions);
   const witnesses = by.witnesses(t);
   const lookForLocks = setTimer("look for locks", { afterMs: by.waitForLocksMs(deltaMs) * (1 + rho) });
   const lookForTicks = setTimer("look for ticks", { afterMs: by.waitForTicksMs(deltaMs) * (1 + rho) });

@@ -8,7 +8,9 @@
  * Left out: collecting the parts in one place, and several snapshots that overlap.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { connections, crashesOnly, noCrashes } from "../shared/assumptions.ts";
+import { chandyLamportOptions } from "./option-rules.ts";
 
 export type Message = { readonly type: "Tokens"; readonly count: number } | { readonly type: "Marker" };
 
@@ -100,12 +102,13 @@ export const tokensIn = (recordings: readonly Recording[]): number =>
  *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), links: links({ fifo: true }) }),
  * });
  */
-export const chandyLamport = ({
-  tokens = 10,
-  passes = 10,
-  everyMs = 20,
-  snapshotAtMs = 100,
-}: Partial<Options> = {}) => {
+export const chandyLamport = (options: Partial<Options> = {}) => {
+  const {
+    tokens = 10,
+    passes = 10,
+    everyMs = 20,
+    snapshotAtMs = 100,
+  } = checkedOptions("chandyLamport", options, chandyLamportOptions);
   const pass = setTimer("pass", { exponentialMs: everyMs });
 
   return defineProtocol<State, Message, Timer>({

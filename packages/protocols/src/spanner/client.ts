@@ -12,7 +12,9 @@ import {
   type Step as StepOf,
   type Workload,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { groupAt, replicasOf } from "./group.ts";
+import { transactionsOptions } from "./option-rules.ts";
 import {
   type Group,
   type Key,
@@ -96,9 +98,16 @@ const pick = (values: Values, keys: readonly Key[]): Values =>
  * simulate(spanner(), { nodes: 6, model, workload, until: { timeMs: 1_000 } }).history;
  */
 export function transactions(
-  { clients, operations, mix, think = { betweenMs: [0, 20] }, patienceMs = 2_000 }: Clients,
+  options: Clients,
   { groups, groupOf }: Pick<Options, "groups" | "groupOf"> = standard,
 ): Workload {
+  const {
+    clients,
+    operations,
+    mix,
+    think = { betweenMs: [0, 20] },
+    patienceMs = 2_000,
+  } = checkedOptions("transactions", options, transactionsOptions, ["operations", "mix"]);
   const placeOf = (key: Key) => groupOf(key, groups);
   const groupsOf = (keys: readonly Key[]) => [...new Set(keys.map(placeOf))].sort();
   const inGroup = (keys: readonly Key[], group: Group) => keys.filter((key) => placeOf(key) === group);

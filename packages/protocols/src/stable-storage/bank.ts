@@ -9,6 +9,7 @@
  * Left out: concurrent payments, undoing a payment, and a log with more than one entry.
  */
 import { defineProtocol, effects, type NodeView, type Step } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { intactData, noDuplicates, noLiars, noLoss } from "../shared/assumptions.ts";
 
 /** The number of the payment is present only with `retryMs`. */
@@ -83,10 +84,11 @@ export const paidForGood = "a payment that was acknowledged is not forgotten";
  *   bounds: { crashes: 1 },
  * });
  */
-export const bank = (
-  { pay, recover }: Rules = writeAhead,
-  { payments = 2, retryMs = null }: Partial<BankOptions> = {},
-) => {
+export const bank = ({ pay, recover }: Rules = writeAhead, options: Partial<BankOptions> = {}) => {
+  const { payments = 2, retryMs = null } = checkedOptions("bank", options, {
+    payments: "number",
+    retryMs: "number",
+  });
   const retries = retryMs !== null;
   /** Pays, or only acknowledges a payment that was made before. */
   const payOnce = (bank: Bank, number: number) =>

@@ -12,6 +12,7 @@ import {
   type NodeId,
   type NodeView,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 
 export type Message = { readonly type: "RequestVote" | "Vote"; readonly term: number };
@@ -50,11 +51,12 @@ export const oneLeader = "no two nodes lead in one term";
  *   until: { timeMs: 500 },
  * });
  */
-export const election = ({
-  keep = ({ term, votedFor }) => ({ term, votedFor }),
-  writesFirst = true,
-  patienceMs = 100,
-}: Partial<ElectionOptions> = {}) => {
+export const election = (options: Partial<ElectionOptions> = {}) => {
+  const {
+    keep = ({ term, votedFor }: Voter) => ({ term, votedFor }),
+    writesFirst = true,
+    patienceMs = 100,
+  } = checkedOptions("election", options, { keep: "function", writesFirst: "flag", patienceMs: "number" });
   const wait = (self: NodeId, cluster: readonly NodeId[]) =>
     setTimer("tired", { afterMs: patienceMs * (1 + cluster.indexOf(self)) });
   const termsWithLeader = (nodes: readonly NodeView<Voter>[]) => {

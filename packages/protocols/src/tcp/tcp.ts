@@ -11,6 +11,7 @@
  * an acknowledgment. A pure acknowledgment that is not acceptable gets no answer, although the RFC sends one.
  */
 import { defineProtocol, effects, Mistake } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { deliveryWithin, noJumps } from "../shared/timing-assumptions.ts";
 import { andThen } from "../shared/and-then.ts";
@@ -18,6 +19,7 @@ import { arrive } from "./arrive.ts";
 import { collapsed } from "./congestion.ts";
 import { afterCrash, end, open, proceed } from "./connection.ts";
 import { heard, probe } from "./keep-alive.ts";
+import { tcpOptions } from "./option-rules.ts";
 import { properties } from "./properties.ts";
 import { deliveredBytes, isAcceptable, isNext, offerWindow } from "./receive.ts";
 import { backedOff, karn, measured } from "./retransmission-timer.ts";
@@ -58,7 +60,12 @@ export const standard: Rules = {
  * });
  */
 export function tcp(options: Partial<Options> = {}, rules: Rules = standard) {
-  const { users = {}, mss = 1_000, bufferBytes = 0xffff, mslMs = 120_000 } = options;
+  const {
+    users = {},
+    mss = 1_000,
+    bufferBytes = 0xffff,
+    mslMs = 120_000,
+  } = checkedOptions("tcp", options, tcpOptions);
   if (bufferBytes > 0xffff)
     throw new Mistake(`tcp({ bufferBytes }) is ${bufferBytes}: a window has 16 bits, so use at most 65,535.`);
   const it: Tcp = { users, mss: Math.min(mss, bufferBytes), bufferBytes, mslMs, rules };

@@ -16,8 +16,10 @@ import {
   type OnStep,
   type Run,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { atomicWrites, durableDisks, noLiars } from "../shared/assumptions.ts";
 import { inAttempts } from "./attempts.ts";
+import { fileTransferOptions } from "./option-rules.ts";
 
 export type Place = "disk" | "memory" | "link" | "router";
 
@@ -100,11 +102,12 @@ const everywhere = { disk: 0.05, memory: 0.05, link: 0.05, router: 0.05 };
  *   model: systemModel({ timing: synchronous({ deltaMs: 20 }) }),
  * });
  */
-export const fileTransfer = ({
-  checks = ["ends"],
-  faults = everywhere,
-  againMs = Infinity,
-}: Partial<Options> = {}) => {
+export const fileTransfer = (options: Partial<Options> = {}) => {
+  const {
+    checks = ["ends"],
+    faults = everywhere,
+    againMs = Infinity,
+  } = checkedOptions("fileTransfer", options, fileTransferOptions);
   const notices = (check: Check, damaged: readonly Place[]) =>
     checks.includes(check) && damaged.some((place) => (covers[check] as readonly Place[]).includes(place));
 

@@ -10,8 +10,10 @@
  * the last node reach the first one directly.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { onDisk, rememberingEnds } from "./on-disk.ts";
+import { hopsOptions } from "./option-rules.ts";
 
 export type Packet = {
   readonly number: number;
@@ -72,16 +74,17 @@ export const transmissionsOf = (nodes: readonly NodeView<State>[]): number =>
 export const intact = "what is delivered is intact";
 export const complete = "everything is delivered";
 
-export const hops = ({
-  packets = 3,
-  hopRetries = true,
-  endToEnd = true,
-  loss = 0.1,
-  damage = 0,
-  hopMs = 50,
-  endMs = 2_000,
-  durable = false,
-}: Partial<Options> = {}) => {
+export const hops = (options: Partial<Options> = {}) => {
+  const {
+    packets = 3,
+    hopRetries = true,
+    endToEnd = true,
+    loss = 0.1,
+    damage = 0,
+    hopMs = 50,
+    endMs = 2_000,
+    durable = false,
+  } = checkedOptions("hops", options, hopsOptions);
   /** Sends the first packet of the queue. Without retries it leaves the queue at once. */
   const transmit = (state: State, context: Context) => {
     const [packet, ...rest] = state.queue;

@@ -1,8 +1,10 @@
 /** Transfers with one rule broken, and the property that each mutant violates. */
 import { defineProtocol, type Effect, effects } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Mutant } from "../shared/mutant.ts";
 import { complete, hops, intact, type Message as HopMessage, type Options as HopOptions } from "./hops.ts";
 import { faithful, fileTransfer } from "./file-transfer.ts";
+import { hopsOptions } from "./option-rules.ts";
 import { alternatingBit, everything, inOrder, type Options, stopAndWait } from "./stop-and-wait.ts";
 import { kept, type Message as QueueMessage, once, type Work, workQueue } from "./work-queue.ts";
 
@@ -45,7 +47,7 @@ export function stopAndWaitMutants(
 
 /** Routers that acknowledge a packet and then lose it, as with full memory, a crash or a bug. */
 export function forgetfulRouters(options: Partial<HopOptions> = {}): ReturnType<typeof hops> {
-  const sound = hops(options);
+  const sound = hops(checkedOptions("forgetfulRouters", options, hopsOptions));
   const { send } = effects<HopMessage>();
   return defineProtocol({
     ...sound,

@@ -9,9 +9,10 @@
  * Left out: several packets in flight (sliding windows), and connections.
  */
 import { defineProtocol, effects, type NodeView } from "@lightcone/simulation";
-import { requireRanges, shareBelowOne } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, shareBelowOne } from "@lightcone/simulation/parts";
 import { benignFaults, fifo } from "../shared/assumptions.ts";
 import { onDisk, rememberingEnds } from "./on-disk.ts";
+import { stopAndWaitOptions } from "./option-rules.ts";
 
 export type Message =
   | { readonly type: "Packet"; readonly number: number; readonly item: number }
@@ -44,12 +45,13 @@ const receiver = (nodes: Nodes): State => nodes[1]!.state;
 export const inOrder = "what is delivered is what was sent: in order, each item once";
 export const everything = "everything arrives, and the sender knows";
 
-export const stopAndWait = ({
-  items = 5,
-  timeoutMs = 100,
-  modulo = Infinity,
-  durable = false,
-}: Partial<Options> = {}) => {
+export const stopAndWait = (options: Partial<Options> = {}) => {
+  const {
+    items = 5,
+    timeoutMs = 100,
+    modulo = Infinity,
+    durable = false,
+  } = checkedOptions("stopAndWait", options, stopAndWaitOptions);
   const numberOf = (item: number) => (modulo === Infinity ? item : item % modulo);
   const transmit = (state: State, to: string) =>
     state.next > items
@@ -125,7 +127,7 @@ export const stopAndWait = ({
  * });
  */
 export const alternatingBit = (options: Partial<Omit<Options, "modulo">> = {}) =>
-  stopAndWait({ ...options, modulo: 2 });
+  stopAndWait({ ...checkedOptions("alternatingBit", options, stopAndWaitOptions), modulo: 2 });
 
 /** How often an item is sent on average if packets are lost with probability p and acknowledgements with q. */
 export function transmissionsPerItem(p: number, q: number): number {

@@ -7,6 +7,7 @@
  * Left out: several workers, and ids that expire.
  */
 import { defineProtocol, effects, type NodeId, type NodeView, type Step } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { rememberingEnds } from "./on-disk.ts";
 
@@ -66,10 +67,12 @@ const pair = (nodes: Nodes) => ({ queue: nodes[0]!.state, worker: nodes[1]! });
  *   faults: [drop("B", "A", { nth: 1 })],
  * });
  */
-export const workQueue = (
-  work: Work = remember,
-  { jobs = 2, againMs = 100, durable = false }: Partial<Options> = {},
-) => {
+export const workQueue = (work: Work = remember, options: Partial<Options> = {}) => {
+  const {
+    jobs = 2,
+    againMs = 100,
+    durable = false,
+  } = checkedOptions("workQueue", options, { jobs: "number", againMs: "number", durable: "flag" });
   const sendJob = (state: State, worker: NodeId) =>
     state.next > jobs
       ? ([state, cancelTimer("again")] as const)

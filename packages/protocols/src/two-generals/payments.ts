@@ -5,6 +5,7 @@
  * Left out: a shop that gives up, and keys that expire.
  */
 import { type Context, defineProtocol, effects } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 
 export type Account = {
@@ -48,7 +49,11 @@ const { send, setTimer, sync } = effects<Call, "silence">();
  *   faults: [drop("B", "A", { nth: 1 })],
  * });
  */
-export function payments({ keyOf, charge }: PaymentRules) {
+export function payments(options: PaymentRules) {
+  const { keyOf, charge } = checkedOptions("payments", options, { keyOf: "function", charge: "function" }, [
+    "keyOf",
+    "charge",
+  ]);
   const call = (party: Party, { peers: [bank] }: Context) => {
     const { payment, attempt } = party;
     const cents = basket[payment];

@@ -6,6 +6,7 @@
  * Left out: generals that give up, and randomized decisions (see random-attack.ts).
  */
 import { defineProtocol, effects, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly, noCrashes, noLoss } from "../shared/assumptions.ts";
 import { delayWithin } from "../shared/timing-assumptions.ts";
 
@@ -39,7 +40,12 @@ const writes = (number: number, self: NodeId, cluster: readonly NodeId[]) =>
  *   faults: [drop("A", "B", { nth: 2 })],
  * });
  */
-export const twoGenerals = ({ messengers = 1, letters = 2, dawnMs = 1_000 }: Partial<Options> = {}) => {
+export const twoGenerals = (options: Partial<Options> = {}) => {
+  const {
+    messengers = 1,
+    letters = 2,
+    dawnMs = 1_000,
+  } = checkedOptions("twoGenerals", options, { messengers: "number", letters: "number", dawnMs: "number" });
   const write = (number: number, to: NodeId | undefined) =>
     to !== undefined && number <= letters
       ? Array.from({ length: messengers }, () => send(to, { type: "Letter", number }))

@@ -5,7 +5,9 @@
  * twice; the option `isFaultTolerant` adds what they take.
  */
 import { type Context, defineProtocol, effects, type Monitor, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
+import { partialQuorumsOptions } from "./option-rules.ts";
 import { checkReplication } from "./wars.ts";
 
 export type Message =
@@ -69,7 +71,13 @@ const count = (state: State, answer: string): State | null => {
   return state.counted.includes(answer) ? null : { ...state, counted: [...state.counted, answer].sort() };
 };
 
-export const partialQuorums = ({ r, w, afterMs = 0, isFaultTolerant = false }: Options) => {
+export const partialQuorums = (options: Options) => {
+  const {
+    r,
+    w,
+    afterMs = 0,
+    isFaultTolerant = false,
+  } = checkedOptions("partialQuorums", options, partialQuorumsOptions, ["r", "w"]);
   const begin = (version: number, { self, peers, cluster }: Context) => {
     checkReplication({ n: peers.length, r, w });
     const fresh: State = { version, acks: 0, hasCommitted: false, responses: [], read: null };

@@ -10,11 +10,13 @@
  * before it proposes it; ZooKeeper does both at the same time.
  */
 import { defineProtocol, isMajority } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults, connections } from "../shared/assumptions.ts";
 import { broadcast as broadcastPhase, propose } from "./broadcast.ts";
 import { discovery } from "./discovery.ts";
 import { beginElection, election, notification } from "./election.ts";
 import { differenceTo, isMoreRecent } from "./history.ts";
+import { zabOptions } from "./option-rules.ts";
 import { properties } from "./properties.ts";
 import {
   type Application,
@@ -73,7 +75,7 @@ export const standard: Options = {
  * }).history;
  */
 export function zab(given: Partial<Options> = {}, rules: Rules = standardRules) {
-  const options: Options = { ...standard, ...given };
+  const options: Options = { ...standard, ...checkedOptions("zab", given, zabOptions) };
   const self: Zab = {
     options,
     rules,

@@ -13,9 +13,11 @@ import {
   type Step as StepOf,
   type Workload,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { andThen } from "../shared/and-then.ts";
 import { first, type Zxid } from "../zab/index.ts";
 import { isRead, type Operation, type Result } from "./operations.ts";
+import { sessionsOptions } from "./option-rules.ts";
 import type { Message as ServersMessage } from "./server.ts";
 import { type Watch, type WatchEvent, watchOf, withWatch } from "./watches.ts";
 
@@ -96,15 +98,16 @@ export type SessionOptions = {
  *   until: { timeMs: 2_000 },
  * }).history;
  */
-export function sessions({
-  clients,
-  program,
-  at = {},
-  knows = {},
-  timeoutMs = 600,
-  startMs = 200,
-  goneMs = {},
-}: SessionOptions): Workload {
+export function sessions(options: SessionOptions): Workload {
+  const {
+    clients,
+    program,
+    at = {},
+    knows = {},
+    timeoutMs = 600,
+    startMs = 200,
+    goneMs = {},
+  } = checkedOptions("sessions", options, sessionsOptions);
   const { initial, on } = program as unknown as Program<unknown>;
   const patience = setTimer("patience", { afterMs: Math.round((timeoutMs * 2) / 3) });
   const alive = setTimer("alive", { afterMs: Math.round(timeoutMs / 3) });

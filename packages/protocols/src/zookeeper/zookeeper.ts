@@ -9,6 +9,7 @@
  * while ZooKeeper asks the leader at each new connection. A snapshot has the tree of one moment and is not fuzzy (§4.3).
  */
 import { type Context, defineProtocol, type RequestContext } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { andThen } from "../shared/and-then.ts";
 import {
   type Application,
@@ -25,6 +26,7 @@ import {
 } from "../zab/index.ts";
 import { type Asking, execute } from "./execute.ts";
 import { isRead } from "./operations.ts";
+import { zookeeperOptions } from "./option-rules.ts";
 import { properties } from "./properties.ts";
 import { acceptRequest, announce, syncUpTo } from "./serve.ts";
 import {
@@ -74,11 +76,8 @@ type Lifted<Handlers> = {
  *   until: { timeMs: 2_000 },
  * }).history;
  */
-export function zookeeper(
-  { znodes = {}, ...given }: Options = {},
-  rules: Rules = standardRules,
-  below: ZabRules = zabRules,
-) {
+export function zookeeper(options: Options = {}, rules: Rules = standardRules, below: ZabRules = zabRules) {
+  const { znodes = {}, ...given } = checkedOptions("zookeeper", options, zookeeperOptions);
   const application: Application = {
     initial: treeOf(znodes),
     execute: (tree, asking, zxid) => execute(tree as Tree, asking as Asking, zxid),

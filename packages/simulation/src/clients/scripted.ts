@@ -2,6 +2,7 @@ import { defineProtocol } from "../protocol/define-protocol.ts";
 import { effects } from "../protocol/effects.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 import type { Reply, Request } from "./client.ts";
 import { follow, isRedirect, type Route } from "./redirect.ts";
 import { cleverClients, type Workload } from "./workload.ts";
@@ -60,7 +61,12 @@ export const scriptOf = ({ client }: Workload): Script | null => (client && scri
  *   ]),
  * }).history;
  */
-export function scripted(lines: readonly ScriptLine[], options: ScriptOptions = {}): Workload {
+export function scripted(lines: readonly ScriptLine[], given: ScriptOptions = {}): Workload {
+  const options = checkedOptions("scripted", given, {
+    patienceMs: "number",
+    retries: "number",
+    inTurn: "flag",
+  });
   const { patienceMs = 1_000, retries = 0, inTurn = false } = options;
   const script: Script = { lines, patienceMs, retries, inTurn };
   checkScript(script, options);
@@ -149,6 +155,7 @@ function checkScript({ lines, patienceMs, retries }: Script, options: ScriptOpti
     );
   lines.forEach((line, place) => {
     const where = `Line ${place + 1} of the script`;
+    checkedOptions(where, line, { client: "any", atMs: "any", at: "any", operation: "any" });
     if (typeof line.client !== "string" || typeof line.at !== "string")
       throw new Mistake(
         `${where} needs the names of a client and of the node that it asks, such as client: "Ann", at: "A".`,

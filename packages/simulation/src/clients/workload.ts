@@ -1,6 +1,7 @@
 import { checkDelay, type Delay } from "../protocol/delay.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 import type { ScriptLine } from "./scripted.ts";
 
 /**
@@ -47,6 +48,16 @@ export type Workload = {
 
 type Needed = Pick<Workload, "clients" | "operations" | "mix">;
 
+const required = ["clients", "operations", "mix"];
+const rules = {
+  clients: "any",
+  operations: "number",
+  mix: "list",
+  timeoutMs: "number",
+  retries: "number",
+  at: "text",
+} as const;
+
 /**
  * Clients that wait for one operation to end before they begin the next.
  *
@@ -66,7 +77,12 @@ type Needed = Pick<Workload, "clients" | "operations" | "mix">;
 export function closedLoop(
   options: Needed & { readonly think?: Delay } & Partial<Pick<Workload, "timeoutMs" | "retries" | "at">>,
 ): Workload {
-  const { think = { afterMs: 10 }, ...rest } = options;
+  const { think = { afterMs: 10 }, ...rest } = checkedOptions(
+    "closedLoop",
+    options,
+    { ...rules, think: "any" },
+    required,
+  );
   return { ...standard, ...rest, loop: { kind: "closed", think } };
 }
 
@@ -74,25 +90,33 @@ export function closedLoop(
 export function openLoop(
   options: Needed & { readonly every: Delay } & Partial<Pick<Workload, "timeoutMs" | "retries" | "at">>,
 ): Workload {
-  const { every, ...rest } = options;
+  const { every, ...rest } = checkedOptions("openLoop", options, { ...rules, every: "any" }, [
+    ...required,
+    "every",
+  ]);
   return { ...standard, ...rest, loop: { kind: "open", every } };
 }
 
 /** Clients that run a protocol of their own, such as one that waits for f + 1 equal replies. */
-export const cleverClients = ({
-  clients,
-  protocol,
-}: {
+export const cleverClients = (options: {
   readonly clients: number | readonly NodeId[];
   readonly protocol: unknown;
-}): Workload => ({
-  ...standard,
-  clients,
-  operations: 0,
-  mix: [],
-  loop: { kind: "closed", think: { afterMs: 0 } },
-  client: protocol as AnyProtocol,
-});
+}): Workload => {
+  const { clients, protocol } = checkedOptions(
+    "cleverClients",
+    options,
+    { clients: "any", protocol: "object" },
+    ["clients", "protocol"],
+  );
+  return {
+    ...standard,
+    clients,
+    operations: 0,
+    mix: [],
+    loop: { kind: "closed", think: { afterMs: 0 } },
+    client: protocol as AnyProtocol,
+  };
+};
 
 const standard = { timeoutMs: 1_000, retries: 0, at: "each" as const, client: null };
 
@@ -114,7 +138,7 @@ export function checkWorkload(workload: Workload, nodes: readonly NodeId[]): voi
     "A workload",
   );
   const { clients, operations, mix, loop, timeoutMs, retries, at, client } = workload;
-  if (typeof clients === "number") requireNumber(clients, "The workload's clients", 1);
+  if (!Array.isArray(clients)) requireNumber(clients, "The workload's clients", 1);
   requireNumber(operations, "The workload's operations", 0);
   requireNumber(timeoutMs, "The workload's timeoutMs", 0.001);
   requireNumber(retries, "The workload's retries", 0);
@@ -122,7 +146,15 @@ export function checkWorkload(workload: Workload, nodes: readonly NodeId[]): voi
     throw new Mistake(
       'The workload\'s mix is empty: give at least one operation, mix: [{ operation: { f: "read" } }].',
     );
-  for (const { weight = 1 } of mix) requireNumber(weight, "A weight of the workload's mix", 0);
+  for (const part of mix) {
+    checkedOptions("A part of the workload's mix", part, { operation: "any", weight: "any" });
+    if (!("operation" in part))
+      throw new Mistake(
+        'A part of the workload\'s mix has no operation: write { operation: { f: "read" } }.',
+      );
+    const { weight = 1 } = part;
+    requireNumber(weight, "A weight of the workload's mix", 0);
+  }
   checkDelay(
     loop.kind === "closed" ? loop.think : loop.every,
     loop.kind === "closed" ? "The workload's think" : "The workload's every",

@@ -4,10 +4,11 @@ import type { Workload } from "../clients/workload.ts";
 import { checkWorkload, clientNames } from "../clients/workload.ts";
 import type { Fault } from "../faults/fault.ts";
 import { checkFaults } from "../faults/legality.ts";
-import type { SystemModel } from "../model/system-model.ts";
+import { checkModel, type SystemModel } from "../model/system-model.ts";
 import { checkProtocol } from "../protocol/define-protocol.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 import { readVersions, type Versions } from "./versions.ts";
 import { nameNodes } from "../protocol/node-names.ts";
 
@@ -65,24 +66,26 @@ export type ReadOptions = {
   readonly onException?: "stop";
 };
 
-const known = [
-  "nodes",
-  "model",
-  "faults",
-  "byzantine",
-  "versions",
-  "workload",
-  "requests",
-  "patienceMs",
-  "seed",
-  "until",
-  "trace",
-  "onException",
-];
+const rules = {
+  nodes: "any",
+  model: "any",
+  faults: "any",
+  byzantine: "object",
+  versions: "object",
+  workload: "any",
+  requests: "list",
+  patienceMs: "number",
+  seed: "any",
+  until: "any",
+  trace: "flag",
+  onException: "any",
+} as const;
+const known = Object.keys(rules);
 
 /** Checks the options and fills in defaults. Every mistake is reported in one sentence before the run starts. */
 export function readOptions(options: SimulateOptions): ReadOptions {
   refuseUnknownKeys(options, known, "simulate");
+  checkedOptions("simulate", options, rules);
   const { model, faults = [], seed = 1, until = {}, trace = true, workload = null } = options;
   refuseUnknownKeys(until, ["timeMs", "events"], "simulate({ until })");
   const { timeMs = 10_000, events = 100_000 } = until;
@@ -94,6 +97,7 @@ export function readOptions(options: SimulateOptions): ReadOptions {
     throw new Mistake(
       "simulate needs a model: give model: systemModel({ timing: synchronous({ deltaMs: 50 }) }), for example.",
     );
+  checkModel(model);
   const { onException = "throw" } = options;
   if (onException !== "throw" && onException !== "stop")
     throw new Mistake(`simulate({ onException }) is ${String(onException)}: give "throw" or "stop".`);

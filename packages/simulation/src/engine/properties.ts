@@ -9,6 +9,7 @@ import type {
 } from "../protocol/property-types.ts";
 import type { NodeId } from "../protocol/protocol.ts";
 import { truth } from "../values/mistake.ts";
+import { refuse } from "../values/shape.ts";
 
 /** A property, and the first event after which it did not hold. */
 export type Violation = { readonly property: string; readonly event: number };
@@ -54,12 +55,16 @@ export class Properties {
     this.waitingFor = new Set(ids.keys());
     this.always = named(properties.always);
     this.sometimes = named(properties.sometimes);
+    // Only a run needs the deadline: `explore` has none.
+    for (const name in properties.eventually)
+      if (properties.eventually[name]!.withinMs == null)
+        refuse(undefined, `eventually["${name}"].withinMs`, "a deadline in milliseconds");
     this.eventually = Object.entries(properties.eventually ?? {}).map(
       ([name, { holds, withinMs, afterMs = 0 }]) => ({
         name,
         holds,
         from: microseconds(afterMs),
-        until: microseconds(afterMs + withinMs),
+        until: microseconds(Number(afterMs) + Number(withinMs)),
         isDue: false,
       }),
     );

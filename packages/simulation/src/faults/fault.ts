@@ -1,5 +1,7 @@
 import type { NodeView } from "../protocol/property-types.ts";
 import type { NodeId } from "../protocol/protocol.ts";
+import { checkedOptions } from "../values/options.ts";
+import { requireRanges, share } from "../values/ranges.ts";
 
 /** A function of the cluster's state, for conditions and selectors of faults. */
 export type ClusterQuery<Answer> = (nodes: readonly NodeView<never>[]) => Answer;
@@ -98,6 +100,18 @@ export type StruckFault = { readonly kind: FaultKind; readonly fault: Fault | nu
 type Lasting = { readonly forMs?: number };
 type Outside = { readonly outsideModel?: boolean };
 
+/** `checkFaults` checks times, durations and names, because a fault may also be written as plain data. */
+const timed = { atMs: "any", afterEvents: "any", when: "any" } as const;
+const lasting = { ...timed, forMs: "any" } as const;
+const rules = {
+  crash: { ...timed, disk: ["any", "synced", "latest"], inStep: "any", keeping: "any" },
+  omit: { ...lasting, of: ["sends", "receives", "both"], probability: "number" },
+  skew: { ...timed, byMs: "number", outsideModel: "flag" },
+  corruptDisk: { ...timed, field: "text", outsideModel: "flag" },
+  lieAboutSync: { ...lasting, outsideModel: "flag" },
+  heal: { ...timed, between: "any" },
+} as const;
+
 /**
  * Crashes a node at a given moment, before its other events at that time; or within one of its steps, after some of the
  * step's effects. `disk` chooses the snapshot that is left. `inStep` is the number of the node's step, and `keeping` is the
@@ -114,6 +128,7 @@ export function crash(
   node: Target,
   on: (When & { readonly disk?: "any" | "synced" | "latest" }) | { inStep: number; keeping: number },
 ): Fault {
+  checkedOptions("crash", on, rules.crash);
   if ("inStep" in on) return { kind: "cutShort", node: node as NodeId, ...on };
   const { disk = "any", ...when } = on;
   return { kind: "crash", node, on: when, disk };
@@ -127,7 +142,11 @@ export function crash(
  * const _faults = [crash("B", { atMs: 150 }), restart("B", { atMs: 350 })];
  * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 500 } });
  */
-export const restart = (node: Target, on: When): Fault => ({ kind: "restart", node, on });
+export const restart = (node: Target, on: When): Fault => ({
+  kind: "restart",
+  node,
+  on: checkedOptions("restart", on, timed),
+});
 
 /**
  * The node does nothing for this long, as during garbage collection. Its messages wait.
@@ -137,7 +156,8 @@ export const restart = (node: Target, on: When): Fault => ({ kind: "restart", no
  * const _faults = [pause("B", { atMs: 150, forMs: 200 })];
  * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
  */
-export function pause(node: Target, { forMs, ...on }: When & { readonly forMs: number }): Fault {
+export function pause(node: Target, options: When & { readonly forMs: number }): Fault {
+  const { forMs, ...on } = checkedOptions("pause", options, lasting, ["forMs"]);
   return { kind: "pause", node, on, forMs };
 }
 
@@ -152,13 +172,10 @@ export function pause(node: Target, { forMs, ...on }: When & { readonly forMs: n
  */
 export function omit(
   node: Target,
-  {
-    of = "both",
-    probability = 1,
-    forMs,
-    ...on
-  }: When & Lasting & { readonly of?: "sends" | "receives" | "both"; readonly probability?: number },
+  options: When & Lasting & { readonly of?: "sends" | "receives" | "both"; readonly probability?: number },
 ): Fault {
+  const { of = "both", probability = 1, forMs, ...on } = checkedOptions("omit", options, rules.omit);
+  requireRanges("omit", { probability: [probability, share] });
   return { kind: "omit", node, on, of, probability, forMs: forMs ?? null };
 }
 
@@ -171,10 +188,8 @@ export function omit(
  * const _faults = [skew("B", { atMs: 150, byMs: 40 })];
  * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
  */
-export function skew(
-  node: Target,
-  { byMs, outsideModel = false, ...on }: When & Outside & { readonly byMs: number },
-): Fault {
+export function skew(node: Target, options: When & Outside & { readonly byMs: number }): Fault {
+  const { byMs, outsideModel = false, ...on } = checkedOptions("skew", options, rules.skew, ["byMs"]);
   return { kind: "skew", node, on, byMs, outsideModel };
 }
 
@@ -182,10 +197,12 @@ export function skew(
  * Damages a field on the node's disk: it reads null. If the storage does not list it as `corruptible`, say
  * `outsideModel: true`.
  */
-export function corruptDisk(
-  node: Target,
-  { field, outsideModel = false, ...on }: When & Outside & { readonly field: string },
-): Fault {
+export function corruptDisk(node: Target, options: When & Outside & { readonly field: string }): Fault {
+  const {
+    field,
+    outsideModel = false,
+    ...on
+  } = checkedOptions("corruptDisk", options, rules.corruptDisk, ["field"]);
   return { kind: "corruptDisk", node, on, field, outsideModel };
 }
 
@@ -193,10 +210,8 @@ export function corruptDisk(
  * The node's disk confirms every sync during this time, but keeps the data in a cache. A crash can lose all of it, back
  * to the last honest sync. The next honest sync makes it durable. No model allows this, so say `outsideModel: true`.
  */
-export function lieAboutSync(
-  node: Target,
-  { forMs, outsideModel = false, ...on }: When & Lasting & Outside,
-): Fault {
+export function lieAboutSync(node: Target, options: When & Lasting & Outside): Fault {
+  const { forMs, outsideModel = false, ...on } = checkedOptions("lieAboutSync", options, rules.lieAboutSync);
   return { kind: "lieAboutSync", node, on, forMs: forMs ?? null, outsideModel };
 }
 
@@ -208,7 +223,10 @@ export function lieAboutSync(
  * const _faults = [partition({ groups: [["A", "B"], ["C"]] }, { atMs: 150, forMs: 200 })];
  * simulate(ping(), { nodes: 3, model: _model, faults: _faults, until: { timeMs: 500 } });
  */
-export function partition(cut: Cut, { forMs, ...on }: When & Lasting): Fault {
+export const partition = (cut: Cut, on: When & Lasting): Fault => partitionBy("partition", cut, on);
+
+function partitionBy(caller: string, cut: Cut, options: When & Lasting): Fault {
+  const { forMs, ...on } = checkedOptions(caller, options, lasting);
   return { kind: "partition", cut, on, forMs: forMs ?? null };
 }
 
@@ -220,7 +238,8 @@ export function partition(cut: Cut, { forMs, ...on }: When & Lasting): Fault {
  * const _faults = [isolate("C", { atMs: 150, forMs: 200 })];
  * simulate(ping(), { nodes: 3, model: _model, faults: _faults, until: { timeMs: 500 } });
  */
-export const isolate = (node: Target, on: When & Lasting): Fault => partition({ isolate: node }, on);
+export const isolate = (node: Target, on: When & Lasting): Fault =>
+  partitionBy("isolate", { isolate: node }, on);
 
 /**
  * Blocks one link. Its messages wait or are lost.
@@ -231,14 +250,13 @@ export const isolate = (node: Target, on: When & Lasting): Fault => partition({ 
  * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 500 } });
  */
 export const clog = (from: NodeId, to: NodeId, on: When & Lasting): Fault =>
-  partition({ from: [from], to: [to] }, on);
+  partitionBy("clog", { from: [from], to: [to] }, on);
 
 /** Ends all partitions. With `between`, it repairs only the link between two nodes, in both directions. */
-export const heal = ({ between, ...on }: When & { readonly between?: readonly [NodeId, NodeId] }): Fault => ({
-  kind: "heal",
-  on,
-  ...(between && { between }),
-});
+export function heal(options: When & { readonly between?: readonly [NodeId, NodeId] }): Fault {
+  const { between, ...on } = checkedOptions("heal", options, rules.heal);
+  return { kind: "heal", on, ...(between && { between }) };
+}
 
 /**
  * One message is lost.
@@ -248,12 +266,15 @@ export const heal = ({ between, ...on }: When & { readonly between?: readonly [N
  * const _faults = [drop("A", "B", { nth: 2 })];
  * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
  */
-export const drop = (from: NodeId, to: NodeId, { nth }: { nth: number }): Fault => ({
-  kind: "drop",
-  from,
-  to,
-  nth,
-});
+export const drop = (from: NodeId, to: NodeId, options: { nth: number }): Fault => {
+  const { nth } = checkedOptions("drop", options, { nth: "number" }, ["nth"]);
+  return {
+    kind: "drop",
+    from,
+    to,
+    nth,
+  };
+};
 
 /**
  * One message takes exactly this long.
@@ -263,13 +284,19 @@ export const drop = (from: NodeId, to: NodeId, { nth }: { nth: number }): Fault 
  * const _faults = [delay("B", "A", { nth: 1, forMs: 150 })];
  * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
  */
-export const delay = (from: NodeId, to: NodeId, { nth, forMs }: { nth: number; forMs: number }): Fault => ({
-  kind: "delay",
-  from,
-  to,
-  nth,
-  forMs,
-});
+export const delay = (from: NodeId, to: NodeId, options: { nth: number; forMs: number }): Fault => {
+  const { nth, forMs } = checkedOptions("delay", options, { nth: "number", forMs: "number" }, [
+    "nth",
+    "forMs",
+  ]);
+  return {
+    kind: "delay",
+    from,
+    to,
+    nth,
+    forMs,
+  };
+};
 
 /**
  * A second copy of one message arrives after the first.
@@ -282,16 +309,27 @@ export const delay = (from: NodeId, to: NodeId, { nth, forMs }: { nth: number; f
 export const duplicate = (
   from: NodeId,
   to: NodeId,
-  { nth, againAfterMs = 1 }: { nth: number; againAfterMs?: number },
-): Fault => ({ kind: "duplicate", from, to, nth, againAfterMs });
+  options: { nth: number; againAfterMs?: number },
+): Fault => {
+  const { nth, againAfterMs = 1 } = checkedOptions(
+    "duplicate",
+    options,
+    { nth: "number", againAfterMs: "number" },
+    ["nth"],
+  );
+  return { kind: "duplicate", from, to, nth, againAfterMs };
+};
 
 /** One message is changed on its way. */
-export const corrupt = (from: NodeId, to: NodeId, { nth }: { nth: number }): Fault => ({
-  kind: "corrupt",
-  from,
-  to,
-  nth,
-});
+export const corrupt = (from: NodeId, to: NodeId, options: { nth: number }): Fault => {
+  const { nth } = checkedOptions("corrupt", options, { nth: "number" }, ["nth"]);
+  return {
+    kind: "corrupt",
+    from,
+    to,
+    nth,
+  };
+};
 
 export const isMessageFault = (fault: Fault): fault is MessageFault => "nth" in fault;
 export const isWorldFault = (fault: Fault): fault is WorldFault => "on" in fault;

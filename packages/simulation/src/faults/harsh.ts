@@ -7,6 +7,8 @@ import type { SystemModel } from "../model/system-model.ts";
 import { nameNodes } from "../protocol/node-names.ts";
 import type { NodeId } from "../protocol/protocol.ts";
 import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
+import { refuse } from "../values/shape.ts";
 import { crash, type Cut, type Fault, partition, pause, restart } from "./fault.ts";
 import { type Draws, drawsOf, shuffled } from "./random-plan.ts";
 
@@ -34,6 +36,15 @@ export type HarshOptions = {
   readonly targets?: readonly NodeId[] | undefined;
 };
 
+const rules = {
+  seed: "number",
+  nodes: "any",
+  model: "object",
+  calmAtMs: "any",
+  kinds: "any",
+  targets: "any",
+} as const;
+
 /**
  * Draws harsh faults that all end at `calmAtMs`: lost, duplicated and very late messages, changing partitions, crashes,
  * quick repeated restarts, power cuts and pauses. Each seed uses a subset. Returns options for `simulate`.
@@ -44,10 +55,12 @@ export type HarshOptions = {
  * simulate(ping(), { nodes: 3, ..._harsh, until: { timeMs: 1_000 } });
  */
 export function harshFaults(options: HarshOptions): { model: SystemModel; faults: Fault[] } {
-  refuseUnknownKeys(options, ["seed", "nodes", "model", "calmAtMs", "kinds", "targets"], "harshFaults");
+  refuseUnknownKeys(options, Object.keys(rules), "harshFaults");
+  checkedOptions("harshFaults", options, rules, ["seed", "model"]);
   const nodes = nameNodes(options.nodes, "harshFaults");
   const { seed, model, calmAtMs, targets = nodes } = options;
   requireNumber(calmAtMs, "calmAtMs", 0);
+  if (typeof targets?.length !== "number") refuse(targets, "harshFaults({ targets })", "a list of nodes");
   const draws = drawsOf(seed, "harsh faults", calmAtMs);
   const kinds = shuffled(readKinds(options.kinds, model, targets.length), draws);
   const chosen = new Set(kinds.filter((_, place) => place === 0 || draws.share() < 0.55));

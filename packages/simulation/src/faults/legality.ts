@@ -3,7 +3,9 @@ import { corruptibleFields } from "../model/storage.ts";
 import type { SystemModel } from "../model/system-model.ts";
 import { delaysMessages } from "../model/timing.ts";
 import type { NodeId } from "../protocol/protocol.ts";
+import { isRecord } from "../values/is-record.ts";
 import { Mistake, requireNumber } from "../values/mistake.ts";
+import { refuse } from "../values/shape.ts";
 import { type Cut, type Fault, isMessageFault, isWorldFault, type Target, type WorldFault } from "./fault.ts";
 
 /**
@@ -17,8 +19,21 @@ export function checkFaults(
   byzantine: readonly NodeId[],
   clients: readonly NodeId[],
 ): void {
+  if (!Array.isArray(faults as unknown)) refuse(faults, "simulate({ faults })", "a list");
   for (const fault of faults) {
+    if (!isRecord(fault as unknown))
+      refuse(
+        fault,
+        "An item of faults",
+        'one fault, such as crash("A", { atMs: 100 }), and spread a list with ...',
+      );
     checkShape(fault, nodes, clients);
+    if (
+      fault.kind === "crash" &&
+      (fault.on as { forMs?: number }).forMs &&
+      !faults.some(({ kind }) => kind === "restart")
+    )
+      throw new Mistake('crash has no "forMs": add restart(node, { atMs }) to bring the node back.');
     const refusal = assumptionAgainst(fault, model);
     if (refusal !== null) throw new Mistake(refusal);
   }
@@ -149,6 +164,8 @@ export const tooMany = (f: number, faulty: readonly NodeId[]): string =>
 
 function checkShape(fault: Fault, nodes: readonly NodeId[], clients: readonly NodeId[]): void {
   const isKnown = (node: Target, among = nodes): void => {
+    if (typeof node !== "string" && typeof node !== "function")
+      refuse(node, `A node of ${nameOf(fault)}`, `one name, such as "${nodes[0]}"`);
     if (typeof node === "string" && !among.includes(node))
       throw new Mistake(
         `A fault names the node "${node}", which does not exist: the nodes are ${nodes.join(", ")}.`,

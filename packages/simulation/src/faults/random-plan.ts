@@ -3,6 +3,7 @@ import { corruptibleFields } from "../model/storage.ts";
 import type { SystemModel } from "../model/system-model.ts";
 import { delaysMessages } from "../model/timing.ts";
 import type { NodeId } from "../protocol/protocol.ts";
+import { checkedOptions } from "../values/options.ts";
 import {
   corrupt,
   corruptDisk,
@@ -18,6 +19,7 @@ import {
   skew,
 } from "./fault.ts";
 import { nameNodes } from "../protocol/node-names.ts";
+import { requireNumber } from "../values/mistake.ts";
 
 /** The nodes and the model for which faults are drawn. The faults strike within the first `withinMs`. */
 export type PlanOptions = {
@@ -29,6 +31,9 @@ export type PlanOptions = {
   readonly count: number;
   readonly withinMs: number;
 };
+
+const rules = { seed: "number", nodes: "any", model: "object", count: "number" } as const;
+const required = ["seed", "model", "count"];
 
 export type Draws = { share(): number; below(count: number): number; time(): number };
 
@@ -57,7 +62,13 @@ export function drawsOf(seed: number, purpose: string, withinMs: number): Draws 
  * simulate(ping(), { ...risky, faults: plan, until: { timeMs: 600 } });
  */
 export function randomFaults(options: PlanOptions): Fault[] {
-  const { model, seed, count, withinMs } = options;
+  const { model, seed, count, withinMs } = checkedOptions(
+    "randomFaults",
+    options,
+    { ...rules, withinMs: "number" },
+    [...required, "withinMs"],
+  );
+  requireNumber(count, "randomFaults({ count })", 0);
   const nodes = nameNodes(options.nodes, "randomFaults");
   const draws = drawsOf(seed, "faults", withinMs);
   const f = model.failures.kind === "none" ? 0 : Math.min(model.failures.f, nodes.length);
@@ -167,7 +178,10 @@ export function shuffled<Item>(items: readonly Item[], draws: Draws): Item[] {
 export function chaosThenCalm(
   options: Omit<PlanOptions, "withinMs"> & { readonly calmAtMs: number },
 ): Fault[] {
-  const { calmAtMs, model } = options;
+  const { calmAtMs, model } = checkedOptions("chaosThenCalm", options, { ...rules, calmAtMs: "number" }, [
+    ...required,
+    "calmAtMs",
+  ]);
   const nodes = nameNodes(options.nodes, "chaosThenCalm");
   const chaos = randomFaults({ ...options, withinMs: calmAtMs });
   const revived =

@@ -1,6 +1,7 @@
 import { draw, stream } from "../chance/random.ts";
 import { microseconds } from "../protocol/delay.ts";
-import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { Mistake, refuseUnknownKeys, requireNumber, requireOptions } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 
 /** How the nodes' clocks behave. Timers run at the rate of the node's own clock, but its jumps do not affect them. */
 export type Clocks =
@@ -44,8 +45,10 @@ export const perfectClocks: Clocks = { kind: "perfect" };
  * const _model = systemModel({ timing: synchronous({ deltaMs: 20 }), clocks: offsetClocks({ withinMs: 5 }) });
  * simulate(firstReading, { nodes: 3, model: _model }).worldAt(2).nodes.map(({ state }) => state);
  */
-export const offsetClocks = ({ withinMs }: { withinMs: number }): Clocks =>
-  drifting({ rho: 0, offsetMs: withinMs });
+export const offsetClocks = (options: { withinMs: number }): Clocks => {
+  const { withinMs } = checkedOptions("offsetClocks", options, { withinMs: "number" }, ["withinMs"]);
+  return drifting({ rho: 0, offsetMs: withinMs });
+};
 
 /**
  * Clocks that run fast or slow by at most the share `rho`, and start up to `offsetMs` away from true time.
@@ -78,8 +81,16 @@ export function stepping(options: { errorMs: number; everyMs: number; rho?: numb
 }
 
 /** A clock disciplined by NTP. By default it drifts by 50 ppm and is set to within 10 ms once in 64 seconds. */
-export const ntp = ({ errorMs = 10, everyMs = 64_000, rho = 50e-6 } = {}): Clocks =>
-  stepping({ errorMs, everyMs, rho });
+export const ntp = (
+  options: { errorMs?: number | undefined; everyMs?: number | undefined; rho?: number | undefined } = {},
+): Clocks => {
+  const {
+    errorMs = 10,
+    everyMs = 64_000,
+    rho = 50e-6,
+  } = checkedOptions("ntp", options, { errorMs: "number", everyMs: "number", rho: "number" });
+  return stepping({ errorMs, everyMs, rho });
+};
 
 /**
  * Clocks that give handlers an interval that contains true time, as `context.interval`. By default, the uncertainty
@@ -96,6 +107,7 @@ export const ntp = ({ errorMs = 10, everyMs = 64_000, rho = 50e-6 } = {}): Clock
  * simulate(uncertainty, { nodes: 3, model: _model }).worldAt(2).nodes.map(({ state }) => state);
  */
 export function trueTime(options: { baseMs?: number; driftPpm?: number; pollMs?: number } = {}): Clocks {
+  requireOptions(options ?? {}, ["baseMs"], "trueTime");
   const { baseMs, driftPpm, pollMs } = numbers(
     "trueTime",
     { baseMs: 1, driftPpm: 200, pollMs: 30_000, ...options },

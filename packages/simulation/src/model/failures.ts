@@ -1,4 +1,5 @@
 import { Mistake, requireNumber } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 
 /**
  * How nodes can fail. `f` bounds the number of faulty nodes in a run or, if crashed nodes come back, the number that
@@ -26,10 +27,13 @@ export const noFailures: Failures = { kind: "none" };
  *   until: { timeMs: 400 },
  * });
  */
-export const crashStop = ({ f }: { f: number }): Failures => ({
-  kind: "crashStop",
-  f: bound("crashStop", f),
-});
+export const crashStop = (options: { f: number }): Failures => {
+  const { f } = checkedOptions("crashStop", options, { f: "number" }, ["f"]);
+  return {
+    kind: "crashStop",
+    f: bound("crashStop", f),
+  };
+};
 
 /**
  * At most `f` nodes are down at once. They come back with what their disk kept.
@@ -42,10 +46,13 @@ export const crashStop = ({ f }: { f: number }): Failures => ({
  *   until: { timeMs: 500 },
  * });
  */
-export const crashRecovery = ({ f }: { f: number }): Failures => ({
-  kind: "crashRecovery",
-  f: bound("crashRecovery", f),
-});
+export const crashRecovery = (options: { f: number }): Failures => {
+  const { f } = checkedOptions("crashRecovery", options, { f: "number" }, ["f"]);
+  return {
+    kind: "crashRecovery",
+    f: bound("crashRecovery", f),
+  };
+};
 
 /**
  * At most `f` nodes crash, or omit to send, to receive, or both (general omission).
@@ -58,7 +65,13 @@ export const crashRecovery = ({ f }: { f: number }): Failures => ({
  *   until: { timeMs: 400 },
  * });
  */
-export function omission({ f, of = "both" }: { f: number; of?: "sends" | "receives" | "both" }): Failures {
+export function omission(options: { f: number; of?: "sends" | "receives" | "both" }): Failures {
+  const { f, of = "both" } = checkedOptions(
+    "omission",
+    options,
+    { f: "number", of: ["sends", "receives", "both"] },
+    ["f"],
+  );
   if (!["sends", "receives", "both"].includes(of))
     throw new Mistake(`omission({ of }) is ${String(of)}: choose "sends", "receives" or "both".`);
   return { kind: "omission", f: bound("omission", f), of };
@@ -75,10 +88,13 @@ export function omission({ f, of = "both" }: { f: number; of?: "sends" | "receiv
  *   model: systemModel({ timing: synchronous({ deltaMs: 20 }), failures: authenticatedByzantine({ f: 1 }) }),
  * });
  */
-export const authenticatedByzantine = ({ f }: { f: number }): Failures => ({
-  kind: "authenticatedByzantine",
-  f: bound("authenticatedByzantine", f),
-});
+export const authenticatedByzantine = (options: { f: number }): Failures => {
+  const { f } = checkedOptions("authenticatedByzantine", options, { f: "number" }, ["f"]);
+  return {
+    kind: "authenticatedByzantine",
+    f: bound("authenticatedByzantine", f),
+  };
+};
 
 /**
  * At most `f` nodes behave arbitrarily.
@@ -93,10 +109,13 @@ export const authenticatedByzantine = ({ f }: { f: number }): Failures => ({
  *   until: { timeMs: 400 },
  * });
  */
-export const byzantine = ({ f }: { f: number }): Failures => ({
-  kind: "byzantine",
-  f: bound("byzantine", f),
-});
+export const byzantine = (options: { f: number }): Failures => {
+  const { f } = checkedOptions("byzantine", options, { f: "number" }, ["f"]);
+  return {
+    kind: "byzantine",
+    f: bound("byzantine", f),
+  };
+};
 
 function bound(verb: string, f: number): number {
   requireNumber(f, `${verb}({ f })`, 0);

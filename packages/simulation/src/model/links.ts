@@ -1,5 +1,6 @@
 import { checkLatency, describeLatency, type Latency } from "../chance/latency.ts";
 import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 import { requireRanges, share } from "../values/ranges.ts";
 
 /** How links can affect messages, apart from the bound on their delay, which belongs to the timing model. */
@@ -35,6 +36,19 @@ const benign: Links = {
   bandwidth: null,
 };
 
+export const linkRules = {
+  latency: "any",
+  loss: "number",
+  duplication: "number",
+  corruption: "number",
+  checksum: "flag",
+  fifo: "flag",
+  bandwidth: { bytesPerMs: "number", queueBytes: "number" },
+  stragglers: { share: "number", betweenMs: "any" },
+  calmAtMs: "number",
+} as const;
+const known = Object.keys(linkRules);
+
 /** Every message arrives exactly once and unchanged. Messages can overtake each other. */
 export const reliable: Links = benign;
 
@@ -48,7 +62,17 @@ export const reliable: Links = benign;
  *   until: { timeMs: 700 },
  * });
  */
-export const lossy = ({ probability }: { probability: number }): Links => links({ loss: probability });
+export function lossy(options: { probability: number }): Links {
+  // Both guesses, `lossy(0.1)` and `lossy({ loss: 0.1 })`, have only one meaning.
+  if (typeof options === "number") return links({ loss: options });
+  const ofLinks = options as Partial<Links>;
+  if (ofLinks?.loss != null && options.probability === undefined) return links(ofLinks);
+  const { probability } = checkedOptions("lossy", options, { probability: "number" }, ["probability"]);
+  const ignored = (["duplication", "corruption", "stragglers"] as const).find((key) => ofLinks[key]);
+  if (ignored)
+    throw new Mistake(`lossy has no "${ignored}": write links({ loss: ${probability}, ${ignored}: ... }).`);
+  return links({ loss: probability });
+}
 
 /**
  * Links with the given options. Everything that is left out cannot happen.
@@ -61,21 +85,8 @@ export const lossy = ({ probability }: { probability: number }): Links => links(
  * });
  */
 export function links(options: Partial<Links>): Links {
-  refuseUnknownKeys(
-    options,
-    [
-      "latency",
-      "loss",
-      "duplication",
-      "corruption",
-      "checksum",
-      "fifo",
-      "bandwidth",
-      "stragglers",
-      "calmAtMs",
-    ],
-    "links",
-  );
+  refuseUnknownKeys(options, known, "links");
+  checkedOptions("links", options, linkRules);
   for (const key of ["loss", "duplication", "corruption"] as const) {
     const value = options[key];
     if (value == null) continue;

@@ -1,7 +1,10 @@
+import { isRecord, nearest } from "@lightcone/base";
 import { Mistake, refuseUnknownKeys } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
+import { refuse } from "../values/shape.ts";
 import { type Clocks, describeClocks, noClocks, perfectClocks } from "./clocks.ts";
 import { describeFailures, type Failures, noFailures } from "./failures.ts";
-import { describeLinks, type Links, reliable } from "./links.ts";
+import { describeLinks, linkRules, type Links, reliable } from "./links.ts";
 import { describeStorage, durable, type Storage } from "./storage.ts";
 import { describeTiming, type Timing } from "./timing.ts";
 import type { Topology } from "./topology.ts";
@@ -20,6 +23,24 @@ export type SystemModel = {
   readonly topology: Topology | null;
 };
 
+const parts = ["timing", "failures", "links", "clocks", "storage", "topology"];
+
+const partsWithKinds: readonly (readonly [
+  part: Exclude<keyof SystemModel, "links">,
+  example: string,
+  kinds: readonly string[],
+])[] = [
+  ["timing", "asynchronous()", ["synchronous", "asynchronous", "partiallySynchronous", "unknownBounds"]],
+  [
+    "failures",
+    "crashStop({ f: 1 })",
+    ["none", "crashStop", "crashRecovery", "omission", "authenticatedByzantine", "byzantine"],
+  ],
+  ["clocks", "ntp()", ["none", "perfect", "drifting", "stepping", "trueTime"]],
+  ["storage", "torn()", ["durable", "torn", "amnesic"]],
+  ["topology", "ring", ["complete", "ring", "line", "grid", "tree", "adjacency"]],
+];
+
 /**
  * Builds a system model. Everything that is left out is benign: no node fails, no message is lost, clocks are perfect
  * (an asynchronous system has none), and disks keep what was written.
@@ -33,17 +54,13 @@ export type SystemModel = {
  * describeModel(harsh);
  */
 export function systemModel(model: Partial<SystemModel> & Pick<SystemModel, "timing">): SystemModel {
-  refuseUnknownKeys(
-    model,
-    ["timing", "failures", "links", "clocks", "storage", "topology"],
-    "A system model",
-  );
+  refuseUnknownKeys(model, parts, "A system model");
   if (!model.timing?.kind) {
     throw new Mistake(
       "A system model needs a timing: synchronous({ deltaMs: 50 }), asynchronous() or partiallySynchronous({ gstMs: 400, deltaMs: 50 }).",
     );
   }
-  return {
+  const complete = {
     timing: model.timing,
     failures: model.failures ?? noFailures,
     links: model.links ?? reliable,
@@ -51,6 +68,26 @@ export function systemModel(model: Partial<SystemModel> & Pick<SystemModel, "tim
     storage: model.storage ?? durable(),
     topology: model.topology ?? null,
   };
+  checkModel(complete);
+  checkedOptions("links", complete.links, linkRules);
+  return complete;
+}
+
+/** Refuses a part of the wrong kind, also in a model that was changed after `systemModel` built it. */
+export function checkModel(model: SystemModel): void {
+  for (const key in model) {
+    const meant = parts.includes(key) ? null : nearest(key, parts);
+    const value: unknown = model[key as keyof SystemModel];
+    if (meant && isRecord(value) && ("kind" in value || "loss" in value))
+      throw new Mistake(`A system model has no "${key}": did you mean "${meant}"?`);
+  }
+  for (const [part, example, kinds] of partsWithKinds) {
+    const value = model[part];
+    if (value && !kinds.includes(value.kind))
+      refuse(value, `The model's part "${part}"`, `a value such as ${example}`);
+  }
+  if (model.links && (!isRecord(model.links) || "kind" in model.links))
+    refuse(model.links, `The model's part "links"`, "a value such as links({ loss: 0.1 })");
 }
 
 /** Describes the model in words, for captions and messages. */

@@ -1,4 +1,5 @@
-import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { Mistake, refuseUnknownKeys, requireNumber, requireOptions } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 import { requireRanges, zeroOrMore } from "../values/ranges.ts";
 
 /**
@@ -89,6 +90,7 @@ export function partiallySynchronous(options: {
   beforeGst?: "late" | "lost";
   of?: "messages" | "nodes" | "both";
 }): Timing {
+  requireOptions(options, ["gstMs"], "partiallySynchronous");
   const { gstMs, beforeGst = "late", of = "both", ...rest } = options;
   const { deltaMs, phiMs } = bounds("partiallySynchronous", rest, ["gstMs", "beforeGst", "of"]);
   requireNumber(gstMs, "partiallySynchronous({ gstMs })", 0);
@@ -162,17 +164,20 @@ export function describeTiming(timing: Timing): string {
  * and handled before the receiver's round ends: skew + (1 + rho)(delta + phi). The receiver's clock may be ahead by the
  * skew, and may run fast by up to rho while the message travels and the step runs.
  */
-export function safeRoundMs({
-  deltaMs,
-  phiMs = 0,
-  skewMs = 0,
-  rho = 0,
-}: {
+export function safeRoundMs(options: {
   deltaMs: number;
   phiMs?: number;
   skewMs?: number;
   rho?: number;
 }): number {
+  const {
+    deltaMs,
+    phiMs = 0,
+    skewMs = 0,
+    rho = 0,
+  } = checkedOptions("safeRoundMs", options, { deltaMs: "any", phiMs: "any", skewMs: "any", rho: "any" }, [
+    "deltaMs",
+  ]);
   requireRanges("safeRoundMs", {
     deltaMs: [deltaMs, zeroOrMore],
     phiMs: [phiMs, zeroOrMore],

@@ -1,7 +1,9 @@
 /** Which nodes can send to which, as data: a shape that the nodes of a run fill in order. */
 import { didYouMean } from "@lightcone/base";
 import type { NodeId } from "../protocol/protocol.ts";
-import { Mistake } from "../values/mistake.ts";
+import { Mistake, requireOptions } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
+import { refuse } from "../values/shape.ts";
 
 /** Which nodes can send to which. A handler finds its own in `context.neighbors`. */
 export type Topology =
@@ -34,7 +36,8 @@ export function grid(rows: number, columns: number): Topology {
 }
 
 /** The first node is the root, and each node has up to `branching` children. */
-export function tree({ branching }: { branching: number }): Topology {
+export function tree(options: { branching: number }): Topology {
+  const { branching } = checkedOptions("tree", options, { branching: "any" }, ["branching"]);
   requireCount(branching, "tree({ branching })");
   return { kind: "tree", branching };
 }
@@ -45,10 +48,12 @@ export function tree({ branching }: { branching: number }): Topology {
  * @example
  * adjacency({ A: ["B", "C"], B: ["A"], C: ["A"] }); // a star with A at its center
  */
-export const adjacency = (neighbors: Readonly<Record<NodeId, readonly NodeId[]>>): Topology => ({
-  kind: "adjacency",
-  neighbors,
-});
+export function adjacency(neighbors: Readonly<Record<NodeId, readonly NodeId[]>>): Topology {
+  requireOptions(neighbors, ["A"], "adjacency");
+  for (const [node, others] of Object.entries(neighbors))
+    if (!Array.isArray(others)) refuse(others, `adjacency({ ${node} })`, "a list of nodes");
+  return { kind: "adjacency", neighbors };
+}
 
 function requireCount(value: number, where: string): void {
   if (!Number.isInteger(value) || value < 1)

@@ -1,10 +1,13 @@
-import { Mistake, refuseUnknownKeys } from "../values/mistake.ts";
+import { Mistake, refuseUnknownKeys, requireOptions } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 import type { AnyProtocol, Protocol, Tagged } from "./protocol.ts";
 
 const functions = ["init", "onRequest", "durable", "onRestart", "view", "label"] as const;
 const records = ["onMessage", "onTimer", "onChoice", "always", "sometimes", "onStep", "assumes"] as const;
 const parts = ["name", ...functions, ...records, "eventually", "monitors", "picture"];
 const required: readonly string[] = ["init", "onMessage", "onTimer"];
+const goalRules = { withinMs: "number", afterMs: "number", holds: "function" } as const;
+const monitorRules = { init: "any", step: "function", holds: "function" } as const;
 
 /**
  * Checks a protocol's shape and returns it with its type. To change one rule of a protocol, spread it:
@@ -61,6 +64,7 @@ export function checkProtocol(protocol: AnyProtocol): void {
         throw new Mistake(`${part}["${name}"] of the protocol "${protocol.name}" is not a function.`);
     }
   }
+  checkGoalsAndMonitors(protocol);
   if (protocol.onRestart && !protocol.durable) {
     throw new Mistake(
       `The protocol "${protocol.name}" has onRestart but not durable: add durable: (state) => ..., which returns the part of the state that the disk keeps.`,
@@ -70,5 +74,19 @@ export function checkProtocol(protocol: AnyProtocol): void {
     throw new Mistake(
       `The protocol "${protocol.name}" has durable but not onRestart: add onRestart: (durable, context) => ..., the first step of a node that comes back.`,
     );
+  }
+}
+
+function checkGoalsAndMonitors({ eventually, monitors }: AnyProtocol): void {
+  if (eventually) {
+    requireOptions(eventually, ['"a sentence"'], "eventually");
+    for (const name in eventually) {
+      checkedOptions(`eventually["${name}"]`, eventually[name]!, goalRules, ["holds"]);
+    }
+  }
+  if (monitors) {
+    requireOptions(monitors, ['"a sentence"'], "monitors");
+    for (const name in monitors)
+      checkedOptions(`monitors["${name}"]`, monitors[name]!, monitorRules, ["step", "holds"]);
   }
 }

@@ -1,3 +1,4 @@
+import { checkedOptions } from "../values/options.ts";
 import { defineProtocol } from "./define-protocol.ts";
 import { effects } from "./effects.ts";
 import type { Context, NodeId, Protocol } from "./protocol.ts";
@@ -71,16 +72,19 @@ export type RoundMessage<Content> = {
  */
 export function inRounds<Inner, Content>(
   algorithm: RoundAlgorithm<Inner, Content>,
-  {
-    roundMs,
-    lateMs = {},
-    byClock = false,
-  }: {
+  options: {
     readonly roundMs: number;
     readonly lateMs?: Readonly<Record<NodeId, number>>;
     readonly byClock?: boolean;
   },
 ): Protocol<RoundState<Inner, Content>, RoundMessage<Content>, "round"> {
+  const {
+    roundMs,
+    lateMs = {},
+    byClock = false,
+  } = checkedOptions("inRounds", options, { roundMs: "number", lateMs: "object", byClock: "flag" }, [
+    "roundMs",
+  ]);
   const { name, init, send: sends, receive, rounds, ...properties } = algorithm;
   const { send, setTimer } = effects<RoundMessage<Content>, "round">();
   type State = RoundState<Inner, Content>;

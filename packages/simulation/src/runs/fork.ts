@@ -6,6 +6,7 @@ import type { ScriptLine } from "../clients/scripted.ts";
 import type { Workload } from "../clients/workload.ts";
 import { none } from "../trace/trace.ts";
 import { Mistake } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 import { replay } from "./replay.ts";
 import type { Run } from "./run.ts";
 
@@ -38,9 +39,15 @@ export const input = (workload: Workload): Edit => ({ kind: "input", workload })
  */
 export function fork<State>(
   run: Run<State>,
-  { at, edits, model }: { at: number; edits: readonly Edit[]; model?: SystemModel },
+  given: { at: number; edits: readonly Edit[]; model?: SystemModel },
   meter?: Meter,
 ): Run<State> {
+  const { at, edits, model } = checkedOptions(
+    "fork",
+    given,
+    { at: "number", edits: "list", model: "object" },
+    ["at", "edits"],
+  );
   const { trace } = run;
   if (!Number.isInteger(at) || at < 0 || at >= trace.length) {
     throw new Mistake(`fork({ at }) is ${at}: the run has the events 0 to ${trace.length - 1}.`);

@@ -1,6 +1,7 @@
 import type { SimulateOptions } from "../engine/options.ts";
 import { withoutPrints } from "../engine/printing.ts";
 import { type Meter, simulate } from "../engine/simulate.ts";
+import { requireOptions } from "../values/mistake.ts";
 import type { Protocol } from "../protocol/protocol.ts";
 import { storyOf } from "../trace/story.ts";
 import { Mistake } from "../values/mistake.ts";
@@ -39,14 +40,16 @@ export const replay = <State>(
   run: Run<State>,
   changes: Partial<SimulateOptions> = {},
   meter?: Meter,
-): Run<State> =>
-  withoutPrints(() =>
+): Run<State> => {
+  requireOptions(changes ?? {}, ["seed"], "replay");
+  return withoutPrints(() =>
     simulate(
       run.protocol as unknown as Protocol<State, { type: string }, string>,
       { ...optionsOf(run), ...changes },
       meter,
     ),
   );
+};
 
 /** The first difference between two runs that should be equal: the event, its description in each run, and advice. */
 export type Difference = {

@@ -5,7 +5,9 @@ import type { Fault } from "../faults/fault.ts";
 import type { Protocol, Tagged } from "../protocol/protocol.ts";
 import type { Run } from "../runs/run.ts";
 import { Mistake } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 import { orInfinity, requireRanges, whole } from "../values/ranges.ts";
+import { integer } from "../values/shape.ts";
 import { coverageOf, isEmpty } from "./coverage.ts";
 import { addRun, emptySummary, type RunReport, type Summary } from "./summary.ts";
 
@@ -34,6 +36,14 @@ export type SweepRange<State> = {
 };
 
 const reportEvery = 16;
+const rules = {
+  from: "any",
+  count: "any",
+  vary: "function",
+  measure: "function",
+  holds: "object",
+  onProgress: "function",
+} as const;
 const counts = whole(0, Number.MAX_SAFE_INTEGER);
 const endedByProgress = orInfinity(counts, "if onProgress ends the sweep");
 
@@ -52,10 +62,12 @@ const endedByProgress = orInfinity(counts, "if onProgress ends the sweep");
 export function sweep<State, Message extends Tagged, Timer extends string>(
   protocol: Protocol<State, Message, Timer>,
   options: Omit<SimulateOptions, "seed">,
-  { from, count, vary, measure, holds, onProgress }: SweepRange<State>,
+  range: SweepRange<State>,
   meter?: Meter,
 ): Summary {
+  const { from, count, vary, measure, holds, onProgress } = checkedOptions("sweep", range, rules);
   requireRanges("sweep", { count: [count, onProgress ? endedByProgress : counts] });
+  if (count > 0) integer(from, "sweep({ from })");
   let summary = emptySummary;
   for (let done = 0; done < count; done++) {
     const seed = from + done;

@@ -1,4 +1,4 @@
-import { didYouMean } from "@lightcone/base";
+import { didYouMean, isRecord } from "@lightcone/base";
 
 /**
  * A mistake in a learner's input: a bad option, or a handler that returned something impossible. The message is one
@@ -8,8 +8,16 @@ export class Mistake extends Error {
   override readonly name = "Mistake";
 }
 
+/** Refuses a value in place of an object of options. `false`, as from `isWanted && options`, counts as no options. */
+export function requireOptions(value: unknown, known: readonly string[], where: string): void {
+  if (isRecord(value) || value === false || (Array.isArray(value) && value.length === 0)) return;
+  const given = value == null ? "nothing" : Array.isArray(value) ? "a list" : `a ${typeof value}`;
+  throw new Mistake(`${where} takes an object, but got ${given}: write { ${known[0]}: ... }, for example.`);
+}
+
 /** Refuses keys that `where` does not know, and suggests the closest known one. */
 export function refuseUnknownKeys(value: object, known: readonly string[], where: string): void {
+  requireOptions(value, known, where);
   for (const key of Object.keys(value)) {
     if (known.includes(key)) continue;
     const advice = didYouMean(key, known) ?? `use one of ${known.join(", ")}.`;
@@ -21,7 +29,8 @@ export function refuseUnknownKeys(value: object, known: readonly string[], where
 export function requireNumber(value: unknown, where: string, least: number): void {
   if (typeof value === "number" && Number.isFinite(value) && value >= least) return;
   const bound = least === 0 ? "zero or more" : `at least ${least}`;
-  throw new Mistake(`${where} is ${String(value)}: give a finite number, ${bound}.`);
+  const given = typeof value === "string" ? `"${value}"` : String(value);
+  throw new Mistake(`${where} is ${given}: give a finite number, ${bound}.`);
 }
 
 /** Returns the answer of a property or a bound, and refuses anything except true and false. */

@@ -14,6 +14,7 @@ export const refuse = (value: unknown, where: string, wanted: string): never => 
 
 /** The value as JSON, shortened to fit into a sentence. */
 function shortened(value: unknown): string {
+  if (typeof value === "function") return "a function";
   const text =
     (typeof value === "object" || typeof value === "string" ? JSON.stringify(value) : undefined) ??
     String(value);

@@ -1,5 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions, refuseUnknownKeys } from "@lightcone/simulation/parts";
 
 /** Properties of a state, by name. The name is a sentence. */
 export type Predicates<State> = Readonly<Record<string, (state: State) => boolean>>;
@@ -49,22 +49,23 @@ export type Symmetry<State> = {
   permute(state: State, to: readonly number[]): State;
 };
 
-const parts = [
-  "initial",
-  "next",
-  "always",
-  "sometimes",
-  "eventually",
-  "leadsTo",
-  "fair",
-  "symmetry",
-  "encode",
-  "decode",
-];
+const parts = {
+  initial: "any",
+  next: "any",
+  always: "object",
+  sometimes: "object",
+  eventually: "object",
+  leadsTo: "object",
+  fair: "function",
+  symmetry: "object",
+  encode: "function",
+  decode: "function",
+} as const;
 
 /** Throws a `Mistake` that names the part that is missing, misspelled or of the wrong shape. */
 export function checkSystem<State>(system: TransitionSystem<State>): void {
-  refuseUnknownKeys(system, parts, "A transition system");
+  refuseUnknownKeys(system, Object.keys(parts), "A transition system");
+  checkedOptions("explore", system, parts);
   if (!Array.isArray(system.initial) || system.initial.length === 0)
     throw new Mistake("A transition system needs initial: a list of at least one state.");
   if (typeof system.next !== "function")

@@ -7,6 +7,7 @@
  */
 import type { Meter } from "@lightcone/simulation";
 import type { Tagged } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { explore } from "../../explore/explore.ts";
 import type { Answer } from "../answer.ts";
 import { type AnyAttempt, anyAttempt, type Attempt } from "../attempt.ts";
@@ -55,9 +56,18 @@ const theoremAdversary: Adversary = { crashes: "at any time", timing: "asynchron
  */
 export function flp<State, Message extends Tagged, Timer extends string>(
   given: Attempt<State, Message, Timer>,
-  options: FlpOptions = {},
+  chosen: FlpOptions = {},
   meter?: Meter,
 ): Answer<FlpEvidence> {
+  const options = checkedOptions("flp", chosen, {
+    nodes: "number",
+    steps: "number",
+    configurations: "number",
+    adversary: {
+      crashes: ["at any time", "before the start", "never"],
+      timing: ["asynchronous", "synchronous rounds"],
+    },
+  });
   const attempt = anyAttempt(given);
   const { nodes = 3, steps = 40, configurations = 20_000 } = options;
   const adversary = { ...theoremAdversary, ...options.adversary };

@@ -1,5 +1,6 @@
 import { type Meter, Mistake, type NodeView } from "@lightcone/simulation";
 import type { Tagged } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { labelOf } from "../../explore/protocol/counterexample/labels.ts";
 import type { World } from "../../explore/protocol/worlds/world.ts";
 import { anyAttempt, type Attempt, type Bit } from "../attempt.ts";
@@ -36,9 +37,15 @@ export type Configuration = {
  */
 export function valencyGraph<State, Message extends Tagged, Timer extends string>(
   attempt: Attempt<State, Message, Timer>,
-  { inputs, most = 2_000 }: { readonly inputs: readonly Bit[]; readonly most?: number },
+  options: { readonly inputs: readonly Bit[]; readonly most?: number },
   meter?: Meter,
 ): readonly Configuration[] {
+  const { inputs, most = 2_000 } = checkedOptions(
+    "valencyGraph",
+    options,
+    { inputs: "list", most: "number" },
+    ["inputs"],
+  );
   const adversary = { crashes: "never", timing: "asynchronous" } as const;
   const setting = { attempt: anyAttempt(attempt), inputs, adversary, meter };
   const [configurations, graph] = Configurations.search(setting, (all) => [all, all.graph(most)] as const);

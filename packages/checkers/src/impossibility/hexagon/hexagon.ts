@@ -18,7 +18,13 @@ import {
   synchronous,
   systemModel,
 } from "@lightcone/simulation";
-import { type AnyProtocol, canonicalText, signaturesIn, type Tagged } from "@lightcone/simulation/parts";
+import {
+  checkedOptions,
+  type AnyProtocol,
+  canonicalText,
+  signaturesIn,
+  type Tagged,
+} from "@lightcone/simulation/parts";
 import type { Answer, Shown } from "../answer.ts";
 import { type AnyAttempt, anyAttempt, type Attempt, type Bit, decisionOf } from "../attempt.ts";
 import { agreement, asConsensus, bare, termination, validity } from "../consensus.ts";
@@ -65,9 +71,20 @@ const latencyMs = 10;
  */
 export function hexagon<State, Message extends Tagged, Timer extends string>(
   given: Attempt<State, Message, Timer>,
-  { f = 1, nodes = 3 * f, commander = null, untilMs = 10_000 }: HexagonOptions = {},
+  options: HexagonOptions = {},
   meter?: Meter,
 ): Answer<HexagonEvidence> {
+  const {
+    f = 1,
+    nodes = 3 * f,
+    commander = null,
+    untilMs = 10_000,
+  } = checkedOptions("hexagon", options, {
+    f: "number",
+    nodes: "number",
+    commander: "text",
+    untilMs: "number",
+  });
   const attempt = anyAttempt(given);
   if (![nodes, f].every(Number.isInteger) || nodes < 3 || f < 1)
     throw new Mistake(

@@ -23,6 +23,7 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import type { Tagged } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Answer } from "../answer.ts";
 import { type AnyAttempt, anyAttempt, type Attempt, type Bit, decisionOf } from "../attempt.ts";
 import { agreement, asConsensus, bare, termination } from "../consensus.ts";
@@ -69,9 +70,20 @@ const mostNodes = 7;
  */
 export function quorums<State, Message extends Tagged, Timer extends string>(
   given: Attempt<State, Message, Timer>,
-  { nodes, f, failures = "crash", untilMs = 10_000 }: QuorumOptions,
+  options: QuorumOptions,
   meter?: Meter,
 ): Answer<QuorumEvidence> {
+  const {
+    nodes,
+    f,
+    failures = "crash",
+    untilMs = 10_000,
+  } = checkedOptions(
+    "quorums",
+    options,
+    { nodes: "number", f: "number", failures: ["crash", "byzantine"], untilMs: "number" },
+    ["nodes", "f"],
+  );
   const attempt = anyAttempt(given);
   if (![nodes, f].every(Number.isInteger) || nodes < 2 || nodes > mostNodes || !(f >= 1) || f >= nodes)
     throw new Mistake(

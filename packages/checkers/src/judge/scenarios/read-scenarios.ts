@@ -1,5 +1,6 @@
 import { Mistake } from "@lightcone/simulation";
 import {
+  checkedOptions,
   isRecord,
   positive,
   refuseUnknownKeys,
@@ -10,11 +11,32 @@ import {
 import { checkSeedChoice, seedChoiceKeys } from "../seed-choice.ts";
 import type { FullScenario, ServiceOptions } from "./options.ts";
 
-const settingKeys = [
-  ...["specification", "nodes", "mix", "workload", "model", "targets", "calmAtMs", "recoverMs", "untilMs"],
-  ...["limit", "progress", "shrink", "invariants", "vary", "wrongHistory", "wrong", "seeds", "harsh"],
-  ...["mayRefuse", "sometimes", "crashAfterMessages", "supplied"],
-];
+const settingRules = {
+  specification: "any",
+  nodes: "any",
+  mix: "list",
+  workload: "object",
+  model: "object",
+  targets: "any",
+  calmAtMs: "any",
+  recoverMs: "any",
+  untilMs: "any",
+  limit: { configurations: "number", megabytes: "number" },
+  progress: "flag",
+  shrink: "flag",
+  invariants: "object",
+  vary: "function",
+  wrongHistory: "function",
+  wrong: "function",
+  seeds: "any",
+  harsh: "any",
+  mayRefuse: "any",
+  sometimes: "any",
+  crashAfterMessages: "any",
+  supplied: "any",
+} as const;
+const serviceRules = { ...settingRules, scenarios: "object" } as const;
+const scenarioRules = { ...settingRules, sentence: "text", faults: "list" } as const;
 
 const harshId = "harsh-faults";
 
@@ -24,16 +46,22 @@ export function readScenarios(options: ServiceOptions<unknown>): FullScenario[] 
     throw new Mistake(
       "testService takes a protocol and options: testService(protocol, { specification: register }).",
     );
-  refuseUnknownKeys(options, [...settingKeys, ...seedChoiceKeys, "scenarios"], "testService");
+  refuseUnknownKeys(options, [...Object.keys(serviceRules), ...seedChoiceKeys], "testService");
   checkSeedChoice(options, "testService");
   const { scenarios = {}, seeds = 100, ...common } = options;
   requireRanges("testService", { seeds: [seeds, whole(0)] });
+  checkedOptions<Pick<typeof options, keyof typeof serviceRules>>(
+    "testService",
+    { ...common, scenarios, seeds },
+    serviceRules,
+  );
   const all = Object.entries(scenarios).map(([id, scenario]): FullScenario => {
     if (!isRecord(scenario as unknown))
       throw new Mistake(`The scenario "${id}" must be an object, such as { faults: [...] }.`);
     if (id === harshId && seeds > 0)
       throw new Mistake(`The name "${id}" is taken: give the scenario another one.`);
-    refuseUnknownKeys(scenario, [...settingKeys, "sentence", "faults"], `The scenario "${id}"`);
+    refuseUnknownKeys(scenario, Object.keys(scenarioRules), `The scenario "${id}"`);
+    checkedOptions(`scenarios["${id}"]`, scenario, scenarioRules);
     const invariants = { ...common.invariants, ...scenario.invariants };
     const usualSeeds = (scenario.crashAfterMessages ?? common.crashAfterMessages) ? 40 : 1;
     return { ...common, id, sentence: id, seeds: usualSeeds, harsh: [], ...scenario, invariants };

@@ -1,5 +1,5 @@
 import { Mistake, type NodeId, type Run } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions, refuseUnknownKeys } from "@lightcone/simulation/parts";
 import { Failure } from "../finding.ts";
 import { standstillIn, tellingEvent } from "./standstill.ts";
 
@@ -31,7 +31,15 @@ export type StallDetails = {
  * });
  */
 export function stalled(run: Run, says: string, details: StallDetails): Failure {
-  refuseUnknownKeys(details, ["node", "sinceMs", "reason", "event", "supplied"], "stalled");
+  const rules = {
+    node: "any",
+    sinceMs: "number",
+    reason: "text",
+    event: "number",
+    supplied: "list",
+  } as const;
+  refuseUnknownKeys(details, Object.keys(rules), "stalled");
+  checkedOptions("stalled", details, rules);
   const { node, sinceMs = 0, reason = "no progress", event, supplied = [] } = details;
   if (!run.names.includes(node))
     throw new Mistake(`stalled({ node }) is ${JSON.stringify(node)}: give one of ${run.names.join(", ")}.`);

@@ -12,7 +12,7 @@ import {
   systemModel,
   uniform,
 } from "@lightcone/simulation";
-import { nameNodes } from "@lightcone/simulation/parts";
+import { checkedOptions, nameNodes } from "@lightcone/simulation/parts";
 import { crashAfterMessage } from "./crash-after-messages.ts";
 import type { FullScenario, Variation } from "./options.ts";
 import { standardClients } from "./standard-clients.ts";
@@ -86,6 +86,7 @@ function varied(
     : { model, faults: [] };
   const workload =
     changes.workload ?? (scenario.workload === undefined ? standardClients(scenario) : scenario.workload);
+  if (changes.until) checkedOptions("The until of vary", changes.until, { timeMs: "any", events: "any" });
   const timeMs = changes.until?.timeMs ?? scenario.untilMs ?? calmAtMs + 1.5 * recoverMs;
   const events = changes.until?.events ?? Math.max(100_000, Math.ceil(10 * timeMs));
   const options: Trial["options"] = {

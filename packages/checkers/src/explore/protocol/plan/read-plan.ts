@@ -1,6 +1,8 @@
 import { type Meter, Mistake, type NodeId, type SystemModel, type Workload } from "@lightcone/simulation";
 import {
   type AnyProtocol,
+  checkedOptions,
+  checkModel,
   checkProtocol,
   isLive,
   checkWorkload,
@@ -19,20 +21,27 @@ import type { Bounds, ExploreOptions } from "./options.ts";
 import { type Budget, budgetNames, type Plan } from "./plan.ts";
 import { type Time, timeRules } from "./time-rules.ts";
 
-const known = [
-  "nodes",
-  "model",
-  "byzantine",
-  "versions",
-  "workload",
-  "time",
-  "network",
-  "bounds",
-  "symmetry",
-  "partialOrder",
-  "history",
-  "liveness",
-];
+const rules = {
+  nodes: "any",
+  model: "any",
+  byzantine: "object",
+  versions: "object",
+  workload: "any",
+  time: "any",
+  network: "any",
+  bounds: "any",
+  symmetry: {
+    nodes: "list",
+    state: "function",
+    message: "function",
+    durable: "function",
+    memory: "function",
+  },
+  partialOrder: "any",
+  history: "object",
+  liveness: "flag",
+} as const;
+const known = Object.keys(rules);
 
 /** Checks the options of an exploration before anything runs. Each mistake is one sentence. */
 export function readPlan(protocol: AnyProtocol, options: ExploreOptions<never>, meter: Meter | null) {
@@ -41,6 +50,7 @@ export function readPlan(protocol: AnyProtocol, options: ExploreOptions<never>, 
     throw new Mistake(
       "explore cannot search services: their states do not show where their code has stopped, so it would take different programs for equal. Use sweep or testService, or write the protocol with handlers.",
     );
+  checkedOptions<Pick<typeof options, keyof typeof rules>>("explore", options, rules);
   if ("faults" in options)
     throw new Mistake(
       "explore takes no faults: it tries every fault that the model allows, as often as the bounds permit. Use simulate for faults that no model allows, such as a disk that lies about sync.",
@@ -58,6 +68,7 @@ export function readPlan(protocol: AnyProtocol, options: ExploreOptions<never>, 
   } = options;
   if (!model?.timing?.kind)
     throw new Mistake("explore needs a model: systemModel({ timing: asynchronous() }), for example.");
+  checkModel(model);
   const nodes = nameNodes(options.nodes);
   checkByzantine(byzantine, model, nodes);
   const others = oneVersionEach(versions, nodes, byzantine);

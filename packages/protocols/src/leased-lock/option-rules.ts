@@ -1,0 +1,13 @@
+/** The values that each option takes, for `checkedOptions`. */
+
+export const leasedLockOptions = {
+  leaseMs: "number",
+  marginMs: "number",
+  actMs: "number",
+  turns: "number",
+  writes: "number",
+  workMs: "number",
+  isFenced: "flag",
+  looksAgain: "flag",
+  leaseClock: ["monotonic", "system"],
+} as const;

@@ -1,0 +1,23 @@
+/** The values that each option takes, for `checkedOptions`. */
+
+export const profileCallOptions = {
+  services: "list",
+  order: ["sequential", "parallel"],
+  deadlineMs: "number",
+  timeoutMs: "number",
+  tries: "number",
+  backoff: {
+    policy: ["none", "exponential", "equal jitter", "full jitter", "decorrelated"],
+    baseMs: "number",
+    capMs: "number",
+  },
+  budget: { earned: "number", saved: "number" },
+  hedgeMs: "number",
+  isTied: "flag",
+  throttle: "number",
+  breaker: { failures: "number", window: "number", coolMs: "number" },
+  capacity: "number",
+  work: "list",
+  carriesRemainingTime: "flag",
+  hasDisks: "flag",
+} as const;
