@@ -118,8 +118,8 @@ export class Course {
   }
 
   /** Opens a page, and leaves its far blocks skipped. */
-  async arrive(path = lesson): Promise<void> {
-    await this.page.goto(new URL(path, this.url).href);
+  async arrive(path = lesson, waitUntil: "load" | "domcontentloaded" = "load"): Promise<void> {
+    await this.page.goto(new URL(path, this.url).href, { waitUntil });
   }
 
   /** Shows the outputs of a cell without a prediction. */
