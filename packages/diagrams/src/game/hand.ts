@@ -59,12 +59,12 @@ export function handOf(staging: Staging, moment: Moment) {
       allowed.lose ? [{ ...onMessage.lose(execution, envelope), at }] : "This network loses no messages.",
     delay(envelope: number, wantedMs: number): Attempt {
       const { sentAt, arrivesAt } = envelopes[envelope]!;
-      const forMs = Math.min(wantedMs, allowed.delayMs ?? Infinity);
+      const forMs = Math.min(wantedMs, longestDelayMs(allowed, sentAt));
       const arrival = sentAt + Math.round(forMs * 1_000);
       if (arrival !== arrivesAt && arrival > now.micros)
         return [{ ...onMessage.delay(execution, envelope, forMs), at }];
       return forMs < wantedMs
-        ? `This network delivers every message within ${forMs} ms.`
+        ? `This network delivers ${allowed.lateBound ? "that" : "every"} message within ${forMs} ms.`
         : "That message is already late.";
     },
     isolate(node: number) {
@@ -74,6 +74,11 @@ export function handOf(staging: Staging, moment: Moment) {
     request: (client: string, node: number, operation: Value) =>
       told({ kind: "request", line: { client, ...on, at: nodes[node]!, operation } }),
   };
+}
+
+function longestDelayMs({ delayMs, lateBound }: Allowed, sentAt: number): number {
+  if (lateBound === undefined) return delayMs ?? Infinity;
+  return (Math.max(0, lateBound.gstMs * 1_000 - sentAt) + lateBound.deltaMs * 1_000) / 1_000;
 }
 
 /** Crashes that are still to come count too, because the simulator would refuse them after this one. */

@@ -2,8 +2,10 @@ import {
   crash,
   crashStop,
   effects,
+  partiallySynchronous,
   scripted,
   simulate,
+  steady,
   synchronous,
   systemModel,
 } from "@lightcone/simulation";
@@ -45,6 +47,24 @@ describe("moves", () => {
     expect(reasons(play(game, "cut"), 0)[0]).toMatch(/before your last move/);
     const { turns } = play(written, "Crash A", "Back", "Back", "Back", "Back", "Crash B").position;
     expect(turns.map(({ name }) => name)).toEqual(["Crash B"]);
+  });
+
+  test("a later move does not cut short the time that an earlier fault was given", () => {
+    const run = simulate(eager, { nodes: 2, model: steady({ latencyMs: 10 }), workload }).drawn({
+      moves: { long: { pause: "B", forMs: 500 }, short: { pause: "A", forMs: 1 } },
+      goal: { text: "Wait.", horizonMs: 100, atEnd: () => false },
+    });
+    const [first, second] = play(run, "long", "Back", "Back", "short").position.turns;
+    expect(second.until).toBe(first.until);
+  });
+
+  test("under partial synchrony, a delay ends when the bound demands it", () => {
+    const timing = partiallySynchronous({ gstMs: 100, deltaMs: 20 });
+    const run = simulate(eager, { nodes: 2, model: steady({ latencyMs: 10, timing }), workload }).drawn({
+      moves: { hold: { delay: "Request", forMs: 500 } },
+      goal: "Break it.",
+    });
+    expect(play(run, "hold").position.execution.envelopes[0].arrivesAt).toBe(120_000);
   });
 
   test("a button finds a node by its role, or as the crashed one", () => {

@@ -35,8 +35,10 @@ export function turnsAfter(position: Position, { name, now, edits }: Omit<Turn, 
   // A run that is to go on reaches at least its next timer.
   const wait = edits.length === 0 ? (countdownsAt(layout, now)[0]?.left ?? 0) : 0;
   const over = Math.max(now.micros + wait, ...edits.map((edit) => endOfFault(execution, now, edit)));
-  const until = Math.max(spanOf(layout).end, over + horizonOf(position));
-  return [...turnsBefore(position, now), { name, now, edits, until }];
+  const earlier = turnsBefore(position, now);
+  // An earlier fault, such as a long pause, keeps the time that it was given for its consequences.
+  const until = Math.max(spanOf(layout).end, over + horizonOf(position), earlier.at(-1)?.until ?? 0);
+  return [...earlier, { name, now, edits, until }];
 }
 
 /** A goal counts only within its model. Other scenes give up an assumption that forbids a fault. */

@@ -9,17 +9,22 @@ export type Allowed = {
   readonly lose: boolean;
   /** The longest delay of a message; null if there is no bound. */
   readonly delayMs: number | null;
+  /** Under partial synchrony, a message arrives within `deltaMs` of `gstMs`, or of its sending if that is later. */
+  readonly lateBound?: { readonly gstMs: number; readonly deltaMs: number };
   /** How many nodes may fail. If nodes restart, it is how many may be down at once. */
   readonly f?: number;
   /** The nodes that count toward `f` even while they run: Byzantine nodes, and those that a planned fault names. */
   readonly faulty?: readonly string[];
 };
 
+const time = check<number>(Number.isFinite, "a time");
+
 export const readAllowed = record<Allowed>({
   crash: flag,
   restart: flag,
   lose: flag,
-  delayMs: orNull(check<number>(Number.isFinite, "a time")),
+  delayMs: orNull(time),
+  lateBound: orAbsent(record<NonNullable<Allowed["lateBound"]>>({ gstMs: time, deltaMs: time })),
   f: orAbsent(count),
   faulty: orAbsent(listOf(text)),
 });
@@ -35,6 +40,9 @@ export function allowedBy({ model: { failures, links, timing }, faults, byzantin
     restart,
     lose: links.loss !== null,
     delayMs: timing.kind === "synchronous" ? timing.deltaMs : null,
+    ...(timing.kind === "partiallySynchronous" && {
+      lateBound: { gstMs: timing.of === "nodes" ? 0 : timing.gstMs, deltaMs: timing.deltaMs },
+    }),
     ...(failures.kind !== "none" && { f: failures.f }),
     ...(!restart && faulty.length > 0 && { faulty }),
   };
