@@ -68,7 +68,8 @@ const next = startNext(["dev", "--port", port], {
 void command();
 
 const inSandbox = /^(base|cell-library|sandbox|runtime|notebook|simulation)\/src\//;
-const inCells = /^(base|cell-library|simulation|histories|checkers|protocols|matrix)\/(src\/|package\.json$)/;
+const inCells =
+  /^(base|cell-library|simulation|histories|checkers|diagrams|protocols|matrix)\/(src\/|package\.json$)/;
 onChange(join(root, "packages"), (path) => {
   if (path.includes(".test.")) return;
   if (inSandbox.test(path)) void sandbox();

@@ -3,6 +3,7 @@ import protocols from "@lightcone/protocols/package.json" with { type: "json" };
 import type { Meter } from "@lightcone/simulation";
 import { sharedClasses } from "@lightcone/simulation/parts";
 import { answer } from "./answer.ts";
+import { askOpponent, isForOpponent } from "./ask-opponent.ts";
 import { bindToMeter, type Divide, type Module } from "./bind-to-meter.ts";
 import type { Shrink } from "./find-run.ts";
 import { present } from "./present.ts";
@@ -44,7 +45,9 @@ export const libraryOf = (loaded: Loaded) => ({
   present,
   runEvents,
   answer: (value: unknown, question: unknown, meter: Meter, describer?: Describer) =>
-    answer(value, question, meter, loaded["@lightcone/checkers"]?.["shrink"] as Shrink, describer),
+    isForOpponent(question)
+      ? askOpponent(value, question, meter, loaded["@lightcone/diagrams/opponent"])
+      : answer(value, question, meter, loaded["@lightcone/checkers"]?.["shrink"] as Shrink, describer),
 });
 
 const loaded: Record<string, Module> = {};

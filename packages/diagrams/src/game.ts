@@ -1,4 +1,5 @@
 /** The rules by which a reader changes a scene: the possible moves, when they take effect, and the outcome. The page, the opponent and `check` share them. */
+export type { StoredGoal } from "@lightcone/simulation/parts";
 export type { Thing } from "./game/menus.ts";
 export { buttonsAt, menuAt, type Offer, waitingIn } from "./game/offers.ts";
 export {
@@ -12,4 +13,6 @@ export {
 } from "./game/position.ts";
 export { resumed } from "./game/resume.ts";
 export { firstOpenStep, keepsModel, objectionTo, restingStep, turnsAfter } from "./game/timing.ts";
+export type { Attack } from "./opponent/attack.ts";
+export { type AttackQuestion, readAttack } from "./opponent/question.ts";
 export { movesIn, type Turn } from "./scene/story/change.ts";

@@ -1,4 +1,5 @@
 /** Plays games by the rules of `game.ts`, without a page. It runs a cell's code, so in a browser it belongs in the sandbox. */
+export { answerAttack } from "./opponent/answer.ts";
 export { type Attack, attack } from "./opponent/attack.ts";
 export { neglectOf } from "./opponent/duty.ts";
 export { type Survey, survey } from "./opponent/endings.ts";

@@ -1,4 +1,4 @@
-import type { Work } from "@lightcone/components/returning";
+import { gameCellOf, type Work } from "@lightcone/components/returning";
 
 /** A lesson in the list on the home page. */
 export type Listed = {
@@ -29,7 +29,10 @@ export function placeToContinue(work: Work, lessons: readonly Listed[]): Place |
       const isInput = id.includes("."); // the value of an input, which has no anchor
       return { lesson, at: savedAt, anchor: isInput ? null : `question-${id}` };
     }),
-    ...progress.map(({ lesson, id, doneAt }) => ({ lesson, at: doneAt, anchor: `exercise-${id}` })),
+    ...progress.map(({ lesson, id, doneAt }) => {
+      const game = gameCellOf(id);
+      return { lesson, at: doneAt, anchor: game === null ? `exercise-${id}` : `cell-${game}` };
+    }),
   ].flatMap(({ lesson: name, ...change }) => {
     const lesson = lessonOf(name);
     return lesson ? [{ ...change, lesson }] : [];

@@ -8,6 +8,7 @@ import type { useDownloads } from "../saved-work/use-downloads.ts";
 import type { CellResult } from "../result.ts";
 import { isEdited, setAside } from "../session/saved-work/cell-work.ts";
 import type { PanelOf } from "../saved-work/panel.tsx";
+import { useLoaded } from "../use-loaded.ts";
 import { words } from "../words.ts";
 import { WorkbenchButton } from "./workbench-opener.tsx";
 import type { CellActions } from "./cell-keys.ts";
@@ -37,6 +38,10 @@ export function Bar(props: BarProps) {
   const aside = setAside(cell);
   const isStopped = cell.run.phase === "ended" && cell.run.kept !== undefined;
   const isAnswer = state.references[id] !== undefined;
+  const Attack = useLoaded(
+    edited && !isAnswer && actions !== null,
+    async () => (await import("./attack-button.tsx")).AttackButton,
+  );
   return (
     <>
       <div className="lc-bar">
@@ -50,6 +55,7 @@ export function Bar(props: BarProps) {
             <button type="button" className="lc-button" disabled={!isAlive} onClick={actions.edit}>
               Edit
             </button>
+            {typeof Attack === "function" && <Attack id={id} />}
           </>
         )}
         <button

@@ -7,7 +7,7 @@ import type { CellSource } from "../result.ts";
 export type Exported = { readonly name: string; readonly isType: boolean; readonly says: string };
 
 type EntryPoint = {
-  /** Whether only other entry points may import it, not cells. */
+  /** Whether only other entry points or the page's questions use it, not cells. */
   readonly isInner: boolean;
   /** The address of its code; null if the sandbox already has it. */
   readonly code: string | null;
@@ -67,8 +67,8 @@ export function openEntryPoints(url: string): EntryPoints {
   const index = () => json<Index>(base().href);
 
   const mentioned = async (cells: readonly CellSource[]) =>
-    Object.entries((await index()).entryPoints).filter(
-      ([name, { isInner }]) => !isInner && cells.some(({ source }) => mayImport(source, name)),
+    Object.entries((await index()).entryPoints).filter(([name]) =>
+      cells.some(({ source }) => mayImport(source, name)),
     );
   const sources = async (names: readonly string[]): Promise<Sources> => {
     const { entryPoints } = await index();
@@ -90,7 +90,8 @@ export function openEntryPoints(url: string): EntryPoints {
       );
       return Promise.all(codes.map(async ({ name, code }) => ({ name, code: await text(at(code)) })));
     },
-    sourcesOf: async (cells) => sources((await mentioned(cells)).map(([name]) => name)),
+    sourcesOf: async (cells) =>
+      sources((await mentioned(cells)).flatMap(([name, { isInner }]) => (isInner ? [] : [name]))),
     allSources: async () =>
       sources(Object.keys((await index()).entryPoints).filter((name) => !isCourseModule(name))),
     provided: async () => (await index()).provided,

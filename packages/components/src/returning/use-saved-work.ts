@@ -6,6 +6,7 @@ import { mayHaveWork } from "../session/saved-work/may-have-work.ts";
 import { broadcastTabs } from "../session/saved-work/tabs.ts";
 import type { Work } from "../session/saved-work/work.ts";
 
+export { gameCellOf } from "../session/saved-work/game-progress.ts";
 export { SolvedCount } from "../exercise/progress.tsx";
 export type { Work } from "../session/saved-work/work.ts";
 

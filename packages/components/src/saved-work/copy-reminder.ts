@@ -1,5 +1,6 @@
 /** Tells readers of Safari that it can delete their work. Other browsers never load this module. */
 import { isReminderDue, postponeReminder, reminderPostponedAt } from "../session/saved-work/copies.ts";
+import { gameCellOf } from "../session/saved-work/game-progress.ts";
 import { isEdited } from "../session/saved-work/cell-work.ts";
 import { exportWork } from "./downloads.ts";
 import type { LessonState } from "../session/lesson-state.ts";
@@ -70,10 +71,11 @@ export function remindOfCopy({ store, savedWork }: CourseSession, ended: AbortSi
   update();
 }
 
-/** When the reader last saved changed code or solved an exercise. Predictions and inputs are too easy to repeat to count. */
+/** When the reader last saved changed code or solved an exercise. Predictions, inputs and wins are too easy to repeat to count. */
 function lastWorkedAt({ cells, done }: LessonState): number | null {
   const edits = Object.values(cells).flatMap((cell) => (isEdited(cell) ? cell.seen : []));
-  const times = [...edits.map(({ savedAt }) => savedAt), ...Object.values(done).map(({ doneAt }) => doneAt)];
+  const solved = Object.values(done).filter(({ id }) => gameCellOf(id) === null);
+  const times = [...edits.map(({ savedAt }) => savedAt), ...solved.map(({ doneAt }) => doneAt)];
   return times.length === 0 ? null : Math.max(...times);
 }
 

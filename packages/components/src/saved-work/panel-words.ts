@@ -44,11 +44,12 @@ export const panelWords = {
   noVersions: "There are no other versions.",
 
   importTitle: "Import",
-  importAdds: (edits: number, answers: number, progress: number) => {
+  importAdds: (edits: number, answers: number, progress: number, games: number) => {
     const parts = [
       edits > 0 && counted(edits, "edit"),
       answers > 0 && counted(answers, "answer"),
       progress > 0 && counted(progress, "solved exercise"),
+      games > 0 && counted(games, "result of a game", "results of games"),
     ].filter((part) => part !== false);
     return parts.length === 0 ? "The file contains nothing new." : `New: ${parts.join(", ")}.`;
   },

@@ -1,5 +1,6 @@
 /** The jobs of a lesson or a notebook: a cell runs with the cells that it depends on. */
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { inputCell } from "@lightcone/notebook/inputs";
 import { isLocked } from "./accepted.ts";
 import { chainFor, chainShown, type Notebook } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy } from "./environment.ts";
@@ -37,7 +38,7 @@ export function cellJobs(cells: readonly RunnableCell[], store: Store, parts: Ru
         },
       };
     },
-    repeat(id) {
+    repeat(id, _, values = {}) {
       const state = store.get(); // the question is about the picture that the reader sees now
       const last = state.cells[id] && drawnRun(state.cells[id].run);
       return {
@@ -49,7 +50,11 @@ export function cellJobs(cells: readonly RunnableCell[], store: Store, parts: Ru
           if (!cell || !chain?.length) return cannotRepeat;
           const missing = missingAnswer(store.get(), id, chain);
           if (missing !== null) return `${missing.message} ${missing.hint}`;
-          return execute({ chain, seed: cell.seed, budget: cell.budget });
+          const withValues = chain.map((source) => {
+            const input = state.inputs[source.id];
+            return input && Object.hasOwn(values, input.name) ? inputCell(input, values[input.name]) : source;
+          });
+          return execute({ chain: withValues, seed: cell.seed, budget: cell.budget });
         },
       };
     },

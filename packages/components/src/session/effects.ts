@@ -26,7 +26,8 @@ export function isReadyToFollow(state: LessonState, id: string): boolean {
   );
 }
 
-const chainOf = ({ needs, ancestors }: LessonState, id: string) =>
+/** The ids of a cell and of all that it is known to depend on. */
+export const chainOf = ({ needs, ancestors }: LessonState, id: string) =>
   needs?.[id]?.chain ?? [...(ancestors?.[id] ?? []), id];
 
 function hasRun(state: LessonState, id: string): boolean {

@@ -215,9 +215,9 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
         autoRun.wake();
       });
     },
-    setInput(input, value) {
+    setInput(input, value, options) {
       watched = store.get().inputs[inputId(input)]?.cell;
-      savedWork.setInput(inputId(input), value);
+      savedWork.setInput(inputId(input), value, options);
       autoRun.wake();
       if (store.get().ancestors === null) void link().then(autoRun.wake);
     },
@@ -225,7 +225,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
       const place = lesson.cells.findIndex(({ id }) => id === cell);
       lesson.cells[place] = { ...lesson.cells[place]!, budget };
     },
-    ask: (cell, ask) => runner.ask(cell, ask),
+    ask: runner.ask,
     stopRun(id) {
       asked += 1;
       effects.clear(); // an endless loop in an edit would hold up each of them in turn

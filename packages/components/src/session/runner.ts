@@ -1,5 +1,6 @@
 /** Runs jobs in one sandbox, one at a time, and reports them to the store. The session says what a job is. */
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import type { Setting } from "@lightcone/notebook/input-values";
 import type { EntryPointCode, Sandbox } from "@lightcone/sandbox";
 import type { CellError, CellResult, CellSource, RunRequest, Shown } from "../result.ts";
 import type { Notebook } from "./chain.ts";
@@ -12,6 +13,14 @@ import type { Store } from "./store.ts";
 
 /** A question about one of the pictures that a cell shows; see `RunRequest` of the sandbox. */
 export type Ask = NonNullable<RunRequest["ask"]>;
+
+export type AskOptions = {
+  /** Asks about the picture that the same code would show with these values. */
+  readonly inputs?: Setting;
+  readonly onStatus?: (status: string) => void;
+  /** Interrupts the question. */
+  readonly signal?: AbortSignal;
+};
 
 /** The code that runs need, loaded at the first run. */
 export type RunnerParts = {
@@ -51,7 +60,7 @@ export type Jobs<Tools> = {
   /** The run with this id; null if there is nothing to run. */
   run(id: string): RunJob<Tools> | null;
   /** Repeats the run that a picture came from. A text says why that is impossible. */
-  repeat(id: string, ask: Ask): QuestionJob<Tools>;
+  repeat(id: string, ask: Ask, inputs?: Setting): QuestionJob<Tools>;
 };
 
 /** No job costs another cell its output, and no job is lost: it waits, or it is repeated. */
@@ -70,7 +79,7 @@ export type Runner = {
    * Answers a question about the picture that a cell shows now, after the jobs before it. Never rejects: the answer then says
    * what went wrong.
    */
-  ask(id: string, ask: Ask): Promise<Shown>;
+  ask(id: string, ask: Ask, options?: AskOptions): Promise<Shown>;
   /**
    * Runs a cell again because it is out of date. Its output stays until the new one arrives, and the page shows only a long
    * run as running. Does nothing if something runs already. If `superseded` is aborted or the reader runs something, it ends
@@ -211,10 +220,18 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     });
   }
 
-  function answer(id: string, ask: Ask): Promise<Shown> {
-    const job = jobs.repeat(id, ask);
+  function answer(
+    id: string,
+    ask: Ask,
+    { inputs, onStatus, signal: unwanted }: AskOptions = {},
+  ): Promise<Shown> {
+    if (unwanted?.aborted) return Promise.resolve(unanswered(interrupted));
+    const job = jobs.repeat(id, ask, inputs);
     const usedSeeds = seeds.forQuestion(id);
-    return queue.add({ id, kind: "question" }, async (signal) => {
+    const own: QueuedJob = { id, kind: "question" };
+    unwanted?.addEventListener("abort", () => queue.interrupt((other) => other === own, "stopped"));
+    const onProgress = (_: number, status?: string) => status !== undefined && onStatus?.(status);
+    return queue.add(own, async (signal) => {
       const loaded = await loadUnless(signal, [...job.sources, ...importsFor(ask)]);
       if (signal.aborted) return unanswered(interrupted);
       if (loaded === null)
@@ -222,7 +239,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
       const [tools, sandbox, entryPoints] = loaded;
       const way = job.sharesWorker ? "rerun" : "run";
       const execute: Execute = (request) =>
-        send(id, signal, () => sandbox[way]({ ...request, ...usedSeeds, ask }, {}, entryPoints));
+        send(id, signal, () => sandbox[way]({ ...request, ...usedSeeds, ask }, { onProgress }, entryPoints));
       return answerIn(await job.perform(execute, tools));
     });
   }
@@ -275,11 +292,14 @@ const isExplained = ({ error }: CellResult) =>
 
 export const cannotRepeat = "The cells that produced this picture cannot run any more.";
 
-/** Shrinking needs the checkers, even if no cell imports them. */
-const importsFor = ({ question }: Ask): CellSource[] =>
-  (question as { of?: { size?: string } } | null)?.of?.size === "shrunk"
+/** An attack needs the opponent, and shrinking needs the checkers, even if no cell imports them. */
+function importsFor({ question }: Ask): CellSource[] {
+  const { kind, of } = (question ?? {}) as { kind?: string; of?: { size?: string } };
+  if (kind === "attack") return [{ id: "attack", source: 'import "@lightcone/diagrams/opponent";' }];
+  return of?.size === "shrunk"
     ? [{ id: "shrink", source: 'import { shrink } from "@lightcone/checkers";' }]
     : [];
+}
 
 /** The answer to show if the question could not be answered. */
 export const unanswered = (message: string): Shown => ({

@@ -10,6 +10,9 @@ import type { WorkFile } from "./saved-work/work-file.ts";
 import type { LessonState } from "./lesson-state.ts";
 import type { Store } from "./store.ts";
 
+/** `isShown`: the page shows a play with this value. It is not the reader's, so it is not saved. */
+export type InputOptions = { readonly isShown?: boolean };
+
 /** The reader's work on one lesson. Every change is shown at once and then saved. */
 export type SavedWork = StudentName & {
   /** The reader types in a cell. Saved after a pause in typing. */
@@ -21,8 +24,10 @@ export type SavedWork = StudentName & {
   /** The reader answers a question. */
   answer(id: string, answer: Json): void;
   /** The reader moves an input, perhaps many times a second. Saved after a pause. Null restores the lesson's value. */
-  setInput(id: string, value: Json): void;
-  /** The reader has solved an exercise. The receipt proves it; null if there is none. */
+  setInput(id: string, value: Json, options?: InputOptions): void;
+  /** Whether an input has a value that is only shown. */
+  isInputShown(id: string): boolean;
+  /** The reader has solved an exercise or a game. The receipt proves it; null if there is none. */
   complete(id: string, receipt: Json): void;
   /** Saves all unsaved work now. */
   save(): void;
@@ -63,6 +68,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
   let cancel = () => {};
   let hasLoaded = false;
   const changedInputs = new Set<string>();
+  const shownInputs = new Set<string>();
 
   const workOf = (cell: string): CellWork => store.get().cells[cell]!;
   const show = (cell: string, work: CellWork) => store.dispatch({ type: "worked", cell, work });
@@ -142,7 +148,10 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     const kept = Object.fromEntries(answers.map(({ id, answer }) => [id, answer]));
     store.dispatch({
       type: "recalled",
-      answers: [...changedInputs].reduce((all, id) => withAnswer(all, id, mine[id] ?? null), kept),
+      answers: [...changedInputs, ...shownInputs].reduce(
+        (all, id) => withAnswer(all, id, mine[id] ?? null),
+        kept,
+      ),
       done: Object.fromEntries(progress.map((done) => [done.id, done])),
     });
   }
@@ -161,10 +170,17 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       store.dispatch({ type: "recalled", answers: { ...answers, [id]: answer }, done });
       void keeper.keep([{ kind: "answers", put: { lesson, id, answer, savedAt: Date.now() } }]);
     },
-    setInput(id, value) {
+    isInputShown: (id) => shownInputs.has(id),
+    setInput(id, value, { isShown = false } = {}) {
+      if (isShown) {
+        saveInputs();
+        shownInputs.add(id);
+      } else {
+        shownInputs.delete(id);
+        changedInputs.add(id);
+      }
       const { answers, done } = store.get();
       store.dispatch({ type: "recalled", answers: withAnswer(answers, id, value), done });
-      changedInputs.add(id);
       cancel();
       cancel = later(saveAll);
     },

@@ -4,8 +4,8 @@ import type { InputValue } from "@lightcone/notebook/inputs";
 import type { Shown } from "../result.ts";
 import type { Lesson } from "./lesson.ts";
 import type { RecordedChoice } from "./recorded-choices.ts";
-import type { Ask, RunnerParts } from "./runner.ts";
-import type { SavedWork, SavedWorkParts } from "./saved-work.ts";
+import type { Ask, AskOptions, RunnerParts } from "./runner.ts";
+import type { InputOptions, SavedWork, SavedWorkParts } from "./saved-work.ts";
 import type { Store } from "./store.ts";
 
 /** Code that the reader edits, and results that pictures can ask about: a lesson, a lab or a notebook. */
@@ -19,7 +19,7 @@ export type Session = {
   /** Saves all unsaved work now. */
   save(): void;
   /** Answers a question about a picture of a run. */
-  ask(cell: string, ask: Ask): Promise<Shown>;
+  ask(cell: string, ask: Ask, options?: AskOptions): Promise<Shown>;
   /** Stops all runs, including those that wait. */
   stop(): void;
   /** Starts to follow and save the reader's changes. Returns a function that ends the session. */
@@ -43,7 +43,7 @@ export type CellSession = Omit<Session, "cells"> & {
   /** Runs the cells in order, until the reader runs something else or stops. */
   runAll(): Promise<void>;
   /** Sets an input; null restores the lesson's value. The cells that depend on it run, first the one that shows it. */
-  setInput(input: string, value: InputValue | null): void;
+  setInput(input: string, value: InputValue | null, options?: InputOptions): void;
   /** Changes the number of events that a cell may simulate. A lesson forgets it when it closes. */
   setBudget(cell: string, budget: number): void;
 };

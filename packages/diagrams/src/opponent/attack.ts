@@ -52,7 +52,7 @@ export type AttackOptions = {
   readonly checksDuty?: boolean | undefined;
 };
 
-const USUAL_EFFORT = 120_000;
+export const USUAL_EFFORT = 120_000;
 
 /** The shares of the effort. Once an attack is known, a shorter one is worth only a short wait. */
 const SHARES = { buttons: 0.3, everything: 0.7, shorter: 0.05 };

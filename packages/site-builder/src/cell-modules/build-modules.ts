@@ -20,6 +20,9 @@ const { resolve: locate } = createRequire(import.meta.url);
 /** The modules that the sandbox's worker already contains; see `apps/site/sandbox/worker.ts`. */
 const core = ["@lightcone/simulation", "@lightcone/simulation/parts"];
 
+/** The page sends this module to the sandbox for a search. Cells cannot import it, so the editor needs no sources. */
+const opponent = "@lightcone/diagrams/opponent";
+
 /**
  * Writes `doors.json` and, beside it, `doors/` and the data of the API reference.
  * @param options `dev`: readable code instead of minified code
@@ -35,7 +38,7 @@ export async function buildModules({ outDir, dev = false }: { outDir: string; de
   };
   const write = async ([name, { files, needs }]: [string, ModuleSources]) => {
     const path = `doors/${name.replace("@lightcone/", "").replaceAll("/", "-")}`;
-    const isCode = names.includes(name) && !core.includes(name);
+    const isCode = name === opponent || (names.includes(name) && !core.includes(name));
     const code = isCode ? await bundleEntryPoint({ entryPoint: name, core, resolveDir: site, dev }) : null;
     return [
       name,
@@ -47,7 +50,7 @@ export async function buildModules({ outDir, dev = false }: { outDir: string; de
       },
     ];
   };
-  const sources = withSharedSources(await sourcesOf(names));
+  const sources = new Map(withSharedSources(await sourcesOf(names))).set(opponent, { files: {}, needs: [] });
   const modules = Object.fromEntries(await Promise.all([...sources].map(write)));
   const program = programOf(names);
   const exported = await put(

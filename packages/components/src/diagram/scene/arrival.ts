@@ -13,6 +13,7 @@ export function arrivalIn(
 ): Arrival {
   const start = isGame(panels) && plays(panels) ? { micros: 0 } : { step: 0 };
   if (wish?.kind === "reset") return start;
+  if (wish?.kind === "show") return { micros: 0 };
   if (wish?.kind === "move") return { micros: Math.floor(wish.now.micros) + 1, isAftermath: true };
   if (wish?.kind === "undo") {
     const { micros, event } = wish.now;

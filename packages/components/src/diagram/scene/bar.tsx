@@ -25,9 +25,13 @@ export type BarProps = {
   readonly isChanged?: boolean;
   /** Whether the run can go on beyond its end. */
   readonly canGoOn?: boolean;
+  readonly hasHint?: boolean;
+  /** Whether the opponent plays. Its moves, if they are known, take the place of the reader's. */
+  readonly isShown?: boolean;
+  readonly shownMoves?: ReactNode;
   readonly tools?: ReactNode;
   /** Missing in the served page, where the scene notes a press for later. */
-  readonly onControl?: (control: Control) => void;
+  readonly onControl?: (control: Control | "hint") => void;
 };
 
 type Look = {
@@ -59,6 +63,9 @@ export function Bar(props: BarProps) {
     runsOn,
     isChanged = false,
     canGoOn = false,
+    hasHint = false,
+    isShown = false,
+    shownMoves,
     tools,
     onControl,
   } = props;
@@ -74,7 +81,7 @@ export function Bar(props: BarProps) {
   const hasOwnNext = isGame ? !isStepped : isLong && !isChanged;
   // A disabled button is passed on too: it may be possible after the presses that are waiting, or the scene says why not.
   const button = (
-    control: Control,
+    control: Control | "hint",
     text: string,
     { isMain, isDisabled, reason, key = control }: Look = {},
   ) => (
@@ -99,7 +106,8 @@ export function Bar(props: BarProps) {
   };
   return (
     <div className="lc-scene-bar" data-is-game={isGame || hasMoves || undefined}>
-      {hasMoves && (
+      {shownMoves}
+      {hasMoves && !isShown && (
         <div className="lc-scene-moves" role="group" aria-label="Your moves">
           {moves.map(({ label, reason }, place) =>
             button(`move ${place}`, label, { isMain: true, isDisabled: reason !== null, reason }),
@@ -116,12 +124,14 @@ export function Bar(props: BarProps) {
             key: "main",
           })}
         {!isGame && next}
-        {isChanged && isGame && button("undo", "Undo")}
-        {(isChanged || (isGame && isStepped && step > 0)) && button("reset", "Start again")}
+        {isChanged && isGame && !isShown && button("undo", "Undo")}
+        {(isChanged || (isGame && isStepped && step > 0)) &&
+          button("reset", isShown ? "Play it yourself" : "Start again")}
         {steps > 1 && !isChanged && <Progress step={step} steps={steps} />}
       </div>
       <div className="lc-scene-tools">
         {tools}
+        {hasHint && button("hint", "Hint")}
         {code !== null && (
           <button
             type="button"

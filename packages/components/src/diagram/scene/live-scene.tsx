@@ -8,6 +8,9 @@ import { runsCells } from "../../session/session.ts";
 import { useIsPrinting } from "../../use-printing.ts";
 import { words } from "../../words.ts";
 import { ErrorBoundary } from "../error-boundary.tsx";
+import { Achieved, OpponentRow } from "../opponent/opponent-row.tsx";
+import { ShownMoves } from "../opponent/shown-moves.tsx";
+import { useOpponent } from "../opponent/use-opponent.ts";
 import { arrivalIn } from "./arrival.ts";
 import { Bar, type Control } from "./bar.tsx";
 import { SceneHostContext } from "./context.ts";
@@ -21,7 +24,7 @@ import { useChanges } from "./use-changes.ts";
 import { useCues, useIsSeen } from "./use-cues.ts";
 import type { EarlyUse } from "./use-early-use.ts";
 import { useKeptFocus } from "./use-kept-focus.ts";
-import { useMoves } from "./use-moves.ts";
+import { type Press, useMoves } from "./use-moves.ts";
 import { usePlayhead } from "./use-playhead.ts";
 import { useStory } from "./use-story.ts";
 
@@ -56,6 +59,9 @@ function ReadScene({ runs, ...rest }: LiveSceneProps) {
   );
 }
 
+/** The controls that leave the run as it is. */
+const watching: readonly Control[] = ["back", "next", "play", "pause", "replay"];
+
 const Paper = memo(OnPaper);
 
 type PlayerProps = Omit<LiveSceneProps, "runs"> & { readonly originals: readonly StagedRun[] };
@@ -74,7 +80,9 @@ function Player({
   const changes = useChanges(originals);
   const { forking, changed, canChange } = changes;
   const failing = failure === undefined ? null : indexIn(originals[0]!.staging.execution, failure.event);
-  const { panels, stagings, story, unchanged } = useStory(originals, changed, { caption, failing });
+  const { panels, stagings, story: told, unchanged } = useStory(originals, changed, { caption, failing });
+  const opponent = useOpponent(originals, changes, told, failing !== null);
+  const { story, game, search, play, isShowing } = opponent;
 
   const [hasMenu, setHasMenu] = useState(false);
   const isSeen = useIsSeen(figure);
@@ -96,17 +104,22 @@ function Player({
 
   const isPlayed = isGame(panels) && failing === null;
   const moves = useMoves(story, playhead, changes, isPlayed);
+  const press = (pressed: Press) => {
+    if (typeof pressed === "object" || !watching.includes(pressed)) opponent.giveWay();
+    moves.press(pressed);
+  };
 
   const host = useContext(SceneHostContext);
-  const onControl = (control: Control | "code") => {
+  const onControl = (control: Control | "code" | "hint") => {
     if (control === "code") host?.code?.toggle();
+    else if (control === "hint") search.start("hint");
     else if (control === "inspect")
       onInspect(
         changed === null && panels.length === 1 && step.subject !== null
           ? step.subject + (stagings[0]!.execution.skipped ?? 0)
           : undefined,
       );
-    else moves.press(control);
+    else press(control);
     if (control === "reset")
       figure.current!.querySelector<HTMLElement>(".lc-scene-bar button")?.focus({ preventScroll: true });
   };
@@ -115,7 +128,7 @@ function Player({
     const used = early();
     if (used.focus)
       figure.current!.querySelector<HTMLElement>(`[data-do="${used.focus}"]`)?.focus({ preventScroll: true });
-    for (const press of used.presses ?? []) onControl(press as Control);
+    for (const control of used.presses ?? []) onControl(control as Control);
     setPoint(used.point);
     return used.presses !== undefined;
   };
@@ -164,7 +177,7 @@ function Player({
                 {...{ name, staging, ...size, ...moments[panel]! }}
                 view={viewOf(staging)}
                 touching={
-                  canChange && !(story.isWon && isLast)
+                  canChange && !isShowing && !(story.isWon && isLast)
                     ? {
                         isMoving: playhead.isMoving,
                         early: point,
@@ -173,7 +186,7 @@ function Player({
                           if (isOpen && session && runsCells(session)) session.prepare();
                         },
                         menuOf: (thing) => moves.menuOf(panel, thing),
-                        onChoose: (thing, item) => moves.press({ panel, thing, name: item }),
+                        onChoose: (thing, item) => press({ panel, thing, name: item }),
                       }
                     : null
                 }
@@ -192,12 +205,26 @@ function Player({
           moves={moves.buttons}
           isGame={isPlayed}
           isPlaying={playhead.isPlaying}
-          isChanged={changed !== null}
-          canGoOn={canChange && moves.canWait && (changed !== null || (runsOn && isGame(panels)))}
-          {...{ runsOn, tools, onControl }}
+          isChanged={changed !== null || isShowing}
+          isShown={isShowing}
+          shownMoves={play && <ShownMoves play={play} micros={place.micros} />}
+          hasHint={game !== null && !isShowing && !(story.isWon && isLast)}
+          tools={
+            <>
+              {tools}
+              {game && <Achieved game={game} />}
+            </>
+          }
+          canGoOn={
+            canChange && !isShowing && moves.canWait && (changed !== null || (runsOn && isGame(panels)))
+          }
+          {...{ runsOn, onControl }}
         />
       </div>
       <div aria-live="polite">{moves.notice !== null && <p className="lc-scene-note">{moves.notice}</p>}</div>
+      {game && (
+        <OpponentRow game={game} search={search} hasWon={opponent.isEarned && isLast} {...keptFocus} />
+      )}
       <Notes forking={forking} stagings={stagings} />
       {isOnPaper && <Paper panels={panels} story={story} failing={changed === null ? failing : null} />}
     </>

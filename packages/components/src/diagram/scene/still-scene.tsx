@@ -35,6 +35,7 @@ export function StillScene({ runs, caption, failure }: StillSceneProps) {
           runsOn={plays(panels)}
           isGame={isGame(panels)}
           moves={moves}
+          hasHint={failing === null && panels.some(({ staging }) => staging.execution.appearance?.goal)}
         />
       </div>
       <OnPaper panels={panels} story={story} failing={failing} />

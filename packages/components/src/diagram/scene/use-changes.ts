@@ -20,7 +20,7 @@ import type { StagedRun } from "./read-runs.ts";
 
 /** What the reader has asked for last: the run of one panel after these turns. */
 export type Wish = {
-  readonly kind: "move" | "undo" | "reset";
+  readonly kind: "move" | "undo" | "reset" | "show";
   readonly panel: number;
   readonly turns: readonly Turn[];
   /** The instant of the move that is made or undone. */
@@ -33,6 +33,9 @@ export type Changes = ReturnType<typeof useChanges>;
 
 /** A picture keeps only edits. Those that a scene has made lead back to their turns, also after a visit to Inspect. */
 const turnsByEdits = new WeakMap<readonly ForkEdit[], readonly Turn[]>();
+
+/** The plays of the opponent. */
+const shownTurns = new WeakSet<readonly Turn[]>();
 
 /** Has the sandbox run the reader's moves. Only one run of a scene is changed at a time. */
 export function useChanges(originals: readonly StagedRun[]) {
@@ -60,7 +63,7 @@ export function useChanges(originals: readonly StagedRun[]) {
     if (fork === null || isStale) return null;
     const turns = turnsByEdits.get(edits);
     const position = turns ? positionOf(original, turns, fork) : resumed(original, { edits, without }, fork);
-    return { panel, position };
+    return { panel, position, isShown: shownTurns.has(position.turns) };
   }, [fork, isStale, edits, without, original, panel]);
   const starts = useMemo(() => originals.map(({ staging }) => startOf(staging)), [originals]);
   const positions = changed === null ? starts : starts.with(panel, changed.position);
@@ -108,6 +111,8 @@ export function useChanges(originals: readonly StagedRun[]) {
     /** For each panel. */
     positions,
     wish: wish?.of === originals ? wish : null,
+    /** Whether the cell has a new result, with which the scene is about to begin again. */
+    isStale,
     canChange: askRun !== null,
     isBusy: awaited !== null || forking.pending !== null,
     move: (at: number, offer: Offer) =>
@@ -116,6 +121,10 @@ export function useChanges(originals: readonly StagedRun[]) {
       const { turns } = positions[panel]!;
       if (turns.length > 0)
         request({ kind: "undo", panel, turns: turns.slice(0, -1), now: turns.at(-1)!.now });
+    },
+    show(at: number, turns: readonly Turn[]) {
+      shownTurns.add(turns);
+      request({ kind: "show", panel: at, turns, now: { micros: 0, event: 0 } });
     },
     reset: () => request({ kind: "reset", panel, turns: [], now: { micros: 0, event: 0 } }),
   };

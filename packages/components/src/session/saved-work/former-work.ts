@@ -2,6 +2,7 @@
  * Saved work of a lesson that was renamed or split. It was stored under the earlier slug, and belongs to the lesson that
  * has its cell, exercise, question or input today. All functions are pure.
  */
+import { gameCellOf } from "./game-progress.ts";
 import { kinds, type Answer, type Change, type Done, type Kind, type Version, type Work } from "./work.ts";
 import type { WorkFile } from "./work-file.ts";
 
@@ -22,7 +23,9 @@ export type Heir = {
 
 type Row = Omit<Version, "id"> | Answer | Done;
 
-const partOf = (row: Row) => ("cell" in row ? row.cell : row.id);
+const partOf = (row: Row) => ("cell" in row ? row.cell : (gameCellOf(row.id) ?? row.id));
+/** A cell has several rows of progress, which do not compete. */
+const subjectOf = (row: Row) => ("cell" in row ? row.cell : row.id);
 const groupOf = (kind: Kind): "edits" | "answers" => (kind === "answers" ? "answers" : "edits");
 
 /** Whether the heir has this part of a former lesson. */
@@ -42,7 +45,7 @@ export function adopt(heir: Heir, own: Work, former: FormerLesson, theirs: Work,
     for (const row of theirs[kind]) {
       const part = partOf(row);
       if (!inherits(heir, former, kind, part)) continue;
-      const mine = (own[kind] as readonly Row[]).filter((each) => partOf(each) === part);
+      const mine = (own[kind] as readonly Row[]).filter((each) => subjectOf(each) === subjectOf(row));
       const put = { kind, put: { ...row, lesson } } as Change;
       if (former.shared[groupOf(kind)].includes(part)) {
         if (!isCopied && mine.length === 0) copied.push(put);

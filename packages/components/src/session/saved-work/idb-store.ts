@@ -1,7 +1,8 @@
 import { openDB, type DBSchema, type IDBPDatabase } from "idb";
+import { gameCellOf } from "./game-progress.ts";
 import type { WorkStore } from "./keeper.ts";
 import { databaseName } from "./may-have-work.ts";
-import { keyOf, kinds, rowOf, type Answer, type Done, type Version } from "./work.ts";
+import { keyOf, kinds, rowOf, type Answer, type Change, type Done, type Version } from "./work.ts";
 
 type Schema = DBSchema & {
   edits: { key: string[]; value: Version };
@@ -48,7 +49,7 @@ export function idbStore(): WorkStore {
         abort(transaction);
         throw cause;
       }
-      if (changes.some((change) => change.kind === "progress" && "put" in change)) void requestPersistence();
+      if (changes.some(solvesExercise)) void requestPersistence();
     },
   };
 }
@@ -112,3 +113,7 @@ async function requestPersistence(): Promise<void> {
     // Pages without HTTPS and some frames cannot ask. The work is saved all the same.
   }
 }
+
+/** Some browsers ask the reader about persistent storage, and a win in a game is too little reason for that. */
+const solvesExercise = (change: Change) =>
+  change.kind === "progress" && "put" in change && gameCellOf(change.put.id) === null;

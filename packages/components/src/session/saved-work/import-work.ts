@@ -1,6 +1,7 @@
 /** Compares an imported file with the saved work. Nothing is overwritten without the reader's decision. */
+import { gameCellOf } from "./game-progress.ts";
 import { byAge, decide, isLive, put, type NewVersion } from "./versions.ts";
-import type { Answer, Change, Version, Work } from "./work.ts";
+import { type Answer, type Change, rowOf, type Version, type Work } from "./work.ts";
 import type { WorkFile } from "./work-file.ts";
 
 /** Work that differs in the file: the reader decides. Code that is not chosen is kept aside. */
@@ -12,7 +13,12 @@ export type Dispute = { readonly keepMine: readonly Change[]; readonly takeTheir
 export type ImportPlan = {
   /** Changes that only add something, so they need no decision. */
   readonly additions: readonly Change[];
-  readonly counts: { readonly edits: number; readonly answers: number; readonly progress: number };
+  readonly counts: {
+    readonly edits: number;
+    readonly answers: number;
+    readonly progress: number;
+    readonly games: number;
+  };
   readonly disputes: readonly Dispute[];
 };
 
@@ -23,13 +29,15 @@ export function planImport(kept: Work, file: WorkFile, newId: () => string): Imp
     const isDone = kept.progress.some(({ lesson, id }) => lesson === theirs.lesson && id === theirs.id);
     return isDone ? [] : [{ kind: "progress", put: theirs }];
   });
+  const games = progress.filter((change) => gameCellOf(rowOf(change).id) !== null).length;
   const plans = [...edits, ...answers];
   return {
     additions: [...plans.flatMap(({ additions }) => additions), ...progress],
     counts: {
       edits: edits.filter(({ additions }) => additions.length > 0).length,
       answers: answers.filter(({ additions }) => additions.length > 0).length,
-      progress: progress.length,
+      progress: progress.length - games,
+      games,
     },
     disputes: plans.flatMap(({ dispute }) => dispute ?? []),
   };

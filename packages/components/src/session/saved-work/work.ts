@@ -32,7 +32,7 @@ export type Answer = {
   readonly savedAt: number;
 };
 
-/** A solved exercise. Once solved, it stays solved. */
+/** A solved exercise, or a game that is won or repaired. Once solved, it stays solved. */
 export type Done = {
   readonly lesson: string;
   readonly id: string;

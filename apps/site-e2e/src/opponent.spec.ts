@@ -1,0 +1,132 @@
+/** A reader asks for help, wins, repairs the code and faces the opponent. */
+import { barriersInBothPalettes } from "./barriers.ts";
+import { type Cell, type Course, expect, test } from "./course.ts";
+import type { Scene } from "./scene.ts";
+
+test.use({ isLight: true });
+
+async function open(course: Course, cell: string, path = "lessons/opponent/"): Promise<Scene> {
+  await course.open(path);
+  const { scene } = course.cell(cell);
+  await scene.wake();
+  return scene;
+}
+
+const rowOf = ({ locator }: Scene) => locator.getByRole("group", { name: "Opponent" });
+const markOf = ({ locator }: Scene) => locator.locator(".lc-achievement");
+const movesOf = ({ locator }: Scene) => locator.locator(".lc-shown-moves > li");
+
+async function edit(cell: Cell, before: string, after: string): Promise<void> {
+  await cell.button("Edit").click();
+  const editor = cell.locator.locator(".lc-light-input");
+  await editor.fill((await editor.inputValue()).replace(before, after));
+}
+
+async function attack(cell: Cell, before: string, after: string): Promise<void> {
+  await edit(cell, before, after);
+  await cell.locator.locator(".lc-bar").getByRole("button", { name: "Attack my code" }).click();
+}
+
+test("a hint, the solution, a win, two defeats and a repair @quick", async ({ course, page }) => {
+  const addresses: string[] = [];
+  page.on("request", (request) => addresses.push(request.url()));
+  const game = await open(course, "loss");
+  await game.button("Hint").click();
+  await expect(rowOf(game)).toContainText("A sends only one message.");
+  expect(addresses.join()).not.toContain("diagrams-opponent");
+  await game.button("Show the solution").click();
+  await expect(movesOf(game)).toHaveText(["Lose a message"]);
+  await expect(game.caption).toHaveText("B never hears the news. That reaches the goal.");
+  expect(addresses.join()).toContain("diagrams-opponent");
+  await expect(markOf(game)).toHaveCount(0);
+
+  await game.button("Play it yourself").click();
+  await game.button("Lose a message").click();
+  await expect(game.caption).toContainText("You win.");
+  await expect(markOf(game)).toHaveText("✓ Won");
+  await game.button("Edit the code").click();
+  const code = course.cell("courier");
+  await expect(code.locator.locator(".lc-light-input")).toBeFocused();
+
+  await attack(code, "number = 1", "number = 2");
+  await expect(rowOf(game)).toContainText("Your code lost in two moves.");
+  await expect(game.caption).toContainText("The attack succeeds.");
+  await attack(code, "number = 2", "number = 0");
+  await expect(rowOf(game)).toContainText("Without faults, B must hear the news.");
+  await attack(code, "number = 0", "number = 3");
+  await expect(rowOf(game)).toContainText(/Your repair held.*all of up to two moves.*The search finished/);
+  await open(course, "loss");
+  await expect(markOf(game)).toHaveText("✓ Repaired");
+});
+
+test("the opponent sets inputs without saving them, and a theorem outlasts its search", async ({
+  course,
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const game = await open(course, "late");
+  const slider = page.getByRole("slider", { name: "Delay" });
+  const solve = async () => {
+    await game.button("Hint").press("Enter");
+    await expect(rowOf(game)).toContainText("Try another value of “Delay”.");
+    await game.button("Show the solution").press("Enter");
+    await expect(game.caption).toHaveText("Far: The news is late. That reaches the goal.");
+    await expect(slider).toHaveValue("40");
+    await expect(game.locator.locator(":focus")).toBeVisible();
+  };
+  await solve();
+  await open(course, "late");
+  await expect(slider).toHaveValue("10");
+  await solve();
+  await game.button("Play it yourself").click();
+  await expect(slider).toHaveValue("10");
+  await expect(markOf(game)).toHaveCount(0);
+  await slider.fill("40");
+  await expect(markOf(game)).toHaveText("✓ Won");
+
+  await attack(course.cell("late"), "= 45", "= 55");
+  await expect(rowOf(game)).toContainText("Your code lost with “Delay” at 50 ms.");
+  await expect(game.caption).toContainText("The attack succeeds.");
+  await expect(rowOf(game).getByRole("link")).toHaveAttribute("href", "#no-deadline-holds");
+  expect(await barriersInBothPalettes(page)).toEqual([]);
+  await attack(course.cell("late"), "= 55", "= 99");
+  await expect(rowOf(game)).toContainText(/the theorem still holds.*all 5 settings of “Delay”/);
+  await expect(markOf(game)).toHaveText("✓ Won");
+});
+
+test("Stop, an edit and a move end a search, and a broken edit begins none", async ({ course, page }) => {
+  let arrive = () => {};
+  const arrived = new Promise<void>((resolve) => (arrive = resolve));
+  await page.route("**/diagrams-opponent*", (route) => arrived.then(() => route.continue()));
+  const game = await open(course, "loss");
+  const code = course.cell("courier");
+  await attack(code, "number = 1", "number = ;");
+  await expect(course.cell("loss").failure).toBeVisible();
+  await attack(code, "number = ;", "number = 3");
+  for (const interrupt of [
+    () => game.button("Stop").click(),
+    () => edit(code, "number = 3", "number = 2"),
+    () => game.button("Lose a message").click(),
+  ]) {
+    await expect(rowOf(game)).toContainText("The opponent is attacking your code");
+    await expect(course.cell("loss").status).toHaveText("up to date");
+    await interrupt();
+    await expect(rowOf(game)).toContainText("The search was stopped");
+    await game.button("Attack my code").click();
+  }
+  arrive();
+  await expect(movesOf(game)).toHaveCount(2);
+  await game.inspect();
+  await page.keyboard.press("Escape");
+  await game.button("Play it yourself").click();
+  await game.button("Hint").click();
+  await expect(rowOf(game)).toContainText("one winning play begins with: Lose");
+  await expect(markOf(game)).toHaveCount(0);
+});
+
+test("an embed plays the solution", async ({ course }) => {
+  const game = await open(course, "loss", "embed/opponent/loss/");
+  await game.button("Hint").click();
+  await game.button("Show the solution").click();
+  await expect(game.caption).toContainText("That reaches the goal.");
+});

@@ -1,0 +1,34 @@
+import { type GameAddress, requestSearch, useGames } from "../diagram/opponent/games.ts";
+import { cellAnchor } from "../page/anchors.ts";
+import { useCells } from "../page/context.ts";
+import { scrollIntoView } from "../page/scroll.ts";
+import { isLocked } from "../session/accepted.ts";
+import { chainOf } from "../session/effects.ts";
+import { shownOutput } from "../session/shown-output.ts";
+
+/** Runs an edited cell, and lets the opponent attack it in the nearest game that uses it. */
+export function AttackButton({ id }: { readonly id: string }) {
+  const { session, state } = useCells(id);
+  const placeOf = (cell: string) => session.cells().findIndex((one) => one.id === cell);
+  const distanceTo = ({ cell }: GameAddress) => Math.abs(placeOf(cell) - placeOf(id));
+  const games = useGames(session.store)
+    .known.filter(({ cell }) => chainOf(state, cell).includes(id) && !isLocked(state, cell))
+    .sort((a, b) => distanceTo(a) - distanceTo(b));
+  const game = games.find(({ repairCell }) => repairCell === id) ?? games[0];
+  if (game === undefined) return null;
+  const attack = async (button: HTMLElement) => {
+    if (game.cell !== id && !shownOutput(state, id).isCurrent) session.run(id);
+    const focused = document.activeElement;
+    await requestSearch(session, game, "attack");
+    if (document.activeElement !== focused || !button.isConnected) return; // the reader is busy elsewhere
+    const output = document.querySelector(`#${cellAnchor(game.cell)} .lc-output`);
+    const row = output?.querySelector<HTMLElement>(".lc-opponent");
+    row?.focus({ preventScroll: true });
+    scrollIntoView(row?.closest(".lc-scene") ?? output);
+  };
+  return (
+    <button type="button" className="lc-button" onClick={({ currentTarget }) => void attack(currentTarget)}>
+      Attack my code
+    </button>
+  );
+}

@@ -1,0 +1,79 @@
+/** Connects the cells of a page with its games. It outlives their scenes, which a run may replace or remove. */
+import { useSyncExternalStore } from "react";
+import type { CellSession } from "../../session/session.ts";
+import { drawnOutput } from "../../session/shown-output.ts";
+import type { Store } from "../../session/store.ts";
+
+/** A picture with a goal, and the cell in which its second round is played. */
+export type GameAddress = { readonly cell: string; readonly picture: number; readonly repairCell: string };
+
+export type Purpose = "hint" | "solution" | "attack";
+
+type Games = {
+  readonly known: readonly GameAddress[];
+  /** A search that its scene has not begun. It is ready when the cell's output belongs to the code on the screen. */
+  readonly request: (GameAddress & { readonly purpose: Purpose; readonly isReady: boolean }) | null;
+};
+
+const none: Games = { known: [], request: null };
+const byPage = new WeakMap<Store, Games>();
+const listeners = new Set<() => void>();
+
+const gamesOf = (store: Store | undefined) => (store && byPage.get(store)) ?? none;
+
+function update(store: Store, change: Partial<Games>): void {
+  byPage.set(store, { ...gamesOf(store), ...change });
+  for (const listener of listeners) listener();
+}
+
+function subscribe(listener: () => void) {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}
+
+export const useGames = (store: Store | undefined): Games =>
+  useSyncExternalStore(
+    subscribe,
+    () => gamesOf(store),
+    () => none,
+  );
+
+export const isSameGame = (a: GameAddress, b: GameAddress) => a.cell === b.cell && a.picture === b.picture;
+
+export function addGame(store: Store, game: GameAddress): void {
+  const { known } = gamesOf(store);
+  if (!known.some((other) => isSameGame(other, game))) update(store, { known: [...known, game] });
+}
+
+export const endRequest = (store: Store): void => update(store, { request: null });
+
+/** Runs the game's cell if its output is out of date, and then lets its scene search. A run that fails shows its error instead. */
+export async function requestSearch(session: CellSession, game: GameAddress, purpose: Purpose) {
+  const { store } = session;
+  const request = { ...game, purpose, isReady: false };
+  const isReady = () => {
+    const { run } = store.get().cells[game.cell] ?? {};
+    if (run === undefined || run.phase === "running") return false;
+    const { from, isCurrent } = drawnOutput(store.get(), game.cell);
+    return isCurrent && (from === "recording" || (run.phase === "ended" && run.result.error === null));
+  };
+  update(store, { request });
+  if (!isReady()) {
+    session.run(game.cell);
+    await endOfRun(store, game.cell);
+  }
+  if (gamesOf(store).request === request)
+    update(store, { request: isReady() ? { ...request, isReady: true } : null });
+}
+
+function endOfRun(store: Store, cell: string): Promise<void> {
+  const before = store.get().cells[cell]?.run;
+  return new Promise((resolve) => {
+    const unsubscribe = store.subscribe(() => {
+      const run = store.get().cells[cell]?.run;
+      if (run === before || run?.phase === "running") return;
+      unsubscribe();
+      resolve();
+    });
+  });
+}

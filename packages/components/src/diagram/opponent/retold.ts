@@ -1,0 +1,26 @@
+import type { SharedStory, Step } from "@lightcone/diagrams/scene";
+
+const reached = { text: "That reaches the goal.", tone: "good" } as const;
+
+/** The last words of a shown play. An exception keeps its own, and an "earlier" play has outlived its search. */
+const endings = {
+  solution: reached,
+  attack: { text: "The attack succeeds.", tone: "bad" },
+  idle: { text: "The code has not done its job.", tone: "bad" },
+  unjudged: { text: "This play has no verdict.", tone: "plain" },
+  threw: undefined,
+  earlier: undefined,
+} satisfies Record<string, Step["stress"]>;
+
+export type Ending = keyof typeof endings;
+
+/** The story of a play that the reader only watches. */
+export function retold(story: SharedStory, ending: Ending): SharedStory {
+  const stress = endings[ending] ?? (story.isWon ? reached : undefined);
+  const steps = story.steps.map((step, place, { length }) => ({
+    ...step,
+    words: () => step.words().replace("Your move:", "The move:"),
+    ...(stress && place === length - 1 && { stress }),
+  }));
+  return { ...story, steps, isWon: false };
+}

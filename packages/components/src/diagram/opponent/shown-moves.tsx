@@ -1,0 +1,24 @@
+import type { FoundPlay } from "./search.ts";
+import { pressesIn } from "./verdict.ts";
+
+type ShownMovesProps = {
+  readonly play: FoundPlay;
+  /** The time that the scene has reached. */
+  readonly micros: number;
+};
+
+/** The moves of the opponent's play, as the reader would press them. */
+export function ShownMoves({ play: { script, turns }, micros }: ShownMovesProps) {
+  const current = turns.findLastIndex(({ now }) => now.micros < micros);
+  return (
+    turns.length > 0 && (
+      <ol className="lc-shown-moves" aria-label="The moves of this play">
+        {pressesIn(script).map((press, place) => (
+          <li key={place} aria-current={place === current ? "step" : undefined}>
+            {press}
+          </li>
+        ))}
+      </ol>
+    )
+  );
+}

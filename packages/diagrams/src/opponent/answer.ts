@@ -1,0 +1,23 @@
+/** The opponent's side of an `AttackQuestion`. */
+import type { Meter, Run } from "@lightcone/simulation";
+import { goalOf, outcomeOf } from "../game/position.ts";
+import { type Attack, attack, USUAL_EFFORT } from "./attack.ts";
+import { isAttackQuestion } from "./question.ts";
+import { follow } from "./script.ts";
+import { tableFor } from "./table.ts";
+
+/** Null if the question is about no game among these runs. */
+export function answerAttack(runs: readonly Run[], question: unknown, meter: Meter): Attack | null {
+  if (!isAttackQuestion(question)) return null;
+  const { searches, checksDuty, prefersSolution } = question;
+  const run = runs[question.run];
+  if (run === undefined) return null;
+  const solved = prefersSolution ? authorsWin(run, meter) : null;
+  return solved ?? attack(run, { meter, checksDuty, effort: USUAL_EFFORT / searches });
+}
+
+function authorsWin(run: Run, meter: Meter): Attack | null {
+  const table = tableFor(run, { spend: () => meter.spend(0) });
+  const { position, script } = follow(table, goalOf(table.start)?.solution ?? []);
+  return outcomeOf(position) === "won" ? { kind: "won", turns: position.turns, script } : null;
+}

@@ -1,0 +1,61 @@
+/** What a page asks the opponent in the sandbox, and how it reads the answer. */
+import { isBoolean, isInteger, isText, listOf, oneOf, type Predicate, record } from "@lightcone/base";
+import type { Attack } from "./attack.ts";
+
+export type AttackQuestion = {
+  readonly kind: "attack";
+  /** The place of the run, if several are side by side. */
+  readonly run: number;
+  /** The number of searches that share the usual effort. */
+  readonly searches: number;
+  readonly checksDuty: boolean;
+  /** Whether the author's solution, if it wins, is the answer even though a shorter play may exist. */
+  readonly prefersSolution: boolean;
+};
+
+const isCount: Predicate = (value) => isInteger(value) && (value as number) >= 0;
+
+export const isAttackQuestion = (question: unknown): question is AttackQuestion =>
+  record({
+    run: isCount,
+    searches: (value) => isCount(value) && value !== 0,
+    checksDuty: isBoolean,
+    prefersSolution: isBoolean,
+  })(question);
+
+/** The sandbox checks the details of the edits when the page replays them. */
+const isTurn = record({
+  name: isText,
+  now: record({ micros: Number.isFinite, event: isCount }),
+  edits: listOf(record({ at: isCount, words: isText, edit: record({ kind: isText }) })),
+  until: Number.isFinite,
+});
+const play = { turns: listOf(isTurn), script: listOf(isText) };
+const isCovered = record({ plays: isCount, moves: isCount });
+const isAttack = oneOf({
+  won: record(play),
+  threw: record(play),
+  unjudged: record(play),
+  idle: record({ ...play, duty: isText }),
+  survived: record({
+    tried: record({ buttons: isCovered, everything: isCovered }),
+    moves: isCount,
+    isFinished: isBoolean,
+    hasTriedSolution: isBoolean,
+    hasDuty: isBoolean,
+    horizonMs: Number.isFinite,
+  }),
+});
+
+/** The result of a search, or a sentence about why there is none. */
+export function readAttack({
+  type,
+  data,
+}: {
+  readonly type: string;
+  readonly data: unknown;
+}): Attack | string {
+  if (type === "attack" && isAttack(data)) return data as Attack;
+  if (type === "refused" && record({ message: isText })(data)) return (data as { message: string }).message;
+  return "The search gave no answer that this page understands.";
+}
