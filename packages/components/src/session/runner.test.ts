@@ -38,6 +38,17 @@ test("`prepare` loads the code once and runs nothing", async () => {
   expect([loads(), requests, runOf("sum").phase]).toEqual([1, [], "none"]);
 });
 
+test("an attack brings the opponent's code, and its signal ends it and the questions after it", async () => {
+  const { runner, requests, brought } = setUp();
+  const stopper = new AbortController();
+  const ask = () => runner.ask("sum", { shown: 0, question: { kind: "attack" } }, { signal: stopper.signal });
+  const first = ask();
+  await settled();
+  stopper.abort();
+  expect([(await first).type, (await ask()).type, requests.length]).toEqual(["refused", "refused", 1]);
+  expect(JSON.stringify(brought)).toContain("attack");
+});
+
 describe("a run", () => {
   test("sends the current chain, with the cell's seed and budget, to the sandbox", async () => {
     const { runner, store, requests, brought, finish, runOf } = setUp();

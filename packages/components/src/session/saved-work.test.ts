@@ -17,6 +17,17 @@ describe("the reader's work", () => {
     expect(second.cell()).toMatchObject({ source: "a + 2;", hasArrived: false });
   });
 
+  test("keeps the reader's value of an input while the page shows another", async () => {
+    const browser = fakeBrowser();
+    const { savedWork, calm, state } = openSavedWork(browser);
+    savedWork.setInput("input.ms", 1);
+    savedWork.setInput("input.ms", 2, { isShown: true });
+    savedWork.save();
+    await calm();
+    expect(state().answers).toEqual({ "input.ms": 2 });
+    expect(browser.written()).toMatchObject([{ put: { answer: 1 } }]);
+  });
+
   test("is written once for a burst of typing", async () => {
     const browser = fakeBrowser();
     const { savedWork, calm } = openSavedWork(browser);

@@ -26,6 +26,8 @@ type Search = {
   /** The places of the runs that have a goal. */
   readonly runs: readonly number[];
   readonly inputs: readonly InputRange[];
+  /** The values on the screen, which a sample must not leave out. */
+  readonly current: Setting;
   readonly solution: Parameters<typeof settingsOf>[1];
   /** An attack looks for the shortest play and checks the duty. Otherwise any win will do. */
   readonly isAttack: boolean;
@@ -36,11 +38,13 @@ export async function searchGame({
   ask,
   runs,
   inputs,
+  current,
   solution,
   isAttack,
   onStatus,
 }: Search): Promise<Finding> {
-  const { settings, isComplete } = settingsOf(inputs, solution);
+  const { settings: sample, isComplete } = settingsOf(inputs, solution);
+  const settings = sample.some((one) => isSameSetting(current, one)) ? sample : [...sample, current];
   const usual = settingAfter(inputs);
   const total = settings.length * runs.length;
   const searches: Survival[] = [];

@@ -57,7 +57,7 @@ export function useOpponent(
     play: isStaged ? play : undefined,
     /** Whether the story ends with a win that the reader has earned by a move or with the game's inputs. */
     isEarned:
-      story.isWon && game?.isCurrent === true && (changed === null ? !game.isEdited : wish?.kind === "move"),
+      story.isWon && (changed === null ? game?.isCurrent === true && !game.isEdited : wish?.kind === "move"),
     /** Ends the search and the opponent's play, because the reader is playing. */
     giveWay() {
       search.stop();

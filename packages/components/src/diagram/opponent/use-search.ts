@@ -32,8 +32,8 @@ export function useSearch(game: Game | null) {
   const { own, set: setResult } = useResult();
   const [running, setRunning] = useState<Running | null>(null);
   const [status, setStatus] = useState("");
-  const { request: any } = useGames(game?.session.store);
-  const request = game && any && isSameGame(any, game.address) ? any : null;
+  const { request: latest } = useGames(game?.session.store);
+  const request = game && latest && isSameGame(latest, game.address) ? latest : null;
 
   const begin = useEffectEvent(() => {
     endRequest(game!.session.store);
@@ -97,12 +97,13 @@ export function useSearch(game: Game | null) {
 }
 
 function findingOf({ purpose, of, stopper: { signal } }: Running, onStatus: (status: string) => void) {
-  const { session, address, runs, inputs, goal } = of;
+  const { session, address, runs, inputs, setting, goal } = of;
   return searchGame({
     ask: (question, options) =>
       session.ask(address.cell, { shown: address.picture, question }, { ...options, signal }),
     runs,
     inputs,
+    current: setting,
     solution: goal.solution,
     isAttack: purpose === "attack",
     onStatus,

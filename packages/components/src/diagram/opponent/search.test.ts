@@ -1,0 +1,92 @@
+import { expect, test } from "vitest";
+import { searchGame } from "./search.ts";
+import { doubtAbout, pressesIn, verdictOn } from "./verdict.ts";
+
+const delay = { name: "ms", label: "Delay", kind: "slider", value: 1, min: 1, max: 3, step: 1, unit: "ms" };
+const goal = { text: "Break it.", solution: [{ set: { ms: 3 } }] };
+const covered = (plays, moves) => ({ buttons: { plays, moves }, everything: { plays, moves } });
+const survived = {
+  kind: "survived",
+  tried: covered(4, 2),
+  moves: 2,
+  isFinished: true,
+  hasTriedSolution: false,
+  hasDuty: true,
+  horizonMs: 200,
+};
+const turn = {
+  name: "Cut",
+  now: { micros: 0, event: 0 },
+  edits: [{ at: 0, words: "", edit: { kind: "partition" } }],
+  until: 9,
+};
+const won = (moves) => ({ kind: "won", turns: Array(moves).fill(turn), script: Array(moves).fill("Cut") });
+
+async function search(answer, { inputs = [], runs = [0], current = {} } = {}) {
+  const asked = [];
+  const ask = async (question, options) => {
+    asked.push({ ...question, ...options.inputs });
+    return { type: "attack", data: answer(asked.at(-1)) };
+  };
+  const finding = await searchGame({
+    ask,
+    runs,
+    inputs,
+    current,
+    solution: goal.solution,
+    isAttack: true,
+    onStatus() {},
+  });
+  return { asked, finding, ...verdictOn(finding, "attack", { goal, inputs }) };
+}
+
+test("the settings share the effort, the solution's comes first, and only the lesson's has the duty", async () => {
+  const { asked, headline, details } = await search(() => survived, { inputs: [delay] });
+  expect(asked).toMatchObject([3, 1, 2].map((ms) => ({ ms, searches: 3, checksDuty: ms === 1 })));
+  expect(headline).toBe("Your repair held.");
+  expect(details).toMatch(/all 3 settings of “Delay”.*12 plays \(all of up to two moves\).*finished/);
+});
+
+test("a sample of settings includes the reader's own", async () => {
+  const game = { inputs: [{ ...delay, max: 1_000 }], current: { ms: 2 } };
+  expect((await search(({ ms }) => (ms === 2 ? won(0) : survived), game)).finding.kind).toBe("won");
+});
+
+test("of runs side by side, the one with the shortest attack is shown", async () =>
+  expect(await search(({ run }) => won(3 - run), { runs: [0, 1] })).toMatchObject({
+    finding: { run: 1 },
+    headline: "Your code lost in two moves.",
+  }));
+
+test("a neglected duty counts unless another setting has an attack", async () => {
+  const idle = { ...won(0), kind: "idle", duty: "Answer." };
+  const withLast = (last) => search(({ ms }) => [idle, last, survived][ms - 1], { inputs: [delay] });
+  expect((await withLast(survived)).text).toBe("Answer.");
+  expect((await withLast(won(0))).headline).toBe("Your code lost with “Delay” at 2 ms.");
+});
+
+test.each([
+  [{ hasDuty: false }, goal, "does not check"],
+  [{ tried: covered(0, 2) }, goal, "No move was possible"],
+  [{ isFinished: false }, {}, "A longer search"],
+  [{}, { repair: { proof: "why" } }, "the theorem still holds"],
+])("surviving with %j and the goal %j is not a repair", async (fields, rules, why) =>
+  expect(doubtAbout((await search(() => ({ ...survived, ...fields }))).finding, rules)).toContain(why),
+);
+
+test("an unfinished search says so", async () =>
+  expect((await search(() => ({ ...survived, isFinished: false }))).details).toContain(
+    "stopped at its limit",
+  ));
+
+test.each([null, { kind: "toString" }, { ...won(1), turns: [{}] }, { ...survived, tried: 1 }])(
+  "the answer %j is a failure",
+  async (data) => expect((await search(() => data)).headline).toBe("The search failed."),
+);
+
+test("each listed move has the steps that lead to it", () =>
+  expect(pressesIn(["Next", "Next", "Crash A", "Read", "Back", "Cut"])).toEqual([
+    "Next ×2, then Crash A",
+    "Read",
+    "Back, then Cut",
+  ]));

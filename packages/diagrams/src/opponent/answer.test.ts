@@ -1,0 +1,24 @@
+import { expect, test } from "vitest";
+import { game } from "../../test/scenes.ts";
+import { answerAttack } from "./answer.ts";
+import { readAttack } from "./question.ts";
+
+const solution = ["read", "cut", "write", "read"];
+const run = game.drawn({ goal: { ...game.protocol.picture.goal, moves: 4, faults: {}, solution } });
+const question = { kind: "attack", run: 0, searches: 1, checksDuty: true, prefersSolution: false };
+
+test("a solution is the author's, and an attack is the shortest play and reports its progress", () => {
+  const statuses = [];
+  const scriptFor = (asked) => {
+    const data = answerAttack([run], asked, { spend: (_, status) => statuses.push(status) });
+    return readAttack({ type: "attack", data }).script;
+  };
+  expect(scriptFor({ ...question, prefersSolution: true })).toEqual(solution);
+  expect(scriptFor(question)).toEqual(["cut", "write", "read"]);
+  expect(statuses).toContain("5 plays tried");
+});
+
+test.each([{ run: 1 }, { searches: 0 }, { checksDuty: "yes" }])(
+  "a question with %j has no answer",
+  (fields) => expect(answerAttack([run], { ...question, ...fields }, { spend() {} })).toBeNull(),
+);
