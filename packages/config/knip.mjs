@@ -17,7 +17,14 @@ const notImported = {
       "test/fixtures/divided/*",
     ],
   },
-  bench: { entry: ["src/{main,measure}.ts", "src/workloads/*.ts", "src/workloads/services/*.js"] },
+  bench: {
+    entry: [
+      "src/{main,measure}.ts",
+      "src/opponent/search.ts",
+      "src/workloads/*.ts",
+      "src/workloads/services/*.js",
+    ],
+  },
   "cell-library": { ignoreDependencies: ["@lightcone/matrix"] },
   cli: {
     entry: [

@@ -130,6 +130,7 @@ export const layers = {
       "cell-library",
       "cli",
       "config",
+      "diagrams",
       "lessons",
       "notebook",
       "runtime",

@@ -19,6 +19,7 @@ export const parts: Readonly<Record<string, Part>> = {
   waits: async (context) => (await import("./waits/waits.ts")).waits(context),
   cells: async (context) => (await import("./course/cells.ts")).cells(context),
   labs: async (context) => (await import("./course/labs.ts")).labs(context),
+  opponent: async (context) => (await import("./opponent/opponent.ts")).opponent(context),
   sweeps: async (context) => printGrowth(await compare("./workloads/sweeps.ts", context)),
   services: async (context) => printGrowth(await compare("./workloads/services.ts", context)),
   tla: workload("tla"),

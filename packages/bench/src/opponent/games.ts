@@ -1,0 +1,43 @@
+/** Finds the games of a lesson in its recordings. */
+import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { LessonIR } from "@lightcone/lessons";
+import type { CourseReader } from "@lightcone/lessons/load";
+import { inputCell } from "@lightcone/notebook";
+import { settingsOf } from "@lightcone/notebook/input-values";
+import type { CellResult } from "@lightcone/runtime";
+import type { Execution } from "@lightcone/simulation";
+import { cellJobs } from "../course/requests.ts";
+import type { Task, Variant } from "./search.ts";
+
+export type Game = { readonly name: string; taskFor(variant: Variant): Task };
+
+export const gamesOf = (course: CourseReader, lesson: LessonIR): Game[] =>
+  cellJobs(lesson).flatMap(({ name, request }) => {
+    const file = join(dirname(course.pathOf(lesson.file)), "recorded", `${request.chain.at(-1)!.id}.json`);
+    const { outputs } = JSON.parse(readFileSync(file, "utf8")) as CellResult;
+    const pictures = outputs.flatMap((output) => (output.kind === "shown" ? [output.shown] : []));
+    return pictures.flatMap((picture, shown) => {
+      const goals = executionsIn(picture).map(({ appearance }) => appearance?.goal);
+      const goal = goals.find((one) => one?.solution) ?? goals.find(Boolean);
+      if (goal === undefined) return [];
+      const inputs = lesson.inputs.filter((input) => goal.inputs?.includes(input.name));
+      const taskFor = (variant: Variant): Task => {
+        const { settings } = settingsOf(inputs, variant === "without solution" ? [] : goal.solution);
+        const requests = settings.map((setting) => {
+          const set = inputs.map((input) => inputCell(input, setting[input.name]));
+          return {
+            ...request,
+            chain: request.chain.map((own) => set.find(({ id }) => id === own.id) ?? own),
+          };
+        });
+        return { variant, requests, shown, runs: goals.flatMap((one, run) => (one ? [run] : [])) };
+      };
+      return { name, taskFor };
+    });
+  });
+
+function executionsIn({ type, data }: { readonly type: string; readonly data: unknown }): Execution[] {
+  if (type === "runs") return (data as { execution: Execution }[]).map(({ execution }) => execution);
+  return type === "execution" ? [data as Execution] : [];
+}
