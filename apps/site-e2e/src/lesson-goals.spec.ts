@@ -1,31 +1,43 @@
-/** Every real lesson has a picture on its first screen. Its games can be won, and an edit changes who wins. */
-import { existsSync, readFileSync } from "node:fs";
+/**
+ * Every real lesson has a picture on its first screen. `lightcone check` plays all games without a browser, and a sample of them
+ * shows here that the page follows the same rules.
+ */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { type Cell, type Course, expect } from "./course.ts";
 import { lessons, test } from "./real-course.ts";
+import type { Scene } from "./scene.ts";
 
-/** A button of the bar, a thing in the drawing with the item of its menu, or a new value of an input. */
-type Move =
-  | string
-  | { readonly touch: string; readonly choose: string }
-  | { readonly set: string; readonly to: string | number | boolean };
-
-/** An entry of `games/SLUG.json`. Things and captions are regular expressions. */
-type Game = {
-  readonly cell: string;
-  readonly moves: readonly Move[];
-  readonly won: string;
-  /** A replacement in the open code, after which the same moves, or these, end with this caption. */
-  readonly edit?: {
-    readonly from: string;
-    readonly to: string;
-    readonly moves?: readonly Move[];
-    readonly caption: string;
-  };
+/** The cell of one game for each way to play, by the slug of its lesson. */
+const sample: Readonly<Record<string, string>> = {
+  introduction: "lose-the-photo", // menus
+  "system-models": "three-networks", // runs side by side
+  "two-generals": "attack-alone", // a chosen step
+  cap: "eager", // buttons
+  raft: "running-cluster", // timers that never stop
+  spanner: "phone-call", // a slider
 };
 
-function gamesOf(slug: string): readonly Game[] {
-  const file = new URL(`games/${slug}.json`, import.meta.url);
-  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Game[]) : [];
+type PlayStep = string | { readonly set: Readonly<Record<string, string | number | boolean>> };
+type Execution = { readonly appearance?: { readonly goal?: { readonly solution?: readonly PlayStep[] } } };
+type Recording = {
+  readonly outputs: { readonly shown?: { readonly data: Execution | { execution: Execution }[] } }[];
+};
+
+/** Of runs side by side, the test plays the last one. */
+function solutionOf(folder: string, cell: string): readonly PlayStep[] {
+  const { outputs } = JSON.parse(readFileSync(join(folder, "recorded", `${cell}.json`), "utf8")) as Recording;
+  const data = outputs.find(({ shown }) => shown)?.shown?.data;
+  const solution = (Array.isArray(data) ? data.at(-1)?.execution : data)?.appearance?.goal?.solution;
+  if (solution === undefined) throw new Error(`The recording of ${cell} has no solution.`);
+  return solution;
+}
+
+function labelOf(folder: string, input: string): string {
+  const tags = readFileSync(join(folder, "lesson.mdx"), "utf8").match(/<[A-Z][^<>]*\/>/g);
+  const label = tags?.find((tag) => tag.includes(`name="${input}"`))?.match(/label="(.*?)"/)?.[1];
+  if (label === undefined) throw new Error(`The lesson has no input ${input} with a label.`);
+  return label;
 }
 
 async function setInput({ locator }: Cell, label: string, value: string | number | boolean): Promise<void> {
@@ -35,42 +47,41 @@ async function setInput({ locator }: Cell, label: string, value: string | number
   else await input.selectOption({ label: value });
 }
 
-async function play(cell: Cell, moves: readonly Move[]): Promise<void> {
+/** Presses a button, or else an item in the menu of a message or a node. */
+async function press(scene: Scene, text: string): Promise<void> {
+  if ((await scene.button(text).count()) > 0) return scene.button(text).click();
+  const [verb, target] = text.split(" ");
+  const isMessage = verb === "Lose" || verb === "Delay";
+  await scene
+    .button(new RegExp(`^${isMessage ? "Message" : "Node"} ${target}`))
+    .last()
+    .click();
+  await scene.item(isMessage ? `${verb} it` : text).click();
+}
+
+async function play(cell: Cell, folder: string, solution: readonly PlayStep[]): Promise<void> {
   const { scene } = cell;
-  for (const move of moves) {
-    if (typeof move === "string") await scene.button(move).click();
-    else if ("set" in move) {
-      await setInput(cell, move.set, move.to);
+  for (const step of solution) {
+    if (typeof step !== "string") {
+      for (const [name, value] of Object.entries(step.set))
+        await setInput(cell, labelOf(folder, name), value);
       continue;
-    } else {
-      // Of runs side by side, the reader touches the last one.
-      await scene.button(new RegExp(move.touch)).last().click();
-      await scene.item(move.choose).click();
     }
-    if (move === "Next" || move === "Back") continue;
+    await press(scene, step);
+    if (step === "Next" || step === "Back") continue;
     await expect(scene.button("Start again")).toBeVisible();
     await expect(scene.player).toHaveAttribute("aria-busy", "false");
-    await scene.ended();
   }
 }
 
 /** After a new value of an input, a scene may wait for the reader to step through it. */
-async function expectEnding({ scene }: Cell, caption: string): Promise<void> {
+async function expectWin({ scene }: Cell): Promise<void> {
   await expect(async () => {
     await scene.locator.evaluate((frame) =>
       frame.dispatchEvent(new CustomEvent("lc-step", { detail: 9999 })),
     );
-    expect(await scene.caption.textContent()).toMatch(new RegExp(caption));
+    expect(await scene.caption.textContent()).toContain("You win");
   }).toPass();
-}
-
-async function replace(cell: Cell, from: string, to: string): Promise<void> {
-  await cell.button("Edit").click();
-  const editor = cell.locator.locator(".lc-light-input");
-  const source = await editor.inputValue();
-  expect(source).toContain(from);
-  await editor.fill(source.replace(from, to));
-  await cell.run();
 }
 
 const hasSideways = ({ page }: Course) =>
@@ -84,24 +95,24 @@ const screens = {
 for (const [name, screen] of Object.entries(screens))
   test.describe(name, () => {
     test.use({ ...screen, isLight: true });
-    for (const { slug } of lessons)
-      test(`${slug} opens with a picture, and its goals can be reached`, async ({ course }) => {
+    for (const { slug, folder } of lessons) {
+      test(`${slug} opens with a picture`, async ({ course }) => {
         await course.open(`lessons/${slug}/`);
         const first = course.page.locator(".lc-output:not(:empty)").first();
         await expect(first).toBeInViewport({ ratio: 0.75 });
-        for (const { cell: id, moves, won, edit } of gamesOf(slug)) {
-          const cell = course.cell(id);
-          if (await cell.button("Show it anyway").isVisible()) await cell.button("Show it anyway").click();
-          await cell.scene.wake();
-          await expect(cell.scene.caption).not.toContainText("You win");
-          await play(cell, moves);
-          await expectEnding(cell, won);
-          expect(await hasSideways(course)).toBe(false);
-          if (edit === undefined) continue;
-          await replace(cell, edit.from, edit.to);
-          await expect(cell.scene.button("Start again")).toBeHidden();
-          await play(cell, edit.moves ?? moves);
-          await expectEnding(cell, edit.caption);
-        }
+        expect(await hasSideways(course)).toBe(false);
       });
+      const id = sample[slug];
+      if (id === undefined) continue;
+      test(`the solution wins the game of ${slug}`, async ({ course }) => {
+        await course.open(`lessons/${slug}/`);
+        const cell = course.cell(id);
+        if (await cell.button("Show it anyway").isVisible()) await cell.button("Show it anyway").click();
+        await cell.scene.wake();
+        await expect(cell.scene.caption).not.toContainText("You win");
+        await play(cell, folder, solutionOf(folder, id));
+        await expectWin(cell);
+        expect(await hasSideways(course)).toBe(false);
+      });
+    }
   });
