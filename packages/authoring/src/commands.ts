@@ -23,10 +23,12 @@ export type LessonCommand = {
   readonly models: readonly string[];
   /** Computes all claims and exercises, even if nothing has changed since they were recorded. */
   readonly again: boolean;
-  /** Judges only the solution and one wrong answer of each exercise. */
+  /** Judges only the solution and one wrong answer of each exercise, and searches no game. */
   readonly quick: boolean;
   /** Warns about mutants of the reference solutions that pass. */
   readonly mutants?: boolean | undefined;
+  /** Lists the endings of games. */
+  readonly endings?: boolean | undefined;
 };
 
 export type MatrixCommand = { readonly name: "matrix"; readonly isRecord: boolean };

@@ -3,10 +3,14 @@ import { type Meter, Mistake, Run } from "@lightcone/simulation";
 import type { Module } from "./bind-to-meter.ts";
 import { comparedRuns } from "./find-run.ts";
 
-type AnswerAttack = (runs: readonly Run[], question: unknown, meter: Meter) => object | null;
+type Answer = (runs: readonly Run[], question: unknown, meter: Meter) => object | null;
 
-export const isForOpponent = (question: unknown): boolean =>
-  (question as { kind?: unknown } | null)?.kind === "attack";
+/** The opponent's function for each kind of question. The page asks for attacks, and `check` also for reviews. */
+const answerers: Readonly<Record<string, string>> = { attack: "answerAttack", review: "answerReview" };
+
+const kindOf = (question: unknown) => String((question as { kind?: unknown } | null)?.kind);
+
+export const isForOpponent = (question: unknown): boolean => Object.hasOwn(answerers, kindOf(question));
 
 export function askOpponent(
   value: unknown,
@@ -17,6 +21,9 @@ export function askOpponent(
   if (opponent === undefined) throw new Mistake("The code of the opponent is not loaded. Reload the page.");
   const runs = value instanceof Run ? [value as Run] : comparedRuns(value)?.map(([, run]) => run);
   if (runs === undefined) throw new Mistake("This picture cannot run again. Show the result of simulate.");
-  const data = (opponent["answerAttack"] as AnswerAttack)(runs, question, meter);
-  return data && { type: "attack", data };
+  // The page shows no buttons for runs side by side, so the opponent must not press any.
+  const played = runs.length > 1 ? runs.map((run) => run.drawn({ moves: {} })) : runs;
+  const type = kindOf(question);
+  const data = (opponent[answerers[type]!] as Answer)(played, question, meter);
+  return data && { type, data };
 }

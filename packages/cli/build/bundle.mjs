@@ -16,7 +16,9 @@ const { resolve } = createRequire(join(root, "packages/lessons/package.json"));
  * @param {Pick<import("esbuild").BuildOptions, "plugins" | "sourcemap">} [options]
  */
 export async function bundle(dist, hash, options) {
-  const points = [...entryPoints(), ...modulesOf("cell-library")];
+  // The library loads the opponent by its name, like the modules of cells.
+  const opponent = modulesOf("diagrams").filter(({ name }) => name === "diagrams/opponent");
+  const points = [...entryPoints(), ...modulesOf("cell-library"), ...opponent];
   const { metafile } = await build({
     entryPoints: {
       ...inside,

@@ -2,6 +2,7 @@ import { readChart } from "@lightcone/diagrams";
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import type { CellError, CellResult } from "@lightcone/runtime";
 import { inputId } from "@lightcone/notebook";
+import type { Execution } from "@lightcone/simulation";
 import { drawnRuns, lostCaptions } from "./lost-captions.ts";
 import { adviceOnImport, isOurs } from "../modules/advice.ts";
 import type { Problem } from "../course/problem.ts";
@@ -110,12 +111,20 @@ const pictureProblems = (lesson: LessonIR, cell: LessonCell, outputs: CellResult
   ...lostCaptions(cell.source, outputs).map(({ place, ...words }) => inCell(lesson, cell, place, words)),
 ];
 
-/** A scene without its narrator, moves or goal would not do what the text says. Other mistakes only cost a picture its details. */
+/** The options without which a cell's pictures are drawn, each with the reason. */
+export const failedOptionsIn = (outputs: CellResult["outputs"]) =>
+  drawnRuns(outputs).flatMap((run) => {
+    const { mistakes = [], failedOptions = [] } = (run as Execution).appearance ?? {};
+    return failedOptions.map((option, place) => ({ option, message: mistakes[place]! }));
+  });
+
+/** Without one of these, a scene would not do what the text says, so it is not recorded. `checkGames` reports the others. */
+const essentialOptions = ["clients", "check", "narrate", "moves", "goal"];
+
 const sceneProblems = (lesson: LessonIR, cell: LessonCell, outputs: CellResult["outputs"]): Problem[] =>
-  drawnRuns(outputs)
-    .flatMap((run) => (run as { appearance?: { mistakes?: readonly string[] } }).appearance?.mistakes ?? [])
-    .filter((mistake) => /^[^“]*“(?:clients|check|narrate|moves|goal)”/.test(mistake))
-    .map((message) => inCell(lesson, cell, start, { message, hint: "Correct this option of `drawn`." }));
+  failedOptionsIn(outputs)
+    .filter(({ option }) => essentialOptions.includes(option))
+    .map(({ message }) => inCell(lesson, cell, start, { message, hint: "Correct this option of `drawn`." }));
 
 /** The page would show these mistakes to readers instead of a chart or a figure. */
 const chartProblems = (lesson: LessonIR, cell: LessonCell, outputs: CellResult["outputs"]): Problem[] =>

@@ -16,7 +16,7 @@ import { createTypeCheck } from "../types/type-check.ts";
 
 /** Checks or records lessons and claims. The exit status is 0, or 1 if there are problems, or 2 if there is no such lesson. */
 export async function checkOrRecord(
-  { name, slugs, only, models, again, quick, mutants }: LessonCommand,
+  { name, slugs, only, models, again, quick, mutants, endings }: LessonCommand,
   { course: folder, cwd, print, stallSeconds, locate, cache: stored }: CommandContext,
 ): Promise<number> {
   const isCheck = name === "check";
@@ -57,6 +57,7 @@ export async function checkOrRecord(
     again,
     quick,
     mutants,
+    endings,
     course: reader,
   };
   const drafts = isWhole && only !== "claims" ? await reader.drafts() : [];
@@ -105,6 +106,7 @@ async function runLessons(
     for (const lesson of lessons) {
       const outcome = await run(context, lesson);
       print(progress(lesson, outcome));
+      for (const line of outcome.endings ?? []) print(`  ${line}\n`);
       isSound &&= outcome.ok;
     }
   } finally {

@@ -7,6 +7,7 @@ import { choiceDrift, writeChoices } from "./recorded-choices.ts";
 import { runLesson, type CheckContext } from "./run-lesson.ts";
 import { judgedDrift, readJudged, writeJudged } from "../exercises/exercise-recording.ts";
 import type { MutatedExercise } from "../exercises/surviving-mutants.ts";
+import { checkGames } from "../games/check-games.ts";
 import { openCourseAt } from "../course/load.ts";
 import type { Problem } from "../course/problem.ts";
 import { libraryHashOf, writeChecksum } from "../publish/checksum.ts";
@@ -24,12 +25,14 @@ export type Outcome =
       readonly warnings?: readonly Problem[];
       readonly notes?: readonly string[];
       readonly mutated?: readonly MutatedExercise[];
+      /** The lines about the endings of games, if the context asks for them. */
+      readonly endings?: readonly string[];
     }
-  | { readonly ok: false; readonly problems: readonly Problem[] };
+  | { readonly ok: false; readonly problems: readonly Problem[]; readonly endings?: readonly string[] };
 
 const courseOf = ({ course, root }: CheckContext) => course ?? openCourseAt(root);
 
-/** Checks the text, the cells and the exercises of a lesson, and compares their results with the recorded ones. */
+/** Checks the text, the cells, the games and the exercises of a lesson, and compares their results with the recorded ones. */
 export async function checkLesson(context: CheckContext, entry: CourseLesson): Promise<Outcome> {
   const reader = courseOf(context);
   const [course, references, loaded] = await Promise.all([
@@ -58,16 +61,19 @@ export async function checkLesson(context: CheckContext, entry: CourseLesson): P
   const { lesson, results, choices = [], judged } = run;
   const inText = [...named, ...lessonProblems(lesson, results, references.value, course.value)];
   const drift = await driftOf(reader, lesson, results);
+  const games = await checkGames({ ...context, course: reader }, lesson, results);
+  const endings = context.endings ? { endings: games.endings } : {};
   const problems = [
     ...inText.sort((a, b) => a.line - b.line || a.column - b.column),
     ...(run.warnings ?? []),
+    ...games.problems,
     ...drift.problems,
     ...(await choiceDrift(reader, lesson, choices)),
     ...(await judgedDrift(reader, lesson, judged)),
   ];
   return problems.some(isError)
-    ? { ok: false, problems }
-    : { ...run, warnings: problems, notes: drift.notes };
+    ? { ok: false, problems, ...endings }
+    : { ...run, warnings: problems, notes: drift.notes, ...endings };
 }
 
 /** Runs a lesson and, if nothing is wrong, records the outputs of its cells and the verdicts on its exercises. */

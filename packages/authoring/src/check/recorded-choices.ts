@@ -4,6 +4,7 @@ import { dirname } from "node:path";
 import { combinationsOf, type Combination, type LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { inputCell } from "@lightcone/notebook";
+import type { Setting } from "@lightcone/notebook/input-values";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { writeIfChanged } from "../course/files.ts";
 import type { Problem } from "../course/problem.ts";
@@ -29,11 +30,16 @@ export async function runChoices(
   if (combinations.length === 0) return [];
   const changed = combinations.map(({ cell, inputs }) => {
     const request = requestOf.get(cell)!;
-    const chosen = lesson.inputs.map((input) => inputCell(input, inputs[input.name]));
-    return { ...request, chain: request.chain.map((own) => chosen.find(({ id }) => id === own.id) ?? own) };
+    return withInputs(request, lesson.inputs, inputs);
   });
   const results = await execute(changed, options);
   return combinations.map((combination, place) => ({ ...combination, result: results[place]! }));
+}
+
+/** A request with other values for some inputs. */
+export function withInputs(request: RunRequest, inputs: LessonIR["inputs"], values: Setting): RunRequest {
+  const chosen = inputs.map((input) => inputCell(input, values[input.name]));
+  return { ...request, chain: request.chain.map((own) => chosen.find(({ id }) => id === own.id) ?? own) };
 }
 
 /** A reader would get these errors just by choosing. */

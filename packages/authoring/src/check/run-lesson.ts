@@ -4,7 +4,7 @@ import type { CourseReader } from "@lightcone/lessons/load";
 import { notebook, type Notebook } from "@lightcone/notebook";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { libraryFile } from "../course/course-files.ts";
-import { execute, type Runner } from "../execute/execute.ts";
+import { execute, type ExecuteOptions, type Runner } from "../execute/execute.ts";
 import {
   asidesOf,
   judgeExercises,
@@ -39,10 +39,12 @@ export type CheckContext = {
   readonly lanes?: Runner[];
   /** Judges all answers, even with `quick`. */
   readonly again?: boolean;
-  /** Judges only the solution and one wrong answer of each recorded exercise. */
+  /** Judges only the solution and one wrong answer of each recorded exercise, and searches no game. */
   readonly quick?: boolean;
   /** Also judges mutants of the reference solutions. */
   readonly mutants?: boolean | undefined;
+  /** Also lists the endings of games. */
+  readonly endings?: boolean | undefined;
   /** Reads the files of the course; by default, each lesson reads them again. */
   readonly course?: CourseReader;
 };
@@ -97,14 +99,7 @@ export async function runLesson(
 
   const requests = cellRequests(lesson, cells);
   try {
-    const { locate = locateCompiled, stallSeconds, cache, runners = context.lanes } = context;
-    const options = {
-      library: locate(join(course.folder, libraryFile)),
-      stallSeconds,
-      cache,
-      runners,
-      modules: await modulesOf(course),
-    };
+    const options = await executeOptions(context);
     const results = await execute(requests, options);
     const inCells = resultProblems(lesson, results, recorded?.thrown);
     if (inCells.length > 0) return { ok: false, problems: inCells };
@@ -123,6 +118,17 @@ export async function runLesson(
       return { ok: false, problems: [libraryProblem(error, course.nameOf(libraryFile))] };
     throw error;
   }
+}
+
+export async function executeOptions(context: OpenContext): Promise<ExecuteOptions> {
+  const { course, locate = locateCompiled, stallSeconds, cache, runners = context.lanes } = context;
+  return {
+    library: locate(join(course.folder, libraryFile)),
+    stallSeconds,
+    cache,
+    runners,
+    modules: await modulesOf(course),
+  };
 }
 
 /** The request that runs each cell after those that it needs. */

@@ -3,8 +3,11 @@ import type { Library, Script } from "@lightcone/runtime";
 import { mayUse, type FullRequest } from "../modules/with-modules.ts";
 
 /** The modules of the library whose names occur in a request. A thread loads only these, so that it starts quickly. */
-export const entryPointsFor = ({ names = [] }: Library, request: FullRequest): readonly string[] =>
-  names.filter((name) => mayUse(request, name));
+export const entryPointsFor = ({ names = [] }: Library, request: FullRequest): readonly string[] => [
+  ...names.filter((name) => mayUse(request, name)),
+  // The only questions outside a page are those about games.
+  ...(request.ask ? ["@lightcone/diagrams/opponent"] : []),
+];
 
 /** Loads the modules for a request. Returns the library with the course's own modules. */
 export async function loadEntryPoints(library: Library, request: FullRequest): Promise<Library> {

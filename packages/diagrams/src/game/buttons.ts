@@ -66,6 +66,10 @@ function attemptOf(
   return kind === "pause" ? hand.pause(node, forMs) : hand[kind](node);
 }
 
+/** The word by which a move can choose a node without its name. */
+export const roleOf = ({ condition, view }: Moment["members"][number]): string | undefined =>
+  condition === "crashed" ? "crashed" : view.role?.split(/[ ,]/)[0];
+
 /** The node with a name, or else with a role. Of two leaders, the one with the later term is meant. */
 function nodeCalled(
   { execution, servers }: Staging,
@@ -73,10 +77,7 @@ function nodeCalled(
   target: string,
 ): number | undefined {
   const termOf = (node: number) => Number(/\d+/.exec(String(members[node]!.view.term))?.[0] ?? 0);
-  const fits = (node: number) => {
-    const { condition, view } = members[node]!;
-    return condition === "crashed" ? target === "crashed" : view.role?.split(/[ ,]/)[0] === target;
-  };
+  const fits = (node: number) => roleOf(members[node]!) === target;
   const named = servers.find((node) => execution.nodes[node] === target);
   return named ?? servers.filter(fits).sort((a, b) => termOf(b) - termOf(a))[0];
 }

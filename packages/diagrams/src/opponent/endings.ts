@@ -33,7 +33,9 @@ export type SurveyOptions = {
   readonly onPlay?: (play: Play) => void;
 };
 
-export function survey(run: Run, { meter, effort = 30_000, onPlay }: SurveyOptions = {}): Survey {
+export const SURVEY_EFFORT = 30_000;
+
+export function survey(run: Run, { meter, effort = SURVEY_EFFORT, onPlay }: SurveyOptions = {}): Survey {
   const table = tableFor(run, { spend: () => meter?.spend(0) });
   const endings = new Map<string, Survey["endings"][number]>();
   const captions = new Map<string, Sighting>();

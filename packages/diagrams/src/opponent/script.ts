@@ -12,7 +12,11 @@ export type Play = { readonly position: Position; readonly script: readonly stri
  * Follows a script until it ends or the game does. `problem` says why it could not go on. The run must already have the
  * script's values of inputs.
  */
-export function follow(table: Table, steps: readonly PlayStep[]): Play & { readonly problem: string | null } {
+export function follow(
+  table: Table,
+  steps: readonly PlayStep[],
+  onMove?: (play: Play) => void,
+): Play & { readonly problem: string | null } {
   const script: string[] = [];
   let position = table.start;
   let step = restingStep(position);
@@ -31,6 +35,7 @@ export function follow(table: Table, steps: readonly PlayStep[]): Play & { reado
       const next = typeof offer === "string" ? offer : table.move(position, offer);
       if (typeof next === "string") return stuck(text, next);
       position = next;
+      onMove?.({ position, script: [...script, text] });
       step = restingStep(position);
     }
     script.push(text);

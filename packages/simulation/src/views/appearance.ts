@@ -39,6 +39,8 @@ export type Appearance = {
   readonly plays?: boolean;
   /** Why some of this is missing, in sentences. */
   readonly mistakes?: readonly string[];
+  /** For each of the mistakes, the option that has failed, such as "view". Older recordings lack this. */
+  readonly failedOptions?: readonly string[];
 };
 
 const namedPart: Shape<NamedPart> = (value, where) =>
@@ -63,6 +65,7 @@ export const readAppearance = record<Appearance>({
   allowed: orAbsent(readAllowed),
   plays: orAbsent(flag),
   mistakes: orAbsent(listOf(text)),
+  failedOptions: orAbsent(listOf(text)),
 });
 
 /** Whether data is an appearance that refers only to its own parts and to this number of events. */

@@ -49,10 +49,12 @@ function appearanceOf(
   { history = [], options }: Background,
 ): Appearance {
   const mistakes: string[] = [];
+  const failedOptions: string[] = [];
   const tried: Tried = (name, compute) => {
     try {
       return compute();
     } catch (cause) {
+      failedOptions.push(name);
       mistakes.push(`The picture is drawn without “${name}”. ${reasonOf(cause)}`);
       return undefined;
     }
@@ -82,7 +84,7 @@ function appearanceOf(
     ...(goal && { goal }),
     ...(goal && options && { allowed: allowedBy(options) }),
     ...(plays && { plays }),
-    ...(mistakes.length > 0 && { mistakes }),
+    ...(mistakes.length > 0 && { mistakes, failedOptions }),
   };
 }
 

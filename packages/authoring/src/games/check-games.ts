@@ -1,0 +1,58 @@
+/** Checks the scenes of a lesson whose cells have run. Only `check` does this, so it never delays or blocks a recording. */
+import type { LessonIR } from "@lightcone/lessons";
+import { inputId, notebook } from "@lightcone/notebook";
+import type { CellResult } from "@lightcone/runtime";
+import { failedOptionsIn } from "../check/cell-problems.ts";
+import { cellRequests, executeOptions, type OpenContext } from "../check/run-lesson.ts";
+import { isOwnCourse } from "../compare/own-course.ts";
+import type { Problem } from "../course/problem.ts";
+import { piecesOf } from "../exercises/judge-request.ts";
+import { endingLines } from "./ending-lines.ts";
+import { type Finding, placed } from "./finding.ts";
+import { gamesIn } from "./game.ts";
+import { lessonNameFindings } from "./names.ts";
+import { playGame } from "./play-game.ts";
+
+export async function checkGames(
+  context: OpenContext,
+  lesson: LessonIR,
+  results: readonly CellResult[],
+): Promise<{ problems: Problem[]; endings: string[] }> {
+  const problems: Problem[] = [];
+  const endings: string[] = [];
+  const scenes = results.filter(
+    ({ outputs }) => gamesIn(outputs).length + failedOptionsIn(outputs).length > 0,
+  );
+  if (scenes.length === 0) return { problems, endings };
+  const requests = cellRequests(lesson, notebook(piecesOf(lesson)));
+  const options = await executeOptions(context);
+  const isOwn = isOwnCourse(context.course);
+  const depth = {
+    searches: !context.quick || context.again === true,
+    listsEndings: context.endings === true,
+  };
+  for (const { cell, outputs } of scenes) {
+    const request = requests.find(({ chain }) => chain.at(-1)!.id === cell)!;
+    const ids = request.chain.map(({ id }) => id).reverse();
+    const inputs = lesson.inputs.filter(({ name }) => ids.includes(inputId(name)));
+    const findings = failedOptionsIn(outputs).map(({ option, message }): Finding => ({
+      at: [option],
+      message,
+      hint: `Correct \`${option}\`.`,
+    }));
+    for (const picture of gamesIn(outputs)) {
+      const game = { ...picture, request, inputs };
+      const played = await playGame(game, depth, options);
+      findings.push(...lessonNameFindings(game, lesson), ...played.findings);
+      if (depth.listsEndings) endings.push(...endingLines(cell, game, played.trials));
+    }
+    const cells = ids.flatMap((id) => lesson.cells.filter((one) => one.id === id));
+    // Runs side by side usually share their mistakes.
+    for (const finding of new Map(findings.map((one) => [one.message, one])).values()) {
+      const problem = placed(lesson, cells, finding);
+      // A course that passed with an earlier release must still pass.
+      problems.push(isOwn ? problem : { ...problem, severity: "warning" });
+    }
+  }
+  return { problems, endings };
+}

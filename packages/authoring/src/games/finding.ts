@@ -1,0 +1,28 @@
+import type { LessonCell, LessonIR } from "@lightcone/lessons";
+import type { Setting } from "@lightcone/notebook/input-values";
+import { inCell } from "../check/cell-problems.ts";
+import type { Problem } from "../course/problem.ts";
+
+/** A problem of a scene. `at` leads to its place in the source: an option, and optionally a quoted name after it. */
+export type Finding = Pick<Problem, "message" | "hint" | "details"> & {
+  readonly at: readonly [option: string, name?: string];
+};
+
+/** `cells` are the scene's own cell, and then those that it needs. An option that none spells out is reported at the first. */
+export function placed(lesson: LessonIR, cells: readonly LessonCell[], { at, ...words }: Finding): Problem {
+  const [option, name] = at;
+  const key = new RegExp(`(?<=[{,.]\\s*|^\\s*)${option}\\s*[:(,}]`, "m");
+  const quoted = name === undefined ? "" : JSON.stringify(name);
+  const withKey = cells.filter(({ source }) => key.test(source));
+  const cell = withKey.find(({ source }) => source.includes(quoted)) ?? withKey[0] ?? cells[0]!;
+  const start = Math.max(0, cell.source.search(key));
+  const lines = cell.source.slice(0, Math.max(start, cell.source.indexOf(quoted, start))).split("\n");
+  return inCell(lesson, cell, { line: lines.length, column: lines.at(-1)!.length + 1 }, words);
+}
+
+/** A play as an author would write it in `solution`. */
+export function playText(changed: Setting, script: readonly string[] = []): string {
+  const values = Object.entries(changed).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
+  const set = values.length === 0 ? [] : [`{ set: { ${values.join(", ")} } }`];
+  return `[${[...set, ...script.map((step) => JSON.stringify(step))].join(", ")}]`;
+}

@@ -1,0 +1,61 @@
+/** Finds the games among a cell's outputs, and asks their runs questions in the threads of the cells. */
+import type { Review } from "@lightcone/diagrams/opponent";
+import type { LessonInput } from "@lightcone/lessons";
+import type { Setting } from "@lightcone/notebook/input-values";
+import type { CellResult, RunRequest } from "@lightcone/runtime";
+import type { Execution } from "@lightcone/simulation";
+import type { StoredGoal, StoredMove } from "@lightcone/simulation/parts";
+import { drawnRuns } from "../check/lost-captions.ts";
+import { withInputs } from "../check/recorded-choices.ts";
+import { execute, type ExecuteOptions } from "../execute/execute.ts";
+
+/** A picture with a goal or with buttons. It may have several runs side by side. */
+export type GamePicture = {
+  /** Its index among the pictures of its cell. */
+  readonly shown: number;
+  /** The goal of each run. */
+  readonly goals: readonly (StoredGoal | undefined)[];
+  /** The first of them, or the first with a solution. */
+  readonly goal: StoredGoal | undefined;
+  /** Runs side by side have no buttons. */
+  readonly moves: readonly StoredMove[];
+};
+
+export type Game = GamePicture & {
+  readonly request: RunRequest;
+  /** The inputs on which the cell depends. */
+  readonly inputs: readonly LessonInput[];
+};
+
+/** The review of one run. `changed` has the inputs whose values are not the lesson's own. */
+export type Trial = Review & { readonly run: number; readonly changed: Setting };
+
+export const gamesIn = (outputs: CellResult["outputs"]): GamePicture[] =>
+  outputs
+    .filter(({ kind }) => kind === "shown")
+    .flatMap((output, shown) => {
+      const appearances = drawnRuns([output]).map((run) => (run as Execution).appearance);
+      const goals = appearances.map((appearance) => appearance?.goal);
+      const goal = goals.find((one) => one?.solution) ?? goals.find(Boolean);
+      const moves = appearances.length === 1 ? (appearances[0]?.moves ?? []) : [];
+      return goal === undefined && moves.length === 0 ? [] : { shown, goals, goal, moves };
+    });
+
+type Asked = { readonly changed: Setting; readonly question: { readonly kind: string } };
+
+/** The data of each answer, or a sentence about why there is none. */
+export async function ask<Answer extends object>(
+  { request, inputs, shown }: Game,
+  asked: readonly Asked[],
+  options: ExecuteOptions,
+): Promise<(Answer | string)[]> {
+  const requests = asked.map(({ changed, question }) => ({
+    ...withInputs(request, inputs, changed),
+    ask: { shown, question },
+  }));
+  return (await execute(requests, options)).map(({ outputs: [output], error }) => {
+    if (output?.kind !== "shown") return error?.message ?? "The cell shows no game that can run again.";
+    const { type, data } = output.shown;
+    return type === "refused" ? (data as { message: string }).message : (data as Answer);
+  });
+}

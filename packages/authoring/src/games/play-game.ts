@@ -1,0 +1,166 @@
+/** Plays one game over the values of its inputs, and judges what the plays have shown. */
+import { counted, groupBy } from "@lightcone/base";
+import type { AttackQuestion } from "@lightcone/diagrams/game";
+import type { Attack, Review, ReviewQuestion } from "@lightcone/diagrams/opponent";
+import { type Setting, settingsOf } from "@lightcone/notebook/input-values";
+import type { ExecuteOptions } from "../execute/execute.ts";
+import { type Finding, playText } from "./finding.ts";
+import { ask, type Game, type Trial } from "./game.ts";
+import { buttonFindings, faultFindings } from "./names.ts";
+
+type Depth = { readonly searches: boolean; readonly listsEndings: boolean };
+
+export async function playGame(
+  game: Game,
+  { searches, listsEndings }: Depth,
+  options: ExecuteOptions,
+): Promise<{ findings: Finding[]; trials: Trial[] }> {
+  if (!searches && game.goal === undefined) return { findings: [], trials: [] };
+  const { changes, isComplete } = changesOf(game);
+  const asked = changes.flatMap((changed, place) => {
+    const isMain = place === 0 || isUnchanged(changed);
+    const share = searches ? 1 / (isMain ? 1 : changes.length) : 0;
+    const question: ReviewQuestion = {
+      kind: "review",
+      checksDuty: isUnchanged(changed),
+      share,
+      listsEndings,
+    };
+    return searches || isMain ? { changed, question } : [];
+  });
+  const trials: Trial[] = [];
+  for (const [place, answer] of (await ask<Review[]>(game, asked, options)).entries()) {
+    const { changed } = asked[place]!;
+    if (typeof answer === "string") return { findings: [unplayable(changed, answer)], trials };
+    trials.push(...answer.map((review, run) => ({ ...review, run, changed })));
+  }
+  const winner = trials.find(({ win }) => win !== null);
+  const needsSearch = searches && winner === undefined && game.goal !== undefined;
+  const found = needsSearch ? await searchWin(game, changes, isComplete, options) : {};
+  const win = winner ? playText(winner.changed, winner.win!) : found.win;
+  const solving = trials.filter(({ changed }) => changed === changes[0]);
+  const findings = [
+    ...earlyWin(game),
+    ...solutionFindings(solving, win),
+    ...(found.finding ? [found.finding] : []),
+    ...dutyFindings(trials),
+    ...failureFindings(trials),
+    ...(searches ? [...buttonFindings(game, trials), ...faultFindings(game, trials)] : []),
+  ];
+  return { findings, trials };
+}
+
+const isUnchanged = (changed: Setting) => Object.keys(changed).length === 0;
+
+/** The solution's values come first. A scene that says nothing about how it is played may need any input of its cell. */
+function changesOf({ goal, inputs }: Game): { changes: Setting[]; isComplete: boolean } {
+  const played = inputs.filter(({ name }) => goal?.inputs?.includes(name) ?? goal?.solution === undefined);
+  const { settings, isComplete } = settingsOf(played, goal?.solution);
+  const changes = settings.map((setting) =>
+    Object.fromEntries(
+      played.filter(({ name, value }) => setting[name] !== value).map(({ name }) => [name, setting[name]!]),
+    ),
+  );
+  return { changes, isComplete };
+}
+
+const unplayable = (changed: Setting, reason: string): Finding => ({
+  at: ["drawn"],
+  message: `the game cannot be played${isUnchanged(changed) ? "" : ` after ${playText(changed)}`}`,
+  details: [reason],
+  hint: "The cell must show a result of `simulate` for all values of its inputs, and no move may make its code hang.",
+});
+
+/** The opponent draws no pictures, so it gets further than a survey. */
+async function searchWin(
+  game: Game,
+  changes: readonly Setting[],
+  hasAllValues: boolean,
+  options: ExecuteOptions,
+): Promise<{ win?: string; finding?: Finding }> {
+  const runs = game.goals.flatMap((goal, run) => (goal ? [run] : []));
+  const searches = changes.length * runs.length;
+  let isFinished = hasAllValues;
+  let plays = 0;
+  let moves = 0;
+  for (const changed of changes)
+    for (const run of runs) {
+      const question: AttackQuestion = {
+        kind: "attack",
+        run,
+        searches,
+        checksDuty: false,
+        prefersSolution: false,
+      };
+      const result = (await ask<Attack>(game, [{ changed, question }], options))[0]!;
+      if (typeof result === "string") return { finding: unplayable(changed, result) };
+      if (result.kind === "won") return { win: playText(changed, result.script) };
+      if (result.kind !== "survived") {
+        const why = result.kind === "threw" ? "throws" : "the goal cannot judge";
+        return {
+          finding: unreached(`The search stopped at ${playText(changed, result.script)}, which ${why}.`),
+        };
+      }
+      isFinished &&= result.isFinished;
+      plays += Math.max(result.tried.buttons.plays, result.tried.everything.plays);
+      moves = Math.max(moves, result.moves);
+    }
+  const settings = changes.length > 1 ? `, with ${counted(changes.length, "setting")} of the inputs` : "";
+  const extent = isFinished
+    ? `The search finished: it tried every play of up to ${counted(moves, "move")}${settings}.`
+    : `The search did not finish: it stopped after ${counted(plays, "play")}${settings}.`;
+  return { finding: unreached(extent) };
+}
+
+const unreached = (extent: string): Finding => ({
+  at: ["goal"],
+  message: "no play was found that reaches the goal",
+  details: [extent],
+  hint: "If you know one, write it as `solution`. Otherwise correct `when` or `atEnd`, or allow more moves or faults.",
+});
+
+function earlyWin({ goals }: Game): Finding[] {
+  if (!goals.some((goal) => goal?.reached)) return [];
+  const hint = "Make `when` or `atEnd` stricter, or start from a run that does not reach the goal.";
+  return [{ at: ["goal"], message: "the game is won without a move", hint }];
+}
+
+/** Of runs side by side, one must win. */
+function solutionFindings(trials: readonly Trial[], win: string | undefined): Finding[] {
+  const ends = trials.flatMap(({ solved }) => solved ?? []);
+  if (ends.length === 0 || ends.some(({ outcome }) => outcome === "won")) return [];
+  const details = [...new Set(ends.map(({ reason }) => reason))];
+  const hint = `Correct \`solution\` or the goal.${win === undefined ? "" : ` This play wins: ${win}.`}`;
+  return [{ at: ["solution"], message: "the solution does not win", details, hint }];
+}
+
+const dutyFindings = (trials: readonly Trial[]): Finding[] =>
+  trials
+    .filter(({ neglect }) => neglect !== null)
+    .map(({ neglect }) => ({
+      at: ["duty"],
+      message: "the lesson's own code does not do the goal's duty",
+      details: neglect!,
+      hint: "Correct its `play` or its `atEnd`. Otherwise the opponent may reject a right repair too.",
+    }));
+
+/** An option that already fails in the lesson's own run is reported with the cell's outputs. */
+function failureFindings(trials: readonly Trial[]): Finding[] {
+  const all = trials.flatMap(({ failures, changed }) =>
+    failures.map((failure) => ({
+      ...failure,
+      play: playText(changed, failure.script),
+      steps: failure.script.length + Object.keys(changed).length,
+    })),
+  );
+  all.sort((a, b) => a.steps - b.steps);
+  return [...groupBy(all, ({ option }) => option).values()]
+    .map(([shortest]) => shortest!)
+    .filter(({ steps }) => steps > 0)
+    .map(({ option, message, play }) => ({
+      at: [option ?? "drawn"],
+      message: `${option === null ? "the protocol throws" : `\`${option}\` fails`} in the play ${play}`,
+      details: [message],
+      hint: "Handle this case, or forbid the play with the scene's `moves` and the goal's `faults`.",
+    }));
+}

@@ -1,0 +1,88 @@
+/** Plays a scene for `lightcone check`. It only collects facts, because a verdict needs all runs and all values of inputs. */
+import type { Meter, Run } from "@lightcone/simulation";
+import { goalOf, type Outcome, outcomeOf } from "../game/position.ts";
+import { dutyOf, neglectOf } from "./duty.ts";
+import { type Survey, SURVEY_EFFORT, survey } from "./endings.ts";
+import { type Inventory, openInventory } from "./inventory.ts";
+import { follow, type Play } from "./script.ts";
+import { type Table, tableFor } from "./table.ts";
+
+export type ReviewQuestion = {
+  readonly kind: "review";
+  readonly checksDuty: boolean;
+  /** The share of a survey's usual effort; 0 for no survey. */
+  readonly share: number;
+  readonly listsEndings: boolean;
+};
+
+/** An exception in a play. `option` names the option of the picture that has failed, and is null for the protocol. */
+export type Failure = {
+  readonly option: string | null;
+  readonly message: string;
+  readonly script: readonly string[];
+};
+
+export type Review = {
+  /** The shortest winning play among those that were tried. */
+  readonly win: readonly string[] | null;
+  /** Null without a solution. `reason` is the impossible step, or else the last caption. */
+  readonly solved: { readonly outcome: Outcome; readonly reason: string } | null;
+  /** The text of a neglected duty, and the impossible step of its play, if it has one. */
+  readonly neglect: readonly string[] | null;
+  /** The shortest one for each option. */
+  readonly failures: readonly Failure[];
+  readonly surveyed: (Inventory & Pick<Survey, "plays" | "isFinished" | "endings">) | null;
+};
+
+/** One review for each run. */
+export const answerReview = (runs: readonly Run[], question: ReviewQuestion, meter: Meter): Review[] =>
+  runs.map((run) => review(run, question, { spend: () => meter.spend(0) }));
+
+function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, meter: Meter): Review {
+  const table = tableFor(run, meter);
+  const failures = new Map<string | null, Failure>();
+  let win: Review["win"] = null;
+  const note = (play: Play) => {
+    const isShorter = (other?: readonly string[] | null) => play.script.length < (other?.length ?? Infinity);
+    if (outcomeOf(play.position) === "won" && isShorter(win)) win = play.script;
+    for (const failure of failuresIn(play))
+      if (isShorter(failures.get(failure.option)?.script)) failures.set(failure.option, failure);
+  };
+  note({ position: table.start, script: [] });
+  const solved = solve(table, note);
+  const hasPlays = goalOf(table.start) !== undefined || table.start.execution.appearance?.moves !== undefined;
+  let surveyed: Review["surveyed"] = null;
+  if (share > 0 && hasPlays) {
+    const inventory = openInventory(run, table);
+    const onPlay = (play: Play) => {
+      note(play);
+      inventory.add(play.position);
+    };
+    const { plays, isFinished, endings } = survey(run, { meter, effort: share * SURVEY_EFFORT, onPlay });
+    surveyed = { ...inventory.close(), plays, isFinished, endings: listsEndings ? endings : [] };
+  }
+  const neglect = checksDuty ? neglectIn(run, table, meter) : null;
+  return { win, solved, neglect, failures: [...failures.values()], surveyed };
+}
+
+/** `note` sees the position after each move, as a reader does. */
+function solve(table: Table, note: (play: Play) => void): Review["solved"] {
+  const solution = goalOf(table.start)?.solution;
+  if (solution === undefined) return null;
+  const { position, problem } = follow(table, solution, note);
+  const reason = problem ?? `It ends with: ${position.story.steps.at(-1)!.words()}`;
+  return { outcome: outcomeOf(position), reason };
+}
+
+function neglectIn(run: Run, table: Table, meter: Meter): Review["neglect"] {
+  const neglect = neglectOf(run, meter);
+  if (neglect === null) return null;
+  const { problem } = follow(table, dutyOf(run)?.play ?? []);
+  return problem === null ? [neglect.duty] : [neglect.duty, problem];
+}
+
+function failuresIn({ position: { execution, thrown }, script }: Play): Failure[] {
+  const { mistakes = [], failedOptions = [] } = execution.appearance ?? {};
+  const inPicture = failedOptions.map((option, place) => ({ option, message: mistakes[place]!, script }));
+  return thrown === undefined ? inPicture : [{ option: null, message: thrown, script }, ...inPicture];
+}
