@@ -14,7 +14,7 @@ test("the editor shows a type error, and the error of a run has its line @quick"
   await expect(cell.locator.locator(".squiggly-error").first()).toBeVisible();
   await cell.run(/failed/);
   await expect(cell.locator.locator(".lc-output")).toContainText(
-    "synchronous({ deltaMs }) is fifty: give a finite number",
+    'synchronous({ deltaMs }) is "fifty": give a finite number',
   );
   await expect(cell.locator.locator(".lc-output")).toContainText("Line 1");
 });

@@ -52,7 +52,7 @@ export { groupDigits, nearest } from "@lightcone/base";
 export { clockless } from "./engine/contexts.ts";
 export { isRecord } from "./values/is-record.ts";
 export { refuseUnknownKeys, requireNumber, truth } from "./values/mistake.ts";
-export { checkedOptions } from "./values/options.ts";
+export { checkedOptions, checkRules } from "./values/options.ts";
 export {
   orInfinity,
   positive,

@@ -10,7 +10,7 @@
  * Departs from the paper: a node handles its own messages at once.
  */
 import { type Context, defineProtocol, effects, isMajority, type NodeId } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { correctMajority, crashesOnly, noLoss } from "../shared/assumptions.ts";
 import { propertiesOf } from "./properties.ts";
 import { isNewer, oldest, type Tag } from "./tag.ts";
@@ -97,6 +97,7 @@ const withPending = (state: State, id: string, pending: Pending): State => ({
  * });
  */
 export const abd = (options: Options = {}, rules: Rules = standardRules) => {
+  checkRules("abd", rules, standardRules);
   const {
     writer = null,
     writesBack = true,

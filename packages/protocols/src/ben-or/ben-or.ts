@@ -11,7 +11,7 @@
  * halts; a node handles its own messages at once.
  */
 import { type Context, defineProtocol, effects, Mistake, type NodeId } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { crashesOnly, noLoss, resilience } from "../shared/assumptions.ts";
 import { propertiesOf } from "./properties.ts";
 
@@ -84,6 +84,7 @@ const isLate = ({ phase, awaits }: State, message: Message): boolean =>
  * });
  */
 export const benOr = (options: Options, rules: Rules = standardRules) => {
+  checkRules("benOr", rules, standardRules);
   const {
     inputs,
     f,

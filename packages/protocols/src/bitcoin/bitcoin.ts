@@ -10,7 +10,7 @@
  * broken connection only with the option `reconnectMs`.
  */
 import { type Context, defineProtocol, type NodeId } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { atomicWrites, intactData } from "../shared/assumptions.ts";
 import { accept, firstBlocks, genesis, isKnown, missingBefore } from "./chain.ts";
 import { selectValid } from "./coins.ts";
@@ -114,6 +114,7 @@ export function receiveTransaction(
  * });
  */
 export function bitcoin(given: Partial<Options> = {}, rules: Rules = standardRules) {
+  checkRules("bitcoin", rules, standardRules);
   const self: Bitcoin = {
     options: { ...mainnet, ...checkedOptions("bitcoin", given, bitcoinOptions) },
     rules,

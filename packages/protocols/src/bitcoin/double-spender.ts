@@ -38,7 +38,7 @@ export function doubleSpender(
     "doubleSpender",
     chosen,
     { merchant: "text", amount: "number", giveUpBehind: "number" },
-    ["amount", "giveUpBehind"],
+    ["merchant", "amount", "giveUpBehind"],
   );
   const self: Bitcoin = { options: { ...mainnet, ...given }, rules: standardRules };
   const honest = withMore<Omit<DoubleSpender, keyof State>>(secretiveNode(given), {

@@ -12,7 +12,7 @@
  * finds its own first update.
  */
 import { type Context, defineProtocol, type MessageContext, type NodeId } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { benignFaults, noDuplicates, noOmissions } from "../shared/assumptions.ts";
 import { clocksWithinBounds } from "../shared/timing-assumptions.ts";
 import { cassandraOptions } from "./option-rules.ts";
@@ -95,6 +95,7 @@ const highestGeneration = (heartbeats: Heartbeats): number =>
  * });
  */
 export function cassandra(given: Partial<Options> = {}, rules: Rules = standardRules) {
+  checkRules("cassandra", rules, standardRules);
   const options: Options = { ...standard, ...checkedOptions("cassandra", given, cassandraOptions) };
   const self: Cassandra = { options, rules };
   const logSoon = setTimer("commitLog", { afterMs: options.commitLogMs });

@@ -4,7 +4,7 @@
  * ever decide is another question. It is meant for explorations, which let the timer fire at every possible moment.
  */
 import { type Context, defineProtocol, effects } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { correctMajority, crashesOnly, noLoss } from "../shared/assumptions.ts";
 import { inputOf } from "./chandra-toueg.ts";
 import { properties } from "./properties.ts";
@@ -52,6 +52,7 @@ export const anyDetector = (options: Partial<Options> = {}) => {
     whimMs = 100,
     rules: ruleSet = rules,
   } = checkedOptions("anyDetector", options, { inputs: "list", whimMs: "number", rules: "object" });
+  checkRules("anyDetector", ruleSet, rules);
   const whim = setTimer("suspect", { exponentialMs: whimMs });
   const receive = (state: State, received: Received, context: Context) =>
     advance(keep(state, received), trusting, context, ruleSet);

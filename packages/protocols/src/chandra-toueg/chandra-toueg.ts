@@ -7,7 +7,7 @@
  * (§2), channels lose no messages, and crashed nodes do not recover.
  */
 import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { correctMajority, crashesOnly, noLoss } from "../shared/assumptions.ts";
 import { type State as Detector, suspect, trust, trustAll } from "../failure-detectors/heartbeat.ts";
 import { chandraTouegOptions } from "./option-rules.ts";
@@ -61,6 +61,7 @@ export const chandraToueg = (options: Partial<Options> = {}) => {
     firstTimeoutMs = 2 * periodMs,
     rules: ruleSet = rules,
   } = checkedOptions("chandraToueg", options, chandraTouegOptions);
+  checkRules("chandraToueg", ruleSet, rules);
   const proceed = (state: State, context: Context) =>
     advance(state, (node) => state.suspected.includes(node), context, ruleSet);
   const receive = (state: State, received: Received, context: Context) =>

@@ -91,4 +91,7 @@ export const algorithm1Rounds = (options: Options): RoundAlgorithm<State, Attach
  *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
  * });
  */
-export const algorithm1 = onKernel(algorithm1Rounds, 4, (t) => ({ ...noLiars, ...resilience(t, 2) }));
+export const algorithm1 = onKernel("algorithm1", algorithm1Rounds, 4, (t) => ({
+  ...noLiars,
+  ...resilience(t, 2),
+}));

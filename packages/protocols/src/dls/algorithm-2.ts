@@ -129,4 +129,7 @@ export const algorithm2Rounds = (
   return inPhases("Algorithm 2", options, counts, initialState, exchanges(counts, isBelieved));
 };
 
-export const algorithm2 = onKernel(algorithm2Rounds, 4, (t) => ({ ...signatures, ...resilience(t, 3) }));
+export const algorithm2 = onKernel("algorithm2", algorithm2Rounds, 4, (t) => ({
+  ...signatures,
+  ...resilience(t, 3),
+}));

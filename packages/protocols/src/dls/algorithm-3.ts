@@ -96,4 +96,4 @@ export const algorithm3Rounds = (
   return inPhases("Algorithm 3", options, counts, begin, exchanges(options.t, counts, locksIn));
 };
 
-export const algorithm3 = onKernel(algorithm3Rounds, 6, (t) => resilience(t, 3));
+export const algorithm3 = onKernel("algorithm3", algorithm3Rounds, 6, (t) => resilience(t, 3));

@@ -182,6 +182,7 @@ export const stableFrom = (gstMs: number, roundMs: number): number => Math.ceil(
 /** Turns an algorithm into a protocol for the simulator, in rounds of a node's clock. */
 export const onKernel =
   <S extends Consensus, Content>(
+    name: string,
     make: (options: Options) => RoundAlgorithm<S, Content>,
     roundsInPhase: number,
     tolerates: (t: number) => Assumptions,
@@ -192,7 +193,7 @@ export const onKernel =
       byClock = false,
       gstMs,
       ...options
-    } = checkedOptions("algorithm", given, dlsOptions, ["inputs", "t"]);
+    } = checkedOptions(name, given, dlsOptions, ["inputs", "t"]);
     const algorithm = make(options);
     const last =
       gstMs === undefined

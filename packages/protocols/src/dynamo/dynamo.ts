@@ -9,7 +9,7 @@
  * node that replaces another one also answers reads for it.
  */
 import { defineProtocol, type NodeId } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { benignFaults, noOmissions, recovery } from "../shared/assumptions.ts";
 import { antiEntropy, antiEntropyTimer } from "./anti-entropy.ts";
 import { coordinator, serve } from "./coordinator.ts";
@@ -88,6 +88,7 @@ const markingReachable = <Handlers extends object>(handlers: Handlers): Handlers
  * });
  */
 export function dynamo(given: Partial<Options> = {}, rules: Rules = standardRules) {
+  checkRules("dynamo", rules, standardRules);
   const self: Dynamo = { options: { ...standard, ...checkedOptions("dynamo", given, dynamoOptions) }, rules };
   const coordinating = coordinator(self);
   const gossiping = membership(self);

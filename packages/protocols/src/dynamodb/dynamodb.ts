@@ -17,7 +17,7 @@ import {
   type NodeId,
   type TimerContext,
 } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { noJumps } from "../shared/timing-assumptions.ts";
 import { andThen } from "../shared/and-then.ts";
@@ -96,6 +96,7 @@ const beatsBetweenLooks = 10;
  * }).history;
  */
 export function dynamodb(given: Partial<Options> = {}, rules: Rules = standardRules) {
+  checkRules("dynamodb", rules, standardRules);
   const options: Options = { ...standard, ...checkedOptions("dynamodb", given, dynamodbOptions) };
   const { patienceMs, heartbeatMs } = options;
   const log = multiPaxos(

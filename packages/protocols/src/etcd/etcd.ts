@@ -15,7 +15,7 @@ import {
   type RequestContext,
   type TimerContext,
 } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { andThen } from "../shared/and-then.ts";
 import { type Message, type Options, raft, standard as raftsStandard } from "../raft/index.ts";
 import { isAdministration } from "../raft/membership.ts";
@@ -82,6 +82,7 @@ export type EtcdOptions = Omit<Options, "machine"> & {
  * }).history;
  */
 export function etcd(options: Partial<EtcdOptions> = {}, rules: Rules = standardRules) {
+  checkRules("etcd", rules, standardRules);
   const { leaseClock = "monotonic", ...given } = checkedOptions("etcd", options, etcdOptions);
   const core = raft({ ...standard, ...given });
   const { reads, electionMs } = { ...raftsStandard, ...standard, ...given };

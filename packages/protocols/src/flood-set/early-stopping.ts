@@ -12,6 +12,7 @@ import { crashesOnly, faultLimit, noLoss } from "../shared/assumptions.ts";
 import { timelyRounds } from "../shared/timing-assumptions.ts";
 import { alwaysOf, eventuallyWithin, inputOf, sometimesOf } from "./consensus.ts";
 import type { Options } from "./flood-set.ts";
+import { floodSetOptions } from "./option-rules.ts";
 
 export type EarlyContent = { readonly estimate: number; readonly isLast: boolean };
 
@@ -96,12 +97,10 @@ export const earlyStoppingRounds = ({
 });
 
 export const earlyStopping = (given: Options) => {
-  const { roundMs = 100, ...options } = checkedOptions(
-    "earlyStopping",
-    given,
-    { inputs: "list", f: "number", rounds: "number", roundMs: "number" },
-    ["inputs", "f"],
-  );
+  const { roundMs = 100, ...options } = checkedOptions("earlyStopping", given, floodSetOptions, [
+    "inputs",
+    "f",
+  ]);
   const algorithm = earlyStoppingRounds(options);
   const eventually = eventuallyWithin((algorithm.rounds + 1) * roundMs);
   const assumes = {

@@ -14,6 +14,7 @@ import { crashesOnly, faultLimit, noLoss } from "../shared/assumptions.ts";
 import { areIdentical } from "../shared/cached.ts";
 import { timelyRounds } from "../shared/timing-assumptions.ts";
 import { alwaysOf, eventuallyWithin, inputOf, type Inputs, sometimesOf, union } from "./consensus.ts";
+import { floodSetOptions } from "./option-rules.ts";
 
 /** All values that the sender knows. */
 export type Content = readonly number[];
@@ -88,12 +89,7 @@ export const floodSetRounds = ({ inputs, f, rounds = f + 1 }: Options): RoundAlg
  * });
  */
 export const floodSet = (given: Options) => {
-  const { roundMs = 100, ...options } = checkedOptions(
-    "floodSet",
-    given,
-    { inputs: "list", f: "number", rounds: "number", roundMs: "number" },
-    ["inputs", "f"],
-  );
+  const { roundMs = 100, ...options } = checkedOptions("floodSet", given, floodSetOptions, ["inputs", "f"]);
   const algorithm = floodSetRounds(options);
   const eventually = eventuallyWithin((algorithm.rounds + 1) * roundMs);
   const assumes = {

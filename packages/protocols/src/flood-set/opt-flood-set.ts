@@ -10,6 +10,7 @@ import { crashesOnly, faultLimit, noLoss } from "../shared/assumptions.ts";
 import { timelyRounds } from "../shared/timing-assumptions.ts";
 import { alwaysOf, eventuallyWithin, inputOf, sometimesOf, union } from "./consensus.ts";
 import { type Content, decide, type Options } from "./flood-set.ts";
+import { floodSetOptions } from "./option-rules.ts";
 
 export type OptState = {
   readonly W: readonly number[]; //         the values that the node knows, sorted
@@ -55,12 +56,10 @@ export const optFloodSetRounds = ({
 });
 
 export const optFloodSet = (given: Options) => {
-  const { roundMs = 100, ...options } = checkedOptions(
-    "optFloodSet",
-    given,
-    { inputs: "list", f: "number", rounds: "number", roundMs: "number" },
-    ["inputs", "f"],
-  );
+  const { roundMs = 100, ...options } = checkedOptions("optFloodSet", given, floodSetOptions, [
+    "inputs",
+    "f",
+  ]);
   const algorithm = optFloodSetRounds(options);
   const eventually = eventuallyWithin((algorithm.rounds + 1) * roundMs);
   const assumes = {

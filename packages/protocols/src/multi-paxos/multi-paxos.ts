@@ -15,7 +15,7 @@ import {
   type Request,
   type RequestContext,
 } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { proposerOf } from "../paxos/index.ts";
 import { register } from "../raft/register.ts";
@@ -82,6 +82,7 @@ export const standard: Options = {
  * }).history;
  */
 export function multiPaxos(given: Partial<Options> = {}, rules: Rules = standardRules) {
+  checkRules("multiPaxos", rules, standardRules);
   const options: Options = { ...standard, ...checkedOptions("multiPaxos", given, multiPaxosOptions) };
   const { machine } = options;
   const self: MultiPaxos = {

@@ -16,7 +16,7 @@ import {
   type NodeId,
   type Step as StepOf,
 } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { andThen } from "../shared/and-then.ts";
 import { type Ballot, ballotAfter } from "./ballot.ts";
@@ -127,6 +127,7 @@ const recovered = (durable: Durable): State => ({
  * });
  */
 export function singleDecree(options: Partial<Options> = {}, rules: Rules = standardRules) {
+  checkRules("singleDecree", rules, standardRules);
   const {
     values = { A: "x", B: "y" },
     headStartMs = 15,

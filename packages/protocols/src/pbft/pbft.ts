@@ -10,7 +10,7 @@
  * faulty replica could therefore fill the memory of others, which the paper's watermarks prevent.
  */
 import { type Context, defineProtocol, type MessageContext } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { atomicWrites, intactData, noRestarts, resilience, signatures } from "../shared/assumptions.ts";
 import { andThen } from "../shared/and-then.ts";
 import { register } from "../raft/register.ts";
@@ -90,6 +90,7 @@ const initialState = ({ machine }: Options): State => {
  * });
  */
 export function pbft(given: Partial<Options> = {}, rules: Rules = standardRules) {
+  checkRules("pbft", rules, standardRules);
   const options: Options = { ...standard, ...checkedOptions("pbft", given, pbftOptions) };
   const self: Pbft = { options, rules };
 

@@ -8,7 +8,7 @@
  * `carriesRemainingTime` change that.
  */
 import { type Context, defineProtocol } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { frontOf, type FrontRules, placeOf, soundFront } from "./front.ts";
 import type { Message, Server, State, Timer } from "./messages.ts";
@@ -29,6 +29,7 @@ export const soundRules: Rules = { ...soundFront, ...soundServer };
  * simulate(profileCall(), underLoad({}, { pages: 1, everyMs: 100, seed: 1 }));
  */
 export const profileCall = (changed: Partial<Options> = {}, rules: Rules = soundRules) => {
+  checkRules("profileCall", rules, soundRules);
   const options: Options = { ...shop, ...checkedOptions("profileCall", changed, profileCallOptions) };
   const front = frontOf(options, rules);
   const server = serverOf(options, rules);

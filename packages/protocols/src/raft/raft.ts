@@ -11,7 +11,7 @@
  * request starts it again.
  */
 import { type Context, defineProtocol, type RequestContext, type Request } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { driftWithin, noJumps } from "../shared/timing-assumptions.ts";
 import { andThen } from "../shared/and-then.ts";
@@ -88,6 +88,7 @@ export const standard: Options = {
  * });
  */
 export function raft(chosen: Partial<Options> = {}, rules: Rules = standardRules) {
+  checkRules("raft", rules, standardRules);
   const given = checkedOptions("raft", chosen, raftOptions);
   // Leases work only if servers that hear from a leader refuse to vote, so they turn CheckQuorum on by default.
   const options: Options = { ...standard, checkQuorum: given.reads === "lease", ...given };

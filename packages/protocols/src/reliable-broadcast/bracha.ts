@@ -8,7 +8,7 @@
  * Left out: several broadcasts, and so an id for each. A node's own echo and ready count at once, without a message.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { intactData, noLoss, noRestarts, resilience } from "../shared/assumptions.ts";
 
 export type Message =
@@ -89,6 +89,7 @@ const isQuiet = (nodes: Nodes): boolean =>
  * });
  */
 export const brachaBroadcast = (options: Options, rules: Rules = brachaRules) => {
+  checkRules("brachaBroadcast", rules, brachaRules);
   const {
     f,
     sender = "A",

@@ -6,7 +6,7 @@
  * and retransmission.
  */
 import { defineProtocol, effects, type NodeId } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { noCrashes, noLiars, noLoss } from "../shared/assumptions.ts";
 import { type Change, type Items, type Operation, operationsFor, standardRules } from "./sequence.ts";
 import { label, view } from "./view.ts";
@@ -41,6 +41,7 @@ export const keepsIds = "a replica keeps every id that an edit may refer to";
  * simulate(rga({ text: "Hi!", script: _script }), { nodes: 2, model: systemModel({ timing: asynchronous() }) });
  */
 export function rga(options: Options = {}, rules = standardRules) {
+  checkRules("rga", rules, standardRules);
   const { text = "", script = [] } = checkedOptions("rga", options, { text: "text", script: "list" });
   function apply(state: State, operations: readonly Operation[]): State {
     let { items } = state;

@@ -7,7 +7,7 @@
  * announced a later phase. Left out: the proper sets of strong unanimity (Algorithm 6).
  */
 import { type Context, defineProtocol, effects, type Step as StepOf } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { intactData, noLiars, noLoss, noRestarts, resilience, signatures } from "../shared/assumptions.ts";
 import { deliveryWithin, driftWithin } from "../shared/timing-assumptions.ts";
 import { slowNodesOptions } from "./option-rules.ts";
@@ -110,6 +110,7 @@ export function slowNodes(options: Partial<Options> = {}) {
     rho = 0,
     rules: by = rules,
   } = checkedOptions("slowNodes", options, slowNodesOptions);
+  checkRules("slowNodes", by, rules);
   const witnesses = by.witnesses(t);
   const lookForLocks = setTimer("look for locks", { afterMs: by.waitForLocksMs(deltaMs) * (1 + rho) });
   const lookForTicks = setTimer("look for ticks", { afterMs: by.waitForTicksMs(deltaMs) * (1 + rho) });

@@ -8,7 +8,7 @@
  * commit for all of them. A replica that does not lead forwards requests to the leader.
  */
 import { defineProtocol, type MessageContext, type NodeId } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { clocksWithinBounds } from "../shared/timing-assumptions.ts";
 import { andThen } from "../shared/and-then.ts";
@@ -60,6 +60,7 @@ import { label, view } from "./view.ts";
  * }).history;
  */
 export function spanner(given: Partial<Options> = {}, rules: Rules = standardRules) {
+  checkRules("spanner", rules, standardRules);
   const options = { ...standard, ...checkedOptions("spanner", given, spannerOptions) };
   const { patienceMs, heartbeatMs } = options;
   const membersOfCluster = (cluster: readonly NodeId[]) => membersByNode(cluster, options.groups);

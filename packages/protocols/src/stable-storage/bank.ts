@@ -9,7 +9,7 @@
  * Left out: concurrent payments, undoing a payment, and a log with more than one entry.
  */
 import { defineProtocol, effects, type NodeView, type Step } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { intactData, noDuplicates, noLiars, noLoss } from "../shared/assumptions.ts";
 
 /** The number of the payment is present only with `retryMs`. */
@@ -84,7 +84,9 @@ export const paidForGood = "a payment that was acknowledged is not forgotten";
  *   bounds: { crashes: 1 },
  * });
  */
-export const bank = ({ pay, recover }: Rules = writeAhead, options: Partial<BankOptions> = {}) => {
+export const bank = (rules: Rules = writeAhead, options: Partial<BankOptions> = {}) => {
+  checkRules("bank", rules, writeAhead);
+  const { pay, recover } = rules;
   const { payments = 2, retryMs = null } = checkedOptions("bank", options, {
     payments: "number",
     retryMs: "number",

@@ -11,7 +11,7 @@
  * an acknowledgment. A pure acknowledgment that is not acceptable gets no answer, although the RFC sends one.
  */
 import { defineProtocol, effects, Mistake } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { deliveryWithin, noJumps } from "../shared/timing-assumptions.ts";
 import { andThen } from "../shared/and-then.ts";
@@ -60,6 +60,7 @@ export const standard: Rules = {
  * });
  */
 export function tcp(options: Partial<Options> = {}, rules: Rules = standard) {
+  checkRules("tcp", rules, standard);
   const {
     users = {},
     mss = 1_000,

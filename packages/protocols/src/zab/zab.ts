@@ -10,7 +10,7 @@
  * before it proposes it; ZooKeeper does both at the same time.
  */
 import { defineProtocol, isMajority } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { benignFaults, connections } from "../shared/assumptions.ts";
 import { broadcast as broadcastPhase, propose } from "./broadcast.ts";
 import { discovery } from "./discovery.ts";
@@ -75,6 +75,7 @@ export const standard: Options = {
  * }).history;
  */
 export function zab(given: Partial<Options> = {}, rules: Rules = standardRules) {
+  checkRules("zab", rules, standardRules);
   const options: Options = { ...standard, ...checkedOptions("zab", given, zabOptions) };
   const self: Zab = {
     options,

@@ -107,7 +107,7 @@ export function sessions(options: SessionOptions): Workload {
     timeoutMs = 600,
     startMs = 200,
     goneMs = {},
-  } = checkedOptions("sessions", options, sessionsOptions);
+  } = checkedOptions("sessions", options, sessionsOptions, ["clients", "program"]);
   const { initial, on } = program as unknown as Program<unknown>;
   const patience = setTimer("patience", { afterMs: Math.round((timeoutMs * 2) / 3) });
   const alive = setTimer("alive", { afterMs: Math.round(timeoutMs / 3) });

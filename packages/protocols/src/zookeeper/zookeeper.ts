@@ -9,7 +9,7 @@
  * while ZooKeeper asks the leader at each new connection. A snapshot has the tree of one moment and is not fuzzy (§4.3).
  */
 import { type Context, defineProtocol, type RequestContext } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { andThen } from "../shared/and-then.ts";
 import {
   type Application,
@@ -77,6 +77,7 @@ type Lifted<Handlers> = {
  * }).history;
  */
 export function zookeeper(options: Options = {}, rules: Rules = standardRules, below: ZabRules = zabRules) {
+  checkRules("zookeeper", rules, standardRules);
   const { znodes = {}, ...given } = checkedOptions("zookeeper", options, zookeeperOptions);
   const application: Application = {
     initial: treeOf(znodes),

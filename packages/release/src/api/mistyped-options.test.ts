@@ -11,6 +11,8 @@ const load = (entry: string) => import(sources.get(entry));
 const sim = await load("simulation");
 const nodeEntry = await load("node");
 const { register } = await load("checkers");
+const { raft, standardRules: raftRules } = await load("protocols/raft");
+const paxos = await load("protocols/paxos");
 const protocol = (await load("protocols/ping")).ping();
 const model = sim.steady({ latencyMs: 10, loss: 0, failures: sim.crashRecovery({ f: 1 }) });
 const system = { nodes: 2, model };
@@ -422,6 +424,9 @@ const simulateWith = (changes) => sim.simulate(protocol, { ...setting, ...change
 test.each([
   ['lossy has no "duplication"', () => sim.lossy({ probability: 0.1, duplication: 0.1 })],
   ['did you mean "forMs"', () => sim.isolate("A", { atMs: 1, durationMs: 5 })],
+  ['did you mean "preVote"', () => raft({ preVote: false, preVot: true })],
+  ['"waitsForDisk" of raft is "false"', () => raft({}, { ...raftRules, waitsForDisk: "false" })],
+  ['did you mean "toPrepare"', () => paxos.explorable({ isQuorum: { toPrepar: yes } })],
   ['did you mean "errorMs"', () => sim.ntp({ error: 100 })],
   ['did you mean "links"', () => simulateWith({ model: { ...model, link: sim.reliable } })],
   ['"failures" is a function', () => simulateWith({ model: { ...model, failures: sim.crashStop } })],
@@ -436,7 +441,46 @@ test.each([
   expect(call).toThrow(message);
 });
 
+test.each([
+  ["abd", "abd", "isEnough"],
+  ["ben-or", "benOr", "proposalsToDecide"],
+  ["bitcoin", "bitcoin", "isBetter"],
+  ["cassandra", "cassandra", "winner"],
+  ["chandra-toueg", "anyDetector", "pick", inside("rules", {})],
+  ["chandra-toueg", "chandraToueg", "pick", inside("rules", {})],
+  ["dynamo", "dynamo", "keeps"],
+  ["dynamodb", "dynamodb", "looksTwice"],
+  ["etcd", "etcd", "endsByLog"],
+  ["multi-paxos", "multiPaxos", "waitsForDisk"],
+  ["paxos", "singleDecree", "waitsForDisk"],
+  ["pbft", "pbft", "checksState"],
+  ["profile-call", "profileCall", "spend"],
+  ["raft", "raft", "readsWait"],
+  ["reliable-broadcast", "brachaBroadcast", "echoes"],
+  ["slow-nodes", "slowNodes", "witnesses", inside("rules", {})],
+  ["spanner", "spanner", "assign"],
+  ["stable-storage", "bank", "recover", first],
+  ["tcp", "tcp", "timeWait"],
+  ["zab", "zab", "looksAhead"],
+  ["zookeeper", "zookeeper", "syncCommits"],
+  ["zookeeper", "zookeeper", "looksAhead", after({}, undefined)],
+])("in %s, %s names a misspelling of its rule %s", async (entry, name, rule, call = after({})) => {
+  const make = (await load(`protocols/${entry}`))[name];
+  expect(() => call(make, { [misspelled(rule)]: yes })).toThrow(`did you mean "${rule}"`);
+});
+
 describe("a call with only one meaning works", () => {
+  test.each([
+    ["protocols/zookeeper", "zookeeper", setting],
+    ["protocols/flood-set", "floodSet", { inputs: [0, 1], f: 1, bounds: { crashes: 1 } }],
+    ["protocols/abd", "readersAndWriters", { writers: 1, readers: 1, writer: "A", writes: 3 }],
+    ["protocols/ping", "ping", { timeout: 2, timeoutMs: 2_000, timeoutMs2: 50 }],
+    ["simulation", "randomFaults", { ...system, mode: "fast", seed: 1, seeds: 9, count: 1, withinMs: 1 }],
+  ])("in %s, %s ignores a similar name that is meant for another function", async (entry, name, shared) => {
+    const make = (await load(entry))[name];
+    expect(() => make(shared)).not.toThrow();
+  });
+
   test("lossy takes a plain number, and the name that links has for it", () => {
     expect(sim.lossy(0.1)).toEqual(sim.links({ loss: 0.1 }));
     expect(sim.lossy({ loss: 0.1 })).toEqual(sim.links({ loss: 0.1 }));

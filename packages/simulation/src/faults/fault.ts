@@ -268,12 +268,7 @@ export function heal(options: When & { readonly between?: readonly [NodeId, Node
  */
 export const drop = (from: NodeId, to: NodeId, options: { nth: number }): Fault => {
   const { nth } = checkedOptions("drop", options, { nth: "number" }, ["nth"]);
-  return {
-    kind: "drop",
-    from,
-    to,
-    nth,
-  };
+  return { kind: "drop", from, to, nth };
 };
 
 /**
@@ -289,13 +284,7 @@ export const delay = (from: NodeId, to: NodeId, options: { nth: number; forMs: n
     "nth",
     "forMs",
   ]);
-  return {
-    kind: "delay",
-    from,
-    to,
-    nth,
-    forMs,
-  };
+  return { kind: "delay", from, to, nth, forMs };
 };
 
 /**
@@ -323,12 +312,7 @@ export const duplicate = (
 /** One message is changed on its way. */
 export const corrupt = (from: NodeId, to: NodeId, options: { nth: number }): Fault => {
   const { nth } = checkedOptions("corrupt", options, { nth: "number" }, ["nth"]);
-  return {
-    kind: "corrupt",
-    from,
-    to,
-    nth,
-  };
+  return { kind: "corrupt", from, to, nth };
 };
 
 export const isMessageFault = (fault: Fault): fault is MessageFault => "nth" in fault;

@@ -29,10 +29,7 @@ export const noFailures: Failures = { kind: "none" };
  */
 export const crashStop = (options: { f: number }): Failures => {
   const { f } = checkedOptions("crashStop", options, { f: "number" }, ["f"]);
-  return {
-    kind: "crashStop",
-    f: bound("crashStop", f),
-  };
+  return { kind: "crashStop", f: bound("crashStop", f) };
 };
 
 /**
@@ -48,10 +45,7 @@ export const crashStop = (options: { f: number }): Failures => {
  */
 export const crashRecovery = (options: { f: number }): Failures => {
   const { f } = checkedOptions("crashRecovery", options, { f: "number" }, ["f"]);
-  return {
-    kind: "crashRecovery",
-    f: bound("crashRecovery", f),
-  };
+  return { kind: "crashRecovery", f: bound("crashRecovery", f) };
 };
 
 /**
@@ -90,10 +84,7 @@ export function omission(options: { f: number; of?: "sends" | "receives" | "both
  */
 export const authenticatedByzantine = (options: { f: number }): Failures => {
   const { f } = checkedOptions("authenticatedByzantine", options, { f: "number" }, ["f"]);
-  return {
-    kind: "authenticatedByzantine",
-    f: bound("authenticatedByzantine", f),
-  };
+  return { kind: "authenticatedByzantine", f: bound("authenticatedByzantine", f) };
 };
 
 /**
@@ -111,10 +102,7 @@ export const authenticatedByzantine = (options: { f: number }): Failures => {
  */
 export const byzantine = (options: { f: number }): Failures => {
   const { f } = checkedOptions("byzantine", options, { f: "number" }, ["f"]);
-  return {
-    kind: "byzantine",
-    f: bound("byzantine", f),
-  };
+  return { kind: "byzantine", f: bound("byzantine", f) };
 };
 
 function bound(verb: string, f: number): number {

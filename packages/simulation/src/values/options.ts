@@ -33,9 +33,15 @@ const guesses: Readonly<Record<string, readonly string[]>> = {
   probability: ["chance", "loss"],
 };
 
+/** A shared object often has these options of the simulator. They resemble others by chance, as `nodes` does `znodes`. */
+const sharedNames = ["atMs", "bounds", "duplication", "faults", "nodes"];
+
+/** These options are not slips if the one that they resemble is given too, as in `{ writers, writes }`. */
+const similarNames = ["mode", "voters", "votes", "writer", "writers", "writes"];
+
 /**
  * Returns the options, in which a number that was given as a string is a number. Refuses a missing required option, a value
- * that breaks its rule, and a key that looks like a misspelling of an absent option.
+ * that breaks its rule, and a key that looks like a misspelling of an option.
  *
  * Other keys pass, because released programs share one object among several functions. A new function also calls
  * `refuseUnknownKeys`.
@@ -52,6 +58,30 @@ export function checkedOptions<Options extends object>(
   return checked as Options;
 }
 
+/** Refuses a misspelled or wrongly typed rule of a protocol. In `{ ...standard, typo }`, the standard rule would stay in force. */
+export function checkRules<Given extends object>(caller: string, given: Given, standard: Given): void {
+  if (given === standard) return;
+  const names = Object.keys(standard);
+  requireOptions(given, names, `The set of rules of ${caller}`);
+  for (const [name, value] of Object.entries(given)) {
+    const usual: unknown = standard[name as keyof Given];
+    const kind = kindOfType[typeof usual];
+    if (!names.includes(name)) {
+      const meant = names.find((known) => resembles(name, known));
+      if (meant) throw new Mistake(`${caller} has no rule "${name}": did you mean "${meant}"?`);
+    } else if (value && kind && !kinds[kind].holds(value))
+      refuse(value, `The rule "${name}" of ${caller}`, kinds[kind].wanted);
+    else if (value && isRecord(usual)) checkRules(caller, value, usual);
+  }
+}
+
+const kindOfType: Readonly<Record<string, Kind>> = {
+  boolean: "flag",
+  number: "number",
+  function: "function",
+  object: "object",
+};
+
 /** `path` leads to nested options, and ends with a dot unless it is empty. */
 function checkedFields(caller: string, path: string, options: object, rules: Rules): Record<string, unknown> {
   const where = path === "" ? caller : `${caller}({ ${path.slice(0, -1)} })`;
@@ -63,8 +93,11 @@ function checkedFields(caller: string, path: string, options: object, rules: Rul
     if (Object.hasOwn(rules, key)) {
       const read = checkedValue(caller, path + key, value, rules[key]!);
       if (!Object.is(read, value)) checked = { ...checked, [key]: read };
-    } else {
-      const meant = Object.keys(rules).find((known) => checked[known] === undefined && resembles(key, known));
+    } else if (!sharedNames.includes(key)) {
+      const names = Object.keys(rules);
+      const meant =
+        names.find((known) => checked[known] === undefined && resembles(key, known)) ??
+        names.find((known) => checked[known] !== value && isSlip(key, known));
       if (meant) throw new Mistake(`${where} has no "${key}": did you mean "${meant}"?`);
     }
   }
@@ -94,3 +127,12 @@ function resembles(key: string, known: string): boolean {
   if (Math.abs(key.length - known.length) > edits) return false;
   return editDistance(key.toLowerCase(), known.toLowerCase(), { exchanges: true }) <= edits;
 }
+
+/** Stricter still, for a key next to the option, as in `{ ...usual, preVot }`. A correct program may have `{ seed, seeds }`. */
+function isSlip(key: string, known: string): boolean {
+  if (known.length < 5 || key[0] !== known[0]) return false;
+  if (stemOf(key) === stemOf(known) || similarNames.includes(key)) return false;
+  return editDistance(key.toLowerCase(), known.toLowerCase(), { exchanges: true }) <= 1;
+}
+
+const stemOf = (name: string): string => name.replace(/(Ms|s)?\d?$/, "");
