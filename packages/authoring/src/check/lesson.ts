@@ -1,6 +1,7 @@
 import { isError, isIncluded, type CourseLesson } from "@lightcone/lessons";
 import { nameProblems } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
+import { isOwnCourse } from "../compare/own-course.ts";
 import { isCheckedByRelease } from "../course/course-files.ts";
 import { driftOf } from "../drift.ts";
 import { choiceDrift, writeChoices } from "./recorded-choices.ts";
@@ -10,7 +11,7 @@ import type { MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { checkGames } from "../games/check-games.ts";
 import { openCourseAt } from "../course/load.ts";
 import type { Problem } from "../course/problem.ts";
-import { libraryHashOf, writeChecksum } from "../publish/checksum.ts";
+import { checksumProblems, libraryHashOf, writeChecksum } from "../publish/checksum.ts";
 import { brokenRecordings, thrownAsDeclared, writeRecordings } from "../recording.ts";
 import { deadLinks } from "../references/dead-links.ts";
 import { lessonProblems } from "../references/lesson-problems.ts";
@@ -71,6 +72,9 @@ export async function checkLesson(context: CheckContext, entry: CourseLesson): P
     ...(await choiceDrift(reader, lesson, choices)),
     ...(await judgedDrift(reader, lesson, judged)),
   ];
+  // Other courses must still pass after an upgrade, which outdates all their checksums.
+  if (isOwnCourse(reader) && !problems.some(isError))
+    problems.push(...(await checksumProblems(reader, lesson)));
   return problems.some(isError)
     ? { ok: false, problems, ...endings }
     : { ...run, warnings: problems, notes: drift.notes, ...endings };

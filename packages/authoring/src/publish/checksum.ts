@@ -11,6 +11,7 @@ import { sha256 } from "../cache/result-cache.ts";
 import { isOwnCourse } from "../compare/own-course.ts";
 import { libraryFile } from "../course/course-files.ts";
 import { readIfPresent, writeIfChanged } from "../course/files.ts";
+import type { Problem } from "../course/problem.ts";
 import { asidesOf } from "../exercises/judge-exercises.ts";
 import { packageVersions } from "../exercises/package-versions.ts";
 import { modulesOf } from "../modules/course-modules.ts";
@@ -42,8 +43,18 @@ export async function writeChecksum(setting: Setting, lesson: LessonIR): Promise
   else await writeIfChanged(path, `${await checksumOf(setting, lesson, texts)}\n`);
 }
 
-const pathOf = ({ course }: Setting, lesson: LessonIR) =>
-  course.pathOf(posix.join(recordingsFolder(lesson), "checksum.txt"));
+/** A problem if a build would run this lesson although it has recordings. */
+export async function checksumProblems(course: CourseReader, lesson: LessonIR): Promise<Problem[]> {
+  const texts = await recordedTexts(course, lesson);
+  const setting = { course, libraryHash: libraryHashOf(course) };
+  if (texts.size === 0 || (await matchesChecksum(setting, lesson, texts))) return [];
+  const message = "this checksum is missing or outdated, so a build would run the lesson again";
+  const hint = `Record it: \`npx --no lightcone record --lesson ${lesson.slug}\`.`;
+  return [{ file: fileOf(lesson), line: 1, column: 1, message, hint }];
+}
+
+const fileOf = (lesson: LessonIR) => posix.join(recordingsFolder(lesson), "checksum.txt");
+const pathOf = ({ course }: Setting, lesson: LessonIR) => course.pathOf(fileOf(lesson));
 
 async function checksumOf({ course, libraryHash }: Setting, lesson: LessonIR, texts: RecordedTexts) {
   const code = [...piecesOf(lesson), ...asidesOf(lesson)];

@@ -7,7 +7,7 @@ import { courseIn } from "../../test/course-in.ts";
 import { openCourseAt } from "../course/load.ts";
 import { locateCompiled } from "../course/locate.ts";
 import { recordedTexts } from "../recording.ts";
-import { libraryHashOf, matchesChecksum } from "./checksum.ts";
+import { checksumProblems } from "./checksum.ts";
 import { recordingsForSite } from "./site-recordings.ts";
 
 const cell = (fence: string, code: string) => `\`\`\`ts cell id=${fence}\n${code}\n\`\`\``;
@@ -70,13 +70,9 @@ async function open() {
   return { course, lesson: lesson.value };
 }
 
-async function isCurrent() {
+async function outdated() {
   const { course, lesson } = await open();
-  return matchesChecksum(
-    { course, libraryHash: libraryHashOf(course) },
-    lesson,
-    await recordedTexts(course, lesson),
-  );
+  return (await checksumProblems(course, lesson)).map(({ file }) => file);
 }
 
 async function build(stallSeconds = 60) {
@@ -114,9 +110,9 @@ test.each([
   ["a recording", () => edit("a/recorded/alone.json", "42", "41")],
   ["the set of recordings", () => rm(join(folder, "a/recorded/choices/sum.1.json"))],
 ])("a change of %s makes the recordings outdated", async (_, change) => {
-  expect(await isCurrent()).toBe(true);
+  expect(await outdated()).toEqual([]);
   await change();
-  expect(await isCurrent()).toBe(false);
+  expect(await outdated()).toEqual(["a/recorded/checksum.txt"]);
 });
 
 test("an unrecorded lesson gets what record would write, and its folder stays as it is", async () => {

@@ -77,7 +77,10 @@ async function computedTexts(
 const warningsAbout = ({ cells, exercises }: LessonIR, { recordings, problems }: Computed): string[] => [
   ...cells
     .filter(({ id }) => !recordings.has(id))
-    .map(({ id }) => `  warning: the site shows no output for cell \`${id}\``),
+    .map(
+      ({ id }) =>
+        `  warning: the site shows no output for cell \`${id}\`, because it or code that it needs fails`,
+    ),
   ...exercises
     .filter(({ id }) => !recordings.has(`exercises/${id}`))
     .map(({ id }) => `  warning: the site lacks your feedback on wrong answers to \`${id}\``),
