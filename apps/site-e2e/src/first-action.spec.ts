@@ -21,7 +21,7 @@ async function openSlowly(course: Course, path?: string): Promise<() => void> {
 
 const exercise = (page: Page) => page.locator("#exercise-tight-timeout");
 
-test("Run starts at once, and Stop or another Run replaces it", async ({ course }) => {
+test("Run starts at once, and Stop or another Run replaces it @quick", async ({ course }) => {
   const arrive = await openSlowly(course);
   const cell = course.cell("timeouts");
   const other = course.cell("after-gst");

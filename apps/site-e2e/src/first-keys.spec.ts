@@ -41,7 +41,7 @@ const manyChecksForPause = () =>
 
 const longCode = Array.from({ length: 90 }, (_, line) => `// line_${line}_ ${"word ".repeat(30)}`).join("\n");
 
-test("the keys right after Edit are kept, with their selection and their undo history", async ({
+test("the keys right after Edit are kept, with their selection and their undo history @quick", async ({
   course,
   page,
 }) => {

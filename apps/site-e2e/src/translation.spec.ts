@@ -70,7 +70,7 @@ for (const [name, skipped] of [
     expect(await excerpts("network")).toBe(first);
   });
 
-test("a page that is translated before its scripts arrive recovers", async ({ course, page }) => {
+test("a page that is translated before its scripts arrive recovers @quick", async ({ course, page }) => {
   await page.addInitScript(
     `if (top === self) addEventListener("DOMContentLoaded", () => (${translate})("${marked}"))`,
   );

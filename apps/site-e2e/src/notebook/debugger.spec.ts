@@ -45,7 +45,7 @@ async function fix(page: Page, source: string) {
 
 test.beforeEach(({ course }) => course.arrive("notebook/"));
 
-test("a sweep leads to a failing run, which shrinks and stays open after a fix", async ({ page }) => {
+test("a sweep leads to a failing run, which shrinks and stays open after a fix @quick", async ({ page }) => {
   const source = `import { sweep } from "lightcone/simulation";\nsweep(store(9), options, { from: 3, count: 5 });`;
   await start(page, source);
   await button(page, /^Open seed 3/).click();

@@ -7,7 +7,7 @@ for (const [name, device] of Object.entries(devices))
   test.describe(`on a ${name}`, () => {
     test.use({ ...device, reducedMotion: "no-preference" }); // the page scrolls by itself
 
-    test("the caret, Run and the error stay in reach while a keyboard covers the cell", async ({
+    test(`the caret, Run and the error stay in reach while a keyboard covers the cell${name === "phone" ? " @quick" : ""}`, async ({
       course,
       page,
     }) => {

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -65,13 +64,13 @@ test.each([
   ["another version", { idb: { version: "8.0.5" } }],
   ["one more package", { idb: { version: "8.0.4" }, zod: { version: "4.0.0" } }],
   ["one package less", {}],
-])("installs again if the lockfile has %s", (_, names) => {
+])("installs again if the lockfile has %s", { tags: "deep" }, (_, names) => {
   installed();
   lock("package-lock.json", names);
   expect(install().stderr).toContain("npm ci");
 });
 
-test("accepts a missing optional package, which may be for another platform", () => {
+test("accepts a missing optional package, which may be for another platform", { tags: "deep" }, () => {
   installed();
   lock("package-lock.json", {
     idb: { version: "8.0.4" },
@@ -80,19 +79,20 @@ test("accepts a missing optional package, which may be for another platform", ()
   expect(install()).toEqual(silent);
 });
 
-test("installs again after an interrupted installation", () => {
+test("installs again after an interrupted installation", { tags: "deep" }, () => {
   installed();
   rmSync(join(clone, "node_modules/.package-lock.json"));
   expect(install().stderr).toContain("npm ci");
 });
 
-test("fails if npm ci fails", () => {
+test("fails if npm ci fails", { tags: "deep" }, () => {
   npm("process.exit(1)");
   expect(install()).toMatchObject({ status: 1, stderr: expect.stringContaining("npm ci failed") });
 });
 
 test.each(["18.20.4", "20.18.3", "21.7.3", "22.12.0", "23.11.0"])(
   "rejects Node %s before it installs anything",
+  { tags: "deep" },
   (version) => {
     const result = install({ node: pretend(version) });
     expect(result.status).toBe(1);
@@ -103,10 +103,14 @@ test.each(["18.20.4", "20.18.3", "21.7.3", "22.12.0", "23.11.0"])(
   },
 );
 
-test.each(["20.19.0", "20.20.2", "22.13.1", "24.0.0", "26.1.0"])("accepts Node %s", (version) => {
-  installed();
-  expect(install({ node: pretend(version) })).toEqual(silent);
-});
+test.each(["20.19.0", "20.20.2", "22.13.1", "24.0.0", "26.1.0"])(
+  "accepts Node %s",
+  { tags: "deep" },
+  (version) => {
+    installed();
+    expect(install({ node: pretend(version) })).toEqual(silent);
+  },
+);
 
 /** Arguments that make Node report another version. */
 function pretend(version: string) {
