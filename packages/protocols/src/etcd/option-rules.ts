@@ -11,5 +11,5 @@ export const etcdOptions = {
   checkQuorum: "flag",
   noop: "flag",
   compactAfter: "number",
-  leaseClock: ["monotonic", "system"],
+  leaseClock: "any",
 } as const;

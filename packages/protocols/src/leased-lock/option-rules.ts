@@ -9,5 +9,5 @@ export const leasedLockOptions = {
   workMs: "number",
   isFenced: "flag",
   looksAgain: "flag",
-  leaseClock: ["monotonic", "system"],
+  leaseClock: "any",
 } as const;
