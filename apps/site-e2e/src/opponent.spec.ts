@@ -1,6 +1,7 @@
 /** A reader asks for help, wins, repairs the code and faces the opponent. */
 import { barriersInBothPalettes } from "./barriers.ts";
 import { type Cell, type Course, expect, test } from "./course.ts";
+import { choose } from "./notebook/notebook.ts";
 import type { Scene } from "./scene.ts";
 
 test.use({ isLight: true });
@@ -117,7 +118,7 @@ test("Stop, an edit and a move end a search, and a broken edit begins none", asy
   arrive();
   await expect(movesOf(game)).toHaveCount(2);
   await game.inspect();
-  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Close the workbench" }).click();
   await game.button("Play it yourself").click();
   await game.button("Hint").click();
   await expect(rowOf(game)).toContainText("one winning play begins with: Lose");
@@ -129,4 +130,15 @@ test("an embed plays the solution", async ({ course }) => {
   await game.button("Hint").click();
   await game.button("Show the solution").click();
   await expect(game.caption).toContainText("That reaches the goal.");
+});
+
+test("a notebook's game can be attacked, and paper shows no controls", async ({ course, page }) => {
+  const game = await open(course, "late");
+  await choose(course.cell("late").locator.locator(".lc-menu-button"), "Open in notebook");
+  await page.waitForURL("**/notebook/**");
+  await course.cell("late").button("Run").click();
+  await game.button("Attack my code").click();
+  await expect(game.caption).toContainText("The attack succeeds.");
+  await page.emulateMedia({ media: "print" });
+  await expect(rowOf(game)).toBeHidden();
 });

@@ -99,6 +99,8 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
   /** The cell whose automatic run was visible when newer values superseded it. Its next one is visible from the start. */
   let slowCell: string | null = null;
   let sentRequests = 0;
+  /** The code that questions have needed. Later jobs bring it too, because any other set of modules costs a new worker. */
+  const askedFor = new Map<string, CellSource>();
   const queue = createJobQueue();
   const seeds = rememberFailingSeeds();
   const isSeen = (id: string) => runIn(store.get(), id)?.phase === "running";
@@ -107,7 +109,11 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
   async function load(sources: readonly CellSource[]) {
     const own = (sandbox ??= parts.sandbox());
     try {
-      const loaded = await Promise.all([jobs.tools(), own, parts.entryPoints(sources)]);
+      const loaded = await Promise.all([
+        jobs.tools(),
+        own,
+        parts.entryPoints([...sources, ...askedFor.values()]),
+      ]);
       live = loaded[1];
       return loaded;
     } catch {
@@ -236,6 +242,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
       if (signal.aborted) return unanswered(interrupted);
       if (loaded === null)
         return unanswered(`${notLoaded} Check your connection and try again, or reload the page.`);
+      for (const source of importsFor(ask)) askedFor.set(source.id, source);
       const [tools, sandbox, entryPoints] = loaded;
       const way = job.sharesWorker ? "rerun" : "run";
       const execute: Execute = (request) =>

@@ -76,7 +76,7 @@ function survivalOf(survived: Survived, goal: StoredGoal): Verdict {
     ? {
         headline: "Your repair held.",
         tone: "good",
-        text: "The opponent found no attack, and your code does its job.",
+        text: "No attack was found, and your code does its job.",
       }
     : { headline: "The opponent found no attack.", text: doubt };
 }
@@ -88,10 +88,10 @@ function triedWords(survived: Survived, { inputs }: Rules): string {
   const horizonMs = Math.min(...searches.map((search) => search.horizonMs));
   return [
     inputs.length > 0 &&
-      `It tried ${hasAllSettings ? "all" : "a sample of"} ${counted(settings, "setting")} of ${names}.`,
+      `The search tried ${hasAllSettings ? "all" : "a sample of"} ${counted(settings, "setting")} of ${names}.`,
     plays > 0 && playsWords(survived),
     searches.some(({ hasTriedSolution }) => hasTriedSolution) && "The known solution does not win.",
-    plays > 0 && `A run had at least ${duration(horizonMs * 1_000)} after its first move.`,
+    plays > 0 && `Each run could go on for at least ${duration(horizonMs * 1_000)} after its first move.`,
     isFinished(survived) ? "The search finished." : "The search stopped at its limit, so other plays remain.",
   ]
     .filter(Boolean)
@@ -107,7 +107,7 @@ function playsWords(survived: Survived): string {
     (depth(reach) > 0 ? ` (all of up to ${movesWords(depth(reach))})` : "");
   const addsButtons = playsIn(survived, "buttons") > 0 && !searches.every((search) => search.isFinished);
   const buttons = addsButtons ? `, and ${tried("buttons")} with the buttons alone` : "";
-  return `It tried ${tried("everything")} with moves at any step${buttons}.`;
+  return `The opponent tried ${tried("everything")} with moves at any step${buttons}.`;
 }
 
 const movesWords = (moves: number) =>
