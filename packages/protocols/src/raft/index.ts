@@ -11,3 +11,4 @@ export { raft, standardRules, standard } from "./raft.ts";
 export { register, type RegisterOperation } from "./register.ts";
 export { type Scene, stage, type Term } from "./scene.ts";
 export { type Durable, type Machine, type Options, type Rules, type State } from "./state.ts";
+export { withLeader } from "./with-leader.ts";
