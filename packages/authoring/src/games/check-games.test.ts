@@ -1,9 +1,13 @@
+import { isError } from "@lightcone/lessons";
 import { afterAll, expect, test } from "vitest";
 import { built } from "../../test/built.ts";
 import { courseWith } from "../../test/course-with.ts";
 import { checkLesson, recordLesson } from "../check/lesson.ts";
+import { openCourseAt } from "../course/load.ts";
 import { formatProblem } from "../course/problem.ts";
 import type { Runner } from "../execute/execute.ts";
+import { course as ownCourse } from "../folders.ts";
+import { checkGames } from "./check-games.ts";
 
 const sound = `---
 title: News
@@ -193,6 +197,17 @@ test("a solution cannot press buttons in runs side by side, because the page sho
   expect(await warningsAfter({ "show(game)": "show({ runs: { a: game, b: game } })" }, true)).toContainEqual(
     expect.stringMatching(/does not win\n.*“Tell” is impossible/),
   ));
+
+test("in our own course, findings are errors, and every game needs a solution", async () => {
+  const { folder, open } = courseAfter({ [solution]: "", "## The proof": "## Why" });
+  const context = { root: folder, typeCheck: () => [], stallSeconds: 60, runners, quick: true };
+  const { lesson, results } = await recordLesson({ ...context, course: open() }, entry);
+  const { problems } = await checkGames({ ...context, course: openCourseAt(ownCourse) }, lesson, results);
+  expect(problems.filter(isError).map(({ message }) => message)).toEqual([
+    '`repair` names the unknown heading "the-proof"',
+    "the game has no solution",
+  ]);
+});
 
 test("a narrator that throws in the lesson's own run still blocks the recording", async () => {
   const { folder } = courseAfter({ "received?.type": "received.a.b" });

@@ -13,6 +13,13 @@ import { gamesIn } from "./game.ts";
 import { lessonNameFindings } from "./names.ts";
 import { playGame } from "./play-game.ts";
 
+/** The quick tests of our own course search nothing, so they would not play such a game at all. */
+const unsolved: Finding = {
+  at: ["goal"],
+  message: "the game has no solution",
+  hint: "Write a winning play as `solution`. `check --endings` lists the plays that it finds.",
+};
+
 export async function checkGames(
   context: OpenContext,
   lesson: LessonIR,
@@ -44,6 +51,7 @@ export async function checkGames(
       const game = { ...picture, request, inputs };
       const played = await playGame(game, depth, options);
       findings.push(...lessonNameFindings(game, lesson), ...played.findings);
+      if (isOwn && game.goal !== undefined && game.goal.solution === undefined) findings.push(unsolved);
       if (depth.listsEndings) endings.push(...endingLines(cell, game, played.trials));
     }
     const cells = ids.flatMap((id) => lesson.cells.filter((one) => one.id === id));
