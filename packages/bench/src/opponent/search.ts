@@ -60,11 +60,10 @@ function varied(run: Run, variant: Variant): Run {
   if (given === undefined || variant === "with solution") return run;
   const goal = typeof given === "string" ? { text: given } : given;
   if (variant === "without solution") return run.drawn({ goal: { ...goal, solution: [] } });
-  return run.drawn({
-    goal: {
-      ...goal,
-      when: (event) => void goal.when?.(event),
-      ...(goal.atEnd && { atEnd: (end) => void goal.atEnd?.(end) }),
-    },
-  });
+  const unreachable: typeof goal = {
+    ...goal,
+    when: (event) => void goal.when?.(event),
+    ...(goal.atEnd && { atEnd: (end) => void goal.atEnd?.(end) }),
+  };
+  return run.drawn({ goal: unreachable });
 }
