@@ -1,5 +1,5 @@
 /** Code that does nothing breaks no rule. A goal's duty says what it must do all the same. */
-import type { Meter, Run } from "@lightcone/simulation";
+import type { Goal, Meter, Run } from "@lightcone/simulation";
 import { outcomeOf } from "../game/position.ts";
 import type { Turn } from "../scene/story/change.ts";
 import { follow } from "./script.ts";
@@ -11,7 +11,7 @@ export type Neglect = {
   readonly script: readonly string[];
 };
 
-export function dutyOf({ protocol }: Run) {
+export function dutyOf({ protocol }: Run): Goal<unknown>["duty"] {
   const goal = protocol.picture?.goal;
   return typeof goal === "object" ? goal.duty : undefined;
 }
