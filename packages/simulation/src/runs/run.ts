@@ -137,7 +137,7 @@ export class Run<State = unknown, Message = Tagged> {
   }
 
   /** The same run for another scene: with another `view`, other labels, a narrator, moves or a goal. `Operation` is the type of `call.operation`. */
-  drawn<Operation = Fields>({
+  drawn<Operation extends Fields = Fields>({
     view,
     ...picture
   }: PictureOptions<State, Message, NoInfer<Operation>> & Pick<Protocol<State, never, never>, "view">): Run<
