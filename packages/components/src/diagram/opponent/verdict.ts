@@ -67,7 +67,8 @@ export function doubtAbout(survived: Survived, { repair, solution }: StoredGoal)
     return "No move was possible, so this says nothing about your code.";
   if (!survived.searches.every(({ hasDuty }) => hasDuty))
     return "This game does not check that your code still does its job.";
-  return isFinished(survived) || solution !== undefined ? null : "A longer search might find one.";
+  if (!isFinished(survived)) return "A longer search might find one.";
+  return (repair ?? solution) ? null : "The original code may resist these moves too.";
 }
 
 function survivalOf(survived: Survived, goal: StoredGoal): Verdict {
