@@ -123,7 +123,7 @@ const isOptions = ({ type, name }: ParameterDeclaration) =>
 /** The fields of the parameters that are options. */
 function optionsOf(checker: Checker, call: Signature) {
   return call.getDeclaration().parameters.flatMap((parameter) => {
-    const { name } = parameter;
+    const name = patternInBody(parameter) ?? parameter.name;
     const type = parameter.type?.getText() ?? "";
     const isSettings = ts.isObjectBindingPattern(name) && !/^(?:Pick<)?(?:State|Stream|Log|Run)\b/.test(type);
     if (
@@ -140,6 +140,21 @@ function optionsOf(checker: Checker, call: Signature) {
     const members = membersOf(checker, checker.getTypeAtLocation(parameter.type ?? parameter));
     return members.map((member) => ({ ...member, preset: presets.get(member.name) ?? null }));
   });
+}
+
+/** The pattern of `const { periodMs = 200 } = checkedOptions("ping", options, …)`, which has the defaults of that parameter. */
+function patternInBody({ name, parent }: ReturnType<Signature["getDeclaration"]>["parameters"][number]) {
+  const body = "body" in parent ? parent.body : undefined;
+  if (body === undefined || !ts.isBlock(body)) return undefined;
+  const isChecked = (value: Node | undefined) =>
+    value !== undefined &&
+    ts.isCallExpression(value) &&
+    value.expression.getText() === "checkedOptions" &&
+    value.arguments[1]?.getText() === name.getText();
+  return body.statements
+    .filter(ts.isVariableStatement)
+    .flatMap(({ declarationList }) => declarationList.declarations)
+    .find(({ initializer }) => isChecked(initializer))?.name;
 }
 
 /** The public fields of a type. A field that only some alternatives have is optional. */
