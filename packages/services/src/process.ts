@@ -26,6 +26,8 @@ export class Process {
   readonly random: () => number;
   readonly rejections = new Map<object, Rejection>();
   facts: Readonly<Record<string, unknown>> = {};
+  /** What `Date.now()` is when the node's clock shows 0. */
+  epochMs = 0;
 
   /** The following fields belong to the current event. */
   context: Context;

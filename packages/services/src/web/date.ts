@@ -1,10 +1,15 @@
-/** Dates on the node's clock, which begins at 0. Every time zone is UTC. */
+/** Dates on the node's clock. Every time zone is UTC. */
 import { runningIfAny, unsupported } from "../running.ts";
 
 const DAY = 86_400_000;
 
 /** Outside a service the time is 0, because packages read it while they load. */
-export const performance = { timeOrigin: 0, now: (): number => runningIfAny()?.clock ?? 0 };
+export const performance = {
+  get timeOrigin(): number {
+    return runningIfAny()?.epochMs ?? 0;
+  },
+  now: (): number => runningIfAny()?.clock ?? 0,
+};
 
 const isLeap = (year: number) => year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
 const monthsOf = (year: number) => [31, isLeap(year) ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
@@ -46,7 +51,7 @@ export class SimulatedDate {
     else this.#time = typeof first === "string" ? SimulatedDate.parse(first) : Math.trunc(Number(first));
   }
 
-  static now = (): number => Math.floor(performance.now());
+  static now = (): number => performance.timeOrigin + Math.floor(performance.now());
 
   static UTC(year: number, month = 0, day = 1, hours = 0, minutes = 0, seconds = 0, ms = 0): number {
     const own = year + Math.floor(month / 12);
