@@ -1,4 +1,4 @@
-import type { EventKind, Execution, ExecutionEnvelope } from "@lightcone/simulation";
+import type { Execution, ExecutionEnvelope } from "@lightcone/simulation";
 import { once } from "../once.ts";
 import { heldShare, heldUntil } from "../space-time/held.ts";
 import type { Layout } from "../space-time/layout.ts";
@@ -9,6 +9,7 @@ import { duration } from "../words/duration.ts";
 import { messageType, nodeName } from "../words/message.ts";
 import { brief } from "../words/visible.ts";
 import type { Instant } from "./clock.ts";
+import { type Condition, conditionAt } from "./condition.ts";
 import { type Countdown, countdownsAt } from "./countdowns.ts";
 
 /** A node or client at an instant. */
@@ -16,7 +17,7 @@ export type Member = {
   readonly node: number;
   readonly name: string;
   readonly isClient: boolean;
-  readonly condition: "not started" | "up" | "paused" | "crashed";
+  readonly condition: Condition;
   readonly roleLabel: RoleLabel | null;
   /** Its running timers, the next one first. */
   readonly timers: readonly Countdown[];
@@ -56,8 +57,6 @@ export type Drops = ReadonlyMap<string, { readonly micros: number; readonly shar
 export const messageKey = ({ from, to, nth, sentAt }: ExecutionEnvelope): string =>
   `${from} ${to} ${nth} ${sentAt}`;
 
-const conditionAfter: Partial<Record<EventKind, Member["condition"]>> = { crash: "crashed", pause: "paused" };
-
 export function sceneAt(layout: Layout, now: Instant, drops: Drops = new Map()): Scene {
   const { execution, timetable } = layout;
   const timers = countdownsAt(layout, now);
@@ -67,7 +66,7 @@ export function sceneAt(layout: Layout, now: Instant, drops: Drops = new Map()):
       node,
       name: nodeName(execution, node),
       isClient: node >= execution.nodes.length - execution.clients,
-      condition: kind === undefined ? "not started" : (conditionAfter[kind] ?? "up"),
+      condition: conditionAt(execution, lastEvent, now.micros),
       roleLabel: lastEvent === null || kind === "crash" ? null : roleLabelOf(viewAt(execution, lastEvent)),
       timers: kind === "crash" ? [] : timers.filter((timer) => timer.node === node),
       lastEvent,

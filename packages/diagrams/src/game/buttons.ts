@@ -51,6 +51,8 @@ function attemptOf(
   if (missing !== undefined)
     return missing === "crashed" ? "No node is down." : `There is no ${missing} at this step.`;
   const [node, other] = named as [number, number];
+  if ((kind === "cut" || kind === "isolate") && !hand.allowed.lose && hand.allowed.delayMs !== null)
+    return "This network delivers every message in time.";
   if (kind === "cut")
     return hand.isCut(node, other) ? "That link is already cut." : hand.act({ kind, a: node, b: other });
   if (kind === "request") {

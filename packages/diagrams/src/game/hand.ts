@@ -6,6 +6,7 @@ import { type Action, editFor } from "../cluster/actions.ts";
 import { describeFault, type ForkEdit, onMessage } from "../fork/edits.ts";
 import type { Moment } from "../scene/moment.ts";
 import type { Staging } from "../scene/staging.ts";
+import { heldUntil } from "../space-time/held.ts";
 
 /** The edits of an action, or the reason against it. */
 export type Attempt = readonly ForkEdit[] | string;
@@ -59,6 +60,8 @@ export function handOf(staging: Staging, moment: Moment) {
       allowed.lose ? [{ ...onMessage.lose(execution, envelope), at }] : "This network loses no messages.",
     delay(envelope: number, wantedMs: number): Attempt {
       const { sentAt, arrivesAt } = envelopes[envelope]!;
+      if ((heldUntil(execution, envelopes[envelope]!) ?? 0) > now.micros)
+        return "The cut already holds this message back.";
       const forMs = Math.min(wantedMs, longestDelayMs(allowed, sentAt));
       const arrival = sentAt + Math.round(forMs * 1_000);
       if (arrival !== arrivesAt && arrival > now.micros)

@@ -8,6 +8,7 @@ import { messageType } from "../words/message.ts";
 import { counts } from "./menus.ts";
 import { keepRunning } from "./offers.ts";
 import { goalOf, type Played, type Position, positionOf } from "./position.ts";
+import { struckBy } from "./struck.ts";
 
 /** `without` are the assumptions that the faults give up. */
 type Faults = { readonly edits: readonly ForkEdit[]; readonly without: readonly string[] };
@@ -43,19 +44,13 @@ function instantOf({ events, skipped = 0 }: Execution, { at, edit }: ForkEdit): 
 }
 
 /** Whether a button or a menu of the game has such a fault. Those of Inspect on nodes follow an event, and have no time. */
-function isOffered(
-  original: Staging,
-  { envelopes, messages, nodes }: Execution,
-  { edit }: ForkEdit,
-): boolean {
+function isOffered(original: Staging, execution: Execution, { edit }: ForkEdit): boolean {
   if (!("nth" in edit)) return !("on" in edit) || "atMs" in edit.on;
   if (edit.kind !== "drop" && edit.kind !== "delay") return false;
   const kind = edit.kind === "drop" ? "lose" : "delay";
-  const struck = envelopes.find(
-    ({ from, to, nth }) => nth === edit.nth && nodes[from] === edit.from && nodes[to] === edit.to,
-  );
+  const struck = struckBy(execution, edit);
   if (struck === undefined) return true;
-  const type = messageType(messages[struck.message]!);
+  const type = messageType(execution.messages[struck.message]!);
   const actions = original.execution.appearance?.moves?.flatMap((move) => move.actions) ?? [];
   return (
     counts(original, kind, type) ||

@@ -13,7 +13,7 @@ import { describe, expect, test } from "vitest";
 import { eager, game, model, play } from "../../test/scenes.ts";
 import { faultCode, onNode } from "../executions.ts";
 import { buttonsAt, editsOf, keepsModel, menuAt, outcomeOf, resumed } from "../game.ts";
-import { momentWords } from "../scene.ts";
+import { momentAt, momentWords } from "../scene.ts";
 
 const A = { kind: "node", node: 0 };
 const B = { kind: "node", node: 1 };
@@ -65,6 +65,30 @@ describe("moves", () => {
       goal: "Break it.",
     });
     expect(play(run, "hold").position.execution.envelopes[0].arrivesAt).toBe(120_000);
+  });
+
+  test("a message that waits for a repair cannot be delayed, and a timely network cannot be cut", () => {
+    const under = (options) =>
+      simulate(eager, { nodes: 2, model: steady({ latencyMs: 10, ...options }), workload }).drawn({
+        moves: { cut: { cut: ["A", "B"] }, hold: { delay: "Copy", forMs: 500 } },
+        goal: "Break it.",
+      });
+    expect(reasons(play(under({}), "cut"))[1]).toBe("The cut already holds this message back.");
+    expect(reasons(play(under({ timing: synchronous({ deltaMs: 20 }) })))[0]).toMatch(
+      /every message in time/,
+    );
+  });
+
+  test("a pause ends, even if nothing happens at its node afterward", () => {
+    const moves = {
+      nap: { pause: "B", forMs: 5 },
+      ask: { client: "Ann", at: "A", operation: { f: "read" } },
+    };
+    const { staging, story } = play(game.drawn({ moves }), "nap", "ask");
+    const conditions = story.steps.map(
+      (step) => momentAt(staging, step, { since: null, subject: null }).members[1].condition,
+    );
+    expect([conditions[1], conditions.at(-1)]).toEqual(["paused", "up"]);
   });
 
   test("a button finds a node by its role, or as the crashed one", () => {
@@ -166,7 +190,7 @@ describe("endings", () => {
 
   test("a silent narrator hides neither a move nor its outcome", () => {
     const { captions } = play(game.drawn({ narrate: () => undefined }), "write");
-    expect(captions[1]).toBe("Your move: write.");
+    expect(captions[1]).toBe("Move 1: write.");
     expect(captions[2]).toMatch(/A: value 1\. B: value 1\. 2 moves left/);
     expect(ending(game, "Crash B", "read")).toMatch(/^Bob has no answer to “read”\. B is down\./);
   });

@@ -6,6 +6,7 @@ import { countdownsAt } from "../cluster/countdowns.ts";
 import type { ForkEdit } from "../fork/edits.ts";
 import { effectOf, movesIn, type Turn } from "../scene/story/change.ts";
 import { goalOf, type Position } from "./position.ts";
+import { struckBy } from "./struck.ts";
 
 /**
  * The step at which the next move takes effect, unless the reader has chosen another: the first step at the start of a game,
@@ -51,13 +52,10 @@ export const objectionTo = ({ execution }: Position, now: Instant, changed: Exec
     : "It would alter events that have already happened. Go back, and make the change earlier.";
 
 /** The consequences of a fault come only after this time. A message may be struck before it is sent. */
-function endOfFault({ envelopes, nodes }: Execution, now: Instant, { edit }: ForkEdit): number {
+function endOfFault(execution: Execution, now: Instant, { edit }: ForkEdit): number {
   const length = edit.kind === "pause" || edit.kind === "delay" ? edit.forMs * 1_000 : 0;
   if (!("nth" in edit)) return now.micros + length;
-  const struck = envelopes.find(
-    ({ from, to, nth }) => nth === edit.nth && nodes[from] === edit.from && nodes[to] === edit.to,
-  );
-  return Math.max(now.micros, struck?.sentAt ?? 0) + length;
+  return Math.max(now.micros, struckBy(execution, edit)?.sentAt ?? 0) + length;
 }
 
 const SECOND = 1_000_000;

@@ -17,10 +17,6 @@ export type Ending = keyof typeof endings;
 /** The story of a play that the reader only watches. */
 export function retold(story: SharedStory, ending: Ending): SharedStory {
   const stress = endings[ending] ?? (story.isWon ? reached : undefined);
-  const steps = story.steps.map((step, place, { length }) => ({
-    ...step,
-    words: () => step.words().replace("Your move:", "The move:"),
-    ...(stress && place === length - 1 && { stress }),
-  }));
+  const steps = stress ? story.steps.with(-1, { ...story.steps.at(-1)!, stress }) : story.steps;
   return { ...story, steps, isWon: false };
 }

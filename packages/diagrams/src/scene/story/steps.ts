@@ -8,7 +8,7 @@ import { nodeName } from "../../words/message.ts";
 import { brief } from "../../words/visible.ts";
 import { speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
-import { effectOf, type Turn } from "./change.ts";
+import { effectOf, movesIn, type Turn } from "./change.ts";
 import { changesOf, deedOf, eventWords, messageWords } from "./event-words.ts";
 
 export type Step = Instant & {
@@ -135,7 +135,7 @@ export const moveSteps = (staging: Staging, turns: readonly Turn[], told: readon
     return {
       ...instantAt(staging.layout, since),
       subject: null,
-      words: () => `Your move: ${brief(turn.name, 120)}.`,
+      words: () => `Move ${movesIn(turns).indexOf(turn) + 1}: ${brief(turn.name, 120)}.`,
     };
   });
 
