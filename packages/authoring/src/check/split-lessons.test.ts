@@ -29,6 +29,7 @@ async function lightcone(cwd: string, line: string) {
   let printed = "";
   const status = await built.main(line.split(" "), { cwd, print: (text: string) => (printed += text) });
   expect(status, printed).toBe(0);
+  return printed;
 }
 
 test.each([
@@ -53,6 +54,11 @@ test.each([
 ])("the entry %j is explained", (entry, message) =>
   expect(tableOf(courseWith([entry]))).rejects.toThrow(message),
 );
+
+test("the check says why a lesson that nobody listed is in the course", async () => {
+  const printed = await lightcone(courseWith([from("time-and-order")]), "check --quick");
+  expect(printed).toMatch(/✓ clocks .*\n {2}note: this was part of a lesson that you include/);
+});
 
 test("a moved exercise keeps its points, its week and its secret solution", async () => {
   const name = "time-and-order/offset-range";

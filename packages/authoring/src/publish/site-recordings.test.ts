@@ -142,6 +142,7 @@ test.each([
   const { shown, printed } = await build();
   expect(Object.keys(shown)).toEqual(["alone", "refusal"]);
   expect(printed).toContain("no output for cell `sum`");
+  expect(printed).toContain("lightcone check --lesson");
   expect(printed).toMatch(/a\/lesson\.mdx:10:\d+ {2}warning: /);
 });
 
@@ -166,7 +167,10 @@ test("a recording of a newer release is refused", async () => {
 
 test("an included lesson runs only if the course has its own library", async () => {
   await write("course.json", table({ from: "lightcone", slug: "cap" }));
-  expect(await build()).toMatchObject({ printed: "", shown: { eager: { error: null } } });
+  const built = await build();
+  expect(built.printed).toContain("`cap` builds on Lightcone's lesson `system-models`");
+  expect(built.printed).not.toContain("Computing");
+  expect(built).toMatchObject({ shown: { eager: { error: null } } });
   await write("library.ts", 'throw new Error("broken");');
   expect(await build()).toEqual({ printed: expect.stringContaining("cannot be loaded"), shown: {} });
 });

@@ -37,6 +37,7 @@ export async function recordingsForSite(
   const files: Record<string, string> = {};
   try {
     for (const lesson of lessons) {
+      for (const warning of lesson.warnings ?? []) context.print(`${formatProblem(warning)}\n\n`);
       if (lesson.cells.length === 0 && lesson.exercises.length === 0) continue;
       const recorded = await recordedTexts(course, lesson);
       const isCurrent =
@@ -74,7 +75,10 @@ async function computedTexts(
   return new Map([...computed.recordings].map(([id, recording]) => [id, formatRecording(recording)]));
 }
 
-const warningsAbout = ({ cells, exercises }: LessonIR, { recordings, problems }: Computed): string[] => [
+const warningsAbout = (
+  { slug, cells, exercises }: LessonIR,
+  { recordings, problems }: Computed,
+): string[] => [
   ...cells
     .filter(({ id }) => !recordings.has(id))
     .map(
@@ -85,4 +89,7 @@ const warningsAbout = ({ cells, exercises }: LessonIR, { recordings, problems }:
     .filter(({ id }) => !recordings.has(`exercises/${id}`))
     .map(({ id }) => `  warning: the site lacks your feedback on wrong answers to \`${id}\``),
   ...problems.map((problem) => `\n${formatProblem({ ...problem, severity: "warning" })}\n`),
+  ...(problems.length === 0
+    ? []
+    : [`  Before you publish, run \`npx --no lightcone check --lesson ${slug}\`.`]),
 ];
