@@ -8,6 +8,7 @@ import {
   gapsIn,
   type Origin,
   originOf,
+  type Thrown,
 } from "@lightcone/simulation/parts";
 import { wrongAnswerSentence } from "../causes/wrong-answer.ts";
 import type { Exploration } from "../explore/exploration.ts";
@@ -51,6 +52,8 @@ type Source = {
   readonly origin?: Origin;
   readonly seed?: number;
   readonly event?: number | undefined;
+  /** The exception of a failure that shows no run. */
+  readonly thrown?: Thrown;
   /** Replaces parts of the failure's account. */
   readonly told?: Told;
   /** Gives the account of the shrunk run, whose clients and times may differ from those in the sentence. */
@@ -168,7 +171,8 @@ function wordsOfFailure(
   { says, reason, code, shows, isSame, source, told }: Failure,
   shrink: typeof shrinkRun,
 ): Words {
-  if (shows === null) return failed(says, reason, null, code);
+  if (shows === null)
+    return { ...failed(says, reason, null, code), ...(source.thrown && { thrown: source.thrown }) };
   if (!(shows instanceof Run))
     return { ...failed(says, reason, pictureOf(shows, null), code), ...accountOfHistory(shows, told) };
   const { origin, seed, event } = source;

@@ -6,6 +6,8 @@ export {
   judge,
   type JudgeOptions,
   judging,
+  overFaults,
+  overInputs,
   overSeeds,
   privateSeed,
   serviceChecks,
@@ -14,6 +16,10 @@ export {
   verbs,
 } from "./judge.ts";
 export { type Failure, type FailureDetails, type Outcome, type Passed } from "./finding.ts";
+export { type FaultCase, type FaultRange } from "./generated/over-faults.ts";
+export { type InputCase } from "./generated/over-inputs.ts";
+export { type Picker } from "./generated/picker.ts";
+export { type Strike } from "./generated/strikes.ts";
 export { type Account, type Finding, type Judgment, type Shown, type Tested } from "./judgment.ts";
 export { type SeedRange } from "./over-seeds.ts";
 export { judgmentText } from "./judgment-text.ts";

@@ -20,6 +20,8 @@ import {
 } from "@lightcone/simulation/parts";
 import { shrink } from "../shrink/shrink.ts";
 import { Failure, type FailureDetails, type Outcome } from "./finding.ts";
+import { overFaultsWith } from "./generated/over-faults.ts";
+import { overInputsWith } from "./generated/over-inputs.ts";
 import type { Finding, Judgment } from "./judgment.ts";
 import { overSeedsWith } from "./over-seeds.ts";
 import { runCheck } from "./run-check.ts";
@@ -93,6 +95,40 @@ const functionsFor = (verbs: Host) => ({
   overSeeds: overSeedsWith(verbs),
 
   /**
+   * Calls a function with seeded inputs of very different sizes (200 by default), and shrinks the first one that fails.
+   *
+   * @example
+   * const largest = (numbers: number[]) => numbers.toSorted().at(-1); // the answer to judge
+   * judge({
+   *   "it finds the largest number": () =>
+   *     overInputs(largest, (pick) => {
+   *       const numbers = pick.list(1, 30, () => pick.integer(0, 1_000));
+   *       return { args: [numbers], expected: Math.max(...numbers) };
+   *     }),
+   * });
+   */
+  overInputs: overInputsWith(verbs),
+
+  /**
+   * Runs a protocol or services under long, repeated and combined faults. A failure lists the faults that it needs. The
+   * check is untested if a kind of fault never struck.
+   *
+   * @example
+   * const _setting = { nodes: 2, model: steady({ latencyMs: 10 }), until: { timeMs: 2_000 } };
+   * judge({
+   *   "a pause loses no message": () =>
+   *     overFaults({
+   *       kinds: { pause: ({ atMs, forMs }, pick) => pause(pick.oneOf(["A", "B"]), { atMs, forMs }) },
+   *       withinMs: 500,
+   *       longestMs: 1_000,
+   *       run: ({ faults, seed }) => simulate(ping(), { ..._setting, faults, seed }),
+   *       check: ({ metrics }) => metrics.lost === 0 || "A message is lost.",
+   *     }),
+   * });
+   */
+  overFaults: overFaultsWith(verbs),
+
+  /**
    * The given seed, or another one when an instructor grades with private seeds. Use it for a run that a right answer must
    * pass with any seed. `overSeeds` and the checks of a service do so on their own.
    *
@@ -158,7 +194,8 @@ export const fails = (says: string, details: FailureDetails = {}): Failure => ne
 /** The plain library functions, and those that a host needs to divide a sweep. */
 export const verbs = { simulate, sweep, shrink, merge, summaryToJson, summaryFromJson };
 
-export const { judge, overSeeds, privateSeed, serviceChecks, testService } = judging(verbs);
+export const { judge, overFaults, overInputs, overSeeds, privateSeed, serviceChecks, testService } =
+  judging(verbs);
 
 function checksOfService(
   protocol: AnyProtocol,

@@ -207,6 +207,13 @@ const table = {
   ],
   "checkers/judge": [
     ["judge", after({ yes }), {}, { stopAtFailure: true, seed: 1, memory: {} }],
+    ["overInputs", after(yes, () => ({ args: [], expected: true })), {}, { count: 1 }],
+    [
+      "overFaults",
+      first,
+      { kinds: { none: () => [] }, withinMs: 1, longestMs: 1, run: () => run },
+      { messages: 1, count: 1, check: yes },
+    ],
     ["overSeeds", after(protocol, setting), { count: 1 }, { vary: yes, wrong: yes, stopAtFailure: true }],
     [
       "testService serviceChecks",

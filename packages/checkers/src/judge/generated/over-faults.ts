@@ -1,0 +1,170 @@
+import { counted } from "@lightcone/base";
+import { executionOf, type Fault, type Meter, Mistake, Run } from "@lightcone/simulation";
+import { checkedOptions, refuseUnknownKeys, requireRanges, whole } from "@lightcone/simulation/parts";
+import { minimize } from "../../shrink/minimize.ts";
+import { Failure, Passed, untested } from "../finding.ts";
+import { propertyCode } from "../property-code.ts";
+import { failureOf } from "./failure-of.ts";
+import { type Picker, pickerOf, randomChoices } from "./picker.ts";
+import { type Strike, strikesOf } from "./strikes.ts";
+
+/** The faults of one run. */
+export type FaultCase = {
+  readonly faults: Fault[];
+  readonly strikes: readonly Strike[];
+  readonly seed: number;
+  /** The latest `atMs + forMs`. A fault on a message can strike later. */
+  readonly calmAtMs: number;
+};
+
+/** The options of `overFaults`. */
+export type FaultRange<State, Message> = {
+  /**
+   * The faults that the task allows, by name. If the test causes a fault itself, from `strikes`, its function returns a
+   * clause such as "the bank adds interest".
+   */
+  readonly kinds: Readonly<Record<string, (strike: Strike, pick: Picker) => Fault | Fault[] | string>>;
+  /** Faults begin within this time, and last for up to `longestMs`. */
+  readonly withinMs: number;
+  readonly longestMs: number;
+  /** A series of faults on messages begins within this number of messages. Default 4. */
+  readonly messages?: number;
+  /** The number of runs. Default: 10 for each kind. */
+  readonly count?: number;
+  readonly run: (given: FaultCase) => Run<State, Message>;
+  /** Default: the run violates no property. */
+  readonly check?: (run: Run<State, Message>, given: FaultCase) => true | string | Failure;
+};
+
+const rules = {
+  kinds: "object",
+  withinMs: "number",
+  longestMs: "number",
+  messages: "number",
+  count: "number",
+  run: "function",
+  check: "function",
+} as const;
+
+/** Shrinking spends the exercise's budget, and a wrong answer's runs can be long. */
+const mostShrinkingEvents = 50_000;
+const mostListed = 6;
+
+/** A check under long, repeated and combined faults. It fails with the first wrong run, without the faults that it does not need. */
+export const overFaultsWith =
+  ({ meter }: { readonly meter?: Meter }) =>
+  <State, Message>(options: FaultRange<State, Message>): Failure | Passed => {
+    const range = readRange(options);
+    const names = Object.keys(range.kinds);
+    const offset = meter?.seedOffset?.() ?? 0;
+    const struck = new Set<string>();
+    for (let index = 0; index < range.count; index++) {
+      const seed = offset + index + 1;
+      const trial = tryStrikes(range, strikesOf(names, range, index, seed), seed);
+      if (trial.failure) return reportOf(smallest(trial, (strikes) => tryStrikes(range, strikes, seed)));
+      for (const kind of struckKinds(trial)) struck.add(kind);
+    }
+    const runs = counted(range.count, "execution");
+    const gaps = names
+      .filter((name) => !struck.has(name))
+      .map((name) => `In ${runs}, “${name}” never struck.`);
+    // Private seeds may miss a rare fault by chance. The public ones have reached it.
+    return gaps.length > 0 && offset === 0 ? untested(gaps) : new Passed(`In all ${runs}.`);
+  };
+
+function readRange<State, Message>(options: FaultRange<State, Message>) {
+  refuseUnknownKeys(options, Object.keys(rules), "overFaults");
+  const range = checkedOptions("overFaults", options, rules, ["kinds", "withinMs", "longestMs", "run"]);
+  const makers = Object.values(range.kinds);
+  if (makers.length === 0 || makers.some((maker) => typeof maker !== "function"))
+    throw new Mistake(
+      'overFaults({ kinds }) needs a function for each kind: give { crash: ({ atMs }) => crash("A", { atMs }) }.',
+    );
+  const { withinMs, longestMs, messages = 4, count = 10 * makers.length } = range;
+  requireRanges("overFaults", {
+    withinMs: [withinMs, whole(1)],
+    longestMs: [longestMs, whole(1)],
+    messages: [messages, whole(1)],
+    count: [count, whole(1)],
+  });
+  return { ...range, messages, count };
+}
+
+type Trial = {
+  readonly planned: readonly { readonly strike: Strike; readonly effect: Fault[] | string }[];
+  readonly run: Run;
+  readonly failure: Failure | null;
+};
+
+function tryStrikes<State, Message>(
+  range: FaultRange<State, Message>,
+  strikes: readonly Strike[],
+  seed: number,
+): Trial {
+  const planned = strikes.map((strike) => {
+    const made = range.kinds[strike.kind]!(strike, pickerOf(randomChoices(strike.seed)));
+    return { strike, effect: typeof made === "string" ? made : [made].flat() };
+  });
+  const given = {
+    faults: planned.flatMap(({ effect }) => (typeof effect === "string" ? [] : effect)),
+    strikes,
+    seed,
+    calmAtMs: Math.max(0, ...strikes.map(({ atMs, forMs }) => atMs + forMs)),
+  };
+  const run = range.run(given);
+  if (!(run instanceof Run)) throw new Mistake("overFaults({ run }) must return the result of simulate.");
+  const failure = range.check ? failureOf(range.check(run, given), "overFaults") : violationIn(run as Run);
+  return { planned, run: run as Run, failure };
+}
+
+function violationIn({ protocol, violations: [first] }: Run): Failure | null {
+  if (first === undefined) return null;
+  const { property, event } = first;
+  return new Failure(
+    `“${property}” is violated.`,
+    { reason: property, event },
+    propertyCode(protocol, property),
+  );
+}
+
+const struckKinds = ({ planned, run }: Trial): string[] =>
+  planned
+    .filter(
+      ({ effect }) =>
+        typeof effect === "string" || run.struckFaults.some(({ fault }) => effect.includes(fault!)),
+    )
+    .map(({ strike }) => strike.kind);
+
+function smallest(first: Trial, retry: (strikes: readonly Strike[]) => Trial): Trial {
+  let best = first;
+  let events = 0;
+  const strikes = first.planned.map(({ strike }) => strike);
+  minimize(strikes, (left) => {
+    if (events > mostShrinkingEvents) return false;
+    const trial = retry(left);
+    events += trial.run.metrics.events;
+    if (trial.failure?.reason === first.failure!.reason) best = trial;
+    return best === trial;
+  });
+  return best;
+}
+
+/** The failure, after a list of the faults that struck. Its run is not shrunk again, so the list stays true. */
+function reportOf({ planned, run, failure }: Trial): Failure {
+  const { says, reason, code, shows, told } = failure!;
+  const own = planned.flatMap(({ strike, effect }) =>
+    typeof effect === "string" ? [{ at: strike.atMs * 1_000, words: effect }] : [],
+  );
+  const faults = [
+    ...own,
+    ...(executionOf(run, { limit: run.metrics.events, size: Number.MAX_SAFE_INTEGER }).faults ?? []),
+  ].sort((a, b) => a.at - b.at);
+  const story = faults
+    .slice(0, mostListed)
+    .map(({ at, words }) => `At ${Math.round(at / 1_000)} ms, ${words}.`);
+  if (faults.length > mostListed) story.push(`The run has ${faults.length} faults in all.`);
+  return new Failure([...story, says].join(" "), { ...told, reason, shows: shows ?? run }, code, {
+    origin: { run },
+    told,
+  });
+}
