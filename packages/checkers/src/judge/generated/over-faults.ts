@@ -155,10 +155,9 @@ function reportOf({ planned, run, failure }: Trial): Failure {
   const own = planned.flatMap(({ strike, effect }) =>
     typeof effect === "string" ? [{ at: strike.atMs * 1_000, words: effect }] : [],
   );
-  const faults = [
-    ...own,
-    ...(executionOf(run, { limit: run.metrics.events, size: Number.MAX_SAFE_INTEGER }).faults ?? []),
-  ].sort((a, b) => a.at - b.at);
+  const faults = [...own, ...(executionOf(run, { limit: Infinity }).faults ?? [])].sort(
+    (a, b) => a.at - b.at,
+  );
   const story = faults
     .slice(0, mostListed)
     .map(({ at, words }) => `At ${Math.round(at / 1_000)} ms, ${words}.`);
