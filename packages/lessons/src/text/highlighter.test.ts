@@ -28,6 +28,20 @@ describe("a highlighted cell", () => {
     expect(code).toContain('<span class="line" style="--indent:2">');
   });
 
+  test.each([
+    ["type A = {\n  b: 1;\n};\ninterface B {}\n\ntype C = 1;\na;", "Imports and types", 2],
+    ["\ntype A = 1;\n\na;", "Imports", 3],
+    ["// Why.\ntype A = 1;\n\na;", "Imports", 4],
+    ["type A = 1;\nb();\n\na;", "Imports", 4],
+    ["type A = 1; const b = 1;\n\na;", "Imports", 3],
+    ["type A = {\n\n};\na;", "Imports", 4],
+    ["type A = 1;", "Imports", 1],
+  ])("with %j after its imports folds %s, and shows %i lines", async (rest, summary, lines) => {
+    const html = await highlight(`import { a } from "a";\n${rest}`);
+    expect(html).toContain(`<summary>${summary}</summary>`);
+    expect(html).toContain(`"--lines:${lines}"`);
+  });
+
   test.each(['import "a";', "a;", 'import "a"; a;', 'a;\nimport "a";', "/* b */\nimport {"])(
     "has no such part in %j",
     async (source) => {
