@@ -19,7 +19,7 @@ type Untyped = Protocol<any, any, string>;
 
 declare module "@lightcone/simulation" {
   /** Checks a protocol's shape. Write \`defineProtocol<State, Message, Timer>\` to have its handlers checked too. */
-  function defineProtocol(protocol: Untyped & { assumes?: undefined }): Untyped;
+  function defineProtocol(protocol: Partial<Untyped> & Pick<Untyped, "name" | "init"> & { assumes?: undefined }): Untyped;
   /** Builds effects. Write \`effects<Message, Timer>()\` to have messages and timers checked. */
   function effects(): Effects<any, any>;
 }

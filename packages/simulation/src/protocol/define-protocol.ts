@@ -12,6 +12,7 @@ const monitorRules = { init: "any", step: "function", holds: "function" } as con
 /**
  * Checks a protocol's shape and returns it with its type. To change one rule of a protocol, spread it:
  * `{ ...raft, onMessage: { ...raft.onMessage, RequestVote: mine } }`.
+ * You may leave out `onMessage` and `onTimer`. The result always has both.
  * Throws a `Mistake` that names the part that is missing, misspelled or not a function.
  *
  * @example
@@ -26,16 +27,25 @@ const monitorRules = { init: "any", step: "function", holds: "function" } as con
  *     Token: (count, { hops }, { from }) =>
  *       hops < 4 ? [count + 1, send(from, { type: "Token", hops: hops + 1 })] : [count + 1],
  *   },
- *   onTimer: {},
  *   always: { "no node gets the token three times": (nodes) => nodes.every(({ state }) => state < 3) },
  * });
  * simulate(relay, { nodes: 2, model: systemModel({ timing: synchronous({ deltaMs: 20 }) }) });
  */
 export function defineProtocol<State, Message extends Tagged = never, Timer extends string = never>(
-  protocol: Protocol<State, Message, Timer>,
+  protocol: Omit<Protocol<State, Message, Timer>, "onMessage" | "onTimer"> &
+    Partial<Pick<Protocol<State, Message, Timer>, "onMessage" | "onTimer">>,
 ): Protocol<State, Message, Timer> {
-  checkProtocol(protocol as unknown as AnyProtocol);
-  return protocol;
+  const complete = withHandlers(protocol);
+  checkProtocol(complete as AnyProtocol);
+  return complete as Protocol<State, Message, Timer>;
+}
+
+/** Adds an empty `onMessage` or `onTimer` if one is missing. Every other value is returned as it is. */
+function withHandlers(protocol: { readonly onMessage?: unknown; readonly onTimer?: unknown }): unknown {
+  if (typeof protocol !== "object" || protocol === null) return protocol;
+  if (protocol.onMessage !== undefined && protocol.onTimer !== undefined) return protocol;
+  const { onMessage = {}, onTimer = {} } = protocol;
+  return { ...protocol, onMessage, onTimer };
 }
 
 export function checkProtocol(protocol: AnyProtocol): void {
