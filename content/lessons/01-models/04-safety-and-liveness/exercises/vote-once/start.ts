@@ -1,7 +1,20 @@
 import type { NodeId } from "lightcone/simulation";
 
-/** Whether a node votes for `candidate`. `votedFor` is the node that it has already voted for, or null. */
-const grants = (votedFor: NodeId | null, candidate: NodeId): boolean => true;
+/**
+ * Whether a node votes for `candidate`.
+ * `votedFor` is the node that it has already voted for, or null.
+ */
+function grants(votedFor: NodeId | null, candidate: NodeId): boolean {
+  return true;
+}
 
-/** Whether a candidate with these votes, including its own, becomes the leader. */
-const wins = (votes: readonly NodeId[], cluster: readonly NodeId[]): boolean => votes.length >= 2;
+/**
+ * Whether a candidate with these votes, including its own,
+ * becomes the leader.
+ */
+function wins(
+  votes: readonly NodeId[],
+  cluster: readonly NodeId[],
+): boolean {
+  return votes.length >= 2;
+}

@@ -1,3 +1,4 @@
-// The number of replicas, out of three, that a read (r) and a write (w) wait for.
+// The number of replicas, out of three,
+// that a read (r) and a write (w) wait for.
 const disks = { r: 1, w: 1 };
 const yammer = { r: 2, w: 2 };

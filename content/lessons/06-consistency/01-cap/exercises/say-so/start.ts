@@ -1,4 +1,7 @@
 import type { InDoubt, Pending } from "lightcone/protocols/abd";
 
-/** "wait", "refuse", "guess" or "label"? */
-const rule = ({ f, phase }: Pending): InDoubt => "wait";
+// `f` is "read" or "write", and `phase` is "query" or "store".
+// Return "wait", "refuse", "guess" or "label".
+function rule({ f, phase }: Pending): InDoubt {
+  return "wait";
+}
