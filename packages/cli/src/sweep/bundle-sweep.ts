@@ -4,10 +4,11 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
 import { compileFailure, moduleOptions } from "../user-modules.ts";
+import { localPaths } from "./local-paths.ts";
 import { SweepError } from "./sweep-error.ts";
 
 export type Bundle = {
-  /** The address of a module that exports `run`, the chosen function, and `seeds`. */
+  /** The address of a module that exports `run`, the chosen function, `seeds`, and the code of the loaded `services`. */
   readonly url: string;
   /** A hash of the module and all its imports, including the simulator, without comments and types. */
   readonly code: string;
@@ -27,6 +28,7 @@ export async function bundleSweep(path: string, exported: string, folder: string
     absWorkingDir: dirname(source),
     outfile,
     ...moduleOptions,
+    plugins: [...moduleOptions.plugins!, await localPaths(dirname(source), folder)],
   }).catch((error: Error) => {
     throw new SweepError(compileFailure(path, error));
   });
@@ -34,6 +36,7 @@ export async function bundleSweep(path: string, exported: string, folder: string
   await writeFile(
     entry,
     `process.setSourceMapsEnabled(true);
+export { services } from "./esbuild.mjs";
 export const { ${JSON.stringify(exported)}: run, seeds } = await import("./bundle.mjs");`,
   );
   const hash = createHash("sha256").update(await readFile(outfile));

@@ -11,7 +11,7 @@ import { messageOf, SweepError } from "./sweep-error.ts";
 export type LoadedSweep = { readonly url: string; readonly identity: Identity };
 
 type Run = (seeds: Seeds) => Summary;
-type Exports = { readonly run: unknown; readonly seeds: unknown };
+type Exports = { readonly run: unknown; readonly seeds: unknown; readonly services: readonly string[] };
 
 const example = "({ from, count }) => sweep(protocol, options, { from, count })";
 
@@ -21,8 +21,12 @@ const sampleSize = 8;
 /** Compiles the module of a sweep into `folder`, and checks that its sweep can be divided. */
 export async function loadSweep(command: SweepCommand, cwd: string, folder: string): Promise<LoadedSweep> {
   const { module, exported } = command;
-  const { url, code } = await bundleSweep(resolve(cwd, module), exported, folder);
-  const { run, seeds: declared } = (await import(/* @vite-ignore */ url).catch((error: unknown) => {
+  const { url, code: own } = await bundleSweep(resolve(cwd, module), exported, folder);
+  const {
+    run,
+    seeds: declared,
+    services,
+  } = (await import(/* @vite-ignore */ url).catch((error: unknown) => {
     throw new SweepError(`${module} fails while it loads. Correct this error:\n${describeError(error)}`);
   })) as Exports;
   if (typeof run !== "function")
@@ -31,6 +35,7 @@ export async function loadSweep(command: SweepCommand, cwd: string, folder: stri
     );
   const seeds = chooseSeeds(command, declared);
   const sample = sampleOf(run as Run, { from: seeds.from, count: Math.min(seeds.count, sampleSize) }, module);
+  const code = services.length === 0 ? own : hashOf([own, ...services.toSorted()].join());
   return { url, identity: { module: basename(module), export: exported, code, ...seeds, sample } };
 }
 
@@ -63,8 +68,10 @@ function sampleOf(run: Run, seeds: Seeds, module: string): string {
     throw new SweepError(
       `${module} gives other results for ${describeSeeds(seeds)} if they run in two halves. Pass \`from\` and \`count\` to \`sweep\`, and use no \`Math.random\`, no clock and no variable that outlasts a run.`,
     );
-  return createHash("sha256").update(whole).digest("hex").slice(0, 32);
+  return hashOf(whole);
 }
+
+const hashOf = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 32);
 
 function attempt(run: Run, seeds: Seeds, module: string): Summary {
   let result: Summary;

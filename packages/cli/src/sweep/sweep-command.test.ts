@@ -129,3 +129,33 @@ test.each([
   expect(printed).toContain(message);
   expect([status, readdirSync(cwd)]).toEqual([2, ["rally.ts"]]);
 });
+
+const withService = `import { asynchronous, sweep, systemModel } from "lightcone";
+import { loadService } from "lightcone/node";
+import { defineServices } from "lightcone/services";
+const app = await loadService(new URL("./app.ts", import.meta.url));
+const protocol = defineServices({ app }, { always: { "it is polite": ([{ state }]) => state.greets } });
+export const seeds = { from: 1, count: 4 };
+export default (range) => sweep(protocol, { nodes: 1, model: systemModel({ timing: asynchronous() }) }, range);`;
+
+function serviceProject(greets = "true") {
+  const made = project(withService, "my café");
+  writeFileSync(join(made.cwd, "app.ts"), `export default ({ report }) => report({ greets: ${greets} });`);
+  return made;
+}
+
+test("a sweep loads a service from beside its module", async () => {
+  const result = await serviceProject().run("sweep rally.ts --workers 1");
+  expect(result).toMatchObject({ status: 0, printed: expect.stringContaining("✓ it is polite") });
+});
+
+test("the code of a sweep includes its services, but not their folder", { tags: "deep" }, async () => {
+  async function codeOf(greets: string) {
+    const { cwd, run, read } = serviceProject(greets);
+    await run("sweep rally.ts --workers 2 --part 1/1");
+    return /"code": ?"(\w+)"/.exec(read(`rally.parts/${readdirSync(join(cwd, "rally.parts"))[0]}`))![1];
+  }
+  const code = await codeOf("true");
+  expect(await codeOf("true")).toBe(code);
+  expect(await codeOf("Math.random() < 2")).not.toBe(code);
+});
