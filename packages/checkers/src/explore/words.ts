@@ -41,3 +41,9 @@ export function sentenceOf(account: Account): string {
 }
 
 const inPowers = (chance: number): string => (chance === 0 ? "0" : chance.toExponential(0));
+
+/** The gap of a search in which all these groups of properties are empty. */
+export const withoutProperties = (groups: readonly (object | null | undefined)[]): string[] =>
+  groups.some((group) => Object.keys(group ?? {}).length > 0)
+    ? []
+    : ["correctness, because the search had no property to check"];

@@ -5,6 +5,7 @@ import type { Subject, Task } from "../explore-space.ts";
 import type { LivenessProperty } from "../liveness/liveness.ts";
 import { type Conditions, readConditions, readSearchOptions, type SearchOptions } from "../options.ts";
 import { Purity } from "../purity/purity.ts";
+import { withoutProperties } from "../words.ts";
 import { counterexampleOf } from "./counterexample.ts";
 import { auditForms, differenceIn } from "./forms/audit-forms.ts";
 import { SystemSpace } from "./system-space.ts";
@@ -38,6 +39,7 @@ export function systemTask<State>(
     notes: system.symmetry
       ? [`up to the symmetry of ${counted(system.symmetry.individuals, "individual")}`]
       : [],
+    notCovered: withoutProperties([system.always, system.sometimes, system.eventually, system.leadsTo]),
     counterexampleOf: (property, trail, loopsTo) => counterexampleOf(system, property, trail, loopsTo),
     effort: () => null,
     checkPurity: () => space.inspector.finish(),

@@ -1,3 +1,4 @@
+import { withoutProperties } from "../../words.ts";
 import type { Plan } from "./plan.ts";
 
 /** The behavior that the model allows but the search does not try, and the properties that it does not check. */
@@ -6,7 +7,12 @@ export function gapsOf(plan: Plan): string[] {
   const { clocks, timing, failures } = model;
   const hasGoals = Object.keys(protocol.eventually ?? {}).length > 0;
   const mayLie = failures.kind === "byzantine" || plan.isAuthenticated;
+  const hasClients = membership.participants.some(({ role }) => role === "client");
   const gaps: [isThere: boolean, words: string][] = [
+    [
+      protocol.onRequest !== undefined && !hasClients,
+      "requests, because there are no clients: give a workload",
+    ],
     [hasGoals && !liveness, "the eventually properties, which need liveness: true"],
     [hasGoals && liveness, "the times of the eventually properties"],
     [hasGoals && liveness && plan.mayReturn, "liveness if a crashed node never restarts"],
@@ -38,5 +44,9 @@ export function gapsOf(plan: Plan): string[] {
     ],
     [plan.history !== null, "the times in a history, and the order of adjacent invocations or responses"],
   ];
-  return gaps.filter(([isThere]) => isThere).map(([, words]) => words);
+  const { always, sometimes, onStep, monitors, eventually } = protocol;
+  return [
+    ...withoutProperties([always, sometimes, onStep, monitors, liveness ? eventually : null, plan.history]),
+    ...gaps.filter(([isThere]) => isThere).map(([, words]) => words),
+  ];
 }
