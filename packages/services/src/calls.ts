@@ -1,5 +1,6 @@
-/** The calls that one node makes, as messages. A call that gets no answer waits until its signal aborts it. */
+/** The calls that one node makes, as messages. A call that gets no answer waits until its signal aborts it or its connection ends. */
 import { didYouMean } from "@lightcone/base";
+import type { ConnectionEnd } from "@lightcone/simulation/parts";
 import type { Process } from "./process.ts";
 import { runningIfAny } from "./running.ts";
 import { Headers } from "./web/headers.ts";
@@ -43,9 +44,22 @@ class PendingResponse extends SimulatedPromise<Response> {
 
 const MOST_LISTED = 3;
 
+/** The causes that Node's `fetch` gives. */
+export const connectionErrors: Readonly<Record<ConnectionEnd, object>> = {
+  refused: { code: "ECONNREFUSED", message: "connect ECONNREFUSED", syscall: "connect" },
+  reset: { code: "ECONNRESET", message: "read ECONNRESET", syscall: "read" },
+  closed: { code: "UND_ERR_SOCKET", message: "other side closed", name: "SocketError" },
+};
+
+type OpenCall = {
+  readonly to: string;
+  readonly end: (answer: Answer) => void;
+  readonly fail: (error: unknown) => void;
+};
+
 export class Calls {
   private readonly process: Process;
-  private readonly open = new Map<number, { readonly to: string; readonly end: (answer: Answer) => void }>();
+  private readonly open = new Map<number, OpenCall>();
   private lastId: number;
 
   constructor(process: Process, lastId: number) {
@@ -67,27 +81,43 @@ export class Calls {
     return new PendingResponse((resolve, reject) => {
       signal.throwIfAborted();
       const id = ++this.lastId;
-      const abort = () => {
-        this.open.delete(id);
-        reject(signal.reason);
-      };
-      signal.addEventListener("abort", abort);
-      const end = ({ body, status, headers }: Answer) => {
-        signal.removeEventListener("abort", abort);
-        resolve(new Response(body ?? null, { status, headers: new Headers(headers) }));
-      };
-      this.open.set(id, { to, end });
+      const { run } = this.process;
       const line = `${request.method} ${pathname}${search}`;
       const message: Call = { type: "Call", id, request: line, ...contentOf(request) };
+      const close = () => {
+        this.open.delete(id);
+        run.connections?.forget(message);
+        signal.removeEventListener("abort", abort);
+      };
+      const fail = (error: unknown) => {
+        close();
+        reject(error);
+      };
+      const abort = () => {
+        run.tell(`gave up on “${line.slice(0, 60)}” to ${to}`);
+        fail(signal.reason);
+      };
+      const end = ({ body, status, headers }: Answer) => {
+        close();
+        resolve(new Response(body ?? null, { status, headers: new Headers(headers) }));
+      };
+      signal.addEventListener("abort", abort);
+      this.open.set(id, { to, end, fail });
+      run.connections?.open(message, to);
       this.process.effects.push({ type: "send", to, message });
     });
   }
 
   /** A late or repeated answer changes nothing. */
   receive(answer: Answer): void {
-    const call = this.open.get(answer.id);
-    this.open.delete(answer.id);
-    call?.end(answer);
+    this.open.get(answer.id)?.end(answer);
+  }
+
+  /** `key` is that of the kernel's timer, such as "by bank (call 7)". */
+  disconnect(how: ConnectionEnd, key: string): void {
+    const id = Number(/(\d+)\)$/.exec(key)![1]);
+    const cause = Object.assign(new Error(), connectionErrors[how]);
+    this.open.get(id)?.fail(new TypeError("fetch failed", { cause }));
   }
 
   private nodeAt(hostname: string): string {

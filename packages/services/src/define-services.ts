@@ -8,13 +8,22 @@ import {
   type Protocol,
   type Step,
 } from "@lightcone/simulation";
-import { asLive, refuseUnknownKeys, runningStep, type Untyped } from "@lightcone/simulation/parts";
+import {
+  asLive,
+  type ConnectionEnd,
+  liveRun,
+  refuseUnknownKeys,
+  runningStep,
+  type Untyped,
+} from "@lightcone/simulation/parts";
 import { labelOf, viewOf } from "./appearance.ts";
-import type { Answer, Call } from "./calls.ts";
+import { type Answer, type Call, connectionErrors } from "./calls.ts";
 import { placeInStack } from "./compile/place-in-stack.ts";
-import { emptySnapshot, type Snapshot } from "./disk.ts";
+import { emptySnapshot, type Snapshot, withoutValues } from "./disk.ts";
+import { addPlace } from "./errors.ts";
 import { Process } from "./process.ts";
 import { Server } from "./server.ts";
+import { readSurroundings } from "./surroundings.ts";
 import type { Service, ServiceState } from "./types.ts";
 import { type TimerKind, timerKinds } from "./timers.ts";
 
@@ -39,6 +48,14 @@ export type ServiceOptions<Facts = Record<string, Untyped>> = Pick<
   readonly name?: string;
   /** The service that takes the operations of a workload's clients. By default it is the first one. */
   readonly entry?: string;
+  /**
+   * What a crash stops. A dead "machine" is silent. Calls to a dead "process" fail with `TypeError: fetch failed`. With
+   * "both", odd seeds stop processes and even seeds stop machines. Default "machine", but `testService` uses "both" for
+   * loaded modules.
+   */
+  readonly crashes?: "machine" | "process" | "both";
+  /** The date in UTC at which runs begin. Default "1970-01-01", but `testService` uses "2025-01-15T12:00:00Z" for loaded modules. */
+  readonly startDate?: string;
 };
 
 /** A node draws the seed of its random numbers byte by byte, because a choice has a list of values. */
@@ -49,7 +66,6 @@ type Starting = {
 };
 type Node = {
   readonly process: Process;
-  readonly service: Service;
   server: Server | null;
   latest: object | null;
 };
@@ -87,8 +103,10 @@ export function defineServices<Facts = Record<string, Untyped>>(
   options: ServiceOptions<Facts> = {},
 ): ServiceProtocol<Facts> {
   const names = checkedNames(services);
-  refuseUnknownKeys(options, ["name", "entry", ...passedOn], "defineServices");
-  const { entry = names[0]!, view = viewOf, ...rest } = options;
+  refuseUnknownKeys(options, ["name", "entry", "crashes", "startDate", ...passedOn], "defineServices");
+  const { entry = names[0]!, view = viewOf, crashes, startDate, ...rest } = options;
+  const isLoaded = Object.values(services).some((service) => placeInStack in service);
+  const surroundings = readSurroundings({ crashes, startDate }, isLoaded);
   if (!names.includes(entry))
     throw new Mistake(`defineServices({ entry }) is "${entry}": use one of ${names.join(", ")}.`);
 
@@ -104,8 +122,6 @@ export function defineServices<Facts = Record<string, Untyped>>(
     const isRestart = step !== null && "timeMs" in step && step.timeMs > 0;
     return drawSeed({ bytes: [], snapshot, isRestart });
   };
-  const timer = (kind: TimerKind) => (state: object, context: Context & { readonly key: string }) =>
-    advance(state, context, ({ process }) => process.timers.fire(kind, context.key));
 
   return defineProtocol<ServiceState, Call | Answer, TimerKind>({
     name: listed(names),
@@ -113,17 +129,22 @@ export function defineServices<Facts = Record<string, Untyped>>(
     view: (state, context) => (state === null ? {} : view(state as never, context)),
     label: labelOf,
     ...(rest as ServiceOptions),
-    init: asLive((context: Context) => begin(null, context)),
-    durable: (state) => snapshots.get(state) ?? emptySnapshot,
+    init: asLive((context: Context) => begin(null, context), surroundings),
+    durable: snapshotOf,
     onRestart: begin,
     onChoice: {
       seed(state, byte: number, context) {
         const { bytes: earlier, ...birth } = starting.get(state) ?? cannotBranch();
         const bytes = [...earlier, byte];
         if (bytes.length < SEED_BYTES) return drawSeed({ ...birth, bytes });
-        const process = new Process(context, { ...birth, seed: bytes.reduce((sum, one) => sum * 256 + one) });
-        const node: Node = { process, service: services[nameAt(context.self)!]!, server: null, latest: null };
-        return stepOf(node, context, () => (node.server = new Server(process, node.service)));
+        const process = new Process(context, {
+          ...birth,
+          run: liveRun() ?? cannotBranch(),
+          service: services[nameAt(context.self)!]!,
+          seed: bytes.reduce((sum, one) => sum * 256 + one),
+        });
+        const node: Node = { process, server: null, latest: null };
+        return stepOf(node, context, () => (node.server = new Server(process)));
       },
     },
     onMessage: {
@@ -132,7 +153,7 @@ export function defineServices<Facts = Record<string, Untyped>>(
       Answer: (state, answer, context) =>
         advance(state, context, ({ process }) => process.calls.receive(answer)),
     },
-    onTimer: Object.fromEntries(timerKinds.map((kind) => [kind, timer(kind)])) as Untyped,
+    onTimer: timerHandlers(),
     onRequest(state, request, context) {
       if (nameAt(context.self) === entry)
         return advance(state, context, ({ server }) => server!.perform(request));
@@ -143,6 +164,23 @@ export function defineServices<Facts = Record<string, Untyped>>(
 }
 
 type AnyStep = Step<ServiceState, Call | Answer, TimerKind>;
+
+function timerHandlers(): Untyped {
+  const handler =
+    (work: (process: Process, key: string) => void) =>
+    (state: object, context: Context & { readonly key: string }) =>
+      advance(state, context, ({ process }) => work(process, context.key));
+  const ends = Object.keys(connectionErrors) as ConnectionEnd[];
+  return Object.fromEntries([
+    ...timerKinds.map((kind) => [kind, handler(({ timers }, key) => timers.fire(kind, key))]),
+    ...ends.map((end) => [end, handler(({ calls }, key) => calls.disconnect(end, key))]),
+  ]);
+}
+
+function snapshotOf(state: object): Snapshot {
+  const node = nodes.get(state);
+  return node?.latest === state ? node.process.disk.snapshot : (snapshots.get(state) ?? emptySnapshot);
+}
 
 function checkedNames(services: unknown): string[] {
   const entries = Object.entries(Object(services) as object) as [string, unknown][];
@@ -179,18 +217,18 @@ function advance(state: object, context: Context, work: (node: Node) => void): A
 }
 
 function stepOf(node: Node, context: Context, work: () => void): AnyStep {
-  const { process, service } = node;
+  const { process } = node;
   try {
     const caused = process.step(context, work);
     // In Node 20, a spread with further fields takes ten times as long.
     const own = { waitsFor: process.calls.receivers, resumedAt: process.resumedAt };
-    const state = Object.assign({}, process.facts, own);
+    const state = Object.assign({}, process.reports.facts, own);
     node.latest = state;
     nodes.set(state, node);
-    if (process.disk.snapshot !== emptySnapshot) snapshots.set(state, process.disk.snapshot);
+    if (process.disk.snapshot !== emptySnapshot) snapshots.set(state, withoutValues(process.disk.snapshot));
     return [state, ...caused] as AnyStep;
   } catch (error) {
-    (service as { [placeInStack]?: (error: unknown) => void })[placeInStack]?.(error);
+    addPlace(process.service, error);
     throw error;
   }
 }

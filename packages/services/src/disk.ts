@@ -10,19 +10,29 @@ type Write = readonly [key: string, text: string | null];
 /** The first writes of a log. A snapshot has one field, so a torn write keeps an older or a newer one whole. */
 export type Snapshot = { readonly writes: Prefix | null };
 
-/** Tools that compare snapshots see only the length. */
+/** Tools that compare snapshots see only the length, which counts the writes. */
 class Prefix {
   readonly length: number;
   readonly #log: readonly Write[];
+  readonly #end: number;
 
-  constructor(log: readonly Write[]) {
-    this.length = log.length;
+  constructor(length: number, log: readonly Write[]) {
+    this.length = length;
     this.#log = log;
+    this.#end = log.length;
   }
 
   static writesOf = (prefix: unknown): readonly Write[] =>
-    prefix instanceof Prefix ? prefix.#log.slice(0, prefix.length) : [];
+    prefix instanceof Prefix ? prefix.#log.slice(0, prefix.#end) : [];
 }
+
+/** A snapshot for comparisons only. A trace keeps all states, which must not keep all values. */
+export const withoutValues = ({ writes }: Snapshot): Snapshot => ({
+  writes: writes && new Prefix(writes.length, []),
+});
+
+/** Roughly the bytes that a write keeps in memory. */
+const sizeOf = ([key, text]: Write): number => 64 + key.length + (text?.length ?? 0);
 
 export const emptySnapshot: Snapshot = Object.freeze({ writes: null });
 
@@ -31,27 +41,34 @@ export class Disk {
   readonly store: Store;
   private readonly process: Process;
   private readonly texts = new Map<string, string>();
-  private readonly log: Write[];
-  /** The operations of the current event, and the length of the log that is known to be on disk. */
+  private log: Write[] = [];
+  /** How much the log may grow before it is compacted. */
+  private room = 0;
+  private written: number;
+  /** The operations of the current event, and the number of writes that are known to be on disk. */
   private waiting: (() => void)[] = [];
   private synced: number;
 
   constructor(process: Process, kept: Snapshot | null) {
     this.process = process;
     for (const write of Prefix.writesOf(kept?.writes)) this.apply(write);
-    this.log = [...this.texts];
-    this.synced = this.log.length;
+    this.compact();
+    this.written = this.log.length;
+    this.synced = this.written;
     this.snapshot = kept ?? emptySnapshot;
     this.store = Object.freeze({
       get: (key: string) =>
-        this.operate(() => {
+        this.operate("read", key, () => {
           const text = this.texts.get(String(key));
           return text === undefined ? undefined : (JSON.parse(text) as never);
         }),
-      set: (key: string, value: unknown) => this.operate(() => this.write([String(key), this.textOf(value)])),
-      delete: (key: string) => this.operate(() => this.write([String(key), null])),
+      set: (key: string, value: unknown) =>
+        this.operate("saved", key, () => this.write([String(key), this.textOf(value)])),
+      delete: (key: string) => this.operate("deleted", key, () => this.write([String(key), null])),
       keys: (prefix = "") =>
-        this.operate(() => [...this.texts.keys()].filter((key) => key.startsWith(prefix)).sort()),
+        this.operate("listed the keys", `${prefix}…`, () =>
+          [...this.texts.keys()].filter((key) => key.startsWith(prefix)).sort(),
+        ),
     });
   }
 
@@ -60,22 +77,25 @@ export class Disk {
     const { waiting, process } = this;
     if (waiting.length === 0) return;
     this.waiting = [];
-    const { length } = this.log;
-    if (length > this.synced) process.effects.push({ type: "sync" });
+    const { written } = this;
+    if (written > this.synced) process.effects.push({ type: "sync" });
     process.timers.start("store", 1, () => {
-      this.synced = Math.max(this.synced, length);
+      this.synced = Math.max(this.synced, written);
       for (const finish of waiting) finish();
     });
   }
 
-  private operate<Result>(operation: () => Result): Promise<Result> {
+  private operate<Result>(verb: string, key: string, operation: () => Result): Promise<Result> {
     if (runningIfAny() !== this.process)
       (runningIfAny() ?? this.process).fail(
         `this is the store of ${this.process.name}, or of an earlier run. Use the one that your service was given.`,
       );
     return new SimulatedPromise<Result>((resolve) => {
       const result = operation();
-      this.waiting.push(() => resolve(result));
+      this.waiting.push(() => {
+        this.process.run.tell(`${verb} “${String(key).slice(0, 40)}”`);
+        resolve(result);
+      });
     });
   }
 
@@ -91,7 +111,15 @@ export class Disk {
   private write(write: Write): void {
     this.apply(write);
     this.log.push(write);
-    this.snapshot = { writes: new Prefix(this.log) };
+    this.room -= sizeOf(write);
+    if (this.room < 0) this.compact();
+    this.snapshot = { writes: new Prefix(++this.written, this.log) };
+  }
+
+  /** Begins a log without overwritten values. Earlier snapshots keep the old one for as long as a crash can leave them. */
+  private compact(): void {
+    this.log = [...this.texts];
+    this.room = this.log.reduce((size, write) => size + sizeOf(write), 0);
   }
 
   private apply([key, text]: Write): void {

@@ -1,10 +1,12 @@
 /** The live program of one node, from its start to its crash. One event runs it until nothing is left to continue. */
 import { type Context, type Effect, Mistake } from "@lightcone/simulation";
+import type { LiveRun, NodeReports } from "@lightcone/simulation/parts";
 import { Calls } from "./calls.ts";
 import { Disk, type Snapshot } from "./disk.ts";
 import { randomFrom } from "./random.ts";
 import { setRunning, type Site } from "./running.ts";
 import { Timers } from "./timers.ts";
+import type { Service } from "./types.ts";
 
 /** One event may continue this many promises. */
 const MOST_JOBS = 1_000_000;
@@ -13,6 +15,8 @@ const MOST_JOBS = 1_000_000;
 export type Rejection = { readonly reason: unknown; readonly site: Site };
 
 export type Birth = {
+  readonly run: LiveRun;
+  readonly service: Service;
   readonly seed: number;
   readonly snapshot: Snapshot | null;
   readonly isRestart: boolean;
@@ -25,9 +29,11 @@ export class Process {
   readonly disk: Disk;
   readonly random: () => number;
   readonly rejections = new Map<object, Rejection>();
-  facts: Readonly<Record<string, unknown>> = {};
+  readonly run: LiveRun;
+  readonly service: Service;
+  readonly reports: NodeReports;
   /** What `Date.now()` is when the node's clock shows 0. */
-  epochMs = 0;
+  readonly epochMs: number;
 
   /** The following fields belong to the current event. */
   context: Context;
@@ -38,13 +44,19 @@ export class Process {
   /** Whether the generator of an async function has stopped at an `await`, rather than at a `yield`. */
   isAwaiting = false;
   awaitedAt: Site = null;
+  /** A bug that the service has caught and logged, as frameworks do before they answer with 500. */
+  loggedBug: Error | null = null;
   rounds = 0;
   private jobs: (() => void)[] = [];
   private failure: { readonly error: unknown } | null = null;
 
-  constructor(context: Context, { seed, snapshot, isRestart }: Birth) {
+  constructor(context: Context, { run, service, seed, snapshot, isRestart }: Birth) {
     this.name = context.self;
     this.context = context;
+    this.run = run;
+    this.service = service;
+    this.reports = run.begin(this.name);
+    this.epochMs = run.surroundings.epochMs;
     this.random = randomFrom(seed);
     this.disk = new Disk(this, snapshot);
     // A late answer to a call of an earlier life must match no call of this one.
@@ -57,6 +69,7 @@ export class Process {
     this.effects = [];
     this.site = null;
     this.resumedAt = null;
+    this.loggedBug = null;
     this.rounds = 0;
     this.timers.beginStep();
     const outer = setRunning(this);
@@ -123,8 +136,12 @@ export class Process {
 }
 
 /** Whether an error means that the program is wrong, rather than that something has failed. */
-export const isBug = (error: unknown): boolean =>
-  ["TypeError", "ReferenceError", "RangeError", "Mistake"].includes((Object(error) as Error).name);
+export function isBug(error: unknown): boolean {
+  const { name, message } = Object(error) as Error;
+  return (
+    ["TypeError", "ReferenceError", "RangeError", "Mistake"].includes(name) && message !== "fetch failed"
+  );
+}
 
 export function wordsOf(reason: unknown): string {
   try {

@@ -1,16 +1,17 @@
 /** Starts a service, and lets its handler answer calls and the operations of clients. */
-import { type Effect, effects, type Request as ClientRequest } from "@lightcone/simulation";
-import { isRecord } from "@lightcone/simulation/parts";
+import type { Request as ClientRequest } from "@lightcone/simulation";
+import { kindOfOperation } from "@lightcone/simulation/parts";
 import { type Answer, type Call, contentOf } from "./calls.ts";
+import { countError } from "./errors.ts";
+import { report } from "./facts.ts";
+import { type Incoming, locationOf, outcomeOf, redirected, requestOf } from "./operations.ts";
 import { isBug, type Process, wordsOf } from "./process.ts";
-import { runningIfAny } from "./running.ts";
-import type { Handler, Service, ServiceContext } from "./types.ts";
-import { Request, Response, textIn } from "./web/messages.ts";
+import type { Handler, ServiceContext } from "./types.ts";
+import { Request, Response } from "./web/messages.ts";
 import { SimulatedPromise } from "./web/promise.ts";
+import { URL } from "./web/url.ts";
 
-const { reply, refuse } = effects<never>();
-
-const reserved = ["waitsFor", "resumedAt"];
+const MOST_REDIRECTS = 20;
 
 export class Server {
   private readonly process: Process;
@@ -18,66 +19,80 @@ export class Server {
   private readonly started: SimulatedPromise<unknown>;
 
   /** Must be called in a step of the process. */
-  constructor(process: Process, service: Service) {
+  constructor(process: Process) {
     this.process = process;
     this.context = Object.freeze({
       self: process.name,
       peers: process.context.peers,
       store: process.disk.store,
-      report: (facts: unknown) => this.report(facts),
+      report: (facts: unknown, options?: unknown) => report(process, facts, options),
     });
-    this.started = SimulatedPromise.resolve(service(this.context));
+    this.started = SimulatedPromise.resolve(process.service.call(undefined, this.context));
     // A failed start is not the error of a request that has waited for it.
     SimulatedPromise.watch(this.started, (outcome, reason) => {
       if (outcome === "rejected") process.rejections.set(this, { reason, site: process.site });
     });
   }
 
-  answer({ id, request: line, body = "", headers = {} }: Call, from: string): void {
+  answer(call: Call, from: string): void {
+    const { process } = this;
+    const { connections } = process.run;
+    if (connections?.accept(call) === false) return;
+    const { id, request: line, body = "", headers = {} } = call;
     const [method = "", path = ""] = String(line).split(" ");
-    this.handle(path, { method, headers, body: body === "" ? null : body }, (response) => {
+    this.handle({ path, method, headers, body: body === "" ? null : body }, (response) => {
       const message: Answer = { type: "Answer", id, status: response.status, ...contentOf(response) };
-      return { type: "send", to: from, message };
+      connections?.answer(call);
+      process.effects.push({ type: "send", to: from, message });
     });
   }
 
-  /** A client cannot tell whether an operation happened after most errors of a server, so it gets no answer to those. */
-  perform({ id, operation }: ClientRequest): void {
-    const { f = "", path = null, method = "GET", body = null } = Object(operation) as Record<string, never>;
-    const headers = { "content-type": "application/json", "idempotency-key": id };
-    const init =
-      path === null
-        ? { method: "POST", headers, body: JSON.stringify(operation) }
-        : { method, headers, body: body === null ? null : JSON.stringify(body) };
-    this.handle(path ?? `/${f}`, init, (response) => {
-      if (response.ok) return reply(id, resultOf(response));
-      const isRefused = response.status < 500 || response.status === 503;
-      return isRefused ? refuse(id, resultOf(response) ?? response.status) : null;
+  /** Clients know only one service, so its node follows redirects for them. A redirect out of the run is an answer. */
+  perform(operation: ClientRequest, request = requestOf(this.process, operation), redirects = 0): void {
+    const { process } = this;
+    const end = (response: Response) => void process.effects.push(...outcomeOf(operation.id, response));
+    this.handle(request, (response) => {
+      const location = locationOf(response);
+      if (location === null) return end(response);
+      if (redirects === MOST_REDIRECTS) process.fail(`the redirects of ${request.path} do not end.`, null);
+      const { href, hostname, pathname, search } = new URL(location, `http://${process.name}${request.path}`);
+      const next = redirected(request, response.status, pathname + search);
+      const node = process.context.cluster.find((name) => name.toLowerCase() === hostname);
+      if (node === undefined) return end(response);
+      if (node === process.name) return this.perform(operation, next, redirects + 1);
+      // After a failed connection, the client gets no answer and tries again.
+      void process.calls.make(new Request(href, next)).then(end, () => {});
     });
   }
 
   /** As in a web server, an error in the handler becomes the status 500. An error that means a bug ends the run. */
-  private handle(
-    path: string,
-    init: ConstructorParameters<typeof Request>[1],
-    effectOf: (response: Response) => Effect | null,
-  ): void {
+  private handle({ path, ...init }: Incoming, send: (response: Response) => void): void {
     const { process } = this;
+    const { method } = init;
     const respond = (response: unknown) => {
       if (!(response instanceof Response))
-        process.fail(
-          `the handler returned ${response === undefined ? "nothing" : "something other than a Response"} for ${init?.method} ${path}. Return Response.json(value) or new Response(text).`,
+        return process.fail(
+          `the handler returned ${response === undefined ? "nothing" : "something other than a Response"} for ${method} ${path}. Return Response.json(value) or new Response(text).`,
         );
-      const effect = effectOf(response as Response);
-      if (effect !== null) process.effects.push(effect);
+      const { status } = response;
+      if (status === 500 && process.loggedBug !== null) process.stop(process.loggedBug);
+      if (status >= 400)
+        process.run.count(
+          "statuses",
+          `${process.name} answered ${kindOfOperation({ method, path })} with ${status}`,
+        );
+      send(response);
     };
     void this.started
       .then((started) =>
         this.handlerIn(started)(new Request(`http://${process.name}${path}`, init), this.context),
       )
-      .then(respond, (error) =>
-        isBug(error) ? process.stop(error) : respond(new Response(wordsOf(error), { status: 500 })),
-      );
+      .then(respond, (error) => {
+        if (isBug(error)) process.stop(error);
+        process.loggedBug = null;
+        countError(process, "threw", error);
+        respond(new Response(wordsOf(error), { status: 500 }));
+      });
   }
 
   private handlerIn(started: unknown): Handler {
@@ -88,30 +103,4 @@ export class Server {
       "a request has arrived, but the service has returned no handler. End it with: return async (request) => Response.json(…).",
     );
   }
-
-  private report(facts: unknown): void {
-    const process = runningIfAny() ?? this.process;
-    if (process !== this.process)
-      process.fail("this `report` belongs to another node. Use the one that your service was given.");
-    if (!isRecord(facts)) process.fail("report needs an object, such as report({ charges: 2 }).", null);
-    for (const [name, value] of Object.entries(facts as object)) {
-      if (reserved.includes(name))
-        process.fail(`every state already has the field ${name}. Report another name.`, null);
-      if (value instanceof Map || value instanceof Set)
-        process.fail(
-          `facts are copied as JSON, which has no Map or Set. Report [...${name}], or its size.`,
-          null,
-        );
-    }
-    const copy: Record<string, unknown> = { ...process.facts };
-    for (const [name, value] of Object.entries(facts as object))
-      copy[name] = JSON.parse(JSON.stringify(value) ?? "null");
-    process.facts = copy;
-  }
-}
-
-function resultOf(response: Response): unknown {
-  const text = textIn(response);
-  if (text === null || text === "") return null;
-  return response.headers.get("content-type")?.includes("json") ? JSON.parse(text) : text;
 }

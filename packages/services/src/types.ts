@@ -10,6 +10,8 @@ export type Service = (context: ServiceContext) => Started | Promise<Started>;
 
 type Started = Handler | { readonly fetch: Handler } | undefined | void;
 
+type Reported = Readonly<Record<string, unknown>>;
+
 /** What a service gets besides the globals. */
 export type ServiceContext = {
   /** The name of this node, which is also its host name. */
@@ -17,8 +19,17 @@ export type ServiceContext = {
   /** The names of all other nodes. */
   readonly peers: readonly string[];
   readonly store: Store;
-  /** Adds facts to the node's state, where properties and scenes can read them. They are copied as JSON, and lost in a crash. */
-  readonly report: (facts: Readonly<Record<string, unknown>>) => void;
+  /**
+   * Adds facts to the node's state, where properties and scenes can read them. They are copied as JSON, and `undefined`
+   * removes one. A crash erases them, unless they are `lasting`. A function gets the node's facts so far, so
+   * `report(({ charges = 0 }) => ({ charges: charges + 1 }), { lasting: true })` counts across crashes.
+   */
+  report(
+    this: void,
+    facts: Reported | ((earlier: Record<string, Untyped>) => Reported),
+    options?: { readonly lasting?: boolean },
+  ): void;
+  report(this: void, facts: Reported): void;
 };
 
 /**

@@ -1,6 +1,6 @@
 import type { Execution, ExecutionEnvelope, Value } from "@lightcone/simulation";
 import { resumedAtIn } from "@lightcone/simulation/parts";
-import { messageWords, ms } from "../shrink/story/words.ts";
+import { firingWords, messageWords, ms } from "../shrink/story/words.ts";
 import { type Change, changesOf } from "./changes.ts";
 import { isLost } from "./missed-messages.ts";
 import { participantName } from "./participant-name.ts";
@@ -70,9 +70,10 @@ function missing(execution: Execution, envelope: ExecutionEnvelope): string {
   return arrivesAt === null ? `${name} does not arrive` : `${name} is in transit until ${ms(arrivesAt)}`;
 }
 
-function happening({ events, envelopes, messages, nodes }: Execution, event: number): string {
-  const { kind, node, timer, envelope, at } = events[event]!;
-  if (kind === "timer") return `${nodes[node]}'s timer "${timer}" fires`;
+function happening(execution: Execution, event: number): string {
+  const { events, envelopes, messages, nodes } = execution;
+  const { kind, node, envelope, at } = events[event]!;
+  if (kind === "timer") return firingWords(execution, events[event]!);
   if (kind !== "message") return `${nodes[node]} ${verbs[kind]}`;
   const { from, message, sentAt, isCopy } = envelopes[envelope!]!;
   const what = `${isCopy ? "a duplicate of " : ""}${shortened(spaced(messageWords(messages[message]!)), 110)}`;

@@ -1,7 +1,7 @@
 /** Tells a failure in the order in which readers need it: one sentence, the advice, and the event that shows it. */
 import type { Verdict } from "@lightcone/histories";
 import { type Execution, type HistoryEvent, Mistake, type Run } from "@lightcone/simulation";
-import { failurePictureOf } from "@lightcone/simulation/parts";
+import { failurePictureOf, isIdleTimer } from "@lightcone/simulation/parts";
 import { briefEventWords, typeOf } from "../causes/event-words.ts";
 import { isLost, missedMessages } from "../causes/missed-messages.ts";
 import { leadingName } from "../causes/participant-name.ts";
@@ -81,9 +81,15 @@ export function accountOfCounterexample(property: string, execution: Execution):
 const fewEvents = 30;
 
 /** The event that shows how a run ends. */
-function lastTellingEvent({ events }: Execution): number {
-  const change = events.findLastIndex(({ kind, before, after }) => before !== after || kind === "crash");
-  return events.length > fewEvents && change >= 0 ? change : events.length - 1;
+function lastTellingEvent(execution: Execution): number {
+  const { events } = execution;
+  const isTelling = (event: number) => !isIdleTimer(execution, event);
+  const change = events.findLastIndex(
+    ({ kind, before, after }, event) => (before !== after || kind === "crash") && isTelling(event),
+  );
+  return events.length > fewEvents && change >= 0
+    ? change
+    : events.findLastIndex((_, event) => isTelling(event));
 }
 
 /** The latest event of a client up to a time; null means the end of the run. */

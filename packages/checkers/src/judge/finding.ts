@@ -4,6 +4,7 @@ import { type Execution, type HistoryEvent, Mistake, Run } from "@lightcone/simu
 import {
   coverageOf,
   describeException,
+  describeServices,
   failurePictureOf,
   gapsIn,
   type Origin,
@@ -202,7 +203,8 @@ function wordsOfRun(run: Run, shrink: typeof shrinkRun): Words {
   const { violations, exception } = run;
   if (violations.length === 0) {
     const gaps = gapsIn(coverageOf(run, { common: run.options.faults }));
-    return gaps.length === 0 ? passed() : wordsOfUntested(untested(gaps));
+    const remarks = run.services ? describeServices({ ...run.services, statuses: {} }) : [];
+    return gaps.length === 0 ? passed(remarks.join(" ") || null) : wordsOfUntested(untested(gaps));
   }
   const says =
     exception && violations.length === 1
@@ -215,7 +217,10 @@ function wordsOfRun(run: Run, shrink: typeof shrinkRun): Words {
 function wordsOfJudgment({ findings }: Judgment): Words {
   const failing = findings.filter(({ passes }) => !passes);
   const finding = failing.find((each) => !each.untested) ?? failing[0];
-  if (!finding) return { ...passed(), origin: originOf(findings.at(-1)) };
+  if (!finding) {
+    const remarks = new Set(findings.flatMap(({ tested }) => describeServices(tested?.services)));
+    return { ...passed([...remarks].join(" ") || null), origin: originOf(findings.at(-1)) };
+  }
   const { id: _, check, ...words } = finding;
   return { ...words, says: `In “${check}”: ${words.says}`, origin: originOf(finding) };
 }

@@ -11,10 +11,12 @@ import {
 import {
   checkedOptions,
   type AnyProtocol,
+  asLive,
   canonicalText,
   checkProtocol,
   Digest,
   refuseUnknownKeys,
+  surroundingsOf,
   type Tagged,
   withHeartbeat,
 } from "@lightcone/simulation/parts";
@@ -140,7 +142,7 @@ const functionsFor = (verbs: Host) => ({
 
   /**
    * Tests a service: first in named scenarios, then under harsh faults. Each run must keep the invariants and the
-   * protocol's safety properties, have a linearizable history, and serve its clients once the faults end. The test tries
+   * protocol's properties, have a linearizable history, and serve its clients once the faults end. The test tries
    * earlier failing seeds first, stops at the first failure and shrinks it.
    *
    * @example
@@ -198,15 +200,16 @@ export const { judge, overFaults, overInputs, overSeeds, privateSeed, serviceChe
   judging(verbs);
 
 function checksOfService(
-  protocol: AnyProtocol,
+  given: AnyProtocol,
   options: ServiceOptions<unknown>,
   { score: { meter } }: Host,
 ): Record<string, Check> {
-  checkProtocol(protocol);
-  const checks = readScenarios(options).map((scenario) => {
+  checkProtocol(given);
+  const protocol = inTests(given);
+  const checks = readScenarios(options, surroundingsOf(protocol)).map((scenario) => {
     const withSeeds = (choice: SeedChoice, id: string) => {
-      const given = Object.fromEntries(Object.entries(choice).filter(([, value]) => value !== undefined));
-      return runScenario(protocol, { ...scenario, id }, { ...options, ...given }, meter ?? null);
+      const chosen = Object.fromEntries(Object.entries(choice).filter(([, value]) => value !== undefined));
+      return runScenario(protocol, { ...scenario, id }, { ...options, ...chosen }, meter ?? null);
     };
     return [
       scenario.id,
@@ -214,6 +217,11 @@ function checksOfService(
     ] as const;
   });
   return Object.fromEntries(checks);
+}
+
+function inTests(protocol: AnyProtocol): AnyProtocol {
+  const surroundings = surroundingsOf(protocol).inTests;
+  return surroundings ? { ...protocol, init: asLive(protocol.init.bind(protocol), surroundings) } : protocol;
 }
 
 const notRun = { passes: false, says: null, reason: null, code: null, shows: null, skipped: true } as const;

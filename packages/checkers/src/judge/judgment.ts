@@ -33,7 +33,7 @@ export type Account = {
 };
 
 /** What the runs of a check have tested. */
-export type Tested = Pick<Coverage, "faults" | "operations"> & {
+export type Tested = Pick<Coverage, "faults" | "operations" | "services"> & {
   /** The protocol's `eventually` properties that were not decided, and its `sometimes` properties that never held. */
   readonly undecided: readonly string[];
   /** The other fields in words. */

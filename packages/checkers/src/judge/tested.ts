@@ -5,6 +5,7 @@ import type { Tested } from "./judgment.ts";
 export const testedBy = (coverage = emptyCoverage, undecided = undecidedIn(coverage)): Tested => ({
   faults: coverage.faults,
   operations: coverage.operations,
+  ...(coverage.services && { services: coverage.services }),
   undecided,
   says: describeCoverage(coverage, undecided),
 });

@@ -101,7 +101,7 @@ describe("a service test", () => {
   it("says what a pass has tested, and what it has not decided", () => {
     const promising = {
       ...tally,
-      eventually: { "it ends": { withinMs: 10, holds: never } },
+      eventually: { "it ends": { withinMs: 1e9, holds: never } },
       sometimes: { "it counts": ([a]) => a.state.sum > 0, "it overflows": never },
     };
     const scenarios = { restart: { faults: [crash("A", { atMs: 100 }), restart("A", { atMs: 200 })] } };
@@ -109,6 +109,13 @@ describe("a service test", () => {
       /^✓ restart\n {2}In 1 run. Faults that struck: crashes, restarts. Successful operations: add \d+, read \d+. Not decided: “it ends”, “it overflows”.$/,
     );
   });
+
+  it.each([
+    [{ harsh: ["crash"] }, 'testService({ harsh }): There is no harsh fault "crash"'],
+    [{ targets: ["a"] }, 'testService({ targets }) is ["a"]: give a list with some of the nodes A, B, C.'],
+  ])("names the option in %j", (options, words) =>
+    expect(() => testService(tally, { specification: counter, ...options })).toThrow(words),
+  );
 
   it("lets a shop refuse to sell what it does not have", () => {
     const specification = {

@@ -1,5 +1,5 @@
 import { mean, quantile, type Summary, summaryToJson, type Tally } from "@lightcone/simulation";
-import { describeCoverage, gapsIn, gapsOfSweep, undecidedIn } from "@lightcone/simulation/parts";
+import { describeCoverage, factGapsIn, gapsIn, gapsOfSweep, undecidedIn } from "@lightcone/simulation/parts";
 import { writeAtomically } from "./output.ts";
 import type { Identity } from "./part-file.ts";
 import { describeSeeds } from "./seeds.ts";
@@ -40,7 +40,7 @@ function describeProperty(property: string, tally: Tally, { coverage }: Summary)
   if (tally.hits > 0) return `✗ ${property}: violated ${describe(tally)}`;
   if (undecidedIn(coverage).includes(property)) return `? ${property}: never decided`;
   // A fault that never struck, or an operation that never succeeded, may be what the property is about.
-  if (gapsIn(coverage && { ...coverage, decided: {} }).length > 0)
+  if (gapsIn(coverage && { ...coverage, decided: {} }).length + factGapsIn(coverage?.services).length > 0)
     return `? ${property}: never violated, but untested`;
   const decided =
     coverage && Object.hasOwn(coverage.decided, property) ? coverage.decided[property]! : tally.runs;

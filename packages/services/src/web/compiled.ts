@@ -1,4 +1,5 @@
 /** The functions that compiled code calls. `compile/compile.ts` says where. */
+import { countError } from "../errors.ts";
 import { isBug, type Process } from "../process.ts";
 import { running, runningIfAny, type Site, unsupported } from "../running.ts";
 import { asyncGenerator, asyncIterator, type Body, drive, stepsOf } from "./async-functions.ts";
@@ -69,9 +70,12 @@ export const compiled: object = {
 
   /** For the globals that `loadService` refuses. */
   unsupported,
-  /** For the console of `loadService`. */
+  /** For the console of `loadService`. A logged bug ends the run if the status 500 follows in the same event. */
   stopAtBug(value: unknown): void {
-    if (value instanceof Error && isBug(value)) runningIfAny()?.stop(value);
+    const process = runningIfAny();
+    if (process === null || !(value instanceof Error)) return;
+    countError(process, "logged", value);
+    if (isBug(value)) process.loggedBug = value;
   },
 
   owner: runningIfAny,

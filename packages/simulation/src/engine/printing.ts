@@ -22,6 +22,8 @@ let reported = 0;
 /** The number of prints so far. If it changes, the code in between has printed. */
 export const reportedPrints = (): number => reported;
 
+export const runningWorld = (): World | null => running;
+
 export const isRunning = (): boolean => running !== null;
 
 /** Sets the step that an exploration is computing, and returns the previous one. */

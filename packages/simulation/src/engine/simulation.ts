@@ -113,6 +113,7 @@ export class Simulation {
       endedBy: exception ? "exception" : isQuiescent ? "quiescence" : isCut ? "events" : "time",
       undecided: properties.awaited,
       struckFaults: world.struck.all,
+      services: world.live?.coverage ?? null,
       exception,
       printCount: world.printCount,
       ...verdicts,
@@ -141,7 +142,9 @@ export class Simulation {
   private postpone(entity: Entity, event: PendingEvent): void {
     const { kind, record, payload } = event;
     if (entity.isDown) {
-      if (kind === kinds.message) this.world.trace?.envelopes.settle(record, "to-crashed");
+      if (kind !== kinds.message) return;
+      this.world.trace?.envelopes.settle(record, "to-crashed");
+      this.world.live?.connections?.refuse(payload);
       return;
     }
     if (kind === kinds.synced) this.markSynced(entity, payload as AfterSync);

@@ -69,6 +69,7 @@ export function halt(world: World, entity: Entity, disk: "any" | "synced" | "lat
   for (const timer of entity.timers.values()) timer.inForce = none;
   for (const { kind, record } of entity.waiting)
     if (kind === kinds.message) world.trace?.envelopes.settle(record, "to-crashed");
+  world.live?.connections?.crash(entity);
   entity.waiting = [];
   entity.busyUntil = 0;
   entity.disk?.crash(disk);

@@ -3,6 +3,7 @@ import type { CutShort, WorldFault } from "../faults/fault.ts";
 import { builtInClient } from "../clients/client.ts";
 import { guestsOf } from "../clients/guests.ts";
 import { between, microseconds } from "../protocol/delay.ts";
+import { type Surroundings, surroundingsOf } from "../protocol/live.ts";
 import type { EventView, NodeView } from "../protocol/property-types.ts";
 import type { AnyProtocol, NodeId, Tagged } from "../protocol/protocol.ts";
 import { Coalition, type Signature } from "../protocol/signature.ts";
@@ -14,6 +15,7 @@ import { CurrentStep } from "./current-step.ts";
 import { Disk } from "./disk.ts";
 import type { Entity } from "./entity.ts";
 import { EventQueue, kinds } from "./event-queue.ts";
+import type { LiveRun } from "./live/live-run.ts";
 import { Network } from "./network.ts";
 import type { ReadOptions } from "./options.ts";
 import { Properties } from "./properties.ts";
@@ -56,6 +58,9 @@ export class World {
   /** The number of first steps whose results are all checked and frozen. */
   readonly checkedSteps: number;
   readonly step = new CurrentStep();
+  readonly surroundings: Surroundings;
+  /** Null until a live program starts. */
+  live: LiveRun | null = null;
   /** The number of lines that a console has reported. */
   printCount = 0;
   /** Integer microseconds. */
@@ -63,6 +68,7 @@ export class World {
 
   constructor(protocol: AnyProtocol, options: ReadOptions) {
     this.options = options;
+    this.surroundings = surroundingsOf(protocol);
     const { nodes, clients, model, seed, faults, byzantine } = options;
     const names = [...nodes, ...clients];
     const traitors = Object.keys(byzantine);
@@ -172,7 +178,8 @@ export class World {
     const isRequest = happening === "message" && isClientRequest(entity.record, cause as Tagged);
     const view: EventView = { kind: isRequest ? "request" : happening, node: entity.name, cause };
     this.step.part = "a property";
-    this.properties.observe(event, this.now, entity.place, !entity.isDown, entity.state, view);
+    const state = this.live === null ? entity.state : this.live.watched(entity.place, entity.state);
+    this.properties.observe(event, this.now, entity.place, !entity.isDown, state, view);
     this.step.part = null;
   }
 

@@ -3,8 +3,22 @@ import { isRecord } from "../values/is-record.ts";
 
 const live = Symbol.for("lightcone.live");
 
+/** What surrounds the programs: what a crash stops, and the date at which their clocks read 0. */
+export type Surroundings = {
+  readonly crashes: "machine" | "process" | "both";
+  readonly epochMs: number;
+  /** The surroundings that `testService` uses instead. */
+  readonly inTests?: Surroundings;
+};
+
+const plain: Surroundings = Object.freeze({ crashes: "machine", epochMs: 0 });
+
 /** Marks a protocol by its `init`, so that the mark survives when the protocol is spread. */
-export const asLive = <Init extends object>(init: Init): Init => Object.assign(init, { [live]: true });
+export const asLive = <Init extends object>(init: Init, surroundings = plain): Init =>
+  Object.assign(init, { [live]: surroundings });
+
+export const surroundingsOf = ({ init }: { readonly init: object }): Surroundings =>
+  (init as { readonly [live]?: Surroundings })[live] ?? plain;
 
 export const isLive = ({ init }: { readonly init: object }): boolean => live in init;
 

@@ -6,6 +6,7 @@ import type { StruckFault } from "../faults/fault.ts";
 import { missingAssumptions } from "../protocol/assumptions.ts";
 import type { NodeView } from "../protocol/property-types.ts";
 import type { AnyProtocol, NodeId, Protocol, Tagged } from "../protocol/protocol.ts";
+import type { ServiceCoverage } from "../sweep/service-coverage.ts";
 import type { ExecutionCaption } from "../trace/execution.ts";
 import { fingerprint } from "../trace/fingerprint.ts";
 import type { HistoryEvent } from "../trace/history.ts";
@@ -36,6 +37,7 @@ export type Outcome = Verdicts & {
   readonly endedBy?: EndedBy;
   readonly undecided?: readonly string[];
   readonly struckFaults?: readonly StruckFault[];
+  readonly services?: ServiceCoverage | null;
   readonly trace: Trace | null;
   readonly history: readonly HistoryEvent[];
   readonly forgeries: readonly Forgery[];
@@ -64,6 +66,7 @@ export class Run<State = unknown, Message = Tagged> {
   readonly #endedBy: EndedBy;
   readonly #undecided: readonly string[];
   readonly #struckFaults: readonly StruckFault[];
+  readonly #services: ServiceCoverage | null;
   #captions: readonly ExecutionCaption[] = [];
   #fingerprint: string | null = null;
 
@@ -83,6 +86,7 @@ export class Run<State = unknown, Message = Tagged> {
       endedBy = "time",
       undecided = [],
       struckFaults = [],
+      services = null,
     }: Outcome,
   ) {
     this.protocol = protocol;
@@ -99,6 +103,7 @@ export class Run<State = unknown, Message = Tagged> {
     this.#endedBy = endedBy;
     this.#undecided = undecided;
     this.#struckFaults = struckFaults;
+    this.#services = services;
   }
 
   /** Why the run ended: "quiescence" if nothing was left to happen, or else "time", "events" or "exception". */
@@ -114,6 +119,11 @@ export class Run<State = unknown, Message = Tagged> {
   /** The faults that struck, in order. A fault is missing if it picked no node, or if its moment never came. */
   get struckFaults(): readonly StruckFault[] {
     return this.#struckFaults;
+  }
+
+  /** For async services: their errors, their error statuses, and the facts that properties read. Null if there are none. */
+  get services(): ServiceCoverage | null {
+    return this.#services;
   }
 
   /** The exception that ended the run, or null. Such a run comes from `runOf` or from `onException: "stop"`. */
@@ -151,8 +161,8 @@ export class Run<State = unknown, Message = Tagged> {
 
   #copy(protocol: AnyProtocol, captions: readonly ExecutionCaption[]): Run<State, Message> {
     const downAtEnd = this.#downAtEnd && { downAtEnd: this.#downAtEnd };
-    const { exception, printCount, endedBy, undecided, struckFaults } = this;
-    const hidden = { trace: this.#trace, exception, printCount, endedBy, undecided, struckFaults };
+    const { exception, printCount, endedBy, undecided, struckFaults, services } = this;
+    const hidden = { trace: this.#trace, exception, printCount, endedBy, undecided, struckFaults, services };
     const copy = new Run<State, Message>(protocol, { ...this, ...downAtEnd, ...hidden });
     copy.#captions = captions;
     return copy;

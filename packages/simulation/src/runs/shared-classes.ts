@@ -1,4 +1,6 @@
 import { AskingContext, DeliveryContext, FiringContext, NodeContext } from "../engine/contexts.ts";
+import { Connections } from "../engine/live/connections.ts";
+import { LiveRun } from "../engine/live/live-run.ts";
 import { Column } from "../trace/column.ts";
 import { EnvelopeRows, EventRows, TimerRows } from "../trace/rows.ts";
 import { Table } from "../trace/table.ts";
@@ -16,4 +18,6 @@ export const sharedClasses: readonly object[] = [
   DeliveryContext,
   FiringContext,
   AskingContext,
+  LiveRun,
+  Connections,
 ];

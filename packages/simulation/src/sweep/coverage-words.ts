@@ -3,6 +3,7 @@ import { groupDigits } from "@lightcone/base";
 import type { FaultKind } from "../faults/fault.ts";
 import { type Coverage, emptyCoverage } from "./coverage.ts";
 import type { Named } from "./named.ts";
+import { describeServices, factGapsIn } from "./service-coverage.ts";
 import type { Summary } from "./summary.ts";
 
 /** The end of a partition harms nobody, so it has no entry. */
@@ -41,6 +42,7 @@ export function describeCoverage(coverage = emptyCoverage, undecided = undecided
     faults.length > 0 ? `Faults that struck: ${faults.join(", ")}.` : "No fault struck.",
     ...(successes.length > 0 ? [`Successful operations: ${successes.join(", ")}.`] : []),
     ...(undecided.length > 0 ? [`Not decided: ${quoted(undecided)}.`] : []),
+    ...describeServices(coverage.services),
   ].join(" ");
 }
 
@@ -60,4 +62,6 @@ export function gapsIn(coverage: Coverage = emptyCoverage): string[] {
 
 /** The same for a sweep. If it has no properties, it may well measure how often operations fail. */
 export const gapsOfSweep = ({ failed, coverage = emptyCoverage }: Summary): string[] =>
-  gapsIn(Object.keys(failed).length > 0 ? coverage : { ...coverage, expectedOperations: {} });
+  Object.keys(failed).length > 0
+    ? [...gapsIn(coverage), ...factGapsIn(coverage.services)]
+    : gapsIn({ ...coverage, expectedOperations: {} });

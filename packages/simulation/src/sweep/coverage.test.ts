@@ -109,6 +109,9 @@ it.each([
   ["c1-17", "operation"],
   [{ text: "tea" }, "operation"],
   [[], "operation"],
+  [{ method: "PUT", path: "/users/7?a=b" }, "PUT /users"],
+  [{ path: "/api/v2/orders/c1-7/items/" }, "GET /api/v2/orders/:id/items"],
+  [{ path: "/" }, "GET /"],
   [7, "operation"],
 ])("the kind of the operation %j is %s", (operation, kind) => {
   expect(kindOfOperation(operation)).toBe(kind);

@@ -6,6 +6,7 @@ import type { Value } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import { isRecord } from "../values/is-record.ts";
 import { joined, type Named } from "./named.ts";
+import { mergeServiceCoverage, type ServiceCoverage } from "./service-coverage.ts";
 
 /** What some runs have tested. A count of 0 marks something that was due, and that happened in none of them. */
 export type Coverage = {
@@ -19,6 +20,8 @@ export type Coverage = {
   readonly expectedOperations: Named<number>;
   /** For each `eventually` property: the number of runs in which it held, or missed its deadline. */
   readonly decided: Named<number>;
+  /** The facts and errors of async services. */
+  readonly services?: ServiceCoverage;
 };
 
 export const emptyCoverage: Coverage = {
@@ -40,6 +43,7 @@ export const mergeCoverage = (a = emptyCoverage, b = emptyCoverage): Coverage =>
   operations: joined(a.operations, b.operations, sum),
   expectedOperations: joined(a.expectedOperations, b.expectedOperations, sum),
   decided: joined(a.decided, b.decided, sum),
+  ...((a.services ?? b.services) && { services: mergeServiceCoverage(a.services, b.services) }),
 });
 
 /** The faults that a test asks for: those that all its runs have, and those of one seed. */
@@ -64,6 +68,7 @@ export function coverageOf(run: Run, plan: FaultPlan, history = run.history): Co
     operations: countsOf(run.history, ({ kind }) => kind === "ok"),
     expectedOperations: countsOf(unexcused, () => true),
     decided: Object.fromEntries(deadlines.map((name) => [name, run.undecided.includes(name) ? 0 : 1])),
+    ...(run.services && { services: run.services }),
   };
 }
 
@@ -143,7 +148,15 @@ export function kindOfOperation(operation: Value): string {
   if (!isRecord(operation)) return "operation";
   for (const field of namingFields) if (typeof operation[field] === "string") return operation[field];
   const { method = "GET", path } = operation;
-  return typeof path === "string" && typeof method === "string"
-    ? `${method} ${/^\/?[^/?]*/.exec(path)![0]}`
-    : "operation";
+  return typeof path === "string" && typeof method === "string" ? `${method} ${routeOf(path)}` : "operation";
+}
+
+/** A later part of a path is an id if it has a digit, unless it is a version such as "v2". Ids at the end are left out. */
+function routeOf(path: string): string {
+  const parts = path.replace(/[?#].*/s, "").split("/");
+  const named = parts.map((part, place) =>
+    place > 1 && /\d/.test(part) && !/^v\d+$/.test(part) ? ":id" : part,
+  );
+  while (named.length > 2 && [":id", ""].includes(named.at(-1)!)) named.pop();
+  return named.join("/");
 }

@@ -11,10 +11,12 @@ import {
   parsed,
   record,
   type Shape,
+  text,
 } from "../values/shape.ts";
 import { binOf } from "./bins.ts";
 import type { Coverage } from "./coverage.ts";
 import type { Distribution } from "./distribution.ts";
+import type { Incident, ServiceCoverage } from "./service-coverage.ts";
 import type { Summary, Tally } from "./summary.ts";
 
 const format = "lightcone-sweep";
@@ -64,6 +66,16 @@ const distribution: Shape<Distribution> = (value, where) => {
 };
 const binOrNull = (value: number | null): number | null => (value === null ? null : binOf(value));
 
+const facts = listOf(text);
+const incidents = dictionaryOf(record<Incident>({ count, words: text }));
+const services = record<ServiceCoverage>({
+  read: facts,
+  reported: facts,
+  erased: facts,
+  errors: incidents,
+  statuses: incidents,
+});
+
 const counts = dictionaryOf(count);
 const coverage = record<Coverage>({
   faults: counts,
@@ -71,6 +83,7 @@ const coverage = record<Coverage>({
   operations: counts,
   expectedOperations: counts,
   decided: counts,
+  services: orAbsent(services),
 });
 
 const readSummary = record<Summary>({

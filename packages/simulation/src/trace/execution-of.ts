@@ -1,3 +1,4 @@
+import { listed } from "@lightcone/base";
 import { canonicalText } from "../values/canonical.ts";
 import { requireRanges, whole } from "../values/ranges.ts";
 import { microseconds } from "../protocol/delay.ts";
@@ -89,9 +90,18 @@ export function executionOf(
   };
   return withAppearance(execution, run.protocol, programsOf(run), {
     history: run.history,
+    deeds: deedsUpTo(trace, excerpt, count),
     options,
   });
 }
+
+const deedsUpTo = ({ deeds }: Trace, { from, place }: Excerpt, count: number) =>
+  [...deeds]
+    .filter(([event]) => event >= from && event < count)
+    .map(([event, all]) => ({
+      event: place(event),
+      text: listed(all.size > 3 ? [...[...all].slice(0, 2), "more"] : [...all]),
+    }));
 
 /** For each node and client, the protocols that it runs from crash to crash. */
 function programsOf({ protocol, options: { nodes, clients, byzantine, versions, workload } }: Run) {
@@ -220,7 +230,7 @@ function timersUpTo(
   const list: ExecutionTimer[] = [];
   for (let i = 0; i < timers.length; i++) {
     const setBy = timers.setBy.at(i);
-    if (setBy >= count) break;
+    if (setBy >= count) continue;
     const firedBy = timers.firedBy.at(i);
     if (setBy < from && firedBy < from) continue;
     list.push({

@@ -1,5 +1,9 @@
 /** The words of a story for the events of services: calls as HTTP, the user's lines, and the facts that have changed. */
+import { resumedAtIn } from "../protocol/live.ts";
+import { canonicalText } from "../values/canonical.ts";
 import { isRecord } from "../values/is-record.ts";
+import { linksOf } from "./execution-links.ts";
+import type { Execution } from "./execution.ts";
 
 /** Such as `POST /pay {"cents":400}` or `200 paid`; null for other messages. */
 export function httpText(message: unknown): string | null {
@@ -11,8 +15,39 @@ export function httpText(message: unknown): string | null {
   return typeof body === "string" && body !== "" ? `${head} ${body}` : head;
 }
 
-export const liveTimerText = (name: string): string =>
-  name.startsWith("store") ? "hears from its store" : `timer "${name}"`;
+const isConnectionEnd = (timer: string): boolean => /^(?:refused|reset|closed) by /.test(timer);
+
+/** What happens to a node at a timer that its code did not set; null for its own timers. */
+export function hiddenTimerText(name: string): string | null {
+  if (isConnectionEnd(name)) return `finds its connection ${name}`;
+  return name.startsWith("store") ? "hears from its store" : null;
+}
+
+/** The caption of a service's timer, in the past tense and without the node. Null for any other event. */
+export function timerDeedOf(execution: Execution, event: number): string | null {
+  const { timer, after } = execution.events[event]!;
+  if (timer === undefined || resumedAtIn(execution.states[after]) === undefined) return null;
+  const deed = execution.appearance?.deeds?.find((each) => each.event === event);
+  if (deed) return deed.text;
+  if (isConnectionEnd(timer)) return `found its connection ${timer.replace(/ \(call \d+\)$/, "")}`;
+  if (timer.startsWith("store")) return "heard from its store";
+  if (isIdleTimer(execution, event)) return "did nothing visible";
+  const line = /line \d+/.exec(timer);
+  const what = timer.startsWith("timeout") ? "reached its time limit" : "finished waiting";
+  return line ? `${what} in ${line[0]}` : what;
+}
+
+/** Whether an event is a timer of a service without any effect, such as the timeout of a call that has its answer. */
+export function isIdleTimer(execution: Execution, event: number): boolean {
+  const { kind, before, after } = execution.events[event]!;
+  if (kind !== "timer" || resumedAtIn(execution.states[after]) !== null) return false;
+  const { sent, timers } = linksOf(execution);
+  const earlier = { ...(execution.states[before!] as object), resumedAt: null };
+  return (
+    sent[event]!.length + timers[event]!.length === 0 &&
+    canonicalText(earlier) === canonicalText(execution.states[after])
+  );
+}
 
 /** Where the code went on, and what it reported. */
 export function liveDeeds(before: unknown, after: unknown): string[] {

@@ -1,6 +1,6 @@
 import { resumedAtIn } from "../protocol/live.ts";
 import type { Run } from "../runs/run.ts";
-import { httpText, liveDeeds, liveTimerText } from "./live-story.ts";
+import { hiddenTimerText, httpText, liveDeeds } from "./live-story.ts";
 import { fates, type Trace } from "./trace.ts";
 
 /**
@@ -47,7 +47,7 @@ function causeOf(trace: Trace, names: readonly string[], event: number, isLive: 
     case "message":
       return `receives ${messageText(envelopes.message[record], isLive)} from ${names[envelopes.from.at(record)]}`;
     case "timer":
-      return isLive ? liveTimerText(timers.name[record]!) : `timer "${timers.name[record]}"`;
+      return (isLive && hiddenTimerText(timers.name[record]!)) || `timer "${timers.name[record]}"`;
     case "crash":
       return "crashes";
     case "start":

@@ -32,6 +32,8 @@ export class Trace {
   readonly strikes: Strike[] = [];
   /** When handlers canceled timers, by row. */
   readonly canceledAt = new Map<number, number>();
+  /** What the events of services have finished, such as "saved “orders”", by event. */
+  readonly deeds = new Map<number, Set<string>>();
   private readonly nodes: number;
   /** Each node's latest event before every `stride`th event. Computed when first needed. */
   private checkpoints: Int32Array[] | null = null;

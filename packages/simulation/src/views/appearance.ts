@@ -30,6 +30,8 @@ export type Appearance = {
   readonly opening?: string;
   /** The captions of the narrator, in the order of time. */
   readonly narration?: readonly Told[];
+  /** What the events of services have finished, such as "saved “orders”". */
+  readonly deeds?: readonly Told[];
   /** The event at which a client receives an answer that the picture's `check` rejects. */
   readonly wrongAnswer?: number;
   readonly moves?: readonly StoredMove[];
@@ -59,6 +61,7 @@ export const readAppearance = record<Appearance>({
   clients: orAbsent(listOf(text)),
   opening: orAbsent(text),
   narration: orAbsent(listOf(told)),
+  deeds: orAbsent(listOf(told)),
   wrongAnswer: orAbsent(count),
   moves: orAbsent(listOf(readStoredMove)),
   goal: orAbsent(readStoredGoal),

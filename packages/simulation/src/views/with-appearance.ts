@@ -19,8 +19,12 @@ import type { ViewPart } from "./state-view.ts";
 /** For each of the execution's nodes, the protocols that it runs from crash to crash. */
 type Programs = readonly (readonly AnyProtocol[])[];
 
-/** What a simulated run knows beyond its execution. The counterexample of an exploration has neither. */
-type Background = { readonly history?: readonly HistoryEvent[]; readonly options?: ReadOptions };
+/** What a simulated run knows beyond its execution. The counterexample of an exploration has none of it. */
+type Background = {
+  readonly history?: readonly HistoryEvent[];
+  readonly options?: ReadOptions;
+  readonly deeds?: Appearance["deeds"];
+};
 
 /**
  * Adds `appearance` to a new execution. It is computed when it is first read, because sweeps and checkers make many
@@ -46,7 +50,7 @@ function appearanceOf(
   execution: Execution,
   protocol: AnyProtocol,
   programs: Programs,
-  { history = [], options }: Background,
+  { history = [], options, deeds = [] }: Background,
 ): Appearance {
   const mistakes: string[] = [];
   const failedOptions: string[] = [];
@@ -78,6 +82,7 @@ function appearanceOf(
     ...(as && { as }),
     ...(clients && { clients }),
     ...(opening && { opening }),
+    ...(deeds.length > 0 && { deeds }),
     ...(narration && { narration }),
     ...(wrongAnswer !== undefined && { wrongAnswer }),
     ...(moves && { moves }),

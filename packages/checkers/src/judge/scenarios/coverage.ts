@@ -3,6 +3,7 @@ import {
   type AnyProtocol,
   coverageOf,
   emptyCoverage,
+  factGapsIn,
   gapsIn,
   kindOfOperation,
   mergeCoverage,
@@ -11,7 +12,7 @@ import {
 import type { Tested } from "../judgment.ts";
 import { testedBy } from "../tested.ts";
 import type { FullScenario } from "./options.ts";
-import { withoutExpectedRefusals } from "./refusals.ts";
+import { withoutExcusedOperations } from "./refusals.ts";
 import type { Trial } from "./trial.ts";
 
 /** The kind of fault by which each harsh fault shows in a run. */
@@ -55,7 +56,7 @@ export class ScenarioCoverage {
   /** Adds a run in which nothing went wrong. */
   add(run: Run, { scripted, calmAtMs }: Trial): void {
     const { faults: common = [], harsh, progress } = this.scenario;
-    const history = withoutExpectedRefusals(run.history, this.scenario);
+    const history = withoutExcusedOperations(run.history, this.scenario);
     const plan = { common, varying: scripted.slice(common.length), mayNotRecover: progress === false };
     this.coverage = mergeCoverage(this.coverage, coverageOf(run, plan, history));
     this.situations = this.situations.filter(([sentence, holds]) => !truth("property", sentence, holds(run)));
@@ -78,16 +79,34 @@ export class ScenarioCoverage {
     this.hasRecovered ||= this.succeededLate.size > 0;
   }
 
-  /** The protocol's deadlines are not checked, because they do not know when the faults end. */
   get tested(): Tested {
-    return testedBy(this.coverage, [...Object.keys(this.protocol.eventually ?? {}), ...this.unreached]);
+    const undecided = Object.keys(this.protocol.eventually ?? {}).filter(
+      (name) => !this.coverage.decided[name],
+    );
+    return testedBy(this.coverage, [...undecided, ...this.unreached]);
+  }
+
+  /** One sentence for each reason why the properties have decided nothing. */
+  get propertyGaps(): string[] {
+    const { specification, wrongHistory, wrong, sometimes } = this.scenario;
+    const { decided, services } = this.coverage;
+    const hasOtherJudges = Boolean((this.hasClients && specification) || wrongHistory || wrong || sometimes);
+    if (hasOtherJudges || this.watchesNodes || Object.values(decided).some((runs) => runs > 0))
+      return factGapsIn(services, { hasOtherJudges });
+    return Object.keys(this.protocol.eventually ?? {}).length > 0
+      ? [
+          "No property was decided. An eventually property needs a run that reaches its deadline (untilMs), keeps the protocol's assumptions, and demands progress.",
+        ]
+      : [
+          "No property was decided: give the service a property, or give the test an invariant, or a specification and clients.",
+        ];
   }
 
   /** One sentence for each situation that never arose. */
   get gaps(): string[] {
     const { coverage, expectsReplies } = this;
     const gaps = [
-      ...gapsIn(expectsReplies ? coverage : { ...coverage, expectedOperations: {} }),
+      ...gapsIn({ ...coverage, decided: {}, ...(!expectsReplies && { expectedOperations: {} }) }),
       ...this.harshGaps(),
       ...this.situations.map(([sentence]) => `In no run: “${sentence}”.`),
     ];

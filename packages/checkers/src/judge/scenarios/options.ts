@@ -48,14 +48,14 @@ export type ServiceSetting<State> = {
    * the end of the faults, and with later delays of at most a twentieth of this time.
    */
   readonly recoverMs?: number;
-  /** Default: `calmAtMs` plus one and a half times `recoverMs`. */
+  /** Default: `calmAtMs` plus one and a half times `recoverMs`, or up to two minutes if an `eventually` property needs that. */
   readonly untilMs?: number;
-  /** False if clients may wait forever, for example because a majority stays down. */
+  /** False if clients may wait forever, for example because a majority stays down. No `eventually` property is judged then. */
   readonly progress?: boolean;
   /**
-   * The kinds of operation that need not succeed, such as `["write"]` on the minority side of a partition. The kind of
-   * `{ method: "PUT", path: "/users/7" }` is "PUT /users". To demand a refusal, look for a `fail` event in
-   * `wrongHistory`.
+   * The kinds of operation that may be refused, such as `["write"]` on the minority side of a partition. The kind of
+   * `{ method: "PUT", path: "/users/7" }` is "PUT /users", and a route includes those below it. Such an operation still
+   * needs an answer. To demand a refusal, look for a `fail` event in `wrongHistory`.
    */
   readonly mayRefuse?: readonly string[];
   /** Situations that some run must reach, by their sentences. Otherwise the scenario is untested. The runs have a trace. */
@@ -87,12 +87,13 @@ export type Variation = Partial<SimulateOptions> & { readonly calmAtMs?: number 
  * - An operation succeeded after the faults, and so did each kind that failed then.
  * - An operation ended after the first fault, if only the history is judged.
  * - Each of its `sometimes` held.
+ * - A property was decided.
  */
 export type Scenario<State> = ServiceSetting<State> & {
   /** Default: the scenario's key. */
   readonly sentence?: string;
   readonly faults?: readonly Fault[];
-  /** The number of seeds. Default 1. */
+  /** The number of seeds. Default 1, or 2 for services with `crashes: "both"`. */
   readonly seeds?: number;
   /** Harsh faults in addition to `faults`. Default: none. */
   readonly harsh?: readonly HarshKind[];

@@ -8,6 +8,7 @@ import { leastFailing } from "../../shrink/minimize.ts";
 import { ms } from "../../shrink/story/words.ts";
 import { latestEvent, type Told } from "../account.ts";
 import { Failure } from "../finding.ts";
+import { isDeadline, missedDeadlineIn } from "./deadlines.ts";
 import type { FullScenario } from "./options.ts";
 import { stallIn } from "./progress.ts";
 import { tellingEvent } from "./standstill.ts";
@@ -43,18 +44,19 @@ export const unsafeIn = (run: Run, rules: Rules): Problem | null =>
 
 export function noProgressIn(run: Run, trial: Trial, { scenario }: Rules): Problem | null {
   const stall = scenario.progress === false ? null : stallIn(run, trial, scenario);
+  if (stall) {
+    const event = () => tellingEvent(run, stall, scenario.supplied);
+    return { kind: "progress", reason: "no progress", says: stall.says, told: stall.told, event };
+  }
+  const missed = missedDeadlineIn(run, trial);
   return (
-    stall && {
-      kind: "progress",
-      reason: "no progress",
-      says: stall.says,
-      told: stall.told,
-      event: () => tellingEvent(run, stall, scenario.supplied),
-    }
+    missed && { kind: "progress", reason: missed.property, says: missed.says, event: () => missed.event }
   );
 }
 
-function violationIn({ violations, exception }: Run, { said }: Rules): Problem | null {
+function violationIn(run: Run, { said }: Rules): Problem | null {
+  const { exception } = run;
+  const violations = run.violations.filter(({ property }) => !isDeadline(run, property));
   if (violations.length === 0) return null;
   const { property, event } = violations[0]!;
   const words =

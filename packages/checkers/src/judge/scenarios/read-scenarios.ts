@@ -5,10 +5,12 @@ import {
   positive,
   refuseUnknownKeys,
   requireRanges,
+  type Surroundings,
   whole,
   zeroOrMore,
 } from "@lightcone/simulation/parts";
 import { checkSeedChoice, seedChoiceKeys } from "../seed-choice.ts";
+import { checkHarsh } from "./check-harsh.ts";
 import type { FullScenario, ServiceOptions } from "./options.ts";
 
 const settingRules = {
@@ -41,7 +43,7 @@ const scenarioRules = { ...settingRules, sentence: "text", faults: "list" } as c
 const harshId = "harsh-faults";
 
 /** Checks the options of `testService`, and returns its scenarios in order. The last one has the harsh faults. */
-export function readScenarios(options: ServiceOptions<unknown>): FullScenario[] {
+export function readScenarios(options: ServiceOptions<unknown>, { crashes }: Surroundings): FullScenario[] {
   if (!isRecord(options as unknown) || "initial" in options)
     throw new Mistake(
       "testService takes a protocol and options: testService(protocol, { specification: register }).",
@@ -55,6 +57,7 @@ export function readScenarios(options: ServiceOptions<unknown>): FullScenario[] 
     { ...common, scenarios, seeds },
     serviceRules,
   );
+  const leastSeeds = crashes === "both" ? 2 : 1;
   const all = Object.entries(scenarios).map(([id, scenario]): FullScenario => {
     if (!isRecord(scenario as unknown))
       throw new Mistake(`The scenario "${id}" must be an object, such as { faults: [...] }.`);
@@ -63,7 +66,7 @@ export function readScenarios(options: ServiceOptions<unknown>): FullScenario[] 
     refuseUnknownKeys(scenario, Object.keys(scenarioRules), `The scenario "${id}"`);
     checkedOptions(`scenarios["${id}"]`, scenario, scenarioRules);
     const invariants = { ...common.invariants, ...scenario.invariants };
-    const usualSeeds = (scenario.crashAfterMessages ?? common.crashAfterMessages) ? 40 : 1;
+    const usualSeeds = (scenario.crashAfterMessages ?? common.crashAfterMessages) ? 40 : leastSeeds;
     return { ...common, id, sentence: id, seeds: usualSeeds, harsh: [], ...scenario, invariants };
   });
   if (seeds > 0)
@@ -79,6 +82,7 @@ export function readScenarios(options: ServiceOptions<unknown>): FullScenario[] 
   if (all.length === 0)
     throw new Mistake("testService has nothing to run: give scenarios, or at least one seed.");
   all.forEach(checkScenario);
+  all.forEach(checkHarsh);
   return all;
 }
 

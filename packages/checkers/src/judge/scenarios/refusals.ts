@@ -4,20 +4,47 @@ import type { HistoryEvent, Value } from "@lightcone/simulation";
 import { kindOfOperation } from "@lightcone/simulation/parts";
 import type { FullScenario } from "./options.ts";
 
-/** The history without the unsuccessful operations that the scenario allows, and those whose condition did not hold. */
+/** The history without the refusals that the scenario allows, and those whose condition did not hold. Silence is not a refusal. */
 export function withoutExpectedRefusals(
   history: readonly HistoryEvent[],
-  { specification, mayRefuse = [] }: FullScenario,
+  scenario: FullScenario,
 ): readonly HistoryEvent[] {
-  const hasRefusals = history.some(({ kind }) => kind === "fail");
-  const expected = specification && hasRefusals ? refusedByCondition(history, specification) : new Set();
-  if (expected.size === 0 && mayRefuse.length === 0) return history;
-  const succeeded = new Set(history.filter(({ kind }) => kind === "ok").map(({ id }) => id));
-  return history.filter(
-    ({ id, operation }) =>
-      succeeded.has(id) || !(expected.has(id) || mayRefuse.includes(kindOfOperation(operation))),
-  );
+  const { specification } = scenario;
+  const refusals = history.filter(({ kind }) => kind === "fail");
+  if (refusals.length === 0) return history;
+  const expected = specification ? refusedByCondition(history, specification) : new Set();
+  for (const { id, operation } of refusals) if (mayBeRefused(operation, scenario)) expected.add(id);
+  for (const { kind, id } of history) if (kind === "ok") expected.delete(id);
+  return history.filter(({ id }) => !expected.has(id));
 }
+
+/**
+ * The operations by which coverage is judged. If a kind may be refused, its refusal shows that the service answers, as a
+ * success would. That excuses earlier silence, and waits that the end of the run cut short.
+ */
+export function withoutExcusedOperations(
+  history: readonly HistoryEvent[],
+  scenario: FullScenario,
+): readonly HistoryEvent[] {
+  const ends = new Map<string, HistoryEvent>();
+  const refusedAt = new Map<string, number>();
+  for (const event of history) {
+    if (!mayBeRefused(event.operation, scenario)) continue;
+    ends.set(event.id, event);
+    if (event.kind === "fail") refusedAt.set(kindOfOperation(event.operation), event.at);
+  }
+  return withoutExpectedRefusals(history, scenario).filter(({ id }) => {
+    const end = ends.get(id);
+    if (!end || end.kind === "ok") return true;
+    const latest = refusedAt.get(kindOfOperation(end.operation));
+    const isAnswered = latest !== undefined && (end.kind === "invoke" || end.at <= latest);
+    return scenario.progress !== false && !isAnswered;
+  });
+}
+
+/** A route includes the routes below it. */
+const mayBeRefused = (operation: Value, { mayRefuse = [] }: FullScenario): boolean =>
+  mayRefuse.some((kind) => `${kindOfOperation(operation)}/`.startsWith(`${kind}/`));
 
 /**
  * The ids of refused operations that could not have taken effect, such as a `cas` with another value, or the `acquire` of a

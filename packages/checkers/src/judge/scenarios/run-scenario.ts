@@ -1,10 +1,11 @@
 import { plainCount } from "@lightcone/base";
 import { type Meter, replay, type Run, simulate, type SimulateOptions } from "@lightcone/simulation";
-import type { AnyProtocol, Origin } from "@lightcone/simulation/parts";
+import { type AnyProtocol, describeServices, type Origin } from "@lightcone/simulation/parts";
 import { Failure, Passed, untested } from "../finding.ts";
 import { propertyCode } from "../property-code.ts";
 import { remember, type SeedChoice, seedsOf } from "../seed-choice.ts";
 import { ScenarioCoverage } from "./coverage.ts";
+import { playTrial, withoutDeadlines } from "./deadlines.ts";
 import { checkInvariant, monitorOf } from "./invariants.ts";
 import type { FullScenario } from "./options.ts";
 import { noProgressIn, type Problem, problemIn, type Rules, unsafeIn } from "./problem.ts";
@@ -30,37 +31,36 @@ export function runScenario(
     choice.onProgress?.({ check: scenario.sentence, seed, done, of: seeds.length });
     const status = `${scenario.sentence}: run ${done + 1} of ${seeds.length}`;
     meter?.spend(0, status); // `vary` may take longer than the run
-    const play = player(protocol, meter ? { spend: (events) => meter.spend(events, status) } : undefined);
+    const counter = meter ? { spend: (events: number) => meter.spend(events, status) } : undefined;
+    const play = (each: Trial, trace: boolean) =>
+      playTrial(protocol, scenario, each, { trace, meter: counter });
     // With a trace, the kernel checks more steps for changed arguments.
     const isThorough = seed === (choice.seed ?? 1 + offset);
     const trace = isThorough || scenario.wrong !== undefined || coverage.needsTrace;
     const { trial, run, found } = attempt(
-      trialOf(scenario, seed, play),
-      (each) => play({ ...each, trace }),
+      trialOf(scenario, seed, player(protocol, counter)),
+      (each) => play(each, trace),
       rules,
     );
-    const impurity = (found || isThorough) && !run.exception ? impurityIn(given, trial.options, meter) : null;
+    const impurity =
+      (found || isThorough) && !run.exception
+        ? impurityIn(withoutDeadlines(given), trial.options, meter)
+        : null;
     if (!found && !impurity) {
       coverage.add(run, trial);
       continue;
     }
     if (choice.memory) remember(choice.memory, scenario.id, seed);
-    const original = run.options.trace ? run : play({ ...trial.options, trace: true });
+    const original = run.options.trace ? run : play(trial, true).run;
     const again = original === run ? found : problemIn(original, trial, rules);
     const problem = (original.exception ? again : (impurity ?? again)) ?? unrepeatable;
     const small = smallest(original, problem, trial, rules);
-    const { says, reason, event, told } = small.problem;
-    const at = event?.();
-    return new Failure(says, { reason, shows: small.run }, propertyCode(protocol, reason), {
-      origin: { ...origin, run: small.run, original },
-      seed,
-      event: at,
-      told: { ...told, event: at },
-    });
+    return failureOf(small, seed, { ...origin, run: small.run, original });
   }
   const tried =
     choice.seed === undefined ? `In ${plainCount(seeds.length, "run")}.` : `With seed ${choice.seed}.`;
-  const { gaps, tested } = coverage;
+  const { gaps, propertyGaps, tested } = coverage;
+  if (propertyGaps.length > 0 && offset === 0) return untested([...gaps, ...propertyGaps], tested);
   if (gaps.length === 0) return new Passed(tried, origin, tested);
   // One of the seeds that were left out may close the gaps.
   const isSample = choice.seed !== undefined || (choice.seedFactor ?? 1) < 1 || offset !== 0;
@@ -71,18 +71,39 @@ export function runScenario(
   );
 }
 
+function failureOf({ run, problem }: { run: Run; problem: Problem }, seed: number, origin: Origin): Failure {
+  const { kind, says, reason, told } = problem;
+  const event = problem.event?.();
+  // A run that was cut at its failure may end before a fact is reported.
+  const remarks = run.services
+    ? describeServices({ ...run.services, ...(kind !== "progress" && { read: [] }) })
+    : [];
+  const clues = [...remarks, told?.clues ?? ""].join(" ").trim() || undefined;
+  return new Failure(
+    [says, ...remarks].join("\n"),
+    { reason, shows: run },
+    propertyCode(run.protocol, reason),
+    {
+      origin,
+      seed,
+      event,
+      told: { headline: says, ...told, clues, event },
+    },
+  );
+}
+
 /** Runs a trial. If only the model's long delays can be the reason for missing progress, it runs again without them. */
 function attempt(
-  trial: Trial,
-  play: (options: SimulateOptions) => Run,
+  planned: Trial,
+  play: (trial: Trial) => { trial: Trial; run: Run },
   rules: Rules,
 ): { trial: Trial; run: Run; found: Problem | null } {
-  const run = play(trial.options);
+  const { trial, run } = play(planned);
   const found = problemIn(run, trial, rules);
   const calmer = found?.kind === "progress" ? withCalmDelays(trial) : null;
   if (calmer === null) return { trial, run, found };
-  const again = play(calmer.options);
-  return { trial: calmer, run: again, found: problemIn(again, calmer, rules) };
+  const again = play(calmer);
+  return { ...again, found: problemIn(again.run, again.trial, rules) };
 }
 
 const unrepeatable: Problem = {
@@ -91,18 +112,19 @@ const unrepeatable: Problem = {
   says: "The same seed failed once and passed once. Keep everything that changes in the state of a node, or inside an invariant.",
 };
 
+/** Makes the previews from which a trial is planned. They do not know yet when the faults end. */
 const player =
   (protocol: AnyProtocol, meter?: Meter) =>
   (options: SimulateOptions): Run =>
-    simulate(protocol as never, options, meter);
+    simulate(withoutDeadlines(protocol) as never, options, meter);
 
-/** Adds the invariants. The protocol's own deadlines are left out, because they do not know when the faults end. */
+/** Adds the invariants. */
 function watched(
   protocol: AnyProtocol,
   { invariants = {} }: FullScenario,
   said: Map<string, string>,
 ): AnyProtocol {
-  const { eventually: _, monitors: own, ...others } = protocol;
+  const { monitors: own, ...others } = protocol;
   const monitors = Object.entries(invariants).map(([name, invariant]) => {
     checkInvariant(name, invariant);
     return [name, monitorOf(name, invariant, (says) => said.set(name, says))] as const;
@@ -123,8 +145,8 @@ function originOfScenario(protocol: AnyProtocol, rules: Rules): Origin {
   };
   return {
     rerun(seed, meter) {
-      const play = player(protocol, meter);
-      return play({ ...trialOf(rules.scenario, seed, play).options, trace: true });
+      const trial = trialOf(rules.scenario, seed, player(protocol, meter));
+      return playTrial(protocol, rules.scenario, trial, { trace: true, meter }).run;
     },
     wrong: (run) => find(run)?.says ?? null,
     eventOf: (run) => find(run)?.event?.() ?? run.metrics.events - 1,

@@ -192,5 +192,9 @@ function silence({ run, messages, client, since, at, supplied, views }: Scene): 
       ) &&
       !recent.some(({ from, to }) => from === node && to === client),
   );
-  return silent.length > 0 ? [`${listed(silent)} heard from ${client} and did not reply.`] : [];
+  const hasErrors = Object.keys(run.services?.statuses ?? {}).some((words) => / 5(?!03)\d\d$/.test(words));
+  const outcome = hasErrors
+    ? "gave no answer that ends an operation: clients retry after any 5xx but 503"
+    : "did not reply";
+  return silent.length > 0 ? [`${listed(silent)} heard from ${client} and ${outcome}.`] : [];
 }

@@ -5,6 +5,7 @@ import {
   type Fault,
   harshFaults,
   links,
+  Mistake,
   perfectClocks,
   type Run,
   type SimulateOptions,
@@ -81,6 +82,7 @@ function varied(
   const gstMs = model.timing.kind === "partiallySynchronous" ? model.timing.gstMs : 0;
   const leastMs = isHarsh || scenario.crashAfterMessages ? usualCalmAtMs : 0;
   const calmAtMs = ownCalmAtMs ?? scenario.calmAtMs ?? Math.max(leastMs, gstMs, ...scripted.map(endOf));
+  if (isHarsh) checkTargets(targets, nodes);
   const harsh = isHarsh
     ? harshFaults({ seed, nodes, model, calmAtMs, kinds, targets })
     : { model, faults: [] };
@@ -100,6 +102,21 @@ function varied(
     onException: "stop",
   };
   return { options, scripted, calmAtMs, recoverMs };
+}
+
+export function checkTargets(targets: FullScenario["targets"], nodes: readonly string[]): void {
+  if (targets === undefined || (Array.isArray(targets) && targets.every((node) => nodes.includes(node))))
+    return;
+  throw new Mistake(
+    `testService({ targets }) is ${JSON.stringify(targets)}: give a list with some of the nodes ${nodes.join(", ")}.`,
+  );
+}
+
+/** The same trial with a later end. */
+export function lastingUntil(trial: Trial, timeMs: number): Trial {
+  const { options } = trial;
+  const events = Math.max(options.until.events, Math.ceil(10 * timeMs));
+  return { ...trial, options: { ...options, until: { timeMs, events } } };
 }
 
 /**

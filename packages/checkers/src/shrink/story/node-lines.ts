@@ -2,7 +2,7 @@ import { type Execution, type ExecutionEvent, linksOf, type Value } from "@light
 import { isRecord, resumedAtIn } from "@lightcone/simulation/parts";
 import { operationWords } from "../operation-words.ts";
 import type { Line } from "./line.ts";
-import { changedFields, fields, messageWords, ms } from "./words.ts";
+import { changedFields, fields, firingWords, messageWords, ms } from "./words.ts";
 
 /** The events of nodes that may have led to the failure, and the state changes that they caused. */
 export function nodeLines(execution: Execution, past: ReadonlySet<number>): Line[] {
@@ -67,7 +67,7 @@ function happening(event: ExecutionEvent, execution: Execution): string {
       return `${node} receives ${messageWords(execution.messages[message]!)} from ${execution.nodes[from]}${late}`;
     }
     case "timer":
-      return `${node}'s timer "${event.timer}" fires`;
+      return firingWords(execution, event);
     case "crash":
       return `${node} crashes`;
     case "restart":

@@ -1,6 +1,6 @@
 import { listed } from "@lightcone/base";
-import type { Value } from "@lightcone/simulation";
-import { httpText, isRecord, resumedAtIn } from "@lightcone/simulation/parts";
+import type { Execution, ExecutionEvent, Value } from "@lightcone/simulation";
+import { hiddenTimerText, httpText, isRecord, resumedAtIn } from "@lightcone/simulation/parts";
 
 /** The nodes on one side of a partition, by their indexes in `nodes`. */
 export const sideWords = (side: readonly number[], nodes: readonly string[]): string =>
@@ -46,4 +46,13 @@ export function messageWords(message: Value): string {
   if (!isRecord(message) || typeof message["type"] !== "string") return JSON.stringify(message);
   const { type, ...rest } = message;
   return Object.keys(rest).length > 0 ? `${type} ${JSON.stringify(rest)}` : type;
+}
+
+/** An event in which a timer fires. The simulator's own timers in a service are told by what they mean. */
+export function firingWords(
+  { nodes, states }: Execution,
+  { node, timer = "", after }: ExecutionEvent,
+): string {
+  const meaning = resumedAtIn(states[after]) === undefined ? null : hiddenTimerText(timer);
+  return meaning === null ? `${nodes[node]}'s timer "${timer}" fires` : `${nodes[node]} ${meaning}`;
 }

@@ -187,12 +187,22 @@ describe("a mistake names the user's file and line", () => {
 });
 
 describe("the habits of packages", () => {
-  it("ends the run at a bug that a framework catches and logs", async () => {
-    const file = project(
-      `export default () => {\ntry { (null as any).qty; } catch (error) { console.error(error); } };`,
-    );
-    const app = await loadService(file, { quiet: true });
-    expect(() => lastStates({ app })).toThrow(/reading 'qty'.*line 2 of .*app\.ts/);
+  it("ends the run at a bug that a framework logs, but only if it answers with 500", async () => {
+    const file = project(`export default () => ({ url }) => {
+      try { (null as any).qty; } catch (error) { console.error(error); }
+      return new Response("", { status: Number(url.slice(-3)) });
+    };`);
+    const protocol = defineServices({ app: await loadService(file, { quiet: true }) });
+    const ask = (path) =>
+      simulate(protocol, {
+        nodes: ["app"],
+        model,
+        requests: [{ client: "Ann", atMs: 1, at: "app", operation: { path } }],
+      });
+    expect(() => ask("/500")).toThrow(/reading 'qty'.*line 2 of .*app\.ts/);
+    expect(Object.values(ask("/200").services.errors)).toEqual([
+      { count: 1, words: expect.stringMatching(/app logged “TypeError.*” at line 2 of .*app\.ts/) },
+    ]);
   });
 
   it("prints nothing if it is quiet", async () => {

@@ -1,6 +1,7 @@
 /** Generated captions. They are in the past tense, so that one sentence fits one node or several. */
 import { listed } from "@lightcone/base";
 import { linksOf, type StateView } from "@lightcone/simulation";
+import { timerDeedOf } from "@lightcone/simulation/parts";
 import { roleLabelOf } from "../../state/role-label.ts";
 import { partIn } from "../../state/rows.ts";
 import { viewAt } from "../../state/view-at.ts";
@@ -69,7 +70,7 @@ function causeOf(staging: Staging, event: number): string | null {
   const received = execution.envelopes[envelope ?? -1];
   if (received)
     return `got ${messageWords(staging, received.message)} from ${nodeName(execution, received.from)}`;
-  if (kind === "timer") return timerWords(timer ?? "");
+  if (kind === "timer") return timerDeedOf(execution, event) ?? timerWords(timer ?? "");
   return {
     start: "started",
     crash: "crashed",

@@ -1,0 +1,21 @@
+import { harshFaults, Mistake } from "@lightcone/simulation";
+import { checkModel, nameNodes } from "@lightcone/simulation/parts";
+import type { FullScenario } from "./options.ts";
+import { checkTargets, serviceModel } from "./trial.ts";
+
+/** Checks `harsh` and `targets` before any run, in which a mistake would look like a fault of the service. */
+export function checkHarsh(scenario: FullScenario): void {
+  const { harsh: kinds, targets, nodes: given = 3, vary, crashAfterMessages } = scenario;
+  if (kinds?.length === 0 && !crashAfterMessages) return;
+  // If seeds have their own nodes or models, only their runs can check those.
+  const isFixed = typeof given !== "function" && !vary;
+  const nodes = nameNodes(isFixed ? given : 3, "testService");
+  if (isFixed) checkTargets(targets, nodes);
+  const model = (isFixed && scenario.model) || serviceModel(nodes.length);
+  checkModel(model);
+  try {
+    harshFaults({ seed: 1, nodes, model, calmAtMs: 0, kinds, targets: isFixed ? targets : undefined });
+  } catch (error) {
+    throw error instanceof Mistake ? new Mistake(`testService({ harsh }): ${error.message}`) : error;
+  }
+}

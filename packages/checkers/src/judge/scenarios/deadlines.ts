@@ -1,0 +1,56 @@
+/** Judges the protocol's `eventually` properties. Their time begins when the faults end. */
+import { type Meter, type Run, simulate } from "@lightcone/simulation";
+import type { AnyProtocol } from "@lightcone/simulation/parts";
+import type { FullScenario } from "./options.ts";
+import { lastingUntil, type Trial } from "./trial.ts";
+
+/** A property with a later deadline stays undecided, unless it holds in time or `untilMs` reaches it. */
+const latestEndMs = 120_000;
+
+export const withoutDeadlines = ({ eventually: _, ...protocol }: AnyProtocol): AnyProtocol => protocol;
+
+export const isDeadline = ({ protocol }: Run, property: string): boolean =>
+  Object.hasOwn(protocol.eventually ?? {}, property);
+
+/** Runs a trial, and makes it longer if a deadline needs that. */
+export function playTrial(
+  protocol: AnyProtocol,
+  { progress, untilMs }: FullScenario,
+  planned: Trial,
+  { trace, meter }: { readonly trace: boolean; readonly meter: Meter | undefined },
+): { trial: Trial; run: Run } {
+  const play = (version: AnyProtocol, trial: Trial) => ({
+    trial,
+    run: simulate(version as never, { ...trial.options, trace }, meter),
+  });
+  if (!protocol.eventually || progress === false) return play(withoutDeadlines(protocol), planned);
+  // A node that restarts at the last moment of the faults still has its old state then.
+  const fromMs = planned.calmAtMs > 0 ? planned.calmAtMs + 1 : 0;
+  const goals = Object.entries(protocol.eventually).map(([name, goal]) => {
+    const afterMs = Math.max(goal.afterMs ?? 0, fromMs);
+    // A property that was written for `explore` has no deadline.
+    return [name, { ...goal, afterMs, withinMs: goal.withinMs ?? planned.recoverMs }] as const;
+  });
+  const judged = { ...protocol, eventually: Object.fromEntries(goals) };
+  const first = play(judged, planned);
+  const { missingAssumptions, undecided, violations, endedBy } = first.run;
+  if (missingAssumptions.length > 0) return play(withoutDeadlines(protocol), planned);
+  if (untilMs !== undefined || violations.length > 0 || endedBy !== "time") return first;
+  const ends = goals
+    .flatMap(([name, { afterMs, withinMs }]) => (undecided.includes(name) ? [afterMs + withinMs] : []))
+    .filter((endMs) => endMs <= latestEndMs);
+  return ends.length === 0 ? first : play(judged, lastingUntil(planned, Math.max(...ends)));
+}
+
+/** The first missed deadline. It does not count if a debugger has added later faults. */
+export function missedDeadlineIn(run: Run, { calmAtMs }: Trial) {
+  const missed = run.violations.find(({ property }) => isDeadline(run, property));
+  if (!missed) return null;
+  const { afterMs = 0, withinMs } = run.protocol.eventually![missed.property]!;
+  if (afterMs < calmAtMs) return null;
+  const calm = calmAtMs > 0 ? ` No new fault happens after ${calmAtMs} ms.` : "";
+  return {
+    ...missed,
+    says: `“${missed.property}” is never true between ${afterMs} ms and its deadline at ${afterMs + withinMs} ms.${calm}`,
+  };
+}

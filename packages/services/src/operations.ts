@@ -1,0 +1,56 @@
+/** The operations of a workload's clients as requests, and the responses as their outcomes. */
+import { type Effect, effects, type Request as ClientRequest } from "@lightcone/simulation";
+import { isRecord } from "@lightcone/simulation/parts";
+import type { Process } from "./process.ts";
+import { type Response, textIn } from "./web/messages.ts";
+
+const { reply, refuse } = effects<never>();
+
+export type Incoming = {
+  readonly path: string;
+  readonly method: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string | null;
+};
+
+export function requestOf(process: Process, { id, operation }: ClientRequest): Incoming {
+  const {
+    f = "",
+    path = null,
+    method = "GET",
+    body = null,
+    headers: own = {},
+  } = Object(operation) as Partial<Incoming> & { readonly f?: string };
+  if (!isRecord(own as unknown))
+    process.fail('the headers of an operation must be an object, such as { "x-tenant": "7" }.', null);
+  const headers = {
+    "content-type": "application/json",
+    "idempotency-key": id,
+    ...Object.fromEntries(Object.entries(own).map(([name, value]) => [name.toLowerCase(), String(value)])),
+  };
+  if (path === null) return { path: `/${f}`, method: "POST", headers, body: JSON.stringify(operation) };
+  const isText = typeof body === "string" && !headers["content-type"].includes("json");
+  return { path, method, headers, body: body === null || isText ? body : JSON.stringify(body) };
+}
+
+export const locationOf = ({ status, headers }: Response): string | null =>
+  [301, 302, 303, 307, 308].includes(status) ? headers.get("location") : null;
+
+/** The request that follows a redirect, as in `fetch`. */
+export function redirected(request: Incoming, status: number, path: string): Incoming {
+  const becomesGet = status === 303 || (status < 303 && request.method.toUpperCase() === "POST");
+  return { ...request, path, ...(becomesGet && { method: "GET", body: null }) };
+}
+
+/** A client cannot tell whether an operation happened after most errors of a server, so it gets no answer to those. */
+export function outcomeOf(id: string, response: Response): Effect[] {
+  const { status } = response;
+  if (status < 400) return [reply(id, resultOf(response))];
+  return status < 500 || status === 503 ? [refuse(id, resultOf(response) ?? status)] : [];
+}
+
+function resultOf(response: Response): unknown {
+  const text = textIn(response);
+  if (text === null || text === "") return null;
+  return response.headers.get("content-type")?.includes("json") ? JSON.parse(text) : text;
+}

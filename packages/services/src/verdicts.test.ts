@@ -1,0 +1,173 @@
+import { judgmentText, testService } from "@lightcone/checkers/judge";
+import {
+  crash,
+  drop,
+  merge,
+  restart,
+  simulate,
+  summaryFromJson,
+  summaryToJson,
+  sweep,
+} from "@lightcone/simulation";
+import { gapsOfSweep } from "@lightcone/simulation/parts";
+import { describe, expect, test } from "vitest";
+import { lastState, model, runOf, servicesIn } from "../test/compiled.ts";
+
+const order = { method: "POST", path: "/api/orders" };
+const always = { "nodes have names": (nodes) => nodes.every(({ id }) => id !== "") };
+const reboot = (node) => [crash(node, { atMs: 400 }), restart(node, { atMs: 800 })];
+const shop = (statements) =>
+  `return { A: ({ report }) => async (request) => { ${statements}; return new Response("") } }`;
+const passes = (words) => ({ passes: true, text: expect.stringMatching(words) });
+const fails = (words) => ({ passes: false, text: expect.stringMatching(words) });
+
+function judged(code, scenario = {}, properties = { always }) {
+  const { protocol, nodes } = servicesIn(code, properties);
+  const common = { nodes, specification: null, mix: [{ operation: order }], recoverMs: 1_000, shrink: false };
+  const judgment = testService(protocol, { ...common, seeds: 0, scenarios: { scenario } });
+  return { passes: judgment.passes, text: judgmentText(judgment) };
+}
+
+test("mayRefuse allows refusals, but not silence", () => {
+  const queueing = `return {
+    A() { let last = Promise.resolve(); return () => (last = last.then(() => fetch("http://b/"))) },
+    B: () => () => new Response("", { status: Math.random() < 0.5 ? 409 : 200 }),
+  }`;
+  const mayRefuse = ["POST /api"];
+  expect(judged(queueing, { mayRefuse })).toEqual(passes("A answered POST /api/orders with 409"));
+  expect(judged(queueing, { mayRefuse, faults: [drop("B", "A", { nth: 6 })], calmAtMs: 900 })).toEqual(
+    fails("No progress"),
+  );
+});
+
+test("each route must succeed", () => {
+  const mix = [{ operation: order }, { operation: { ...order, path: "/api/carts" }, weight: 4 }];
+  const code = shop(`if (request.url.endsWith("orders")) return new Response("", { status: 404 })`);
+  expect(judged(code, { mix })).toEqual(fails("POST /api/orders with 404"));
+});
+
+test("errors are counted and quoted in passes and failures", () => {
+  const throwing = (share) => shop(`if (Math.random() < ${share}) throw new Error("no order " + Date.now())`);
+  const quoted = /Errors: A threw “Error: no order \d+”[^;]*\(\d+ times\)\./;
+  expect(judged(throwing(0.15))).toEqual(passes(quoted));
+  expect(judged(throwing(1))).toEqual(fails(quoted));
+});
+
+test("loaded services meet failed connections, which are not bugs", () => {
+  const services = (caller) => `return { A() { ${caller} }, B: () => () => new Response("") }`;
+  const scenario = { faults: reboot("B") };
+  expect(judged(services(`return () => fetch("http://b/")`), scenario)).toEqual(
+    passes("TypeError: fetch failed"),
+  );
+  const polling = services(`setInterval(() => fetch("http://b/"), 99); return () => new Response("")`);
+  expect(judged(polling, scenario)).toEqual(fails("nothing handles the rejection “TypeError: fetch failed"));
+  expect(judged(polling, scenario, { always, crashes: "machine" }).passes).toBe(true);
+});
+
+test("testService has a realistic date, and simulate can ask for one", () => {
+  const code = `return { A({ report }) { report({ year: new Date().getUTCFullYear() }); return () => new Response("") } }`;
+  expect(judged(code, {}, { always: { "it is 2025": ([a]) => a.state.year === 2025 } }).passes).toBe(true);
+  const yearWith = (options) =>
+    lastState(simulate(servicesIn(code, options).protocol, { nodes: 1, model }), "A").year;
+  expect([yearWith({}), yearWith({ startDate: "2031-05-06" })]).toEqual([1970, 2031]);
+});
+
+describe("a fact", () => {
+  const atMostOne = (fact) => ({ always: { once: ([a]) => (a.state[fact] ?? 0) <= 1 } });
+  const counting = (lasting) => `return { A({ report }) {
+    report(({ starts = 0 }) => ({ starts: starts + 1 }), { lasting: ${lasting} });
+    return () => new Response("");
+  } }`;
+
+  test("is named if a crash erased it, and survives if it is lasting", () => {
+    const scenario = { faults: reboot("A") };
+    expect(judged(counting(false), scenario, atMostOne("starts"))).toEqual(
+      passes("“starts”, which a crash erased"),
+    );
+    expect(judged(counting(true), scenario, atMostOne("starts"))).toEqual(fails("“once” is violated"));
+  });
+
+  test("is named if nobody reported it", () => {
+    expect(judged(counting(true), {}, atMostOne("strats"))).toEqual(fails("“strats”. Did you mean “starts”"));
+    expect(judged(shop(""), {}, atMostOne("starts"))).toEqual(fails("No node reported “starts”"));
+    const both = { always: { once: ([a]) => a.state.starts === 1 && !a.state.isBroken } };
+    expect(judged(counting(true), {}, both)).toEqual(passes("“isBroken”, which no node reported"));
+  });
+
+  test("leaves a gap in a sweep, also in one with several parts", () => {
+    const { protocol, nodes } = servicesIn(shop(""), atMostOne("starts"));
+    const part = (from, count) =>
+      summaryFromJson(summaryToJson(sweep(protocol, { nodes, model }, { from, count })));
+    expect(merge(part(1, 1), part(2, 2))).toEqual(part(1, 3));
+    expect(gapsOfSweep(part(1, 3))).toEqual([expect.stringContaining("“starts”")]);
+  });
+
+  test.each([
+    "NaN",
+    "-Infinity",
+    "undefined",
+    "new Map()",
+    "new Date(0)",
+    "() => 1",
+    "1n",
+    "/a/",
+    "new Error()",
+  ])("cannot contain %s", (value) =>
+    expect(() => runOf(`return { A: ({ report }) => report({ a: { b: [${value}] } }) }`)).toThrow("a.b[0]"),
+  );
+
+  test("does not turn from undefined into null", () => {
+    const run = runOf(`return { A({ report }) { report({ a: 1 }); report({ a: undefined }) } }`);
+    expect(lastState(run, "A")).not.toHaveProperty("a");
+  });
+});
+
+describe("an eventually property", () => {
+  const sending = (condition) => shop(`report({ isSent: ${condition} })`);
+  const within = (withinMs) => ({
+    eventually: { sent: { withinMs, holds: ([a]) => a.state.isSent === true } },
+  });
+  const scenario = { faults: reboot("A") };
+
+  test("gets its time after the faults, even beyond the usual end", () => {
+    expect(judged(sending("performance.now() > 3100"), scenario, within(3_000)).passes).toBe(true);
+    expect(judged(sending("performance.now() < 400"), scenario, within(3_000))).toEqual(
+      fails("between 801 ms and its deadline at 3801 ms"),
+    );
+  });
+
+  test("or another one must be decided", () => {
+    expect(judged(sending(false), { untilMs: 900 }, within(3_000))).toEqual(fails("No property was decided"));
+    expect(judged(sending(false), {}, {})).toEqual(fails("No property was decided"));
+  });
+});
+
+test.each([
+  [307, "/new", "POST a 7 5"],
+  [303, "/new", "GET a 7 "],
+  [308, "http://b/new", "POST b 7 5"],
+  [302, "http://elsewhere/", "moved"],
+])("a client sends its headers, and gets an answer after %i to %s", (status, location, result) => {
+  const code = `const serve = ({ self }) => async (request) => request.url.endsWith("/new")
+      ? new Response([request.method, self.toLowerCase(), request.headers.get("x-tenant"), await request.text()].join(" "))
+      : new Response("moved", { status: ${status}, headers: { location: "${location}" } });
+    return { A: serve, B: serve }`;
+  const operation = { ...order, headers: { "X-Tenant": "7" }, body: 5 };
+  const run = runOf(code, { requests: [{ client: "Ann", atMs: 1, at: "A", operation }] });
+  expect(run.history.at(-1)).toMatchObject({ kind: "ok", result });
+});
+
+test("a crash leaves the last confirmed value of a key that is overwritten again and again", () => {
+  const code = `return { async A({ store, report }) {
+    const found = await store.get("n");
+    if (found) return report({ found, other: await store.get("other") });
+    await store.set("other", "kept");
+    for (let n = 1; ; n++) { await store.set("n", n); report({ confirmed: n }, { lasting: true }) }
+  } }`;
+  for (let atMs = 100; atMs < 120; atMs++) {
+    const faults = [crash("A", { atMs, disk: "synced" }), restart("A", { atMs: 150 })];
+    const { found, confirmed, other } = lastState(runOf(code, { faults }), "A");
+    expect([confirmed, confirmed + 1]).toContain(found);
+    expect(other).toBe("kept");
+  }
+});

@@ -1,0 +1,100 @@
+/** What a run keeps for live programs beyond their states. Nothing here changes the run's fingerprint, except connections. */
+import { type Surroundings, resumedAtIn } from "../../protocol/live.ts";
+import type { NodeId } from "../../protocol/protocol.ts";
+import { type Incident, type ServiceCoverage, mergeServiceCoverage } from "../../sweep/service-coverage.ts";
+import { runningWorld } from "../printing.ts";
+import type { World } from "../world.ts";
+import { Connections } from "./connections.ts";
+
+/** The facts of one node, which the run keeps for its next life. */
+export type NodeReports = { facts: Readonly<Record<string, unknown>>; readonly lasting: Set<string> };
+
+/** Every state has the first two, and JSON asks for the third. */
+const notFacts = ["waitsFor", "resumedAt", "toJSON"];
+
+/** The `LiveRun` of the run that is processing events; null outside of runs. */
+export function liveRun(): LiveRun | null {
+  const world = runningWorld();
+  return world && (world.live ??= new LiveRun(world));
+}
+
+export class LiveRun {
+  readonly surroundings: Surroundings;
+  /** Null if crashes stop whole machines, which are silent. */
+  readonly connections: Connections | null;
+  readonly #world: World;
+  readonly #reports = new Map<NodeId, NodeReports>();
+  readonly #read = new Set<string>();
+  readonly #reported = new Set<string>();
+  readonly #erased = new Set<string>();
+  readonly #incidents = { errors: new Map<string, Incident>(), statuses: new Map<string, Incident>() };
+  /** The latest state of each node, and the same state as properties see it. */
+  readonly #watched: { readonly state: unknown; readonly proxy: object }[] = [];
+  readonly #watcher: ProxyHandler<object> = {
+    get: (state, name) => Reflect.get(state, this.#noteRead(name)),
+    has: (state, name) => Reflect.has(state, this.#noteRead(name)),
+  };
+
+  constructor(world: World) {
+    const { crashes } = world.surroundings;
+    const stopsProcesses = crashes === "both" ? world.options.seed % 2 !== 0 : crashes === "process";
+    this.#world = world;
+    this.surroundings = world.surroundings;
+    this.connections = stopsProcesses ? (Object.freeze(new Connections(world)) as Connections) : null;
+    Object.freeze(this); // the code under test must not replace what properties see
+  }
+
+  /** Begins a life of a node. Only its lasting facts remain. */
+  begin(node: NodeId): NodeReports {
+    const { facts = {}, lasting = new Set<string>() } = this.#reports.get(node) ?? {};
+    for (const name of Object.keys(facts)) if (!lasting.has(name)) this.#erased.add(name);
+    const kept = Object.entries(facts).filter(([name]) => lasting.has(name));
+    const reports = { facts: Object.fromEntries(kept), lasting };
+    this.#reports.set(node, reports);
+    return reports;
+  }
+
+  noteReport(fact: string): void {
+    this.#reported.add(fact);
+  }
+
+  /** Counts an error or a status. Those with the same key count as one kind. */
+  count(group: "errors" | "statuses", key: string, words = key): void {
+    const known = this.#incidents[group].get(key);
+    this.#incidents[group].set(key, { count: (known?.count ?? 0) + 1, words: known?.words ?? words });
+  }
+
+  /** Tells captions what the running event has finished, such as "saved “orders”". */
+  tell(deed: string): void {
+    const { trace, step } = this.#world;
+    trace?.deeds.set(step.event, (trace.deeds.get(step.event) ?? new Set<string>()).add(deed));
+  }
+
+  /** A node's state for properties. It notes the facts that they read. */
+  watched(place: number, state: unknown): unknown {
+    if (resumedAtIn(state) === undefined) return state;
+    if (this.#watched[place]?.state !== state)
+      this.#watched[place] = { state, proxy: new Proxy(state as object, this.#watcher) };
+    return this.#watched[place]!.proxy;
+  }
+
+  /** Null if there is nothing to say. */
+  get coverage(): ServiceCoverage | null {
+    const { errors, statuses } = this.#incidents;
+    const read = [...this.#read].filter((name) => !notFacts.includes(name) && !(name in Object.prototype));
+    const reported = this.#world.properties.isWatching ? [...this.#reported] : [];
+    if (read.length + reported.length + errors.size + statuses.size === 0) return null;
+    return mergeServiceCoverage({
+      read,
+      reported,
+      erased: read.filter((name) => this.#erased.has(name)),
+      errors: Object.fromEntries(errors),
+      statuses: Object.fromEntries(statuses),
+    });
+  }
+
+  #noteRead(name: string | symbol): string | symbol {
+    if (typeof name === "string") this.#read.add(name);
+    return name;
+  }
+}
