@@ -54,7 +54,7 @@ test.each(Object.entries(programs))("compiled code does what the engine does: %s
   const run = runOf(`return { async A({ report }) {
     const lines = []; const log = (...values) => void lines.push(values);
     ${program}
-    ;report({ lines }) } }`);
+    ;report({ lines: JSON.parse(JSON.stringify(lines)) }) } }`);
   expect(native.length).toBeGreaterThan(0);
   expect(lastState(run, "A").lines).toEqual(JSON.parse(JSON.stringify(native)));
 });
