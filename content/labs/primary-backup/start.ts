@@ -1,11 +1,18 @@
 import { defineRole, effects } from "lightcone/simulation";
 
-type Operation = { f: "get"; key: string } | { f: "put" | "append"; key: string; value: string };
-type View = { number: number; primary: string | null; backup: string | null };
+type Operation =
+  | { f: "get"; key: string }
+  | { f: "put" | "append"; key: string; value: string };
+type View = {
+  number: number;
+  primary: string | null;
+  backup: string | null;
+};
 
-// Replace `never` with your messages, such as { type: "Hello"; name: string } | { type: "Bye" },
-// and with the names of your timers, such as "tick" | "tock".
+// Replace `never` with your messages, such as
+// { type: "Hello"; name: string } | { type: "Bye" }
 type Message = never;
+// Do the same with the names of your timers, such as "tick" | "tock".
 type Timer = never;
 
 const { send, reply, redirect, setTimer } = effects<Message, Timer>();

@@ -6,16 +6,28 @@ type Operation =
   | { f: "write"; key: string; value: unknown }
   | { f: "cas"; key: string; from: unknown; to: unknown };
 
-// Everything that one server remembers, as plain data: objects and arrays, but no Map, Set or undefined.
+// Everything that one server remembers, as plain data:
+// objects and arrays, but no Map, Set or undefined.
 type State = { values: Record<string, unknown> };
-// The messages between servers, from stage 2 on. For example: { type: "Ping"; count: number } | { type: "Pong" }
+// The messages between servers, from stage 2 on. For example:
+// { type: "Ping"; count: number } | { type: "Pong" }
 type Message = never;
-// The names of the timers, from stage 2 on. For example: "morning" | "evening"
+// The names of the timers, from stage 2 on.
+// For example: "morning" | "evening"
 type Timer = never;
 
-const { reply, redirect, send, broadcast, setTimer, cancelTimer, sync } = effects<Message, Timer>();
+const {
+  reply,
+  redirect,
+  send,
+  broadcast,
+  setTimer,
+  cancelTimer,
+  sync,
+} = effects<Message, Timer>();
 
-// A handler returns the next state, followed by its effects. It never changes the state that it receives.
+// A handler returns the next state, followed by its effects.
+// It never changes the state that it receives.
 export const raft = defineProtocol<State, Message, Timer>({
   name: "my Raft",
   init: (context) => [{ values: {} }],

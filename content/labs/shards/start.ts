@@ -8,18 +8,26 @@ import {
 } from "./supplied/cluster.js";
 
 // Stage 1 needs only this function.
-export function rebalance(owners: string[], groups: string[]): string[] {
+// `owners[shard]` is the name of the group that has this shard.
+export function rebalance(
+  owners: string[],
+  groups: string[],
+): string[] {
   return [];
 }
 
-// The entries of a group's log. For example: { type: "Paint"; color: string } | { type: "Erase" }
+// The entries of a group's log. For example:
+// { type: "Paint"; color: string } | { type: "Erase" }
 type Command = never;
 // Add your own messages with `|`.
 type Message = SuppliedMessage<Command>;
 // The names of your timers. For example: "morning" | "evening"
 type Timer = never;
 
-const { send, reply, setTimer, cancelTimer } = effects<Message, Timer>();
+const { send, reply, setTimer, cancelTimer } = effects<
+  Message,
+  Timer
+>();
 
 type Group = object;
 

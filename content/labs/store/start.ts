@@ -8,12 +8,19 @@ type Operation =
 type Result = string | boolean | null;
 type LockOperation = { f: "acquire" | "release"; name: string };
 
-// Add the messages between your client and your server. These two are for the lock, from stage 5 on.
-type Message = { type: "Use"; operation: Operation } | { type: "Result"; result: Result };
-// Replace `never` with the names of your timers, such as "tick" | "tock".
+// Add the messages between your client and your server.
+// These two are for the lock, from stage 5 on.
+type Message =
+  | { type: "Use"; operation: Operation }
+  | { type: "Result"; result: Result };
+// Replace `never` with the names of your timers,
+// such as "tick" | "tock".
 type Timer = never;
 
-const { send, reply, setTimer, cancelTimer, sync } = effects<Message, Timer>();
+const { send, reply, setTimer, cancelTimer, sync } = effects<
+  Message,
+  Timer
+>();
 
 type Server = object;
 

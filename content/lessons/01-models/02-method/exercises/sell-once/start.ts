@@ -1,4 +1,8 @@
-/** What the book says from now on, and what the customer is told. */
-const sell = (owner: Owner, customer: string): readonly [Owner, "Ticket" | "No"] => {
+// Returns what the book says from now on, and what the customer is
+// told. `owner` is a name, such as "Ann", or null.
+function sell(
+  owner: Owner,
+  customer: string,
+): readonly [Owner, "Ticket" | "No"] {
   return [customer, "Ticket"];
-};
+}

@@ -1,3 +1,5 @@
 import type { CrashPattern } from "lightcone/protocols/flood-set";
 
-const spoiling: CrashPattern = [{ node: "A", round: 1, reaches: ["B"] }];
+const spoiling: CrashPattern = [
+  { node: "A", round: 1, reaches: ["B"] },
+];

@@ -1,4 +1,7 @@
 import type { Vector } from "lightcone/protocols/logical-clocks";
 
-/** Whether the event with vector a happened before the event with vector b. */
-const isEarlier = (a: Vector, b: Vector) => a["A"]! < b["A"]!;
+// A vector has a counter for each node, such as { A: 2, B: 0, C: 1 }.
+// Did the event with vector a happen before the event with vector b?
+function isEarlier(a: Vector, b: Vector) {
+  return a["A"]! < b["A"]!;
+}

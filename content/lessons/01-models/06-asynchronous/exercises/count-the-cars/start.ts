@@ -6,14 +6,19 @@ type State = object;
 
 const { send, broadcast, reply } = effects<Message>();
 
-// A handler returns the next state and its effects: [state, ...broadcast(neighbors, { type: "Hello" })].
-const sensor = (cars: number) =>
-  defineProtocol<State, Message>({
+// A handler returns the next state and its effects:
+// [state, ...broadcast(neighbors, { type: "Hello" })]
+function sensor(cars: number) {
+  return defineProtocol<State, Message>({
     name: "sensor",
     init: () => [{}],
-    onRequest: (state, { id }, { neighbors }) => [state],
-    onMessage: {
-      Hello: (state, message, { from, neighbors }) => [state],
+    onRequest(state, { id }, { neighbors }) {
+      return [state];
     },
-    onTimer: {},
+    onMessage: {
+      Hello(state, message, { from, neighbors }) {
+        return [state];
+      },
+    },
   });
+}

@@ -1,2 +1,5 @@
-/** How long the holder may count on its own clock, if the server counts `leaseMs` on its clock. */
+/**
+ * How long the holder may count on its own clock,
+ * if the server counts `leaseMs` on its clock.
+ */
 const holderMs = (leaseMs: number, rho: number): number => leaseMs;

@@ -1,2 +1,4 @@
-/** Returns the new timeout after a mistake. `timeoutMs` was too short. */
+/**
+ * Returns the new timeout after a mistake. `timeoutMs` was too short.
+ */
 const learn = (timeoutMs: number): number => timeoutMs;

@@ -1,4 +1,8 @@
-import { defineProtocol, effects, type NodeId } from "lightcone/simulation";
+import {
+  defineProtocol,
+  effects,
+  type NodeId,
+} from "lightcone/simulation";
 
 type Signal = never; // your messages, such as { type: "Hello" }
 type Alarm = never; // the names of your timers, such as "tick"

@@ -1,8 +1,25 @@
-import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
+import {
+  afterPayment,
+  applyLog,
+  type Bank,
+  onceOnDisk,
+  sayPaid,
+} from "lightcone/protocols/stable-storage";
 
-/** Handles a payment: the new contents of the disk, and then the effects. */
-const pay = (bank: Bank) =>
-  [{ ...afterPayment(bank), log: afterPayment(bank) }, sayPaid, onceOnDisk, applyLog] as const;
+// A Bank looks like { alice: 30, bob: 0, log: null }.
+// Its log is null, or has balances too: { alice: 20, bob: 10 }.
+
+/**
+ * Handles a payment: the new contents of the disk,
+ * and then the effects.
+ */
+function pay(bank: Bank) {
+  const balances = afterPayment(bank);
+  const disk = { ...balances, log: balances };
+  return [disk, sayPaid, onceOnDisk, applyLog] as const;
+}
 
 /** Returns the state with which the bank continues after a crash. */
-const recover = (disk: Bank): Bank => disk;
+function recover(disk: Bank): Bank {
+  return disk;
+}

@@ -1,7 +1,17 @@
 import type { NodeId } from "lightcone/simulation";
 
-/** The leader that the node `self` follows. `heard[node]` is undefined if `self` has not heard this node. */
-const choose: Rule<NodeId> = (self, cluster, heard) => cluster.find((node) => heard[node])!;
+// `heard[node]` is that node's report: the nodes that it hears, and
+// its leader. It looks like { hears: ["A", "B"], follows: "A" }.
+
+/**
+ * The leader that the node `self` follows.
+ * `heard[node]` is undefined if `self` has not heard this node.
+ */
+const choose: Rule<NodeId> = (self, cluster, heard) => {
+  return cluster.find((node) => heard[node])!;
+};
 
 /** Whether the node `self` leads. */
-const leads: Rule<boolean> = (self, cluster, heard) => choose(self, cluster, heard) === self;
+const leads: Rule<boolean> = (self, cluster, heard) => {
+  return choose(self, cluster, heard) === self;
+};

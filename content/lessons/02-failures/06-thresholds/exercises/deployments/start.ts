@@ -1,16 +1,21 @@
 const machines = {
   // Messages may be late. Two servers may crash.
   "a configuration store": 1,
-  // Messages may be late. One company may cheat. All messages are signed.
+  // Messages may be late. One company may cheat.
+  // All messages are signed.
   "a ledger kept by companies": 1,
-  // Messages arrive in time. One sensor may send different values to different computers. Messages are not signed.
+  // Messages arrive in time. One sensor may send different values to
+  // different computers. Messages are not signed.
   "sensors of an airplane": 1,
-  // Messages arrive in time. Two computers may crash, and one must remain.
+  // Messages arrive in time.
+  // Two computers may crash, and one must remain.
   "controllers of an elevator": 1,
   // Messages may be late. One node may be down while another one lies.
   "a key server under attack": 1,
-  // Messages are signed and arrive in time. Two replicas may lie, also to clients outside the system.
+  // Messages are signed and arrive in time.
+  // Two replicas may lie, also to clients outside the system.
   "a price service": 1,
-  // Messages may be late. One node may lose messages, but forgets nothing.
+  // Messages may be late. One node may lose messages,
+  // but forgets nothing.
   "a queue on flaky cables": 1,
 };

@@ -1,2 +1,9 @@
-/** Chooses the next event. The first one in the list has waited longest. */
-const nextStep = (waiting: readonly Waiting[]): Waiting => waiting[0]!;
+// Each waiting event has these fields:
+//   event    its description
+//   waited   the number of steps for which it has waited
+//   leadsTo  "0-valent", "1-valent", "bivalent" or "never decides"
+
+/** Chooses the next event. The first one has waited longest. */
+function nextStep(waiting: readonly Waiting[]): Waiting {
+  return waiting[0]!;
+}

@@ -6,10 +6,14 @@ type Endpoint = { delivered: string[] };
 
 const { send, setTimer } = effects<Packet, Alarm>();
 
-const channel = (words: readonly string[]) =>
-  defineProtocol<Endpoint, Packet, Alarm>({
+function channel(words: readonly string[]) {
+  return defineProtocol<Endpoint, Packet, Alarm>({
     name: "channel",
-    init: (context) => [{ delivered: [] }], // the other node is context.peers[0]
+    init(context) {
+      // The other node is context.peers[0].
+      return [{ delivered: [] }];
+    },
     onMessage: {},
     onTimer: {},
   });
+}

@@ -1,5 +1,13 @@
-function resolve(siblings: Version[], replica: string, place: string): Version {
-  // `siblings` is empty if this is the first edit. `replica` is a name, such as "A".
+// A Version looks like { place: "Rome", vector: { A: 1, B: 1 } }.
+// `siblings` is empty if this is the first edit.
+// `replica` is a name, such as "A".
+function resolve(
+  siblings: Version[],
+  replica: string,
+  place: string,
+): Version {
   const seen = siblings[0]?.vector ?? {};
-  return { place, vector: { ...seen, [replica]: (seen[replica] ?? 0) + 1 } };
+  const count = seen[replica] ?? 0;
+  const vector = { ...seen, [replica]: count + 1 };
+  return { place, vector };
 }

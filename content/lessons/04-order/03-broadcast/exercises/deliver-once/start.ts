@@ -4,7 +4,13 @@ type Memory = {
 };
 
 /** The memory starts as { upTo: 0, above: [] }. */
-function receive({ upTo, above }: Memory, n: number): { memory: Memory; delivers: boolean } {
-  if (above.includes(n)) return { memory: { upTo, above }, delivers: false };
-  return { memory: { upTo, above: [...above, n] }, delivers: true };
+function receive(
+  { upTo, above }: Memory,
+  n: number,
+): { memory: Memory; delivers: boolean } {
+  if (above.includes(n)) {
+    return { memory: { upTo, above }, delivers: false };
+  }
+  const memory = { upTo, above: [...above, n] };
+  return { memory, delivers: true };
 }

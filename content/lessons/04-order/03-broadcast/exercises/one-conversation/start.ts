@@ -2,10 +2,12 @@ import { defineProtocol, effects } from "lightcone/simulation";
 
 // Add whatever else a phone has to remember.
 type ChatState = { screen: string[] };
-// Your messages. For example: { type: "Ping"; count: number } | { type: "Pong" }
+// Your messages. For example:
+// { type: "Ping"; count: number } | { type: "Pong" }
 type ChatMessage = never;
 
-// A handler returns the next state, followed by effects such as _do.send(to, message).
+// A handler returns the next state,
+// followed by effects such as _do.send(to, message).
 const _do = effects<ChatMessage>();
 
 const groupChat = defineProtocol<ChatState, ChatMessage>({
@@ -16,5 +18,4 @@ const groupChat = defineProtocol<ChatState, ChatMessage>({
     return [state];
   },
   onMessage: {},
-  onTimer: {},
 });

@@ -1,3 +1,9 @@
-const propose = (stored: Texts, screen: Texts): Texts => stored;
+// Texts is a list of strings, such as ["Lunch?", "Yes"].
 
-const decide = (stored: Texts, screen: Texts, batch: Texts): Texts => stored;
+function propose(stored: Texts, screen: Texts): Texts {
+  return stored;
+}
+
+function decide(stored: Texts, screen: Texts, batch: Texts): Texts {
+  return stored;
+}

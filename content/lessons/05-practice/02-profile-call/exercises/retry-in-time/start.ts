@@ -1,7 +1,8 @@
 async function getWithin(url: string, limitMs: number) {
   for (let attempt = 1; attempt <= 3; attempt++) {
     const signal = AbortSignal.timeout(limitMs);
-    const response = await fetch(url, { signal }).catch(() => null); // null after a timeout
+    // The response is null after a timeout.
+    const response = await fetch(url, { signal }).catch(() => null);
     if (response?.ok) return response.json();
   }
   throw new Error(`${url} gave no useful answer`);

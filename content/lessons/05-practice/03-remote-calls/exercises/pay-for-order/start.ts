@@ -1,4 +1,7 @@
-async function payFor(order: { id: number; cents: number }): Promise<"paid" | "declined"> {
+async function payFor(order: {
+  id: number;
+  cents: number;
+}): Promise<"paid" | "declined"> {
   for (let attempt = 1; attempt <= 3; attempt++) {
     const response = await fetch("http://bank/charges", {
       method: "POST",
@@ -6,7 +9,9 @@ async function payFor(order: { id: number; cents: number }): Promise<"paid" | "d
       body: JSON.stringify({ cents: order.cents }),
       signal: AbortSignal.timeout(100),
     }).catch(() => null); // null after a timeout
-    if (response) return response.ok ? "paid" : "declined";
+    if (response === null) continue;
+    if (response.ok) return "paid";
+    return "declined";
   }
   return "declined";
 }

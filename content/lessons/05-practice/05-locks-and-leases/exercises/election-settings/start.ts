@@ -1,2 +1,6 @@
 // All three are in seconds.
-const settings: Settings = { leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 };
+const settings: Settings = {
+  leaseDuration: 15,
+  renewDeadline: 10,
+  retryPeriod: 2,
+};

@@ -3,10 +3,12 @@ import { defineProtocol, effects } from "lightcone/simulation";
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };
 // Everything that one node remembers, as plain data.
 type ScoreState = object;
-// Your messages. For example: { type: "Ping"; count: number } | { type: "Pong" }
+// Your messages. For example:
+// { type: "Ping"; count: number } | { type: "Pong" }
 type ScoreMessage = never;
 
-// A handler returns the next state, followed by effects such as _do.reply(request.id, result).
+// A handler returns the next state,
+// followed by effects such as _do.reply(request.id, result).
 const _do = effects<ScoreMessage>();
 
 const scoreboard = defineProtocol<ScoreState, ScoreMessage>({
@@ -17,5 +19,4 @@ const scoreboard = defineProtocol<ScoreState, ScoreMessage>({
     return [state];
   },
   onMessage: {},
-  onTimer: {},
 });

@@ -5,8 +5,13 @@ type Booking = {
   readonly who: string;
 };
 
-/** The state is the name of the person who has the seat, or null if it is free. */
+/**
+ * The state is the name of the person who has the seat,
+ * or null if it is free.
+ */
 const seat: Specification<string | null, Booking> = {
   initial: null,
-  step: (holder, { f, who }) => ({ state: who, result: true }),
+  step(holder, { f, who }) {
+    return { state: who, result: true };
+  },
 };

@@ -2,7 +2,8 @@ import { defineProtocol, effects } from "lightcone/simulation";
 
 type Operation = { f: "append"; value: string } | { f: "read" };
 type State = object; // replace this with your own fields
-type Message = never; // for example { type: "Hello"; text: string } | { type: "Bye" }
+// For example: { type: "Hello"; text: string } | { type: "Bye" }
+type Message = never;
 type Timer = never; // for example "tick"
 const { send, reply, setTimer } = effects<Message, Timer>();
 

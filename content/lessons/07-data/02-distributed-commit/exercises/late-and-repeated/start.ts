@@ -1,11 +1,19 @@
-// `free` counts the free rooms. `sagas` has a note about each saga, by its id.
+// A Service looks like { free: 2, sagas: { Ann: "booked" } }.
+// `free` counts the free rooms.
+// `sagas` has a note about each saga, by its id.
 
-const book = ({ free, sagas }: Service, saga: string): Service => {
+function book({ free, sagas }: Service, saga: string): Service {
   if (free === 0) return { free, sagas };
-  return { free: free - 1, sagas: { ...sagas, [saga]: "booked" } };
-};
+  return {
+    free: free - 1,
+    sagas: { ...sagas, [saga]: "booked" },
+  };
+}
 
-const cancel = ({ free, sagas }: Service, saga: string): Service => {
+function cancel({ free, sagas }: Service, saga: string): Service {
   if (sagas[saga] !== "booked") return { free, sagas };
-  return { free: free + 1, sagas: { ...sagas, [saga]: "canceled" } };
-};
+  return {
+    free: free + 1,
+    sagas: { ...sagas, [saga]: "canceled" },
+  };
+}

@@ -15,6 +15,9 @@ const sharedText = defineProtocol<Replica, Change>({
     const request = operation as TextRequest;
     return [state];
   },
-  onMessage: { Change: (state) => [state] },
-  onTimer: {},
+  onMessage: {
+    Change(state) {
+      return [state];
+    },
+  },
 });

@@ -14,9 +14,12 @@ const master = defineProtocol<MasterState, JobMessage, "tick">({
   name: "master",
   init: () => [{ sum: 0 }],
   onMessage: {
-    Done: (state) => [state],
+    Done(state) {
+      return [state];
+    },
     Run: (state) => [state], // Only workers receive this.
     Total: (state) => [state], // Only the user receives this.
   },
-  onTimer: { tick: (state) => [state] }, // Use it if your design needs a timer.
+  // Use this if your design needs a timer.
+  onTimer: { tick: (state) => [state] },
 });

@@ -5,13 +5,15 @@ const priceApi: Service = () => {
 
   return async (request) => {
     if (request.method === "PUT") {
-      await fetch("http://db/price", { method: "PUT", body: await request.text() });
+      const body = await request.text();
+      await fetch("http://db/price", { method: "PUT", body });
       cached = null;
       return new Response("saved");
     }
 
     if (cached !== null) return Response.json(cached);
-    const price = await (await fetch("http://db/price")).json();
+    const stored = await fetch("http://db/price");
+    const price = await stored.json();
     cached = price;
     return Response.json(price);
   };

@@ -12,6 +12,14 @@ const leasedCache = defineProtocol<CacheState, CacheMessage, "wake">({
     const request = operation as CacheRequest;
     return [state];
   },
-  onMessage: { Fetch: (state) => [state] },
-  onTimer: { wake: (state) => [state] },
+  onMessage: {
+    Fetch(state) {
+      return [state];
+    },
+  },
+  onTimer: {
+    wake(state) {
+      return [state];
+    },
+  },
 });

@@ -1,3 +1,7 @@
 import type { Promised, Value } from "lightcone/protocols/paxos";
 
-const choose = (promises: readonly Promised[], own: Value): Value => own;
+// A promise is { from, accepted }.
+// `accepted` is { ballot, value }, or null.
+function choose(promises: readonly Promised[], own: Value): Value {
+  return own;
+}

@@ -1,7 +1,8 @@
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type NodeState = object; // replace this with your own fields
-type Message = never; // for example { type: "Hello"; text: string } | { type: "Bye" }
+// For example: { type: "Hello"; text: string } | { type: "Bye" }
+type Message = never;
 const { send, broadcast, reply } = effects<Message>();
 
 const consensus = defineProtocol<NodeState, Message>({
@@ -12,5 +13,4 @@ const consensus = defineProtocol<NodeState, Message>({
     return [state];
   },
   onMessage: {},
-  onTimer: {},
 });

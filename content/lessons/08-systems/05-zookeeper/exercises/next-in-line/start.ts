@@ -1,4 +1,8 @@
-const waitFor = (children: readonly string[], own: string): string | null => {
+function waitFor(
+  children: readonly string[],
+  own: string,
+): string | null {
   const holder = children[0]!;
-  return holder === own ? null : holder;
-};
+  if (holder === own) return null;
+  return holder;
+}

@@ -1,3 +1,6 @@
 import type { Level } from "lightcone/protocols/cassandra";
 
-const levels: { read: Level; write: Level } = { read: "ONE", write: "ONE" };
+const levels: { read: Level; write: Level } = {
+  read: "ONE",
+  write: "ONE",
+};

@@ -1,1 +1,3 @@
-const book = (client: string) => ({ f: "put", key: "seat 12", value: client });
+function book(client: string) {
+  return { f: "put", key: "seat 12", value: client };
+}

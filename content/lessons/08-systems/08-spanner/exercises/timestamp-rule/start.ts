@@ -1,1 +1,7 @@
-const assign = (latestMs: number, lastMs: number, preparedMs: readonly number[]) => latestMs;
+function assign(
+  latestMs: number,
+  lastMs: number,
+  preparedMs: readonly number[],
+) {
+  return latestMs;
+}

@@ -1,7 +1,16 @@
 import type { Proposal, Vote } from "lightcone/protocols/pbft";
 
+// A Vote is signed, and its `value` is { view, seq, digest, phase }.
+// A Proposal is { vote, request }, with the primary's own vote.
+
 const careful = {
-  quorum: (replicas: number, f: number) => Math.floor(replicas / 2) + 1,
-  accepts: (proposal: Proposal, known: Proposal | null) => true,
-  matches: (vote: Vote, proposal: Proposal) => true,
+  quorum(replicas: number, f: number) {
+    return Math.floor(replicas / 2) + 1;
+  },
+  accepts(proposal: Proposal, known: Proposal | null) {
+    return true;
+  },
+  matches(vote: Vote, proposal: Proposal) {
+    return true;
+  },
 };

@@ -1,8 +1,27 @@
-import { type Certificate, type Request, type State, viewOf } from "lightcone/protocols/pbft";
+import {
+  type Certificate,
+  type Request,
+  type State,
+  viewOf,
+} from "lightcone/protocols/pbft";
 
-/** Only requests that this replica has executed itself. `service.seq` is the number of the last one. */
-const tells = ({ prepared, service }: State): Certificate[] =>
-  Object.values(prepared).filter(({ proposal }) => proposal.vote.value.seq <= service.seq);
+// A Certificate is { proposal: { vote, request }, prepares }.
 
-const takesOver = (certificates: readonly Certificate[]): Request | null =>
-  certificates[0]?.proposal.request ?? null;
+/**
+ * Only requests that this replica has executed itself.
+ * `service.seq` is the number of the last one.
+ */
+function tells({ prepared, service }: State): Certificate[] {
+  const certificates = Object.values(prepared);
+  return certificates.filter(
+    ({ proposal }) => proposal.vote.value.seq <= service.seq,
+  );
+}
+
+function takesOver(
+  certificates: readonly Certificate[],
+): Request | null {
+  const first = certificates[0];
+  if (first === undefined) return null;
+  return first.proposal.request;
+}

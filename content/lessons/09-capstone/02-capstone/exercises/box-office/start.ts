@@ -1,10 +1,14 @@
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Office = object; // what a server remembers
-type OfficeMessage = never; // for example { type: "Hello"; seat: number } | { type: "Bye" }
+// For example: { type: "Hello"; seat: number } | { type: "Bye" }
+type OfficeMessage = never;
 
-// office.send(to, message), ...office.broadcast(nodes, message), office.reply(id, result),
-// office.setTimer(name, { afterMs })
+// A handler returns the next state, followed by effects:
+//   office.send(to, message)
+//   ...office.broadcast(nodes, message)
+//   office.reply(id, result)
+//   office.setTimer(name, { afterMs })
 const office = effects<OfficeMessage, string>();
 
 const boxOffice = defineProtocol<Office, OfficeMessage, string>({

@@ -1,6 +1,10 @@
+// `s` is { newest, active, oldestKept, enactors }.
 function enactorSteps(s: Dns, i: number) {
   const { phase, plan } = s.enactors[i]!;
-  const becomes = (enactor: Enactor): Dns => ({ ...s, enactors: s.enactors.with(i, enactor) });
+  function becomes(enactor: Enactor): Dns {
+    const enactors = s.enactors.with(i, enactor);
+    return { ...s, enactors };
+  }
   return [
     ...when(
       phase === "idle" && s.newest > s.active,

@@ -9,4 +9,7 @@ type Attempt =
   | "gateway timeout";
 
 /** "ok", "fail" or "info"? */
-const outcomeOf = (attempts: readonly Attempt[]): Outcome => (attempts.includes("done") ? "ok" : "fail");
+function outcomeOf(attempts: readonly Attempt[]): Outcome {
+  if (attempts.includes("done")) return "ok";
+  return "fail";
+}

@@ -1,2 +1,5 @@
-/** What does A do if B has not acknowledged this copy for 50 ms? */
-const ifBIsSilent = (copy: Copy): readonly Action[] => [reply(copy.id, null)];
+// What does A do if B has not acknowledged this copy for 50 ms?
+// `copy` is { type: "Copy", id, version, value }.
+function ifBIsSilent(copy: Copy): readonly Action[] {
+  return [reply(copy.id, null)];
+}

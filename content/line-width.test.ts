@@ -1,0 +1,35 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { expect, test } from "vitest";
+
+/** The columns of the editor in a window of 1280 px. The formatter uses the same width for starters. */
+const editorWidth = 72;
+
+function filesNamed(name: string) {
+  return ["lessons", "labs"].flatMap((folder) =>
+    readdirSync(join(import.meta.dirname, folder), { recursive: true })
+      .map((path) => join(folder, String(path)))
+      .filter((path) => basename(path) === name)
+      .map((path) => ({ path, text: readFileSync(join(import.meta.dirname, path), "utf8") })),
+  );
+}
+
+const openCells = filesNamed("lesson.mdx").flatMap(({ path, text }) =>
+  [...text.matchAll(/^```ts cell (.*)([\s\S]*?)^```/gm)]
+    .filter(([, attributes]) => !attributes.includes("code=folded"))
+    .map(([, , code]) => ({ path, text: code })),
+);
+
+test.each([
+  ["an open cell", openCells],
+  ["a starter", filesNamed("start.ts")],
+])("no line of %s wraps in the editor", (_, sources) => {
+  const tooWide = sources.flatMap(({ path, text }) =>
+    text
+      .split(/\r?\n/)
+      .filter((line) => line.length > editorWidth)
+      .map((line) => `${path}: ${line}`),
+  );
+  expect(sources.length).toBeGreaterThan(0);
+  expect(tooWide, `Rewrite these lines with at most ${editorWidth} columns`).toEqual([]);
+});
