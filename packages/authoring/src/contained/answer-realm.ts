@@ -63,8 +63,8 @@ function judge(standard: Library, json: string, outside: Outside) {
     return stringify({ error: error ? errorText(error, cell) : "the test returns no judgment." });
   let room = mostEvidence;
   const findings = judgment.findings.map((finding) => {
-    const { id, check, passes, says, untested } = finding;
-    const plain = { check, passes, says, ...(untested && { id, untested }) };
+    const { id, check, passes, says, skipped, untested } = finding;
+    const plain = { check, passes, says, ...(skipped && { skipped }), ...(untested && { id, untested }) };
     const evidence = request.withEvidence && !passes ? stringify(finding) : null;
     if (evidence === null || evidence.length > room) return plain;
     room -= evidence.length;

@@ -15,6 +15,7 @@ const findings = z.array(
     passes: z.boolean(),
     says: line.nullable(),
     evidence: z.string().optional(),
+    skipped: z.literal(true).optional(),
     untested: z.literal(true).optional(),
     /** Only an untested check has its id. */
     id: z.string().optional(),

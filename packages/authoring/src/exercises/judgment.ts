@@ -1,4 +1,4 @@
-import type { Judgment } from "@lightcone/checkers/judge";
+import type { Finding, Judgment } from "@lightcone/checkers/judge";
 import type { CellResult } from "@lightcone/runtime";
 
 /** The judgment of a test; null if it returned none. A judgment that the answer shows does not count. */
@@ -11,11 +11,15 @@ export function judgmentIn({ outputs, error }: Pick<CellResult, "outputs" | "err
 }
 
 export type Findings = {
-  readonly findings: readonly Pick<Judgment["findings"][number], "check" | "passes" | "says">[];
+  readonly findings: readonly (Pick<Finding, "check" | "passes" | "says"> & {
+    readonly skipped?: true | undefined;
+  })[];
 };
 
+/** The checks that ran and did not pass. */
+export const failuresIn = ({ findings }: Findings): Findings["findings"] =>
+  findings.filter(({ passes, skipped }) => !passes && !skipped);
+
 /** One line for each check that an answer fails. */
-export const complaintsOf = ({ findings }: Findings): string[] =>
-  findings
-    .filter(({ passes }) => !passes)
-    .map(({ check, says }) => `✗ ${check}${says === null ? "" : `: ${says}`}`);
+export const complaintsOf = (judgment: Findings): string[] =>
+  failuresIn(judgment).map(({ check, says }) => `✗ ${check}${says === null ? "" : `: ${says}`}`);

@@ -1,3 +1,4 @@
+import { judge } from "@lightcone/checkers/judge";
 import { expect, test } from "vitest";
 import { verdictOn } from "./receipt-verdict.ts";
 
@@ -15,3 +16,12 @@ test.each([
     });
   },
 );
+
+test("a check that never ran is not listed as failed or as changed", () => {
+  const judgment = judge({ first: () => "It is late.", second: () => true }, { stopAtFailure: true });
+  const changes = { isTestChanged: true, cells: [], sentences: ["The test has changed."] };
+  expect(verdictOn({ version: 2 }, judgment, changes).details).toEqual([
+    "✗ first: It is late.",
+    'The answer passed when the receipt was made. Since then the check "first" changed.',
+  ]);
+});

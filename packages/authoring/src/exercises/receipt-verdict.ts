@@ -1,6 +1,6 @@
 import type { Receipt } from "@lightcone/notebook/exercises";
 import type { TestResult } from "../contained/run-bundled.ts";
-import { complaintsOf, type Findings } from "./judgment.ts";
+import { complaintsOf, failuresIn, type Findings } from "./judgment.ts";
 import type { Changes } from "./receipt-changes.ts";
 
 /** The verdict on the answer in a receipt today. */
@@ -46,10 +46,10 @@ export function finalVerdict(before: ReceiptVerdict, final: TestResult): Receipt
 }
 
 /** Explains why an answer with a receipt fails now. Nothing to add if it was edited: the list of changes says so. */
-function reasonsIn({ findings }: Findings, changes: Changes): readonly string[] {
+function reasonsIn(judgment: Findings, changes: Changes): readonly string[] {
   const { isAnswerEdited, isTestChanged, cells, sentences } = changes;
   if (isAnswerEdited) return [];
-  const checks = findings.filter(({ passes }) => !passes).map(({ check }) => `the check "${check}"`);
+  const checks = failuresIn(judgment).map(({ check }) => `the check "${check}"`);
   const changed = [...(isTestChanged ? checks : []), ...cells.map((id) => `the cell "${id}"`)];
   if (sentences.length === 0)
     return [

@@ -40,7 +40,8 @@ export function publicParts(judged: Judged, task: GradedTask | undefined): Part[
 function partsOf(result: TestResult): Part[] {
   if ("error" in result) return [plain(`✗ ${result.error.replace(/^The cell|^It\b/, "The code")}`)];
   const failuresFirst = result.findings.toSorted((a, b) => Number(a.passes) - Number(b.passes));
-  return failuresFirst.map(({ check, passes, untested, says, evidence = "" }) => {
+  return failuresFirst.map(({ check, passes, skipped, untested, says, evidence = "" }) => {
+    if (skipped) return plain(`- ${check} (not run)`);
     if (untested) return plain(`? ${check} (untested)\n  ${says ?? ""}`);
     if (passes) return plain(`✓ ${check}`);
     try {

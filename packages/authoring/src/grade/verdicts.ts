@@ -28,10 +28,8 @@ export function verdictsOf({ subject, given, results, counted }: Judged): Verdic
       lesson: labSlug(subject.lab.name),
       exercise: `${number}-${id}`,
       task: subject.tasks.find(({ stages }) => stages?.at(-1)?.number === number),
-      // The checks after the first failure have not run.
       verdict: plainVerdict(
         index > passed ? { error: `Stage ${passed + 1} must pass first.` } : counted[index]!,
-        1,
       ),
       changes: { isAnswerEdited, sentences: [] },
     }));
@@ -58,9 +56,9 @@ export function verdictsOf({ subject, given, results, counted }: Judged): Verdic
   ];
 }
 
-function plainVerdict(result: TestResult, mostDetails = Infinity): ReceiptVerdict {
+function plainVerdict(result: TestResult): ReceiptVerdict {
   if (passes(result)) return { passes: true, isSame: true, text: "passes.", details: [] };
-  const details = "error" in result ? [result.error] : complaintsOf(result).slice(0, mostDetails);
+  const details = "error" in result ? [result.error] : complaintsOf(result);
   return { passes: false, isSame: false, text: "fails.", details };
 }
 
