@@ -4,6 +4,7 @@ import { kindOf } from "./kinds.ts";
 import {
   ancestorsOf,
   certain,
+  fieldOf,
   isFunction,
   likely,
   methodOf,
@@ -12,7 +13,9 @@ import {
   parentOf,
   partOf,
   type Rule,
+  type Tree,
   usesOf,
+  valueOf,
 } from "./tree.ts";
 
 const sidesOf = (node: Node) => [child(node, "left")!, child(node, "right")!];
@@ -36,14 +39,64 @@ const loopOverIndices: Rule = (node, tree) => {
   );
 };
 
-const membership: Rule = (node, tree) => {
-  if (operatorOf(node) !== "in" || kindOf(child(node, "right"), tree) !== "array") return null;
-  const left = child(node, "left");
-  if (/^(i|j|index)$/.test(nameOf(left))) return null;
-  const remark = kindOf(left, tree) === "number" ? likely : certain;
-  return remark(
-    "`in` asks whether an array has this index. To look for an item, write `list.includes(item)`.",
+/** The `b` of both `b` and `a.b`. */
+const lastNameOf = (node: Node | null): string => fieldOf(node) || nameOf(node);
+
+/** The expressions that may be the same collection: the same variable, or a field with its name. */
+function mentionsOf(collection: Node, tree: Tree): Node[] {
+  const name = lastNameOf(collection);
+  if (name === "") return [];
+  const declaration = tree.declarationOf(collection);
+  if (declaration !== null && parentOf(declaration)?.type !== "Property")
+    return [declaration, ...usesOf(declaration, tree)];
+  return tree.nodes.filter((node) => lastNameOf(node) === name);
+}
+
+/** The value after `name =` or `name:`. */
+const valueGivenTo = (mention: Node): Node | null =>
+  parentOf(mention)!["key"] === mention ? partOf(parentOf(mention), "value") : valueOf(mention);
+
+/** An imported type is not in the tree, so only its use reveals an array. */
+function isUsedAsArray(mention: Node): boolean {
+  const parent = parentOf(mention)!;
+  if (parent.type === "SpreadElement") return parentOf(parent)!.type === "ArrayExpression";
+  return (
+    /^(push|concat|includes|filter|length)$/.test(fieldOf(parent)) ||
+    valueGivenTo(mention)?.type === "ArrayExpression"
   );
+}
+
+const membership: Rule = (node, tree) => {
+  if (operatorOf(node) !== "in") return null;
+  const item = child(node, "left")!;
+  const collection = child(node, "right")!;
+  const mentions = mentionsOf(collection, tree);
+  if (mentions.some((mention) => /^(Set|Map)$/.test(nameOf(partOf(valueGivenTo(mention), "callee")))))
+    return likely("`in` does not look inside a `Set` or a `Map`. Write `collection.has(item)`.");
+  const message =
+    "`in` asks whether an array has this index. To look for an item, write `list.includes(item)`.";
+  const isArray = kindOf(collection, tree) === "array";
+  const mayBeIndex = kindOf(item, tree) === "number" || /^(i|j|index)$/.test(nameOf(item));
+  if (isArray && !mayBeIndex) return certain(message);
+  const isIndex = mentions
+    .map(parentOf)
+    .some((access) => access!["computed"] && lastNameOf(partOf(access, "property")) === lastNameOf(item));
+  const isRecord = mentions.some((mention) => valueGivenTo(mention)?.type === "ObjectExpression");
+  const seemsArray = isArray || (!isRecord && mentions.some(isUsedAsArray));
+  return seemsArray && !isIndex && likely(message);
+};
+
+const ordering: Rule = (node, tree) => {
+  const operator = operatorOf(node);
+  if (!/^[<>]=?$/.test(operator)) return null;
+  const sides = sidesOf(node);
+  const kinds = sides.map((side) => kindOf(side, tree));
+  if (!kinds.includes("array")) return null;
+  if (kinds.every((kind) => kind === "array") || sides.some(({ type }) => type === "ArrayExpression"))
+    return certain(
+      `\`${operator}\` compares arrays as text, so \`[1, 10]\` comes before \`[1, 9]\`. Compare their items one by one.`,
+    );
+  return likely(`\`${operator}\` turns an array into text. Compare its \`length\` or one of its items.`);
 };
 
 const comparison: Rule = (node, tree) => {
@@ -117,6 +170,7 @@ const sortedAsText: Rule = (node, tree) => {
 export const collectionRules = [
   loopOverIndices,
   membership,
+  ordering,
   comparison,
   negativeIndex,
   arithmetic,

@@ -15,6 +15,13 @@ describe("language hints", () => {
     ["for (const t in a) if (t !== x) return false;", "item of list"],
     ["return x in a;", "includes"],
     ["return x in state.votes;", "includes"],
+    ["return x in state.keys ? state : { keys: [...state.keys, x] };", "includes"],
+    ["const { acked } = state; return a.filter((_, i) => i in acked).concat(acked.length);", "includes"],
+    ["return a.filter((_, i) => !(i in b));", "includes"],
+    ["const seen = new Set(a); return x in seen;", "has(item)"],
+    ["return [state.term, state.index] >= [1, 10];", "arrays as text"],
+    ["const rank = (log) => [log.term, log.index]; return rank(state) < rank(x);", "arrays as text"],
+    ["return state.votes > 2;", "`length`"],
     ["return a == [];", "length === 0"],
     ["return a == b;", "every"],
     ["return a.slice(0, 2) === state;", "every"],
@@ -58,6 +65,10 @@ describe("language hints", () => {
     "for (const key in state) return key in state;",
     "{ const a = { k: 1 }; return x in a; }",
     "return a === b || a.every((t, i) => t === b[i]);",
+    "return a.map((_, i) => (i in b ? b[i] : 0));",
+    "return x in state.got ? state : { got: { ...state.got, [x]: 1 } };",
+    "const got = Object.values(state.got); return x in state.got ? got.length : { got: {} };",
+    "return b[0] >= b[1];",
     "return !a || a.length === 0;",
     "const len = (list) => list.length; return len(a) + sum(b) + state.None;",
     'return "a or b // 2;"; // None and True',
@@ -85,6 +96,30 @@ describe("in services", () => {
     expect(languageHints(`${services}\n${waiting}`)).toEqual([]);
     expect(languageHints(waiting, { others: [services] })).toEqual([]);
   });
+
+  const sleep = "const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));";
+  const hintsInAsync = (body: string) =>
+    languageHints(`async function get(url) {\n${body}\n}`, { others: [services, sleep] });
+
+  it.each([
+    "const response = fetch(url).catch(() => null);\nif (response?.ok) return 1;",
+    "let response; response = fetch(url); return response.status;",
+    "const { name } = (await fetch(url)).json();",
+    "return await fetch(url).json();",
+    "if (!get(url)) return 1;",
+    "sleep(50);",
+    "Promise.all([get(1), get(2)]);",
+  ])("an await is missing in %s", (body) =>
+    expect(hintsInAsync(body)).toMatchObject([{ line: 2, message: expect.stringContaining("await") }]),
+  );
+
+  it.each([
+    "const first = fetch(url); return Promise.race([first, sleep(5)]);",
+    "return fetch(url).then((response) => response.json());",
+    "let pending; if (!pending) pending = get(url); return await pending;",
+    "void get(url); get(url).catch(() => null);",
+    "return Response.json(1).status;",
+  ])("no await is missing in %s", (body) => expect(hintsInAsync(body)).toEqual([]));
 
   it("a missing sleep is replaced by a timer, not by an effect", () =>
     expect(languageHints("const wait = () => sleep(50);", { others: [services] })).toMatchObject([

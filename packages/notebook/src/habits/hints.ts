@@ -4,6 +4,7 @@ import { effectRules } from "./effects.ts";
 import { withExpectedTypes } from "./expected-types.ts";
 import { functionRules } from "./functions.ts";
 import { numberRules } from "./numbers.ts";
+import { promiseRules } from "./promises.ts";
 import { hintsInText } from "./text.ts";
 import { treeOf } from "./tree.ts";
 import { vocabularyRules } from "./vocabulary.ts";
@@ -22,7 +23,14 @@ type Surroundings = {
   readonly start?: string;
 };
 
-const rules = [...vocabularyRules, ...collectionRules, ...numberRules, ...effectRules, ...functionRules];
+const rules = [
+  ...vocabularyRules,
+  ...collectionRules,
+  ...numberRules,
+  ...effectRules,
+  ...functionRules,
+  ...promiseRules,
+];
 
 /** The hints for a source, in the order of its lines. Each appears once for a line. The source may have syntax errors. */
 export function languageHints(

@@ -1,6 +1,6 @@
 /** Recognizes arrays, strings and numbers from the source alone, without a compiler. */
-import { child, nameOf, type Node } from "../syntax.ts";
-import { fieldOf, methodOf, parentOf, partOf, type Tree, valueOf } from "./tree.ts";
+import { child, children, nameOf, type Node } from "../syntax.ts";
+import { fieldOf, isFunction, methodOf, parentOf, partOf, resultsOf, type Tree, valueOf } from "./tree.ts";
 
 type Kind = "array" | "string" | "number" | null;
 
@@ -40,6 +40,8 @@ export function kindOf(node: Node | null, tree: Tree, depth = 0): Kind {
     case "MemberExpression":
       return fieldOf(node) === "length" ? "number" : inner(typeOfField(fieldOf(node), tree, inner));
     case "CallExpression": {
+      const called = valueOf(tree.declarationOf(child(node, "callee")!));
+      if (isFunction(called)) return returnsArrays(called!) ? "array" : null;
       const method = methodOf(node);
       const receiver = partOf(node, "callee", "object");
       if (nameOf(receiver) === "Object") return /^(keys|values|entries)$/.test(method) ? "array" : null;
@@ -49,6 +51,14 @@ export function kindOf(node: Node | null, tree: Tree, depth = 0): Kind {
     default:
       return null;
   }
+}
+
+function returnsArrays(func: Node): boolean {
+  const results = func["async"] || func["generator"] ? [] : resultsOf(func);
+  const hasOneStatement = children(child(func, "body")!, "body").every(
+    ({ type }) => type === "ReturnStatement",
+  );
+  return hasOneStatement && results[0]?.type === "ArrayExpression";
 }
 
 /** The type of a field, if all fields with this name have the same kind. */

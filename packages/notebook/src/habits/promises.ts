@@ -1,0 +1,83 @@
+/** Promises that are used as if they were their results. */
+import { child, children, nameOf, type Node } from "../syntax.ts";
+import {
+  ancestorsOf,
+  fieldOf,
+  isFunction,
+  likely,
+  methodOf,
+  operatorOf,
+  parentOf,
+  resultsOf,
+  type Rule,
+  type Tree,
+  usesOf,
+  valueOf,
+} from "./tree.ts";
+
+const chains = /^(then|catch|finally)$/;
+
+/** The name of the called function, if it is known to return a promise. */
+function promisingName(call: Node, tree: Tree): string | null {
+  if (call.type !== "CallExpression") return null;
+  const callee = child(call, "callee")!;
+  const method = methodOf(call);
+  if (chains.test(method)) return promisingName(child(callee, "object")!, tree);
+  if (/^(json|text)$/.test(method)) return children(call, "arguments").length === 0 ? method : null;
+  if (nameOf(child(callee, "object")) === "Promise")
+    return /^(all|allSettled|any|race)$/.test(method) ? `Promise.${method}` : null;
+  const declaration = tree.declarationOf(callee);
+  const isPromising =
+    declaration === null ? nameOf(callee) === "fetch" : returnsPromise(valueOf(declaration));
+  return isPromising ? nameOf(callee) : null;
+}
+
+function returnsPromise(func: Node | null): boolean {
+  if (func === null || !isFunction(func) || func["generator"]) return false;
+  return (
+    func["async"] === true ||
+    resultsOf(func).some((result) => /^(Promise|fetch)$/.test(nameOf(child(result, "callee"))))
+  );
+}
+
+/** Whether the code reads a field of this expression, tests it or computes with it. */
+function isUsedAsResult(use: Node): boolean {
+  const parent = parentOf(use)!;
+  if (parent["object"] === use) return !chains.test(fieldOf(parent));
+  if (parent["init"] === use) return child(parent, "id")!.type.endsWith("Pattern");
+  if (parent.type === "TSNonNullExpression") return isUsedAsResult(parent);
+  return (
+    parent["test"] === use || parent.type === "SpreadElement" || /^([-+*/!]|[<>]=?)$/.test(operatorOf(parent))
+  );
+}
+
+/** The uses of the variable that receives this value. */
+function laterUsesOf(value: Node, tree: Tree): Node[] {
+  const parent = parentOf(value)!;
+  if (parent["init"] === value) return usesOf(child(parent, "id")!, tree);
+  const variable = operatorOf(parent) === "=" ? tree.declarationOf(child(parent, "left")!) : null;
+  return variable === null ? [] : usesOf(variable, tree);
+}
+
+/** A variable that is awaited later holds a promise on purpose, and may be tested for having one. */
+const isAwaited = (use: Node): boolean => parentOf(use)!.type === "AwaitExpression";
+
+const missingAwait: Rule = (node, tree) => {
+  const name = tree.hasServices ? promisingName(node, tree) : null;
+  if (name === null) return null;
+  const uses = laterUsesOf(node, tree);
+  if (isUsedAsResult(node) || (uses.some(isUsedAsResult) && !uses.some(isAwaited)))
+    return likely(
+      `\`${name}\` returns a promise, which this code uses as if it were the result. Wait for the result first: \`const result = await …\`.`,
+    );
+  const isDropped = parentOf(node)!.type === "ExpressionStatement" && !chains.test(methodOf(node));
+  return (
+    isDropped &&
+    ancestorsOf(node).find(isFunction)?.["async"] === true &&
+    likely(
+      `Nothing waits for \`${name}\`, so the code goes on at once. To wait, write \`await\` before the call.`,
+    )
+  );
+};
+
+export const promiseRules = [missingAwait];
