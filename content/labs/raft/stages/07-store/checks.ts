@@ -1,6 +1,8 @@
+import { uniform } from "lightcone/simulation";
 import { type Answer, cas, read, write } from "../../checks/cluster.ts";
 import type { Director } from "../../checks/director.ts";
 import { allFaults, allOperations, directed, random } from "../../checks/scenarios.ts";
+import { instantMs } from "../../checks/schedule.ts";
 
 /** A leader commits a request with one follower, and is cut off before that follower learns of the commit. */
 function commitInSecret(d: Director, operation: unknown) {
@@ -41,6 +43,34 @@ function readAtPausedLeader(d: Director) {
     step();
     d.wait(11);
   }
+  d.wait(150);
+}
+
+/**
+ * A leader is replaced between two of its heartbeats, so a majority has confirmed even the latest one. The voter restarts,
+ * because it may otherwise ignore candidates while it knows a leader.
+ */
+function readBetweenHeartbeats(d: Director) {
+  const old = d.leader();
+  const [heir, voter] = d.except(old);
+  d.perform(old, write("x", 1), read("x"));
+  d.catchUp();
+  d.connect([old, voter]);
+  d.wait(20);
+  const coming = d.messages(1_000).filter(({ atMs }) => atMs > d.nowMs);
+  const campaign = coming.find(({ from, to }) => from === heir && to === voter) ?? d.giveUp();
+  const confirmation = coming.findLast(({ from, atMs }) => from === voter && atMs < campaign.atMs);
+  const goBefore = ({ atMs }: typeof campaign) => d.wait(atMs - d.nowMs - instantMs);
+  goBefore(confirmation ?? campaign);
+  // Some leaders look at their reads only when a reply arrives.
+  const release = d.hold(voter, old, d.variant(0, 1));
+  goBefore(campaign);
+  d.connect([heir, voter]);
+  d.reboot([voter]);
+  d.perform(d.leader([heir, voter]), write("x", 2));
+  d.request("c2", old, [read("x")], 500);
+  d.wait(2);
+  release();
   d.wait(150);
 }
 
@@ -157,5 +187,14 @@ export const checks = (answer: Answer) => ({
     seeds: 120,
     harsh: allFaults,
     mix: allOperations,
+  }),
+
+  "quick-successor": directed(answer, {
+    sentence: "a leader that is replaced between two heartbeats gives no stale results",
+    situation: "a follower that was cut off asked for votes, and the leader was replaced",
+    nodes: [3],
+    seeds: 12,
+    links: { latency: uniform({ betweenMs: [1, 1.5] }) },
+    script: readBetweenHeartbeats,
   }),
 });
