@@ -1,3 +1,4 @@
+import type { Scenario } from "lightcone/checkers/judge";
 import { crash, durable, line, partition, restart } from "lightcone/simulation";
 import { type Answer, checksOf, scenario, times } from "../../checks/scenario.ts";
 
@@ -16,6 +17,39 @@ const restartAlone = [
   crash("A", { atMs: 550, disk: "synced" }),
   restart("A", { atMs: 600 }),
 ];
+
+/**
+ * The seeds take the first messages of both nodes in turn. The sender restarts at once, so the answer reaches a node that
+ * has forgotten its question. No client reads meanwhile, because a read would make the node sync.
+ */
+function restartBeforeAnswer(sentence: string): Scenario<unknown> {
+  const base = scenario({
+    sentence,
+    ...afterMessages,
+    crashAfterMessages: false,
+    broadcastsAt: times(40, 15),
+    seeds: 24,
+  });
+  return {
+    ...base,
+    vary(seed, preview) {
+      const changes = base.vary!(seed, preview);
+      const { message, from, to, sentAt } = preview(changes).trace.envelopes;
+      const sender = Math.abs(seed) % 2;
+      const sentMs = [...message.keys()]
+        .filter((row) => from.at(row) === sender && to.at(row) === 1 - sender)
+        .map((row) => sentAt.at(row) / 1000)
+        .filter((timeMs) => timeMs < 1_000);
+      const node = "AB"[sender]!;
+      // A node that has sent nothing yet restarts too, so that the check tests every design.
+      const atMs = (sentMs[Math.abs(seed >> 1) % sentMs.length] ?? 1_000) + 0.1;
+      return {
+        ...changes,
+        faults: [crash(node, { atMs, disk: "synced" }), restart(node, { atMs: atMs + 1 })],
+      };
+    },
+  };
+}
 
 export const checks = (answer: Answer) =>
   checksOf(answer, {
@@ -74,4 +108,5 @@ export const checks = (answer: Answer) =>
       losesRequests: true,
       seeds: 40,
     }),
+    "before-the-answer": restartBeforeAnswer("a node restarts before its message is answered"),
   });
