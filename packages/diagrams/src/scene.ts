@@ -13,7 +13,7 @@ export {
   stillScene,
   stillSteps,
 } from "./scene/picture.ts";
-export { restaged, type Staging, stagingOf } from "./scene/staging.ts";
+export { restaged, stagedFor, type Staging, stagingOf } from "./scene/staging.ts";
 export {
   type Panel,
   panelAt,

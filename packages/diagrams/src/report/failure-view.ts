@@ -38,7 +38,9 @@ export const failureView = ({ headline, advice, execution, failing, steps }: Fai
     "div",
     "lc-failure",
     ...[headline, ...advice].map((text) => html("p", {}, brief(text, longest))),
-    steps === null ? stillScene(execution, { failing }) : stepper(stillSteps(execution, { failing }), steps),
+    steps === null
+      ? stillScene(execution, { failing, headline })
+      : stepper(stillSteps(execution, { failing, headline }), steps),
   );
 
 /** Radio buttons choose the step, so the arrow keys work too. The scene opens at the failure. */

@@ -5,7 +5,7 @@ import { element, type SvgElement } from "../svg/element.ts";
 import type { Floor } from "./floor/floor.ts";
 import { floorOf, sizeOf, stillWidths } from "./floor/floors.ts";
 import { momentAt, momentWords } from "./moment.ts";
-import { stagingOf } from "./staging.ts";
+import { stagedFor, stagingOf } from "./staging.ts";
 import { type Panel, panelAt, type SharedStory, sharedStory } from "./story/shared-story.ts";
 import type { Step } from "./story/steps.ts";
 import { storyOf } from "./story/story.ts";
@@ -73,17 +73,25 @@ export function captionList({ steps, decisive }: SharedStory): Markup {
 export type StillOptions = {
   /** The index of the event at which a check fails. The captions then tell only what led to it. */
   readonly failing?: number | null;
+  /** The sentence about the failure. The scene draws the fields that it names. */
+  readonly headline?: string;
 };
 
 /** A run as a still scene: its decisive moment, and its captions as a list. */
-export function stillScene(execution: Execution, { failing = null }: StillOptions = {}): Markup {
-  const { panels, story } = soleStory(execution, failing);
+export function stillScene(
+  execution: Execution,
+  { failing = null, headline = "" }: StillOptions = {},
+): Markup {
+  const { panels, story } = soleStory(execution, failing, headline);
   return html("div", "lc-sc-still", stepPicture(panels, story, story.decisive, failing), captionList(story));
 }
 
 /** Each step of a run's story as a still picture with its caption, for pages that step without scripts. */
-export function stillSteps(execution: Execution, { failing = null }: StillOptions = {}): Markup[] {
-  const { panels, story } = soleStory(execution, failing);
+export function stillSteps(
+  execution: Execution,
+  { failing = null, headline = "" }: StillOptions = {},
+): Markup[] {
+  const { panels, story } = soleStory(execution, failing, headline);
   return [...story.steps.entries()]
     .slice(-MOST_CAPTIONS)
     .map(([place, step]) =>
@@ -96,8 +104,8 @@ export function stillSteps(execution: Execution, { failing = null }: StillOption
     );
 }
 
-function soleStory(execution: Execution, failing: number | null) {
-  const staging = stagingOf(execution);
+function soleStory(execution: Execution, failing: number | null, headline: string) {
+  const staging = stagedFor(headline, stagingOf(execution));
   const panels = [{ name: "", staging, story: storyOf(staging, { failing }) }];
   return { panels, story: sharedStory(panels, null) };
 }

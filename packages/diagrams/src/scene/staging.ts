@@ -84,6 +84,18 @@ export const stagingOf = once((execution: Execution): Staging => {
   };
 });
 
+/** Puts the fields that a verdict names first, so that even a small card has the evidence. */
+export function stagedFor(verdict: string, staging: Staging): Staging {
+  const words = new Set(verdict.match(/\w{2,}/g));
+  const all = new Set(staging.samples.flatMap((view) => Object.keys(view).filter(isField)));
+  const named = [...all].filter((field) => field.split(/\W+/).every((word) => words.has(word)));
+  if (named.length === 0) return staging;
+  return { ...staging, fields: [...new Set([...named, ...staging.fields])].slice(0, MOST.fields) };
+}
+
+/** The role and the term are in the head of a card. */
+const isField = (name: string): boolean => name !== "role" && name !== "term";
+
 /** The staging of a changed run. It keeps the view and the places of the original, so that nothing jumps. */
 export function restaged(original: Staging, execution: Execution): Staging {
   const changed = stagingOf(execution);
@@ -138,7 +150,7 @@ function fieldsIn(samples: readonly Sample[]): { name: string; kind: PartKind }[
   const fields = new Map<string, { name: string; kind: PartKind; changes: boolean }>();
   const latest = new Map<number, Readonly<Record<string, string>>>();
   for (const { node, view } of samples) {
-    const parts = Object.entries(view).filter(([name]) => name !== "role" && name !== "term");
+    const parts = Object.entries(view).filter(([name]) => isField(name));
     const texts = Object.fromEntries(parts.map(([name, part]) => [name, JSON.stringify(part)]));
     const before = latest.get(node) ?? texts;
     for (const [name, part] of parts) {

@@ -105,11 +105,15 @@ const deedsUpTo = ({ deeds }: Trace, { from, place }: Excerpt, count: number) =>
 
 /** For each node and client, the protocols that it runs from crash to crash. */
 function programsOf({ protocol, options: { nodes, clients, byzantine, versions, workload } }: Run) {
+  // A view that `drawn` has added also fits the same protocol with other parameters.
+  const { name, view } = protocol;
+  const withView = (version: typeof protocol) =>
+    view && version.name === name ? { view, ...version } : version;
   const ofNodes = nodes.map((node) =>
     Object.hasOwn(byzantine, node)
       ? [byzantine[node]!]
       : Object.hasOwn(versions, node)
-        ? versions[node]!
+        ? versions[node]!.map(withView)
         : [protocol],
   );
   return [...ofNodes, ...clients.map(() => (workload?.client ? [workload.client] : []))];

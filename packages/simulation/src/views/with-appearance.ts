@@ -1,4 +1,5 @@
 /** Calls the functions that describe a picture. If one fails, the picture says so and is drawn without it. */
+import { noExceptions } from "../engine/exception.ts";
 import type { ReadOptions } from "../engine/options.ts";
 import type { AnyProtocol } from "../protocol/protocol.ts";
 import type { Execution } from "../trace/execution.ts";
@@ -111,7 +112,9 @@ const eventBy = ({ events }: Execution, timeMs: number): number =>
 /** The largest number of characters in the views of one picture. Its states have the same limit. */
 const MOST_CHARACTERS = 2_000_000;
 
-function viewsOf({ events, states, nodes, clients }: Execution, programs: Programs): Appearance["views"] {
+function viewsOf(execution: Execution, programs: Programs): Appearance["views"] {
+  const { events, states, nodes, clients, violations } = execution;
+  const thrownAt = violations.find(({ property }) => property === noExceptions)?.event;
   const cluster = Object.freeze(nodes.slice(0, nodes.length - clients));
   const parts: [string, ViewPart][] = [];
   const places = new Map<string, number>();
@@ -127,6 +130,7 @@ function viewsOf({ events, states, nodes, clients }: Execution, programs: Progra
   const changes: number[][] = [];
   const latest = nodes.map(() => ({ restarts: 0, state: -1, view: "" }));
   events.forEach(({ node, kind, after, at }, event) => {
+    if (event === thrownAt && states[after] === null) return; // the node has failed to start
     const own = latest[node]!;
     const versions = programs[node] ?? [];
     if (kind === "restart") own.restarts++;

@@ -63,7 +63,11 @@ export function FailureScene({ finding, verdict, advice, tools }: FailureScenePr
         <InnerRun of={{ finding: id }}>
           <PrintedLinesContext value={lines}>
             <OpeningContext value={opening}>
-              <Scene execution={execution} failure={{ event, says: sentence, advice: help }} tools={tools} />
+              <Scene
+                execution={execution}
+                failure={{ event, says: sentence, headline, advice: help }}
+                tools={tools}
+              />
             </OpeningContext>
           </PrintedLinesContext>
         </InnerRun>

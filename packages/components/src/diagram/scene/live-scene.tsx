@@ -51,7 +51,8 @@ export function LiveScene({ runs, ...rest }: LiveSceneProps) {
 }
 
 function ReadScene({ runs, ...rest }: LiveSceneProps) {
-  const originals = useMemo(() => readRuns(runs), [runs]);
+  const verdict = rest.failure?.headline;
+  const originals = useMemo(() => readRuns(runs, verdict), [runs, verdict]);
   return originals === null ? (
     <p className="lc-scene-note">{words.cannotDraw}</p>
   ) : (

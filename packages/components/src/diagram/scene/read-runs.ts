@@ -1,5 +1,5 @@
 import { type Execution, readExecution } from "@lightcone/diagrams/executions";
-import { sharedStory, type Staging, stagingOf, storyOf } from "@lightcone/diagrams/scene";
+import { sharedStory, stagedFor, type Staging, stagingOf, storyOf } from "@lightcone/diagrams/scene";
 import type { NamedRun } from "./scene.tsx";
 
 export type StagedRun = { readonly name: string; readonly staging: Staging };
@@ -9,14 +9,14 @@ const known = new WeakMap<object, Execution | null>();
 const MOST_RUNS = 4;
 
 /** The runs of a scene; null if one of them is no execution, or has no event. */
-export function readRuns(runs: readonly NamedRun[]): StagedRun[] | null {
+export function readRuns(runs: readonly NamedRun[], verdict = ""): StagedRun[] | null {
   const read = runs.slice(0, MOST_RUNS).map((run) => {
     const { name, execution: data } = Object(run) as NamedRun;
     if (typeof data !== "object" || data === null) return null;
     if (!known.has(data)) known.set(data, readExecution(data));
     const execution = known.get(data);
     return execution && execution.events.length > 0
-      ? { name: String(name), staging: stagingOf(execution) }
+      ? { name: String(name), staging: stagedFor(verdict, stagingOf(execution)) }
       : null;
   });
   return read.length > 0 && read.every((run) => run !== null) ? read : null;

@@ -19,7 +19,13 @@ import { useWidth } from "./use-width.ts";
 export type NamedRun = { readonly name: string; readonly execution: unknown };
 
 /** What a check has found. `event` is a number in the whole run. */
-export type SceneFailure = { readonly event: number; readonly says: ReactNode; readonly advice?: ReactNode };
+export type SceneFailure = {
+  readonly event: number;
+  readonly says: ReactNode;
+  /** The sentence as plain text. The scene draws the fields that it names. */
+  readonly headline?: string;
+  readonly advice?: ReactNode;
+};
 
 export type SceneProps = {
   /** An execution, packed or not, or several that share the frame and its clock. */

@@ -16,7 +16,7 @@ export type StillSceneProps = {
 };
 
 export function StillScene({ runs, caption, failure }: StillSceneProps) {
-  const read = readRuns(runs);
+  const read = readRuns(runs, failure?.headline);
   if (read === null) return <div className="lc-scene-still">{words.cannotDraw}</div>;
   const failing = failure === undefined ? null : indexIn(read[0]!.staging.execution, failure.event);
   const { panels, story } = toldRuns(read, { caption, failing });
