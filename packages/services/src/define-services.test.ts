@@ -297,3 +297,11 @@ describe("with clients", () => {
     ]);
   });
 });
+
+test.each(["", 'await fetch("http://users/");'])("an exception names no internal handler: %s", (wait) => {
+  const source = `return { async front() { ${wait} null.name; }, users: () => () => Response.json(1) }`;
+  expect(runOf(source, { onException: "stop" }).exception).toMatchObject({
+    node: "front",
+    handler: "the service",
+  });
+});

@@ -1,15 +1,14 @@
-import { feedbackOn } from "@lightcone/notebook/exercises";
 import { withExpectedTypes } from "@lightcone/notebook/habits";
 import { useMemo } from "react";
 import { hintsFor, ProblemList } from "../cell/language-help.tsx";
 import { ImportOffer } from "../reference/import-offer.tsx";
 import { useTypeErrors } from "../reference/use-type-errors.ts";
 import { useNotebook } from "../page/context.ts";
-import type { Finding, Judgment } from "../session/judgment.ts";
+import type { Judgment } from "../session/judgment.ts";
 import type { ExerciseData } from "../session/lesson.ts";
 import type { CellSource } from "../result.ts";
 import { lessonIn } from "../session/session.ts";
-import { Html } from "./html.tsx";
+import { Feedback } from "./feedback.tsx";
 
 type AdviceProps = {
   readonly exercise: Pick<ExerciseData, "id" | "wrong">;
@@ -20,7 +19,7 @@ type AdviceProps = {
 /** A longer list would push the failing check out of view, although the code ran in spite of its types. */
 const mostOpenTypeErrors = 2;
 
-/** Help after a failed check. Mistakes in the language come first, because they make advice about ideas misleading. */
+/** Help after a check. Mistakes in the language come first, because they make advice about ideas misleading. */
 export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps) {
   const lesson = lessonIn(useNotebook(null).session);
   const start = lesson?.exercises?.find((one) => one.id === id)?.start ?? "";
@@ -30,15 +29,15 @@ export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps
     if (answer === undefined || answer.source === start) return { hints: [], typed: null };
     return { hints: hintsFor(answer, chain, start), typed: withExpectedTypes(answer.source, start) };
   }, [chain, id, start]);
-  const typeErrors = useTypeErrors(id, typed)
+  const hasPassed = judgment?.passes === true;
+  const typeErrors = useTypeErrors(id, hasPassed ? null : typed)
     .filter(({ line }) => !hints.some((hint) => hint.line === line && hint.isCertain))
     .map(({ line, message }) => ({ cell: id, line, message: `Type error: ${message}` }));
   const isFolded = judgment !== null && typeErrors.length > mostOpenTypeErrors;
-  const known =
-    judgment &&
-    (feedbackOn(judgment.signature, wrong) ??
-      wrong.find(({ reason }) => reason === firstSignature(judgment.findings)));
-  const feedback = known && <Html html={known.feedbackHtml} className="lc-feedback" />;
+  if (hasPassed) {
+    const mistakes = hints.filter(({ isCertain }) => isCertain);
+    return <ProblemList title="This code may not do what you expect" problems={mistakes} cell={id} />;
+  }
   return (
     <>
       <div aria-live="polite">
@@ -55,20 +54,7 @@ export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps
         )}
       </div>
       {judgment && <ImportOffer cell={id} message={typeErrors.map(({ message }) => message).join(" ")} />}
-      {feedback && hints.length > 0 ? (
-        <details className="lc-more-help">
-          <summary>More advice, in case these lines are not the cause</summary>
-          {feedback}
-        </details>
-      ) : (
-        feedback
-      )}
+      {judgment && <Feedback judgment={judgment} wrong={wrong} hasHints={hints.length > 0} />}
     </>
   );
 }
-
-/** Recordings of the first release identify a wrong answer by the sentences of all failing checks. */
-const firstSignature = (findings: readonly Finding[]) =>
-  JSON.stringify(
-    findings.filter(({ passes }) => !passes).map(({ check, reason }) => (reason ? [check, reason] : [check])),
-  );

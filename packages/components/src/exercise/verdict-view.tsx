@@ -1,4 +1,5 @@
 import { exerciseOfTest, testId } from "@lightcone/notebook/exercises";
+import { useMemo } from "react";
 import { EventLinks } from "../diagram/prints/event-links.tsx";
 import { Exception } from "../cell/exception.tsx";
 import { LineLink } from "../page/line-link.tsx";
@@ -18,6 +19,7 @@ import { DiffView } from "../saved-work/diff-view.tsx";
 import { useLoaded } from "../use-loaded.ts";
 import { words } from "../words.ts";
 import { Advice } from "./advice.tsx";
+import { errorOfAnswer, judgmentOfAnswer } from "./own-code.ts";
 import { useInView } from "./use-in-view.ts";
 import { Checklist, opensWithScene } from "../cell/checklist.tsx";
 
@@ -43,12 +45,11 @@ type Props = {
 
 /** The result of the last check: what went wrong, feedback on known mistakes, and the run that shows it. */
 export function VerdictView({ exercise, test = testId(exercise.id), run, answer }: Props) {
-  const judgment = run.phase === "ended" ? judgmentIn(run.result) : null;
-  const error = run.phase === "ended" ? run.result.error : null;
+  const { judgment, error } = useMemo(() => outcomeOf(run, test), [run, test]);
   const isOld =
     run.phase === "ended" && run.chain.some(({ id, source }) => id === exercise.id && source !== answer);
   const box = useInView(run.phase === "ended" && !isOld && error?.kind !== "stopped" ? run : null);
-  const advice = run.phase === "ended" && !judgment?.passes && (
+  const advice = run.phase === "ended" && (
     <Advice exercise={exercise} chain={run.chain} judgment={judgment} />
   );
   return (
@@ -93,6 +94,19 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
       )}
     </div>
   );
+}
+
+function outcomeOf(run: Run, test: string) {
+  if (run.phase !== "ended") return { judgment: null, error: null };
+  const judgment = judgmentIn(run.result);
+  const { error } = run.result;
+  // The test of a lab's stage has no such cell: the reader has written the whole program.
+  const answer = run.chain.find(({ id }) => testId(id) === test);
+  if (answer === undefined) return { judgment, error };
+  return {
+    judgment: judgment && judgmentOfAnswer(judgment, answer),
+    error: error && errorOfAnswer(error, answer),
+  };
 }
 
 const headline = (judgment: Judgment): string =>

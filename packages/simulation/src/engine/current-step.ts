@@ -1,3 +1,4 @@
+import { isLive } from "../protocol/live.ts";
 import type { Tagged } from "../protocol/protocol.ts";
 import { happenings, none } from "../trace/trace.ts";
 import type { Entity } from "./entity.ts";
@@ -38,6 +39,8 @@ export class CurrentStep {
 
   /** Names the function that is running, such as "onMessage.Vote". */
   get handler(): string {
+    // The author of a service has written none of its handlers.
+    if (this.part !== "a property" && this.entity && isLive(this.entity.record)) return "the service";
     if (this.part !== null) return this.part;
     const happening = happenings[this.happening];
     if (happening === "start") return "init";

@@ -12,7 +12,7 @@ export type RunException = {
   readonly text: string;
   readonly seed: number;
   readonly node: NodeId;
-  /** Such as "onMessage.Vote", "init" or "a property". */
+  /** Such as "onMessage.Vote", "init", "the service" or "a property". */
   readonly handler: string;
   /** The number of the event, which is the last one of the run. */
   readonly event: number;
