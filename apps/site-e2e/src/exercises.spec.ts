@@ -116,8 +116,8 @@ test("a wrong election shows the order of events that breaks it, and does not af
   await exercise.button("Check").click();
   await expect(exercise.verdict).toHaveText("Correct: all checks pass.");
   await expect(later.locator).toContainText("Uses your own solution of “Safe without a clock”");
-  await expect(later.status).toContainText("stale");
-  await later.run();
+  await later.locator.locator(".lc-output").scrollIntoViewIfNeeded();
+  await expect(later.locator).toContainText("This shows your code from “Safe without a clock”.");
 });
 
 for (const viewport of [

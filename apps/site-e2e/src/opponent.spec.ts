@@ -78,9 +78,11 @@ test("the opponent sets inputs without saving them, and a theorem outlasts its s
   await solve();
   await open(course, "late");
   await expect(slider).toHaveValue("10");
+  await slider.fill("20");
+  await expect(course.cell("late").status).toHaveText("up to date");
   await solve();
   await game.button("Play it yourself").click();
-  await expect(slider).toHaveValue("10");
+  await expect(slider).toHaveValue("20");
   await expect(markOf(game)).toHaveCount(0);
   await slider.fill("40");
   await expect(markOf(game)).toHaveText("✓ Won");
@@ -141,4 +143,21 @@ test("a notebook's game can be attacked, and paper shows no controls", async ({ 
   await expect(game.caption).toContainText("The attack succeeds.");
   await page.emulateMedia({ media: "print" });
   await expect(rowOf(game)).toBeHidden();
+});
+
+test("a notebook does not save the opponent's play", async ({ course, page }) => {
+  const game = await open(course, "loss");
+  const cell = course.cell("loss");
+  await game.button("Code").click();
+  await choose(cell.locator.locator(".lc-bar .lc-menu-button"), "Open in notebook");
+  await page.waitForURL("**/notebook/**");
+  await cell.run();
+  await game.button("Attack my code").click();
+  await expect(game.caption).toContainText("The attack succeeds.");
+  await page.reload();
+  await cell.run();
+  await game.button("Hint").click(); // this question waits for the replay of any saved moves
+  await expect(rowOf(game)).toContainText("A sends only one message.");
+  await expect(game.button("Start again")).toHaveCount(0);
+  await expect(game.caption).not.toContainText("You win.");
 });

@@ -22,6 +22,7 @@ export type FakeTab = {
 export function fakeBrowser() {
   let kept: Work = noWork;
   const written: Change[] = [];
+  const texts = new Map<string, string>();
   const notes = new Map<FakeTab, readonly Change[]>();
   const open = new Map<FakeTab, (lessons: readonly string[]) => void>();
 
@@ -82,6 +83,11 @@ export function fakeBrowser() {
 
   return {
     openTab,
+    texts: {
+      get: (key: string) => texts.get(key) ?? null,
+      set: (key: string, text: string) => texts.set(key, text),
+      remove: (key: string) => texts.delete(key),
+    },
     /** The journal notes that no page has stored yet. */
     notes: () => [...notes.values()].flat(),
     /** The content of the store. */

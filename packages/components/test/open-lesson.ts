@@ -1,7 +1,9 @@
 import * as notebook from "@lightcone/notebook";
+import { vi } from "vitest";
 import type { Lesson } from "../src/session/lesson.ts";
 import type { CellResult } from "../src/result.ts";
 import { createLessonSession } from "../src/session/lesson-session.ts";
+import { originOf } from "../src/session/origin.ts";
 import type { SessionParts } from "../src/session/session.ts";
 import { shownOutput } from "../src/session/shown-output.ts";
 import { oldOutputText, statusOf } from "../src/session/words.ts";
@@ -32,6 +34,7 @@ export function openLesson(lesson: Lesson, browser = fakeBrowser(), parts: Parti
     store: async () => tab.store,
     tabs: tab.tabs,
     journal: tab.journal,
+    texts: browser.texts,
     page: { watch: () => () => {} },
     later: soon,
     ...parts,
@@ -58,6 +61,7 @@ export function openLesson(lesson: Lesson, browser = fakeBrowser(), parts: Parti
     state,
     resultOf,
     turns,
+    origin: (id: string) => originOf(state(), id),
     status: (id: string) => statusOf(state(), id, null),
     /** What the page shows under a cell, if the lesson has this recorded output for it. */
     shows(id: string, recorded: CellResult | null): Shows {
@@ -69,6 +73,16 @@ export function openLesson(lesson: Lesson, browser = fakeBrowser(), parts: Parti
         note: oldOutputText(state(), id),
         status: statusOf(state(), id, recorded).text,
       };
+    },
+    /** Waits for automatic runs too, which do not show that they are running. */
+    async rest() {
+      let before;
+      do {
+        before = state();
+        await turns(12);
+        await vi.dynamicImportSettled();
+        await turns(12);
+      } while (state() !== before || isRunning());
     },
     async calm() {
       do await turns(12);

@@ -8,6 +8,7 @@ export type { Reference } from "./references.ts";
 export type { CellProblem } from "./rules.ts";
 export type { Position } from "./syntax.ts";
 export { notebook, type Notebook } from "./notebook.ts";
+export { usedEdits } from "./used-edits.ts";
 export type { NotebookCell } from "./definitions.ts";
 export type { CellText } from "./private-names.ts";
 export type { NotebookProblem } from "./problems.ts";

@@ -3,6 +3,7 @@ import { importsOf, type Import } from "./imports.ts";
 import { namesUsed, type Reference } from "./references.ts";
 import { problemIn, type CellProblem } from "./rules.ts";
 import { children, parseProgram, type Node } from "./syntax.ts";
+import { statementsOf, type Statement } from "./statements.ts";
 import { isStill } from "./still.ts";
 import { problemOfError } from "./syntax-problem.ts";
 
@@ -14,6 +15,7 @@ export type Cell = {
   /** The references that are assigned to. */
   readonly assigns: readonly Reference[];
   readonly imports: readonly Import[];
+  readonly statements: readonly Statement[];
   /** The offsets of the expression at the end of the cell, without its semicolon; null if the cell ends differently. */
   readonly lastExpression: { readonly start: number; readonly end: number } | null;
   /** Whether the cell is without lasting side effects (STILL-1 in `SPEC.md`). */
@@ -43,8 +45,9 @@ function read(source: string): ParsedCell {
     const program = parseProgram(source);
     const problem = problemIn(program);
     if (problem) return { ok: false, problem };
-    const { references, assigns, ownValues } = namesUsed(program);
+    const { references, assigns, ownValues, valuesByStatement } = namesUsed(program);
     const imports = importsOf(program, ownValues);
+    const statements = statementsOf(program, source, valuesByStatement);
     const lastExpression = lastExpressionOf(program, source);
     return {
       ok: true,
@@ -53,8 +56,9 @@ function read(source: string): ParsedCell {
         references,
         assigns,
         imports,
+        statements,
         lastExpression,
-        isStill: isStill(program),
+        isStill: statements.every(({ mayChange }) => !mayChange) || isStill(program),
       },
     };
   } catch (error) {

@@ -13,12 +13,15 @@ export type NamesUsed = {
   readonly assigns: readonly Reference[];
   /** The names of the cell's top level that it uses as values. An import that is missing here is used only in types. */
   readonly ownValues: ReadonlySet<string>;
+  /** For each statement of the top level, the values that it uses from there or from outside the cell. */
+  readonly valuesByStatement: readonly ReadonlySet<string>[];
 };
 
 /** Finds the free names of a program by TypeScript's scoping rules. */
 export function namesUsed(program: Node): NamesUsed {
   const found: { node: Node; meaning: Meaning; isAssigned: boolean }[] = [];
   const ownValues = new Set<string>();
+  const valuesByStatement: Set<string>[] = [];
   const top = scopeWith(null, namesAddedBy(program));
 
   const refer = (node: Node, meaning: Meaning, scope: Scope, isAssigned = false) => {
@@ -26,8 +29,12 @@ export function namesUsed(program: Node): NamesUsed {
     const home = scopeOf(name, meaning, scope);
     if (home === null) found.push({ node, meaning, isAssigned });
     if (home === top && meaning === "value") ownValues.add(name);
+    if ((home === top || home === null) && meaning === "value") valuesByStatement.at(-1)!.add(name);
   };
-  for (const statement of children(program, "body")) visit(statement, top, refer);
+  for (const statement of children(program, "body")) {
+    valuesByStatement.push(new Set());
+    visit(statement, top, refer);
+  }
 
   found.sort((a, b) => a.node.start - b.node.start);
   const toReference = ({ node, meaning }: (typeof found)[number]): Reference => ({
@@ -39,5 +46,6 @@ export function namesUsed(program: Node): NamesUsed {
     references: found.map(toReference),
     assigns: found.filter((use) => use.isAssigned).map(toReference),
     ownValues,
+    valuesByStatement,
   };
 }

@@ -9,6 +9,9 @@ import { child, children, nameOf, type Node } from "./syntax.ts";
  */
 export const isStill = (program: Node): boolean => !changesUnder(program, ownNames(program));
 
+/** The same for one statement of a cell, which must not assign to the variables of other statements either. */
+export const isStillStatement = (statement: Node): boolean => !changes(statement, new Set());
+
 /** Methods that change their object or an argument. */
 const changing = new Set(
   (

@@ -18,12 +18,20 @@ export type Visit = (reader: Reader) => Promise<Waits>;
 
 const readingMs = 3_000;
 const pauseMs = 300;
+/** From the last key to the click on Run. */
+const reachingMs = 1_000;
 const patienceMs = 30_000;
 const laterMoves = 5;
 const character = "~";
 
 export const visits: Readonly<Record<string, Visit>> = {
   "Edit in safety-and-liveness": edit("lessons/safety-and-liveness/"),
+  "Run in introduction": run("lessons/introduction/", /"tell the phone",\s*"copy to B"/, (n) =>
+    n % 2 === 0 ? '"copy to B"' : '"tell the phone"',
+  ),
+  "Run in system-models": run("lessons/system-models/", /waitMs = \d+/, (n) => `waitMs = ${60 + n}`),
+  "Run in cap": run("lessons/cap/", /3 Old Road/, (n) => `${4 + n} Old Road`),
+  "Run in raft": run("lessons/raft/", /heartbeatMs: \d+/, (n) => `heartbeatMs: ${110 + n}`),
   "lab raft": openLab("labs/raft/"),
   "choice at home": choose("", ["the request is lost", "the answer is late"]),
   "slider in safety-and-liveness": slide("lessons/safety-and-liveness/", "GST"),
@@ -44,6 +52,31 @@ function edit(path: string): Visit {
     await page.waitForFunction(() => stopwatch.isInEditor());
     await page.keyboard.press(character);
     return { typing: await waitMs(page) };
+  };
+}
+
+/** Replaces a part of the first cell before each run. The wait begins with the click on Run. */
+function run(path: string, part: RegExp, replacement: (move: number) => string): Visit {
+  return async (reader) => {
+    const { page } = reader;
+    await open(reader, path);
+    const cell = page.locator(".lc-cell").first();
+    const source = (await cell.locator("pre .line").allTextContents()).join("\n");
+    if (!part.test(source)) throw new Error(`The first cell does not contain ${part}.`);
+    const editButton = cell.locator(".lc-bar button:text-is('Edit')");
+    await editButton.click();
+    await page.waitForTimeout(readingMs);
+    return timeMoves(reader, async (move) => {
+      await editButton.click();
+      await page.waitForFunction(() => stopwatch.isInEditor());
+      await page.keyboard.press("ControlOrMeta+A");
+      await page.keyboard.insertText(source.replace(part, replacement(move)));
+      const button = cell.locator(".lc-run");
+      await button.scrollIntoViewIfNeeded();
+      await page.waitForTimeout(reachingMs);
+      await cell.evaluate((element) => stopwatch.expectOutput(element));
+      await press(reader, button);
+    });
   };
 }
 

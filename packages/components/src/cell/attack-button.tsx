@@ -3,8 +3,8 @@ import { cellAnchor } from "../page/anchors.ts";
 import { useCells } from "../page/context.ts";
 import { scrollIntoView } from "../page/scroll.ts";
 import { isLocked } from "../session/accepted.ts";
-import { chainOf } from "../session/effects.ts";
-import { shownOutput } from "../session/shown-output.ts";
+import { isLesson } from "../session/session.ts";
+import { chainOf, runSetAside, shownOutput } from "../session/shown-output.ts";
 
 /** Runs an edited cell, and lets the opponent attack it in the nearest game that uses it. */
 export function AttackButton({ id }: { readonly id: string }) {
@@ -18,6 +18,8 @@ export function AttackButton({ id }: { readonly id: string }) {
   if (game === undefined) return null;
   const attack = async (button: HTMLElement) => {
     if (game.cell !== id && !shownOutput(state, id).isCurrent) session.run(id);
+    if (isLesson(session) && runSetAside(session.store.get(), game.cell))
+      session.showLesson(game.cell, false);
     const focused = document.activeElement;
     await requestSearch(session, game, "attack");
     if (document.activeElement !== focused || !button.isConnected) return; // the reader is busy elsewhere

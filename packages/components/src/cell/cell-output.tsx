@@ -3,7 +3,8 @@ import { AskPictureContext, ShownByContext, type AskPicture } from "../diagram/c
 import { SweepUnderWay } from "../diagram/shown/shown-view.tsx";
 import { useNotebook } from "../page/context.ts";
 import { isLocked } from "../session/accepted.ts";
-import { runsCells } from "../session/session.ts";
+import { originOf } from "../session/origin.ts";
+import { isLesson, runsCells } from "../session/session.ts";
 import { drawnRun, type LessonState } from "../session/lesson-state.ts";
 import { drawnOutput, shownOutput } from "../session/shown-output.ts";
 import type { CellResult, Output } from "../result.ts";
@@ -12,8 +13,10 @@ import { words } from "../words.ts";
 import { EventLinks } from "../diagram/prints/event-links.tsx";
 import { Failure } from "./failure.tsx";
 import { LargerBudget } from "./larger-budget.tsx";
+import { OriginNote } from "./origin-note.tsx";
 import { Outputs } from "./outputs.tsx";
 import { PredictFirst } from "./predict-first.tsx";
+import { useFollowing } from "./use-following.ts";
 
 export type CellOutputProps = { readonly id: string; readonly recorded: CellResult | null };
 
@@ -24,10 +27,14 @@ export function CellOutput({ id, recorded }: CellOutputProps) {
   const isRunning = run.phase === "running";
   const { outputs, error, isOld, isInterrupted } = shownOf(state, id, recorded);
   const hasContent = outputs.length > 0 || (error !== null && !isInterrupted);
-  const isMarked = isOld && hasContent;
-  const note = hasContent ? about.oldOutputText(state, id) : null;
+  const origin = hasContent && isLesson(session) ? originOf(state, id) : null;
+  // An output that only waits for the reader's code stays readable, and its note says so.
+  const hasOldInputs = drawnOutput(state, id).changed.some((each) => each in state.inputs);
+  const isMarked = isOld && hasContent && (origin === null || hasOldInputs);
+  const note = hasContent && origin === null ? about.oldOutputText(state, id) : null;
   const isOwnRun = run.phase === "ended" && !run.isRecorded;
   const box = useHeldHeight(isRunning);
+  useFollowing(box, session, id, recorded);
   const shownBy = useMemo(() => ({ cell: id, cells: project.cells }), [project, id]);
   const ask = useCallback<AskPicture>(
     (shown, question) => session.ask(id, { shown, question }),
@@ -36,7 +43,7 @@ export function CellOutput({ id, recorded }: CellOutputProps) {
   const hasPictures = outputs.some(({ kind }) => kind === "shown");
   const Hints = useLoaded(isOwnRun, async () => (await import("./language-help.tsx")).ChainHints);
   const hints = typeof Hints === "function" && isOwnRun && shownOutput(state, id).from === "run" && (
-    <Hints cell={id} chain={run.chain} result={run.result} />
+    <Hints cell={id} chain={run.chain} edits={run.edits} result={run.result} />
   );
   return (
     <div
@@ -49,6 +56,7 @@ export function CellOutput({ id, recorded }: CellOutputProps) {
       aria-label={isMarked ? words.outOfDate : undefined}
       data-mark={note === null ? words.outOfDate : undefined}
     >
+      {origin !== null && <OriginNote id={id} origin={origin} />}
       {note !== null && (
         <p className="lc-old-output">
           {note}{" "}

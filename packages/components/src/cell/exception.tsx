@@ -1,5 +1,7 @@
 import { useNotebook } from "../page/context.ts";
 import type { CellError, CellSource } from "../result.ts";
+import { lessonIn } from "../session/session.ts";
+import { isAsWritten } from "../session/shown-output.ts";
 import { Printed } from "../diagram/prints/console.tsx";
 import { LineLink } from "../page/line-link.tsx";
 import { findHandler } from "../diagram/jump.ts";
@@ -19,15 +21,17 @@ const startsRuns = /\b(simulate|replay|sweep|explore|overSeeds|judge|testService
 
 /** The circumstances of an exception: its event, the lines that led to it, and the handler's arguments. */
 export function Exception({ kind, callers = [], during, cell, isBrief = false }: ExceptionProps) {
-  const { session, project } = useNotebook(null);
+  const { session, project, state } = useNotebook(null);
   const cells = session.cells();
   // Readers cannot open a test or a supplied file as a cell.
   const isVisible = (place: { readonly cell: string }) =>
     exerciseOfTest(place.cell) === null && cells.some(({ id }) => id === place.cell);
   const stack = callers.filter(isVisible);
   const lacksHandler = stack[0] === undefined || startsRuns.test(stack[0].code);
+  const isScenery = (id: string) =>
+    lessonIn(session)?.cells.some((each) => each.id === id && each.isFolded && isAsWritten(state, id));
   const handler = during && lacksHandler ? placeOf(during.handler, project.cells(), cell) : null;
-  const visible = handler && isVisible(handler) ? [handler, ...stack] : stack;
+  const visible = handler && isVisible(handler) && !isScenery(handler.cell) ? [handler, ...stack] : stack;
   return (
     <div className="lc-exception">
       {during && (

@@ -50,20 +50,22 @@ const mostClean = 500;
 type ChainHintsProps = {
   readonly cell: string;
   readonly chain: readonly CellSource[];
+  /** In a lesson, only the reader's code gets hints. */
+  readonly edits?: readonly CellSource[] | undefined;
   readonly result: CellResult;
 };
 
 /** Hints on the code that a cell has run. After a successful run, only certain mistakes appear. */
-export function ChainHints({ cell, chain, result }: ChainHintsProps) {
-  const problems = useMemo(() => hintsOnRun(chain, result), [chain, result]);
+export function ChainHints({ cell, chain, edits = chain, result }: ChainHintsProps) {
+  const problems = useMemo(() => hintsOnRun(edits, chain, result), [edits, chain, result]);
   return <ProblemList title="This code may not do what you expect" problems={problems} cell={cell} />;
 }
 
-function hintsOnRun(chain: readonly CellSource[], result: CellResult): Problem[] {
+function hintsOnRun(own: readonly CellSource[], chain: readonly CellSource[], result: CellResult): Problem[] {
   const hasFailed =
     /syntax|name|runtime/.test(result.error?.kind ?? "") || judgmentIn(result)?.passes === false;
   if (hasFailed || clean.size > mostClean) clean.clear();
-  return chain.flatMap((each) => {
+  return own.flatMap((each) => {
     const hints = clean.has(each.source) ? [] : hintsFor(each, chain);
     if (hints.length === 0) clean.add(each.source);
     return hints.filter(({ isCertain }) => isCertain || hasFailed);

@@ -9,11 +9,14 @@ export function marksOf(
   { cells, checks }: Pick<LessonState, "cells" | "checks">,
   id: string,
 ): readonly Mark[] {
-  const runs = [...Object.values(cells).map(({ run }) => run), ...Object.values(checks)];
+  const runs = [
+    ...Object.values(cells).flatMap(({ run, aside }) => (aside ? [run, aside] : [run])),
+    ...Object.values(checks),
+  ];
   const marks = runs.flatMap((run): Mark[] => {
     if (run.phase !== "ended") return [];
     const { error } = run.result;
-    const ran = run.chain.find((cell) => cell.id === id);
+    const ran = [...run.chain, ...(run.edits ?? [])].find((cell) => cell.id === id);
     if (error === null || error.line === null || error.cell !== id) return [];
     if (ran !== undefined && ran.source !== cells[id]?.source) return [];
     return [{ line: error.line, column: error.column, message: error.message }];

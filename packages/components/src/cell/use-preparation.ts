@@ -3,13 +3,11 @@ import { type RefObject, useEffect } from "react";
 import { prefetchDrawing } from "../diagram/drawing-code.ts";
 import { firstMove } from "../first-move.ts";
 import type { CellResult } from "../result.ts";
+import { isSlow } from "../session/following.ts";
 import type { LessonSession } from "../session/session.ts";
 
 /** A cell that leaves the screen sooner was only scrolled past (milliseconds). */
 const lingerMs = 400;
-
-/** A cell with more events takes too long to run without a request. */
-const mostRehearsedEvents = 50_000;
 
 /** Prepares a cell once, when it has stayed on or near the screen for a moment. */
 export function usePreparation(
@@ -21,7 +19,7 @@ export function usePreparation(
   const { source, recordsChoices } = session.lesson.cells.find((cell) => cell.id === id)!;
   const hasInputs = session.lesson.inputs?.some(({ cell }) => cell === id) === true;
   const isMovable = hasInputs || (recorded !== null && hasScene(recorded));
-  const isShort = recorded !== null && recorded.events <= mostRehearsedEvents;
+  const isShort = recorded !== null && !isSlow(recorded);
   useEffect(() => {
     if (!isMovable || savesData()) return undefined;
     const element = section.current!;

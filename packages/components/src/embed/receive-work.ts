@@ -21,8 +21,10 @@ export async function receiveWork(session: LessonSession): Promise<void> {
   const take = () => {
     const { cells, inputs } = session.store.get();
     // The code comes first: a cell that is edited waits for Run when its inputs change.
-    if (source !== null && source !== cells[id]!.source)
+    if (source !== null && source !== cells[id]!.source) {
+      session.savedWork.trust.noteLink(id);
       session.savedWork.choose(id, { source, original: cells[id]!.original });
+    }
     for (const { name, value } of arrival.inputs)
       session.setInput(name, value === inputs[inputId(name)]!.value ? null : value);
     session.savedWork.save();

@@ -3,7 +3,7 @@ import { hasOwnText, isLeadIn } from "./outline.ts";
 import { type Extent, paginate } from "./paginate.ts";
 
 /** These appear again on every part of their parent. */
-const repeated = `thead, figcaption, summary, .lc-controls, .lc-measure-name, .lc-old-output, .lc-wrong,
+const repeated = `thead, figcaption, summary, .lc-controls, .lc-measure-name, .lc-origin, .lc-old-output, .lc-wrong,
   .lc-verdict:has(+ .lc-scene)`;
 const undivided = `p, tr, svg, .line, [data-line], .katex-display, .lc-figure, .lc-scene, .lc-viewer-picture, .lc-stage,
   .lc-chart-view, .lc-editor, .lc-print, .lc-cycle`;

@@ -1,7 +1,9 @@
-/** Runs cells again while the reader moves inputs. The newest values win. */
+/** Runs cells again when inputs or code change. The newest values win. */
 export type AutoRun = {
   /** An input has changed, or a run that blocked others has ended. */
   wake(): void;
+  /** Another cell may be due. Unlike `wake`, this disturbs no run and ends no rest. */
+  look(): void;
   /** Stops until the next `wake`. */
   rest(): void;
 };
@@ -61,18 +63,23 @@ export function createAutoRun({ outdatedCells, idle, rerun, after = timer }: Aut
     }
   }
 
+  function look(): void {
+    if (isFollowing) return;
+    isFollowing = true;
+    void followAll().finally(() => {
+      isFollowing = false;
+      supersede = () => {};
+    });
+  }
+
   return {
     wake() {
       isResting = false;
       hasChanged = true;
       supersede();
-      if (isFollowing) return;
-      isFollowing = true;
-      void followAll().finally(() => {
-        isFollowing = false;
-        supersede = () => {};
-      });
+      look();
     },
+    look,
     rest() {
       isResting = true;
       supersede();

@@ -1,13 +1,16 @@
 /** The jobs of a lesson or a notebook: a cell runs with the cells that it depends on. */
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { inputCell } from "@lightcone/notebook/inputs";
+import type { CellResult } from "../result.ts";
 import { isLocked } from "./accepted.ts";
+import { isExpected, outsideScenery } from "./blame.ts";
 import { chainFor, chainShown, type Notebook } from "./chain.ts";
-import { sourcesAsWritten, sourcesSeenBy } from "./environment.ts";
+import { sourcesAsWritten, sourcesSeenBy, withoutEdit } from "./environment.ts";
 import { missingAnswer } from "./graded.ts";
 import type { RunnableCell } from "./lesson.ts";
 import { drawnRun } from "./lesson-state.ts";
 import { cannotRepeat, explain, failure, type Jobs, type RunnerParts } from "./runner.ts";
+import { runSetAside } from "./shown-output.ts";
 import type { Store } from "./store.ts";
 
 /**
@@ -22,19 +25,29 @@ export function cellJobs(cells: readonly RunnableCell[], store: Store, parts: Ru
       const cell = cellOf(id);
       if (cell === undefined || isLocked(store.get(), id)) return null;
       const { seed, budget, excusedChecks } = cell;
-      const sources = sourcesSeenBy(cells, store.get(), id);
+      const seen = sourcesSeenBy(cells, store.get(), id);
+      const sources = runSetAside(store.get(), id) === null ? seen : seen.map(withoutEdit);
       const own = sources.filter((source) => source.id === id);
       if (own.length === 0) return null;
       return {
         sources,
         own,
         async perform(execute, notebook) {
-          const { cells: chain, error } = chainFor(notebook, sources, id);
-          if (error !== null) return { result: failure(id, error), chain, isBarred: true };
+          const { cells: chain, error, edits } = chainFor(notebook, sources, id);
+          const endWith = (result: CellResult) => {
+            if (result.error === null || exerciseOfTest(id) !== null || isExpected(result.error, cell))
+              return { result, chain, edits };
+            return {
+              result: { ...result, error: outsideScenery(store.get(), cells, edits, result.error) },
+              chain,
+              edits,
+            };
+          };
+          if (error !== null) return { ...endWith(failure(id, error)), isBarred: true };
           const missing = missingAnswer(store.get(), id, chain);
           if (missing !== null) return { result: failure(id, missing), chain };
           const result = await execute({ chain, seed, budget, ...(excusedChecks && { excusedChecks }) });
-          return { result: await explain(result, chain, sources, notebook), chain };
+          return endWith(await explain(result, chain, sources, notebook));
         },
       };
     },

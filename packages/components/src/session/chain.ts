@@ -3,28 +3,45 @@ import type * as notebook from "@lightcone/notebook";
 import { exerciseOfTest, judgingOrder } from "@lightcone/notebook/exercises";
 import { inputNameOf } from "@lightcone/notebook/inputs";
 import type { CellError, CellSource } from "../result.ts";
-import { sourcesAsWritten, sourcesSeenBy, type SeenSource } from "./environment.ts";
+import { sourcesAsWritten, sourcesSeenBy, withoutEdit, type SeenSource } from "./environment.ts";
 import { drawnRun, type LessonState } from "./lesson-state.ts";
 import { drawnOutput } from "./shown-output.ts";
 
 /** `@lightcone/notebook`, loaded at the first edit or run. */
 export type Notebook = typeof notebook;
 
-/** The sources to run for a cell, its own last, and the error that prevents the run; null if there is none. */
-export type Chain = { readonly cells: readonly CellSource[]; readonly error: CellError | null };
+export type Chain = {
+  /** The sources to run for a cell, its own last. */
+  readonly cells: readonly CellSource[];
+  /** The error that prevents the run; null if there is none. */
+  readonly error: CellError | null;
+  /** The reader's code that the cell uses. An edit that has removed a name may be missing in `cells`. */
+  readonly edits: readonly CellSource[];
+};
 
 /**
- * What to run for a cell. Errors in how the cells fit together, such as two definitions of one name, are reported
- * first.
+ * What to run for a cell. The lesson's code takes the place of the edits that it does not use. Errors in how the cells fit
+ * together, such as two definitions of one name, are reported first.
  */
-export function chainFor(notebook: Notebook, cells: readonly SeenSource[], id: string): Chain {
-  const related = relate(notebook, cells);
+export function chainFor(notebook: Notebook, seen: readonly SeenSource[], id: string): Chain {
   const exercise = exerciseOfTest(id);
+  const edited = seen.filter(isChanged);
+  const edits = exercise === null ? editsUsedBy(relate(notebook, seen), notebook, edited, id) : edited;
+  const cells = seen.map((cell) => (edits.includes(cell) || cell.isGraded ? cell : withoutEdit(cell)));
+  const related = relate(notebook, cells);
   const ids = exercise === null ? related.chainOf(id) : judgingOrder(related.chainOf, exercise);
   return {
     cells: ids.flatMap((needed) => sourceIn(related, cells, needed)),
     error: firstError(related, ids),
+    edits: edited.filter((cell) => edits.includes(cell) || (cell.isGraded && ids.includes(cell.id))),
   };
+}
+
+const isChanged = ({ source, original = source }: SeenSource) => source !== original;
+
+function editsUsedBy(related: Related, { usedEdits }: Notebook, edited: readonly SeenSource[], id: string) {
+  const used = usedEdits(related, new Map(edited.map((cell) => [cell.id, cell.original!])), id);
+  return edited.filter((cell) => used.includes(cell.id));
 }
 
 /** The source of a cell, with the names that it keeps to itself. */
@@ -53,36 +70,45 @@ function firstError({ problems }: Related, ids: readonly string[]): CellError | 
 export type Need = {
   readonly chain: readonly string[];
   readonly error: CellError | null;
+  /** The ids of the edited cells whose changes the cell uses, and those of all other edited cells. */
+  readonly usedEdits: readonly string[];
+  readonly unusedEdits: readonly string[];
   /** What the reader should know about the names in the cell. */
   readonly remarks: readonly Remark[];
 };
 export type Remark = Related["remarks"][number];
 
-/** What each cell needs. */
-export function needsIn(notebook: Notebook, cells: readonly SeenSource[]): Readonly<Record<string, Need>> {
-  const related = relate(notebook, cells);
-  const needOf = (id: string): Need => {
-    const chain = related.chainOf(id);
-    const remarks = related.remarks.filter(({ cell }) => cell === id);
-    return { chain, error: firstError(related, chain), remarks };
+function needOf(notebook: Notebook, seen: readonly SeenSource[], id: string): Need {
+  const { cells, error, edits } = chainFor(notebook, seen, id);
+  return {
+    chain: idsOf(cells),
+    error,
+    usedEdits: idsOf(edits),
+    unusedEdits: idsOf(seen.filter((cell) => isChanged(cell) && !edits.includes(cell))),
+    remarks: relate(notebook, seen).remarks.filter(({ cell }) => cell === id),
   };
-  return Object.fromEntries(cells.map(({ id }) => [id, needOf(id)]));
 }
+
+const idsOf = (cells: readonly CellSource[]) => cells.map(({ id }) => id);
 
 type Related = ReturnType<Notebook["notebook"]>;
 
-let newest: { readonly cells: readonly SeenSource[]; readonly related: Related } | null = null;
+/** The cells of one lesson use different edits, so several versions of it are in use at once. */
+let recent: readonly { readonly cells: readonly SeenSource[]; readonly related: Related }[] = [];
+const mostRecent = 8;
 
 /** How cells depend on one another. They are parsed again only if something other than input values changed. */
 function relate({ notebook }: Notebook, cells: readonly SeenSource[]): Related {
   const isSame = ({ id, source, original }: SeenSource, place: number) => {
-    const before = newest!.cells[place]!;
-    const isSameCode = before.source === source && before.original === original;
-    return before.id === id && (isSameCode || inputNameOf(id) !== null);
+    const now = cells[place]!;
+    const isSameCode = now.source === source && now.original === original;
+    return now.id === id && (isSameCode || inputNameOf(id) !== null);
   };
-  if (newest === null || newest.cells.length !== cells.length || !cells.every(isSame))
-    newest = { cells, related: notebook(cells) };
-  return newest.related;
+  const known = recent.find((each) => each.cells.length === cells.length && each.cells.every(isSame));
+  if (known !== undefined) return known.related;
+  const related = notebook(cells);
+  recent = [{ cells, related }, ...recent].slice(0, mostRecent);
+  return related;
 }
 
 /** For each cell, the cells that it depends on, directly or not. */
@@ -102,10 +128,9 @@ export function needsNow(
   cells: readonly CellSource[],
   state: LessonState,
 ): Readonly<Record<string, Need>> {
-  const answers = Object.keys(state.references).map(
-    (id) => [id, needsIn(notebook, sourcesSeenBy(cells, state, id))[id]!] as const,
-  );
-  return { ...needsIn(notebook, sourcesSeenBy(cells, state, "")), ...Object.fromEntries(answers) };
+  const shared = sourcesSeenBy(cells, state, "");
+  const seenBy = (id: string) => (state.references[id] ? sourcesSeenBy(cells, state, id) : shared);
+  return Object.fromEntries(shared.map(({ id }) => [id, needOf(notebook, seenBy(id), id)]));
 }
 
 /**

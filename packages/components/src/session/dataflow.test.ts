@@ -83,6 +83,7 @@ const action: fc.Arbitrary<Action> = fc.oneof(
   { weight: 1, arbitrary: fc.constant(named("run all", (page) => void page.session.runAll())) },
   { weight: 1, arbitrary: fc.constant(named("reload", reload)) },
   { weight: 1, arbitrary: fc.constant(named("stop", (page) => page.session.stop())) },
+  { weight: 2, arbitrary: cell.map((id) => named(`see ${id}`, (page) => void page.session.watch(id))) },
   { weight: 1, arbitrary: cell.map((id) => named(`stop ${id}`, (page) => page.session.stopRun(id))) },
   {
     weight: 1,
@@ -161,7 +162,9 @@ test("whatever the reader did, every cell that is up to date matches a new page,
           });
         const { isCurrent, result, note } = page.shows(id, recorded.get(id)!);
         if (isCurrent) expect(note).toBeNull();
-        if (isCurrent && !isCrash(page, id) && result?.error?.kind !== "stopped")
+        if (page.origin(id)?.kind === "lesson")
+          expect(page.state().cells[id].aside.result).toEqual(fresh.resultOf(id));
+        else if (isCurrent && !isCrash(page, id) && result?.error?.kind !== "stopped")
           expect({ id, result }).toEqual({ id, result: fresh.resultOf(id) });
       }
       await runAll(page);

@@ -11,6 +11,8 @@ export type SeenSource = {
   readonly id: string;
   readonly source: string;
   readonly original?: string | undefined;
+  /** The page has no solution that could take the place of this answer. */
+  readonly isGraded?: boolean;
   /** The only modules that an answer may import while it is checked. */
   readonly imports?: readonly string[] | undefined;
   readonly forbids?: readonly string[] | undefined;
@@ -33,8 +35,16 @@ export function sourcesSeenBy(
     accepted: id === null ? undefined : acceptedSource(state, own),
     original: state.references[own]?.solution ?? source,
   }));
-  return [...inputsNow(state), ...environment(pieces, id ?? "")];
+  const seen = environment(pieces, id ?? "").map((piece) =>
+    state.references[piece.id]?.graded ? { ...piece, isGraded: true } : piece,
+  );
+  return [...inputsNow(state), ...seen];
 }
+
+export const withoutEdit = (cell: SeenSource): SeenSource => ({
+  ...cell,
+  source: cell.original ?? cell.source,
+});
 
 /** The lesson as written, with the reference solutions: the sources of the recorded outputs. */
 export const sourcesAsWritten = (

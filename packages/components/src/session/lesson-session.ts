@@ -1,21 +1,18 @@
 import { testId } from "@lightcone/notebook/exercises";
 import { inputId } from "@lightcone/notebook/inputs";
 import { cellJobs } from "./cell-jobs.ts";
-import { isEdited } from "./saved-work/cell-work.ts";
 import { afterPause } from "./saved-work/page-life.ts";
-import { isLocked, referencesOf } from "./accepted.ts";
+import { acceptedSource, referencesOf } from "./accepted.ts";
 import { createAutoRun } from "./auto-run.ts";
-import { ancestorsIn, needsNow } from "./chain.ts";
-import { effectsOf, isReadyToFollow } from "./effects.ts";
-import { sourcesAsWritten, sourcesSeenBy } from "./environment.ts";
-import { isInputChanged } from "./current-inputs.ts";
+import { sourcesSeenBy } from "./environment.ts";
+import { createFollowing } from "./following.ts";
 import { earnedReceipt } from "./judgment.ts";
 import { withAnswers, type Lesson } from "./lesson.ts";
-import { initialState, type Run } from "./lesson-state.ts";
-import { firstReaders, outdatedCells } from "./outdated-cells.ts";
+import { initialState } from "./lesson-state.ts";
 import { recordedEnding, type RecordedChoice } from "./recorded-choices.ts";
 import { rehearsalOf } from "./rehearsal.ts";
-import { createRunner, shortRunMs } from "./runner.ts";
+import { createRelations } from "./relations.ts";
+import { createRunner } from "./runner.ts";
 import { createSavedWork, storageTrouble } from "./saved-work.ts";
 import type { LessonSession, SessionParts } from "./session.ts";
 import { createStore } from "./store.ts";
@@ -26,45 +23,38 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
   const { later = afterPause } = parts;
   const lesson = { ...given, cells: [...withAnswers(given.cells, exercises)] };
   const store = createStore(initialState(lesson.cells, lesson.inputs, referencesOf(exercises)));
-  const runner = createRunner(cellJobs(lesson.cells, store, parts), store, parts);
   const savedWork = createSavedWork(lesson.slug, store, {
     ...parts,
     formerLessons: lesson.formerLessons,
     questions: lesson.questions?.map(({ id }) => id),
     onTrouble: (trouble) => store.dispatch({ type: "storage", trouble: storageTrouble(trouble) }),
   });
-
-  /** The cell that shows the input that the reader changed last. It runs before all others. */
-  let watched: string | undefined;
-  /** The cells that show the effect of an edit that the reader has run, each with the run that is now out of date. */
-  let effects = new Map<string, Run>();
+  const following = createFollowing(given, store, savedWork.trust, later);
+  const runner = createRunner(following.supervise(cellJobs(lesson.cells, store, parts)), store, parts);
+  const relations = createRelations(lesson, store, { ...parts, later, onNews: () => autoRun.look() });
   let choices: readonly RecordedChoice[] | "loading" = parts.recordedChoices ? "loading" : [];
-
-  /** The cells that follow the reader's changes by themselves, and have not done so yet. */
-  function cellsBehind(): string[] {
-    const state = store.get();
-    const affected = [...effects.keys()].filter(
-      (id) => state.cells[id]!.run === effects.get(id) && isReadyToFollow(state, id),
-    );
-    const cells = [...affected, ...outdatedCells(state), ...firstReaders(state, given.cells)];
-    return [...new Set(cells)].filter((id) => !isLocked(state, id));
-  }
 
   const awaitsRecording = (id: string) =>
     choices === "loading" && given.cells.some((cell) => cell.id === id && cell.recordsChoices);
   const autoRun = createAutoRun({
     outdatedCells() {
-      const cells = cellsBehind().filter((id) => !awaitsRecording(id));
-      return [...cells.filter((id) => id === watched), ...cells.filter((id) => id !== watched)];
+      relations.relateNow();
+      return following.cellsBehind().filter((id) => !awaitsRecording(id));
     },
     idle: runner.idle,
-    rerun: runner.rerun,
+    async rerun(cell, superseded) {
+      // A superseded run starts again, and the reader may have typed in the meantime.
+      relations.relateNow();
+      if (!following.mayRun(cell)) return;
+      await runner.rerun(cell, superseded);
+      if (!superseded.aborted) following.haltIfCutShort(cell);
+    },
   });
 
   /** Its own change of the state calls this function again, for the next cell. */
   function showRecordedChoice() {
     if (choices === "loading" || choices.length === 0) return;
-    for (const cell of cellsBehind()) {
+    for (const cell of following.cellsBehind()) {
       const ending = recordedEnding(choices, lesson.cells, store.get(), cell);
       if (ending !== null) return store.dispatch({ type: "ended", cell, ...ending, isRecorded: true });
     }
@@ -87,80 +77,25 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     };
   }
 
-  /** Lets the outputs that depend on a cell follow its successful run. Returns the nearest of them. */
-  function followEffects(cell: string): string | undefined {
-    const state = store.get();
-    const { run } = state.cells[cell] ?? {};
-    const found = run?.phase === "ended" && run.result.error === null ? effectsOf(state, given, cell) : [];
-    const earlier = [...effects].filter(([id]) => !found.includes(id));
-    effects = new Map([...found.map((id) => [id, state.cells[id]!.run] as const), ...earlier]);
-    watched = found[0] ?? watched;
-    return found[0];
+  /** Lets the outputs follow an action of the reader, first that of this cell. */
+  function follow(cell?: string) {
+    following.resume(cell);
+    autoRun.wake();
+  }
+
+  function followInput(input: string) {
+    follow(store.get().inputs[inputId(input)]?.cell);
+    if (store.get().ancestors === null) void relations.link().then(autoRun.wake);
+  }
+
+  /** A run that the reader asks for always uses the reader's code. */
+  function runAsked(cell: string): Promise<void> {
+    store.dispatch({ type: "switched", cell, showsLesson: false });
+    return runner.run(cell);
   }
 
   /** Counts the reader's runs and stops: `runAll` ends when the reader asks for something else. */
   let asked = 0;
-  const wasStopped = (cell: string) => {
-    const run = store.get().cells[cell]?.run;
-    return run?.phase === "ended" && run.result.error?.kind === "stopped";
-  };
-
-  /** Finds the dependencies between cells at the first edit or changed input. From then on, cells can be stale. */
-  function linkOnceEdited() {
-    const end = store.subscribe(() => {
-      const state = store.get();
-      const isAsWritten = !Object.values(state.cells).some(isEdited);
-      if (isAsWritten && !Object.keys(state.inputs).some((id) => isInputChanged(state, id))) return;
-      end();
-      // Values from an earlier visit apply at once. If cells have already run, another tab changed the value.
-      const isVisitNew = Object.values(state.cells).every(({ run }) => run.phase === "none");
-      void link().then(() => isVisitNew && autoRun.wake());
-    });
-    return end;
-  }
-
-  let linked: Promise<void> | null = null;
-  function link(): Promise<void> {
-    if (given.ancestors !== undefined) {
-      store.dispatch({ type: "linked", ancestors: given.ancestors });
-      return Promise.resolve();
-    }
-    return (linked ??= parts.notebook().then(
-      (notebook) => {
-        const ancestors = ancestorsIn(notebook, sourcesAsWritten(lesson.cells, store.get()));
-        store.dispatch({ type: "linked", ancestors });
-      },
-      () => void (linked = null), // so that the next call tries again
-    ));
-  }
-
-  /**
-   * An edit may also change the dependencies themselves. They are computed again when the reader pauses or runs
-   * something.
-   */
-  function relateWhenEdited() {
-    let cancel = () => {};
-    let related: readonly unknown[] | null = null;
-    const end = store.subscribe(() => {
-      const { ancestors, done, cells } = store.get();
-      if (ancestors === null) return;
-      const sources = [done, ...Object.values(cells).map(({ source }) => source)];
-      if (related?.every((source, place) => source === sources[place])) return;
-      related = sources;
-      cancel();
-      cancel = later(() => void relate());
-    });
-    return () => {
-      cancel();
-      end();
-    };
-  }
-
-  async function relate() {
-    const notebook = await parts.notebook().catch(() => null);
-    if (notebook === null || store.get().ancestors === null) return;
-    store.dispatch({ type: "related", needs: needsNow(notebook, lesson.cells, store.get()) }, shortRunMs);
-  }
 
   return {
     lesson,
@@ -174,7 +109,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
       ...savedWork,
       choose(cell, text) {
         savedWork.choose(cell, text);
-        autoRun.wake(); // after a reset, the lesson's code may need a run with the reader's inputs
+        follow(); // after a reset, the lesson's code may need a run with the reader's inputs
       },
     },
     open: (cell) => store.dispatch({ type: "opened", cell }),
@@ -186,11 +121,13 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     run(cell, onEffect) {
       asked += 1;
       savedWork.save(); // save first: the run may crash the page
-      void relate();
-      void runner.run(cell).then(() => {
-        if (wasStopped(cell)) return;
-        const nearest = followEffects(cell);
-        autoRun.wake();
+      void relations.relate();
+      void runAsked(cell).then(() => {
+        if (following.haltIfCutShort(cell)) return;
+        const run = store.get().cells[cell]?.run;
+        const nearest =
+          run?.phase === "ended" && run.result.error === null ? following.effectOf(cell) : undefined;
+        follow(nearest);
         const isAbove = given.cells.some(({ id, isBelow }) => id === cell && isBelow);
         if (nearest !== undefined || isAbove) onEffect?.(nearest ?? cell);
       });
@@ -199,9 +136,9 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
       const request = (asked += 1);
       savedWork.save();
       autoRun.rest();
-      void relate();
+      void relations.relate();
       for (const { id } of given.cells) {
-        await runner.run(id);
+        await runAsked(id);
         if (asked !== request) return;
       }
       autoRun.wake();
@@ -211,15 +148,30 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
       savedWork.save();
       void runner.run(testId(id)).then(() => {
         const receipt = earnedReceipt(lesson, store.get(), id);
-        if (receipt !== null) savedWork.complete(id, receipt);
-        autoRun.wake();
+        if (receipt !== null) {
+          savedWork.complete(id, receipt);
+          savedWork.trust.grant({ id, source: acceptedSource(store.get(), id)! }, store.get().cells[id]!);
+        }
+        follow();
       });
     },
+    watch(cell) {
+      const unwatch = following.watch(cell);
+      if (following.dueFigures().includes(cell)) autoRun.look();
+      return unwatch;
+    },
+    showLesson(cell, showsLesson) {
+      store.dispatch({ type: "switched", cell, showsLesson });
+      follow(cell);
+    },
     setInput(input, value, options) {
-      watched = store.get().inputs[inputId(input)]?.cell;
       savedWork.setInput(inputId(input), value, options);
-      autoRun.wake();
-      if (store.get().ancestors === null) void link().then(autoRun.wake);
+      followInput(input);
+    },
+    isInputShown: (input) => savedWork.isInputShown(inputId(input)),
+    restoreInput(input) {
+      savedWork.restoreInput(inputId(input));
+      followInput(input);
     },
     setBudget(cell, budget) {
       const place = lesson.cells.findIndex(({ id }) => id === cell);
@@ -228,24 +180,23 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     ask: runner.ask,
     stopRun(id) {
       asked += 1;
-      effects.clear(); // an endless loop in an edit would hold up each of them in turn
+      following.noteStop(id);
       runner.stop(id);
       autoRun.wake();
     },
     stop() {
       asked += 1;
-      effects.clear();
+      following.noteStop();
       runner.stop();
       autoRun.rest();
     },
     attach() {
-      const endLinking = linkOnceEdited();
-      const endRelating = relateWhenEdited();
+      autoRun.wake(); // React may attach a session again after it has ended
+      const endRelating = relations.attach();
       const endChoices = followRecordedChoices();
       const endSaving = savedWork.attach();
       return () => {
         endChoices();
-        endLinking();
         endRelating();
         endSaving();
         autoRun.rest();

@@ -32,6 +32,8 @@ export type SettledRun =
       readonly result: CellResult;
       /** The sources that ran, the cell's own last. */
       readonly chain: readonly CellSource[];
+      /** The reader's code that the run has used. */
+      readonly edits?: readonly CellSource[];
       /** The sources did not run, because they do not fit together. */
       readonly isBarred: boolean;
       /** The result was recorded in advance for these values of the inputs. */
@@ -39,6 +41,8 @@ export type SettledRun =
       /** The run whose output stays, because this one was cut short before it showed anything. */
       readonly kept?: SettledRun;
     };
+
+export type EndedRun = Extract<Run, { phase: "ended" }>;
 
 /** The run as it was before the current start, if any. */
 export const settledRun = (run: Run): SettledRun => (run.phase === "running" ? run.previous : run);
@@ -52,6 +56,8 @@ export function drawnRun(run: Run): SettledRun {
 export type CellState = CellWork & {
   readonly editing: boolean;
   readonly run: Run;
+  /** A run with the reader's code. As long as that code stays the same, the cell shows the lesson's version instead. */
+  readonly aside?: EndedRun | undefined;
   /** Alternates with each start, so that the page can acknowledge a short run that changes nothing else. */
   readonly turn?: "odd" | "even";
 };

@@ -2,20 +2,20 @@
 import type { LessonCell } from "@lightcone/lessons";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { inputNameOf } from "@lightcone/notebook/inputs";
-import { isEdited } from "./saved-work/cell-work.ts";
-import { isInputChanged, sourceNow } from "./current-inputs.ts";
+import { isInputChanged } from "./current-inputs.ts";
 import type { LessonState } from "./lesson-state.ts";
-import { inputsShownBy, isAsWritten, shownOutput } from "./shown-output.ts";
+import { inputsShownBy, isAsWritten, shownOutput, sourceIn, viewOf } from "./shown-output.ts";
 
 /**
  * The cells that ran in this visit with older input values, or with code of the reader in place of which there is the
- * lesson's again. A cell that depends on code edited since then waits for Run.
+ * lesson's again. A cell that depends on code edited since then is left out.
  */
 export const outdatedCells = (state: LessonState): string[] =>
   Object.entries(state.cells).flatMap(([id, { run }]) => {
     if (run.phase !== "ended" || exerciseOfTest(id) !== null) return [];
+    const view = viewOf(state, id);
     const old = run.chain.filter((ran) => {
-      const now = ran.id === id ? state.cells[id]!.source : sourceNow(state, ran.id);
+      const now = ran.id === id ? state.cells[id]!.source : sourceIn(state, view, ran.id);
       return now !== ran.source;
     });
     const isInput = (ran: { readonly id: string }) => inputNameOf(ran.id) !== null;
@@ -26,12 +26,14 @@ export const outdatedCells = (state: LessonState): string[] =>
 
 /**
  * The cells that run by themselves although they have not run in this visit: all that read a changed input, so that every
- * output matches the inputs. A cell that depends on edited code waits for Run.
+ * output matches the inputs. A cell that depends on edited code is left out.
  */
 export function firstReaders(state: LessonState, lesson: readonly LessonCell[]): string[] {
   const { cells, ancestors } = state;
-  const isMine = (id: string) => cells[id] !== undefined && isEdited(cells[id]);
   return lesson.flatMap(({ id }) => {
+    const { ignored } = viewOf(state, id);
+    const isMine = (each: string) =>
+      cells[each] !== undefined && !ignored.includes(each) && !isAsWritten(state, each);
     const needed = ancestors?.[id] ?? inputsShownBy(state, id);
     const isWaiting = cells[id]!.run.phase === "none" && needed.some((input) => isInputChanged(state, input));
     return isWaiting && ![id, ...(ancestors === null ? Object.keys(cells) : needed)].some(isMine) ? [id] : [];

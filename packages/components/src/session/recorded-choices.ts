@@ -1,10 +1,10 @@
 /** Answers a changed input with an output that was recorded in advance, so that nothing has to run. */
 import { inputId, inputNameOf, type InputValue } from "@lightcone/notebook/inputs";
 import type { CellResult, CellSource } from "../result.ts";
-import { sourceNow } from "./current-inputs.ts";
 import { sourcesAsWritten } from "./environment.ts";
 import { valueOf } from "./inputs.ts";
 import type { LessonState } from "./lesson-state.ts";
+import { sourceIn, viewOf } from "./shown-output.ts";
 
 /** The result of a cell for these values, by the names of the inputs. */
 export type RecordedChoice = {
@@ -26,12 +26,13 @@ export function recordedEnding(
   const ancestors = state.ancestors?.[id];
   if (choice === undefined || ancestors === undefined) return null;
   const ids = [...ancestors, id];
+  const view = viewOf(state, id);
   // An edit of another cell can take over a name that this one uses.
-  const need = state.needs?.[id];
+  const { need } = view;
   if (need !== undefined && (need.error !== null || need.chain.some((other) => !ids.includes(other))))
     return null;
   const written = new Map(sourcesAsWritten(cells, state).map((cell) => [cell.id, cell.source]));
-  const chain = ids.map((each) => ({ id: each, source: sourceNow(state, each)! }));
+  const chain = ids.map((each) => ({ id: each, source: sourceIn(state, view, each)! }));
   const isAsWritten = chain.every(
     (cell) => inputNameOf(cell.id) !== null || cell.source === written.get(cell.id),
   );

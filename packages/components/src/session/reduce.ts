@@ -1,12 +1,13 @@
 /** How the state of a lesson changes when the reader acts or a cell runs. Pure: `reduce(state, action) -> state`. */
 import type { LessonCell, LessonInput } from "@lightcone/lessons";
-import type { CellResult, CellSource } from "../result.ts";
+import type { CellResult } from "../result.ts";
 import { edit } from "./saved-work/cell-steps.ts";
 import { untouched, type CellWork } from "./saved-work/cell-work.ts";
 import type { Need } from "./chain.ts";
 import { inputsById } from "./inputs.ts";
 import { drawnRun, settledRun, type CellState, type LessonState, type Run } from "./lesson-state.ts";
 import type { Progress } from "./progress.ts";
+import type { Ending } from "./runner.ts";
 import { shownOutput } from "./shown-output.ts";
 
 export type Action =
@@ -18,14 +19,9 @@ export type Action =
   /** A run has given way to another job, and leaves no trace. */
   | { readonly type: "withdrawn"; readonly cell: string }
   | ({ readonly type: "progressed"; readonly cell: string } & Progress)
-  | {
-      readonly type: "ended";
-      readonly cell: string;
-      readonly result: CellResult;
-      readonly chain: readonly CellSource[];
-      readonly isBarred?: boolean;
-      readonly isRecorded?: true;
-    }
+  | ({ readonly type: "ended"; readonly cell: string; readonly isRecorded?: true } & Ending)
+  /** The reader chooses between the lesson's version of an output and their own. */
+  | { readonly type: "switched"; readonly cell: string; readonly showsLesson: boolean }
   | { readonly type: "related"; readonly needs: Readonly<Record<string, Need>> }
   | { readonly type: "linked"; readonly ancestors: Readonly<Record<string, readonly string[]>> }
   /** The reader's own notebook has changed: these are all its cells and inputs. */
@@ -72,6 +68,11 @@ function reduceCell(cell: CellState, action: CellAction, isRecordingShown: boole
       return { ...cell, ...action.work };
     case "opened":
       return { ...cell, editing: true };
+    case "switched": {
+      const drawn = drawnRun(cell.run);
+      const aside = action.showsLesson && drawn.phase === "ended" ? drawn : undefined;
+      return aside === cell.aside ? cell : { ...cell, aside };
+    }
     case "started":
       return {
         ...cell,
@@ -82,6 +83,8 @@ function reduceCell(cell: CellState, action: CellAction, isRecordingShown: boole
     case "withdrawn":
     case "ended": {
       const run = reduceRun(cell.run, action);
+      if (action.type === "ended" && action.isSetAside && run.phase === "ended")
+        return { ...cell, run: settledRun(cell.run), aside: run };
       return run === cell.run ? cell : { ...cell, run };
     }
   }
@@ -123,6 +126,7 @@ function reduceRun(run: Run, action: RunAction): Run {
         phase: "ended",
         result: action.result,
         chain: action.chain,
+        ...(action.edits?.length && { edits: action.edits }),
         isBarred: action.isBarred === true,
         ...(action.isRecorded && { isRecorded: true }),
         ...(isCutShort(action.result) && { kept: drawnRun(run) }),

@@ -66,6 +66,7 @@ describe("a run", () => {
     await done;
     expect(runOf("sum")).toEqual({
       phase: "ended",
+      edits: [expect.objectContaining({ id: "numbers", source: "const a = 5;" })],
       result: resultOf("sum", valueOf("6")),
       chain,
       isBarred: false,

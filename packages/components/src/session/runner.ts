@@ -38,6 +38,10 @@ export type Ending = {
   readonly result: CellResult;
   readonly chain: readonly CellSource[];
   readonly isBarred?: boolean;
+  /** The reader's code that the run has used. */
+  readonly edits?: readonly CellSource[];
+  /** The cell shows the lesson's version instead of this result. */
+  readonly isSetAside?: boolean;
 };
 
 type Job<Tools, Outcome> = {
@@ -58,7 +62,7 @@ export type Jobs<Tools> = {
   /** Loads the code that makes the requests. */
   tools(): Promise<Tools>;
   /** The run with this id; null if there is nothing to run. */
-  run(id: string): RunJob<Tools> | null;
+  run(id: string, isAutomatic?: boolean): RunJob<Tools> | null;
   /** Repeats the run that a picture came from. A text says why that is impossible. */
   repeat(id: string, ask: Ask, inputs?: Setting): QuestionJob<Tools>;
 };
@@ -206,7 +210,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
   }
 
   async function rerun(id: string, superseded: AbortSignal): Promise<void> {
-    const job = queue.pending().length > 0 ? null : jobs.run(id);
+    const job = queue.pending().length > 0 ? null : jobs.run(id, true);
     if (job === null) return;
     const own: QueuedJob = { id, kind: "rerun" };
     const giveWay = () => queue.interrupt((other) => other === own, "replaced");

@@ -4,6 +4,7 @@ import { adopt, withMovedRows, withoutCell, type FormerLesson, type Heir } from 
 import { createKeeper, type KeeperParts } from "./saved-work/keeper.ts";
 import { type PageLife, afterPause, type Later } from "./saved-work/page-life.ts";
 import { createStudentName, type StudentName } from "./saved-work/student-name.ts";
+import { createTrust, type Texts, type Trust } from "./saved-work/trust.ts";
 import { newId, type NewVersion, type Text } from "./saved-work/versions.ts";
 import { apply, type Change, type Json, type Version, type Work } from "./saved-work/work.ts";
 import type { WorkFile } from "./saved-work/work-file.ts";
@@ -15,6 +16,8 @@ export type InputOptions = { readonly isShown?: boolean };
 
 /** The reader's work on one lesson. Every change is shown at once and then saved. */
 export type SavedWork = StudentName & {
+  /** Which of the code may run unasked. */
+  readonly trust: Trust;
   /** The reader types in a cell. Saved after a pause in typing. */
   type(cell: string, source: string): void;
   /** The reader chooses the code of a cell. All other versions are kept but no longer shown. */
@@ -27,6 +30,8 @@ export type SavedWork = StudentName & {
   setInput(id: string, value: Json, options?: InputOptions): void;
   /** Whether an input has a value that is only shown. */
   isInputShown(id: string): boolean;
+  /** Gives such an input the reader's own value again. */
+  restoreInput(id: string): void;
   /** The reader has solved an exercise or a game. The receipt proves it; null if there is none. */
   complete(id: string, receipt: Json): void;
   /** Saves all unsaved work now. */
@@ -50,6 +55,8 @@ export type SavedWorkParts = Omit<KeeperParts, "onOutcome"> & {
   /** Called when reading or writing fails, and with null when writing works again. */
   readonly onTrouble: (trouble: Trouble) => void;
   readonly page: PageLife;
+  /** Where the trust in code is kept. */
+  readonly texts?: Texts;
   readonly later?: Later;
   /** The lessons that had parts of this one under another slug. */
   readonly formerLessons?: readonly FormerLesson[] | undefined;
@@ -65,10 +72,16 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     ...parts,
     onOutcome: (cause) => onTrouble(cause === null ? null : { failed: "write", cause }),
   });
+  const trust = createTrust(
+    lesson,
+    formerLessons.map(({ slug }) => slug),
+    parts.texts,
+  );
   let cancel = () => {};
   let hasLoaded = false;
   const changedInputs = new Set<string>();
-  const shownInputs = new Set<string>();
+  /** The reader's own values of the inputs that show another one. */
+  const shownInputs = new Map<string, Json>();
 
   const workOf = (cell: string): CellWork => store.get().cells[cell]!;
   const show = (cell: string, work: CellWork) => store.dispatch({ type: "worked", cell, work });
@@ -85,6 +98,11 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     const { [id]: _, ...others } = answers;
     return answer === null ? others : { ...others, [id]: answer };
   };
+
+  function showInput(id: string, value: Json) {
+    const { answers, done } = store.get();
+    store.dispatch({ type: "recalled", answers: withAnswer(answers, id, value), done });
+  }
 
   function saveInputs() {
     const { answers } = store.get();
@@ -146,9 +164,10 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     // Most visits find no answers, and need not render every cell again.
     if ([answers, progress, mine, store.get().done].every((rows) => Object.keys(rows).length === 0)) return;
     const kept = Object.fromEntries(answers.map(({ id, answer }) => [id, answer]));
+    for (const id of shownInputs.keys()) shownInputs.set(id, kept[id] ?? null);
     store.dispatch({
       type: "recalled",
-      answers: [...changedInputs, ...shownInputs].reduce(
+      answers: [...changedInputs, ...shownInputs.keys()].reduce(
         (all, id) => withAnswer(all, id, mine[id] ?? null),
         kept,
       ),
@@ -158,12 +177,17 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
 
   return {
     ...createStudentName(keeper),
+    trust,
     type(cell, source) {
+      if (workOf(cell) && source !== workOf(cell).source) trust.noteTyping(cell, workOf(cell));
       store.dispatch({ type: "edited", cell, source });
       cancel();
       cancel = later(saveAll);
     },
-    choose: (cell, text) => applySteps({ [cell]: choose(workOf(cell), text, newVersion(cell)) }),
+    choose(cell, text) {
+      trust.noteChoice(cell);
+      applySteps({ [cell]: choose(workOf(cell), text, newVersion(cell)) });
+    },
     discard: (cell, version) => applySteps({ [cell]: discard(workOf(cell), version) }),
     answer(id, answer) {
       const { answers, done } = store.get();
@@ -171,16 +195,20 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       void keeper.keep([{ kind: "answers", put: { lesson, id, answer, savedAt: Date.now() } }]);
     },
     isInputShown: (id) => shownInputs.has(id),
+    restoreInput(id) {
+      const own = shownInputs.get(id);
+      shownInputs.delete(id);
+      if (own !== undefined) showInput(id, own);
+    },
     setInput(id, value, { isShown = false } = {}) {
       if (isShown) {
         saveInputs();
-        shownInputs.add(id);
+        if (!shownInputs.has(id)) shownInputs.set(id, store.get().answers[id] ?? null);
       } else {
         shownInputs.delete(id);
         changedInputs.add(id);
       }
-      const { answers, done } = store.get();
-      store.dispatch({ type: "recalled", answers: withAnswer(answers, id, value), done });
+      showInput(id, value);
       cancel();
       cancel = later(saveAll);
     },
@@ -203,6 +231,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     },
     placed: (file) => withMovedRows(file, heir(), formerLessons),
     async change(changes) {
+      trust.noteImport(changes);
       await keeper.keep(changes);
       await refresh();
     },

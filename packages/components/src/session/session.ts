@@ -34,8 +34,8 @@ export type CellSession = Omit<Session, "cells"> & {
   /** Loads the code that runs need and starts the sandbox, so that the first run starts sooner. */
   prepare(): void;
   /**
-   * Runs a cell after the jobs before it. If it only defines names, the cells that show its effect run next, and
-   * `onEffect` gets the nearest of them.
+   * Runs a cell after the jobs before it. If it only defines names, the nearest cell that shows its effect runs next,
+   * and `onEffect` gets that cell.
    */
   run(cell: string, onEffect?: (cell: string) => void): void;
   /** Stops the run of one cell or test. The jobs behind it go on. */
@@ -44,6 +44,10 @@ export type CellSession = Omit<Session, "cells"> & {
   runAll(): Promise<void>;
   /** Sets an input; null restores the lesson's value. The cells that depend on it run, first the one that shows it. */
   setInput(input: string, value: InputValue | null, options?: InputOptions): void;
+  /** Whether an input has a value that is only shown. */
+  isInputShown(input: string): boolean;
+  /** Gives such an input the reader's own value again. */
+  restoreInput(input: string): void;
   /** Changes the number of events that a cell may simulate. A lesson forgets it when it closes. */
   setBudget(cell: string, budget: number): void;
 };
@@ -61,6 +65,10 @@ export type LessonSession = CellSession &
     readonly lesson: Lesson;
     /** Like `prepare`, and also runs the author's code of a cell unseen, unless the reader has changed any of it. */
     rehearse(cell: string): void;
+    /** The output of a cell is in view, and follows the reader's code until the returned function is called. */
+    watch(cell: string): () => void;
+    /** Shows the lesson's version of an output that uses the reader's code, or the reader's version again. */
+    showLesson(cell: string, showsLesson: boolean): void;
     /** Checks the answer to an exercise. An answer that passes earns a receipt. */
     check(exercise: string): void;
   };

@@ -1,13 +1,14 @@
 /**
  * Which output a cell shows, and whether it belongs to the code on the screen. The code of a cell is its own text, the
- * code of all cells that it depends on, and the values of the inputs. All functions are pure.
+ * code that it uses from other cells, and the values of the inputs. All functions are pure.
  */
-import type { CellError } from "../result.ts";
+import { inputNameOf } from "@lightcone/notebook/inputs";
+import type { CellError, CellSource } from "../result.ts";
 import { isEdited } from "./saved-work/cell-work.ts";
 import { acceptedSource } from "./accepted.ts";
 import type { Need } from "./chain.ts";
 import { isInputChanged, sourceNow } from "./current-inputs.ts";
-import { drawnRun, type LessonState, type Run } from "./lesson-state.ts";
+import { drawnRun, type EndedRun, type LessonState, type Run } from "./lesson-state.ts";
 
 export type ShownOutput = {
   /** The last run, or the recorded output, which belongs to the lesson's own code. */
@@ -32,11 +33,65 @@ export const shownOutput = (state: LessonState, id: string): ShownOutput =>
 export const drawnOutput = (state: LessonState, id: string): ShownOutput =>
   outputOf(state, id, drawnRun(state.cells[id]!.run));
 
+/** The ids of the cells whose code has changed since an output of the cell `id`. */
+export const changedCode = ({ isOwnChanged, changed }: ShownOutput, id: string): string[] => [
+  ...new Set([...(isOwnChanged ? [id] : []), ...changed.filter((other) => inputNameOf(other) === null)]),
+];
+
+export const isBehindCode = (state: LessonState, id: string): boolean =>
+  changedCode(shownOutput(state, id), id).length > 0;
+
+/** The ids of a cell and of all that it is known to depend on. */
+export const chainOf = ({ needs, ancestors }: LessonState, id: string) =>
+  needs?.[id]?.chain ?? [...(ancestors?.[id] ?? []), id];
+
+/** What a cell needs, and the cells for which it takes the lesson's code even if they are edited. */
+type View = { readonly need: Need | undefined; readonly ignored: readonly string[] };
+
+const readersView = ({ needs }: LessonState, id: string): View => ({
+  need: needs?.[id],
+  ignored: needs?.[id]?.unusedEdits ?? [],
+});
+
+export const viewOf = (state: LessonState, id: string): View =>
+  runSetAside(state, id) === null
+    ? readersView(state, id)
+    : { need: undefined, ignored: Object.keys(state.cells) };
+
+/** The source of a cell or an input in the view of another cell. */
+export const sourceIn = (state: LessonState, { ignored }: View, id: string): string | undefined =>
+  ignored.includes(id) ? (state.references[id]?.solution ?? state.cells[id]?.original) : sourceNow(state, id);
+
+/** The run in place of which a cell shows the lesson's version, or null. A failure may not recur with other inputs. */
+export function runSetAside(state: LessonState, id: string): EndedRun | null {
+  const aside = state.cells[id]?.aside;
+  if (aside === undefined) return null;
+  const output = sinceRun(state, id, aside, readersView(state, id));
+  const dependsOnInputs = aside.result.error !== null && aside.result.error.kind !== "timeout";
+  return (dependsOnInputs ? output.isCurrent : changedCode(output, id).length === 0) ? aside : null;
+}
+
+/** The reader's code that a run of a lesson's cell would use. */
+export function editsSeenBy(state: LessonState, id: string): CellSource[] {
+  const { need, ignored } = viewOf(state, id);
+  return [...new Set([...chainOf(state, id), ...(need?.usedEdits ?? [])])].flatMap((each) => {
+    const cell = state.cells[each];
+    if (cell === undefined || ignored.includes(each)) return [];
+    const source = each === id ? cell.source : sourceNow(state, each)!;
+    return source === (state.references[each]?.solution ?? cell.original) ? [] : [{ id: each, source }];
+  });
+}
+
+/** Whether the lesson's version can replace an output with these edits. An edited cell always shows its own result. */
+export const canShowLesson = (state: LessonState, id: string, edits: readonly CellSource[]): boolean =>
+  edits.length > 0 && edits.every((edit) => edit.id !== id && !state.references[edit.id]?.graded);
+
 function outputOf(state: LessonState, id: string, run: Run): ShownOutput {
-  if (run.phase !== "ended") return sinceRecording(state, id, []);
+  const view = viewOf(state, id);
+  if (run.phase !== "ended") return sinceRecording(state, id, [], view);
   const others = run.chain.map((ran) => ran.id).filter((other) => other !== id);
-  const byRun = sinceRun(state, id, run);
-  const byLesson = sinceRecording(state, id, others);
+  const byRun = sinceRun(state, id, run, view);
+  const byLesson = sinceRecording(state, id, others, view);
   return byLesson.isCurrent && !byRun.isCurrent ? byLesson : byRun;
 }
 
@@ -45,21 +100,24 @@ const since = (from: ShownOutput["from"], isOwnChanged: boolean, ids: readonly s
   return { from, isCurrent: !isOwnChanged && changed.length === 0, isOwnChanged, changed };
 };
 
-function sinceRun(state: LessonState, id: string, run: Extract<Run, { phase: "ended" }>): ShownOutput {
+function sinceRun(state: LessonState, id: string, run: EndedRun, view: View): ShownOutput {
   const { source } = state.cells[id]!;
   const own = run.chain.find((ran) => ran.id === id)?.source ?? source;
-  const others = run.chain.filter((ran) => ran.id !== id && sourceNow(state, ran.id) !== ran.source);
+  const others = [...run.chain, ...(run.edits ?? [])].filter(
+    (ran) => ran.id !== id && sourceIn(state, view, ran.id) !== ran.source,
+  );
   const ids = run.chain.map((ran) => ran.id);
-  const needed = newlyNeeded(state.needs?.[id], ids, run.isBarred ? run.result.error : null);
+  const needed = newlyNeeded(view.need, ids, run.isBarred ? run.result.error : null);
   return since("run", own !== source, [...others.map((ran) => ran.id), ...needed]);
 }
 
 /** `likely` are the cells that it depends on, if the dependencies are not known yet. */
-function sinceRecording(state: LessonState, id: string, likely: readonly string[]): ShownOutput {
-  const { ancestors, needs } = state;
-  const known = ancestors?.[id] ?? [...likely, ...inputsShownBy(state, id)];
-  const needed = newlyNeeded(needs?.[id], [...known, id], null);
-  const changed = known.filter((ancestor) => !isAsWritten(state, ancestor));
+function sinceRecording(state: LessonState, id: string, likely: readonly string[], view: View): ShownOutput {
+  const known = state.ancestors?.[id] ?? [...likely, ...inputsShownBy(state, id)];
+  const needed = newlyNeeded(view.need, [...known, id], null);
+  const changed = known.filter(
+    (ancestor) => !view.ignored.includes(ancestor) && !isAsWritten(state, ancestor),
+  );
   return since("recording", isEdited(state.cells[id]!), [...changed, ...needed]);
 }
 
@@ -80,7 +138,9 @@ export function isAsWritten(state: LessonState, id: string): boolean {
  */
 function newlyNeeded(need: Need | undefined, before: readonly string[], barred: CellError | null): string[] {
   if (need === undefined) return [];
-  const isSame = need.error?.cell === barred?.cell && need.error?.message === barred?.message;
+  // An error without a column was moved from the lesson's code to the reader's.
+  const isSameCell = need.error?.cell === barred?.cell || barred?.column === null;
+  const isSame = isSameCell && need.error?.message === barred?.message;
   const misfits = isSame ? [] : [need.error?.cell, barred?.cell].filter((cell) => cell !== undefined);
   return [...need.chain.filter((other) => !before.includes(other)), ...misfits];
 }

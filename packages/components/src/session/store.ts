@@ -40,7 +40,7 @@ export function createStore(initial: LessonState): Store {
 
 /** A failed run concerns other cells too, because it marks the line of its error there. */
 function soleCellOf(action: Action, before: LessonState, after: LessonState): string | undefined {
-  if (!isOfRun(action)) return undefined;
+  if (!isOfRun(action) || (action.type === "ended" && action.isSetAside)) return undefined;
   const hasFailed = (state: LessonState) => {
     const run = runIn(state, action.cell)!;
     return run.phase === "ended" && run.result.error !== null;

@@ -5,7 +5,7 @@ import type { CellError, CellResult } from "../result.ts";
 import { isLocked } from "./accepted.ts";
 import type { LessonState } from "./lesson-state.ts";
 import type { LongWork } from "./progress.ts";
-import { shownOutput } from "./shown-output.ts";
+import { runSetAside, shownOutput } from "./shown-output.ts";
 
 /** The status of a cell: `kind` for the style, `text` for the reader. */
 export type CellStatus = {
@@ -25,6 +25,7 @@ export function statusOf(state: LessonState, id: string, recorded: CellResult | 
       kind: "edited",
       text: `stale: ${changed.map((name) => `“${inputNameOf(name) ?? name}”`).join(" and ")} changed`,
     };
+  if (runSetAside(state, id) !== null) return { kind: "idle", text: "the lesson’s version" };
   if (from === "run" && run.phase === "ended" && !run.isRecorded) return statusOfEnded(run.result);
   return { kind: "idle", text: recorded === null ? "not run yet" : "recorded" };
 }

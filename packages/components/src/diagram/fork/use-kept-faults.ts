@@ -13,6 +13,11 @@ export type KeptFaults = {
   readonly isSaved: boolean;
 };
 
+/** The edits of the opponent's plays. No page saves them, because a later visit would take them for the reader's. */
+export const shownEdits = new WeakSet<Faults["edits"]>();
+
+const isShown = (faults: Faults | null | undefined) => !!faults && shownEdits.has(faults.edits);
+
 const useRemembered = perPicture<Faults>();
 
 export function useKeptFaults(): KeptFaults {
@@ -21,11 +26,12 @@ export function useKeptFaults(): KeptFaults {
   const picture = useContext(PictureIndexContext);
   const remembered = useRemembered();
   const isSaved = page !== null && cell !== undefined;
+  const showsSaved = isSaved && !isShown(remembered.own);
   return {
-    isSaved,
-    faults: isSaved ? page.get(cell, picture) : remembered.own,
+    isSaved: showsSaved,
+    faults: showsSaved ? page.get(cell, picture) : remembered.own,
     keep(faults) {
-      if (isSaved) page.set(cell, picture, faults && { ...faults, cell, picture });
+      if (isSaved && !isShown(faults)) page.set(cell, picture, faults && { ...faults, cell, picture });
       remembered.set(faults ?? undefined); // this also renders the picture again
     },
   };

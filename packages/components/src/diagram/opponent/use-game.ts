@@ -6,12 +6,11 @@ import { useCallback, useContext, useEffect, useSyncExternalStore } from "react"
 import { NotebookContext } from "../../page/context.ts";
 import type { CellSource } from "../../result.ts";
 import { isLocked } from "../../session/accepted.ts";
-import { chainOf } from "../../session/effects.ts";
 import { valueOf } from "../../session/inputs.ts";
 import { drawnRun, type LessonState } from "../../session/lesson-state.ts";
 import { type Achievement, achievementId } from "../../session/saved-work/game-progress.ts";
 import { type CellSession, isLesson, runsCells } from "../../session/session.ts";
-import { drawnOutput, isAsWritten } from "../../session/shown-output.ts";
+import { drawnOutput, editsSeenBy } from "../../session/shown-output.ts";
 import { IsInnerRunContext, IsOfErrorContext, PictureIndexContext, ShownByContext } from "../context.ts";
 import { addGame, type GameAddress } from "./games.ts";
 
@@ -76,12 +75,11 @@ function gameIn(session: CellSession, state: LessonState, address: GameAddress, 
       inputs.map((input) => [input.name, valueOf(input, state.answers[inputId(input.name)])]),
     ),
     /** Whether the opponent has chosen the value of an input. */
-    hasShownInputs: chain.some(({ id }) => work?.isInputShown(id)),
+    hasShownInputs: chain.some(({ id }) => session.isInputShown(inputNameOf(id) ?? "")),
     /** How the code of the scene differs from the lesson's, apart from the game's inputs. It is empty if it does not. */
     edits: changed.map(({ source }) => source).join("\n"),
     /** Whether the code on the screen is the reader's, as all code of a notebook is. */
-    isEdited:
-      work === null || chainOf(state, cell).some((id) => inputNameOf(id) === null && !isAsWritten(state, id)),
+    isEdited: work === null || editsSeenBy(state, cell).length > 0,
     /** Whether the scene belongs to the code and the inputs on the screen. */
     isCurrent: isCurrent && run.phase !== "running",
     isWon: idOf("won") in state.done,

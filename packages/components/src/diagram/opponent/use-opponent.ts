@@ -1,11 +1,9 @@
 /** Lets a scene show the opponent's plays, and keeps them apart from the reader's own. */
 import type { SharedStory } from "@lightcone/diagrams/scene";
-import { settingAfter } from "@lightcone/notebook/input-values";
 import { useEffect, useEffectEvent, useMemo, useState } from "react";
 import type { StagedRun } from "../scene/read-runs.ts";
 import type { Changes } from "../scene/use-changes.ts";
 import { type Ending, retold } from "./retold.ts";
-import { isSameSetting } from "./search.ts";
 import { useGame } from "./use-game.ts";
 import { useSearch } from "./use-search.ts";
 
@@ -63,9 +61,9 @@ export function useOpponent(
       search.stop();
       if (play !== undefined) search.setResult(undefined);
       if (ending === undefined || game === null) return;
-      const usual = result?.usual ?? settingAfter(game.inputs);
-      if (isSameSetting(usual, game.setting)) claim(null);
-      for (const [name, value] of Object.entries(usual)) game.session.setInput(name, value);
+      const shown = game.inputs.filter(({ name }) => game.session.isInputShown(name));
+      if (shown.length === 0) claim(null);
+      for (const { name } of shown) game.session.restoreInput(name);
     },
   };
 }

@@ -1,6 +1,6 @@
 /** Runs the searches of a game, and keeps the last result for as long as it is about the scene's code. */
 import type { Execution } from "@lightcone/diagrams/executions";
-import { type Setting, settingAfter } from "@lightcone/notebook/input-values";
+import type { Setting } from "@lightcone/notebook/input-values";
 import { useEffect, useEffectEvent, useState } from "react";
 import { isLesson } from "../../session/session.ts";
 import { perPicture } from "../fork/per-picture.ts";
@@ -17,8 +17,6 @@ export type Result = {
   /** `edits` of the game that was searched. */
   readonly edits: string;
   readonly play?: FoundPlay;
-  /** The values to which the inputs return after the play. */
-  readonly usual?: Setting;
   /** The unchanged run in which the scene has begun the play. */
   readonly stagedIn?: Execution;
 };
@@ -119,7 +117,7 @@ const writtenHint = ({ goal, edits }: Game): Result => ({
 
 /** Saves a repair, or gives the inputs the values of a play. */
 function conclude(game: Game, purpose: Purpose, finding: Finding): Result {
-  const { session, goal, edits, inputs } = game;
+  const { session, goal, edits } = game;
   const result = { purpose, edits, verdict: verdictOn(finding, purpose, game) };
   if (finding.kind === "failed") return result;
   if (finding.kind === "survived") {
@@ -135,5 +133,5 @@ function conclude(game: Game, purpose: Purpose, finding: Finding): Result {
   }
   for (const [name, value] of Object.entries(finding.setting))
     if (value !== game.setting[name]) session.setInput(name, value, { isShown: true });
-  return { ...result, kind: "play", play: finding, usual: settingAfter(inputs) };
+  return { ...result, kind: "play", play: finding };
 }

@@ -14,7 +14,7 @@ import type { Instant } from "@lightcone/diagrams/scene";
 import { useContext, useEffect, useEffectEvent, useMemo, useState } from "react";
 import { type AskRun, AskRunContext } from "../context.ts";
 import { useFork } from "../fork/use-fork.ts";
-import { useKeptFaults } from "../fork/use-kept-faults.ts";
+import { shownEdits, useKeptFaults } from "../fork/use-kept-faults.ts";
 import { insist } from "./insist.ts";
 import type { StagedRun } from "./read-runs.ts";
 
@@ -73,6 +73,7 @@ export function useChanges(originals: readonly StagedRun[]) {
     const before = positions[panel]!;
     const wanted = editsOf(turns);
     turnsByEdits.set(wanted, turns);
+    if (shownTurns.has(turns)) shownEdits.add(wanted);
     await insist(forking, {
       edits: wanted,
       cuts: turns.at(-1)!.edits.some(({ edit }) => edit.kind === "partition"),

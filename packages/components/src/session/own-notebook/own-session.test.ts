@@ -111,3 +111,14 @@ test("the link to one cell has its dependencies and nothing else", () => {
     .notebook.blocks.map((block) => block.id ?? block.input.name);
   expect(names).toEqual(["amount", "sum", "base"]);
 });
+
+test("a value that the opponent shows runs, but does not change the notebook", async () => {
+  const { draft, session, after, valueOf } = open();
+  await after(() => session.setInput("amount", 3));
+  const own = draft.content();
+  await after(() => session.setInput("amount", 7, { isShown: true }));
+  expect([valueOf("sum"), session.isInputShown("amount")]).toEqual(["8", true]);
+  expect(draft.content()).toEqual(own);
+  await after(() => session.restoreInput("amount"));
+  expect([valueOf("sum"), session.isInputShown("amount")]).toEqual(["4", false]);
+});

@@ -2,7 +2,7 @@
 import type { LessonCell, LessonInput } from "@lightcone/lessons";
 import { lessonOf, type Block } from "@lightcone/lessons/notebook";
 import * as notebook from "@lightcone/notebook";
-import { inputId } from "@lightcone/notebook/inputs";
+import { inputId, type InputValue } from "@lightcone/notebook/inputs";
 import { createAutoRun } from "../auto-run.ts";
 import { cellJobs } from "../cell-jobs.ts";
 import { needsNow } from "../chain.ts";
@@ -80,6 +80,20 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Cel
     }
   }
 
+  /** A value that is only shown covers the notebook's own, which stays as it is. Null uncovers that again. */
+  function showInput(name: string, value: InputValue | null) {
+    movedInput = inputId(name);
+    const { answers, done } = store.get();
+    const { [movedInput]: shown = null, ...others } = answers;
+    if (value !== shown)
+      store.dispatch({
+        type: "recalled",
+        answers: value === null ? others : { ...others, [movedInput]: value },
+        done,
+      });
+    autoRun.wake();
+  }
+
   relate();
   return {
     slug: "notebook",
@@ -98,14 +112,15 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Cel
       const request = beforeRun();
       for (const { id } of [...cells]) if (asked === request) await runner.run(id);
     },
-    setInput(name, value) {
-      if (value === null) return; // the notebook has this value already
-      movedInput = inputId(name);
+    isInputShown: (name) => inputId(name) in store.get().answers,
+    restoreInput: (name) => showInput(name, null),
+    setInput(name, value, { isShown = false } = {}) {
+      if (isShown || value === null) return showInput(name, value);
       change((block) => {
         const isMoved = block.kind === "input" && block.input.name === name;
         return isMoved ? ({ ...block, input: { ...block.input, value } } as Block) : null;
       });
-      autoRun.wake();
+      showInput(name, null);
     },
     setBudget: (cell, budget) =>
       change((block) => (block.kind === "code" && block.id === cell ? { ...block, budget } : null)),

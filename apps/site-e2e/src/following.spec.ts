@@ -1,0 +1,55 @@
+/** A reader edits a cell, and the figures that use it follow. */
+import { barriersInBothPalettes } from "./barriers.ts";
+import { type Cell, expect, test } from "./course.ts";
+
+test.use({ isLight: true });
+
+const lesson = "lessons/opponent/";
+const noteOf = ({ locator }: Cell) => locator.locator(".lc-origin");
+
+async function runEdit(cell: Cell, before: string, after: string): Promise<void> {
+  await cell.button("Edit").click();
+  const editor = cell.locator.locator(".lc-light-input");
+  await editor.fill((await editor.inputValue()).replace(before, after));
+  await cell.run();
+}
+
+test("a game follows the reader's code after a reload, and the lesson's version can still be won @quick", async ({
+  course,
+}) => {
+  await course.open(lesson);
+  await runEdit(course.cell("courier"), "number = 1", "number = 2");
+  await course.open(lesson);
+  const game = course.cell("loss");
+  await game.locator.scrollIntoViewIfNeeded();
+  await expect(noteOf(game)).toContainText("This shows your code from “One messenger”.");
+  await game.button("Show the lesson’s version").click();
+  await game.scene.button("Lose a message").click();
+  await expect(game.scene.caption).toContainText("You win.");
+});
+
+test("a figure that an edit breaks shows the lesson's version, and leads to the mistake", async ({
+  course,
+  page,
+}) => {
+  await course.open(lesson);
+  const code = course.cell("courier");
+  const game = course.cell("loss");
+  await runEdit(code, "[{ knows: true }] }", "[{ knows: yes }] }");
+  await expect(noteOf(game)).toContainText(
+    "so this is the lesson’s version. See line 12 of “One messenger”.",
+  );
+  await game.scene.button("Lose a message").click();
+  await expect(game.scene.caption).toContainText("You win.");
+  expect(await barriersInBothPalettes(page)).toEqual([]);
+  await noteOf(game).getByRole("link").click();
+  await expect(code.locator.locator(".lc-light-input")).toBeFocused();
+  await game.button("Show the error").click();
+  await expect(game.failure).toContainText("yes is not defined.");
+  await expect(game.failure.locator("a[href='#cell-loss']")).toHaveCount(0);
+
+  await runEdit(code, "knows: yes", "knows: !false");
+  await course.cell("late").scene.locator.scrollIntoViewIfNeeded();
+  await expect(noteOf(course.cell("late"))).toContainText("This shows your code");
+  await expect(game.failure).toHaveCount(0);
+});

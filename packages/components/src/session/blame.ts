@@ -1,0 +1,58 @@
+/** Leads from an error to the reader's own code. All functions are pure. */
+import type { LessonCell } from "@lightcone/lessons";
+import type { CellError, CellSource } from "../result.ts";
+import type { LessonState } from "./lesson-state.ts";
+
+/** `isCertain`: the line was running. Otherwise, it is the first line that the reader has changed. */
+export type Mistake = Pick<CellError, "cell" | "line"> & { readonly isCertain: boolean };
+
+/** Whether the cell was written to show this error. */
+export const isExpected = ({ message }: CellError, { expectThrows }: LessonCell): boolean =>
+  typeof expectThrows === "string" && message.includes(expectThrows);
+
+/** The place in the reader's code that is closest to an error. There must be at least one edit. */
+export function mistakeIn(state: LessonState, edits: readonly CellSource[], error: CellError): Mistake {
+  const own = [error, ...(error.callers ?? [])].find(({ cell }) => edits.some(({ id }) => id === cell));
+  if (own !== undefined)
+    return { cell: own.cell, line: own.line, isCertain: !error.hint?.endsWith(onlyFirstChange) };
+  const { id, source } =
+    edits.find((edit) => error.hint?.includes(`“${edit.id}”`)) ??
+    edits.findLast((edit) => state.references[edit.id] === undefined) ?? // an answer has passed its checks
+    edits.at(-1)!;
+  const written = state.cells[id]!.original.split("\n");
+  const lines = source.split("\n");
+  const changed = lines.findIndex((line, place) => line !== written[place]);
+  return { cell: id, line: changed < 0 ? lines.length : changed + 1, isCertain: false };
+}
+
+/** The same error without places in code that the reader does not see: folded cells and reference solutions. */
+export function outsideScenery(
+  state: LessonState,
+  cells: readonly LessonCell[],
+  edits: readonly CellSource[],
+  error: CellError,
+): CellError {
+  if (edits.length === 0 || error.kind === "stopped" || error.kind === "crashed") return error;
+  const isScenery = (id: string) =>
+    !edits.some((edit) => edit.id === id) &&
+    (state.references[id] !== undefined || cells.some((cell) => cell.id === id && cell.isFolded));
+  const { callers = [], failedCell, ...rest } = error;
+  const visible = callers.filter(({ cell }) => !isScenery(cell));
+  const cleaned = {
+    ...rest,
+    // The mistakes of services name their places in the message.
+    message: error.message.replaceAll(/(?:\b(?:at|in|on) )?line \d+ of ([\w-]+)/g, (place, id: string) =>
+      isScenery(id) ? "in the lesson’s code" : place,
+    ),
+    ...(visible.length > 0 && { callers: visible }),
+    ...(failedCell !== undefined && !isScenery(failedCell) && { failedCell }),
+  };
+  if (!isScenery(error.cell)) return cleaned;
+  const { cell, line, isCertain } = mistakeIn(state, edits, error);
+  const hint = `${error.hint ?? keepShapes} ${isCertain ? calledFromHere : onlyFirstChange}`;
+  return { ...cleaned, cell, line, column: null, hint };
+}
+
+const calledFromHere = "The error came from the lesson’s code, which this line calls.";
+const onlyFirstChange = "The error came when the lesson used your code; this line is your first change.";
+const keepShapes = "Check that your values have the fields and types of the lesson’s version.";

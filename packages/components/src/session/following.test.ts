@@ -1,0 +1,188 @@
+import { describe, expect, test, vi } from "vitest";
+import { cellOf, failure } from "../../test/examples/lesson.ts";
+import { fakeBrowser } from "../../test/fake-browser.ts";
+import { openLesson } from "../../test/open-lesson.ts";
+
+const at = (line, id, source, isFolded = true) => ({
+  ...cellOf(id, source),
+  isFolded,
+  position: { line, column: 1 },
+});
+const lesson = {
+  slug: "following",
+  cells: [
+    at(1, "far", "size() + n;"),
+    at(50, "idea", "const size = () => 1;", false),
+    at(55, "scenery", "const scale = 10; const area = size().valueOf() * scale;"),
+    at(60, "near", "area;"),
+    at(70, "apart", "double(scale);"),
+  ],
+  inputs: [{ kind: "seed", name: "n", label: "n", value: 1, cell: "far", position: { line: 1, column: 1 } }],
+  exercises: [
+    {
+      ...at(65, "double", ""),
+      start: "const double = (n) => n;",
+      solution: "const double = (n) => 2 * n;",
+      test: "({ passes: double(2) === 4, findings: [] });",
+      usedBy: ["apart"],
+    },
+  ],
+  silentCells: ["idea", "scenery"],
+};
+const figures = ["far", "near", "apart"];
+const mine = "const size = () => 2;";
+const asRecorded = ["recorded", "recorded", "recorded"];
+const withMine = ["3", "20", "recorded"];
+
+async function open(browser = fakeBrowser(), inView = figures) {
+  const page = openLesson(lesson, browser);
+  const { session } = page;
+  const after = async (action) => {
+    action();
+    await page.rest();
+  };
+  await after(() => inView.forEach(session.watch));
+  const type = (id, source) => after(() => session.edit(id, source));
+  return {
+    ...page,
+    after,
+    type,
+    run: (id, source) => type(id, source).then(() => after(() => session.run(id))),
+    check: (source) => type("double", source).then(() => after(() => session.check("double"))),
+    reload: () => after(page.close).then(() => open(browser)),
+    values: () =>
+      figures.map((id) => page.shows(id, { outputs: [{ text: "recorded" }] }).result.outputs[0]?.text),
+  };
+}
+
+describe("a figure", () => {
+  test("follows a run when it is in view, or at once if it is the nearest to a cell without output", async () => {
+    const page = await open(fakeBrowser(), []);
+    const onEffect = vi.fn();
+    await page.type("idea", mine);
+    await page.after(() => page.session.run("idea", onEffect));
+    expect(onEffect.mock.calls).toEqual([["near"]]);
+    expect(page.values()).toEqual(["recorded", "20", "recorded"]);
+    await page.after(() => figures.forEach(page.session.watch));
+    expect(page.values()).toEqual(withMine);
+    expect(page.origin("far")).toMatchObject({ kind: "reader", cells: ["idea"] });
+    expect(page.origin("apart")).toBeNull();
+    expect((await page.reload()).values()).toEqual(withMine);
+  });
+
+  test("follows an answer that has passed, in spite of a mistake in code that it does not use", async () => {
+    const page = await open();
+    await page.run("idea", "const size = ;");
+    await page.check("const double = (n) => n * n;");
+    await page.check("const double = (n) => 0;");
+    await page.run("double", "const double = (n) => 0;");
+    expect(page.values()).toEqual(["recorded", "recorded", "100"]);
+    expect((await page.reload()).values()).toEqual(["recorded", "recorded", "100"]);
+  });
+
+  test("can show the lesson's version, which follows inputs and answers moves with the lesson's code", async () => {
+    const page = await open();
+    await page.run("idea", mine);
+    await page.after(() => page.session.showLesson("far", true));
+    expect(page.values()).toEqual(["recorded", "20", "recorded"]);
+    await page.after(() => page.session.setInput("n", 5));
+    expect(page.values()[0]).toBe("6");
+    const rerun = vi.spyOn(page.sandbox, "rerun");
+    await page.session.ask("far", { shown: 0, question: null });
+    expect(rerun.mock.lastCall[0].chain).toContainEqual({ id: "idea", source: "const size = () => 1;" });
+    await page.after(() => page.session.showLesson("far", false));
+    expect(page.values()[0]).toBe("7");
+  });
+
+  test.each([
+    ['const size = () => {\n  throw new Error("mine");\n};', 2],
+    ["const size = () => null;", 1],
+    ["const renamed = () => 1;", 1],
+    ["\n\nconst size = ;", 3],
+  ])("that %j breaks shows the lesson's version, and leads to line %i", async (source, line) => {
+    const page = await open();
+    await page.run("idea", source);
+    expect(page.values().slice(1)).toEqual(["recorded", "recorded"]);
+    expect(page.origin("near")).toMatchObject({ kind: "lesson", mistake: { cell: "idea", line } });
+    await page.after(() => page.session.run("near"));
+    expect(page.resultOf("near").error).toMatchObject({ cell: "idea", line });
+    expect(JSON.stringify(page.resultOf("near").error)).not.toContain("scenery");
+    await page.run("idea", mine);
+    expect(page.values()).toEqual(withMine);
+  });
+});
+
+describe("nothing runs unasked", () => {
+  test("that the reader has only typed, even if an input moves", async () => {
+    const page = await open();
+    await page.run("idea", mine);
+    await page.type("idea", "const size = () => 3;");
+    await page.after(() => page.session.setInput("n", 5));
+    expect(page.values()).toEqual(withMine);
+    expect(page.origin("near")).toEqual({ kind: "behind", cells: ["idea"] });
+    expect((await page.reload()).values()).toEqual(asRecorded);
+  });
+
+  test("after a reload, if its run has failed", async () => {
+    const page = await open();
+    await page.run("idea", "const size = missing;");
+    expect((await page.reload()).origin("near")).toEqual({ kind: "behind", cells: ["idea"] });
+  });
+
+  test("from a file, except in the visit in which the reader ran it", async () => {
+    const author = await open();
+    await author.run("idea", mine);
+    await author.check("const double = (n) => n * n;");
+    const changes = Object.entries(author.browser.kept()).flatMap(([kind, rows]) =>
+      rows.map((put) => ({ kind, put })),
+    );
+    const page = await open();
+    await page.after(() => page.session.savedWork.change(changes));
+    expect(page.values()).toEqual(asRecorded);
+    await page.after(() => ["idea", "apart"].forEach((id) => page.session.run(id)));
+    expect(page.values()).toEqual(["3", "20", "100"]);
+    expect((await page.reload()).values()).toEqual(asRecorded);
+  });
+
+  test("from a link after a reload, even if it was edited, until the reader starts again from the lesson's code", async () => {
+    let page = await open();
+    const { original } = page.state().cells.idea;
+    page.session.savedWork.trust.noteLink("idea");
+    page.session.savedWork.choose("idea", { source: mine, original });
+    await page.run("idea", `${mine} // edited`);
+    page = await page.reload();
+    expect(page.values()).toEqual(asRecorded);
+    page.session.savedWork.choose("idea", { source: original, original });
+    await page.run("idea", mine);
+    expect((await page.reload()).values()).toEqual(withMine);
+  });
+
+  test.each(["timeout", "crashed", "stopped", "never"])(
+    "after an automatic run has hung: %s",
+    async (kind) => {
+      const page = await open();
+      let end;
+      const rerun = vi
+        .spyOn(page.sandbox, "rerun")
+        .mockReturnValue(new Promise((resolve) => (end = resolve)));
+      await page.type("idea", mine);
+      page.session.run("idea");
+      await page.turns(20);
+      if (kind === "stopped") page.session.stopRun("near");
+      if (kind !== "never") await page.after(() => end(failure("near", { kind })));
+      expect(rerun).toHaveBeenCalledTimes(1);
+      expect((await open(page.browser)).values()).toEqual(asRecorded);
+    },
+  );
+});
+
+test("after the opponent has shown values of an input, the reader's own returns and is still saved", async () => {
+  const page = await open();
+  await page.run("idea", mine);
+  page.session.setInput("n", 5);
+  await page.after(() => [8, 9].forEach((value) => page.session.setInput("n", value, { isShown: true })));
+  expect(page.values()[0]).toBe("11");
+  await page.after(() => page.session.restoreInput("n"));
+  expect(page.values()[0]).toBe("7");
+  expect((await page.reload()).values()[0]).toBe("7");
+});

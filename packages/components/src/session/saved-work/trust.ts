@@ -1,0 +1,76 @@
+/** Which of the reader's code may run unasked. This is kept apart from the saved work, so no file or link can carry it. */
+import type { CellSource } from "../../result.ts";
+import type { CellWork } from "./cell-work.ts";
+import { databaseName } from "./may-have-work.ts";
+import type { Change } from "./work.ts";
+
+/** Texts by key, which outlast a visit. */
+export type Texts = {
+  get(key: string): string | null;
+  set(key: string, text: string): unknown;
+  remove(key: string): unknown;
+};
+
+export type Trust = ReturnType<typeof createTrust>;
+
+/** Where a cell has code from a link or a file: in the text that it shows, or only in its other versions. */
+type Foreign = "shown" | "aside";
+
+const keyOf = (kind: "ran" | "foreign", lesson: string, cell: string) =>
+  `${databaseName}-${kind}-1-${lesson}/${cell}`;
+
+/** Without `texts`, all trust ends with the visit. */
+export function createTrust(lesson: string, formerSlugs: readonly string[], texts?: Texts) {
+  const inVisit = new Set<string>();
+  const nameOf = ({ id, source }: CellSource) => `${id}\n${source}`;
+  const isKept = ({ id, source }: CellSource) => texts?.get(keyOf("ran", lesson, id)) === source;
+  const keep = ({ id, source }: CellSource) => void texts?.set(keyOf("ran", lesson, id), source);
+  const markOf = (slug: string, cell: string) => texts?.get(keyOf("foreign", slug, cell));
+  const foreignIn = (cell: string) =>
+    [lesson, ...formerSlugs].map((slug) => markOf(slug, cell)).find(Boolean);
+  const mark = (slug: string, cell: string, where: Foreign) =>
+    void texts?.set(keyOf("foreign", slug, cell), where);
+
+  /** Ends the trust for later visits. Returns a function that restores it. */
+  function suspend(codes: readonly CellSource[]): () => void {
+    const kept = codes.filter(isKept);
+    for (const { id } of kept) texts?.remove(keyOf("ran", lesson, id));
+    return () => kept.forEach(keep);
+  }
+
+  return {
+    has: (code: CellSource) => inVisit.has(nameOf(code)) || isKept(code),
+    grantForVisit: (code: CellSource) => void inVisit.add(nameOf(code)),
+    /** Trusts code in later visits too, unless it may come from a link or a file. `work` is that of its cell. */
+    grant(code: CellSource, work: CellWork) {
+      inVisit.add(nameOf(code));
+      const foreign = foreignIn(code.id);
+      if (!foreign || (foreign === "aside" && code.source === work.source)) keep(code);
+    },
+    suspend,
+    revoke(codes: readonly CellSource[]) {
+      suspend(codes);
+      for (const code of codes) inVisit.delete(nameOf(code));
+    },
+    noteLink: (cell: string) => mark(lesson, cell, "shown"),
+    /** An import may change any lesson. Its receipts contain code too. */
+    noteImport(changes: readonly Change[]) {
+      for (const change of changes) {
+        if (!("put" in change) || change.kind === "answers") continue;
+        const row = change.put;
+        const cell = "cell" in row ? row.cell : row.id;
+        if ("cell" in row && !row.isAside) mark(row.lesson, cell, "shown");
+        else if (!markOf(row.lesson, cell)) mark(row.lesson, cell, "aside");
+      }
+    },
+    /** Any version that the reader chooses may be the foreign one, or a merge with it. */
+    noteChoice(cell: string) {
+      if (foreignIn(cell)) mark(lesson, cell, "shown");
+    },
+    /** An edit is the reader's own if it starts from the lesson's code, or from trusted code. */
+    noteTyping(id: string, { source, original }: CellWork) {
+      if (foreignIn(id) === "shown" && (source === original || isKept({ id, source })))
+        mark(lesson, id, "aside");
+    },
+  };
+}

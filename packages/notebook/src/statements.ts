@@ -1,0 +1,68 @@
+/** The statements at the top level of a cell, and which of them give a name its value. */
+import { boundByStatements, hoisted } from "./bindings.ts";
+import { isStillStatement } from "./still.ts";
+import { child, children, nameOf, type Node } from "./syntax.ts";
+
+export type Statement = {
+  readonly text: string;
+  /** The values that it declares or imports, including private ones. */
+  readonly declares: readonly string[];
+  /** The values that it uses: those of its cell's top level, those of other cells, and globals. */
+  readonly uses: readonly string[];
+  readonly isImport: boolean;
+  /** Whether it may change a value that it uses, at once or when a function in it is called. */
+  readonly mayChange: boolean;
+};
+
+/** `values` has the names that each statement uses. */
+export function statementsOf(program: Node, source: string, values: readonly ReadonlySet<string>[]) {
+  const nodes = children(program, "body");
+  return nodes.map((node, place): Statement => {
+    const bindings = [...boundByStatements([node]), ...hoisted([node])];
+    const isForEffect = bindings.length === 0 && !isOutput(node, node === nodes.at(-1));
+    return {
+      text: source.slice(node.start, node.end),
+      declares: bindings.filter(({ kind }) => kind !== "type").map(({ name }) => name),
+      uses: [...values[place]!],
+      isImport: node.type === "ImportDeclaration",
+      mayChange: isForEffect || !isStillStatement(node),
+    };
+  });
+}
+
+/** A method call such as `text.insert("a")` may be there for its effect, even at the end of a cell. */
+function isOutput(statement: Node, isLast: boolean): boolean {
+  const expression = child(statement, "expression");
+  if (expression === null) return false;
+  const callee = child(expression, "callee");
+  const receiver = receiverIn(callee);
+  return nameOf(callee) === "show" || receiver === "console" || (isLast && receiver === "");
+}
+
+/** The name at the start of a chain of methods; empty if the chain starts with something else. */
+function receiverIn(node: Node | null): string {
+  if (node === null) return "";
+  const object = child(node, "object");
+  return nameOf(object) || receiverIn(object ?? child(node, "callee"));
+}
+
+/** The statements on which the values of these names may depend (USE-1 in `SPEC.md`), in the order of the source. */
+export function statementsBehind(all: readonly Statement[], names: readonly string[]): Statement[] {
+  if (names.length === 0) return [];
+  const declaring = (wanted: readonly string[]) =>
+    all.filter(({ declares }) => declares.some((name) => wanted.includes(name)));
+  const withDeclarations = (first: readonly Statement[]) => {
+    const found = new Set(first);
+    for (const { uses } of found) for (const statement of declaring(uses)) found.add(statement);
+    return [...found];
+  };
+  const changing = all
+    .map((statement) => withDeclarations([statement]))
+    .filter((group) => group.some(({ mayChange }) => mayChange));
+  const needed = new Set(withDeclarations(declaring(names)));
+  for (const statement of needed) {
+    if (statement.isImport) continue; // imported values are frozen
+    for (const other of changing.filter((group) => group.includes(statement)).flat()) needed.add(other);
+  }
+  return all.filter((statement) => needed.has(statement));
+}
