@@ -65,4 +65,6 @@ test("cells without services have no fetch, and those with services cannot chang
 });
 
 test("the type checker knows every global of services that the language lacks", () =>
-  expect([...webNames, "compiled", "Date", "Math", "Promise"].sort()).toEqual(Object.keys(web).sort()));
+  expect([...webNames, "compiled", "Date", "Math", "Promise", "structuredClone"].sort()).toEqual(
+    Object.keys(web).sort(),
+  ));

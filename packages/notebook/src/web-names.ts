@@ -6,7 +6,7 @@ export const servicesModule = "@lightcone/services";
 export const usesServices = (cells: readonly { readonly source: string }[]): boolean =>
   cells.some(({ source }) => mayImport(source, servicesModule));
 
-/** The values in its namespace `web` that the language lacks. The language's types also fit its `Promise`, `Date` and `Math`. */
+/** The values in its namespace `web` that other cells lack. Their types also fit its `Promise`, `Date`, `Math` and `structuredClone`. */
 export const webNames: readonly string[] = [
   "AbortController",
   "AbortSignal",

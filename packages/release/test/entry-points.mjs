@@ -28,9 +28,14 @@ export async function runProgram(terminal) {
   assert.equal(await terminal.run("node use.mjs"), `${names.length} modules, 2 messages\n`);
 }
 
+/** A service uses the global `Request` and `Response` of its project. */
+const service = `import type { Service } from "lightcone/services";
+export const proxy: Service = () => (request) => request.body ? fetch(request.clone()) : new Response("empty");
+`;
+
 /** Compiles the same program as TypeScript, with the strictest rules for declarations. @param {Terminal} terminal */
 export async function compileProgram(terminal) {
-  writeFileSync(terminal.path("use.ts"), program);
+  writeFileSync(terminal.path("use.ts"), program + service);
   await terminal.run("npx tsc --module nodenext --strict --skipLibCheck false --noEmit use.ts");
 }
 

@@ -2,7 +2,7 @@
 import type { StateView, ViewPart } from "@lightcone/simulation";
 import type { Answer, Call } from "./calls.ts";
 import type { ServiceState } from "./types.ts";
-import { statusTexts } from "./web/messages.ts";
+import { statusTexts } from "./web/statuses.ts";
 
 /** The facts, and whom the node waits for. The fact `role` is shown next to the node's name. */
 export function viewOf({ waitsFor, resumedAt: _, role, term, ...facts }: ServiceState): StateView {

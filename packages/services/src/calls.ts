@@ -2,31 +2,23 @@
 import { didYouMean } from "@lightcone/base";
 import type { ConnectionEnd } from "@lightcone/simulation/parts";
 import type { Process } from "./process.ts";
-import { runningIfAny } from "./running.ts";
-import { Headers } from "./web/headers.ts";
-import { type Request, Response, textIn } from "./web/messages.ts";
+import { runningIfAny, unsupported } from "./running.ts";
+import { type Request, type Response, urlIn } from "./web/messages.ts";
 import { SimulatedPromise } from "./web/promise.ts";
-import { URL } from "./web/url.ts";
-
-type Content = { readonly body?: string; readonly headers?: Readonly<Record<string, string>> };
+import { redirected } from "./web/redirects.ts";
+import { defineHidden } from "./web/tags.ts";
+import { hostOf } from "./web/url-host.ts";
+import { type Content, contentOf, receivedResponse } from "./wire.ts";
 
 /** `request` is the method and the path, such as "GET /users/7". */
 export type Call = Content & { readonly type: "Call"; readonly id: number; readonly request: string };
 export type Answer = Content & { readonly type: "Answer"; readonly id: number; readonly status: number };
 
-/** The body and the headers of a message, without those that are empty. */
-export function contentOf(message: Request | Response): Content {
-  const body = textIn(message);
-  const headers = [...message.headers];
-  const content: { body?: string; headers?: Record<string, string> } = {};
-  if (body !== null) content.body = body;
-  if (headers.length > 0) content.headers = Object.fromEntries(headers);
-  return content;
-}
-
 /** What `fetch` returns. Without its `await`, `response.ok` would be undefined, and the call would only seem to fail. */
 class PendingResponse extends SimulatedPromise<Response> {
   static {
+    // A subclass would take two more rounds of promise jobs in each `await`.
+    defineHidden(this.prototype, "constructor", SimulatedPromise);
     for (const name of ["ok", "status", "headers", "json", "text"])
       Object.defineProperty(this.prototype, name, {
         get: () =>
@@ -36,7 +28,7 @@ class PendingResponse extends SimulatedPromise<Response> {
           ),
         // Packages may add their own.
         set(this: object, value: unknown) {
-          Object.defineProperty(this, name, { value, writable: true, configurable: true });
+          defineHidden(this, name, value);
         },
       });
   }
@@ -49,6 +41,13 @@ export const connectionErrors: Readonly<Record<ConnectionEnd, object>> = {
   refused: { code: "ECONNREFUSED", message: "connect ECONNREFUSED", syscall: "connect" },
   reset: { code: "ECONNRESET", message: "read ECONNRESET", syscall: "read" },
   closed: { code: "UND_ERR_SOCKET", message: "other side closed", name: "SocketError" },
+};
+
+const fetchFailed = (cause: unknown) => new TypeError("fetch failed", { cause });
+
+type Resolvers = {
+  readonly resolve: (response: Response) => void;
+  readonly reject: (error: unknown) => void;
 };
 
 type OpenCall = {
@@ -75,37 +74,54 @@ export class Calls {
   }
 
   make(request: Request): SimulatedPromise<Response> {
-    const { hostname, pathname, search } = new URL(request.url);
+    return new PendingResponse((resolve, reject) => this.send(request, 0, { resolve, reject }));
+  }
+
+  private send(request: Request, redirects: number, { resolve, reject }: Resolvers): void {
+    const { protocol, hostname, pathname, search } = urlIn(request);
+    if (protocol === "data:" || protocol === "blob:")
+      unsupported(`fetch with a ${protocol} URL`, "Use new Response(text).");
+    if (protocol !== "http:" && protocol !== "https:")
+      return reject(fetchFailed(new Error("unknown scheme")));
     const to = this.nodeAt(hostname);
     const { signal } = request;
-    return new PendingResponse((resolve, reject) => {
-      signal.throwIfAborted();
-      const id = ++this.lastId;
-      const { run } = this.process;
-      const line = `${request.method} ${pathname}${search}`;
-      const message: Call = { type: "Call", id, request: line, ...contentOf(request) };
-      const close = () => {
-        this.open.delete(id);
-        run.connections?.forget(message);
-        signal.removeEventListener("abort", abort);
-      };
-      const fail = (error: unknown) => {
-        close();
-        reject(error);
-      };
-      const abort = () => {
-        run.tell(`gave up on “${line.slice(0, 60)}” to ${to}`);
-        fail(signal.reason);
-      };
-      const end = ({ body, status, headers }: Answer) => {
-        close();
-        resolve(new Response(body ?? null, { status, headers: new Headers(headers) }));
-      };
-      signal.addEventListener("abort", abort);
-      this.open.set(id, { to, end, fail });
-      run.connections?.open(message, to);
-      this.process.effects.push({ type: "send", to, message });
-    });
+    signal.throwIfAborted();
+    const content = contentOf(request);
+    // A correct length is left out of the content.
+    if (content.body && content.headers?.["content-length"] !== undefined)
+      return reject(fetchFailed(new Error("Request body length does not match content-length header")));
+    const id = ++this.lastId;
+    const { run } = this.process;
+    const line = `${request.method} ${pathname}${search}`;
+    const message: Call = { type: "Call", id, request: line, ...content };
+    const close = () => {
+      this.open.delete(id);
+      run.connections?.forget(message);
+      signal.removeEventListener("abort", abort);
+    };
+    const fail = (error: unknown) => {
+      close();
+      reject(error);
+    };
+    const abort = () => {
+      run.tell(`gave up on “${line.slice(0, 60)}” to ${to}`);
+      run.connections?.abandon(message);
+      fail(signal.reason);
+    };
+    const end = (answer: Answer) => {
+      close();
+      try {
+        const next = redirected(request, answer.status, answer.headers?.["location"], redirects);
+        if (next !== null) return this.send(next, redirects + 1, { resolve, reject });
+      } catch (cause) {
+        return reject(fetchFailed(cause));
+      }
+      resolve(receivedResponse(answer, request, redirects > 0));
+    };
+    signal.addEventListener("abort", abort);
+    this.open.set(id, { to, end, fail });
+    run.connections?.open(message, to);
+    this.process.effects.push({ type: "send", to, message });
   }
 
   /** A late or repeated answer changes nothing. */
@@ -117,12 +133,14 @@ export class Calls {
   disconnect(how: ConnectionEnd, key: string): void {
     const id = Number(/(\d+)\)$/.exec(key)![1]);
     const cause = Object.assign(new Error(), connectionErrors[how]);
-    this.open.get(id)?.fail(new TypeError("fetch failed", { cause }));
+    this.open.get(id)?.fail(fetchFailed(cause));
   }
 
   private nodeAt(hostname: string): string {
     const { cluster } = this.process.context;
-    const node = cluster.find((name) => name.toLowerCase() === hostname);
+    const node =
+      cluster.find((name) => name.toLowerCase() === hostname) ??
+      cluster.find((name) => hostOf(name, true) === hostname);
     if (node !== undefined) return node;
     const advice = didYouMean(hostname, cluster) ?? `use one of ${cluster.join(", ")}.`;
     return this.process.fail(

@@ -37,6 +37,30 @@ function runWith(faults, options = { crashes: "process" }, seed = 1) {
 const down = (atMs) => crash("B", { atMs });
 
 test.each([
+  ["its caller gives up", 0, [], 50],
+  ["its caller dies", 0, [crash("A", { atMs: 20 })], 30],
+  ["it first looks while the news travels", 35, [], 50],
+  ["it first looks afterward", 60, [], 70],
+  ["a partition hides the news", 0, [clog("A", "B", { atMs: 20 })], undefined],
+  ["it restarts before the news", 0, [down(42), restart("B", { atMs: 43 })], undefined],
+])("the signal of a handler if %s", (_, looksAfterMs, faults, abortedAtMs) => {
+  const { protocol, nodes } = servicesIn(
+    `return {
+      A: () => void fetch("http://b/", { signal: AbortSignal.timeout(40) }).catch(() => {}),
+      B: ({ report }) => (request) => new Promise(() => setTimeout(() => {
+        request.signal.onabort = () => report({ abortedAtMs: performance.now() });
+        if (request.signal.aborted) request.signal.onabort();
+      }, ${looksAfterMs})),
+    }`,
+    { crashes: "process" },
+  );
+  const run = simulate(protocol, { nodes, model: harsh, faults });
+  expect(lastState(run, "B").abortedAtMs).toBe(abortedAtMs);
+  expect(selfCheck(run)).toBeNull();
+  expect(readExecution(packExecution(executionOf(run)))).toEqual(executionOf(run));
+});
+
+test.each([
   ["before the call", [down(5)], "ECONNREFUSED", 20],
   ["before it reads the call", [pause("B", { atMs: 5, forMs: 99 }), down(30)], "ECONNRESET", 40],
   ["while it works", [down(30), restart("B", { atMs: 31 })], "UND_ERR_SOCKET", 40],

@@ -135,6 +135,22 @@ describe("a mistake ends the run, names its line, and cannot be caught", () => {
       caught('if (!fetch("http://b/").ok) throw 1'),
       /fetch returns a promise, which has no `ok`/,
     ],
+    [
+      "a loop that forgets its await",
+      caught("for (;;) store.get(1)"),
+      /line 2 of test: a loop has started over/,
+    ],
+    ["a binary body", caught("new Response(new Uint8Array([255]))"), /cannot use a binary body/],
+    [
+      "an error in a listener",
+      caught("const one = new AbortController(); one.signal.onabort = () => missing; one.abort()"),
+      /missing is not defined/,
+    ],
+    [
+      "a response that is sent twice",
+      `return { A: () => void [1, 2].map(() => fetch("http://b/")), B() { const kept = new Response("a"); return () => kept } }`,
+      /already been read or sent/,
+    ],
     ["a stream", caught('new Response("x").body.getReader()'), /cannot use streams/],
     [
       "an object as a body",
@@ -185,6 +201,13 @@ describe("a mistake ends the run, names its line, and cannot be caught", () => {
       /has returned no handler/,
     ],
   ])("%s", (_, code, expected) => expect(() => runOf(code)).toThrow(expected));
+
+  test.each([
+    'fetch("http://b/", { signal: AbortSignal.timeout(9) })',
+    "{ setTimeout(() => {}); await null }",
+  ])("a loop that piles up work: %s", { tags: "deep" }, (body) =>
+    expect(() => runOf(caught(`for (;;) ${body}`))).toThrow("line 2 of test: a loop has started over"),
+  );
 
   test("a clock in a model without clocks", () =>
     expect(() => runOf(caught("Date.now()"), { model: systemModel({ timing: asynchronous() }) })).toThrow(

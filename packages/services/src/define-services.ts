@@ -83,7 +83,7 @@ const SEED_BYTES = 4;
  * `Request` to `Response`. A node runs the service with its name; `api1` and `api2` both run `api`. If there is only
  * one service, all nodes run it. The fact `role` is shown next to the name of a node.
  *
- * `fetch` sends one message for the call and one for the answer. Bodies are texts, and no redirect is followed. Timers
+ * `fetch` sends one message for the call and one for the answer. Bodies are texts. Timers
  * use the node's clock and wait at least 1 ms. `Date` is in UTC, and needs a model with clocks. Random numbers depend
  * only on the seed and the node. A `fetch` without its `await`, or a wait for a promise from outside the simulation,
  * ends the run.
@@ -167,13 +167,14 @@ type AnyStep = Step<ServiceState, Call | Answer, TimerKind>;
 
 function timerHandlers(): Untyped {
   const handler =
-    (work: (process: Process, key: string) => void) =>
+    (work: (node: Node, key: string) => void) =>
     (state: object, context: Context & { readonly key: string }) =>
-      advance(state, context, ({ process }) => work(process, context.key));
+      advance(state, context, (node) => work(node, context.key));
   const ends = Object.keys(connectionErrors) as ConnectionEnd[];
   return Object.fromEntries([
-    ...timerKinds.map((kind) => [kind, handler(({ timers }, key) => timers.fire(kind, key))]),
-    ...ends.map((end) => [end, handler(({ calls }, key) => calls.disconnect(end, key))]),
+    ...timerKinds.map((kind) => [kind, handler(({ process }, key) => process.timers.fire(kind, key))]),
+    ...ends.map((end) => [end, handler(({ process }, key) => process.calls.disconnect(end, key))]),
+    ["abandoned", handler(({ server }, key) => server!.abandon(key))],
   ]);
 }
 

@@ -2,7 +2,10 @@
 import { type Effect, effects, type Request as ClientRequest } from "@lightcone/simulation";
 import { isRecord } from "@lightcone/simulation/parts";
 import type { Process } from "./process.ts";
-import { type Response, textIn } from "./web/messages.ts";
+import { Stream } from "./web/body.ts";
+import type { Response } from "./web/messages.ts";
+import { becomesGet } from "./web/redirects.ts";
+import { isRedirect } from "./web/statuses.ts";
 
 const { reply, refuse } = effects<never>();
 
@@ -30,16 +33,20 @@ export function requestOf(process: Process, { id, operation }: ClientRequest): I
   };
   if (path === null) return { path: `/${f}`, method: "POST", headers, body: JSON.stringify(operation) };
   const isText = typeof body === "string" && !headers["content-type"].includes("json");
-  return { path, method, headers, body: body === null || isText ? body : JSON.stringify(body) };
+  return {
+    path,
+    method: method.toUpperCase(),
+    headers,
+    body: body === null || isText ? body : JSON.stringify(body),
+  };
 }
 
-export const locationOf = ({ status, headers }: Response): string | null =>
-  [301, 302, 303, 307, 308].includes(status) ? headers.get("location") : null;
+export const locationOf = (response: Response): string | null =>
+  isRedirect(response.status) ? response.headers.get("location") : null;
 
 /** The request that follows a redirect, as in `fetch`. */
 export function redirected(request: Incoming, status: number, path: string): Incoming {
-  const becomesGet = status === 303 || (status < 303 && request.method.toUpperCase() === "POST");
-  return { ...request, path, ...(becomesGet && { method: "GET", body: null }) };
+  return { ...request, path, ...(becomesGet(request.method, status) && { method: "GET", body: null }) };
 }
 
 /** A client cannot tell whether an operation happened after most errors of a server, so it gets no answer to those. */
@@ -50,7 +57,7 @@ export function outcomeOf(id: string, response: Response): Effect[] {
 }
 
 function resultOf(response: Response): unknown {
-  const text = textIn(response);
+  const text = response.body && Stream.take(response.body);
   if (text === null || text === "") return null;
   return response.headers.get("content-type")?.includes("json") ? JSON.parse(text) : text;
 }

@@ -7,9 +7,14 @@ import { randomFrom } from "./random.ts";
 import { setRunning, type Site } from "./running.ts";
 import { Timers } from "./timers.ts";
 import type { Service } from "./types.ts";
+import type { Platform } from "./web/platform.ts";
 
 /** One event may continue this many promises. */
 const MOST_JOBS = 1_000_000;
+
+/** One event may leave this much work waiting. Otherwise a loop would fill the memory long before its last round. */
+const MOST_EFFECTS = 100_000;
+const MOST_WAITING = 300_000;
 
 /** A rejected promise without a handler, and the place that ran last before its rejection. */
 export type Rejection = { readonly reason: unknown; readonly site: Site };
@@ -34,6 +39,8 @@ export class Process {
   readonly reports: NodeReports;
   /** What `Date.now()` is when the node's clock shows 0. */
   readonly epochMs: number;
+  /** Null unless the service is a loaded module. */
+  platform: Platform | null = null;
 
   /** The following fields belong to the current event. */
   context: Context;
@@ -47,6 +54,9 @@ export class Process {
   /** A bug that the service has caught and logged, as frameworks do before they answer with 500. */
   loggedBug: Error | null = null;
   rounds = 0;
+  /** The promises that were made, less those that were settled. */
+  newPromises = 0;
+  private ticks: (() => void)[] = [];
   private jobs: (() => void)[] = [];
   private failure: { readonly error: unknown } | null = null;
 
@@ -71,10 +81,12 @@ export class Process {
     this.resumedAt = null;
     this.loggedBug = null;
     this.rounds = 0;
+    this.newPromises = 0;
     this.timers.beginStep();
     const outer = setRunning(this);
     try {
-      this.jobs = [begin];
+      this.jobs = [];
+      this.ticks = [begin];
       this.drain();
       for (const rejection of this.rejections.values()) this.failUnhandled(rejection);
       this.disk.endStep();
@@ -86,6 +98,19 @@ export class Process {
 
   enqueue(job: () => void): void {
     this.jobs.push(job);
+  }
+
+  nextTick(job: () => void): void {
+    this.ticks.push(job);
+  }
+
+  checkBacklog(site: Site): void {
+    const waiting = Math.max(this.newPromises, this.jobs.length, this.ticks.length, this.rejections.size);
+    if (this.effects.length > MOST_EFFECTS || waiting > MOST_WAITING)
+      this.fail(
+        `a loop has started over ${MOST_EFFECTS} calls, timers or promises at one moment. Await them in the loop, so that time can pass.`,
+        site ?? this.site,
+      );
   }
 
   /** The time on the node's clock. A model without clocks ends the run. */
@@ -109,14 +134,18 @@ export class Process {
     return this.stop(Object.assign(new Mistake(`${where}: ${message}`, { cause }), { site }));
   }
 
+  /** As in Node, ticks and promise jobs take turns, and each queue runs until it is empty. */
   private drain(): void {
-    for (let count = 0; this.jobs.length > 0;) {
-      const { jobs } = this;
-      this.jobs = [];
+    let queue: "ticks" | "jobs" = "ticks";
+    for (let count = 0; this.ticks.length + this.jobs.length > 0;) {
+      if (this[queue].length === 0) queue = queue === "ticks" ? "jobs" : "ticks";
+      const jobs = this[queue];
+      this[queue] = [];
       for (const job of jobs) {
         job();
         if (this.failure !== null) throw this.failure.error;
       }
+      this.checkBacklog(null);
       count += jobs.length;
       if (count > MOST_JOBS)
         this.fail(

@@ -1,22 +1,25 @@
 /** Starts a service, and lets its handler answer calls and the operations of clients. */
 import type { Request as ClientRequest } from "@lightcone/simulation";
 import { kindOfOperation } from "@lightcone/simulation/parts";
-import { type Answer, type Call, contentOf } from "./calls.ts";
+import type { Answer, Call } from "./calls.ts";
 import { countError } from "./errors.ts";
 import { report } from "./facts.ts";
 import { type Incoming, locationOf, outcomeOf, redirected, requestOf } from "./operations.ts";
 import { isBug, type Process, wordsOf } from "./process.ts";
 import type { Handler, ServiceContext } from "./types.ts";
-import { Request, Response } from "./web/messages.ts";
+import { AbortController, AbortSignal } from "./web/abort.ts";
+import { deferSignal, Request, Response } from "./web/messages.ts";
 import { SimulatedPromise } from "./web/promise.ts";
+import { MOST_REDIRECTS } from "./web/redirects.ts";
 import { URL } from "./web/url.ts";
-
-const MOST_REDIRECTS = 20;
+import { contentOf, receivedRequest } from "./wire.ts";
 
 export class Server {
   private readonly process: Process;
   private readonly context: ServiceContext;
   private readonly started: SimulatedPromise<unknown>;
+  /** The signals of unanswered calls, by the keys of the timers that abort them. */
+  private readonly controllers = new Map<string, AbortController>();
 
   /** Must be called in a step of the process. */
   constructor(process: Process) {
@@ -38,13 +41,32 @@ export class Server {
     const { process } = this;
     const { connections } = process.run;
     if (connections?.accept(call) === false) return;
-    const { id, request: line, body = "", headers = {} } = call;
+    const { id, request: line, body = null, headers = {} } = call;
     const [method = "", path = ""] = String(line).split(" ");
-    this.handle({ path, method, headers, body: body === "" ? null : body }, (response) => {
+    const key = `by ${from} (call ${id})`;
+    let isAnswered = false;
+    const send = (response: Response) => {
+      isAnswered = true;
+      this.controllers.delete(key);
       const message: Answer = { type: "Answer", id, status: response.status, ...contentOf(response) };
       connections?.answer(call);
       process.effects.push({ type: "send", to: from, message });
-    });
+    };
+    const signal = () => {
+      if (connections === null || isAnswered) return new AbortSignal();
+      if (!connections.watch(call)) return AbortSignal.abort();
+      if (!this.controllers.has(key)) this.controllers.set(key, new AbortController());
+      return this.controllers.get(key)!.signal;
+    };
+    // Node's server knows "PATCH", but not "patch".
+    if (method === method.toUpperCase()) this.handle({ path, method, headers, body }, send, signal);
+    else send(new Response(null, { status: 400 }));
+  }
+
+  /** A caller has given up or died. */
+  abandon(key: string): void {
+    this.controllers.get(key)?.abort();
+    this.controllers.delete(key);
   }
 
   /** Clients know only one service, so its node follows redirects for them. A redirect out of the run is an answer. */
@@ -66,13 +88,22 @@ export class Server {
   }
 
   /** As in a web server, an error in the handler becomes the status 500. An error that means a bug ends the run. */
-  private handle({ path, ...init }: Incoming, send: (response: Response) => void): void {
+  private handle(
+    { path, method, headers, body }: Incoming,
+    send: (response: Response) => void,
+    signal?: () => AbortSignal,
+  ): void {
     const { process } = this;
-    const { method } = init;
     const respond = (response: unknown) => {
       if (!(response instanceof Response))
         return process.fail(
           `the handler returned ${response === undefined ? "nothing" : "something other than a Response"} for ${method} ${path}. Return Response.json(value) or new Response(text).`,
+        );
+      if (response.type === "error")
+        process.fail("a handler cannot return Response.error(). Return the status 500.");
+      if (response.bodyUsed)
+        process.fail(
+          `the body of the response to ${method} ${path} has already been read or sent. Make a new Response for each request, or call clone() first.`,
         );
       const { status } = response;
       if (status === 500 && process.loggedBug !== null) process.stop(process.loggedBug);
@@ -84,9 +115,15 @@ export class Server {
       send(response);
     };
     void this.started
-      .then((started) =>
-        this.handlerIn(started)(new Request(`http://${process.name}${path}`, init), this.context),
-      )
+      .then((started) => {
+        const request = receivedRequest(
+          body === null ? { headers } : { headers, body },
+          method,
+          `http://${process.name}${path}`,
+        );
+        if (signal !== undefined) deferSignal(request, signal);
+        return this.handlerIn(started)(request as Parameters<Handler>[0], this.context);
+      })
       .then(respond, (error) => {
         if (isBug(error)) process.stop(error);
         process.loggedBug = null;

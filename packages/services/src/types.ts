@@ -2,8 +2,17 @@
 import type { Untyped } from "@lightcone/simulation/parts";
 import type { Request, Response } from "./web/messages.ts";
 
+/** An instance of a global class, if the project has the types of Node or of browsers. */
+type Global<Name extends string, Otherwise> =
+  typeof globalThis extends Record<Name, { prototype: infer Instance }> ? Instance : Otherwise;
+
+type AnyResponse = Response | Global<"Response", never>;
+
 /** Answers a request, like the `fetch` handler of a web server. */
-export type Handler = (request: Request, context: ServiceContext) => Response | Promise<Response>;
+export type Handler = (
+  request: Request & Global<"Request", unknown>,
+  context: ServiceContext,
+) => AnyResponse | Promise<AnyResponse>;
 
 /** Starts a node, also after a crash. Its variables are the node's memory. It returns a handler, unless the node only makes calls. */
 export type Service = (context: ServiceContext) => Started | Promise<Started>;

@@ -3,6 +3,10 @@ import { expect, test } from "vitest";
 import { lastState, runOf } from "../../test/compiled.ts";
 import { compile } from "./compile.ts";
 
+/** Shows in which round of promise jobs each other line is logged. */
+const ticking = "void (async () => { for (let round = 0; round < 14; round++) log(await round) })();";
+const settling = "for (let round = 0; round < 20; round++) await null";
+
 const programs = {
   "the precedence of await": `log(await 1 + 2, -await 3, (await 2) ** 3, await await 4, typeof await "x", (await { a: 1 }).a)`,
   "lines without semicolons": `const a = 1
@@ -39,6 +43,42 @@ const programs = {
     outside: for await (const x of object.outer()) { for (;;) { log(x); if (x === 2) break outside; continue outside } }
     let a; for await ({ a } of [Promise.resolve({ a: 5 })]) log(a)
     const steps = inner(); log(await Promise.all([steps.next(), steps.next("sent"), steps.return(7), steps.next()]))`,
+  "subclasses of Promise": `class Lazy extends Promise { constructor() { super((resolve) => resolve(null)) } then(...handlers) { return Promise.resolve(1).then(...handlers) } }
+    class Own extends Promise {} class Plain extends Promise { static get [Symbol.species]() { return Promise } } ${ticking}
+    log(await new Lazy(), await Promise.all([new Lazy()]), await Own.resolve(2).then((n) => n + 1), await Own.reject(4).then(log).catch(String));
+    log([Own.resolve().then(), Own.all([]), Promise.resolve(Own.resolve())].map((one) => one instanceof Own), Plain.resolve().then() instanceof Plain)`,
+  "tags of functions": `const show = (...all) => log(all.map((f) => [f[Symbol.toStringTag], f.constructor.name, f.name]));
+    show(hoisted, hoisted.bind(null), async function* () {}, async function own() {}, () => async () => {}); async function hoisted() {}
+    const arrow = async () => {}
+    [1].forEach((one) => log(one))
+    let later; later ??= async () => {}; const { usual = async () => {} } = {}; show(arrow, later, usual);
+    show(...Object.values({ async a() {}, b: async () => {}, async *["c"]() {}, d() {}, 5: async () => {} }));
+    class A { f = this.#p; g = async () => {}; async #p() {} async m({ x }) {} static async s() {} } show(new A().f, new A().g, new A().m, A.s);
+    switch (1) { case 1: show(inner); async function inner() {} }`,
+  parameters: `const fail = () => { throw new RangeError() }; const arrow = async ({ id }, [b] = [id], ...rest) => [id, b, rest];
+    async function usual(a, b = fail(), // a comment
+    )
+    { return [this, a, b, arguments.length] }
+    async function again(a, { b }) { var a, b = b + 1; return [a, b] } async function* eager({ id }) {}
+    for (const failed of [arrow(null), usual(1)]) await failed.catch(({ name }) => log(name));
+    log(arrow.length, usual.length, await arrow({ id: 1 }), await arrow({}, [2], 3), await usual.call(7, 1, 2, 3), await again(1, { b: 2 }));
+    log(await (function () { return (async ({ a }) => [a, arguments[0]])({ a: 1 }) })(2)); try { eager(null) } catch ({ name }) { log(name) }`,
+  "the end of an async generator": `${ticking}
+    async function* guarded(result) { try { yield 1; return result() } catch (error) { log("caught", error) } finally { log("unlock") } }
+    for (const result of [() => Promise.resolve().then(() => log("write")), () => Promise.reject("no")]) for await (const x of guarded(result)) log(x);
+    const open = guarded(); log(await open.next(), await open.return(Promise.reject("late")), await open.return(Promise.resolve(5)), String(open));
+    await guarded().throw("early").catch(log); const queued = guarded(() => 2); await Promise.all([1, 2, 3].map(() => queued.next().then(log)))`,
+  "delegation of errors and returns": `${ticking}
+    async function* inner() { try { yield 1 } catch (error) { yield error } finally { yield "cleaning" } }
+    async function* outer(source) { try { log("result", yield* source) } finally { log("outer") } }
+    for (const methods of [["throw", "return", "next", "next"], ["return", "return"], ["throw", "throw", "next"]]) {
+      const steps = outer(inner()); for (const method of ["next", ...methods]) await steps[method](method).then(log, log) }
+    const list = outer([1, 2]); log(await list.next(), await list.return(3))`,
+  "the closing of a loop": `${ticking} const source = (close) => ({ [Symbol.asyncIterator]: () => ({ next: () => ({ value: 1 }), return: close }) });
+    for await (const x of [1, Promise.resolve(2)]) log(x);
+    for (const close of [() => Promise.reject("closing"), () => 5, undefined]) {
+      try { for await (const x of source(close)) throw "body" } catch (error) { log(error) }
+      try { for await (const x of source(close)) break } catch (error) { log(error.name ?? error) } }`,
   "changes of variables": `let n = 0, m; const list = [], box = {};
     const add = (x) => (list.push(x), box[x] = ++n); const twice = (x) => () => x *= 2;
     add("a"); (() => { [m] = [n += 2]; delete box.a; box.b ??= 1; box.c?.push(1) })(); do n--; while (n > 1); log(n, m, list, box, twice(2)())`,
@@ -48,13 +88,13 @@ const programs = {
 
 test.each(Object.entries(programs))("compiled code does what the engine does: %s", async (_, program) => {
   const native = [];
-  await new (async () => {}).constructor("log", `"use strict";${program}`)(
+  await new (async () => {}).constructor("log", `"use strict";${program};${settling}`)(
     (...values) => void native.push(values),
   );
   const run = runOf(`return { async A({ report }) {
     const lines = []; const log = (...values) => void lines.push(values);
     ${program}
-    ;report({ lines: JSON.parse(JSON.stringify(lines)) }) } }`);
+    ;${settling};report({ lines: JSON.parse(JSON.stringify(lines)) }) } }`);
   expect(native.length).toBeGreaterThan(0);
   expect(lastState(run, "A").lines).toEqual(JSON.parse(JSON.stringify(native)));
 });

@@ -3,19 +3,34 @@
  * Loops count their rounds, and code that changes a variable checks whose it is.
  */
 import { parse } from "acorn";
+import { entranceOf, generatorAround, tagOf, tagsOfClass } from "./async-texts.ts";
 import { Edits } from "./edits.ts";
-import { boundBy, child, childrenOf, declaredIn, isFunction, nameOf, type Node, uses } from "./tree.ts";
+import { asyncMark, helperName } from "./marks.ts";
+import {
+  boundBy,
+  child,
+  childrenOf,
+  declaredIn,
+  isAsync,
+  isAsyncMethod,
+  isFunction,
+  isMethod,
+  namedBy,
+  nameOf,
+  type Node,
+  uses,
+} from "./tree.ts";
 
+export { helperName };
 export { placeInStack } from "./place-in-stack.ts";
-
-/** The name under which compiled code expects `web.compiled`. */
-export const helperName = "lightcone$";
 
 export type CompileOptions = {
   /** The words for a line in the user's code, such as "line 7 of front"; null for the code of a package. */
   readonly siteOf: (line: number, column: number) => string | null;
   /** Whether several nodes use the same instance of this code, so that they could share its variables. */
   readonly isShared: boolean;
+  /** Missing globals, such as "Buffer" and "process.exit", whose use throws an error with that name. The code needs semicolons. */
+  readonly absent?: ReadonlySet<string>;
 };
 
 export type Compiled = {
@@ -33,13 +48,17 @@ type Scope = {
   readonly isAsyncGenerator: boolean;
 };
 
+const blocks = /^(?:Program|BlockStatement|StaticBlock|SwitchCase)$/;
 const loops = /^(?:While|DoWhile|For|ForOf)Statement$/;
 const changing = /^(?:push|pop|shift|unshift|splice|sort|reverse|fill|set|add|delete|clear)$/;
 const marked = /^(?:fetch|setTimeout|setInterval)$/;
 
 /** `code` is the body of a function. Throws a `SyntaxError` if it is none. */
-export function compile(code: string, { siteOf, isShared }: CompileOptions): Compiled {
+export function compile(code: string, { siteOf, isShared, absent }: CompileOptions): Compiled {
   const edits = new Edits(code);
+  const functionNames = new Map<Node, string>();
+  /** The expressions that throw if they are undefined. */
+  const needed = new Set<Node>();
   const site = (node: Node) => {
     const { line, column } = (node["loc"] as { start: { line: number; column: number } }).start;
     return JSON.stringify(siteOf(line, column));
@@ -55,7 +74,22 @@ export function compile(code: string, { siteOf, isShared }: CompileOptions): Com
 
   function visit(node: Node, scope: Scope | null): void {
     const { type } = node;
+    const named = namedBy(node);
+    if (named !== null && isAsync(named[0])) functionNames.set(...named);
+    if (absent !== undefined) {
+      if (needed.delete(node) && absent.has(pathOf(node))) return visitAbsent(node);
+      const used = (node["callee"] ?? node["object"] ?? node["superClass"]) as Node | null | undefined;
+      if (used != null && node["optional"] !== true) needed.add(used);
+    }
+    if (isAsync(node) && type !== "FunctionDeclaration") return visitAsyncExpression(node, scope);
     if (isFunction(node)) return visitFunction(node, scope);
+    if (blocks.test(type)) return visitBlock(node, scope);
+    if (type === "ObjectExpression") return visitObject(node, scope);
+    if (type === "ClassBody") edits.insert(node.start + 1, tagsOfClass(node));
+    if (type === "ReturnStatement" && node["argument"] !== null && scope?.isAsyncGenerator) {
+      const argument = child(node, "argument");
+      return wrap(argument, ` yield ${helperName}.wait((`, `),${site(node)})`, () => visit(argument, scope));
+    }
     if (type === "Property" || type === "MethodDefinition") return visitMember(node, scope);
     if (type === "AwaitExpression") {
       edits.replace(node.start, node.start + "await".length, `${helperName}.same(yield ${helperName}.wait(`);
@@ -66,15 +100,48 @@ export function compile(code: string, { siteOf, isShared }: CompileOptions): Com
       const argument = child(node, "argument");
       return wrap(argument, ` ${helperName}.iterate(`, `,${site(node)}).all()`, () => visit(argument, scope));
     }
-    // In Node 20, each new field of a plain copy, `{ ...options }`, costs a microsecond. This prefix avoids V8's way of copying.
-    if (type === "ObjectExpression" && childrenOf(node)[0]?.type === "SpreadElement")
-      edits.insert(node.start + 1, "...null,");
     const loop = unlabeled(node);
     if (loop["await"] === true) return visitForAwait(node, loop, scope);
     if (loops.test(type)) return visitLoop(node, scope);
     if (type === "CallExpression") return visitCall(node, scope);
     if (isShared && scope !== null && isWrite(node)) return visitWrite(node, scope);
     return visitChildren(node, scope);
+  }
+
+  function visitAbsent(node: Node): void {
+    const path = pathOf(node);
+    const names = JSON.stringify([path, ...path.split(".").slice(1)]).slice(1, -1);
+    wrap((node["object"] as Node | undefined) ?? node, `(${helperName}.present(`, `,${names}))`, () => {});
+  }
+
+  /** A function in an argument would be anonymous, so an object gives it its name. */
+  function visitAsyncExpression(node: Node, scope: Scope | null): void {
+    const name = JSON.stringify(functionNames.get(node) ?? "");
+    const after = `}[${name}],${node["generator"] === true})`;
+    wrap(node, ` ${helperName}.tagFunction({${name}:`, after, () => visitFunction(node, scope));
+    // An arrow function ends a statement without a semicolon, but a call would go on in the next line.
+    if (node.type === "ArrowFunctionExpression" && isContinued(code, node.end)) edits.insert(node.end, ";");
+  }
+
+  /** Functions can be used before their declarations, so the block tags them first. */
+  function visitBlock(node: Node, scope: Scope | null): void {
+    const statements = (node["body"] ?? node["consequent"]) as Node[];
+    const tags = statements.filter(isAsync).map((one) => tagOf(nameOf(child(one, "id"))!, one));
+    const first = statements.find((one) => one["directive"] === undefined);
+    for (const one of childrenOf(node)) {
+      if (one === first && tags.length > 0) edits.insert(one.start, `;${tags.join("")}`);
+      visit(one, scope);
+    }
+  }
+
+  function visitObject(node: Node, scope: Scope | null): void {
+    const members = childrenOf(node);
+    const hasAsync = members.some(isAsyncMethod);
+    if (hasAsync) edits.insert(node.start, ` ${helperName}.tagMethods(`);
+    // In Node 20, each new field of a plain copy, `{ ...options }`, costs a microsecond. This prefix avoids V8's way of copying.
+    if (members[0]?.type === "SpreadElement") edits.insert(node.start + 1, "...null,");
+    visitChildren(node, scope);
+    if (hasAsync) edits.insert(node.end, ")");
   }
 
   /** Removes `async` and the star between these offsets. */
@@ -91,30 +158,32 @@ export function compile(code: string, { siteOf, isShared }: CompileOptions): Com
     const key = child(node, "key");
     const value = child(node, "value");
     if (node["shorthand"] === true) return visit(value, scope);
-    const isMethod = node["method"] === true || node.type === "MethodDefinition";
-    if (isMethod && value["async"] === true) removeAsync(node.start, key.start);
+    if (isAsyncMethod(node)) removeAsync(node.start, key.start);
     visit(key, scope);
-    return isMethod ? visitFunction(value, scope, true) : visit(value, scope);
+    return isMethod(node) ? visitFunction(value, scope, true) : visit(value, scope);
   }
 
-  function visitFunction(node: Node, outer: Scope | null, isMethod = false): void {
+  function visitFunction(node: Node, outer: Scope | null, isMember = false): void {
     const parameters = node["params"] as Node[];
     const body = child(node, "body");
-    const isAsync = node["async"] === true;
-    if (isAsync && !isMethod)
+    if (isAsync(node) && !isMember)
       removeAsync(node.start, ((node["id"] as Node | null) ?? parameters[0] ?? body).start);
+    const isAsyncGenerator = isAsync(node) && node["generator"] === true;
+    const mayReject =
+      isAsync(node) && !isAsyncGenerator && parameters.some(({ type }) => type !== "Identifier");
+    if (mayReject) edits.insert(parameters[0]!.start, entranceOf(node));
     for (const parameter of parameters) visit(parameter, outer);
+    if (mayReject) edits.replace(parameters.at(-1)!.end, body.start, ")=>");
     const isBlock = body.type === "BlockStatement";
-    const [before, after] = isAsync ? generatorAround(node) : ["", ""];
+    const { before = "", first = "", after = "" } = isAsync(node) ? generatorAround(node) : {};
     const hasInner = isShared && !isBlock && uses(node, isFunction);
-    const needsBlock = !isBlock && (isAsync || hasInner);
+    const needsBlock = !isBlock && (isAsync(node) || hasInner);
     edits.insert(body.start, before + (needsBlock ? "{" : ""));
     const owner = edits.insert(body.start + Number(isBlock), "");
-    if (needsBlock) edits.insert(body.start, "return ");
+    edits.insert(body.start + Number(isBlock), needsBlock ? "return " : first);
     const names = isShared ? declaredIn(node) : new Set<string>();
-    const isAsyncGenerator = isAsync && node["generator"] === true;
     visit(body, { names, outer, depth: (outer?.depth ?? 0) + 1, owner, isAsyncGenerator });
-    edits.insert(body.end, (needsBlock ? "}" : "") + after);
+    edits.insert(body.end, (needsBlock ? "}" : "") + after + (mayReject ? `)${asyncMark}` : ""));
   }
 
   function visitLoop(node: Node, scope: Scope | null): void {
@@ -141,7 +210,7 @@ export function compile(code: string, { siteOf, isShared }: CompileOptions): Com
       `,${site(loop)});try{${labels}while(yield* ${name}.next()){${statement};`,
     );
     visit(body, scope);
-    edits.insert(loop.end, `}}finally{yield* ${name}.close()}}`);
+    edits.insert(loop.end, `}}catch(error){yield* ${name}.fail(error)}finally{yield* ${name}.close()}}`);
   }
 
   function visitCall(node: Node, scope: Scope | null): void {
@@ -222,14 +291,18 @@ function ownerOf(name: string, scope: Scope | null): string {
   return variable;
 }
 
-/** The texts around the body of an async function. An arrow function reads `this` only if it needs it, because that may throw. */
-function generatorAround(node: Node): readonly [string, string] {
-  const isArrow = node.type === "ArrowFunctionExpression";
-  const hasSuper = uses(node, ({ type }) => type === "Super");
-  const self = !isArrow || hasSuper || uses(node, ({ type }) => type === "ThisExpression") ? "this" : "null";
-  const values = !isArrow || uses(node, (one) => nameOf(one) === "arguments") ? "arguments" : "null";
-  const call = `{return ${helperName}.${node["generator"] === true ? "generate" : "run"}(${self},${values},`;
-  return hasSuper
-    ? [`${call}{__proto__:${helperName}.above((key)=>super[key]),*steps()`, "}.steps)}"]
-    : [`${call}function*()`, ")}"];
+/** Whether the next token after an offset could continue an expression. */
+function isContinued(code: string, offset: number): boolean {
+  const gap = /(?:\s|\/\/.*|\/\*[^]*?\*\/)*/y;
+  gap.lastIndex = offset;
+  gap.test(code);
+  return /[([`+*/-]/.test(code.charAt(gap.lastIndex));
+}
+
+/** The text of a name or of its member, such as "process.exit". */
+function pathOf(node: Node): string {
+  const isMember = node.type === "MemberExpression" && node["computed"] !== true;
+  return isMember
+    ? `${nameOf(child(node, "object"))}.${nameOf(child(node, "property"))}`
+    : (nameOf(node) ?? "");
 }

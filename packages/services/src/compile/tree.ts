@@ -22,6 +22,12 @@ export const nameOf = (node: Node): string | null =>
 
 export const isFunction = ({ type }: Node): boolean => type.includes("Function");
 
+export const isAsync = (node: Node): boolean => node["async"] === true;
+
+export const isMethod = (node: Node): boolean => node["method"] === true || node.type === "MethodDefinition";
+
+export const isAsyncMethod = (node: Node): boolean => isMethod(node) && isAsync(child(node, "value"));
+
 /** Whether a function has such a node of its own, or in an arrow function, which shares its `this`. */
 export const uses = (node: Node, matches: (node: Node) => boolean): boolean =>
   childrenOf(node).some(
@@ -46,6 +52,21 @@ export function boundBy(node: Node | null): string[] {
     default:
       return [];
   }
+}
+
+/** The variables that a piece of a function declares with `var`. */
+export function hoistedIn(node: Node): string[] {
+  if (node["kind"] === "var") return childrenOf(node).flatMap((one) => boundBy(child(one, "id")));
+  return isFunction(node) || node.type.endsWith("Expression") ? [] : childrenOf(node).flatMap(hoistedIn);
+}
+
+/** An expression, and the name that the node gives it if it is an anonymous function. */
+export function namedBy(node: Node): readonly [value: Node, name: string] | null {
+  if (!/^(?:VariableDeclarator|Assignment|Property)/.test(node.type) || node["computed"] === true)
+    return null;
+  const [target, value] = childrenOf(node);
+  const name = (target!["name"] ?? target!["value"]) as string | number | undefined;
+  return value === undefined || name === undefined ? null : [value, String(name)];
 }
 
 /** The parameters and variables of a function, in all its blocks. */

@@ -1,34 +1,60 @@
 import { running } from "../running.ts";
+import { Event, EventTarget } from "./events.ts";
+import { defineHidden, tagClass } from "./tags.ts";
+
+const codes: Readonly<Record<string, number>> = { AbortError: 20, TimeoutError: 23 };
 
 /** The reason of a signal. Its name is "TimeoutError" or "AbortError". */
 export class DOMException extends Error {
+  declare readonly code: number;
+
+  static {
+    tagClass(this, "DOMException");
+  }
+
   constructor(message = "", name = "Error") {
     super(message);
-    Object.defineProperty(this, "name", { value: name, writable: true, configurable: true });
+    defineHidden(this, "name", name);
+    defineHidden(this, "code", codes[name] ?? 0);
   }
 }
+
+export const abortError = (): DOMException => new DOMException("The operation was aborted.", "AbortError");
 
 type AbortEvent = { readonly type: "abort"; readonly target: AbortSignal };
 type Listener = (event: AbortEvent) => void;
 
 let abort: (signal: AbortSignal, reasonOf: () => unknown) => void;
 
-export class AbortSignal {
-  onabort: Listener | null = null;
+export class AbortSignal extends EventTarget<AbortEvent> {
+  #onabort: Listener | null | undefined;
   /** Null until the signal aborts. Most timeouts end after their call, and an error is costly, so the first reader makes it. */
   #reasonOf: (() => unknown) | null = null;
   #reason: unknown;
-  readonly #listeners = new Set<Listener>();
+  /** The signals of `any`. They abort before the first listener runs. */
+  #followers: AbortSignal[] | null = null;
 
   static {
+    tagClass(this, "AbortSignal");
     abort = (signal, reasonOf) => {
-      if (signal.aborted) return;
-      signal.#reasonOf = reasonOf;
-      const event = { type: "abort", target: signal } as const;
-      signal.onabort?.(event);
-      for (const listener of signal.#listeners) listener(event);
-      signal.#listeners.clear();
+      for (const aborted of signal.#mark(reasonOf)) aborted.dispatchEvent(new Event("abort"));
     };
+  }
+
+  /** Returns the signals that are newly aborted. */
+  #mark(reasonOf: () => unknown): AbortSignal[] {
+    if (this.aborted) return [];
+    this.#reasonOf = reasonOf;
+    return [this, ...(this.#followers?.flatMap((follower) => follower.#mark(() => this.reason)) ?? [])];
+  }
+
+  get onabort(): Listener | null {
+    return this.#onabort ?? null;
+  }
+
+  set onabort(listener: Listener | null) {
+    if (this.#onabort === undefined) this.addEventListener("abort", (event) => this.#onabort?.(event));
+    this.#onabort = listener ?? null;
   }
 
   get aborted(): boolean {
@@ -37,20 +63,13 @@ export class AbortSignal {
 
   get reason(): unknown {
     if (this.#reasonOf === null) return undefined;
-    return (this.#reason ??=
-      this.#reasonOf() ?? new DOMException("The operation was aborted.", "AbortError"));
+    if (this.#reason === undefined) this.#reason = this.#reasonOf();
+    if (this.#reason === undefined) this.#reason = abortError();
+    return this.#reason;
   }
 
   throwIfAborted(): void {
     if (this.aborted) throw this.reason;
-  }
-
-  addEventListener(type: "abort", listener: Listener, _options?: { readonly once?: boolean }): void {
-    if (type === "abort" && !this.aborted) this.#listeners.add(listener);
-  }
-
-  removeEventListener(_type: "abort", listener: Listener): void {
-    this.#listeners.delete(listener);
   }
 
   /** Aborts with a "TimeoutError" after this time on the node's clock. */
@@ -75,7 +94,7 @@ export class AbortSignal {
     const signal = new AbortSignal();
     for (const source of signals) {
       if (source.aborted) abort(signal, () => source.reason);
-      source.addEventListener("abort", () => abort(signal, () => source.reason));
+      else (source.#followers ??= []).push(signal);
     }
     return signal;
   }
@@ -83,6 +102,10 @@ export class AbortSignal {
 
 export class AbortController {
   readonly signal = new AbortSignal();
+
+  static {
+    tagClass(this, "AbortController");
+  }
 
   abort(reason?: unknown): void {
     abort(this.signal, () => reason);

@@ -1,13 +1,13 @@
-/** Runs the generators into which async functions, async generators and `for await` are compiled. */
+/** Runs the generators into which async functions are compiled. */
+import { asyncGeneratorMark, asyncMark } from "../compile/marks.ts";
 import type { Process } from "../process.ts";
-import { running, type Site } from "../running.ts";
 import { SimulatedPromise } from "./promise.ts";
 
 export type Steps = Generator<unknown, unknown, unknown>;
-type Method = "next" | "throw" | "return";
-type Result = IteratorResult<unknown, unknown>;
+export type Method = "next" | "throw" | "return";
+export type Result = IteratorResult<unknown, unknown>;
 
-type Listener = {
+export type Listener = {
   readonly onEnd: (value: unknown) => void;
   readonly onError: (error: unknown) => void;
   readonly onYield?: (value: unknown) => void;
@@ -48,73 +48,23 @@ export function drive(
   });
 }
 
-/** Each request waits for the one before it. */
-export function asyncGenerator(steps: Steps): object {
-  let previous: SimulatedPromise<unknown> | null = null;
-  const request = (method: Method) => (input: unknown) => {
-    const process = running("An async generator");
-    const answer = new SimulatedPromise((resolve, reject) => {
-      const listener: Listener = {
-        onEnd: (value) => resolve(SimulatedPromise.resolve(value).then((value) => ({ value, done: true }))),
-        onError: reject,
-        onYield: (yielded) =>
-          SimulatedPromise.watch(SimulatedPromise.resolve(yielded), (outcome, value) =>
-            outcome === "fulfilled"
-              ? resolve({ value, done: false })
-              : drive(process, steps, listener, "throw", value),
-          ),
-      };
-      const start = () => drive(process, steps, listener, method, input);
-      if (previous === null) start();
-      else SimulatedPromise.watch(previous, start);
-    });
-    previous = answer;
-    return answer;
-  };
-  const generator = {
-    next: request("next"),
-    throw: request("throw"),
-    return: request("return"),
-    [Symbol.asyncIterator]: () => generator,
-  };
-  return generator;
+const asyncFunctions = Object.getPrototypeOf(async () => {}) as object;
+const asyncGenerators = Object.getPrototypeOf(async function* () {}) as object;
+
+/** Libraries decide by a function's tag whether to await it or to give it a callback. */
+export function tagFunction<Value extends object>(value: Value, isGenerator: boolean): Value {
+  Reflect.setPrototypeOf(value, isGenerator ? asyncGenerators : asyncFunctions);
+  return value;
 }
 
-/** The steps of `for await` and of `yield*`, as generators to which compiled code delegates. */
-export function asyncIterator(iterable: AsyncIterable<unknown> | Iterable<unknown>, site: Site) {
-  const isAsync = Symbol.asyncIterator in Object(iterable);
-  const iterator = isAsync
-    ? (iterable as AsyncIterable<unknown>)[Symbol.asyncIterator]()
-    : (iterable as Iterable<unknown>)[Symbol.iterator]();
-  let isOpen = false;
-  function* awaited(value: unknown): Steps {
-    const process = running("for await");
-    process.isAwaiting = true;
-    process.awaitedAt = site;
-    return yield value;
+/** The compiler does not know a computed key, so the methods are found by their marks. */
+export function tagMethods<Value extends object>(object: Value): Value {
+  for (const key of Reflect.ownKeys(object)) {
+    const value: unknown = Object.getOwnPropertyDescriptor(object, key)!.value;
+    if (typeof value !== "function") continue;
+    const source = Function.prototype.toString.call(value);
+    const isGenerator = source.endsWith(asyncGeneratorMark);
+    if (isGenerator || source.endsWith(asyncMark)) tagFunction(value, isGenerator);
   }
-  const loop = {
-    value: undefined as unknown,
-    /** Returns whether there is another value. */
-    *next(input?: unknown): Steps {
-      isOpen = false;
-      const { value, done } = (
-        isAsync ? yield* awaited(iterator.next(input)) : iterator.next(input)
-      ) as Result;
-      loop.value = isAsync ? value : yield* awaited(value);
-      return (isOpen = !done);
-    },
-    *close(): Generator<unknown, void, unknown> {
-      if (isOpen && iterator.return) yield* awaited(iterator.return());
-    },
-    *all(): Steps {
-      try {
-        for (let input; yield* loop.next(input);) input = yield loop.value;
-        return loop.value;
-      } finally {
-        yield* loop.close();
-      }
-    },
-  };
-  return loop;
+  return object;
 }

@@ -9,6 +9,15 @@ export const SimulatedMath = Object.create(Math, {
 
 type Integers = Uint8Array | Uint16Array | Uint32Array | Int8Array | Int16Array | Int32Array;
 
+const refuseSubtle = Object.freeze(() =>
+  unsupported("crypto.subtle", "Replace it with a function of your own in the simulation."),
+);
+const subtleMethods =
+  "decrypt deriveBits deriveKey digest encrypt exportKey generateKey importKey sign unwrapKey verify wrapKey";
+const subtle = Object.freeze(
+  Object.fromEntries(subtleMethods.split(" ").map((name) => [name, refuseSubtle])),
+);
+
 export const crypto = {
   randomUUID(): string {
     const { random } = running("crypto.randomUUID");
@@ -21,7 +30,8 @@ export const crypto = {
     for (let place = 0; place < list.length; place++) list[place] = Math.floor(random() * 2 ** 32);
     return list;
   },
+  /** Packages read it while they load, so only its methods refuse. */
   get subtle(): never {
-    return unsupported("crypto.subtle", "Replace it with a function of your own in the simulation.");
+    return subtle as never;
   },
 };

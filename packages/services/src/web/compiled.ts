@@ -1,8 +1,10 @@
 /** The functions that compiled code calls. `compile/compile.ts` says where. */
 import { countError } from "../errors.ts";
 import { isBug, type Process } from "../process.ts";
-import { running, runningIfAny, type Site, unsupported } from "../running.ts";
-import { asyncGenerator, asyncIterator, type Body, drive, stepsOf } from "./async-functions.ts";
+import { running, runningIfAny, type Site } from "../running.ts";
+import { type Body, drive, stepsOf, tagFunction, tagMethods } from "./async-functions.ts";
+import { asyncIterator, SimulatedAsyncGenerator } from "./async-generators.ts";
+import { EventTarget } from "./events.ts";
 import { SimulatedPromise } from "./promise.ts";
 
 /** The loops of one event may have this many rounds together. */
@@ -38,8 +40,20 @@ export const compiled: object = {
       }),
     ),
   generate: (self: unknown, values: ArrayLike<unknown>, body: Body): object =>
-    asyncGenerator(stepsOf(body, self, values)),
+    new SimulatedAsyncGenerator(stepsOf(body, self, values)),
   iterate: asyncIterator,
+  /** An error in the parameters of an async function rejects its promise. */
+  enter(values: ArrayLike<unknown>, start: () => unknown): unknown {
+    try {
+      return Reflect.apply(start, null, values);
+    } catch (error) {
+      return SimulatedPromise.reject(error);
+    }
+  },
+  tagFunction,
+  tagMethods,
+  /** Code reaches these classes without a global name. The runtime finds them here, and freezes them for cells. */
+  unnamed: [EventTarget, SimulatedAsyncGenerator],
 
   /** Marks the next `yield` as an `await`. */
   wait<Value>(value: Value, site: Site): Value {
@@ -61,6 +75,7 @@ export const compiled: object = {
   },
   round(site: Site): void {
     const process = runningIfAny();
+    process?.checkBacklog(site);
     if (process !== null && ++process.rounds > MOST_ROUNDS)
       process.fail(
         "a loop does not end. No time passes and no message arrives until the code awaits a timer or a call.",
@@ -68,8 +83,13 @@ export const compiled: object = {
       );
   },
 
-  /** For the globals that `loadService` refuses. */
-  unsupported,
+  /** Returns a global, unless it or its `member` is missing. Packages catch this error when they look for a feature. */
+  present(value: Record<string, unknown> | undefined, name: string, member?: string): unknown {
+    if ((member === undefined ? value : value?.[member]) !== undefined) return value;
+    throw new ReferenceError(
+      `A service cannot use ${name}, which is not simulated. Put it behind an interface, and pass in a replacement.`,
+    );
+  },
   /** For the console of `loadService`. A logged bug ends the run if the status 500 follows in the same event. */
   stopAtBug(value: unknown): void {
     const process = runningIfAny();

@@ -1,6 +1,7 @@
 /** A promise whose reactions run in the current event of its node. The language's own would run only after the whole simulation. */
 import type { Process } from "../process.ts";
 import { running, runningIfAny } from "../running.ts";
+import { tagClass } from "./tags.ts";
 
 type Outcome = "pending" | "fulfilled" | "rejected";
 type Reaction = { readonly process: Process; readonly react: (outcome: Outcome, value: unknown) => void };
@@ -13,20 +14,29 @@ export class SimulatedPromise<Value> implements Promise<Value> {
   /** Null until something handles the promise. */
   #reactions: Reaction[] | null = null;
 
+  declare readonly [Symbol.toStringTag]: string;
+
+  static {
+    tagClass(this, "Promise");
+  }
+
   constructor(start: (resolve: Resolve<Value>, reject: Reject) => void) {
     if (typeof start !== "function")
       throw new TypeError("new Promise needs a function: (resolve, reject) => …");
+    const process = runningIfAny();
+    if (process !== null) process.newPromises++;
     if (start !== unstarted) this.#settleBy(start);
   }
 
-  get [Symbol.toStringTag](): string {
-    return "Promise";
+  static get [Symbol.species](): unknown {
+    return this;
   }
 
   then<Next = Value, Caught = never>(
     onValue?: ((value: Value) => Next | PromiseLike<Next>) | null,
     onError?: ((reason: never) => Caught | PromiseLike<Caught>) | null,
   ): SimulatedPromise<Next | Caught> {
+    if (this.constructor !== SimulatedPromise) return this.#thenOfSubclass(onValue, onError) as never;
     const next = new SimulatedPromise<Next | Caught>(unstarted);
     SimulatedPromise.watch(this, (outcome, value) => {
       const handler = outcome === "fulfilled" ? onValue : onError;
@@ -66,36 +76,38 @@ export class SimulatedPromise<Value> implements Promise<Value> {
   }
 
   static resolve<Value>(value?: Value | PromiseLike<Value>): SimulatedPromise<Value> {
-    if (value instanceof SimulatedPromise) return value as SimulatedPromise<Value>;
+    if (value instanceof SimulatedPromise && value.constructor === this)
+      return value as SimulatedPromise<Value>;
+    if (this !== SimulatedPromise) return new this<Value>((resolve) => resolve(value as Value));
     const promise = new SimulatedPromise<Value>(unstarted);
     promise.#resolve(value);
     return promise;
   }
 
   static reject(reason?: unknown): SimulatedPromise<never> {
-    return new SimulatedPromise((_, reject) => reject(reason));
+    return new this((_, reject) => reject(reason));
   }
 
   static try(work: (...values: unknown[]) => unknown, ...values: unknown[]) {
-    return new SimulatedPromise((resolve) => resolve(work(...values)));
+    return new this((resolve) => resolve(work(...values)));
   }
 
   static withResolvers() {
-    let resolvers = {};
-    const promise = new SimulatedPromise((resolve, reject) => (resolvers = { resolve, reject }));
+    let resolvers = null as { resolve: Resolve<unknown>; reject: Reject } | null;
+    const promise = new this((resolve, reject) => (resolvers = { resolve, reject }));
+    if (resolvers === null)
+      throw new TypeError("The constructor of a promise must call the function that it is given.");
     return { promise, ...resolvers };
   }
 
   static race(all: Iterable<unknown>) {
-    return new SimulatedPromise((resolve, reject) => {
+    return new this((resolve, reject) => {
       for (const one of all) void SimulatedPromise.resolve(one).then(resolve, reject);
     });
   }
 
   static all(all: Iterable<unknown>) {
-    return new SimulatedPromise((resolve, reject) =>
-      gather(all, (one, keep) => one.then(keep, reject), resolve),
-    );
+    return new this((resolve, reject) => gather(all, (one, keep) => one.then(keep, reject), resolve));
   }
 
   static allSettled(all: Iterable<unknown>) {
@@ -104,17 +116,33 @@ export class SimulatedPromise<Value> implements Promise<Value> {
         (value) => keep({ status: "fulfilled", value }),
         (reason) => keep({ status: "rejected", reason }),
       );
-    return new SimulatedPromise((resolve) => gather(all, watch, resolve));
+    return new this((resolve) => gather(all, watch, resolve));
   }
 
   static any(all: Iterable<unknown>) {
-    return new SimulatedPromise((resolve, reject) =>
+    return new this((resolve, reject) =>
       gather(
         all,
         (one, keep) => one.then(resolve, keep),
         (errors) => reject(new AggregateError(errors, "All promises were rejected")),
       ),
     );
+  }
+
+  /** The next promise is of the subclass too, so only its constructor can say how to settle it. */
+  #thenOfSubclass(onValue: unknown, onError: unknown): unknown {
+    const species: unknown = Reflect.get(this.constructor, Symbol.species) ?? SimulatedPromise;
+    const { promise, resolve, reject } = SimulatedPromise.withResolvers.call(species);
+    SimulatedPromise.watch(this, (outcome, value) => {
+      const handler = outcome === "fulfilled" ? onValue : onError;
+      if (typeof handler !== "function") return outcome === "fulfilled" ? resolve(value) : reject(value);
+      try {
+        return resolve((handler as (value: unknown) => unknown)(value));
+      } catch (error) {
+        return reject(error);
+      }
+    });
+    return promise;
   }
 
   /** Only the first call of the two functions counts. */
@@ -158,6 +186,7 @@ export class SimulatedPromise<Value> implements Promise<Value> {
     this.#outcome = outcome;
     this.#value = value;
     const current = runningIfAny();
+    if (current !== null) current.newPromises--;
     if (this.#reactions === null) {
       if (outcome === "rejected") current?.rejections.set(this, { reason: value, site: current.site });
       return;

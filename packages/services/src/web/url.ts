@@ -1,92 +1,163 @@
-/** URLs with a host. The realm in which answers are graded has none of its own, and those of browsers differ in details. */
-import { Pairs, pairsIn, type PairsInit } from "./pairs.ts";
+/** The URLs of cells. The realm in which answers are graded has none of its own, and those of browsers differ in details. */
+import { bindToQuery, URLSearchParams } from "./search-params.ts";
+import { tagClass } from "./tags.ts";
+import { hostOf } from "./url-host.ts";
+import {
+  credentialOf,
+  hashOf,
+  isOpaque,
+  isSpecial,
+  type Parts,
+  partsOf,
+  pathOf,
+  portOf,
+  searchOf,
+  withoutBreaks,
+  withSlashes,
+} from "./url-parts.ts";
 
-const absolute = /^([a-z][a-z\d+.-]*:)\/\/(?:[^@/?#]*@)?([^\s/?#:]+)(?::(\d*))?((?:[/?#].*)?)$/is;
-const tail = /^([^?#]*)(\?[^#]*)?(#.*)?$/s;
-const usualPorts: Readonly<Record<string, string>> = { "http:": "80", "https:": "443" };
-
-const unsafe = /[^!-~]+|["<>]/g;
-const escaped = (text: string) =>
-  text.search(unsafe) === -1 ? text : text.replace(unsafe, encodeURIComponent);
-
-function withoutDots(path: string): string {
-  if (!path.includes("/.")) return path;
-  const kept: string[] = [];
-  const segments = path.split("/").slice(1);
-  for (const [place, segment] of segments.entries()) {
-    if (segment === "..") kept.pop();
-    if (segment !== "." && segment !== "..") kept.push(segment);
-    else if (place === segments.length - 1) kept.push("");
-  }
-  return `/${kept.join("/")}`;
+function parsed(url: string | URL, base?: string | URL): Parts | null {
+  if (base === undefined) return partsOf(String(url), null);
+  const baseParts = partsOf(String(base), null);
+  return baseParts && partsOf(String(url), baseParts);
 }
 
-function resolved(text: string, base: URL): string {
-  if (text.startsWith("//")) return base.protocol + text;
-  if (text.startsWith("/")) return base.origin + text;
-  if (text === "" || text.startsWith("#")) return base.origin + base.pathname + base.search + text;
-  return base.origin + (text.startsWith("?") ? base.pathname : base.pathname.replace(/[^/]*$/, "")) + text;
+export function invalidUrl(url: unknown): never {
+  const message = `Invalid URL: "${String(url).slice(0, 100)}". Begin it with http:// and the name of a node.`;
+  throw Object.assign(new TypeError(message), { code: "ERR_INVALID_URL" });
 }
 
+/** As in Node, the setters of its parts ignore an invalid value. */
 export class URL {
-  protocol: string;
-  hostname: string;
-  port: string;
-  hash: string;
-  #pathname = "/";
-  #search = "";
+  #parts: Parts;
   #parameters: URLSearchParams | null = null;
 
+  static {
+    tagClass(this, "URL");
+  }
+
   constructor(url: string | URL, base?: string | URL) {
-    const text = String(url).trim();
-    const parts =
-      absolute.exec(text) ?? (base === undefined ? null : absolute.exec(resolved(text, new URL(base))));
-    if (parts === null)
-      throw new TypeError(
-        `Invalid URL: "${text.slice(0, 100)}". Begin it with http:// and the name of a node.`,
-      );
-    const [, protocol = "", hostname = "", port = "", rest = ""] = parts;
-    const [, pathname = "", search = "", hash = ""] = tail.exec(rest)!;
-    this.protocol = protocol.toLowerCase();
-    this.hostname = hostname.toLowerCase();
-    this.port = port === usualPorts[this.protocol] ? "" : port;
-    this.pathname = pathname;
-    this.search = search;
-    this.hash = hash === "#" ? "" : escaped(hash);
+    this.#parts = parsed(url, base) ?? invalidUrl(url);
   }
 
-  get pathname(): string {
-    return this.#pathname;
+  static canParse(url: string | URL, base?: string | URL): boolean {
+    return parsed(url, base) !== null;
   }
 
-  set pathname(path: string) {
-    this.#pathname = withoutDots(escaped(path.startsWith("/") ? path : `/${path}`));
+  static parse(url: string | URL, base?: string | URL): URL | null {
+    return URL.canParse(url, base) ? new URL(url, base) : null;
   }
 
-  get search(): string {
-    const text = this.#parameters?.toString() ?? this.#search;
-    return text === "" ? "" : `?${text}`;
+  get href(): string {
+    const { protocol, username, password, hostname, pathname, search, hash } = this.#parts;
+    if (hostname === null) return protocol + pathname.replace(/^\/\//, "/.//") + search + hash;
+    const credentials = password === "" ? username : `${username}:${password}`;
+    return `${protocol}//${credentials && `${credentials}@`}${this.host}${pathname}${search}${hash}`;
   }
 
-  set search(text: string) {
-    this.#search = escaped(text.replace(/^\?/, ""));
-    this.#parameters = null;
+  set href(text: string) {
+    this.#parts = parsed(text) ?? invalidUrl(text);
+    this.#bindParameters();
   }
 
-  get searchParams(): URLSearchParams {
-    return (this.#parameters ??= new URLSearchParams(this.#search));
+  get origin(): string {
+    if (this.protocol === "blob:" && /^https?:/.test(this.pathname))
+      return URL.parse(this.pathname)?.origin ?? "null";
+    return isSpecial(this.protocol) ? `${this.protocol}//${this.host}` : "null";
+  }
+
+  get protocol(): string {
+    return this.#parts.protocol;
+  }
+
+  set protocol(text: string) {
+    const protocol = /^[a-z][a-z\d+.-]*:/i.exec(`${withoutBreaks(text)}:`)?.[0].toLowerCase();
+    if (protocol === undefined || protocol === "file:" || isSpecial(protocol) !== isSpecial(this.protocol))
+      return;
+    this.#parts.protocol = protocol;
+    this.#parts.port = portOf(this.port, protocol)!;
+  }
+
+  get username(): string {
+    return this.#parts.username;
+  }
+
+  set username(text: string) {
+    if (this.hostname !== "") this.#parts.username = credentialOf(text);
+  }
+
+  get password(): string {
+    return this.#parts.password;
+  }
+
+  set password(text: string) {
+    if (this.hostname !== "") this.#parts.password = credentialOf(text);
   }
 
   get host(): string {
     return this.port === "" ? this.hostname : `${this.hostname}:${this.port}`;
   }
 
-  get origin(): string {
-    return `${this.protocol}//${this.host}`;
+  set host(text: string) {
+    const { hostname, port } = this.#hostIn(text);
+    if (hostname === null) return;
+    this.#parts.hostname = hostname;
+    if (port) this.port = port;
   }
 
-  get href(): string {
-    return this.origin + this.pathname + this.search + this.hash;
+  get hostname(): string {
+    return this.#parts.hostname ?? "";
+  }
+
+  set hostname(text: string) {
+    if (this.#hostIn(text).port === undefined) this.host = text;
+  }
+
+  get port(): string {
+    return this.#parts.port;
+  }
+
+  set port(text: string) {
+    const digits = text === "" ? "" : /^\d+/.exec(withoutBreaks(text))?.[0];
+    if (digits !== undefined && this.hostname !== "")
+      this.#parts.port = portOf(digits, this.protocol) ?? this.port;
+  }
+
+  get pathname(): string {
+    return this.#parts.pathname;
+  }
+
+  set pathname(text: string) {
+    if (isOpaque(this.#parts)) return;
+    const path = pathOf(withSlashes(withoutBreaks(text), this.protocol), this.protocol);
+    this.#parts.pathname = path === "" && this.#parts.hostname === null ? "/" : path;
+  }
+
+  get search(): string {
+    return this.#parts.search === "?" ? "" : this.#parts.search;
+  }
+
+  set search(given: string) {
+    const text = String(given);
+    this.#parts.search = text && searchOf(withoutBreaks(text.replace(/^\??/, "?")), this.protocol);
+    this.#bindParameters();
+  }
+
+  get searchParams(): URLSearchParams {
+    if (this.#parameters === null) {
+      this.#parameters = new URLSearchParams();
+      this.#bindParameters();
+    }
+    return this.#parameters;
+  }
+
+  get hash(): string {
+    return this.#parts.hash === "#" ? "" : this.#parts.hash;
+  }
+
+  set hash(given: string) {
+    const text = String(given);
+    this.#parts.hash = text && hashOf(withoutBreaks(text.replace(/^#?/, "#")));
   }
 
   toString(): string {
@@ -96,70 +167,23 @@ export class URL {
   toJSON(): string {
     return this.href;
   }
-}
 
-const encoded = (text: string) =>
-  encodeURIComponent(text)
-    .replace(/[!'()~]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`)
-    .replaceAll("%20", "+");
-
-function decoded(text: string): string {
-  const spaced = text.replaceAll("+", " ");
-  try {
-    return decodeURIComponent(spaced);
-  } catch {
-    return spaced; // a percent sign without a code stands for itself
-  }
-}
-
-export class URLSearchParams extends Pairs {
-  #pairs: [string, string][];
-
-  constructor(init: string | PairsInit = "") {
-    super();
-    const split = (text: string) => /^([^=]*)=?(.*)$/s.exec(text)!.slice(1).map(decoded);
-    const pairs =
-      typeof init === "string"
-        ? init.replace(/^\?/, "").split("&").filter(Boolean).map(split)
-        : pairsIn(init);
-    this.#pairs = pairs.map(([name, value]) => [String(name), String(value)]);
+  #bindParameters(): void {
+    if (this.#parameters === null) return;
+    bindToQuery(
+      this.#parameters,
+      this.search.slice(1),
+      (query) => (this.#parts.search = query && `?${query}`),
+    );
   }
 
-  get size(): number {
-    return this.#pairs.length;
-  }
-
-  getAll(name: string): string[] {
-    return this.#pairs.filter(([own]) => own === name).map(([, value]) => value);
-  }
-
-  get(name: string): string | null {
-    return this.getAll(name)[0] ?? null;
-  }
-
-  has(name: string): boolean {
-    return this.get(name) !== null;
-  }
-
-  append(name: string, value: string): void {
-    this.#pairs.push([String(name), String(value)]);
-  }
-
-  set(name: string, value: string): void {
-    const place = this.#pairs.findIndex(([own]) => own === name);
-    this.delete(name);
-    this.#pairs.splice(place === -1 ? this.size : place, 0, [String(name), String(value)]);
-  }
-
-  delete(name: string): void {
-    this.#pairs = this.#pairs.filter(([own]) => own !== name);
-  }
-
-  entries(): IterableIterator<[string, string]> {
-    return this.#pairs.map(([name, value]): [string, string] => [name, value]).values();
-  }
-
-  override toString(): string {
-    return this.#pairs.map((pair) => pair.map(encoded).join("=")).join("&");
+  /** The host name is null if this URL cannot have it. */
+  #hostIn(text: string): { hostname: string | null; port: string | undefined } {
+    const [, name = "", port] = /^((?:\[[^\]]*\])?[^:/?#]*)(?::(\d*))?/.exec(
+      withSlashes(withoutBreaks(text), this.protocol),
+    )!;
+    const needsName = port !== undefined || this.username + this.password + this.port !== "";
+    const isPossible = !isOpaque(this.#parts) && !(needsName && name === "");
+    return { hostname: isPossible ? hostOf(name, isSpecial(this.protocol)) : null, port };
   }
 }

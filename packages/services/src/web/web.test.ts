@@ -1,4 +1,5 @@
 /** Node's own classes are the reference. */
+import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import * as web from "./index.ts";
@@ -24,10 +25,31 @@ test.each([
   ["c", "http://users/a/b"],
   ["../c", "http://users/a/b/"],
   ["?x=%zz", "http://users/a"],
+  ["http://ann:p@ss@[0:0::1.2.3.4]:81\\a/%2E%2e/{b}?'#`"],
+  ["http://0x7f.1/?"],
+  ["https://Bücher.日本語/?a=%C3%28%ff"],
+  ["postgres://ann@DB:5432"],
+  ["mailto:ann@example.com?subject=x"],
   ["//other/x", "http://users/a"],
 ])("a URL has the usual parts: %s", (...given) =>
   expect(partsOf(new web.URL(...given))).toEqual(partsOf(new URL(...given))),
 );
+
+test("a URL is valid, and changes, exactly as in Node", () => {
+  const pieces = "a B 1 256 0x / // \\ ../ : :80 :99999 @ ? # % %41 [::1] [ é =".split(" ");
+  const text = fc.array(fc.constantFrom(...pieces, " "), { maxLength: 5 }).map((all) => all.join(""));
+  const part = fc.constantFrom("pathname", "search", "hash", "username", "password");
+  fc.assert(
+    fc.property(fc.constantFrom("", "http://", "https:"), text, part, text, (start, rest, name, value) => {
+      const [ours, theirs] = [web, globalThis].map(({ URL }) => {
+        const url = URL.parse(start + rest, "http://base/a/b?c");
+        return url && [partsOf(url), partsOf(Object.assign(url, { [name]: value }))];
+      });
+      expect(ours).toEqual(theirs);
+    }),
+    { seed: 1, numRuns: deep(200, 3_000) },
+  );
+});
 
 test("parameters and headers behave as usual", () => {
   const change = fc.tuple(
@@ -67,5 +89,8 @@ test("dates are those of UTC", () =>
     }),
     { seed: 1, numRuns: 300 },
   ));
+
+test("a format of dates that engines only guess is refused", () =>
+  expect(() => new web.Date("1/2/2030")).toThrow('cannot use the format of the date "1/2/2030"'));
 
 test("a text that is no date gives an invalid one", () => expect(new web.Date("soon").toJSON()).toBeNull());

@@ -15,7 +15,7 @@ export function httpText(message: unknown): string | null {
   return typeof body === "string" && body !== "" ? `${head} ${body}` : head;
 }
 
-const isConnectionEnd = (timer: string): boolean => /^(?:refused|reset|closed) by /.test(timer);
+const isConnectionEnd = (timer: string): boolean => /^(?:refused|reset|closed|abandoned) by /.test(timer);
 
 /** What happens to a node at a timer that its code did not set; null for its own timers. */
 export function hiddenTimerText(name: string): string | null {

@@ -2,7 +2,8 @@ import { existsSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { relative } from "node:path";
 import { Mistake } from "@lightcone/simulation";
-import type { BuildFailure, Message } from "esbuild";
+import type { BuildFailure, Message, Plugin } from "esbuild";
+import { eventsName } from "./events.ts";
 
 /** A module with all its imports as CommonJS, and its source map. */
 export type Bundle = { readonly code: string; readonly map: string };
@@ -18,6 +19,24 @@ const replacements: Readonly<Record<string, string>> = {
 
 const otherModules =
   "Put sockets, files and database drivers behind an interface, and load a module that passes in a replacement.";
+
+/** These modules only compute, and npm has versions of them for browsers. */
+const portable = ["assert", "buffer", "path", "querystring", "string_decoder", "util"];
+
+/** Provides Node's `events`, unless the project has its own package with that name. */
+const events: Plugin = {
+  name: "events",
+  setup(build) {
+    build.onResolve({ filter: /^(node:)?events$/ }, async ({ path, kind, resolveDir, pluginData }) => {
+      if (pluginData === eventsName) return null;
+      const { errors } = await build.resolve(path, { kind, resolveDir, pluginData: eventsName });
+      return errors.length === 0 ? null : { path: "events", namespace: "node" };
+    });
+    build.onLoad({ filter: /^events$/, namespace: "node" }, () => ({
+      contents: `module.exports = ${eventsName};`,
+    }));
+  },
+};
 
 /** Packages are bundled in their form for browsers. `mode` is the value of `NODE_ENV`. */
 export async function bundleService(path: string, mode: string): Promise<Bundle> {
@@ -40,6 +59,7 @@ export async function bundleService(path: string, mode: string): Promise<Bundle>
       sourcesContent: false,
       logLevel: "silent",
       define: { "process.env.NODE_ENV": JSON.stringify(mode) },
+      plugins: [events],
       supported: { "dynamic-import": false },
     });
     const textOf = (ending: string) => outputFiles.find((file) => file.path.endsWith(ending))!.text;
@@ -56,7 +76,10 @@ function problemOf({ text, location }: Message): string {
   const place = location === null ? "" : `${location.file}:${location.line}: `;
   const missing = /^Could not resolve "(.+)"$/.exec(text)?.[1];
   if (missing !== undefined && isBuiltin(missing)) {
-    const advice = replacements[missing.replace(/^node:|\/.*/g, "")] ?? otherModules;
+    const name = missing.replace(/^node:|\/.*/g, "");
+    const advice = portable.includes(name)
+      ? `Run npm install ${name}, and import it as "${name}".`
+      : (replacements[name] ?? otherModules);
     return `${place}it imports "${missing}", but Node's own modules are not simulated. ${advice}`;
   }
   if (text.startsWith("Top-level await"))

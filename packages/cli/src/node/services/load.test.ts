@@ -133,6 +133,10 @@ describe("a mistake names the user's file and line", () => {
     ],
     ["an unknown host", 'await fetch("http://nobody/");', 'there is no "nobody"'],
     ["a stream, even if caught", "try { new ReadableStream(); } catch {}", "cannot use ReadableStream"],
+    ["a missing global", 'Buffer.from("a");', "cannot use Buffer"],
+    ["a missing class", "new TextDecoderStream();", "cannot use TextDecoderStream"],
+    ["a missing method", "process.exit?.(); process.memoryUsage();", "cannot use process.memoryUsage"],
+    ["a listener of fatal errors", 'process.on("unhandledRejection", () => {});', "cannot use process.on"],
     ["eval", '(0, eval)("1");', "cannot use eval"],
   ])("%s", async (_, statement, words) => {
     const lines = [
@@ -163,6 +167,7 @@ describe("a mistake names the user's file and line", () => {
   it.each([
     ['import "node:net";', 'it imports "node:net", but Node\'s own modules are not simulated. Put sockets'],
     ['import "node:timers/promises";', "Use the global setTimeout"],
+    ['import "node:util";', "Run npm install util"],
     ["await 1;", "a service has no top-level await"],
     ['import "./absent.ts";', 'Could not resolve "./absent.ts"'],
     ["const = 1;", "Expected identifier"],
@@ -203,6 +208,13 @@ describe("the habits of packages", () => {
     expect(Object.values(ask("/200").services.errors)).toEqual([
       { count: 1, words: expect.stringMatching(/app logged “TypeError.*” at line 2 of .*app\.ts/) },
     ]);
+  });
+
+  it("prefers the project's own package `events`", async () => {
+    const file = project('import { own } from "events"; export default ({ report }) => report({ own });', {
+      "node_modules/events/index.js": "exports.own = true;",
+    });
+    expect(lastStates({ app: await loadService(file) }).app.own).toBe(true);
   });
 
   it("prints nothing if it is quiet", async () => {

@@ -1,6 +1,7 @@
 /**
  * The connections of calls, in a run whose crashes stop only processes. The machine of a dead process ends them at once.
  * A node that is down has no events and so sends no messages: the caller learns of the end through a timer.
+ * In the same way, a handler that watches its call learns that the caller has given up or died.
  */
 import { stream } from "../../chance/random.ts";
 import type { NodeId } from "../../protocol/protocol.ts";
@@ -25,6 +26,16 @@ type Connection = {
   timer: TimerSlot | null;
 };
 
+/** One side of a connection that waits for its end, since `event`. */
+type Side = { readonly event: number; timer: TimerSlot | null };
+
+/** The end of a connection on its way to one side. */
+type News = Pick<TimerSlot, "name" | "key" | "source" | "delays"> & {
+  readonly to: Entity;
+  readonly index: number;
+  readonly dueAt: number;
+};
+
 /** Sorts the ends after the other timers of the same instant. */
 const source = 500_000;
 
@@ -33,7 +44,10 @@ export class Connections {
   /** The calls whose callers still wait, by their messages. */
   readonly #open = new Map<unknown, Connection>();
   readonly #ended = new WeakSet<object>();
-  #count = 0;
+  readonly #abandoned = new WeakMap<object, News>();
+  readonly #watchers = new Map<unknown, Side & { readonly entity: Entity }>();
+  /** How much news has gone to callers, and to receivers. */
+  readonly #counts = [0, 0];
 
   constructor(world: World) {
     this.#world = world;
@@ -63,15 +77,35 @@ export class Connections {
   answer(call: Call): void {
     const connection = this.#open.get(call);
     if (connection) connection.stage = "answered";
+    this.#unwatch(call);
+  }
+
+  /** The running node wants the timer "abandoned" for this call. Returns false if that news has already arrived. */
+  watch(call: Call): boolean {
+    const { step, now } = this.#world;
+    const news = this.#abandoned.get(call);
+    if (news && news.dueAt <= now) return false;
+    if (this.#watchers.has(call)) return true;
+    const watcher = { entity: step.entity!, event: step.event, timer: null };
+    this.#watchers.set(call, watcher);
+    if (news) this.#deliver(news, watcher);
+    return true;
+  }
+
+  /** The caller closes the connection before it has the answer. */
+  abandon(call: unknown): void {
+    const news = this.#newsOf(this.#open.get(call)!, "abandoned");
+    this.forget(call);
+    if (news === null) return;
+    this.#abandoned.set(call as object, news);
+    const watcher = this.#watchers.get(call);
+    if (watcher) this.#deliver(news, watcher);
   }
 
   /** The caller no longer waits. */
   forget(call: unknown): void {
-    const timer = this.#open.get(call)?.timer;
+    this.#cancel(this.#open.get(call)?.timer);
     this.#open.delete(call);
-    if (!timer || timer.inForce === none) return;
-    timer.inForce = none;
-    this.#world.trace?.canceledAt.set(timer.record, this.#world.now);
   }
 
   /** A message has reached a node that is down. */
@@ -80,29 +114,60 @@ export class Connections {
   }
 
   crash(entity: Entity): void {
+    for (const [call, watcher] of this.#watchers) if (watcher.entity === entity) this.#unwatch(call);
     const unread = new Set(entity.waiting.map(({ payload }) => payload));
     for (const [call, { caller, receiver, stage }] of this.#open) {
-      if (caller === entity) this.forget(call);
+      if (caller === entity) this.abandon(call);
       else if (receiver === entity && stage === "accepted") this.#end(call, "closed");
       else if (stage === "sent" && unread.has(call)) this.#end(call, "reset");
     }
   }
 
-  /** The news takes as long as a message, and does not cross a partition. */
   #end(call: unknown, name: ConnectionEnd): void {
-    const { network, options, trace, queue, now } = this.#world;
     const connection = this.#open.get(call)!;
-    const { id, caller, receiver, event } = connection;
     connection.stage = "ended";
     this.#ended.add(call as object);
-    if (network.cuts.cutUntil(network.link(receiver.place, caller.place).number, now) > 0) return;
-    const index = this.#count++;
-    const delays = stream(options.seed, "connection", receiver.name, caller.name);
+    const news = this.#newsOf(connection, name);
+    if (news) this.#deliver(news, connection);
+  }
+
+  /** The news takes as long as a message, and does not cross a partition. */
+  #newsOf({ id, caller, receiver }: Connection, name: ConnectionEnd | "abandoned"): News | null {
+    const { network, options, now } = this.#world;
+    const direction = Number(name === "abandoned");
+    const from = name === "abandoned" ? caller : receiver;
+    const to = name === "abandoned" ? receiver : caller;
+    if (network.cuts.cutUntil(network.link(from.place, to.place).number, now) > 0) return null;
+    const index = this.#counts[direction]!++;
+    const delays = stream(options.seed, "connection", from.name, to.name);
     const dueAt = network.arrival.drawn(now, delays, index);
-    const key = `by ${receiver.name} (call ${id})`;
-    const record = trace?.timers.add(`${name} ${key}`, 0, event, dueAt) ?? none;
-    const context = new FiringContext(caller.facts, key);
-    connection.timer = { name, key, source, set: 1, inForce: index, record, delays, context };
-    queue.push(dueAt, caller.place, source, index, kinds.timer, record, connection.timer);
+    return {
+      name,
+      key: `by ${from.name} (call ${id})`,
+      source: source + direction,
+      delays,
+      to,
+      index,
+      dueAt,
+    };
+  }
+
+  #deliver({ name, key, source, delays, to, index, dueAt }: News, side: Side): void {
+    const { trace, queue } = this.#world;
+    const record = trace?.timers.add(`${name} ${key}`, 0, side.event, dueAt) ?? none;
+    const context = new FiringContext(to.facts, key);
+    side.timer = { name, key, source, set: 1, inForce: index, record, delays, context };
+    queue.push(dueAt, to.place, source, index, kinds.timer, record, side.timer);
+  }
+
+  #unwatch(call: unknown): void {
+    this.#cancel(this.#watchers.get(call)?.timer);
+    this.#watchers.delete(call);
+  }
+
+  #cancel(timer: TimerSlot | null | undefined): void {
+    if (!timer || timer.inForce === none) return;
+    timer.inForce = none;
+    this.#world.trace?.canceledAt.set(timer.record, this.#world.now);
   }
 }

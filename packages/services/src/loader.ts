@@ -1,0 +1,6 @@
+/** What `loadService` needs besides the globals of cells. */
+export { running, unsupported } from "./running.ts";
+export { dateFields } from "./web/date.ts";
+export { CustomEvent, Event, EventTarget } from "./web/events.ts";
+export type { Platform } from "./web/platform.ts";
+export { defineHidden } from "./web/tags.ts";
