@@ -2,9 +2,15 @@
 import type { Untyped } from "@lightcone/simulation/parts";
 import type { Request, Response } from "./web/messages.ts";
 
-/** An instance of a global class, if the project has the types of Node or of browsers. */
-type Global<Name extends string, Otherwise> =
-  typeof globalThis extends Record<Name, { prototype: infer Instance }> ? Instance : Otherwise;
+/**
+ * An instance of a global class, if the project has the types of Node or of browsers. Only those declare `import.meta.url`.
+ * Cells must not ask `globalThis`: it includes their own variables, whose types would become circular.
+ */
+type Global<Name extends string, Otherwise> = "url" extends keyof ImportMeta
+  ? typeof globalThis extends Record<Name, { prototype: infer Instance }>
+    ? Instance
+    : Otherwise
+  : Otherwise;
 
 type AnyResponse = Response | Global<"Response", never>;
 

@@ -76,8 +76,12 @@ export class AbortSignal extends EventTarget<AbortEvent> {
   static timeout(ms: number): AbortSignal {
     if (!(ms >= 0))
       throw new TypeError(`AbortSignal.timeout needs a number of milliseconds, not ${String(ms)}.`);
+    const { platform, timers } = running("AbortSignal.timeout");
+    // Browsers accept a fraction, and so do cells.
+    if (platform !== null && ms !== ms >>> 0)
+      throw new RangeError(`In Node, AbortSignal.timeout needs a whole number below 2 ** 32, not ${ms}.`);
     const signal = new AbortSignal();
-    running("AbortSignal.timeout").timers.start("timeout", ms, () =>
+    timers.start("timeout", ms, () =>
       abort(signal, () => new DOMException(`No answer came within ${ms} ms.`, "TimeoutError")),
     );
     return signal;

@@ -107,7 +107,7 @@ export class SimulatedAsyncGenerator {
   }
 }
 
-type Source = Partial<Record<Method, (input?: unknown) => unknown>>;
+type Source = Partial<Record<Method, (input: unknown) => unknown>>;
 
 /** Awaits each value of an ordinary iterator. */
 function asAsync(iterator: Source): Source {

@@ -4,7 +4,8 @@ import { isBug, type Process } from "../process.ts";
 import { running, runningIfAny, type Site } from "../running.ts";
 import { type Body, drive, stepsOf, tagFunction, tagMethods } from "./async-functions.ts";
 import { asyncIterator, SimulatedAsyncGenerator } from "./async-generators.ts";
-import { EventTarget } from "./events.ts";
+import { Stream } from "./body.ts";
+import { Event, EventTarget } from "./events.ts";
 import { SimulatedPromise } from "./promise.ts";
 
 /** The loops of one event may have this many rounds together. */
@@ -53,7 +54,7 @@ export const compiled: object = {
   tagFunction,
   tagMethods,
   /** Code reaches these classes without a global name. The runtime finds them here, and freezes them for cells. */
-  unnamed: [EventTarget, SimulatedAsyncGenerator],
+  unnamed: [Event, EventTarget, SimulatedAsyncGenerator, Stream],
 
   /** Marks the next `yield` as an `await`. */
   wait<Value>(value: Value, site: Site): Value {
