@@ -1,4 +1,4 @@
-/** Edits every open cell of the course with all figures in view. `LIGHTCONE_SLUGS=tcp,etcd` limits the deep tests to these lessons. */
+/** Edits every open cell of the course with all figures in view. */
 import { library } from "@lightcone/cell-library";
 import { openLesson } from "@lightcone/components/test/open-lesson";
 import { ancestorsOf, piecesOf } from "@lightcone/lessons";
@@ -7,7 +7,7 @@ import { moduleName } from "@lightcone/notebook/module-names";
 import { rootHomes, rootModule } from "@lightcone/notebook/root-module";
 import { executeChain } from "@lightcone/runtime";
 import { expect, test } from "vitest";
-import { realCourse, realLesson } from "./fixtures/real-course.ts";
+import { realLesson, realSlugs } from "./fixtures/real-course.ts";
 
 /** Rewrites each statement that defines values for other cells, and puts a line in front. */
 function rewritten(source: string, firstLine: string, rewrite: (text: string, names: string[]) => string) {
@@ -20,13 +20,17 @@ function rewritten(source: string, firstLine: string, rewrite: (text: string, na
 }
 
 const withComment = (text: string) => text.replace(" ", " /* mine */ ");
-const asThrowing = (_: string, names: string[]) =>
-  names.map((name) => `const ${name} = () => { throw new Error("mine"); };`).join(" ");
+
+/** Plain data stays as it is, because a wrong limit can make a run endless. */
+const asThrowing = (text: string, names: string[]) =>
+  !/=>|function|return/.test(text)
+    ? text
+    : names.map((name) => `const ${name} = () => { throw new Error("mine"); };`).join(" ");
 
 const edits = {
   harmless: (source) => rewritten(source, "// mine", withComment),
   throwing: (source) => rewritten(source, 'throw new Error("mine");', withComment),
-  /** Functions throw when they are called, and all other values have the wrong shape. */
+  /** Functions throw when they are called, and objects with functions have the wrong shape. */
   misshapen: (source) => rewritten(source, "// mine", asThrowing),
 };
 
@@ -115,18 +119,13 @@ test.each(["harmless", "throwing"])(
   },
 );
 
-test.for(Object.keys(edits))(
-  "a %s edit of any open cell stays where it was made",
+test.for(await realSlugs())(
+  "in %s, an edit of any open cell stays where it was made",
   { tags: "deep" },
-  async (kind) => {
-    const slugs = process.env["LIGHTCONE_SLUGS"]?.split(",");
-    const lessons = slugs
-      ? await Promise.all(slugs.map(realLesson))
-      : (await realCourse()).parts.flatMap((part) => part.lessons);
-    const followers = [];
-    for (const lesson of lessons)
-      for (const cell of lesson.cells.filter(({ isFolded }) => !isFolded))
-        followers.push(...(await expectContained(lesson, cell, kind)));
-    expect(followers.length).toBeGreaterThan(0);
+  async (slug) => {
+    const lesson = await realLesson(slug);
+    const open = lesson.cells.filter(({ isFolded }) => !isFolded);
+    expect(open).not.toEqual([]);
+    for (const cell of open) for (const kind of Object.keys(edits)) await expectContained(lesson, cell, kind);
   },
 );
