@@ -16,7 +16,7 @@ export function pressed(
 ): Attempt {
   const edits: ForkEdit[] = [];
   for (const action of actions) {
-    const attempt = attemptOf(staging, moment, action, earlier);
+    const attempt = attemptOf(staging, afterCrashes(moment, edits), action, earlier);
     if (typeof attempt === "string") return attempt;
     edits.push(...attempt);
   }
@@ -28,6 +28,15 @@ export function pressed(
       return `${moment.members[node]!.name} is already cut off.`;
   }
   return edits.length > 0 ? edits : "No link is cut.";
+}
+
+/** One button may crash a node and then restart it. */
+function afterCrashes(moment: Moment, edits: readonly ForkEdit[]): Moment {
+  const crashed = edits.flatMap(({ edit }) => (edit.kind === "crash" ? [edit.node] : []));
+  const members = moment.members.map((member) =>
+    crashed.includes(member.name) ? { ...member, condition: "crashed" as const } : member,
+  );
+  return { ...moment, members };
 }
 
 function attemptOf(

@@ -101,6 +101,11 @@ describe("moves", () => {
     expect(reasons(played)).toEqual([null, "No node is down.", "There is no candidate at this step."]);
   });
 
+  test("one button can crash a node and restart it", () => {
+    const run = game.drawn({ moves: { reboot: [{ crash: "B" }, { restart: "B" }] } });
+    expect(play(run, "reboot").captions.slice(1, 3)).toEqual(["B crashed.", "B restarted."]);
+  });
+
   test("in a scene that plays by itself, a first move waits for its role", () => {
     const view = (value) => ({ role: value === 7 ? "leader" : "idle" });
     const run = written.drawn({ view, plays: true, moves: { kill: { crash: "leader" } } });
@@ -211,6 +216,32 @@ describe("endings", () => {
     const run = written.drawn({ goal: lost });
     expect(ending(run, "Next", "Next", "Crash A")).toBe("B has it. Lose the value.");
     expect(ending(run, "Lose Copy", "Crash A")).toBe("After lose A,B and crash A. You win.");
+  });
+
+  test("a dead end asks for no further move", () => {
+    const run = written.drawn({ goal: { ...lost, moves: 3, missed: () => "B is gone. Start again." } });
+    expect(ending(run, "Crash B")).toBe("B is gone. Undo, or start again.");
+  });
+
+  test("an unplayed game does not end on an aside about the network", () => {
+    const run = simulate(eager, { nodes: 2, model, workload, faults: [crash("B", { atMs: 1 })] });
+    const goal = { ...lost, missed: () => "A has it." };
+    expect(ending(run.drawn({ narrate: () => undefined, goal }))).toBe("A has it. Lose the value.");
+  });
+
+  test("a protocol's own client gives up at its last timeout", () => {
+    const { send, setTimer } = effects();
+    const ask = [send("A", { type: "Order" }), setTimer("wait", { afterMs: 50 })];
+    const ignored = {
+      name: "ignored",
+      init: ({ self }) => (self === "B" ? [1, ...ask] : [0]),
+      onMessage: { Order: (state) => [state] },
+      onTimer: { wait: (retries) => (retries > 0 ? [0, ...ask] : [0]) },
+    };
+    const { captions } = play(simulate(ignored, { nodes: 2, model }).drawn({ clients: ["B"] }));
+    expect(captions.filter((text) => text.includes("gave up"))).toEqual([
+      "B got no answer to “Order”, and gave up.",
+    ]);
   });
 
   test("if timers never stop, the verdict states its horizon", () => {

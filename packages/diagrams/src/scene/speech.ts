@@ -95,6 +95,15 @@ function listen(execution: Execution, client: number): Speech[] {
     speeches.push({ event, server, mood: "waits", text: words, caption });
   };
 
+  const giveUp = (event: number, words: string, server: number) =>
+    speeches.push({
+      event,
+      server,
+      mood: "gave up",
+      text: words.endsWith("?") ? `${words} No answer` : `${words}: no answer`,
+      caption: `${name} got no answer to “${words}”, and gave up.`,
+    });
+
   for (const event of byNode[client] ?? []) {
     const { envelope, timer } = events[event]!;
     const [first] = sent[event] ?? [];
@@ -104,14 +113,16 @@ function listen(execution: Execution, client: number): Speech[] {
       [...open].find(([key]) => timer?.startsWith("patience") && timer.endsWith(String(key))) ?? [];
     if (first !== undefined || asked === undefined) continue;
     open.delete(id);
-    const caption = `${name} got no answer to “${asked.words}”, and gave up.`;
-    speeches.push({
-      event,
-      server: asked.server,
-      mood: "gave up",
-      text: asked.words.endsWith("?") ? `${asked.words} No answer` : `${asked.words}: no answer`,
-      caption,
-    });
+    giveUp(event, asked.words, asked.server);
   }
+  const last = speeches.at(-1);
+  const end = byNode[client]?.at(-1);
+  if (last?.mood === "waits" && isFinalTimeout(execution, last.event, end!))
+    giveUp(end!, last.text, last.server);
   return speeches;
 }
+
+/** A protocol's own client has given up if its last event is a timer that it set when it asked, and it sets no other. */
+const isFinalTimeout = ({ events, timers }: Execution, asked: number, last: number): boolean =>
+  timers.some(({ setBy, name }) => setBy === asked && name === events[last]!.timer) &&
+  timers.every(({ setBy }) => setBy !== last);

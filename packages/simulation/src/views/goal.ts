@@ -54,6 +54,8 @@ type GoalRules = {
   /** A winning play, which `lightcone check` replays. */
   readonly solution?: readonly PlayStep[];
   readonly repair?: SecondRound;
+  /** False if a win shows no flaw in the code, as in "Survive a crash". The page then offers no attack on edited code. */
+  readonly attack?: boolean;
 };
 
 /** A task for the reader of a scene. */
@@ -64,7 +66,10 @@ export type Goal<State, Message = Tagged, Operation = Fields> = GoalRules & {
   atEnd?(end: SceneEvent<State, Message, Operation>): boolean | undefined;
   /** The caption of the winning event. An empty one is replaced by a generated caption. */
   won?(event: SceneEvent<State, Message, Operation>): string;
-  /** The last caption of a play that has not won: what has happened, and why that is not enough. By default it is generated. */
+  /**
+   * The last caption of a play that has not won: what has happened, and why that is not enough. By default it is generated.
+   * End it with "Start again." at a dead end, so that the scene does not ask for another move.
+   */
   missed?(end: SceneEvent<State, Message, Operation>): string | undefined | false;
   /** What a repair must still achieve, so that doing nothing does not count. */
   readonly duty?: {
@@ -115,6 +120,7 @@ const rules = {
   horizonMs: orAbsent(
     check<number>((value) => Number.isFinite(value) && (value as number) > 0, "a time above 0"),
   ),
+  attack: orAbsent(flag),
   hint: orAbsent(text),
   solution: orAbsent(listOf(playStep)),
   repair: orAbsent(

@@ -88,9 +88,10 @@ export function OpponentRow({ game, search, hasWon, onFocusCapture }: RowProps) 
 }
 
 /** One button has all of these jobs, so that it keeps the focus. */
-function actionOf({ isEdited, isCurrent }: Game, { purpose, result, start, stop }: Opponent["search"]) {
+function actionOf({ goal, isEdited, isCurrent }: Game, { purpose, result, start, stop }: Opponent["search"]) {
   if (purpose !== null) return { text: "Stop", run: stop };
   if (result?.kind === "hint") return { text: "Show the solution", run: () => start("solution") };
+  if (goal.attack === false) return null;
   const isAnswered = isCurrent && result?.purpose === "attack" && result.kind !== undefined;
   return isEdited && !isAnswered ? { text: "Attack my code", run: () => start("attack") } : null;
 }

@@ -40,9 +40,10 @@ export function useGame(positions: readonly Position[], isOfFailure: boolean): G
     () => undefined,
   );
   const repairCell = goal?.repair?.cell;
+  const offersAttack = goal?.attack !== false;
   useEffect(() => {
-    if (store && cell) addGame(store, { cell, picture, repairCell: repairCell ?? cell });
-  }, [store, cell, picture, repairCell]);
+    if (store && cell && offersAttack) addGame(store, { cell, picture, repairCell: repairCell ?? cell });
+  }, [store, cell, picture, repairCell, offersAttack]);
   if (!session || !goal || !cell || !state?.cells[cell] || isLocked(state, cell)) return null;
   return {
     ...gameIn(session, state, { cell, picture, repairCell: repairCell ?? cell }, goal),

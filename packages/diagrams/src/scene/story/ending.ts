@@ -49,13 +49,16 @@ export function horizonWords(staging: Staging, change: Change | null): string {
   return ` (Judged ${duration(1_000 * Math.floor((end - last.now.micros) / 1_000))} after the last move.)`;
 }
 
+/** The last sentence of `missed` after a play that no further move can save. */
+const DEAD_END = / Start again\.$/;
+
 /** Says what has followed from the reader's changes, and what a goal still lacks. */
 export function closingStep(staging: Staging, steps: readonly Step[], change: Change): Step {
   const { appearance: { goal, moves } = {}, violations } = staging.execution;
   const verdict = steps.findLast(({ stress }) => stress?.tone === "bad")?.stress;
   const end = { ...instantAt(staging.layout, Infinity), subject: null, isClosing: true };
   if (goal !== undefined) {
-    const missed = change.isOutsideRules ? undefined : goal.missed;
+    const missed = change.isOutsideRules ? undefined : goal.missed?.replace(DEAD_END, "");
     const outcome = () => (missed === undefined ? playWords(staging, change) : brief(missed, 400));
     const words = () => outcome() + horizonWords(staging, change);
     return { ...end, words, stress: { text: statusWords(goal, change), tone: "plain" } };
@@ -69,6 +72,7 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
 
 function statusWords({ text, moves, missed }: StoredGoal, { turns, isOutsideRules }: Change): string {
   if (isOutsideRules) return "The game does not allow these faults. Start again to play it.";
+  if (DEAD_END.test(missed ?? "")) return "Undo, or start again.";
   const task = brief(text, 200);
   if (moves === undefined) return missed === undefined ? `Not yet: ${task}` : task;
   const left = moves - movesIn(turns).length;

@@ -88,7 +88,9 @@ function settled(staging: Staging, given: readonly Step[], { title, opensAtStart
   const steps = [...given];
   const goesOn = !isTold || plays === true || goal !== undefined;
   // A game that is played with inputs has no moves, so each of its runs is a play that needs an ending.
-  if (goal?.inputs !== undefined && goal.missed !== undefined)
+  // So does a game whose last step is only an aside about the network.
+  const endsOnAside = steps.at(-1)!.subject === null && !steps.at(-1)!.isWritten;
+  if (goal?.missed !== undefined && (goal.inputs !== undefined || endsOnAside))
     steps.push({ ...end, subject: null, isWritten: true, words: () => brief(goal.missed!, 400) });
   else if (goesOn && compare(staging, steps.at(-1)!, end) < 0)
     steps.push({
