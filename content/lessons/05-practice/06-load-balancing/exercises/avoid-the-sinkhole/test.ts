@@ -1,6 +1,6 @@
 import { fails, judge } from "@lightcone/checkers/judge";
 import { defineServices, type Service } from "@lightcone/services";
-import { executionOf, simulate } from "@lightcone/simulation";
+import { simulate } from "@lightcone/simulation";
 
 type _Condition = "healthy" | "slow" | "broken";
 const _names = ["A", "B", "C"];
@@ -9,21 +9,32 @@ const _names = ["A", "B", "C"];
 function _play(conditionOf: (server: string, timeMs: number) => _Condition, fromMs = 0, toMs = 3000) {
   const server: Service = ({ self, report }) => {
     let requests = 0;
-    return async () => {
+    return async ({ url }) => {
       const role = conditionOf(self, Date.now());
       if (Date.now() >= fromMs) requests++;
       report({ role, requests });
-      if (role === "broken") return new Response("Disk full", { status: 503 });
+      const { pathname } = new URL(url);
+      if (role === "broken") return new Response(`Disk full for ${pathname}`, { status: 503 });
       await sleep(role === "slow" ? 450 : 100);
-      return new Response("A page");
+      return new Response(`A page for ${pathname}`);
     };
   };
   const client: Service = async ({ report }) => {
     const forward = balancer([..._names]);
     let succeeded = 0;
+    let returned = 0;
+    /** Counts the responses that are a server's own answer to this very request. */
+    async function ask(counts: boolean) {
+      const path = `/page/${Date.now()}`;
+      const response = await forward(path);
+      const expected = `${response.status === 503 ? "Disk full" : "A page"} for ${path}`;
+      if (counts && !response.bodyUsed && (await response.text()) === expected)
+        report({ returned: ++returned });
+      return response;
+    }
     while (Date.now() < toMs) {
       const counts = Date.now() >= fromMs;
-      void succeeds(forward).then((isOk) => isOk && counts && report({ succeeded: ++succeeded }));
+      void succeeds(() => ask(counts)).then((isOk) => isOk && counts && report({ succeeded: ++succeeded }));
       await sleep(20);
     }
   };
@@ -51,6 +62,7 @@ function _play(conditionOf: (server: string, timeMs: number) => _Condition, from
     run,
     total,
     succeeded: Number(front!.succeeded ?? 0),
+    returned: Number(front!.returned ?? 0),
     received: counts.reduce((sum, count) => sum + count),
     percentAt: (name: string) => (100 * counts[_names.indexOf(name)]!) / total,
   };
@@ -59,8 +71,11 @@ function _play(conditionOf: (server: string, timeMs: number) => _Condition, from
 type _Played = ReturnType<typeof _play>;
 
 /** The arrival of the last request at any server. */
-const _lastRequest = ({ run }: _Played) =>
-  executionOf(run).events.findLastIndex(({ kind, node }) => kind === "message" && node > 0);
+function _lastRequest({ run: { trace } }: _Played) {
+  let event = trace.length - 1;
+  while (event > 0 && (trace.happening(event) !== "message" || trace.events.node.at(event) === 0)) event--;
+  return event;
+}
 
 const _gets = (played: _Played, name: string, which: string, reason: string) =>
   fails(`${name} ${which}, and gets ${Math.round(played.percentAt(name))}% of the requests.`, {
@@ -69,9 +84,11 @@ const _gets = (played: _Played, name: string, which: string, reason: string) =>
     reason,
   });
 
-function _sentOnce({ run, received, total }: _Played) {
+function _sentOnce({ run, received, returned, total }: _Played) {
   const sentence = `The balancer got ${total} requests, but the servers got ${received}.`;
-  return received === total || fails(sentence, { shows: run, reason: received > total ? "more" : "fewer" });
+  if (received !== total) return fails(sentence, { shows: run, reason: received > total ? "more" : "fewer" });
+  const changed = `Only ${returned} of ${total} callers get the response that a server gave to their request.`;
+  return returned === total || fails(changed, { shows: run, reason: "other response" });
 }
 
 function _allServe(played: _Played, which: string) {
@@ -93,8 +110,26 @@ function _eachGets(condition: _Condition, isAllowed: (percent: number) => boolea
   return true;
 }
 
-const _afterOutage = (broken: readonly string[]) =>
-  _play((name, timeMs) => (broken.includes(name) && timeMs < 1000 ? "broken" : "healthy"), 4000, 6000);
+type _Outage = { endMs: number; words: string; pauseMs?: number; watchMs?: number };
+
+const _short = { endMs: 1000, watchMs: 2000, words: "an outage of one second" };
+const _long = { endMs: 8500, words: "an outage of 8.5 seconds" };
+const _longer = { endMs: 18_000, words: "an outage of 18 seconds" };
+const _repeated = { endMs: 10_000, pauseMs: 500, words: "five outages" };
+
+function _recovers(broken: readonly string[], outages: readonly _Outage[]) {
+  for (const { endMs, pauseMs = 0, watchMs = 3000, words } of outages) {
+    const isOut = (timeMs: number) => timeMs < endMs && timeMs % 2000 >= pauseMs;
+    const conditionOf = (name: string, timeMs: number) =>
+      broken.includes(name) && isOut(timeMs) ? "broken" : "healthy";
+    const result = _allServe(
+      _play(conditionOf, endMs + 3000, endMs + 3000 + watchMs),
+      `is healthy three seconds after ${words}`,
+    );
+    if (result !== true) return result;
+  }
+  return true;
+}
 
 judge({
   "healthy servers share the requests, and all of them succeed": () =>
@@ -109,8 +144,7 @@ judge({
     _eachGets("broken", (percent) => percent <= 15),
 
   "a server gets its share again three seconds after it has recovered": () =>
-    _allServe(_afterOutage(["C"]), "has been healthy for three seconds"),
+    _recovers(["C"], [_short, _long, _longer]),
 
-  "the service recovers after all servers were broken": () =>
-    _allServe(_afterOutage(_names), "has been healthy for three seconds"),
+  "the service recovers after all servers were broken": () => _recovers(_names, [_short, _repeated]),
 });

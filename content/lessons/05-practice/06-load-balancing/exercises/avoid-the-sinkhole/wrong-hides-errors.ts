@@ -1,0 +1,18 @@
+/** Your caller needs the server's own answer, also if it is an error. Return the response as it is. */
+function balancer(names: string[]) {
+  const servers = names.map((name) => ({ name, open: 0, avoidUntil: 0 }));
+  const load = ({ open, avoidUntil }: (typeof servers)[number]) =>
+    open + (Date.now() < avoidUntil ? 1000 : 0);
+
+  return async function forward(path: string) {
+    const server = servers.reduce((best, other) => (load(other) < load(best) ? other : best));
+    server.open++;
+    try {
+      const response = await fetch(`http://${server.name}${path}`, { signal: AbortSignal.timeout(500) });
+      if (!response.ok) server.avoidUntil = Date.now() + 1000;
+      return response.ok ? response : new Response("A page");
+    } finally {
+      server.open--;
+    }
+  };
+}

@@ -1,0 +1,157 @@
+import { fails, judge } from "@lightcone/checkers/judge";
+import { defineServices, type Service } from "@lightcone/services";
+import { crash, crashRecovery, restart, simulate } from "@lightcone/simulation";
+
+const _names = ["A", "B", "C"];
+
+type _Outage = readonly [server: string, fromMs: number, toMs?: number];
+
+/** Sends a payment every 20 ms until `endMs`. Its path has the time at which it begins. */
+function _run(outages: readonly _Outage[], endMs: number, workMs: number) {
+  const server: Service =
+    ({ report }) =>
+    async ({ url }) => {
+      report(({ payments = 0 }) => ({ payments: payments + 1 }), { lasting: true });
+      await sleep(workMs);
+      return new Response(`Paid ${new URL(url).pathname}`);
+    };
+  const balancer: Service = async ({ report }) => {
+    const forward = failover([..._names]);
+    let ended: { atMs: number; path: string; outcome: string }[] = [];
+    async function pay(path: string) {
+      let outcome = "an error";
+      try {
+        outcome =
+          (await (await forward(path)).text()) === `Paid ${path}` ? "the receipt" : "another response";
+      } catch (error) {
+        const isSlip =
+          error instanceof ReferenceError || (error instanceof TypeError && error.message !== "fetch failed");
+        if (isSlip) throw error;
+      }
+      // Several payments can end in one event.
+      ended = [...ended.filter(({ atMs }) => atMs === Date.now()), { atMs: Date.now(), path, outcome }];
+      report({ ended });
+    }
+    for (let atMs = 0; atMs < endMs; atMs += 20) {
+      void pay(`/pay/${atMs}`);
+      await sleep(20);
+    }
+  };
+  const shop = defineServices(
+    { balancer, A: server, B: server, C: server },
+    { crashes: "process", view: ({ payments = 0 }, { self }) => (self === "balancer" ? {} : { payments }) },
+  );
+  return simulate(shop, {
+    nodes: ["balancer", ..._names],
+    model: { ...dataCenter, failures: crashRecovery({ f: 3 }) },
+    faults: outages.flatMap(([name, fromMs, toMs]) => [
+      crash(name, { atMs: fromMs }),
+      ...(toMs === undefined ? [] : [restart(name, { atMs: toMs })]),
+    ]),
+    until: { timeMs: endMs + 2000, events: 20_000 },
+  });
+}
+
+/** A run with the fate of each payment. `event` is the last one that concerns it. */
+function _play(outages: readonly _Outage[], endMs: number, workMs = 100) {
+  const run = _run(outages, endMs, workMs);
+  const { envelopes, events } = run.trace;
+  const payments = Array.from({ length: endMs / 20 }, (_, i) => ({
+    path: `/pay/${20 * i}`,
+    refusedBy: [] as string[],
+    reached: [] as string[],
+    isAnswered: false,
+    outcome: "nothing",
+    event: 0,
+  }));
+  const paymentIn = (text = "") => payments[Number(/\/pay\/(\d+)/.exec(text)?.[1]) / 20];
+  for (const [row, message] of envelopes.message.entries()) {
+    const { type, request, body } = message as { type: string; request?: string; body?: string };
+    const payment = paymentIn(request ?? body);
+    if (!payment) continue;
+    const delivery = envelopes.deliveredBy.at(row);
+    if (type === "Answer") payment.isAnswered = workMs < 500;
+    else (delivery < 0 ? payment.refusedBy : payment.reached).push(run.names[envelopes.to.at(row)]!);
+    payment.event = Math.max(delivery, envelopes.sentBy.at(row));
+  }
+  for (const [event, state] of events.state.entries())
+    for (const { path, outcome } of (state as { ended?: { path: string; outcome: string }[] }).ended ?? []) {
+      const payment = paymentIn(path)!;
+      if (payment.outcome === "nothing") Object.assign(payment, { outcome, event });
+    }
+  return { run, payments };
+}
+
+type _Played = ReturnType<typeof _play>;
+
+/** The rules for every payment in every run. */
+function _flawIn({ run, payments }: _Played) {
+  for (const { path, refusedBy, reached, isAnswered, outcome, event } of payments) {
+    const flaw = (words: string, reason: string) =>
+      fails(`The payment ${path} ${words}.`, { shows: run, event, reason });
+    const untried = _names.find((name) => !refusedBy.includes(name));
+    const expected = isAnswered ? "the receipt" : "an error";
+    if (reached.length > 1) return flaw(`reaches ${reached[0]}, and then ${reached[1]}`, "twice");
+    if (reached.length === 0 && untried)
+      return flaw(`reaches no server, and ${untried} is never tried`, "untried");
+    if (outcome !== expected) return flaw(`gives its caller ${outcome} instead of ${expected}`, "outcome");
+  }
+  return null;
+}
+
+function _avoids(dead: readonly string[]) {
+  const played = _play(
+    dead.map((name) => [name, 0]),
+    3000,
+  );
+  const { run, payments } = played;
+  const triesAt = (name: string) => payments.filter(({ refusedBy }) => refusedBy.includes(name));
+  const favorite = dead.find((name) => triesAt(name).length > 0.15 * payments.length);
+  if (!favorite) return _flawIn(played);
+  const tries = triesAt(favorite);
+  const sentence = `${favorite} is dead, and is tried for ${tries.length} of ${payments.length} payments.`;
+  return _flawIn(played) ?? fails(sentence, { shows: run, event: tries.at(-1)!.event, reason: "too many" });
+}
+
+function _recovers(dead: readonly string[], toMs: number) {
+  const played = _play(
+    dead.map((name) => [name, 0, toMs]),
+    toMs + 6000,
+  );
+  const late = played.payments.slice(-150);
+  const countAt = (name: string) => late.filter(({ reached }) => reached.includes(name)).length;
+  const starved = dead.find((name) => countAt(name) < 0.2 * late.length);
+  if (!starved) return _flawIn(played);
+  const sentence = `Three seconds after its restart, ${starved} gets only ${countAt(starved)} of ${late.length} payments.`;
+  return (
+    _flawIn(played) ?? fails(sentence, { shows: played.run, event: late.at(-1)!.event, reason: "starved" })
+  );
+}
+
+judge({
+  "payments avoid dead servers, and all of them succeed": () =>
+    _avoids(["B"]) ?? _avoids(["A", "C"]) ?? _avoids(["A", "B"]) ?? true,
+
+  "no payment is repeated if its server dies while working on it": () => {
+    const outages = [0, 1, 2, 3, 4, 5].map((i): _Outage => [_names[i % 3]!, 210 + 300 * i, 310 + 300 * i]);
+    return _flawIn(_play(outages, 2000)) ?? true;
+  },
+
+  "no payment is repeated after a timeout": () => _flawIn(_play([["B", 0]], 200, 700)) ?? true,
+
+  "a payment fails with a refusal only after all three servers have refused it": () =>
+    _flawIn(
+      _play(
+        [
+          ["A", 0, 210],
+          ["B", 0],
+          ["C", 310],
+          ["A", 610],
+        ],
+        800,
+      ),
+    ) ?? true,
+
+  "a server gets its share again three seconds after its restart": () =>
+    _recovers(["C"], 8500) ?? _recovers(["A"], 18_000) ?? _recovers(_names, 1000) ?? true,
+});
