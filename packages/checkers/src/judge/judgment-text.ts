@@ -23,7 +23,7 @@ function linesOf(finding: Finding): string[] {
   const details = [
     ...(account?.checked ? [account.headline] : []),
     ...(says?.split("\n") ?? []),
-    ...(account?.advice && !says?.includes(account.advice) ? [account.advice] : []),
+    ...(account?.advice && !says?.replaceAll("\n", " ").includes(account.advice) ? [account.advice] : []),
     ...section(
       "Events that led to it:",
       causes.map(({ text }) => text),

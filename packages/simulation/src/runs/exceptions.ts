@@ -1,5 +1,6 @@
 import { type RunException, textOfError } from "../engine/exception.ts";
 import { type FailedStep, failedStep, rememberStoppedRun, stoppedRun } from "../engine/stopped-runs.ts";
+import { resumedAtIn } from "../protocol/live.ts";
 import { capturePrints } from "./prints.ts";
 import { replay } from "./replay.ts";
 import type { Run } from "./run.ts";
@@ -37,8 +38,8 @@ export function isSameException(a: Run, b: Run): boolean {
 }
 
 /** An exception as a sentence, with its seed, time, node and handler. */
-export const describeException = ({ seed, timeMs, node, handler, text }: RunException): string =>
-  `With seed ${seed}, at ${timeMs} ms, ${handler} at node ${node} throws ${text}${/[.?]$/.test(text) ? "" : "."}${isFrozen.test(text) ? frozenAdvice : ""}`;
+export const describeException = ({ seed, timeMs, node, handler, state, text }: RunException): string =>
+  `With seed ${seed}, at ${timeMs} ms, ${resumedAtIn(state) === undefined ? handler : "the service"} at node ${node} throws ${text}${/[.?]$/.test(text) ? "" : "."}${isFrozen.test(text) ? frozenAdvice : ""}`;
 
 /** The engine's error does not say whether the frozen value was an argument or a variable of the program. */
 const isFrozen = /changed what it was given/;

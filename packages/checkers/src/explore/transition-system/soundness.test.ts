@@ -164,7 +164,7 @@ describe("E27 equal data in another form", () => {
     const next = (state: object) => steps(...[..."abcdefg"].map((key) => ({ ...state, [key]: 1 })));
     expect(explore({ initial: [{}], next })).toMatchObject({
       distinct: 128,
-      notCovered: [expect.stringContaining("order of keys")],
+      notCovered: [expect.stringContaining("no property"), expect.stringContaining("order of keys")],
     });
     expect(explore(branching(late, 0, () => 1)).notCovered).toEqual([expect.stringContaining("sample")]);
   });

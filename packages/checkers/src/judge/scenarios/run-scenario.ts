@@ -78,7 +78,7 @@ function failureOf({ run, problem }: { run: Run; problem: Problem }, seed: numbe
   const remarks = run.services
     ? describeServices({ ...run.services, ...(kind !== "progress" && { read: [] }) })
     : [];
-  const clues = [...remarks, told?.clues ?? ""].join(" ").trim() || undefined;
+  const clues = [told?.clues ?? "", ...remarks].join(" ").trim() || undefined;
   return new Failure(
     [says, ...remarks].join("\n"),
     { reason, shows: run },
