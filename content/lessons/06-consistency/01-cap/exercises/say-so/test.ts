@@ -98,4 +98,9 @@ judge({
     fails("No other node knows the value, and the write is not refused.", {
       reason: rule(_pending("write", "query")),
     }),
+
+  "the node claims nothing about a write that may still take effect": () => {
+    const action = rule(_pending("write", "store"));
+    return action === "label" || `For a write in the phase "store", your rule returns "${action}".`;
+  },
 });

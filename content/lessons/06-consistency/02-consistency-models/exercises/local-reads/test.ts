@@ -105,5 +105,33 @@ testService(scoreboard as never, {
         ]),
       };
     }),
+    "reads are current and local after many writes, some of the same value": _scenario(
+      _four,
+      4,
+      1_020,
+      (seed) => {
+        const values = [5, 5, 0, 0, 12, 3, 5, -1, 8, 9, 10, 10];
+        return {
+          lines: [
+            ...values.flatMap((value, i) => [
+              _write(_pick(_four, seed * i), 300 * i, value),
+              ..._reads([_pick(_four, seed + i)], 300 * i + 200),
+            ]),
+            ..._reads(_four, 5_400),
+          ],
+          faults: _linksOf(_four).map((link) => clog(...link, { atMs: 5_350 })),
+        };
+      },
+    ),
+    // A design with three rounds suffers the three delays one after another.
+    "messages between two of four nodes are five seconds late": _scenario(_four, 24, 17_000, (seed) => {
+      const [from, to] = _pick(_linksOf(_four), seed);
+      return {
+        lines: [_write(from, 0, 1), ...[300, 4_500].flatMap((ms) => _reads(_four, ms))],
+        faults: [1, 2, 3]
+          .slice(_pick([0, 1], seed / 12))
+          .map((nth) => delay(from, to, { nth, forMs: 5_000 })),
+      };
+    }),
   },
 });

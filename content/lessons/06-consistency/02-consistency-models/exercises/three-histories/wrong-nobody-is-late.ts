@@ -1,6 +1,6 @@
 /**
- * In `late`, one operation follows the other, and the read returns the latest value. What would the read return if
- * its replica had not received the write yet?
+ * In `late`, no operations overlap, and their order in time explains every result. What would a read return if its
+ * replica had not received an earlier write yet?
  */
 const late = [write("Ann", 1, 0, 10), read("Ben", 1, 20, 30)];
 const twoOrders = [

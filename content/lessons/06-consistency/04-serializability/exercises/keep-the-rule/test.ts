@@ -13,8 +13,8 @@ const _interleavings = (a: string[], b: string[]): string[][] =>
         ..._interleavings(a, b.slice(1)).map((rest) => [b[0]!, ...rest]),
       ];
 
-const _play = (lines: string[], level: LevelName, each = 100) =>
-  runSchedule([`start: checking = ${each}, savings = ${each}`, ...lines].join("\n"), { level });
+const _play = (lines: string[], level: LevelName, checking = 100, savings = 100) =>
+  runSchedule([`start: checking = ${checking}, savings = ${savings}`, ...lines].join("\n"), { level });
 const _total = ({ final }: ScheduleRun) => Number(final["checking"]) + Number(final["savings"]);
 
 /** True if every interleaving is fine; otherwise the steps of the first one that is not. */
@@ -33,21 +33,24 @@ const _always = (level: LevelName, isFine: (run: ScheduleRun) => boolean) => {
 judge({
   "a withdrawal has at most five steps": () => _isShort() || "It has more.",
   "a withdrawal that runs alone takes 150 from its own account, if the total allows it": () => {
-    const balances = (lines: string[], each: number) => {
-      const { final } = _play(lines, "read committed", each);
-      return `${final["checking"]} and ${final["savings"]}`;
-    };
     const cases = [
-      [_ann(), 100, "-50 and 100"],
-      [_ben(), 75, "75 and -75"],
-      [_ann(), 74, "74 and 74"],
-      [_ben(), 200, "200 and 50"],
+      ["Ann", 100, 100, "-50 and 100"],
+      ["Ben", 75, 75, "75 and -75"],
+      ["Ann", 74, 74, "74 and 74"],
+      ["Ben", 200, 200, "200 and 50"],
+      ["Ann", 150, 0, "0 and 0"],
+      ["Ann", 0, 150, "-150 and 150"],
+      ["Ann", 0, 149, "0 and 149"],
+      ["Ben", 0, 149, "0 and 149"],
+      ["Ben", 1_000, 0, "1000 and -150"],
     ] as const;
-    const wrong = cases.find(([lines, each, expected]) => balances(lines, each) !== expected);
-    return (
-      !wrong ||
-      `With ${wrong[1]} in each account, it leaves ${balances(wrong[0], wrong[1])} instead of ${wrong[2]}.`
-    );
+    for (const [client, checking, savings, expected] of cases) {
+      const { final } = _play(client === "Ann" ? _ann() : _ben(), "read committed", checking, savings);
+      const left = `${final["checking"]} and ${final["savings"]}`;
+      if (left !== expected)
+        return `With ${checking} in checking and ${savings} in savings, ${client} leaves ${left} instead of ${expected}.`;
+    }
+    return true;
   },
   "under read committed, exactly one of two withdrawals succeeds": () =>
     _always("read committed", (run) => _total(run) === 50),

@@ -1,6 +1,6 @@
 /**
- * Both clients still decide from the old total. A lock helps only if the other client needs the same lock, and
- * only if you take it before you read the values for your decision. Which keys does the decision depend on?
+ * In this interleaving, the total does not end at 50. Which values does each client decide from? A lock helps only if
+ * the other client needs the same lock, and only if you take it before you read these values.
  */
 // Ann runs withdrawal("checking", "savings"), and Ben runs withdrawal("savings", "checking").
 const withdrawal = (own: string, other: string): string[] => [
