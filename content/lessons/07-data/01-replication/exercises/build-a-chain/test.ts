@@ -21,14 +21,21 @@ const _model = systemModel({
   links: links({ latency: constant({ ms: 10 }), loss: 0, duplication: 0 }),
   clocks: perfectClocks,
 });
-/** All faults are over two seconds before this. */
-const _settledMs = 2_600;
 
-type _Case = { nodes: string[]; gapMs: number; faults: Fault[] };
+const _mostEvents = (values: string[]) => (values === _values ? 5_000 : 50_000);
 
-/** Four appends, and a read that reaches every server at each of the given times. */
-function _run({ nodes, gapMs, faults }: _Case, readsMs: number[], timeMs: number) {
-  const appends = _values.map((value, n) => ({
+type _Case = {
+  nodes: string[];
+  gapMs: number;
+  faults: Fault[];
+  values?: string[];
+  /** All faults are over two seconds before this. */
+  settledMs?: number;
+};
+
+/** The appends, and a read that reaches every server at each of the given times. */
+function _run({ nodes, gapMs, faults, values = _values }: _Case, readsMs: number[], timeMs: number) {
+  const appends = values.map((value, n) => ({
     client: "Ann",
     at: "A",
     atMs: 1 + gapMs * n,
@@ -46,7 +53,7 @@ function _run({ nodes, gapMs, faults }: _Case, readsMs: number[], timeMs: number
     model: _model,
     workload,
     faults: [...shortcuts, ...faults],
-    until: { timeMs, events: 5_000 },
+    until: { timeMs, events: _mostEvents(values) },
   });
 }
 
@@ -54,32 +61,36 @@ const _answers = ({ history }: ReturnType<typeof _run>, to: string) =>
   history.filter(({ kind, client }) => kind === "ok" && client === to);
 
 function _failure(given: _Case) {
-  const run = _run(given, [], _settledMs + 500);
-  if (run.metrics.events >= 5_000)
-    return fails("Four appends take 5,000 events. Do messages multiply?", { reason: "flood", shows: run });
+  const { values = _values, settledMs = 2_600 } = given;
+  const run = _run(given, [], settledMs + 500);
+  if (run.metrics.events >= _mostEvents(values))
+    return fails(`${values.length} appends take ${run.metrics.events} events. Do messages multiply?`, {
+      reason: "flood",
+      shows: run,
+    });
   const confirmed = _answers(run, "Ann").map(({ id, at }) => ({
     count: Number(id.split("-")[1]),
     sentMs: at / 1_000 - 10,
   }));
 
   // The same run again, with a look at every copy just after each confirmation.
-  const readsMs = [...confirmed.map(({ sentMs }) => sentMs + 0.5), _settledMs];
-  const inspected = _run(given, readsMs, _settledMs + 20);
+  const readsMs = [...confirmed.map(({ sentMs }) => sentMs + 0.5), settledMs];
+  const inspected = _run(given, readsMs, settledMs + 20);
   const lists = _answers(inspected, "Bob");
   for (const { operation, result, at } of lists) {
     const readMs = at / 1_000 - 10;
     const has = `At ${readMs} ms, ${(operation as { at: string }).at} has ${JSON.stringify(result)}`;
     const failure = (reason: string, but: string) =>
       fails(`${has}, but ${but}.`, { reason, shows: _run(given, [readMs], readMs + 11) });
-    if (!Array.isArray(result) || result.some((value, n) => value !== _values[n]))
-      return failure("wrong list", `Ann appends ${JSON.stringify(_values)}`);
+    if (!Array.isArray(result) || result.some((value, n) => value !== values[n]))
+      return failure("wrong list", `Ann appends ${JSON.stringify(values)}`);
     const missing = confirmed.find(({ count, sentMs }) => sentMs < readMs && count > result.length);
     if (missing) return failure("too early", `append number ${missing.count} is already confirmed`);
   }
 
-  const inTime = confirmed.filter(({ sentMs }) => sentMs < _settledMs).length;
-  if (inTime < _values.length)
-    return fails(`Ann gets a confirmation for ${inTime} of her 4 appends.`, {
+  const inTime = confirmed.filter(({ sentMs }) => sentMs < settledMs).length;
+  if (inTime < values.length)
+    return fails(`Ann gets a confirmation for ${inTime} of her ${values.length} appends.`, {
       reason: "unconfirmed",
       shows: run,
     });
@@ -87,7 +98,7 @@ function _failure(given: _Case) {
     at - inspected.history.find((event) => event.id === id)!.at <= 21_000;
   if (lists.filter(isPrompt).length < readsMs.length * given.nodes.length)
     return fails("A server doesn't answer a read at once.", { reason: "no read", shows: inspected });
-  if (executionOf(run, { limit: Infinity }).envelopes.some(({ sentAt }) => sentAt > 1_000 * _settledMs))
+  if (executionOf(run, { limit: Infinity }).envelopes.some(({ sentAt }) => sentAt > 1_000 * settledMs))
     return fails("Everything is confirmed, but the servers keep sending.", {
       reason: "never quiet",
       shows: run,
@@ -105,13 +116,17 @@ function _check(chains: string[], plans: Fault[][]) {
   return true;
 }
 
+function _sentToB(run: ReturnType<typeof _run>) {
+  const { envelopes, nodes } = executionOf(run, { limit: Infinity });
+  return envelopes
+    .filter(({ from, to }) => nodes[from] === "A" && nodes[to] === "B")
+    .map(({ sentAt }) => sentAt / 1_000);
+}
+
 /** Nothing reaches B, so the head has to keep repeating. */
 function _repeatsInTime() {
   const run = _run({ nodes: ["A", "B"], gapMs: 3, faults: [clog("A", "B", { atMs: 0 })] }, [], 600);
-  const { envelopes, nodes } = executionOf(run, { limit: Infinity });
-  const sentMs = envelopes
-    .filter(({ from, to }) => nodes[from] === "A" && nodes[to] === "B")
-    .map(({ sentAt }) => sentAt / 1_000);
+  const sentMs = _sentToB(run);
   const pauseMs = Math.round(Math.max(...sentMs.map((ms, i) => (sentMs[i + 1] ?? 600) - ms)));
   // The appends arrive within 10 ms, and each may restart the timer.
   return (
@@ -135,6 +150,23 @@ const _onEachLink = (plans: (from: string, to: string) => Fault[][]) =>
     _links.flatMap(([from, to]) => plans(from, to)),
   );
 
+function _survivesEverything() {
+  const nodes = [..."ABCD"];
+  const values = [..."xxzy", "", ..."abcdefg"];
+  for (const [from, to] of [..._links, ["C", "D"], ["D", "C"]] as const) {
+    const faults = [
+      delay(from, to, { nth: 1, forMs: 300 }),
+      duplicate(from, to, { nth: 2, againAfterMs: 4_300 }),
+      clog(from, to, { atMs: 150, forMs: 4_000 }),
+      ...[4_200, 4_400, 4_600].map((atMs) => clog(to, from, { atMs, forMs: 100 })),
+    ];
+    const failure = _failure({ nodes, gapMs: 20, values, faults, settledMs: 6_700 });
+    const story = `The link from ${from} to ${to} delays one message, repeats another, and is down from 150 to 4150 ms. Then the way back fails three times.`;
+    if (failure) return fails(`${failure.says} ${story}`, { reason: failure.reason!, shows: failure.shows! });
+  }
+  return true;
+}
+
 judge(
   {
     "chains of two, three and four servers copy and confirm every append": () =>
@@ -149,6 +181,19 @@ judge(
         [duplicate(from, to, { nth: 1, againAfterMs: 65 }), drop(to, from, { nth: 2 })],
       ]),
     "an unacknowledged message is repeated at least every 100 ms": _repeatsInTime,
+    "an unacknowledged message is repeated at most every 20 ms": () => {
+      const run = _run(
+        { nodes: ["A", "B"], gapMs: 0, values: ["x"], faults: [clog("A", "B", { atMs: 0 })] },
+        [],
+        600,
+      );
+      const count = new Set(_sentToB(run)).size;
+      return (
+        count <= 31 ||
+        fails(`For one append, A sends to B ${count} times in 600 ms.`, { reason: "often", shows: run })
+      );
+    },
+    "four servers copy twelve appends through long, repeated and combined faults": _survivesEverything,
   },
   { stopAtFailure: true },
 );

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 import { crash, type Fault, isolate, simulate } from "@lightcone/simulation";
 
 /** Runs the rule after a crash of the coordinator, and compares the participants' last phases with the safe ones. */
@@ -20,15 +20,11 @@ const _after =
     return reason === undefined || fails(`At the end, ${told}.`, { reason, shows: run });
   };
 
-const _answers: readonly Phase[] = ["working", "prepared", "committed", "aborted"];
-/** What a prepared participant can hear. If one participant has committed, all have voted yes. */
-const _views = [
-  [],
-  ..._answers.map((one) => [one]),
-  ..._answers.flatMap((one) => _answers.map((other) => [one, other])),
-]
-  .map((heard): Phase[] => ["prepared", ...heard])
-  .filter((view) => !view.includes("committed") || !(view.includes("working") || view.includes("aborted")));
+/** The phases that participants pass through on the way to each outcome, once the coordinator has chosen it. */
+const _phasesBefore: Record<string, readonly Phase[]> = {
+  committed: ["prepared", "committed"],
+  aborted: ["prepared", "working", "aborted"],
+};
 
 judge({
   "if flight was told to commit, all commit": _after(
@@ -46,16 +42,24 @@ judge({
     { inStep: 4, keeping: 0 },
     "prepared prepared prepared",
   ),
-  "with any answers, the rule decides exactly if the outcome is certain": () => {
-    for (const view of _views) {
-      const result = terminationRule(view);
-      const isOpen = view.every((phase) => phase === "prepared");
-      const safe = isOpen ? "wait" : view.includes("committed") ? "committed" : "aborted";
-      if (result !== safe)
-        return fails(`If the known phases are ${view.join(", ")}, your rule returns "${result}".`, {
-          reason: result === "wait" ? "waits" : "guesses",
-        });
-    }
-    return true;
-  },
+  "with any answers, the rule decides exactly if the outcome is certain": () =>
+    overInputs(
+      terminationRule,
+      (pick) => {
+        const phases = pick.oneOf(Object.values(_phasesBefore));
+        const view: Phase[] = ["prepared", ...pick.list(0, 2, () => pick.oneOf(phases))];
+        const possible = Object.keys(_phasesBefore).filter((outcome) =>
+          view.every((phase) => _phasesBefore[outcome]!.includes(phase)),
+        );
+        return {
+          args: [view],
+          check: (result) =>
+            result === "wait"
+              ? possible.length > 1 || fails("Only one outcome is still possible.", { reason: "waits" })
+              : possible.every((outcome) => outcome === result) ||
+                fails("The coordinator may have another outcome.", { reason: "guesses" }),
+        };
+      },
+      { count: 1_000 },
+    ),
 });

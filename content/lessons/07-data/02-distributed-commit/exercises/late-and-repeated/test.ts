@@ -16,7 +16,7 @@ const _deliver = (rooms: number, messages: readonly string[]) => {
     seen.add(saga);
   }
   const { free, sagas: notes } = service;
-  const booked = _sagas.filter((saga) => notes[saga] === "booked");
+  const booked = [...seen].filter((saga) => notes[saga] === "booked").sort();
   if (free === rooms - owners.size && booked.join() === [...owners].sort().join()) return true;
   return fails(
     `Rooms: ${rooms}. Messages: ${messages.join(", ")}. Afterward, free is ${free}, and the service has a booking for ${booked.join(" and ") || "nobody"}.`,
@@ -37,10 +37,23 @@ judge({
     for (let length = 1; length <= 4; length++) {
       orders = orders.flatMap((order) => _messages.map((message) => [...order, message]));
       for (const order of orders)
-        for (const rooms of [1, 2]) {
+        for (const rooms of [1, 2, 0]) {
           const result = _deliver(rooms, order);
           if (result !== true) return result;
         }
+    }
+    return true;
+  },
+  "the service remembers a saga while many others come and go": () => {
+    for (const length of [3, 12, 120]) {
+      const others = Array.from({ length }, (_, i) => [
+        `Book s${length - i}`,
+        `Cancel s${length - i}`,
+      ]).flat();
+      for (const first of ["Book Ann", "Cancel Ann"]) {
+        const result = _deliver(2, [first, ...others, "Book Ann"]);
+        if (result !== true) return result;
+      }
     }
     return true;
   },

@@ -1,5 +1,5 @@
 /**
- * A service that refuses every saga makes no mistakes, but it sells nothing. A new saga must get a free room.
+ * A new saga asks for a free room, and `free` does not go down. What does `book` return for a saga without a note?
  */
 const book = ({ free, sagas }: Service, saga: string): Service => {
   return { free, sagas };

@@ -1,4 +1,7 @@
-/** Two sagas have the same room. What does `book` do if no room is free? */
+/**
+ * Two sagas ask for the only room, and afterward the bookings or the count are wrong. What does `book` do if no room
+ * is free?
+ */
 const book = ({ free, sagas }: Service, saga: string): Service => {
   if (saga in sagas) return { free, sagas };
   return { free: free - 1, sagas: { ...sagas, [saga]: "booked" } };

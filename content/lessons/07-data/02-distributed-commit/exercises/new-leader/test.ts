@@ -21,8 +21,8 @@ const _proposed = (world: _World, ballot: number, vote: Vote, told: string): _Wo
     story: `${world.story}${told} It reaches ${_names(group)}${group.length >= 2 ? ", so it is chosen" : ""}. `,
   }));
 
-/** Tries ballots 0 to `last`, one after another. `mistake` names what is wrong with a proposal, or returns null. */
-const _search = (last: number, mistake: (world: _World, vote: Vote) => string | null) => () => {
+/** Tries ballot 0 and then `ballots`. `mistake` names what is wrong with a proposal, or returns null. */
+const _search = (ballots: number[], mistake: (world: _World, vote: Vote) => string | null) => () => {
   const empty: _World = { voted: null, accepted: [null, null, null], chosen: null, story: "" };
   let worlds = [
     ...(["aborted", "prepared"] as const).flatMap((voted) =>
@@ -30,7 +30,7 @@ const _search = (last: number, mistake: (world: _World, vote: Vote) => string | 
     ),
     { ...empty, story: "The participant never votes. " },
   ];
-  for (let ballot = 1; ballot <= last; ballot++) {
+  for (const ballot of ballots) {
     const next = new Map<string, _World>();
     for (const world of worlds)
       for (const asked of _majorities) {
@@ -38,7 +38,7 @@ const _search = (last: number, mistake: (world: _World, vote: Vote) => string | 
         const told = `The leader of ballot ${ballot} asks ${_names(asked)}, and proposes "${vote}".`;
         const reason = vote === "prepared" || vote === "aborted" ? mistake(world, vote) : "no vote";
         if (reason !== null) return fails(world.story + told, { reason });
-        for (const after of ballot < last ? _proposed(world, ballot, vote, told) : []) {
+        for (const after of ballot !== ballots.at(-1) ? _proposed(world, ballot, vote, told) : []) {
           const key = JSON.stringify([after.voted, after.accepted, after.chosen]);
           if (!next.has(key)) next.set(key, after);
         }
@@ -50,9 +50,10 @@ const _search = (last: number, mistake: (world: _World, vote: Vote) => string | 
 const _changes = ({ chosen }: _World, vote: Vote) => (chosen !== null && vote !== chosen ? chosen : null);
 
 judge({
-  'a leader proposes "prepared" only if the participant voted yes': _search(3, ({ voted }, vote) =>
+  'a leader proposes "prepared" only if the participant voted yes': _search([1, 2, 3], ({ voted }, vote) =>
     vote === "prepared" && voted !== "prepared" ? "invented" : null,
   ),
-  "the first new leader keeps a chosen vote": _search(1, _changes),
-  "all later leaders keep a chosen vote": _search(3, _changes),
+  "the first new leader keeps a chosen vote": _search([1], _changes),
+  "all later leaders keep a chosen vote": _search([1, 2, 3], _changes),
+  "leaders keep a chosen vote if their ballots are far apart": _search([9, 10, 200], _changes),
 });

@@ -1,6 +1,6 @@
 /**
- * A proposal of "aborted" reached one acceptor and was never chosen. Later, "prepared" was chosen. The vote in
- * a report does not show which one counts. What else does a report contain?
+ * "prepared" was chosen, and a later leader proposes "aborted". Which reports does this leader get, and what in them
+ * shows which one counts?
  */
 import type { Vote } from "lightcone/protocols/atomic-commit";
 

@@ -1,6 +1,6 @@
 /**
- * The participant did vote yes, but an earlier leader did not see that vote, and "aborted" was chosen. When
- * two reports differ, which of their leaders knew more?
+ * "aborted" was chosen, and a later leader proposes "prepared". Which reports does this leader get? If two of them
+ * differ, which of their leaders knew more?
  */
 import type { Vote } from "lightcone/protocols/atomic-commit";
 

@@ -1,4 +1,4 @@
-import { judge } from "@lightcone/checkers/judge";
+import { judge, overInputs } from "@lightcone/checkers/judge";
 import { observedRemoveSet as _reference } from "@lightcone/protocols/crdt";
 
 const _empty: TaggedSet = { tags: [], seen: {} };
@@ -74,4 +74,20 @@ judge({
 
   "the set has the same tags as the set with tombstones, in 200 random runs": () =>
     Array.from({ length: 200 }, _randomRun).find((verdict) => verdict !== true) ?? true,
+
+  "a merge keeps exactly the elements that nobody removed, after many additions": () =>
+    overInputs(_merge, (pick) => {
+      const fates = pick.list(1, 25, () => pick.oneOf(["kept", "removed"]));
+      const copied = pick.integer(0, fates.length);
+      const items = fates.map((_, i) => `item${i + 1}`);
+      const setOf = (elements: string[]) => elements.reduce((set, item) => addTo(set, item, "A"), _empty);
+      const removed = items.filter((_, i) => i < copied && fates[i] === "removed");
+      const atB = removed.reduce((set, item) => removeFrom(set, item), setOf(items.slice(0, copied)));
+      const left = setOf(items).tags.filter(({ element }) => !removed.includes(element));
+      return {
+        args: [setOf(items), atB],
+        story: `A adds item1 to item${items.length}. B has the first ${copied}, and removes ${removed.join(", ") || "none"}.`,
+        check: (merged) => _has(merged, left.map(_name).sort()),
+      };
+    }),
 });

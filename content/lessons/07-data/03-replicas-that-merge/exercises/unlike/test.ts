@@ -1,4 +1,4 @@
-import { judge } from "@lightcone/checkers/judge";
+import { judge, overInputs } from "@lightcone/checkers/judge";
 
 const { empty: _empty, like: _like, unlike: _unlike, merge: _merge, value: _value } = counter;
 type _Copy = typeof _empty;
@@ -31,10 +31,25 @@ function _randomRun(): true | string {
       story.push(`${step}. ${by > 0 ? "Like" : "Unlike"} at ${node}.`);
     }
     sent.push({ ...current[at]!, name: `the copy from step ${step}` });
+    // More unlikes than likes have arrived. The task does not say what such a copy shows.
+    if (sum(current[at]!.updates) < 0) continue;
     const verdict = _shows(current[at]!.copy, sum(current[at]!.updates));
     if (verdict !== true) return `${story.join(" ")} ${verdict}`;
   }
   return true;
+}
+
+const _nodes = ["A", "B", "C"] as const;
+type _Step = [node: (typeof _nodes)[number], action: "likes" | "unlikes" | "shares its copy"];
+
+function _afterExchange(steps: _Step[]) {
+  const copies = { A: _empty, B: _empty, C: _empty };
+  for (const [node, action] of [...steps, ..._nodes.map((each): _Step => [each, "shares its copy"])]) {
+    if (action === "shares its copy")
+      for (const other of _nodes) copies[other] = _merge(copies[other], copies[node]);
+    else copies[node] = (action === "likes" ? _like : _unlike)(copies[node], node);
+  }
+  return _nodes.map((node) => _value(copies[node]));
 }
 
 judge({
@@ -55,4 +70,27 @@ judge({
 
   "every copy counts exactly the updates that have reached it, in 200 random runs": () =>
     Array.from({ length: 200 }, _randomRun).find((verdict) => verdict !== true) ?? true,
+
+  "a like can be taken back at a node that has not heard of it": () => {
+    const verdict = _shows(_merge(_like(_empty, "A"), _unlike(_empty, "B")), 0);
+    return verdict === true || `Like at A. Unlike at B. A merges the copy of B. ${verdict}`;
+  },
+  "all nodes show the right number after many updates and a complete exchange": () =>
+    overInputs(_afterExchange, (pick) => {
+      let likes = 0;
+      const steps = pick.list(1, 120, (): _Step => {
+        const node = pick.oneOf(_nodes);
+        const wanted = pick.oneOf(["likes", "unlikes", "shares its copy"]);
+        const action = wanted === "unlikes" && likes === 0 ? "likes" : wanted;
+        if (action !== "shares its copy") likes += action === "likes" ? 1 : -1;
+        return [node, action];
+      });
+      return {
+        args: [steps],
+        story: `${steps.map((step) => step.join(" ")).join(". ")}. Then all nodes share their copies.`,
+        check: (shown) =>
+          shown.every((value) => value === likes) ||
+          `A, B and C show ${shown.join(", ")} instead of ${likes}.`,
+      };
+    }),
 });

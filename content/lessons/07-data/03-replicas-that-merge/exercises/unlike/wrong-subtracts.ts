@@ -1,6 +1,6 @@
 /**
- * A copy from before the unlike brings the like back. Your merge takes the older copy for the newer one.
- * Can you record an unlike so that no number ever gets smaller?
+ * A merge with a copy from before the unlike changes the count. How does your merge know which numbers are newer? Can
+ * you record an unlike so that no number ever gets smaller?
  */
 type Likes = Counts;
 

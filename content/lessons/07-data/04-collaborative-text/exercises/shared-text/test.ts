@@ -32,12 +32,12 @@ const _cutOff = (node: string, atMs: number, forMs: number) =>
     ]);
 
 /** A script, followed by a read at each replica. */
-const _setup = (script: _Script, faults: Fault[]) => ({
+const _setup = (script: _Script, faults: Fault[], readMs = 3_000) => ({
   nodes: _nodes,
   model: _model,
   faults,
-  workload: scripted([...script, ..._nodes.map((at) => _ask(at, 3_000, { f: "read" }))], { patienceMs: 12 }),
-  until: { timeMs: 3_020 },
+  workload: scripted([...script, ..._nodes.map((at) => _ask(at, readMs, { f: "read" }))], { patienceMs: 12 }),
+  until: { timeMs: readMs + 20 },
 });
 
 const _replies = ({ history }: Run, ...kinds: string[]) =>
@@ -50,8 +50,8 @@ const _unanswered = ({ history }: Run) =>
     : null;
 const _quoted = (texts: string[], separator = ", ") => texts.map((text) => `“${text}”`).join(separator);
 
-function _endsWith(allowed: string[], script: _Script, faults: Fault[] = []) {
-  const run = simulate(sharedText, _setup(script, faults));
+function _endsWith(allowed: string[], script: _Script, faults: Fault[] = [], readMs?: number) {
+  const run = simulate(sharedText, _setup(script, faults, readMs));
   const [texts, late] = [_replies(run, "read"), _unanswered(run)];
   if (late !== null) return fails(late, { reason: "late", shows: run });
   if (new Set(texts).size > 1)
@@ -154,6 +154,35 @@ judge(
         wrong: (run) => _unanswered(run) ?? _mistakeIn(run),
         stopAtFailure: true,
       }),
+    "three long words at the same place stay whole through a long partition": () => {
+      const words = ["partitioning", "REPLICATIONS", "012345678901"];
+      const orders = ["012", "021", "102", "120", "201", "210"].map(
+        (order) => `[${[...order].map((i) => words[Number(i)]).join("")}]`,
+      );
+      return _endsWith(
+        orders,
+        [..._type("B", 0, 0, "[]"), ...words.flatMap((word, i) => _type(_nodes[i]!, 1_200, 1, word))],
+        [..._cutOff("A", 1_190, 6_000), ..._cutOff("B", 1_190, 3_000)],
+        9_000,
+      );
+    },
+    "many edits of two users may overtake the first character": () =>
+      _endsWith(
+        ["abc!"],
+        [
+          ..._type("A", 0, 0, "abcdefghijklmno"),
+          ..._type("B", 1_200, 15, "!"),
+          ...Array.from({ length: 12 }, (_, i) => _delete("B", 1_220 + 15 * i, 3)),
+        ],
+        [delay("A", "C", { nth: 1, forMs: 1_600 })],
+      ),
+    "a hundred characters fit between two others": () => {
+      const line = "0123456789".repeat(10);
+      return _endsWith(
+        [`[ab${line.slice(0, 90)}!${line.slice(90)}]`],
+        [..._type("A", 0, 0, "[ab]"), ..._type("A", 60, 3, line), ..._type("A", 1_600, 93, "!")],
+      );
+    },
   },
   { stopAtFailure: true },
 );

@@ -1,18 +1,13 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 
-/** Each letter of `before` is the owner of one shard, and each letter of `names` is a node. */
-const _check = (before: string, names: string) => {
-  const [owners, nodes] = [[...before], [...names]];
-  const map = rebalance([...owners], [...nodes]);
-  const said = `For ${before} and the nodes ${nodes.join(", ")}, you return ${map.join("")}.`;
+const _verdictOn = (map: string[], owners: string[], nodes: string[]) => {
   const counts = (of: readonly string[]) => nodes.map((node) => of.filter((owner) => owner === node).length);
-  if (map.length !== owners.length)
-    return fails(`${said} The number of shards has changed.`, { reason: "length" });
+  if (map.length !== owners.length) return fails("The number of shards has changed.", { reason: "length" });
   if (map.some((owner) => !nodes.includes(owner)))
-    return fails(`${said} An owner is not in the cluster.`, { reason: "left" });
+    return fails("An owner is not in the cluster.", { reason: "left" });
   const [least, most] = [Math.min(...counts(map)), Math.max(...counts(map))];
   if (most - least > 1)
-    return fails(`${said} The nodes own between ${least} and ${most} shards.`, { reason: "uneven" });
+    return fails(`The nodes own between ${least} and ${most} shards.`, { reason: "uneven" });
 
   // The most shards stay if the fullest nodes get the largest quotas.
   const quotas = counts(map).sort((a, b) => b - a);
@@ -21,10 +16,16 @@ const _check = (before: string, names: string) => {
     .reduce((sum, count, i) => sum + Math.min(count, quotas[i]!), 0);
   const needed = owners.length - staying;
   const moved = map.filter((owner, shard) => owner !== owners[shard]).length;
-  return (
-    moved === needed || fails(`${said} Shards moved: ${moved}. Moves needed: ${needed}.`, { reason: "moves" })
-  );
+  return moved === needed || fails(`Shards moved: ${moved}. Moves needed: ${needed}.`, { reason: "moves" });
 };
+
+/** Each letter of `before` is the owner of one shard, and each letter of `names` is a node. */
+function _check(before: string, names: string) {
+  const map = rebalance([...before], [...names]);
+  const verdict = _verdictOn(map, [...before], [...names]);
+  const said = `For ${before} and the nodes ${[...names].join(", ")}, you return ${map.join("")}.`;
+  return verdict === true || fails(`${said} ${verdict.says}`, { reason: verdict.reason! });
+}
 
 const _all = (...cases: [string, string][]) =>
   cases.map(([before, names]) => _check(before, names)).find((result) => result !== true) ?? true;
@@ -42,5 +43,17 @@ judge({
       ["ABBBBBBBCCC", "ABCD"],
       ["AAAABBCCDDD", "ABC"],
       ["CC", "ABC"],
+    ),
+  "the fewest shards move in clusters of many sizes": () =>
+    overInputs(
+      rebalance,
+      (pick) => {
+        const lowest = pick.integer(1, 3);
+        const nodes = pick.shuffled(pick.list(1, 12, (i) => `n${lowest + i}`));
+        const before = pick.integer(1, 12);
+        const owners = pick.list(1, 60, () => `n${pick.integer(1, before)}`);
+        return { args: [owners, nodes], check: (map) => _verdictOn(map, owners, nodes) };
+      },
+      { count: 100 },
     ),
 });

@@ -1,5 +1,5 @@
 import { explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 import { asynchronous, delay, simulate, systemModel } from "@lightcone/simulation";
 
 const _rules = { onBooking, handover };
@@ -54,4 +54,11 @@ judge({
     );
     return !phase || `In the phase ${phase}, \`onBooking\` returns ${JSON.stringify(onBooking(phase))}.`;
   },
+
+  "Handover is right for lists of any length": () =>
+    overInputs(handover, (pick) => {
+      const copy = pick.list(0, 30, (i) => `Guest ${i + 1}`);
+      const later = pick.list(0, 30, (i) => `Guest ${copy.length + i + 1}`);
+      return { args: [[...copy, ...later], copy.length], expected: later };
+    }),
 });

@@ -1,19 +1,20 @@
 import { fails, judge } from "@lightcone/checkers/judge";
 
 const _hot = ["cat", "goal", "launch"];
-const _fans = (post: string, count: number) => upTo(count).map((i) => `${post} fan ${i}`);
+const _fans = (post: string, count: number) =>
+  upTo(count).map((i) => (post === "launch" ? `fan${i}@example.org` : `${post} fan ${i}`));
 
 /** Stores 100 likes for each post, each of them `times` times, and reads the totals. */
-const _counts = (times: number) => {
-  const posts = [..._hot, "lunch", "rain"];
+const _counts = (times: number, hot = _hot, others = ["lunch", "rain"]) => {
+  const posts = [...hot, ...others];
   const sets = new Map<string, Set<string>>();
   for (const post of posts)
     for (const user of upTo(times).flatMap(() => _fans(post, 100))) {
-      const key = writeKey(post, user, _hot.includes(post));
+      const key = writeKey(post, user, hot.includes(post));
       sets.set(key, (sets.get(key) ?? new Set<string>()).add(user));
     }
   for (const post of posts) {
-    const total = readKeys(post, _hot.includes(post)).reduce(
+    const total = readKeys(post, hot.includes(post)).reduce(
       (sum, key) => sum + (sets.get(key)?.size ?? 0),
       0,
     );
@@ -35,7 +36,7 @@ judge({
       for (const key of keys) load[hash(key) % 16]! += 1;
       const most = Math.max(...load);
       if (most > 1_000)
-        return fails(`One node gets ${most} likes of "${post}".`, {
+        return fails(`One node gets ${most} likes of "${post}", from users such as "${_fans(post, 1)[0]}".`, {
           reason: new Set(keys).size === 1 ? "one" : "several",
         });
     }
@@ -49,4 +50,6 @@ judge({
     const { length } = readKeys("lunch", false);
     return length === 1 || fails(`It uses ${length} keys.`, { reason: "several" });
   },
+  "the posts post1, post11 and post12 do not share their likes": () =>
+    _counts(1, ["post1", "post11"], ["post12"]),
 });

@@ -1,6 +1,6 @@
 /**
- * All likes of the post go to one key, and so to one node. What else do you know about a like that could choose
- * among several keys?
+ * All likes of the post go to one key, and so to one node. What differs between these likes, and does your key depend
+ * on it?
  */
 const writeKey = (post: string, user: string, isHot: boolean): string => post;
 

@@ -1,5 +1,6 @@
 import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import {
+  clog,
   constant,
   type Fault,
   isolate,
@@ -87,6 +88,13 @@ judge(
       _closes([20, 38], [29], lossy({ probability: 0 }), [isolate("N29", { atMs: 0, forMs: 1_000 })]),
     "the ring closes if all messages take equally long": () =>
       _closes([20, 38], [5, 29, 50], links({ latency: constant({ ms: 5 }) })),
+    "a single node is joined by a newcomer that was cut off": () =>
+      _closes([30], [7], lossy({ probability: 0 }), [isolate("N7", { atMs: 0, forMs: 1_000 })]),
+    "a large ring closes although a newcomer is cut off and messages are lost": () =>
+      _closes([2, 9, 14, 20, 27, 33, 38, 47, 55], [0, 10, 11, 29, 63], lossy({ probability: 0 }), [
+        isolate("N10", { atMs: 0, forMs: 1_000 }),
+        clog("N14", "N10", { atMs: 1_000, forMs: 60 }),
+      ]),
   },
   { stopAtFailure: true },
 );

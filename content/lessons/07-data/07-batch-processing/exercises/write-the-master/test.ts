@@ -4,7 +4,6 @@ import {
   crashStop,
   defineProtocol,
   effects,
-  type Fault,
   simulate,
   synchronous,
   systemModel,
@@ -15,7 +14,7 @@ type _Message =
   | { type: "Done"; task: number; count: number }
   | { type: "Total"; sum: number };
 type _State = { queue: number[]; runs: number; totals: { sum: number; atMs: number }[] };
-type _Scene = { taskMs?: Record<string, number>; faults?: Fault[] };
+type _Scene = { taskMs?: Record<string, number>; crashMs?: Record<string, number> };
 const _effects = effects<_Message, "work">();
 
 /** The workers and the user. */
@@ -50,6 +49,12 @@ const _others = (counts: number[], { taskMs = {} }: _Scene) => {
   });
 };
 
+const _storyOf = ({ taskMs = {}, crashMs = {} }: _Scene) =>
+  [
+    ...Object.entries(taskMs).map(([worker, ms]) => `${worker} takes ${ms} ms for a task.`),
+    ...Object.entries(crashMs).map(([worker, ms]) => `${worker} crashes at ${ms} ms.`),
+  ].join(" ") || "All workers are healthy.";
+
 function _finishes(scenes: _Scene[], withinMs: number, mostRuns = Infinity) {
   for (const [i, scene] of scenes.entries()) {
     // One file is empty, and two have the same length.
@@ -60,14 +65,15 @@ function _finishes(scenes: _Scene[], withinMs: number, mostRuns = Infinity) {
       nodes: ["User", "Master", "A", "B", "C"],
       versions: { Master: master },
       model: systemModel({ timing: synchronous({ deltaMs: 5 }), failures: crashStop({ f: 2 }) }),
-      faults: scene.faults ?? [],
+      faults: Object.entries(scene.crashMs ?? {}).map(([worker, atMs]) => crash(worker, { atMs })),
       until: { timeMs: 2 * withinMs },
       seed: privateSeed(i + 1),
     });
     const [user, , ...machines] = run.worldAt(run.metrics.events - 1).nodes;
     const [total, second] = user!.state!.totals;
     const runs = machines.reduce((all, { state }) => all + (state?.runs ?? 0), 0);
-    const failure = (reason: string, says: string) => fails(says, { reason, shows: run });
+    const failure = (reason: string, says: string) =>
+      fails(`${_storyOf(scene)} ${says}`, { reason, shows: run });
     if (runs > mostRuns)
       return failure("cost", `The master sends Run ${runs} times, but may send it only ${mostRuns} times.`);
     if (!total || total.atMs > withinMs)
@@ -101,7 +107,17 @@ judge(
     "the job survives two crashes": () =>
       _finishes(
         _pairs.flatMap(([one, other]) =>
-          [50, 250, 450].map((atMs) => ({ faults: [crash(one, { atMs: 50 }), crash(other, { atMs })] })),
+          [50, 250, 450].map((atMs) => ({ crashMs: { [one]: 50, [other]: atMs } })),
+        ),
+        2_000,
+      ),
+    "the job survives a crash at any time, while another worker is slow or crashes too": () =>
+      _finishes(
+        _pairs.flatMap(([one, other]) =>
+          [1, 150, 250, 350, 550, 750].flatMap((atMs): _Scene[] => [
+            { crashMs: { [one]: atMs, [other]: 250 } },
+            ...[390, 3_000].map((ms) => ({ crashMs: { [one]: atMs }, taskMs: { [other]: ms } })),
+          ]),
         ),
         2_000,
       ),

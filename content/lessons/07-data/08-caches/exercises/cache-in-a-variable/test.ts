@@ -97,4 +97,33 @@ judge({
         _isFresh([_write("Ann", 0, 11), _write("Bob", 20, 12), _read("Cleo", 70), _read("Cleo", 300)], fault),
       ),
     ),
+
+  "a slow query may overlap several writes and reads": () =>
+    _firstFailure(
+      [
+        [11, 12],
+        [12, 10, 0],
+        [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12],
+      ].flatMap((prices) => {
+        const writes = prices.map((price, i) => _write("Bob", 20 + 50 * i, price));
+        return [[], [_read("Cleo", 700)]].map((between) =>
+          _isFresh([_read("Ann", 0), ...writes, ...between, _read("Cleo", 2_000)], _slowAnswer(1, 800)),
+        );
+      }),
+    ),
+  "every price is cached again after a race": () =>
+    _firstFailure(
+      [12, 10, 0].map((price) => {
+        const script = [_read("Ann", 0), _write("Bob", 20, price), _read("Cleo", 500)];
+        const before = _queriesIn(_run(script, _slowAnswer(1, 200)));
+        const run = _run([...script, _read("Cleo", 9_000)], _slowAnswer(1, 200));
+        return (
+          _queriesIn(run) === before ||
+          fails(
+            `Bob sets the price to ${price}. Later, Cleo reads twice, and her second read reaches the database.`,
+            { shows: run },
+          )
+        );
+      }),
+    ),
 });

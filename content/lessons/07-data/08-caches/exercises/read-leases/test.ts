@@ -1,7 +1,8 @@
 import { checkLinearizability, type Specification } from "lightcone/checkers";
-import { fails, judge, overSeeds } from "lightcone/checkers/judge";
+import { fails, judge, overFaults, overSeeds } from "lightcone/checkers/judge";
 import {
   asynchronous,
+  clog,
   constant,
   delay,
   executionOf,
@@ -97,30 +98,40 @@ function _slowLinks(seed: number) {
   return _setup(script, delays);
 }
 
+function _mostlyHits(cache: string, value: number) {
+  const run = simulate(leasedCache, _setup([_write(0, value), ..._reads(cache, 320, 60, 10)]));
+  const hits = _waitsMs(run, "reader").filter((ms) => ms < 1).length;
+  return (
+    _mistakeIn(run) ??
+    (hits >= 30 ||
+      fails(`With the value ${value}, ${cache} answers ${hits} of 60 reads immediately.`, {
+        reason: "misses",
+        shows: run,
+      }))
+  );
+}
+
+function _hasNoHerd(before: _Script, atMs: number) {
+  const runs = [1, 20].map((count) =>
+    simulate(leasedCache, _setup([...before, ..._reads("B", atMs, count, 0)])),
+  );
+  const [one, herd] = runs.map((run) => {
+    const { envelopes, nodes } = executionOf(run);
+    return envelopes.filter(({ to }) => nodes[to] === "db").length;
+  });
+  return (
+    _mistakeIn(runs[1]!) ??
+    (herd! <= one! ||
+      fails(`The database gets ${herd} messages instead of ${one}.`, { reason: "herd", shows: runs[1]! }))
+  );
+}
+
 judge(
   {
     "a read returns 0 at first, and later the value of a write": () =>
       _check([..._reads("B", 0, 2, 700), _write(350, 7)]),
-    "a busy cache answers at least half of its reads immediately": () => {
-      const run = simulate(leasedCache, _setup([_write(0, 7), ..._reads("B", 320, 60, 10)]));
-      const hits = _waitsMs(run, "reader").filter((ms) => ms < 1).length;
-      return (
-        _mistakeIn(run) ??
-        (hits >= 30 || fails(`It answers ${hits} of 60 immediately.`, { reason: "misses", shows: run }))
-      );
-    },
-    "twenty simultaneous reads cost the database no more than one": () => {
-      const runs = [1, 20].map((count) => simulate(leasedCache, _setup(_reads("B", 0, count, 0))));
-      const [one, herd] = runs.map((run) => {
-        const { envelopes, nodes } = executionOf(run);
-        return envelopes.filter(({ to }) => nodes[to] === "db").length;
-      });
-      return (
-        _mistakeIn(runs[1]!) ??
-        (herd! <= one! ||
-          fails(`The database gets ${herd} messages instead of ${one}.`, { reason: "herd", shows: runs[1]! }))
-      );
-    },
+    "a busy cache answers at least half of its reads immediately": () => _mostlyHits("B", 7),
+    "twenty simultaneous reads cost the database no more than one": () => _hasNoHerd([], 0),
     "writes finish while reads keep coming, and no read is stale": () =>
       _check([..._reads("B", 0, 30, 15), ..._reads("C", 50, 30, 15), _write(60, 1), _write(70, 2)]),
     "requests finish while writes keep coming": () =>
@@ -153,6 +164,35 @@ judge(
         vary: _slowLinks,
         wrong: _mistakeIn,
         stopAtFailure: true,
+      }),
+    "the value 0 is cached like any other": () => _mostlyHits("C", 0),
+    "twenty simultaneous reads cost no more than one after a write has emptied the cache": () =>
+      _hasNoHerd([..._reads("B", 0, 1, 0), _write(350, 7)], 1_000),
+    "all requests are correct and in time through long and repeated partitions": () =>
+      overFaults({
+        kinds: {
+          "cut from db": ({ atMs, forMs }, pick) => clog("db", pick.oneOf(["B", "C"]), { atMs, forMs }),
+          "cut to db": ({ atMs, forMs }, pick) => clog(pick.oneOf(["B", "C"]), "db", { atMs, forMs }),
+        },
+        withinMs: 1_200,
+        longestMs: 3_000,
+        run: ({ faults, calmAtMs }) =>
+          simulate(
+            leasedCache,
+            _setup(
+              [
+                ...[5, 0, 0, 9, 10, 3, 5, 8, 2, 11, 1, 0].map((value, i) => _write(30 + 110 * i, value)),
+                ..._reads("B", 0, 6, 250),
+                ..._reads("C", 100, 6, 300),
+                ..._reads("B", calmAtMs + 10, 1, 0),
+              ],
+              faults,
+            ),
+          ),
+        check: (run) =>
+          _mistakeIn(run) ??
+          (!_waitsMs(run, "reader").includes(Infinity) ||
+            fails("A read still waits after the network has been healthy for 300 ms.", { reason: "stuck" })),
       }),
   },
   { stopAtFailure: true },

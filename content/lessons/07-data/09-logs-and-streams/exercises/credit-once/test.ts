@@ -23,7 +23,7 @@ const _worker: Service = ({ self, report }) => {
 };
 
 const _database =
-  (interestAtMs: number | null): Service =>
+  (interestMs: number[]): Service =>
   ({ report }) => {
     let account = { holder: "Ann", balance: 0 };
     let version = 1;
@@ -32,8 +32,8 @@ const _database =
       version++;
       report({ balance: account.balance ?? null, holder: account.holder ?? null });
     }
-    if (interestAtMs !== null)
-      setTimeout(() => write({ ...account, balance: account.balance + 1 }), interestAtMs);
+    for (const atMs of interestMs)
+      setTimeout(() => write({ ...account, balance: account.balance + 1 }), atMs);
     return async (request) => {
       if (request.method === "PUT") {
         const next = await request.json();
@@ -45,13 +45,13 @@ const _database =
     };
   };
 
-function _play(faults: Fault[], interestAtMs: number | null = null) {
-  const services = { broker: brokerOf([_payments], ["A", "B"]), database: _database(interestAtMs) };
+function _play(faults: Fault[], interestMs: number[] = [], payments = _payments, timeMs = 2_000) {
+  const services = { broker: brokerOf([payments], ["A", "B"]), database: _database(interestMs) };
   const run = simulate(defineServices({ ...services, A: _worker, B: _worker }), {
     nodes: ["broker", "A", "database", "B"],
     model: dataCenter,
     faults,
-    until: { timeMs: 2000 },
+    until: { timeMs },
   }).drawn({
     view: ({ owners, balance = 0, offsets = [] }, { self }) => {
       if (self === "broker") return { owner: owners?.[0] ?? null };
@@ -67,7 +67,14 @@ function _play(faults: Fault[], interestAtMs: number | null = null) {
     },
   });
   const [broker, , database] = run.worldAt(run.metrics.events - 1).nodes.map(({ state }) => state);
-  return { run, committed: broker!.bookmarks[0], balance: database!.balance ?? 0, holder: database!.holder };
+  return {
+    run,
+    payments,
+    timeMs,
+    committed: broker!.bookmarks[0],
+    balance: database!.balance ?? 0,
+    holder: database!.holder,
+  };
 }
 
 /** The event after which the balance no longer changes. */
@@ -79,12 +86,19 @@ function _lastWrite(run: ReturnType<typeof _play>["run"]) {
   return event;
 }
 
-function _hasBalance({ run, committed, balance }: ReturnType<typeof _play>, expected: number, story: string) {
-  if (committed < _payments.length)
-    return fails(`${story} After two seconds, only ${committed} of 3 payments are committed.`, {
-      shows: run,
-      reason: "stuck",
-    });
+function _hasBalance(
+  { run, payments, timeMs, committed, balance }: ReturnType<typeof _play>,
+  expected: number,
+  story: string,
+) {
+  if (committed < payments.length)
+    return fails(
+      `${story} After ${timeMs / 1_000} seconds, only ${committed} of ${payments.length} payments are committed.`,
+      {
+        shows: run,
+        reason: "stuck",
+      },
+    );
   return (
     balance === expected ||
     fails(`${story} The balance ends at ${balance} instead of ${expected}.`, {
@@ -122,8 +136,35 @@ judge({
     ),
 
   "neither a payment nor the interest gets lost": () =>
-    _atEveryMoment((atMs) => _hasBalance(_play([], atMs), 46, `The bank adds 1 in interest at ${atMs} ms.`)),
+    _atEveryMoment((atMs) =>
+      _hasBalance(_play([], [atMs]), 46, `The bank adds 1 in interest at ${atMs} ms.`),
+    ),
 
   "the account keeps its other fields": () =>
     _play([]).holder === "Ann" || "After the payments, the account no longer has the name of its holder.",
+
+  "a payment is credited however often the bank pays interest": () => {
+    for (const length of [10, 40, 150]) {
+      const interestMs = Array.from({ length }, (_, i) => 5 + 15 * i);
+      const story = `B is down, and the bank adds 1 in interest every 15 ms, ${length} times.`;
+      const result = _hasBalance(
+        _play([crash("B", { atMs: 1 })], interestMs, _payments, 10_000),
+        45 + length,
+        story,
+      );
+      if (result !== true) return result;
+    }
+    return true;
+  },
+  "twelve payments add up through freezes, a crash and interest": () =>
+    _atEveryMoment((atMs) => {
+      const payments = ["10", "10", "0", "25", "1", "2", "3", "4", "5", "100", "20", "20"];
+      const faults = [
+        pause("A", { atMs, forMs: 2_000 }),
+        pause("B", { atMs: 1_300, forMs: 1_000 }),
+        crash("A", { atMs: 2_000 + 2 * atMs }),
+      ];
+      const story = `A freezes at ${atMs} ms for two seconds, and crashes ${atMs} ms after waking up. B freezes at 1300 ms for a second. The bank adds 1 in interest three times.`;
+      return _hasBalance(_play(faults, [35, 700, 2_025 + atMs], payments, 5_000), 203, story);
+    }),
 });

@@ -1,6 +1,6 @@
 /**
- * A payment or the interest is lost. A refused write means that somebody has changed the account, but not that they have
- * credited your payment. What should happen next?
+ * The balance is too low after the bank has paid interest. What does your code do if the account changes between its
+ * read and its write?
  */
 async function credit(offset: number, amount: number) {
   const response = await fetch("http://database/account");

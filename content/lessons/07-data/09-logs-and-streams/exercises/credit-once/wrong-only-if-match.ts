@@ -1,6 +1,6 @@
 /**
- * A credited a payment but crashed before its commit, so B got the same payment again. What could B find in the account
- * that says it has already been credited?
+ * A crashed, B took over, and the balance is too high. B can get a payment that A has already credited. What does your
+ * code then read from the account, and what does it decide? Follow it for the offset in this run.
  */
 async function credit(offset: number, amount: number) {
   while (true) {

@@ -1,6 +1,6 @@
 /**
- * When A wakes up, B is already several payments ahead, and A credits an old one again. Does your check recognize every
- * earlier offset, also after a refused write?
+ * A froze and woke up, and the balance is too high. By then, B can be several payments ahead. What does your code
+ * decide about A's old payment, also after a refused write?
  */
 async function credit(offset: number, amount: number) {
   while (true) {
