@@ -1,5 +1,5 @@
 import { casRegister, checkLinearizability, explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 import { mutants, type Place, raft, raftsRules, type Rules, stage } from "@lightcone/protocols/raft";
 import {
   closedLoop,
@@ -76,6 +76,9 @@ const _canMeet = (own: readonly number[], sent: readonly number[]) => {
   return conflict < 0 || sent.every((term, i) => i < conflict || own[i] !== term);
 };
 
+const _messageInWords = (terms: number[], after: number, sent: number[]) =>
+  `The terms in the log are: ${terms.join(", ") || "none"}. The leader sends entries to put after index ${after}, with the terms: ${sent.join(", ") || "none"}.`;
+
 /** A log and a message for which the rule returns a wrong log; null if there are none. */
 const _mergedWrongly = () => {
   for (const { terms, log } of _logs)
@@ -86,7 +89,7 @@ const _mergedWrongly = () => {
         const [yours, rafts] = [logRules, raftsRules].map(({ merge }) => merge(log, after, entries).entries);
         if (JSON.stringify(yours) !== JSON.stringify(rafts))
           return {
-            says: `The terms in the log are: ${terms.join(", ") || "none"}. The leader sends entries to put after index ${after}, with the terms: ${sent.join(", ") || "none"}.`,
+            says: _messageInWords(terms, after, sent),
             reason: ["too little", "others", "too much"][1 + Math.sign(yours!.length - rafts!.length)]!,
           };
       }
@@ -141,7 +144,7 @@ judge({
     if (!wrong) return true;
     const { candidate, own } = wrong;
     return fails(
-      `The candidate's last entry has index ${candidate.index} and term ${candidate.term}. The voter's has index ${own.index} and term ${own.term}.`,
+      `The candidate's last entry has index ${candidate.index} and term ${candidate.term}. The voter's has index ${own.index} and term ${own.term}. Your rule returns ${logRules.isUpToDate(candidate, own)}.`,
       { reason: _kindOf(wrong) },
     );
   },
@@ -161,4 +164,71 @@ judge({
       })
     );
   },
+  "isUpToDate: the answer is correct for long logs and late terms": () =>
+    overInputs(logRules.isUpToDate, (pick) => {
+      const place = (term: number) => ({ term, index: pick.integer(1, 10_000_000) });
+      const own = place(pick.integer(1, 200));
+      const candidate = place(pick.oneOf([own.term, own.term + 1, pick.integer(1, 200)]));
+      return { args: [candidate, own], expected: raftsRules.isUpToDate(candidate, own) };
+    }),
+
+  "stepsDown: the answer is correct for any role and any two terms": () =>
+    overInputs(logRules.stepsDown, (pick) => {
+      const role = pick.oneOf(["follower", "candidate", "leader"]);
+      const term = pick.integer(1, 200);
+      const heardTerm = pick.integer(1, 200);
+      const state = { role, term, leading: role === "leader" ? {} : null } as never;
+      return {
+        args: [heardTerm, state],
+        story: `The rule is asked about a ${role} in term ${term} that hears of term ${heardTerm}.`,
+        expected: raftsRules.stepsDown(heardTerm, state),
+      };
+    }),
+
+  "merge: the result is correct for long logs": () =>
+    overInputs(logRules.merge, (pick) => {
+      const term = pick.integer(2, 12);
+      const shared = pick.list(0, 15, () => term - 1);
+      const [ownTerm, leadersTerm] = pick.shuffled([term, term + 1]);
+      const own = [...shared, ...pick.list(0, 15, () => ownTerm!)];
+      const leaders = [...shared, ...pick.list(0, 15, () => leadersTerm!)];
+      const after = pick.integer(0, shared.length);
+      const sent = leaders.slice(after, pick.integer(after, leaders.length));
+      const args = [
+        { base: { index: 0, term: 0 }, entries: _entries(own, 0) },
+        after,
+        _entries(sent, after),
+      ] as const;
+      return {
+        args,
+        story: _messageInWords(own, after, sent),
+        check: ({ entries }) =>
+          JSON.stringify(entries) === JSON.stringify(raftsRules.merge(...args).entries) ||
+          `Your log then has the terms: ${entries.map((entry) => entry.term).join(", ") || "none"}.`,
+      };
+    }),
+
+  "toCommit: a follower commits safely, and keeps up with its leader": () =>
+    overInputs(logRules.toCommit, (pick) => {
+      const args = [pick.integer(0, 2_000), pick.integer(0, 2_000)] as const;
+      const safe = raftsRules.toCommit(...args);
+      return {
+        args,
+        check(index) {
+          if (!(index <= safe)) return "The follower cannot know that its log is committed that far.";
+          // A follower that is still catching up may wait.
+          return (
+            index === safe || safe < args[0] || "The follower has a committed entry that it does not commit."
+          );
+        },
+      };
+    }),
+
+  "mayCommit: the answer is correct in late terms, too": () =>
+    overInputs(logRules.mayCommit, (pick) => {
+      const entryTerm = pick.integer(1, 200);
+      // For consecutive terms, either answer is safe.
+      const term = entryTerm + pick.oneOf([0, pick.integer(2, 200)]);
+      return { args: [entryTerm, term], expected: raftsRules.mayCommit(entryTerm, term) };
+    }),
 });

@@ -1,7 +1,4 @@
-/**
- * Your rule refuses a candidate whose last entry is from a later term, because its log is shorter. Which of the two
- * logs is more recent?
- */
+/** Your rule refuses a candidate whose last entry is from a later term. Which of the two logs is more recent? */
 import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;

@@ -1,6 +1,6 @@
 /**
- * A server with a long log was elected, and it does not have an entry that is committed. A long log may be full of
- * entries that no other server has. Which number shows how recent a log is?
+ * A server was elected although it does not have an entry that is committed. Compare its last entry with those of its
+ * voters. Which number shows how recent a log is?
  */
 import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 

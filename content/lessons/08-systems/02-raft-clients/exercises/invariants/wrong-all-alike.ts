@@ -1,6 +1,6 @@
 /**
- * Your invariant is false in the correct Raft: one server can receive an entry later than another. Up to which entry
- * must two logs be equal?
+ * Your invariant is false in the correct Raft. Look at the servers in the step that violates it. Does it allow for one
+ * server learning something later than another?
  */
 import { casRegister, checkLinearizability } from "lightcone/checkers";
 import type { State } from "lightcone/protocols/raft";

@@ -1,5 +1,5 @@
 import { casRegister, checkLinearizability, explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 import {
   type Command,
   configurationOf,
@@ -50,6 +50,10 @@ const _mayChange = (...commands: readonly Command[]) =>
 /** Whether a request counts as done if `last` is the last executed request of the client. */
 const _isDoneAfter = (last: string, id: string) =>
   promiseRules.isDone({ c1: { id: last, result: null } }, "c1", id);
+
+/** The sessions of c1, c2 and so on, whose last requests have these numbers. */
+const _sessionsAt = (numbers: number[]) =>
+  Object.fromEntries(numbers.map((number, i) => [`c${i + 1}`, { id: `c${i + 1}-${number}`, result: i }]));
 
 judge({
   "keeps: each term has at most one leader, even if a server restarts": _inSceneOf(
@@ -124,5 +128,55 @@ judge({
         });
     }
     return true;
+  },
+  "isDone: the answer is correct for many clients and many requests": () =>
+    overInputs(promiseRules.isDone, (pick) => {
+      const sessions = _sessionsAt(pick.list(0, 12, () => pick.integer(1, 2_000)));
+      const client = `c${pick.integer(1, 12)}`;
+      const args = [sessions, client, `${client}-${pick.integer(1, 2_000)}`] as const;
+      return { args, expected: raftsRules.isDone(...args) };
+    }),
+
+  "snapshot: it keeps the data and the session of every client": () =>
+    overInputs(promiseRules.snapshot, (pick) => {
+      const clients = pick.list(1, 120, () => 1);
+      const made = { ..._leaderWith().snapshot, machine: pick.integer(0, 9), sessions: _sessionsAt(clients) };
+      return {
+        args: [made],
+        story: `The register has the value ${made.machine}, and the number of sessions is ${clients.length}.`,
+        check({ machine, sessions }) {
+          if (machine !== made.machine) return `Your snapshot has the value ${JSON.stringify(machine)}.`;
+          const lost = Object.entries(made.sessions).find(
+            ([client, { id, result }]) => sessions[client]?.id !== id || sessions[client].result !== result,
+          );
+          return !lost || `Your snapshot does not have the complete session of ${lost[0]}.`;
+        },
+      };
+    }),
+
+  "readIndex: the answer is correct for long logs": () =>
+    overInputs(promiseRules.readIndex, (pick) => {
+      const commitIndex = pick.integer(0, 2_000);
+      const first = pick.integer(1, 2_000);
+      const enough = raftsRules.readIndex(commitIndex, first);
+      // The leader's first entry changes nothing, so a read need not see it.
+      const least = raftsRules.readIndex(commitIndex, first - 1);
+      return {
+        args: [commitIndex, first],
+        check: (index) =>
+          index > enough
+            ? "That entry may not exist."
+            : index >= least || "The read can miss a confirmed write.",
+      };
+    }),
+
+  "mayReconfigure: the leader can still change the members later in its term": () => {
+    const refused = [2, 10, 100].find((length) => {
+      const leader = _leaderWith(...Array.from({ length }, () => _noop));
+      return !promiseRules.mayReconfigure({ ...leader, commitIndex: length, lastApplied: length } as never);
+    });
+    return (
+      !refused || `The leader has committed all ${refused} entries of its term, and may not start a change.`
+    );
   },
 });

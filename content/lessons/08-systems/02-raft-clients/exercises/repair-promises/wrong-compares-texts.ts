@@ -1,6 +1,6 @@
 /**
- * As texts, "c1-9" comes after "c1-10", so your server never executes a client's tenth request. How can you compare
- * the ids correctly?
+ * Your server executes a client's second request, but not its tenth. Which two values does your rule compare for
+ * "c1-9" and "c1-10"?
  */
 import { hasSettled, type Rules } from "lightcone/protocols/raft";
 

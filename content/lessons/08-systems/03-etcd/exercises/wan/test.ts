@@ -37,6 +37,8 @@ const _within = (failed: number, limitMs: number) => () => {
 };
 judge({
   "the leader sends at most 50 heartbeats per second": () => {
+    if (!(heartbeatMs > 0))
+      return fails(`The interval is ${heartbeatMs} ms, but must be positive.`, { reason: "no interval" });
     const aSecond = (4 * 1_000) / heartbeatMs;
     return aSecond <= 50 || fails(`It sends ${Math.round(aSecond)}.`, { reason: "many" });
   },

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 
 const _old = { from: "A", accepted: { ballot: 1, value: "x" } };
 const _young = { from: "C", accepted: { ballot: 2, value: "y" } };
@@ -6,7 +6,8 @@ const _nothing = { from: "B", accepted: null };
 
 judge({
   "if no node reports a value, the proposer proposes its own": () =>
-    choose([_nothing, { ..._nothing, from: "C" }], "z") === "z",
+    choose([_nothing, { ..._nothing, from: "C" }], "z") === "z" ||
+    "Two nodes report nothing, and your function does not return its own value, z.",
 
   "if one value is reported, the proposer proposes it": () =>
     choose([_old, _nothing], "z") === "x" ||
@@ -19,20 +20,24 @@ judge({
 
   "the order of the reports does not matter": () =>
     choose([_old, _young], "z") === choose([_young, _old], "z") ||
-    "The same two reports lead to different values.",
+    "The reports of x in ballot 1 and y in ballot 2 lead to different values in the two orders.",
 
   "only the highest ballot counts": () => {
-    const [ninth, tenth] = [9, 10].map((ballot) => ({
-      from: "A",
-      accepted: { ballot, value: `of ballot ${ballot}` },
-    }));
-    const isLatest =
-      choose([ninth!, tenth!], "z") === "of ballot 10" &&
-      choose([{ ..._old, accepted: { ballot: 3, value: "x" } }, _young], "z") === "x";
-    return (
-      isLatest ||
-      "One of the two reports has a higher ballot, and your function returns the value of the other one."
-    );
+    for (const [x, y] of [
+      [9, 10],
+      [3, 2],
+    ] as const) {
+      const chosen = choose(
+        [
+          { from: "A", accepted: { ballot: x, value: "x" } },
+          { from: "C", accepted: { ballot: y, value: "y" } },
+        ],
+        "z",
+      );
+      if (chosen !== (x > y ? "x" : "y"))
+        return `A reports x in ballot ${x}, and C reports y in ballot ${y}. Your function returns ${chosen}.`;
+    }
+    return true;
   },
 
   "no order of events leads to two values, among the first 100,000 states": () => {
@@ -42,4 +47,18 @@ judge({
       fails("Nodes learn two different values.", { reason: verdict.counterexample.property })
     );
   },
+
+  "the choice is right for any number of promises, and any values": () =>
+    overInputs(choose, (pick) => {
+      const values = pick.shuffled(["x", 0, ""]);
+      const last = { ballot: pick.integer(2, 200), value: pick.oneOf(values) };
+      const others = pick.list(1, 11, () => {
+        const ballot = pick.integer(1, last.ballot - 1);
+        return pick.oneOf([null, { ballot, value: values[ballot % 3]! }]);
+      });
+      const promises = pick
+        .shuffled([last, ...others])
+        .map((accepted, i) => ({ from: "ABCDEFGHIJKL"[i]!, accepted }));
+      return { args: [promises, "z"], expected: last.value };
+    }),
 });

@@ -1,5 +1,5 @@
 /**
- * A node has accepted a value, and you propose your own one anyway. Perhaps a majority has already accepted the other
+ * A node has accepted a value, and your function returns something else. Perhaps a majority has already accepted that
  * value. What must the next proposer do in that case?
  */
 import type { Promised, Value } from "lightcone/protocols/paxos";

@@ -1,5 +1,5 @@
 /**
- * You use a reported value only if all nodes that promise have accepted it. But the majority that has chosen it and
+ * You return x if both nodes report it, but not if only the first one does. The majority that has chosen a value and
  * the majority that promises may have only one node in common. What do the other nodes report then?
  */
 import type { Promised, Value } from "lightcone/protocols/paxos";

@@ -1,14 +1,18 @@
 import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import {
   asynchronous,
+  constant,
   crash,
   crashStop,
+  delay,
+  draw,
   type Fault,
   links,
   partition,
   perfectClocks,
   scripted,
   simulate,
+  stream,
   systemModel,
   uniform,
 } from "lightcone/simulation";
@@ -20,9 +24,21 @@ type _Case = {
   network?: Parameters<typeof links>[0];
   faults?: Fault[];
   seed?: number;
+  values?: string[];
+  /** Each client asks only once, and so may get no answer. */
+  asksOnce?: boolean;
+  /** The time at which the network works again, if that is after the first second. */
+  calmAtMs?: number;
+  story?: string;
 };
 
-function _run({ nodes, asks, network, faults = [], seed = 1 }: _Case, timeMs: number) {
+/** A design with timers keeps trying throughout a long outage. */
+const _mostEvents = (calmAtMs = 0) => (calmAtMs > 1_000 ? 30_000 : 5_000);
+
+function _run(
+  { nodes, asks, network, faults = [], seed = 1, values = [..."mxbtez"], asksOnce, calmAtMs }: _Case,
+  timeMs: number,
+) {
   const model = systemModel({
     timing: asynchronous(),
     failures: crashStop({ f: 2 }),
@@ -33,27 +49,29 @@ function _run({ nodes, asks, network, faults = [], seed = 1 }: _Case, timeMs: nu
     client: `c${n + 1}`,
     at,
     atMs,
-    operation: { f: "propose", value: "mxbtez"[n] },
+    operation: { f: "propose", value: values[n] },
   }));
-  const workload = scripted(lines, { patienceMs: 200, retries: 50 });
+  const workload = scripted(lines, asksOnce ? { patienceMs: 10_000 } : { patienceMs: 200, retries: 50 });
   return simulate(consensus, {
     nodes,
     model,
     workload,
     faults,
     seed: privateSeed(seed),
-    until: { timeMs, events: 5_000 },
+    until: { timeMs, events: _mostEvents(calmAtMs) },
   });
 }
 
 function _failure(given: _Case) {
-  const run = _run(given, 6_000);
+  const { calmAtMs = 1_000, asksOnce, story = "" } = given;
+  const timeMs = asksOnce ? given.asks.at(-1)![1] + 100 : calmAtMs + 5_000;
+  const run = _run(given, timeMs);
   const answers = run.history.filter(({ kind }) => kind === "ok");
   const said = ({ client, result }: (typeof answers)[number]) =>
     `${client} is told ${JSON.stringify(result)}`;
   for (const answer of answers) {
     const failure = (reason: string, says: string) =>
-      fails(says, { reason, shows: _run(given, answer.at / 1_000 + 1) });
+      fails(story + says, { reason, shows: _run(given, answer.at / 1_000 + 1) });
     const isProposed = run.history.some(
       ({ at, operation }) => at <= answer.at && (operation as { value: string }).value === answer.result,
     );
@@ -61,9 +79,12 @@ function _failure(given: _Case) {
     if (answer.result !== answers[0]!.result)
       return failure("two values", `${said(answers[0]!)}, but ${said(answer)}.`);
   }
-  if (answers.length === given.asks.length) return null;
-  const limit = run.metrics.events >= 5_000 ? "5,000 events" : "six seconds";
-  return fails(`After ${limit}, ${answers.length} of ${given.asks.length} clients have an answer.`, {
+  if (asksOnce || answers.length === given.asks.length) return null;
+  const limit =
+    run.metrics.events >= _mostEvents(calmAtMs)
+      ? `${run.metrics.events} events`
+      : `${timeMs / 1_000} seconds`;
+  return fails(`${story}After ${limit}, ${answers.length} of ${given.asks.length} clients have an answer.`, {
     reason: "no answer",
     shows: run,
   });
@@ -81,6 +102,52 @@ const _inTurn = (nodes: string, gapMs: number): _Case["asks"] =>
   [...nodes].map((at, n) => [at, 1 + gapMs * n]);
 const _split = (groups: string[], atMs: number, forMs: number) =>
   partition({ groups: groups.map((group) => [...group]) }, { atMs, forMs });
+
+/** The nodes that can be reached in the first round trip of a ballot, and after it. The proposer comes first. */
+type _Ballot = [first: string, later: string];
+
+/** A request every 50 ms. A message takes 5 ms, so the second round trip starts 15 ms after a request is sent. */
+function _inBallots(nodes: number, ballots: _Ballot[], duplication = 0) {
+  const from = [..."ABCDE"].slice(0, nodes);
+  const only = (reached: string, atMs: number, forMs: number) =>
+    from
+      .filter((node) => !reached.includes(node))
+      .map((node) =>
+        partition({ from: from.filter((other) => other !== node), to: [node] }, { atMs, forMs }),
+      );
+  const told = ballots.map(([first, later]) => `${first[0]} (${first}, then ${later})`);
+  return {
+    nodes,
+    asks: _inTurn(ballots.map(([first]) => first[0]).join(""), 50),
+    asksOnce: true,
+    network: { latency: constant({ ms: 5 }), duplication },
+    faults: ballots.flatMap(([first, later], i) => [
+      ...only(first, 50 * i, 14),
+      ...only(later, 50 * i + 14, 36),
+    ]),
+    story: `Clients ask these nodes in turn, which reach only the nodes in parentheses: ${told.join(", ")}. `,
+  };
+}
+
+/** Up to nine ballots fail at once, so that the next five have large numbers. */
+function _unluckyBallots(seed: number): _Case {
+  const chance = stream(privateSeed(seed), "ballots");
+  let drawn = 0;
+  const below = (limit: number) => Math.floor(limit * draw(chance, drawn++));
+  const nodes = 3 + below(3);
+  const majority = Math.floor(nodes / 2) + 1;
+  const ballots = Array.from({ length: 5 }, (): _Ballot => {
+    const left = [..."ABCDE"].slice(0, nodes);
+    const first = Array.from({ length: majority }, () => left.splice(below(left.length), 1)).join("");
+    return [first, first.slice(0, majority - below(2))];
+  });
+  const proposer = ballots[0]![0][0]!;
+  const failed = Array.from({ length: seed > 60 ? below(10) : 0 }, (): _Ballot => [proposer, proposer]);
+  return {
+    ..._inBallots(nodes, [...failed, ...ballots], 0.3 * below(2)),
+    values: ["m", "", ..."xbtezacdfghi"],
+  };
+}
 
 judge(
   {
@@ -122,6 +189,35 @@ judge(
           stragglers: { share: 0.35, betweenMs: [10, 70] },
           calmAtMs: 300,
         },
+      })),
+
+    "an answer may arrive during a later ballot": () =>
+      _check(4, (n) => {
+        const given = _inBallots(5, [
+          ["ABC", "AB"],
+          ["ECD", "E"],
+          ["ABC", "AC"],
+          ["EBD", "EBD"],
+        ]);
+        const forMs = 95 + 5 * n;
+        return {
+          ...given,
+          faults: [...given.faults, delay("B", "A", { nth: 2, forMs })],
+          story: `${given.story}The second message from B to A takes ${forMs} ms. `,
+        };
+      }),
+    "many ballots in a row may each reach only some nodes": () => _check(120, _unluckyBallots),
+    "clients agree after a long outage in which nodes crash": () =>
+      _check(6, (n) => ({
+        nodes: 5,
+        asks: _inTurn("AE", 70),
+        faults: [
+          _split(["AB", "CD", "E"], 5 * n, 3_000),
+          crash("A", { atMs: 400 * n }),
+          crash("D", { atMs: 3_020 }),
+        ],
+        calmAtMs: 3_100,
+        story: `At ${5 * n} ms, the network splits into three parts for three seconds. A and D crash. `,
       })),
   },
   { stopAtFailure: true },

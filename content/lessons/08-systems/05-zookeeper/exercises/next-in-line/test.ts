@@ -1,16 +1,20 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 
 const _clients = 6;
 const _shared = share(waitFor, _clients);
 
+const _znode = (number: number) => `/lock/n-${String(number).padStart(10, "0")}`;
+
 /** Three clients are left. Others that waited between them are gone. */
-const _line = [3, 5, 9].map((number) => `/lock/n-${String(number).padStart(10, "0")}`);
+const _line = [3, 5, 9].map(_znode);
 
 /** Why some clients never get the lock. */
 const _whyNot = () => {
   const waits = _line.map((own) => ({ own, other: waitFor(_line, own) }));
   return waits.some(({ own, other }) => other !== null && other >= own) ? "waits for a later one" : "no lock";
 };
+
+const _watchedIn = (line: string[]) => line.map((own) => waitFor([...line], own));
 
 judge({
   "all six clients get the lock": () =>
@@ -30,4 +34,21 @@ judge({
 
   "each release notifies at most one client": () =>
     _shared.woken < _clients || `The clients were notified ${_shared.woken} times.`,
+
+  "the lock works for long lines with gaps": () =>
+    overInputs(_watchedIn, (pick) => {
+      let number = -1;
+      const line = pick.list(1, 15, () => _znode((number += pick.integer(1, 200))));
+      return {
+        args: [line],
+        story: `The znodes are ${line.join(", ")}.`,
+        check(watched) {
+          if (watched[0] !== null) return `The first client waits for ${watched[0]}.`;
+          const odd = watched.findIndex((other, i) => i > 0 && !line.slice(0, i).includes(other!));
+          if (odd >= 0) return `For ${line[odd]}, you return ${watched[odd]}, which is not an earlier znode.`;
+          const crowded = watched.find((other, i) => watched.indexOf(other) < i);
+          return !crowded || `Several clients watch ${crowded}.`;
+        },
+      };
+    }),
 });

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 import { draw, stream } from "@lightcone/simulation";
 
 const _keys = ["apple", "banana", "cherry", "date", "fig", "lemon", "plum", "quince"];
@@ -32,7 +32,31 @@ const _isServed = (half: 0 | 1) => () => {
 };
 
 judge({
-  "the result is a key of the partition": () => _halves.every(({ first }) => first >= 0),
+  "the result is a key of the partition": () => {
+    const odd = _halves.find(({ first }) => first < 0);
+    return (
+      !odd || `With the load ${JSON.stringify(odd.load)}, the result is ${JSON.stringify(splitAt(odd.load))}.`
+    );
+  },
   "the first half gets at most 1,000 requests per second, in 100 partitions": _isServed(0),
   "the second half gets at most 1,000 requests per second, in 100 partitions": _isServed(1),
+  "the split works with few keys, many keys and idle keys": () =>
+    overInputs(splitAt, (pick) => {
+      function half() {
+        const total = 1000 - pick.integer(0, 499);
+        const borders = [0, ...pick.list(0, 20, () => pick.integer(0, total)), total].sort((a, b) => a - b);
+        return borders.slice(1).map((border, i) => border - borders[i]!);
+      }
+      const loads = [...half(), ...half()];
+      const load = Object.fromEntries(loads.map((one, i) => [`key${String(i).padStart(2, "0")}`, one]));
+      return {
+        args: [load],
+        check(key) {
+          const first = Object.keys(load).indexOf(key);
+          if (first < 0) return "The partition has no such key.";
+          const asked = [_sum(loads.slice(0, first)), _sum(loads.slice(first))];
+          return Math.max(...asked) <= 1000 || `The halves get ${asked.join(" and ")} requests per second.`;
+        },
+      };
+    }),
 });

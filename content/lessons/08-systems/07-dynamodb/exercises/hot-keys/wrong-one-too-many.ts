@@ -1,6 +1,6 @@
 /**
- * The first half sometimes receives too many requests, but the second half never does. Your sum exceeds 1,000 at a
- * certain key. Which half does this key belong to?
+ * The first half sometimes receives too many requests, but the second half never does. At which key does the running
+ * total exceed 1,000, and which half must this key belong to?
  */
 type Load = Readonly<Record<string, number>>;
 

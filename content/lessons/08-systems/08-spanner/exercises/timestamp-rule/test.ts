@@ -1,4 +1,4 @@
-import { judge } from "@lightcone/checkers/judge";
+import { judge, overInputs } from "@lightcone/checkers/judge";
 import { spanner, spannersRules, transactions } from "@lightcone/protocols/spanner";
 import { simulate } from "@lightcone/simulation";
 
@@ -12,9 +12,16 @@ judge({
     assign(10, 5, [8, 12]) >= 12 ||
     "A participant has sent the prepare timestamp 12, but the commit is earlier.",
   "it is not later than necessary": () => {
-    const latest = [assign(10, 5, [8, 12]) - 12, assign(10, 5, []) - 10, assign(10, 12, []) - 12.001];
-    const tooLateMs = Math.max(...latest);
-    return tooLateMs < 0.0005 || `It could be ${tooLateMs.toFixed(3)} ms earlier.`;
+    for (const [lastMs, preparedMs, enoughMs] of [
+      [5, [8, 12], 12],
+      [5, [], 10],
+      [12, [], 12.001],
+    ] as const) {
+      const timestamp = assign(10, lastMs, preparedMs);
+      if (!(timestamp < enoughMs + 0.0005))
+        return `assign(10, ${lastMs}, [${preparedMs.join(", ")}]) returns ${timestamp}, but ${enoughMs} is late enough.`;
+    }
+    return true;
   },
   "transfers commit with this rule, and no client waits for long": () => {
     const { history, violations } = simulate(spanner({}, { ...spannersRules, assign }), {
@@ -34,4 +41,19 @@ judge({
       `Only ${done} of 10 transfers are complete, or their order is wrong.`
     );
   },
+  "the timestamp is right for any times and any number of participants": () =>
+    overInputs(assign, (pick) => {
+      // The input is built from the result, in microseconds: at least one condition leaves no slack.
+      const result = 1_000 * pick.integer(1, 100_000) + pick.integer(0, 999);
+      const slacks = pick.shuffled([0, ...pick.list(1, 12, () => pick.integer(0, result - 1))]);
+      const [latestMs, lastMs, ...preparedMs] = slacks.map(
+        (slack, i) => (result - slack - Number(i === 1)) / 1_000,
+      );
+      return {
+        args: [latestMs!, lastMs!, preparedMs],
+        check: (ms) =>
+          Math.round(1_000 * ms) === result ||
+          `The smallest timestamp that satisfies all three conditions is ${result / 1_000}.`,
+      };
+    }),
 });

@@ -1,5 +1,5 @@
 import { explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 import { castroAndLiskovsRules, equivocation, pbft, trial, type Vote } from "@lightcone/protocols/pbft";
 import { simulate } from "@lightcone/simulation";
 
@@ -76,4 +76,18 @@ judge({
       })
     );
   },
+
+  "quorums are safe and can be reached in clusters of any size": () =>
+    overInputs(careful.quorum, (pick) => {
+      const f = pick.integer(1, 100);
+      const replicas = 3 * f + 1;
+      return {
+        args: [replicas, f],
+        check(size) {
+          if (size + f > replicas)
+            return "If the faulty replicas are silent, the others never form a quorum.";
+          return 2 * size - replicas > f || "Two such quorums may share only faulty replicas.";
+        },
+      };
+    }),
 });

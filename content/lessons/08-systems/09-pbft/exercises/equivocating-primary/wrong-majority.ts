@@ -1,6 +1,6 @@
 /**
- * Your quorums are large enough for four replicas. But two majorities of seven replicas may have only one replica in
- * common, and two of the seven may be faulty. How many must two quorums share?
+ * Your quorums are large enough for four replicas, but not for a larger cluster. If `f` replicas may be faulty, how
+ * many must two quorums share?
  */
 import type { Proposal, Vote } from "lightcone/protocols/pbft";
 

@@ -1,29 +1,35 @@
 import { explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 import { castroAndLiskovsRules, type Certificate, takeover, viewOf } from "@lightcone/protocols/pbft";
 import { simulate } from "@lightcone/simulation";
 
 /** A certificate as `takesOver` sees it, for a request that was prepared in this view. */
-const _prepared = (view: number, value: string): Certificate => ({
+const _prepared = (view: number, value: string, seq = 1): Certificate => ({
   proposal: {
-    vote: { by: "A", value: { phase: "pre-prepare", view, seq: 1, digest: value } },
+    vote: { by: "A", value: { phase: "pre-prepare", view, seq, digest: value } },
     request: { by: "c1", value: { timestamp: 1, operation: { f: "write", value } } },
   },
   prepares: [],
 });
 
+const _rules = { ...castroAndLiskovsRules, tells, takesOver };
+const _small = () => takeover(_rules, { hasCommitted: true });
+
+function _stateOfD() {
+  const {
+    protocol,
+    options: { nodes, model },
+  } = _small();
+  const start = simulate(protocol, { nodes, model, until: { timeMs: 0 } });
+  return start.worldAt(start.metrics.events - 1).nodes.find(({ id }) => id === "D")!.state!;
+}
+
 /**
  * In the small scene, only D has executed y, so C's report hides whatever D leaves out. The scene in which both may execute y
  * is five times as large, and is needed only if D does not report y.
  */
-const _scene = () => {
-  const rules = { ...castroAndLiskovsRules, tells, takesOver };
-  const small = takeover(rules, { hasCommitted: true });
-  const { nodes, model } = small.options;
-  const start = simulate(small.protocol, { nodes, model, until: { timeMs: 0 } });
-  const { state } = start.worldAt(start.metrics.events - 1).nodes.find(({ id }) => id === "D")!;
-  return tells(state!).some((certificate) => viewOf(certificate) === 1) ? small : takeover(rules);
-};
+const _scene = () =>
+  tells(_stateOfD()).some((certificate) => viewOf(certificate) === 1) ? _small() : takeover(_rules);
 
 judge({
   "the order of the certificates does not matter": () => {
@@ -61,4 +67,41 @@ judge({
   "a number without a certificate gets no request": () =>
     takesOver([]) === null ||
     `Without a certificate, the result is ${JSON.stringify(takesOver([]))} instead of null.`,
+
+  "the right request is taken over among many certificates and views": () =>
+    overInputs(takesOver, (pick) => {
+      const last = pick.integer(1, 120);
+      const views = pick.shuffled([last, ...pick.list(0, 11, () => pick.integer(0, last - 1))]);
+      const valueIn = (view: number) => (view === last ? "y" : "x");
+      return {
+        args: [views.map((view) => _prepared(view, valueIn(view)))],
+        story: `The certificates are for ${views.map((view) => `${valueIn(view)} in view ${view}`).join(", ")}.`,
+        check: (request) =>
+          JSON.stringify(request) === JSON.stringify(_prepared(last, "y").proposal.request) ||
+          "Your rule does not take over y.",
+      };
+    }),
+
+  "a replica with many certificates leaves none out": () => {
+    const state = _stateOfD();
+    return overInputs(
+      tells,
+      (pick) => {
+        let seq = 0;
+        const all = pick.list(1, 15, () => _prepared(pick.integer(0, 1), "x", (seq += pick.integer(1, 2))));
+        const numberOf = ({ proposal }: Certificate) => proposal.vote.value.seq;
+        return {
+          args: [{ ...state, prepared: Object.fromEntries(all.map((one) => [numberOf(one), one])) }],
+          story: `A replica has certificates for the numbers ${all.map(numberOf).join(", ")}.`,
+          check(told) {
+            const missing = all.find((one) => !told.map(numberOf).includes(numberOf(one)));
+            return (
+              !missing || `It does not report number ${numberOf(missing)}, from view ${viewOf(missing)}.`
+            );
+          },
+        };
+      },
+      { count: 50 },
+    );
+  },
 });

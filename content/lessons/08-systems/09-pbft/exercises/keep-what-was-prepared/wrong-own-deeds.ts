@@ -1,6 +1,6 @@
 /**
- * Your replicas do not report everything that they have prepared. Assume that only one replica has executed a request
- * and answered the client, and that this replica is silent now. Which other replicas have a certificate for this request?
+ * A request was committed, and the new view does not keep it. Follow its certificate through both rules. Which
+ * replicas have it and report it? Does `takesOver` choose it among all the reports?
  */
 import { type Certificate, type Request, type State, viewOf } from "lightcone/protocols/pbft";
 

@@ -1,7 +1,7 @@
 import { fails, judge } from "@lightcone/checkers/judge";
 import { exact, nakamoto } from "@lightcone/protocols/bitcoin";
 
-const _answers = [0.05, 0.1, 0.17, 0.2, 0.26, 0.3, 0.38, 0.45].map((share) => ({
+const _answers = [0.05, 0.1, 0.17, 0.2, 0.26, 0.3, 0.38, 0.45, 0.125, 0.01, 0.0001].map((share) => ({
   share,
   blocks: Math.min(enough(share), 2000),
 }));
@@ -12,10 +12,12 @@ const _tooMany = _answers.filter(({ share, blocks }) => blocks > 0 && exact(shar
 const _reason = () => {
   if (new Set(_answers.map(({ blocks }) => blocks)).size === 1) return "always the same";
   if (_answers.every(({ share, blocks }) => nakamoto(share, blocks) < 0.001)) return "as in the paper";
+  const most = Math.max(..._answers.map(({ blocks }) => blocks));
+  if (_tooFew.every(({ blocks }) => blocks === most)) return "only the longest wait";
   return _answers.every(({ share, blocks }) => exact(share, blocks + 1) < 0.001) ? "one short" : "too few";
 };
 const _told = ({ share, blocks }: { share: number; blocks: number }) =>
-  `Against ${Math.round(100 * share)} % of the hash power, Bob waits for ${blocks === 1 ? "one block" : `${blocks} blocks`}`;
+  `Against ${Number((100 * share).toFixed(2))} % of the hash power, Bob waits for ${blocks === 1 ? "one block" : `${blocks} blocks`}`;
 
 judge({
   "less than one theft in a thousand succeeds": () => {

@@ -1,6 +1,6 @@
 /**
- * Bob waits for one block too few. Does your loop end with the last number of blocks that is too risky, or with the
- * first one that is safe?
+ * One more block would be enough. Is your result the last number of blocks that is too risky, or the first one that is
+ * safe?
  */
 import { exact } from "lightcone/protocols/bitcoin";
 

@@ -1,4 +1,6 @@
-/** More than one theft in a thousand succeeds. At which probability does your loop stop? */
+/**
+ * More than one theft in a thousand succeeds. Follow your function for this share: what makes it return this number?
+ */
 import { exact } from "lightcone/protocols/bitcoin";
 
 // The smallest number of blocks for which less than one theft in a thousand succeeds.

@@ -1,5 +1,5 @@
 import { explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 import { nakamotosRules, type Placed, stage } from "@lightcone/protocols/bitcoin";
 
 const _rules = { ...nakamotosRules, isBetter };
@@ -59,4 +59,11 @@ judge({
       { reason: tip.work === candidate.work ? "a draw" : "less work" },
     );
   },
+  "the rule holds for chains of any length": () =>
+    overInputs(isBetter, (pick) => {
+      const chain = (work: number) => ({ height: pick.integer(1, work), work }) as Placed;
+      const tip = chain(pick.integer(2, 1_000_000));
+      const candidate = chain(pick.oneOf([tip.work, tip.work + 1, tip.work - 1, pick.integer(1, 1_000_000)]));
+      return { args: [candidate, tip], expected: nakamotosRules.isBetter(candidate, tip) };
+    }),
 });

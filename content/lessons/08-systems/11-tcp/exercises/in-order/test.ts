@@ -1,5 +1,5 @@
 import { explore } from "@lightcone/checkers";
-import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs, overSeeds } from "@lightcone/checkers/judge";
 import { textStream } from "@lightcone/protocols/tcp";
 import { asynchronous, links, systemModel } from "@lightcone/simulation";
 
@@ -43,4 +43,28 @@ judge({
     const text = _after([0, "Hello "], [3, "lo there"]);
     return text === "Hello there" || `After “Hello ” and “lo there” B has “${text}”.`;
   },
+
+  "parts may overlap and arrive in any order": () =>
+    overInputs(
+      _after,
+      (pick) => {
+        const sent = "to be or not to be, that is the question";
+        const drawn = pick.list(1, 30, () => {
+          const seq = pick.integer(0, sent.length - 1);
+          return [seq, sent.slice(seq, seq + pick.integer(1, 12))] as const;
+        });
+        // A receiver may keep only one part for each position, because A repeats missing letters.
+        const parts = [...new Map(drawn)];
+        const gap = [...sent].findIndex(
+          (_, at) => !parts.some(([seq, { length }]) => seq <= at && at < seq + length),
+        );
+        const expected = gap < 0 ? sent : sent.slice(0, gap);
+        return {
+          args: parts,
+          story: `B receives ${parts.map(([seq, letters]) => `“${letters}” at ${seq}`).join(", then ")}.`,
+          check: (text) => text === expected || `It has “${text}” instead of “${expected}”.`,
+        };
+      },
+      { count: 500 },
+    ),
 });

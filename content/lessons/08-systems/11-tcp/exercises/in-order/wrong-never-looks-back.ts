@@ -1,5 +1,6 @@
 /**
- * Your receiver keeps early parts, but never uses them. What can it do when the gap before such a part has been filled?
+ * Your receiver keeps an early part, but its text is not right once the gap is filled. Two parts were waiting here.
+ * What happens to each of them when the first part arrives?
  */
 import type { Receive } from "lightcone/protocols/tcp";
 

@@ -1,8 +1,11 @@
-import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs, overSeeds } from "@lightcone/checkers/judge";
 import { type Estimate, standard, tcp } from "@lightcone/protocols/tcp";
 
 const _unknown: Estimate = { srttMs: null, rttvarMs: 0, rtoMs: 1000 };
 const _isNear = (one: number | null, other: number | null) => Math.abs((one ?? NaN) - (other ?? NaN)) <= 1;
+
+const _told = ({ srttMs, rtoMs }: Estimate) =>
+  `an average of ${Math.round(srttMs ?? NaN)} ms and a timeout of ${Math.round(rtoMs)} ms`;
 
 /** The first of these round trips after which the timer differs from the RFC. */
 const _firstDifference = (roundTripsMs: readonly number[]) => {
@@ -10,7 +13,7 @@ const _firstDifference = (roundTripsMs: readonly number[]) => {
   for (const [place, rttMs] of roundTripsMs.entries()) {
     [yours, rfc] = [timer.measured(yours, rttMs), standard.measured(rfc, rttMs)];
     if (!_isNear(yours.rtoMs, rfc.rtoMs) || !_isNear(yours.srttMs, rfc.srttMs))
-      return { place: place + 1, yours: Math.round(yours.rtoMs), rfc: Math.round(rfc.rtoMs) };
+      return { place: place + 1, yours, rfc };
   }
   return null;
 };
@@ -27,14 +30,25 @@ const _whyDifferent = (place: number) => {
   return _mistakes[Math.round(timer.measured(first, 2400).rtoMs)] ?? "later ones";
 };
 
+type _Event = number | "expires";
+const _timeoutAfter = (rules: typeof timer, events: _Event[]) =>
+  events.reduce(
+    (estimate, event) => (event === "expires" ? rules.backedOff(estimate) : rules.measured(estimate, event)),
+    _unknown,
+  ).rtoMs;
+
 judge({
   "after one round trip, and after ten, the timeout is that of RFC 6298": () => {
-    const found = _firstDifference([2000, 2400, 1900, 3000, 2100, 2050, 5000, 2000, 1800, 2200]);
+    const roundTripsMs = [2000, 2400, 1900, 3000, 2100, 2050, 5000, 2000, 1800, 2200];
+    const found = _firstDifference(roundTripsMs);
     return (
       found === null ||
-      fails(`After round trip ${found.place}, it is ${found.yours} ms instead of ${found.rfc} ms.`, {
-        reason: _whyDifferent(found.place),
-      })
+      fails(
+        `After measuring ${roundTripsMs.slice(0, found.place).join(", ")} ms, you have ${_told(found.yours)}. The RFC has ${_told(found.rfc)}.`,
+        {
+          reason: _whyDifferent(found.place),
+        },
+      )
     );
   },
 
@@ -63,6 +77,24 @@ judge({
         // Three segments open the connection and four close it; between them are 40 with their acknowledgments.
         wrong: ({ metrics }) =>
           metrics.sent - 87 > 10 ? "more than five segments are sent unnecessarily" : null,
+      },
+    ),
+
+  "the timeout is right after any series of measurements and expirations": () =>
+    overInputs(
+      (events: _Event[]) => _timeoutAfter(timer, events),
+      (pick) => {
+        const events = pick.list(1, 15, () => pick.oneOf<_Event>([pick.integer(1, 5_000), "expires"]));
+        const rfcMs = _timeoutAfter(standard, events);
+        // The RFC allows an upper limit of a minute or more, and doubling also doubles a rounding error.
+        const capped = (ms: number) => Math.min(ms, 60_000);
+        return {
+          args: [events],
+          story: `The timer ${events.map((event) => (event === "expires" ? event : `measures ${event} ms`)).join(", then ")}.`,
+          check: (ms) =>
+            Math.abs(capped(ms) / capped(rfcMs) - 1) < 0.01 ||
+            `The timeout is ${Math.round(ms)} ms instead of ${Math.round(rfcMs)} ms.`,
+        };
       },
     ),
 });

@@ -1,6 +1,6 @@
 /**
- * After the first round trip, there is no earlier average to compare it with. Which variation does the RFC use in this
- * case?
+ * Your estimate differs from the RFC after the very first round trip. Which average and variation does the RFC start
+ * with, and how does the timeout follow from them?
  */
 import type { Estimate } from "lightcone/protocols/tcp";
 

@@ -5,15 +5,18 @@ const _check = (path: Path) => {
   const [told, real] = [rateOf(path), megabitsOver(path)];
   return (
     Math.abs(told - real) <= 0.2 * real ||
-    fails(`You predict ${inTenths(told)} Mbit/s, but the connection reaches ${inTenths(real)}.`, {
-      reason: told < real ? "too little" : "too much",
-    })
+    fails(
+      `For ${JSON.stringify(path)}, you predict ${inTenths(told)} Mbit/s, but the connection reaches ${inTenths(real)}.`,
+      {
+        reason: Number.isNaN(Number(told)) ? "no number" : told < real ? "too little" : "too much",
+      },
+    )
   );
 };
 
 judge({
   "a slow line": () => _check({ line: 2, window: 60_000, roundTripMs: 40, loss: 0 }),
-  "a small window": () => _check({ line: 50, window: 20_000, roundTripMs: 40, loss: 0 }),
+  "a small window": () => _check({ line: 50, window: 8_000, roundTripMs: 100, loss: 0.0005 }),
   "a fast line that loses one segment in a hundred": () =>
     _check({ line: 50, window: 60_000, roundTripMs: 40, loss: 0.01 }),
   "a slow line that also loses some segments": () =>

@@ -1,6 +1,6 @@
 /**
- * Your result is too low even for a slow line. The speed of a line is given in bits, and a window in bytes. How many
- * bits does a byte have?
+ * Your result is too low for a slow line that loses nothing. What is each of your limits for this path, and is it in
+ * Mbit/s?
  */
 import type { Path } from "lightcone/protocols/tcp";
 

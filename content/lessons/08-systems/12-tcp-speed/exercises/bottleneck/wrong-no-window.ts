@@ -1,6 +1,6 @@
 /**
- * The line is fast and loses nothing, but the receiver has little room. What does the sender do after it has sent a
- * complete window?
+ * The line is fast and rarely loses a segment, but the receiver has little room. What does the sender do after it has
+ * sent a complete window?
  */
 import type { Path } from "lightcone/protocols/tcp";
 

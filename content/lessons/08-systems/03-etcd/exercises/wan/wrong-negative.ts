@@ -1,0 +1,3 @@
+/** @evidence */
+const heartbeatMs = -80;
+const timeoutsMs: readonly [number, number] = [170, 600];
