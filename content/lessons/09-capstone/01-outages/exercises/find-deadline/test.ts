@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 
 function _expect(replay: Replay, moments: readonly number[], expected: number | null) {
   const answer = deadline(replay, moments);
@@ -23,4 +23,18 @@ judge({
     _expect((s) => cloudflare(s, "CheckQuorum"), [4, 5, 9], 4),
   "it notices a single failure among many successes": () =>
     _expect(_worksAt(0, 2, 3, 4, 5, 6), [0, 1, 2, 3, 4, 5, 6, 7], 0),
+  "it finds the deadline in lists of any length": () =>
+    overInputs(deadline, (pick) => {
+      let moment = -1;
+      const next = () => (moment += pick.integer(1, 50));
+      const inTime = pick.list(0, 30, next);
+      const tooLate = pick.list(inTime.length === 0 ? 1 : 0, 30, next);
+      const good = [...inTime, ...tooLate.slice(1).filter(() => pick.oneOf([false, true]))];
+      const moments = [...inTime, ...tooLate];
+      return {
+        args: [_worksAt(...good), moments],
+        story: `Your function gets the moments ${moments.join(", ")}, of which these work: ${good.join(", ") || "none"}.`,
+        expected: inTime.at(-1) ?? null,
+      };
+    }),
 });

@@ -18,7 +18,7 @@ const _forwardOnly = (slow: number, fast: number) =>
 function _atTheEnd(slow: number, fast: number, holds: (dns: Dns) => boolean) {
   const run = simulate(_with(slow, fast), { nodes: _nodes, model: network(null), until: { timeMs: 30_000 } });
   const dns = statesOf(run, "DNS").at(-1)!.state;
-  const sentence = `Plan ${dns.active} is active, and these plans exist: ${dns.stored.join(", ")}.`;
+  const sentence = `Slow has plan ${slow}, and Fast has plan ${fast}. In the end, plan ${dns.active} is active, and these plans exist: ${dns.stored.join(", ")}.`;
   return holds(dns) || fails(sentence, { shows: run });
 }
 
@@ -31,4 +31,9 @@ judge({
   "the rules are safe for plans 7 and 8": () => explore(_forwardOnly(7, 8), _anyOrder),
   "a slow Enactor may apply its plan if that is the newest one": () =>
     _atTheEnd(20, 12, ({ active, stored }) => active === 20 && stored.length === 1),
+  "the rules are safe for plans 9 and 100": () => explore(_forwardOnly(9, 100), _anyOrder),
+  "plan 10 can follow plan 9": () =>
+    _atTheEnd(10, 9, ({ active, stored }) => active === 10 && !stored.includes(1)),
+  "a much newer plan becomes active, and the old ones are deleted": () =>
+    _atTheEnd(9, 100, ({ active, stored }) => active === 100 && stored.length === 1),
 });

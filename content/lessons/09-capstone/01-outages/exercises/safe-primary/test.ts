@@ -1,4 +1,4 @@
-import { judge } from "@lightcone/checkers/judge";
+import { judge, overInputs } from "@lightcone/checkers/judge";
 
 /** Each letter is a write. */
 function _expect(east: string, west: string, expected: string) {
@@ -26,4 +26,23 @@ judge({
     _expect("abce", "abde", "neither"),
   "the order of the writes matters": () =>
     _all(_expect("abc", "acb", "neither"), _expect("abc", "ac", "neither")),
+  "the answer is right for long logs with similar writes": () =>
+    overInputs(
+      safePrimary,
+      (pick) => {
+        const writes = ["x=1", "x=10", "x=2"];
+        const some = (most: number) => pick.list(0, most, () => pick.oneOf(writes));
+        const shared = some(30);
+        const [one, other] = pick
+          .shuffled(writes)
+          .slice(0, 2)
+          .map((first) => [...shared, first, ...some(12)]);
+        return pick.oneOf([
+          { args: [one!, shared], expected: "East" },
+          { args: [shared, other!], expected: "West" },
+          { args: [one!, other!], expected: "neither" },
+        ]);
+      },
+      { count: 500 },
+    ),
 });

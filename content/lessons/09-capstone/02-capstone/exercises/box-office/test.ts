@@ -1,4 +1,4 @@
-import { fails, judge, privateSeed } from "lightcone/checkers/judge";
+import { fails, judge, overFaults, privateSeed } from "lightcone/checkers/judge";
 import {
   asynchronous,
   clog,
@@ -7,6 +7,7 @@ import {
   type Fault,
   links,
   partition,
+  type Run,
   scripted,
   simulate,
   systemModel,
@@ -18,6 +19,7 @@ type _Scene = { customers: _Customer[]; faults?: Fault[]; duplication?: number; 
 
 const _servers = ["A", "B", "C"];
 const _names = ["Eva", "Finn", "Gus"];
+const _nameOf = (place: number) => _names[place] ?? `Customer ${place + 1}`;
 const _others = (server: string) => _servers.filter((other) => other !== server);
 const _pairs = _servers.flatMap((one) => _servers.map((other) => [one, other] as const));
 const _links = _pairs.filter(([one, other]) => one !== other);
@@ -26,7 +28,7 @@ const _cutOff = (server: string, atMs: number, forMs: number) =>
 
 function _play({ customers, faults = [], duplication = 0, untilMs = 1_100 }: _Scene, seed: number) {
   const lines = customers.map(({ at, atMs = 10, seat = 7 }, i) => ({
-    client: _names[i]!,
+    client: _nameOf(i),
     at,
     atMs,
     operation: { f: "buy", seat },
@@ -36,31 +38,40 @@ function _play({ customers, faults = [], duplication = 0, untilMs = 1_100 }: _Sc
     failures: crashStop({ f: 1 }),
     links: links({ latency: uniform({ betweenMs: [1, 20] }), loss: 0, duplication }),
   });
-  const workload = scripted(lines, { patienceMs: 10_000 });
+  const workload = scripted(lines, { patienceMs: 30_000 });
   return simulate(boxOffice, {
     nodes: _servers,
     model,
     workload,
     faults,
-    seed: privateSeed(seed),
+    seed,
     until: { timeMs: untilMs },
   });
 }
 
-/** `faultIn` gets each customer's answer, or undefined, and names what is wrong. */
-function _check(scenes: _Scene[], faultIn: (answers: unknown[]) => string | null) {
+/** Gets each customer's answer, or undefined, and names what is wrong. */
+type _FaultIn = (answers: unknown[]) => string | null;
+
+function _verdictOn(run: Run, customers: _Customer[], faultIn: _FaultIn) {
+  const answers = customers.map(
+    (_, i) => run.history.find(({ kind, client }) => kind === "ok" && client === _nameOf(i))?.result,
+  );
+  const reason = faultIn(answers);
+  if (reason === null) return true;
+  const story = customers.map(
+    ({ at, seat = 7 }, i) =>
+      `${_nameOf(i)} asks ${at} for seat ${seat} and gets ${JSON.stringify(answers[i]) ?? "no answer"}.`,
+  );
+  // A long story leaves out the customers who simply got a seat of their own.
+  const isAlone = (i: number) => customers.filter(({ seat }) => seat === customers[i]!.seat).length === 1;
+  const told = story.filter((_, i) => story.length <= 3 || answers[i] !== true || !isAlone(i));
+  return fails(told.join(" "), { reason, shows: run });
+}
+
+function _check(scenes: _Scene[], faultIn: _FaultIn) {
   for (const [place, scene] of scenes.entries()) {
-    const run = _play(scene, place + 1);
-    const answers = scene.customers.map(
-      (_, i) => run.history.find(({ kind, client }) => kind === "ok" && client === _names[i])?.result,
-    );
-    const reason = faultIn(answers);
-    if (reason === null) continue;
-    const story = scene.customers.map(
-      ({ at, seat = 7 }, i) =>
-        `${_names[i]} asks ${at} for seat ${seat} and gets ${JSON.stringify(answers[i]) ?? "no answer"}.`,
-    );
-    return fails(story.join(" "), { reason, shows: run });
+    const verdict = _verdictOn(_play(scene, privateSeed(place + 1)), scene.customers, faultIn);
+    if (verdict !== true) return verdict;
   }
   return true;
 }
@@ -139,4 +150,45 @@ judge({
       })),
       ([first, between, last]) => _allBuy([first, between]) ?? _exactlyOne([first, last]),
     ),
+
+  "a dozen seats are sold, and the first stays sold for long": () =>
+    _check(
+      [
+        {
+          customers: [
+            ...Array.from({ length: 12 }, (_, i) => ({ at: "A", atMs: 10 + 100 * i, seat: 11 - i })),
+            { at: "B", atMs: 15_000, seat: 11 },
+          ],
+          untilMs: 16_100,
+        },
+      ],
+      (answers) => _allBuy(answers.slice(0, -1)) ?? _exactlyOne([answers[0], answers.at(-1)]),
+    ),
+  "a seat is sold after a long cut, although a server has crashed meanwhile": () =>
+    _check(
+      _links.map(([at, other]) =>
+        _twice({
+          customers: [{ at }],
+          faults: [_cutOff(at, 0, 12_000), crash(other, { atMs: 500 })],
+          untilMs: 13_100,
+        }),
+      ),
+      _allBuy,
+    ),
+  "the rules hold if links fail again and again, and messages arrive twice": () => {
+    const customers = [{ at: "B", seat: 1 }, ..._everywhere, { at: "C", atMs: 700 }];
+    return overFaults({
+      kinds: {
+        "cut link": ({ atMs, forMs }, pick) => clog(...pick.oneOf(_links), { atMs, forMs }),
+        "cut-off server": ({ atMs, forMs }, pick) => _cutOff(pick.oneOf(_servers), atMs, forMs),
+      },
+      withinMs: 800,
+      longestMs: 2_000,
+      count: 16,
+      run: ({ faults, seed, calmAtMs }) =>
+        _play(_twice({ customers, faults, untilMs: calmAtMs + 1_100 }), seed),
+      check: (run) =>
+        _verdictOn(run, customers, ([alone, ...rivals]) => _atMostOne(rivals) ?? _allBuy([alone])),
+    });
+  },
 });

@@ -1,16 +1,27 @@
 import { fails, judge } from "@lightcone/checkers/judge";
 
+const _others = (newest: number): Enactor[] => [
+  { phase: "checked", plan: newest },
+  { phase: "checked", plan: Math.min(2, newest) },
+  { phase: "applied", plan: newest },
+  { phase: "idle", plan: 0 },
+];
+
 /** States in which the enactor has this phase. Some cannot be reached, but the description covers them too. */
 const _states = (phase: Enactor["phase"], i: number): Dns[] =>
-  [1, 2, 3].flatMap((active) =>
-    [1, 2, 3].flatMap((oldestKept) =>
-      (phase === "idle" ? [0] : [2, 3]).flatMap((plan) =>
-        [1, 2, 3]
+  [1, 2, 3, 10].flatMap((active) =>
+    [1, 2, 3, 10].flatMap((oldestKept) =>
+      (phase === "idle" ? [0] : [2, 3, 10]).flatMap((plan) =>
+        [1, 2, 3, 10]
           .filter((newest) => newest >= Math.max(active, oldestKept, plan) && active >= oldestKept)
-          .map((newest) => {
-            const other: Enactor = { phase: "checked", plan: newest };
-            return { newest, active, oldestKept, enactors: [other, other].with(i, { phase, plan }) };
-          }),
+          .flatMap((newest) =>
+            _others(newest).map((other) => ({
+              newest,
+              active,
+              oldestKept,
+              enactors: [other, other].with(i, { phase, plan }),
+            })),
+          ),
       ),
     ),
   );

@@ -10,27 +10,28 @@ function _isTrue(readers: number, changes: number) {
   return `It is false in this reachable state: ${_words(verdict.counterexample.steps.at(-1)!.state)}.`;
 }
 
-/** The same state with a third reader, which takes the place of the second one. */
-const _widened = (s: TicketShop): TicketShop => ({
+/** The same state with more readers. The last one takes the place of the second one. */
+const _widened = (s: TicketShop, readers: number): TicketShop => ({
   ...s,
-  ticket: s.ticket === 1 ? 2 : s.ticket,
-  readers: [s.readers[0]!, "idle", s.readers[1]!],
+  ticket: s.ticket === 1 ? readers - 1 : s.ticket,
+  readers: [s.readers[0]!, ...Array<"idle">(readers - 2).fill("idle"), s.readers[1]!],
 });
+
+const _shops = [2, 3, 12].flatMap((readers) => allShops().map((s) => _widened(s, readers)));
 
 judge({
   "the statement is true in every reachable state": () => {
-    const small = _isTrue(2, 3);
+    const small = _isTrue(2, 10);
     return small === true ? _isTrue(3, 1) : small;
   },
 
   "the statement implies that no old price stays in the cache": () => {
-    const bad = allShops().find((s) => invariant(s) && !isFresh(s));
+    const bad = _shops.find((s) => invariant(s) && !isFresh(s));
     return !bad || `It allows this state: ${_words(bad)}.`;
   },
 
   "every step preserves the statement": () => {
-    const small = allShops();
-    for (const before of [...small, ...small.map(_widened)].filter((s) => invariant(s))) {
+    for (const before of _shops.filter((s) => invariant(s))) {
       const step = smallShop.next(before).find(({ state }) => !invariant(state));
       if (step) return `It allows the state ${_words(before)}. After the step "${step.label}", it is false.`;
     }

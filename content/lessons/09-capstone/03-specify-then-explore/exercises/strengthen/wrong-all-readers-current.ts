@@ -1,7 +1,6 @@
 /**
- * Your statement is false in a state that the shop really reaches, so it is not an invariant. A reader may
- * hold an old price without doing harm. Which reader can fill the cache, and what does the writer still
- * have to do after a change?
+ * Your statement is false in a state that the shop really reaches, so it is not an invariant. Which part of it
+ * excludes this state, and why does the state do no harm?
  */
 function invariant(s: TicketShop): boolean {
   return (

@@ -1,4 +1,5 @@
 import { fails, judge } from "@lightcone/checkers/judge";
+import type { Fault } from "@lightcone/simulation";
 
 const _seeds = Array.from({ length: 50 }, (_, i) => i + 1);
 
@@ -18,10 +19,18 @@ function _enoughWritesSucceed() {
   );
 }
 
+function _isOnTheLink(fault: Fault) {
+  if (fault.kind !== "partition") return fault.kind === "heal";
+  return Object.values(fault.cut)
+    .flat(2)
+    .every((node) => node === "A" || node === "B");
+}
+
 judge({
-  "the faults only cut the link": () =>
-    _seeds.every((seed) => faultsOf(seed).every(({ kind }) => kind === "partition" || kind === "heal")) ||
-    "Some run has another kind of fault.",
+  "the faults only cut the link": () => {
+    const seed = _seeds.find((each) => !faultsOf(each).every(_isOnTheLink));
+    return !seed || `The run with seed ${seed} has a fault that is not a cut between A and B.`;
+  },
 
   "at least half of the writes to the fixed service succeed": _enoughWritesSucceed,
 

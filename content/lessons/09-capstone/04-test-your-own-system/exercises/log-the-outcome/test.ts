@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 import type { Outcome } from "@lightcone/simulation";
 
 const _harmless = ["rejected", "connection refused"] as const;
@@ -53,4 +53,18 @@ judge({
       "ok",
       [..._errors.map((error) => [error]), ..._pairs].map((errors) => [...errors, "done"] as const),
     ),
+
+  "every attempt counts, however many there are": () =>
+    overInputs(outcomeOf, (pick) => {
+      const attempt = pick.oneOf([..._errors, "done"]);
+      const others = () => pick.list(0, 15, () => pick.oneOf(_harmless));
+      // The checks above have judged the answer for each attempt alone.
+      const alone = outcomeOf([attempt]);
+      return {
+        args: [[...others(), attempt, ...(attempt === "done" ? [] : others())]],
+        check: (outcome) =>
+          outcome === alone ||
+          `For "${attempt}" alone it returns "${alone}", and the other attempts had no effect.`,
+      };
+    }),
 });

@@ -1,0 +1,3 @@
+/** @evidence */
+const mayApply: DnsRule = (plan, dns) => plan > dns.active + 1;
+const mayDelete: DnsRule = (plan, dns) => plan !== dns.active;
