@@ -1,0 +1,107 @@
+/** Finds the functions of cells that an event has run. If the text leaves a doubt, it finds none. */
+import { ancestorsOf, nodesOf, parentOf, treeOf } from "../habits/tree.ts";
+import { child, children, nameOf, type Node } from "../syntax.ts";
+import { functionsFrom } from "./calls.ts";
+import { onlyCallOf, usedNodes } from "./used-code.ts";
+import {
+  absent,
+  called,
+  dataOf,
+  evaluate,
+  fieldIn,
+  keyOf,
+  type Scope,
+  type Value,
+  writtenOf,
+} from "./values.ts";
+
+export type HandledEvent = {
+  /** The name of the run's protocol. */
+  readonly protocol: string;
+  /** The path in the protocol's record, such as `["onMessage", "Ack"]`. */
+  readonly handler: readonly string[];
+  readonly node: string;
+  /** The handler's arguments. Objects may lack fields. */
+  readonly values: readonly unknown[];
+};
+
+/** Lines of a cell, counted from 1. */
+export type CellLines = { readonly cell: string; readonly line: number; readonly lastLine: number };
+
+type Cell = { readonly id: string; readonly source: string };
+
+const mostSteps = 1_500;
+
+/**
+ * Reads the cells of a run, the one that shows it last. For an event, the result gives the outermost function that has run in each
+ * cell: the handler, or a function to which the handler passes its work.
+ */
+export function readHandlers(chain: readonly Cell[]): (event: HandledEvent) => CellLines[] {
+  const [own = "", ...others] = chain.map(({ source }) => source).reverse();
+  const tree = treeOf(own, others);
+  if (tree === null) return () => [];
+  const programs = chain.map(({ source }) => nodesOf(source)[0]);
+  const used = usedNodes(tree);
+  const nodes = [...used];
+  const simulated = nodes
+    .filter((node) => nameOf(child(node, "callee")) === "simulate")
+    .flatMap((call) => children(call, "arguments").slice(0, 1));
+  const records = nodes.filter(isLikeProtocol);
+  const traitors = nodes.filter((node) => node.type === "Property" && keyOf(node) === "byzantine");
+
+  const valueOf = (node: Node | null): Value => {
+    let steps = 0;
+    const scope: Scope = {
+      tree,
+      given: new Map(),
+      onlyCallOf: (func) => onlyCallOf(func, tree, used),
+      mayGoOn: () => steps++ < mostSteps,
+    };
+    return evaluate(node, scope);
+  };
+
+  return (event) => {
+    // A Byzantine node runs another protocol under the same name.
+    if (traitors.some((entry) => fieldIn(valueOf(child(entry, "value")), event.node) !== absent)) return [];
+    const values = event.values.map((data) => ({ data }));
+    const paths = possibleHandlers(event, simulated.map(valueOf), records.map(valueOf)).map((handler) => {
+      const entered = called(handler, values);
+      return entered === null ? [] : functionsFrom(entered);
+    });
+    const certain = (paths[0] ?? []).filter((func) => paths.every((path) => path.includes(func)));
+    return chain.flatMap((cell, place) => {
+      const func = certain.find((each) => ancestorsOf(each).at(-1) === programs[place]);
+      return func === undefined ? [] : [linesOf(func, cell)];
+    });
+  };
+}
+
+function isLikeProtocol(node: Node): boolean {
+  if (node.type !== "ObjectExpression") return false;
+  const keys = children(node, "properties").map(keyOf);
+  const isRenamed = keys.includes("name") && keys.includes(null);
+  return isRenamed || keys.some((key) => /^(init|on(Message|Timer|Request|Restart))$/.test(key ?? ""));
+}
+
+/** The handler in each protocol that may be the run's. */
+function possibleHandlers(
+  { protocol, handler }: HandledEvent,
+  simulated: Value[],
+  records: Value[],
+): Value[] {
+  const handlerIn = (record: Value) => handler.reduce(fieldIn, record);
+  const withName = (all: Value[], name: string | undefined) =>
+    all.filter((record) => dataOf(fieldIn(record, "name")) === name).map(handlerIn);
+  if (simulated.length > 0 && simulated.every(writtenOf))
+    return [...withName(simulated, protocol), ...withName(simulated, undefined)];
+  // Without a record of this name, the protocol is the library's. A record with an unknown name may replace the handler.
+  const named = withName(records, protocol);
+  return named.length === 0 ? [] : [...named, ...withName(records, undefined).filter(writtenOf)];
+}
+
+/** The lines of a function, with the name before it. */
+function linesOf(func: Node, { id, source }: Cell): CellLines {
+  const parent = parentOf(func)!;
+  const { loc, end } = ["Property", "VariableDeclarator"].includes(parent.type) ? parent : func;
+  return { cell: id, line: loc.start.line, lastLine: source.slice(0, end).split("\n").length };
+}
