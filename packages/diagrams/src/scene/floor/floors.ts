@@ -1,10 +1,13 @@
-/** The sizes of a scene's drawings. The height depends only on the runs and on whether the screen is narrow. */
+/** The sizes of a scene's drawings. The height depends only on the runs and on the width. */
 import type { Staging } from "../staging.ts";
 import { type Floor, type Size, stateFloor } from "./floor.ts";
 import { timelineFloor } from "./timeline.ts";
 
 /** Below this width, the frame is laid out for a phone. The style sheet uses the same width. */
 export const NARROW = 560;
+
+/** Below this width, clients sit above and below the servers. */
+const WIDE = 636;
 
 /** The widths for which still pictures are drawn. */
 export const stillWidths = { wide: 820, narrow: 340 } as const;
@@ -22,7 +25,11 @@ export function sizeOf(
   const lowered = (height: number) =>
     isOnSlide && !isNarrow ? Math.min(height, height > 340 ? 290 : 270) : height;
   const count = stagings.length;
-  if (count === 1) return { width, height: lowered(heightOf(stagings[0]!, isNarrow)), columns: 1 };
+  if (count === 1) {
+    const height = heightOf(stagings[0]!, isNarrow);
+    const isMedium = !isNarrow && width < WIDE;
+    return { width, height: lowered(isMedium ? withClients(stagings[0]!, height) : height), columns: 1 };
+  }
   const areTimelines = stagings.some(({ view }) => view === "space-time");
   if (isNarrow || areTimelines)
     return { width, height: Math.floor(lowered(isNarrow ? 500 : 400) / count) - 22, columns: 1 };
@@ -33,6 +40,10 @@ export function sizeOf(
     columns,
   };
 }
+
+/** Adds room for clients above and below the servers, as far as a low window has it. */
+const withClients = ({ view, clients }: Staging, height: number): number =>
+  view === "space-time" ? height : Math.min(420, height + 64 * Math.min(2, clients.length));
 
 function heightOf({ view, servers, clients, execution }: Staging, isNarrow: boolean): number {
   const count = servers.length;
