@@ -6,18 +6,22 @@ import { otherPages, otherPagesOf } from "./pages.ts";
 import { Search } from "./search/search.tsx";
 import { ThemeChoice } from "./theme-choice.tsx";
 import { inLanguage } from "./language.ts";
+import { textId } from "./text-id.ts";
 
 /** The frame of every page: a link that skips the header, the header, and the footer. `path` is the address of the page. */
 export async function Frame({
   path,
   title,
   menu,
+  hasContents = false,
   children,
 }: {
   path: `/${string}`;
   title: string;
   /** A button that replaces the link to the lessons in narrow windows. */
   menu?: ReactNode;
+  /** Whether a list of contents comes before the text, which then has the id `textId`. */
+  hasContents?: boolean;
   children: ReactNode;
 }) {
   const read = await course();
@@ -31,7 +35,7 @@ export async function Frame({
     .replaceAll("{path}", encodeURIComponent(path));
   return (
     <>
-      <a className="skip" href="#main">
+      <a className="skip" href={`#${hasContents ? textId : "main"}`}>
         Skip to the content
       </a>
       <header className="site-header">

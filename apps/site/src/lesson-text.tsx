@@ -19,6 +19,7 @@ import { packageVersions } from "./package-versions.ts";
 import { choicesAsset } from "./recorded-choices.ts";
 import { textElements } from "./text-elements.tsx";
 import { inLanguage } from "./language.ts";
+import { textId } from "./text-id.ts";
 
 /**
  * The text of a lesson, with the code and the recorded output of its cells. The MDX is compiled and evaluated here, on the server, so
@@ -98,6 +99,7 @@ export async function LessonText({
         {!isOpening && <grammar.Slides />}
         <div
           className={isOpening ? "opening" : "prose"}
+          id={textId}
           data-format={lesson.format}
           {...inLanguage(lesson.language)}
         >

@@ -5,13 +5,14 @@ import { generated } from "../generated.ts";
 import { exampleLimits } from "./examples.ts";
 import { formerGuides, notebookSlug } from "./moved.ts";
 import { inRepository } from "../this-repository.ts";
+import { textId } from "../text-id.ts";
 
 type Props = { readonly slug: string; readonly blocks: readonly GuideBlock[]; readonly isGuide: boolean };
 
 /** The text of a guide or of an entry point. Its examples are the cells of one notebook, and have no recorded output. */
 export async function DocsText({ slug, blocks, isGuide }: Props) {
   const text = (
-    <div className="prose">
+    <div className="prose" id={textId}>
       {await Promise.all(blocks.map((block, place) => blockOf(block, place, slug)))}
       {isGuide && <CutEdits />}
     </div>

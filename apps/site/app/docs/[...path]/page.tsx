@@ -39,7 +39,7 @@ export default async function DocsPage(props: Props) {
   const targets = guideTargets(all.guides, slug);
   const { headings, blocks } = text();
   return (
-    <Frame path={docsPath(slug)} title={title}>
+    <Frame path={docsPath(slug)} title={title} hasContents>
       {targets.length > 0 && <FollowAnchor targets={targets} otherwise={null} />}
       <article className={`lesson docs ${isGuide ? "guide" : "api"}`}>
         <header className="lesson-head">

@@ -36,7 +36,7 @@ export default async function LessonPage({ params }: Props) {
   const { title, slug, headings, mentions, exercises } = lesson;
   const references = referencesHeading(mentions);
   return (
-    <Frame path={`/lessons/${slug}/`} title={title} menu={<ContentsButton />}>
+    <Frame path={`/lessons/${slug}/`} title={title} hasContents menu={<ContentsButton />}>
       <MovedParts course={all} slug={slug} />
       <article className="lesson" {...inLanguage(lesson.language)}>
         <LessonHead course={all} part={part} lesson={lesson} />
