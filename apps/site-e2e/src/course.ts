@@ -140,6 +140,11 @@ export class Course {
     return new Cell(this.page, this.page.locator(`#cell-${id}`));
   }
 
+  /** The result of a cell, also while it is beside the code of another. */
+  resultOf(id: string): Cell {
+    return new Cell(this.page, this.page.locator(`.lc-result:has(> [data-output-of="${id}"])`));
+  }
+
   /** Resets every cell. */
   async resetCells(): Promise<void> {
     await expect(this.cell("timeouts").button("Run")).toBeEnabled();
@@ -189,11 +194,18 @@ export class Cell {
     await expect(this.status).toHaveText(status);
   }
 
+  /** Opens or focuses the editor. Beside its result, a cell has no Edit button. */
+  async edit(): Promise<void> {
+    if (await this.button("Done").isVisible())
+      await this.locator.locator(".lc-editor").getByRole("textbox").first().focus();
+    else await this.activate(this.button("Edit"));
+  }
+
   /** Opens or focuses the editor, and replaces the code by one line. */
   async write(source: string): Promise<void> {
     const full = this.locator.locator(".monaco-editor").first();
     const light = this.locator.locator(".lc-light-input");
-    await this.activate(this.button("Edit"));
+    await this.edit();
     await expect(this.locator.locator(".lc-editor[data-ready=true]")).toBeVisible();
     if ((await light.count()) > 0) return light.fill(source);
     await expect(full).toHaveClass(/focused/);

@@ -8,7 +8,7 @@ const lesson = "lessons/opponent/";
 const noteOf = ({ locator }: Cell) => locator.locator(".lc-origin");
 
 async function runEdit(cell: Cell, before: string, after: string): Promise<void> {
-  await cell.button("Edit").click();
+  await cell.edit();
   const editor = cell.locator.locator(".lc-light-input");
   await editor.fill((await editor.inputValue()).replace(before, after));
   await cell.run();
@@ -20,7 +20,7 @@ test("a game follows the reader's code after a reload, and the lesson's version 
   await course.open(lesson);
   await runEdit(course.cell("courier"), "number = 1", "number = 2");
   await course.open(lesson);
-  const game = course.cell("loss");
+  const game = course.resultOf("loss");
   await game.locator.scrollIntoViewIfNeeded();
   await expect(noteOf(game)).toContainText("This shows your code from “One messenger”.");
   await game.button("Show the lesson’s version").click();
@@ -34,7 +34,7 @@ test("a figure that an edit breaks shows the lesson's version, and leads to the 
 }) => {
   await course.open(lesson);
   const code = course.cell("courier");
-  const game = course.cell("loss");
+  const game = course.resultOf("loss");
   await runEdit(code, "[{ knows: true }] }", "[{ knows: yes }] }");
   await expect(noteOf(game)).toContainText(
     "so this is the lesson’s version. See line 12 of “One messenger”.",

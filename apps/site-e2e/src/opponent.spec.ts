@@ -8,7 +8,7 @@ test.use({ isLight: true });
 
 async function open(course: Course, cell: string, path = "lessons/opponent/"): Promise<Scene> {
   await course.open(path);
-  const { scene } = course.cell(cell);
+  const { scene } = course.resultOf(cell);
   await scene.wake();
   return scene;
 }
@@ -18,7 +18,7 @@ const markOf = ({ locator }: Scene) => locator.locator(".lc-achievement");
 const movesOf = ({ locator }: Scene) => locator.locator(".lc-shown-moves > li");
 
 async function edit(cell: Cell, before: string, after: string): Promise<void> {
-  await cell.button("Edit").click();
+  await cell.edit();
   const editor = cell.locator.locator(".lc-light-input");
   await editor.fill((await editor.inputValue()).replace(before, after));
 }
@@ -104,7 +104,7 @@ test("Stop, an edit and a move end a search, and a broken edit begins none", asy
   const game = await open(course, "loss");
   const code = course.cell("courier");
   await attack(code, "number = 1", "number = ;");
-  await expect(course.cell("loss").failure).toBeVisible();
+  await expect(course.resultOf("loss").failure).toBeVisible();
   await attack(code, "number = ;", "number = 3");
   for (const interrupt of [
     () => game.button("Stop").click(),

@@ -1,13 +1,18 @@
 import { type GameAddress, requestSearch, useGames } from "../diagram/opponent/games.ts";
-import { cellAnchor } from "../page/anchors.ts";
 import { useCells } from "../page/context.ts";
 import { scrollIntoView } from "../page/scroll.ts";
 import { isLocked } from "../session/accepted.ts";
 import { isLesson } from "../session/session.ts";
 import { chainOf, runSetAside, shownOutput } from "../session/shown-output.ts";
 
+type AttackButtonProps = {
+  readonly id: string;
+  /** Shows the result of the game's cell in a workbench. Without it, the page scrolls to the game. */
+  readonly onGame?: (cell: string) => void;
+};
+
 /** Runs an edited cell, and lets the opponent attack it in the nearest game that uses it. */
-export function AttackButton({ id }: { readonly id: string }) {
+export function AttackButton({ id, onGame }: AttackButtonProps) {
   const { session, state } = useCells(id);
   const placeOf = (cell: string) => session.cells().findIndex((one) => one.id === cell);
   const distanceTo = ({ cell }: GameAddress) => Math.abs(placeOf(cell) - placeOf(id));
@@ -20,16 +25,23 @@ export function AttackButton({ id }: { readonly id: string }) {
     if (game.cell !== id && !shownOutput(state, id).isCurrent) session.run(id);
     if (isLesson(session) && runSetAside(session.store.get(), game.cell))
       session.showLesson(game.cell, false);
+    onGame?.(game.cell);
     const focused = document.activeElement;
     await requestSearch(session, game, "attack");
     if (document.activeElement !== focused || !button.isConnected) return; // the reader is busy elsewhere
-    const output = document.querySelector(`#${cellAnchor(game.cell)} .lc-output`);
+    const output = (button.closest("dialog") ?? document).querySelector(
+      `[data-output-of="${CSS.escape(game.cell)}"]`,
+    );
     const row = output?.querySelector<HTMLElement>(".lc-opponent");
     row?.focus({ preventScroll: true });
-    scrollIntoView(row?.closest(".lc-scene") ?? output);
+    scrollIntoView(output?.closest("[data-beside], dialog") ? row : (row?.closest(".lc-scene") ?? output));
   };
   return (
-    <button type="button" className="lc-button" onClick={({ currentTarget }) => void attack(currentTarget)}>
+    <button
+      type="button"
+      className="lc-button lc-attack"
+      onClick={({ currentTarget }) => void attack(currentTarget)}
+    >
       Attack my code
     </button>
   );

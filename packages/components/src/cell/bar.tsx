@@ -13,6 +13,7 @@ import { words } from "../words.ts";
 import { WorkbenchButton } from "./workbench-opener.tsx";
 import type { CellActions } from "./cell-keys.ts";
 import type { CellMenuProps } from "./cell-menu.tsx";
+import { DoneButton, EditButton } from "./edit-button.tsx";
 import { RunButton } from "./run-button.tsx";
 import { Status } from "./status.tsx";
 
@@ -52,10 +53,8 @@ export function Bar(props: BarProps) {
               isLocked={isLocked(state, id)}
               isQuiet={!isStopped && about.oldOutputText(state, id) === null}
             />
-            <button type="button" className="lc-button" disabled={!isAlive} onClick={actions.edit}>
-              Edit
-            </button>
             {typeof Attack === "function" && <Attack id={id} />}
+            <EditButton actions={actions} />
           </>
         )}
         <button
@@ -75,6 +74,7 @@ export function Bar(props: BarProps) {
         {/* An answer is long work. Other cells have the workbench in their menu. */}
         {isAnswer && actions?.expand && <WorkbenchButton onOpen={actions.expand} />}
         {actions !== null && <Status id={id} recorded={recorded} />}
+        {actions !== null && <DoneButton actions={actions} />}
       </div>
       {note}
     </>

@@ -1,9 +1,14 @@
 import type { RefObject } from "react";
+import { flushSync } from "react-dom";
+import { endOfRun } from "../session/end-of-run.ts";
 import { cellAnchor } from "../page/anchors.ts";
 import { scrollIntoView } from "../page/scroll.ts";
 import type { CellSession } from "../session/session.ts";
 import { goToCell } from "../shortcuts/shortcuts.tsx";
 import type { CellActions } from "./cell-keys.ts";
+
+/** Here the code and its result rarely fit on one screen. */
+const phone = "(pointer: coarse), (width < 40rem)";
 
 /** The actions that the cells of lessons and notebooks share. `root` is the element of the cell. */
 export function runActions(
@@ -12,8 +17,17 @@ export function runActions(
   root: RefObject<HTMLElement | null>,
 ): Omit<CellActions, "expand" | "reset" | "compare"> {
   const { run, editing } = session.store.get().cells[id]!;
+  const close = () => {
+    flushSync(() => session.store.dispatch({ type: "closed", cell: id }));
+    root.current?.querySelector<HTMLElement>(".lc-edit")?.focus();
+  };
   return {
-    run: () => session.run(id, (effect) => showEffect(effect, root.current)),
+    run() {
+      session.run(id, (effect) => showEffect(effect, root.current));
+      if (editing && matchMedia(phone).matches)
+        void endOfRun(session.store, id).then(() => showOwnResult(id, root.current));
+    },
+    close: editing ? close : null,
     runAll: session.runAll,
     stop: run.phase === "running" ? () => session.stopRun(id) : null,
     next: () => goToCell(1, root.current),
@@ -27,6 +41,14 @@ export function runActions(
 /** Shows the output of a cell, unless the reader has left the cell that caused it while it ran. */
 function showEffect(id: string, cause: HTMLElement | null): void {
   const { top = 0, bottom = 0 } = cause?.getBoundingClientRect() ?? {};
-  if (bottom <= 0 || top >= innerHeight) return;
+  if (bottom <= 0 || top >= innerHeight || cause!.closest("[data-beside]")) return;
   scrollIntoView(document.querySelector(`#${cellAnchor(id)} .lc-result`));
+}
+
+/** Waits for the page to draw the result. A cell without one leads to its effect instead. */
+function showOwnResult(id: string, cell: HTMLElement | null): void {
+  requestAnimationFrame(() => {
+    const focused = document.activeElement?.closest(".lc-cell") ?? cell;
+    if (focused === cell && cell?.querySelector(".lc-output > *")) showEffect(id, cell);
+  });
 }

@@ -9,6 +9,8 @@ export type CellActions = {
   readonly stop: (() => void) | null;
   readonly next: () => void;
   readonly edit: () => void;
+  /** Closes the editor; null if it is closed. */
+  readonly close: (() => void) | null;
   /** Opens the workbench; null if the page has none. */
   readonly expand: (() => void) | null;
   /** Null if the reader has not edited the cell. */

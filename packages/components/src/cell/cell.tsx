@@ -16,6 +16,10 @@ import { Code } from "./code.tsx";
 import { Announcement } from "./status.tsx";
 import { usePreparation } from "./use-preparation.ts";
 import { useTextLanguage } from "../page/language.tsx";
+import { useGames } from "../diagram/opponent/games.ts";
+import { nearestFigure } from "../session/nearest-figure.ts";
+import { BorrowedResult, LendableResult } from "./borrowed-result.tsx";
+import { useBeside } from "./use-beside.ts";
 
 export type CellProps = {
   readonly id: string;
@@ -59,7 +63,17 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
     () => (hasFold ? { isOpen, toggle: () => setOpen(!isOpen) } : null),
     [hasFold, isOpen, setOpen],
   );
-  const host = useSceneHost(workbench, section, code);
+  const result = useRef<HTMLDivElement>(null);
+  const host = useSceneHost(workbench, result, code);
+  const game = useGames(session.store).known.find((one) => one.repairCell === id && one.cell !== id);
+  const figure =
+    isSilent && cell.editing ? (game?.cell ?? nearestFigure(state, session.lesson, id)) : undefined;
+  // An exercise puts its answer beside the verdict instead.
+  const isBeside = useBeside(
+    section,
+    cell.editing && written !== undefined && (isOpen || !hasFold),
+    figure !== undefined,
+  );
 
   const language = useTextLanguage();
   const setUpLabel =
@@ -70,15 +84,16 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
         {words.setUp}: <span {...language}>{title}</span>
       </>
     );
+  // The floating bar stays inside this element, so it never covers the moves of a scene.
   const program = (
-    <>
+    <div className="lc-program">
       <Code id={id} name={name} highlighted={highlighted} onLeave={() => focus(".lc-run")} />
       <CellTools {...tools} recorded={recorded} actions={actions} />
       {workbench.hasFailed && <p role="alert">{words.notLoaded}</p>}
-    </>
+    </div>
   );
   const output = (
-    <div className="lc-result">
+    <div className="lc-result" ref={result}>
       {children !== undefined && (
         <div
           className="lc-controls"
@@ -93,8 +108,10 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
       <SceneHostContext value={host}>
         <CellOutput id={id} recorded={recorded} />
       </SceneHostContext>
+      {isBeside && figure !== undefined && workbench.Dialog === null && <BorrowedResult cell={figure} />}
     </div>
   );
+  const outputInPage = workbench.Dialog === null && <LendableResult cell={id}>{output}</LendableResult>;
   return (
     <>
       <section
@@ -104,6 +121,7 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
         dir="ltr"
         id={cellAnchor(id)}
         data-silent={isSilent || undefined}
+        data-beside={isBeside || undefined}
         aria-label={`Cell: ${name}`}
         aria-busy={cell.run.phase === "running"}
         onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
@@ -118,7 +136,7 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
         )}
         {hasFold ? (
           <>
-            {workbench.Dialog === null && output}
+            {outputInPage}
             <details
               className="lc-behind"
               open={isOpen}
@@ -130,10 +148,9 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
           </>
         ) : (
           <>
-            {workbench.Dialog === null && isOutputFirst && output}
-            {/* The floating bar stays inside this element, so it never covers the moves of a scene. */}
-            {isOutputFirst ? <div className="lc-program">{program}</div> : program}
-            {workbench.Dialog === null && !isOutputFirst && output}
+            {isOutputFirst && outputInPage}
+            {program}
+            {!isOutputFirst && outputInPage}
           </>
         )}
         <Announcement id={id} />

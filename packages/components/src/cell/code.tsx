@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState, type ClipboardEvent } from "react";
+import { memo, useLayoutEffect, useMemo, useRef, useState, type ClipboardEvent } from "react";
 import type { Mark, WantedPlace } from "../editor/editor.ts";
 import { useNotebook } from "../page/context.ts";
 import { isEdited } from "../session/saved-work/cell-work.ts";
@@ -7,6 +7,8 @@ import { CodeLines } from "./code-lines.tsx";
 import { EditorSlot } from "./editor-slot.tsx";
 import { marksOf } from "./marks.ts";
 import { showInListing, useLineLinks } from "../page/show-line.ts";
+import { useStepMark } from "../page/step-marks.ts";
+import { drawStepBand, scrollToBand } from "../editor/step-band.ts";
 
 export type CodeProps = {
   readonly id: string;
@@ -35,14 +37,24 @@ export function Code({ id, name, highlighted, onLeave }: CodeProps) {
   // An editor that opened behind a workbench would replace the text that the two share by its older one.
   const [hasEditor, setHasEditor] = useState(false);
   if (cell.editing && !isCovered && !hasEditor) setHasEditor(true);
+  if (!cell.editing && wanted !== null) setWanted(null);
   const { cells, checks } = state;
   const marks = useMemo(() => marksOf({ cells, checks }, id), [cells, checks, id]);
+  const isListing = !(cell.editing && hasEditor);
+  const html = isEdited(cell) ? null : highlighted;
+  const step = useStepMark(id, source);
+  useLayoutEffect(() => {
+    if (step === null || !isListing) return undefined;
+    const removeBand = drawStepBand(root.current!.querySelectorAll(".line"), step);
+    root.current!.querySelectorAll("[data-scrolls=true]").forEach(scrollToBand);
+    return removeBand;
+  }, [step, isListing, html, marks]);
   return (
     <div className="lc-code" translate="no" ref={root}>
-      {cell.editing && hasEditor ? (
-        <EditorSlot cell={id} name={name} source={source} wanted={wanted} onLeave={onLeave} />
+      {isListing ? (
+        <Listing source={source} highlighted={html} marks={marks} />
       ) : (
-        <Listing source={source} highlighted={isEdited(cell) ? null : highlighted} marks={marks} />
+        <EditorSlot cell={id} name={name} source={source} wanted={wanted} onLeave={onLeave} />
       )}
     </div>
   );
@@ -55,7 +67,7 @@ type ListingProps = {
 };
 
 /** The code without an editor. Edited code and code with marks is colored in the browser, with all of its lines. */
-function Listing({ source, highlighted, marks }: ListingProps) {
+const Listing = memo(function Listing({ source, highlighted, marks }: ListingProps) {
   if (highlighted === null || marks.length > 0)
     return <CodeLines source={source} marks={marks} mayScroll={highlighted === null} />;
   return (
@@ -65,7 +77,7 @@ function Listing({ source, highlighted, marks }: ListingProps) {
       dangerouslySetInnerHTML={{ __html: highlighted }}
     />
   );
-}
+});
 
 /** A copy of all visible code includes the folded imports, so that it runs elsewhere. */
 function copyWithImports(event: ClipboardEvent<HTMLElement>, source: string): void {

@@ -3,6 +3,7 @@ import { takeEarlyKeys } from "../shortcuts/early-keys.ts";
 import type { Editor, EditorOptions, WantedPlace } from "../editor/editor.ts";
 import { openEditor, type EditorStatus } from "../editor/open-editor.ts";
 import { useNotebook } from "../page/context.ts";
+import { useStepMark } from "../page/step-marks.ts";
 import { useIsPrinting } from "../use-printing.ts";
 import { CodeLines } from "./code-lines.tsx";
 import { marksOf } from "./marks.ts";
@@ -23,6 +24,7 @@ export function EditorSlot({ cell, name, source, wanted, fillsPane = false, onLe
   const { session, project, state } = useNotebook(cell);
   const { cells, checks } = state;
   const marks = useMemo(() => marksOf({ cells, checks }, cell), [cells, checks, cell]);
+  const step = useStepMark(cell, source);
   const isPrinting = useIsPrinting();
   const host = useRef<HTMLDivElement>(null);
   const hint = useId();
@@ -58,6 +60,7 @@ export function EditorSlot({ cell, name, source, wanted, fillsPane = false, onLe
   }, [project]);
   useEffect(() => editor.current!.setValue(source), [project, source]);
   useEffect(() => editor.current!.mark(marks), [project, marks]);
+  useEffect(() => editor.current!.markStep(step), [project, step]);
   useEffect(() => editor.current!.reveal(wanted), [project, wanted]);
   useEffect(() => takeFocus(), [project]);
 

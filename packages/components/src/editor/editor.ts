@@ -5,6 +5,9 @@ import type { Place } from "../syntax/place.ts";
 /** An error that a run found in a source. Line and column start at 1. */
 export type Mark = { readonly line: number; readonly column: number | null; readonly message: string };
 
+/** The lines that the step of a scene has run, and the words that name its node. */
+export type StepMark = { readonly line: number; readonly lastLine: number; readonly label: string };
+
 /** A place that an editor should show and mark, up to `lastLine`. Without the focus, the cursor stays where it is. */
 export type WantedPlace = Place & { readonly takesFocus: boolean; readonly lastLine?: number };
 
@@ -17,6 +20,8 @@ export type Editor = {
   setValue(source: string): void;
   /** Replaces all marks. */
   mark(marks: readonly Mark[]): void;
+  /** Marks the code of a step. The editor may scroll to it, but the page does not. */
+  markStep(mark: StepMark | null): void;
   /** Scrolls to a line and highlights it until the next edit. Null removes the highlight. */
   reveal(place: WantedPlace | null): void;
   focus(): void;

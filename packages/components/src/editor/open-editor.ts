@@ -3,7 +3,7 @@
  * the reader pauses, Monaco replaces it and keeps the text, the undo history and the selection.
  */
 import { prefersLightEditor } from "./choose-editor.ts";
-import type { Editor, EditorOptions, Mark, Project } from "./editor.ts";
+import type { Editor, EditorOptions, Mark, Project, StepMark } from "./editor.ts";
 import { lightEditor } from "./light/light-editor.ts";
 import type { monacoEditor } from "./monaco/monaco-editor.ts";
 import { watchForPauses } from "./pauses.ts";
@@ -38,6 +38,7 @@ function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatu
   const waiting = new AbortController();
   let editor: Editor = light;
   let marks: readonly Mark[] = [];
+  let step: StepMark | null = null;
   let text = options.source;
 
   const record = (next: string, inputType: string) => {
@@ -57,6 +58,7 @@ function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatu
     element.removeAttribute("data-stands-in");
     next.resume(view);
     next.mark(marks);
+    next.markStep(step);
     editor = next;
     return kind.leaving;
   }
@@ -78,6 +80,10 @@ function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatu
     mark(found) {
       marks = found;
       editor.mark(found);
+    },
+    markStep(mark) {
+      step = mark;
+      editor.markStep(mark);
     },
     reveal: (place) => editor.reveal(place),
     focus: () => editor.focus(),

@@ -1,7 +1,8 @@
 "use client";
 import { testId } from "@lightcone/notebook/exercises";
-import { useId, useState, type ReactNode } from "react";
+import { useId, useRef, useState, type ReactNode } from "react";
 import { Cell } from "../cell/cell.tsx";
+import { useBeside } from "../cell/use-beside.ts";
 import { passedAnswer } from "../session/accepted.ts";
 import { exerciseAnchor } from "../page/anchors.ts";
 import { useLesson } from "../page/context.ts";
@@ -32,6 +33,8 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
   const [isSolutionOpen, setSolutionOpen] = useState(false);
   const [isReceiptOpen, setReceiptOpen] = useState(false);
   const workbench = useWorkbenchDialog();
+  const attempt = useRef<HTMLDivElement>(null);
+  const isBeside = useBeside(attempt, state.cells[id]!.editing);
   const done = state.done[id];
   const own = passedAnswer(state, id);
   const test = state.cells[testId(id)]!;
@@ -150,14 +153,14 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
           </p>
         </header>
         {workbench.Dialog === null && task}
-        <Cell id={id} recorded={null} highlighted={highlighted} onExpand={workbench.open} />
-        {workbench.hasFailed && <p role="alert">{loadingWords.notLoaded}</p>}
-        {workbench.Dialog === null && (
-          <>
-            {help}
-            {verdict}
-          </>
-        )}
+        <div className="lc-attempt" ref={attempt} data-beside={isBeside || undefined}>
+          <div className="lc-program">
+            <Cell id={id} recorded={null} highlighted={highlighted} onExpand={workbench.open} />
+            {workbench.hasFailed && <p role="alert">{loadingWords.notLoaded}</p>}
+            {workbench.Dialog === null && help}
+          </div>
+          <div className="lc-result">{workbench.Dialog === null && verdict}</div>
+        </div>
         {exercise.assignments?.map(({ title, href }) => (
           <p className="lc-remark" key={href}>
             {words.partOf} <a href={href}>{title}</a>.

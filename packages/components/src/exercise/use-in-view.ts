@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useRef } from "react";
+import { showFrameAround } from "../editor/frame.ts";
 
 /** Results that the page has scrolled to. A result comes back when a workbench closes or an edit is undone. */
 const seen = new WeakSet<object>();
@@ -18,6 +19,7 @@ export function useInView(result: object | null): RefObject<HTMLDivElement | nul
     const exercise = element.closest(".lc-exercise")?.getBoundingClientRect();
     if (exercise === undefined || exercise.bottom < 0 || exercise.top > innerHeight) return;
     const observer = new ResizeObserver(() => {
+      if (showFrameAround(element)) return;
       const { top, bottom } = element.getBoundingClientRect();
       const end =
         element.querySelector(".lc-evidence > :first-child")?.getBoundingClientRect().bottom ?? bottom;

@@ -12,6 +12,8 @@ const emptyText: Block = { kind: "text", source: "" };
 export function BlockList({ structure }: { readonly structure: Structure }) {
   const { draft, now } = useOwnNotebook();
   const { add, move, remove, focus } = structure;
+  const lastCode = now.entries.findLastIndex(({ block }) => block.kind === "code");
+  const append = () => add(now.entries.length, newCode(draft.blocks()));
   return now.entries.map(({ key, block }, at) => {
     const menu = (items: readonly MenuItem[]) => (
       <Menu
@@ -31,7 +33,7 @@ export function BlockList({ structure }: { readonly structure: Structure }) {
     return (
       <div key={key} className="lc-block" data-entry={key}>
         {block.kind === "code" ? (
-          <CodeCell block={block} {...props} />
+          <CodeCell block={block} append={at === lastCode ? append : null} {...props} />
         ) : (
           <ProseBlock block={block} {...props} />
         )}

@@ -4,6 +4,10 @@ import { runActions } from "../cell/cell-actions.ts";
 import { onCellKey, onCellKeyCapture, type CellActions } from "../cell/cell-keys.ts";
 import { CellOutput } from "../cell/cell-output.tsx";
 import { Code } from "../cell/code.tsx";
+import { AttackButton } from "../cell/attack-button.tsx";
+import { LendableResult } from "../cell/borrowed-result.tsx";
+import { DoneButton, EditButton } from "../cell/edit-button.tsx";
+import { useBeside } from "../cell/use-beside.ts";
 import { RunButton } from "../cell/run-button.tsx";
 import { Announcement, Status } from "../cell/status.tsx";
 import { prefetchDrawing } from "../diagram/drawing-code.ts";
@@ -18,8 +22,13 @@ import { compare, currentResult, fingerprintOf } from "../session/own-notebook/c
 import { InputControl } from "./input-control.tsx";
 import { useOwnNotebook } from "./context.ts";
 
+type CodeCellProps = BlockProps<CodeBlock> & {
+  /** Adds a cell at the end of the notebook; null if a code cell follows this one. */
+  readonly append: (() => void) | null;
+};
+
 /** A code cell of a notebook. It has the parts of a lesson's cell, but no code of a lesson to go back to. */
-export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
+export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
   const { session, project, sources, state } = useCells();
   const { draft, shareCell } = useOwnNotebook();
   const { id, source, title } = block;
@@ -30,9 +39,11 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
   const focus = (selector: string) => section.current?.querySelector<HTMLElement>(selector)?.focus();
   const workbench = useWorkbenchDialog();
   const host = useSceneHost(workbench, section, null);
+  const isBeside = useBeside(section, cell.editing);
   const isRunning = cell.run.phase === "running";
   const actions: CellActions = {
     ...runActions(session, id, section),
+    ...(append && { next: append }),
     expand: shareCell === null ? null : workbench.open,
     reset: null,
     compare: null,
@@ -64,6 +75,7 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
         className="lc-cell"
         tabIndex={-1}
         id={cellAnchor(id)}
+        data-beside={isBeside || undefined}
         aria-label={`Cell: ${name}`}
         aria-busy={isRunning}
         onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
@@ -71,37 +83,39 @@ export function CodeCell({ entry, block, menu }: BlockProps<CodeBlock>) {
         onFocus={() => prefetchDrawing(source)}
       >
         <p className="lc-title">{name}</p>
-        <Code id={id} name={name} highlighted="" onLeave={() => focus(".lc-run")} />
-        <div className="lc-bar">
-          <RunButton actions={actions} />
-          <button type="button" className="lc-button" onClick={actions.edit}>
-            Edit
-          </button>
-          {shareCell !== null &&
-            menu([
-              { label: "Title, seed and budget", onChoose: () => setSettings(true) },
-              { label: "Link to this cell", onChoose: () => shareCell(id) },
-              { label: "Show the imported sources", onChoose: () => void showSources() },
-            ])}
-          {actions.expand !== null && <WorkbenchButton onOpen={actions.expand} />}
-          <Status id={id} recorded={null} />
+        <div className="lc-program">
+          <Code id={id} name={name} highlighted="" onLeave={() => focus(".lc-run")} />
+          <div className="lc-bar">
+            <RunButton actions={actions} />
+            {cell.editing && <AttackButton id={id} />}
+            <EditButton actions={actions} />
+            {shareCell !== null &&
+              menu([
+                { label: "Title, seed and budget", onChoose: () => setSettings(true) },
+                { label: "Link to this cell", onChoose: () => shareCell(id) },
+                { label: "Show the imported sources", onChoose: () => void showSources() },
+              ])}
+            {actions.expand !== null && <WorkbenchButton onOpen={actions.expand} />}
+            <Status id={id} recorded={null} />
+            <DoneButton actions={actions} />
+          </div>
+          {workbench.hasFailed && <p role="alert">{words.notLoaded}</p>}
+          {hasSettings && (
+            <CellSettings
+              block={block}
+              onClose={(changes) => {
+                if (changes !== null) draft.update(entry, { ...block, ...changes });
+                setSettings(false);
+                focus(".lc-menu-button");
+                // The output belongs to the old seed and budget.
+                const isOther =
+                  changes !== null && (changes.seed !== block.seed || changes.budget !== block.budget);
+                if (isOther && cell.run.phase !== "none") actions.run();
+              }}
+            />
+          )}
         </div>
-        {workbench.hasFailed && <p role="alert">{words.notLoaded}</p>}
-        {hasSettings && (
-          <CellSettings
-            block={block}
-            onClose={(changes) => {
-              if (changes !== null) draft.update(entry, { ...block, ...changes });
-              setSettings(false);
-              focus(".lc-menu-button");
-              // The output belongs to the old seed and budget.
-              const isOther =
-                changes !== null && (changes.seed !== block.seed || changes.budget !== block.budget);
-              if (isOther && cell.run.phase !== "none") actions.run();
-            }}
-          />
-        )}
-        {workbench.Dialog === null && output}
+        {workbench.Dialog === null && <LendableResult cell={id}>{output}</LendableResult>}
         <Announcement id={id} />
       </section>
       {workbench.Dialog !== null && (

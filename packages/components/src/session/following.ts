@@ -141,5 +141,5 @@ export function createFollowing(lesson: Lesson, store: Store, trust: Trust, late
 
 const lastLine = ({ position, source }: LessonCell) => position.line + source.split("\n").length;
 
-const linesBetween = (a: LessonCell, b: LessonCell) =>
+export const linesBetween = (a: LessonCell, b: LessonCell) =>
   Math.max(a.position.line - lastLine(b), b.position.line - lastLine(a));

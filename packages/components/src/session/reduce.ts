@@ -14,7 +14,7 @@ export type Action =
   | { readonly type: "edited"; readonly cell: string; readonly source: string }
   | { readonly type: "worked"; readonly cell: string; readonly work: CellWork }
   | ({ readonly type: "recalled" } & Pick<LessonState, "answers" | "done">)
-  | { readonly type: "opened"; readonly cell: string }
+  | { readonly type: "opened" | "closed"; readonly cell: string }
   | { readonly type: "started"; readonly cell: string; readonly waitsFor?: string }
   /** A run has given way to another job, and leaves no trace. */
   | { readonly type: "withdrawn"; readonly cell: string }
@@ -73,6 +73,8 @@ function reduceCell(cell: CellState, action: CellAction, isRecordingShown: boole
       const aside = action.showsLesson && drawn.phase === "ended" ? drawn : undefined;
       return aside === cell.aside ? cell : { ...cell, aside };
     }
+    case "closed":
+      return { ...cell, editing: false };
     case "started":
       return {
         ...cell,

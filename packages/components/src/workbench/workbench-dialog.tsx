@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from "react";
+import { loans } from "../cell/borrowed-result.tsx";
 import { CellOutput } from "../cell/cell-output.tsx";
 import { Announcement, Status } from "../cell/status.tsx";
 import { useCells } from "../page/context.ts";
@@ -38,6 +39,10 @@ export function WorkbenchDialog({
     if (!dialog.current!.open) dialog.current!.showModal();
     return coverPage();
   }, []);
+  useLayoutEffect(() => {
+    loans.make(dialog, [{ cell: shown, slot: null }]);
+    return () => loans.end(dialog);
+  }, [shown]);
   const isPrinting = useIsPrinting();
   useEffect(() => {
     if (isPrinting) onClose(); // browsers print only one page of a dialog
@@ -68,6 +73,7 @@ export function WorkbenchDialog({
         firstPane={startsAtResult ? "result" : state.cells[cell]?.editing ? "code" : undefined}
         title={<h2>{name}</h2>}
         action={check ?? run}
+        onGame={check === undefined ? setChosen : undefined}
         tools={
           <button
             type="button"

@@ -1,6 +1,7 @@
 "use client";
 import { handlerOf, type Execution } from "@lightcone/diagrams/executions";
 import { useCallback, useEffect, useMemo, useRef, useState, type MouseEvent, type ReactNode } from "react";
+import { AttackButton } from "../cell/attack-button.tsx";
 import { onCellKeyCapture } from "../cell/cell-keys.ts";
 import { RunButton } from "../cell/run-button.tsx";
 import { useLineLinks } from "../page/show-line.ts";
@@ -9,6 +10,7 @@ import { OnSelectContext } from "../diagram/selection.ts";
 import type { WantedPlace } from "../editor/editor.ts";
 import { cellAnchor } from "../page/anchors.ts";
 import { useNotebook } from "../page/context.ts";
+import { isEdited } from "../session/saved-work/cell-work.ts";
 import { isOfCourse } from "../session/session.ts";
 import "../styles/workbench.css";
 import "../styles/workbench-panes.css";
@@ -33,6 +35,8 @@ export type WorkbenchProps = {
   readonly firstPane?: Pane | undefined;
   /** The main button, which Ctrl+Enter also presses. `stop` is null while nothing runs. */
   readonly action: { readonly label: string; readonly run: () => void; readonly stop: (() => void) | null };
+  /** Makes a cell's game the result. Without it, the workbench offers no attack. */
+  readonly onGame?: ((cell: string) => void) | undefined;
 };
 
 /** Code, result and state side by side, or as tabs in a narrow window. It fills its parent, inside a notebook. */
@@ -45,6 +49,7 @@ export function Workbench({
   result,
   firstPane = task === undefined ? "code" : "task",
   action,
+  onGame,
 }: WorkbenchProps) {
   const { session, project, state } = useNotebook(null);
   const root = useRef<HTMLDivElement>(null);
@@ -102,6 +107,15 @@ export function Workbench({
       <div className="lc-workbench-head">
         <div className="lc-workbench-title">{title}</div>
         <RunButton actions={actions} label={action.label} />
+        {onGame && isEdited(state.cells[edited]!) && (
+          <AttackButton
+            id={edited}
+            onGame={(game) => {
+              show("result");
+              onGame(game);
+            }}
+          />
+        )}
         {tools}
       </div>
       <div className="lc-panes" data-side={side} data-has-state={pictures.length > 0}>
@@ -115,7 +129,7 @@ export function Workbench({
           />
           {isOfCourse(session) && <SavedWorkBar key={edited} cell={edited} />}
         </div>
-        <Divider name="code" label="Width of the code" orientation="vertical" usual={48} />
+        <Divider name="code" label="Width of the code" orientation="vertical" usual={52} />
         {task !== undefined && (
           <div key={taskKey} {...pane("task")}>
             {task}

@@ -1,5 +1,8 @@
 /** Connects the cells of a page with its games. It outlives their scenes, which a run may replace or remove. */
+import type { StoredGoal } from "@lightcone/diagrams/game";
 import { useSyncExternalStore } from "react";
+import type { Output, Shown } from "../../result.ts";
+import { endOfRun } from "../../session/end-of-run.ts";
 import type { CellSession } from "../../session/session.ts";
 import { drawnOutput } from "../../session/shown-output.ts";
 import type { Store } from "../../session/store.ts";
@@ -40,9 +43,25 @@ export const useGames = (store: Store | undefined): Games =>
 
 export const isSameGame = (a: GameAddress, b: GameAddress) => a.cell === b.cell && a.picture === b.picture;
 
-export function addGame(store: Store, game: GameAddress): void {
+/** Notes the games among the outputs of a cell, so that they can be attacked before their scenes have loaded. */
+export function addGames(store: Store, cell: string, outputs: readonly Output[]): void {
   const { known } = gamesOf(store);
-  if (!known.some((other) => isSameGame(other, game))) update(store, { known: [...known, game] });
+  const added = outputs
+    .filter((output) => output.kind === "shown")
+    .flatMap(({ shown, isOfError }, picture) => {
+      const goal = isOfError ? undefined : goalIn(shown);
+      if (!goal || goal.attack === false) return [];
+      return [{ cell, picture, repairCell: goal.repair?.cell ?? cell }];
+    })
+    .filter((game) => !known.some((other) => isSameGame(other, game)));
+  if (added.length > 0) update(store, { known: [...known, ...added] });
+}
+
+/** The data has not been checked yet, so any part of it may be missing. */
+function goalIn({ type, data }: Shown): StoredGoal | undefined {
+  if (type === "execution") return Object(data).appearance?.goal;
+  if (type !== "runs" || !Array.isArray(data)) return undefined;
+  return data.map((run) => goalIn({ type: "execution", data: run?.execution })).find(Boolean);
 }
 
 export const endRequest = (store: Store): void => update(store, { request: null });
@@ -64,16 +83,4 @@ export async function requestSearch(session: CellSession, game: GameAddress, pur
   }
   if (gamesOf(store).request === request)
     update(store, { request: isReady() ? { ...request, isReady: true } : null });
-}
-
-function endOfRun(store: Store, cell: string): Promise<void> {
-  const before = store.get().cells[cell]?.run;
-  return new Promise((resolve) => {
-    const unsubscribe = store.subscribe(() => {
-      const run = store.get().cells[cell]?.run;
-      if (run === before || run?.phase === "running") return;
-      unsubscribe();
-      resolve();
-    });
-  });
 }

@@ -2,7 +2,7 @@
 import { goalOf, type Position, type StoredGoal } from "@lightcone/diagrams/game";
 import { hashOf } from "@lightcone/notebook/exercises";
 import { inputCell, inputId, inputNameOf } from "@lightcone/notebook/inputs";
-import { useCallback, useContext, useEffect, useSyncExternalStore } from "react";
+import { useCallback, useContext, useSyncExternalStore } from "react";
 import { NotebookContext } from "../../page/context.ts";
 import type { CellSource } from "../../result.ts";
 import { isLocked } from "../../session/accepted.ts";
@@ -12,7 +12,7 @@ import { type Achievement, achievementId } from "../../session/saved-work/game-p
 import { type CellSession, isLesson, runsCells } from "../../session/session.ts";
 import { drawnOutput, editsSeenBy } from "../../session/shown-output.ts";
 import { IsInnerRunContext, IsOfErrorContext, PictureIndexContext, ShownByContext } from "../context.ts";
-import { addGame, type GameAddress } from "./games.ts";
+import type { GameAddress } from "./games.ts";
 
 export type Game = ReturnType<typeof gameIn> & {
   /** The places of the runs that have a goal. */
@@ -40,10 +40,6 @@ export function useGame(positions: readonly Position[], isOfFailure: boolean): G
     () => undefined,
   );
   const repairCell = goal?.repair?.cell;
-  const offersAttack = goal?.attack !== false;
-  useEffect(() => {
-    if (store && cell && offersAttack) addGame(store, { cell, picture, repairCell: repairCell ?? cell });
-  }, [store, cell, picture, repairCell, offersAttack]);
   if (!session || !goal || !cell || !state?.cells[cell] || isLocked(state, cell)) return null;
   return {
     ...gameIn(session, state, { cell, picture, repairCell: repairCell ?? cell }, goal),

@@ -20,6 +20,7 @@ import { Notes } from "./notes.tsx";
 import { Panel } from "./panel.tsx";
 import { readRuns, type StagedRun } from "./read-runs.ts";
 import type { NamedRun, SceneFailure } from "./scene.tsx";
+import { StepReport } from "./step-report.tsx";
 import { useChanges } from "./use-changes.ts";
 import { useCues, useIsSeen } from "./use-cues.ts";
 import type { EarlyUse } from "./use-early-use.ts";
@@ -226,6 +227,7 @@ function Player({
       {game && (
         <OpponentRow game={game} search={search} hasWon={opponent.isEarned && isLast} {...keptFocus} />
       )}
+      <StepReport figure={figure} execution={stagings[step.panel]!.execution} event={step.subject} />
       <Notes forking={forking} stagings={stagings} />
       {isOnPaper && <Paper panels={panels} story={story} failing={changed === null ? failing : null} />}
     </>

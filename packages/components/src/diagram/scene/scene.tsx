@@ -9,6 +9,7 @@ import { OpeningContext } from "../debug/debug-context.ts";
 import { InnerRun } from "../debug/inner-run.tsx";
 import { scenes, useLive } from "../drawing-code.ts";
 import { perPicture } from "../fork/per-picture.ts";
+import { useIsAttacked } from "../opponent/use-is-attacked.ts";
 import { WantedEventContext } from "../selection.ts";
 import { SpaceTime } from "../space-time.tsx";
 import { SceneHostContext } from "./context.ts";
@@ -70,6 +71,9 @@ export const Scene = memo(function Scene({ execution, caption, failure: given, t
     if (runs.some((run) => Object(run.execution).fingerprint === wanted?.fingerprint))
       choose({ hasTools: true });
   }
+  const isAttacked = useIsAttacked();
+  // Only the scene can show an attack.
+  if (isAttacked && (choice?.hasTools ?? host?.isInWorkbench)) choose({ hasTools: false });
   const inspect = (event: number | undefined) => {
     inspected.set(event);
     if (isOfCell && !host.isInWorkbench && host.openWorkbench !== null) host.openWorkbench();

@@ -10,6 +10,8 @@ import {
 import { offsetOf, placeAt } from "../../syntax/place.ts";
 import { keepAboveKeyboard, keepCaretInPane } from "./above-keyboard.ts";
 import { coloredCopy, span } from "./colored-copy.ts";
+import { showFrameAround } from "../frame.ts";
+import { drawStepBand, scrollToBand } from "../step-band.ts";
 
 /**
  * A text area over a colored copy of its text. The keyboards, selection handles and magnifier of touch screens need a
@@ -48,6 +50,7 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
     const color = coloredCopy(copy);
     let marked: Element[] = [];
     let highlighted: WantedPlace | null = null;
+    let removeBand: (() => void) | null = null;
     const unmark = () => {
       highlighted = null;
       for (const line of marked) line.classList.remove("lc-line-shown");
@@ -84,6 +87,12 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
         draw();
       },
       mark: (marks) => lines.replaceChildren(...marks.map((mark) => markElement(mark, area.value))),
+      markStep(mark) {
+        removeBand?.();
+        removeBand = mark && drawStepBand(copy.children, mark);
+        // The code must not move under the reader's hands.
+        if (document.activeElement !== area) scrollToBand(element);
+      },
       reveal(place) {
         unmark();
         if (place === null) return;
@@ -95,7 +104,8 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
           area.selectionEnd = area.selectionStart = offsetOf(area.value, place);
           area.focus({ preventScroll: true });
         }
-        if (fillsPane) element.scrollTop = (revealed?.offsetTop ?? 0) - element.clientHeight / 5;
+        if (fillsPane || showFrameAround(element))
+          element.scrollTop = (revealed?.offsetTop ?? 0) - element.clientHeight / 5;
         else revealed?.scrollIntoView({ block: "center", behavior: "instant" });
       },
       focus: () => area.focus(),

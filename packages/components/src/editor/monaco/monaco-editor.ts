@@ -7,6 +7,7 @@ import {
   type View,
   type WantedPlace,
 } from "../editor.ts";
+import { showFrameAround } from "../frame.ts";
 import type { UndoHistory } from "../undo-history.ts";
 import { provideAutoImport } from "./auto-import.ts";
 import { provideDefinitions } from "./definitions.ts";
@@ -15,6 +16,7 @@ import { provideHovers } from "./hovers.ts";
 import { provideImportFixes } from "./import-fixes.ts";
 import { monaco } from "./load-monaco.ts";
 import { provideRename } from "./rename.ts";
+import { stepMarker } from "./step-decorations.ts";
 import { follow, openProject, replay, warnOfTypes } from "./virtual-project.ts";
 
 provideDefinitions();
@@ -129,6 +131,7 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
         marks.set(found.flatMap((mark) => [lineDecoration(mark), messageDecoration(mark, model)]));
         monaco.editor.setModelMarkers(model, "run", found.map(marker));
       },
+      markStep: stepMarker(editor),
       reveal(place) {
         if (place === null) return revealed.clear();
         const range = model.validateRange(
@@ -242,6 +245,7 @@ function showCursor(editor: monaco.editor.IStandaloneCodeEditor): void {
   const element = editor.getDomNode();
   if (line === undefined || element === null) return;
   editor.revealLineInCenter(line, monaco.editor.ScrollType.Immediate);
+  if (showFrameAround(element)) return;
   const inEditor = editor.getTopForLineNumber(line) - editor.getScrollTop();
   scrollBy({ top: element.getBoundingClientRect().top + inEditor - innerHeight / 2, behavior: "instant" });
 }
