@@ -13,9 +13,9 @@ async function expectInView(...parts: readonly Locator[]): Promise<void> {
   for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
 }
 
-async function addFirstLine(cell: Cell): Promise<void> {
+async function changeCode(cell: Cell): Promise<void> {
   const editor = cell.locator.locator(".lc-light-input");
-  await editor.fill(`// mine\n${await editor.inputValue()}`);
+  await editor.fill(`// mine\n${await editor.inputValue()}`.replace("number = 1", "number = 2"));
 }
 
 test.describe("with the light editor", () => {
@@ -40,7 +40,7 @@ test.describe("with the light editor", () => {
     await expectInView(code.locator.locator(".lc-editor"), code.scene.drawings, code.button("Run"));
     await code.scene.button("Next").click();
     await expect(code.locator.locator("[data-ran]")).toHaveCount(1);
-    await addFirstLine(code);
+    await changeCode(code);
     await expect(code.locator.locator("[data-ran]")).toHaveCount(0);
     await code.run();
     await expect(course.cell("loss").status).toHaveText("up to date");
@@ -78,12 +78,12 @@ test.describe("with the light editor", () => {
     await course.open(lesson);
     const code = course.cell("courier");
     await code.edit();
-    await addFirstLine(code);
+    await changeCode(code);
     await code.button("Run").press("w");
     const workbench = page.getByRole("dialog");
     await button(workbench, "Attack my code").click();
     await expect(workbench.getByRole("group", { name: "Opponent" })).toContainText(
-      "Your code lost in one move.",
+      "Your code lost in two moves.",
     );
   });
 
@@ -163,7 +163,7 @@ test.describe("on a phone", () => {
     await cell.scene.wake();
     await cell.scene.button("Code").tap();
     await cell.edit();
-    await addFirstLine(cell);
+    await changeCode(cell);
     await expectInView(cell.button("Run"));
     await cell.run();
     await expectInView(cell.scene.drawings);
