@@ -22,10 +22,10 @@ const _slowest = [1, 2, 3].flatMap((nth) => [
 
 /** B answers at once and then crashes. After no other moment does it take longer until A suspects B. */
 const _quick = Array.from({ length: 100 }, (_, i) => [
-  delay("A", "B", { nth: i + 1, forMs: 0.1 }),
-  delay("B", "A", { nth: i + 1, forMs: 0.1 }),
+  delay("A", "B", { nth: i + 1, forMs: 0.001 }),
+  delay("B", "A", { nth: i + 1, forMs: 0.001 }),
 ]).flat();
-const _justAnsweredMs = Math.ceil(400 / settings.periodMs) * settings.periodMs + 0.3;
+const _justAnsweredMs = Math.ceil(400 / settings.periodMs) * settings.periodMs + 0.003;
 
 /** Milliseconds from the crash of B until A suspects B; null if A never does. */
 const _noticedAfter = (atMs: number, delays: readonly Fault[] = []): number | null => {

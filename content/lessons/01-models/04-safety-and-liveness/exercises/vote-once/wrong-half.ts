@@ -1,6 +1,6 @@
 /**
- * Among three nodes, at most one leads. But among two nodes, each can lead with its own vote, because one vote is
- * half of two. How many votes guarantee that two winners always **share a voter**?
+ * Among two nodes, both lead. Each has only its own vote. How many votes guarantee that two winners always **share a
+ * voter**?
  */
 import type { NodeId } from "lightcone/simulation";
 

@@ -1,6 +1,6 @@
 /**
- * Your candidate leads with its own vote alone, and so can another candidate at the same time. A node learns about
- * other candidates only from their messages, which may be slow. Whose votes should a candidate wait for?
+ * Two of three nodes lead. Look at the votes that each of them has counted. Do they share a voter, and if so, why did
+ * it vote twice?
  */
 import type { NodeId } from "lightcone/simulation";
 

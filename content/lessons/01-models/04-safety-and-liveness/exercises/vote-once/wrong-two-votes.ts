@@ -1,6 +1,6 @@
 /**
- * Among three nodes, at most one leads. But among four nodes, two candidates can each get two votes. How many votes
- * guarantee that two winners always **share a voter**, for any number of nodes?
+ * Among four nodes, two candidates lead. Which votes has each of them counted? How many votes guarantee that two
+ * winners always **share a voter**, for any number of nodes?
  */
 import type { NodeId } from "lightcone/simulation";
 

@@ -1,14 +1,14 @@
 import { fails, judge } from "@lightcone/checkers/judge";
 import {
+  agreement,
   crashing,
   crashPatterns,
   floodSetRounds,
-  nobodyFails,
   playRounds,
   runPattern,
 } from "@lightcone/protocols/flood-set";
 
-const _cluster = ["A", "B", "C", "D", "E"];
+const _cluster = [..."ABCDEFGHIJKLM"];
 
 const _flood = (inputs: readonly number[], f: number) => ({
   ...floodSetRounds({ inputs, f, rounds: howMany(f) }),
@@ -30,22 +30,47 @@ const _worst = (crashes: number) => {
   return runPattern(algorithm, _four, patterns.find(isBad) ?? []);
 };
 
-/** Whether a node always sends the 0 to others, if it is its own vote or if it has received it. */
-const _passesOn = [0, 1].every((own) => tells(own, own === 0 ? [0] : [0, 1]).includes(0));
+/** Why nodes decide differently: they keep a 0 to themselves, or else they have too few rounds. */
+function _cause() {
+  if (!tells(0, [0]).includes(0)) return "own vote";
+  return tells(1, [0, 1]).includes(0) ? "rounds" : "not passed on";
+}
 
-/** If nodes decide differently, they sent too few votes or had too few rounds. */
 const _isAlike = (run: ReturnType<typeof _worst>) => {
   const violated = run.violations[0]?.property;
   if (violated === undefined) return true;
-  return fails(`“${violated}” is violated.`, { reason: _passesOn ? "rounds" : "not passed on", shows: run });
+  return fails(`“${violated}” is violated.`, {
+    reason: violated === agreement ? _cause() : "other",
+    shows: run,
+  });
 };
 
-/** Each node sends its votes only to the next one, and crashes. */
-const _oneAfterTheOther = [
-  { node: "A", round: 1, reaches: ["B"] },
-  { node: "B", round: 2, reaches: ["C"] },
-  { node: "C", round: 3, reaches: ["D"] },
-];
+/** Only A votes 0, and two nodes survive. In each round, one node reaches only the next one, and crashes. */
+function _chain(f: number, rounds: number) {
+  const nodes = _cluster.slice(0, f + 2);
+  return {
+    nodes,
+    inputs: nodes.map((node) => (node === "A" ? 0 : 1)),
+    pattern: nodes
+      .slice(0, Math.min(f, rounds))
+      .map((node, i) => ({ node, round: i + 1, reaches: [nodes[i + 1]!] })),
+  };
+}
+
+function _runChain(f: number) {
+  const { nodes, inputs, pattern } = _chain(f, howMany(f));
+  return runPattern(_flood(inputs, f), nodes, pattern);
+}
+
+function _areEnough(rounds: number, f: number) {
+  const { nodes, inputs, pattern } = _chain(f, rounds);
+  return (
+    rounds >= 1 &&
+    playRounds(floodSetRounds({ inputs, f, rounds }), nodes, crashing(pattern)).violated.length === 0
+  );
+}
+
+const _faultLimits = [1, 2, 3, 0, 4, 11];
 
 judge({
   "all nodes make the same decision if any one of four crashes, at any time": () => _isAlike(_worst(1)),
@@ -53,18 +78,26 @@ judge({
   "all nodes make the same decision if any two of four crash, at any time": () => _isAlike(_worst(2)),
 
   "all nodes make the same decision even if three of five crash, one after the other": () =>
-    _isAlike(runPattern(_flood([0, 1, 1, 1, 1], 3), _cluster, _oneAfterTheOther.slice(0, howMany(3)))),
+    _isAlike(_runChain(3)),
 
   "if all nodes start with the same value, they decide on it": () =>
     runPattern(_flood([1, 1, 1, 1], 2), _four, []),
 
   "the nodes send no more messages than necessary": () => {
-    for (const f of [1, 2, 3]) {
-      const { sent } = playRounds(_flood([0, 1, 1, 1, 1], f), _cluster, nobodyFails);
-      const enough = (f + 1) * 5 * 4;
-      const says = `If ${f} of five nodes may crash, they send ${sent} messages, but ${enough} are enough.`;
-      if (sent > enough) return fails(says, { reason: "too many" });
-    }
-    return true;
+    const f = _faultLimits.find((limit) => _areEnough(howMany(limit) - 1, limit));
+    return (
+      f === undefined ||
+      fails(`With f = ${f}, the nodes send messages for ${howMany(f)} rounds, but fewer are enough.`, {
+        reason: "too many",
+      })
+    );
+  },
+
+  "the rounds are enough for any number of crashes": () => {
+    const f = _faultLimits.find((limit) => !_areEnough(howMany(limit), limit));
+    return (
+      f === undefined ||
+      `howMany(${f}) is ${howMany(f)}, and the nodes can still disagree after that many rounds.`
+    );
   },
 });

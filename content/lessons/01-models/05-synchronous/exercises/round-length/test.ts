@@ -6,17 +6,18 @@ const _networks = [
   { deltaMs: 50, skewMs: 20 },
   { deltaMs: 8, skewMs: 30 },
   { deltaMs: 120, skewMs: 1 },
+  { deltaMs: 2, skewMs: 0.25 },
 ];
 
 /** The slowest run on a network, with the largest difference between the clocks. */
 const _worst = ({ deltaMs, skewMs }: { deltaMs: number; skewMs: number }) =>
   simulate(greetings(roundLength(deltaMs, skewMs), skewMs), { nodes: 2, model: slowest(deltaMs) });
 
-/** One millisecond more than necessary is allowed. */
+/** One millisecond more than necessary is allowed, after rounding up. */
 const _isShort = (networks: typeof _networks) => {
   for (const { deltaMs, skewMs } of networks) {
     const wastedMs = roundLength(deltaMs, skewMs) - (deltaMs + skewMs);
-    if (wastedMs > 1)
+    if (roundLength(deltaMs, skewMs) > Math.ceil(deltaMs + skewMs) + 1)
       return fails(
         `If messages take ${deltaMs} ms and clocks differ by ${skewMs} ms, each round wastes ${Math.round(wastedMs)} ms.`,
       );
@@ -26,11 +27,15 @@ const _isShort = (networks: typeof _networks) => {
 
 judge({
   "no message is late, even with slow messages and different clocks": () => {
-    const late = _networks.map(_worst).find(({ violations }) => violations.length > 0);
+    const late = _networks.find((network) => _worst(network).violations.length > 0);
     if (!late) return true;
     const isLateAnyway = _networks.some(({ deltaMs }) => roundLength(deltaMs, 0) < deltaMs);
     const reason = isLateAnyway ? "shorter than a message" : "clocks";
-    return fails("A message arrives after its round is over.", { reason, shows: late });
+    const { deltaMs, skewMs } = late;
+    return fails(
+      `If messages take ${deltaMs} ms and clocks differ by ${skewMs} ms, a message arrives after your round of ${roundLength(deltaMs, skewMs)} ms is over.`,
+      { reason, shows: _worst(late) },
+    );
   },
   "with equal clocks, a round wastes no time": () => _isShort(_networks.slice(0, 1)),
   "with different clocks, a round wastes no time": () => _isShort(_networks.slice(1)),

@@ -1,6 +1,6 @@
 /**
- * You miss some pairs. If a node does two things one after the other, only its own count grows. What may the other
- * counts do?
+ * You miss some pairs. Compare the two vectors count by count. Which counts have grown, and which have stayed the
+ * same?
  */
 import type { Vector } from "lightcone/protocols/logical-clocks";
 

@@ -1,11 +1,19 @@
 import { fails, judge, privateSeed } from "lightcone/checkers/judge";
-import { adjacency, asynchronous, delay, scripted, simulate, systemModel } from "lightcone/simulation";
+import {
+  adjacency,
+  asynchronous,
+  delay,
+  type Fault,
+  scripted,
+  simulate,
+  systemModel,
+} from "lightcone/simulation";
 
 const _maxEvents = 3000;
 const _hourMs = 3_600_000;
 
 /** Asks for the total in one garage. Each cable, such as "AB", links two sensors. */
-function _count(cables: string[], seed: number, slowMs: number) {
+function _count(cables: string[], seed: number, faults: Fault[]) {
   const nodes = [...new Set(["A", ...cables.join("")])].sort();
   const neighborsOf = (node: string) =>
     nodes.filter((other) => cables.includes(node + other) || cables.includes(other + node));
@@ -20,7 +28,7 @@ function _count(cables: string[], seed: number, slowMs: number) {
       timing: asynchronous(),
       topology: adjacency(Object.fromEntries(nodes.map((node) => [node, neighborsOf(node)]))),
     }),
-    faults: slowMs > 0 ? [delay("B", "A", { nth: 1, forMs: slowMs })] : [],
+    faults,
     workload: scripted(
       [{ client: "client", at: nodes[seed % nodes.length]!, atMs: 1, operation: { f: "total" } }],
       { patienceMs: 24 * _hourMs },
@@ -30,39 +38,66 @@ function _count(cables: string[], seed: number, slowMs: number) {
 
   const answer = run.history.find(({ kind }) => kind === "ok");
   const levels = nodes.map((node, level) => `${node} has ${cars[level]}`).join(", ");
+  const garage = cables.length > 0 ? `With the links ${cables.join(", ")}` : "With one level";
   if (run.metrics.events >= _maxEvents)
-    return fails(`The sensors are still busy after ${_maxEvents} events.`, { reason: "endless", shows: run });
-  if (!answer) return fails("The client gets no answer.", { reason: "no answer", shows: run });
+    return fails(`${garage}, the sensors are still busy after ${_maxEvents} events.`, {
+      reason: "endless",
+      shows: run,
+    });
+  if (!answer) return fails(`${garage}, the client gets no answer.`, { reason: "no answer", shows: run });
   return (
     answer.result === total ||
-    fails(`The answer is ${JSON.stringify(answer.result)}, but there are ${total} cars: ${levels}.`, {
-      reason: Number(answer.result) < total ? "too few" : "wrong total",
-      shows: run,
-    })
+    fails(
+      `${garage}, the answer is ${JSON.stringify(answer.result)}, but there are ${total} cars: ${levels}.`,
+      {
+        reason: Number(answer.result) < total ? "too few" : "wrong total",
+        shows: run,
+      },
+    )
   );
 }
 
-function _countAll(garages: string[][], slowMs = 0) {
+function _countAll(garages: string[][], faultsOf = (_cables: string[], _seed: number): Fault[] => []) {
   for (const cables of garages)
     for (let seed = 1; seed <= 12; seed++) {
-      const outcome = _count(cables, seed, slowMs);
+      const outcome = _count(cables, seed, faultsOf(cables, seed));
       if (outcome !== true) return outcome;
     }
   return true;
 }
 
-const _trees = [["AB"], ["AB", "BC"], ["AB", "BC", "BD", "DE", "EF"]];
+const _trees = [
+  ["AB"],
+  ["AB", "BC"],
+  ["AB", "BC", "BD", "DE", "EF"],
+  ["AB", "BC", "CD", "DE", "EF"],
+  ["AB", "AC", "AD", "AE", "AF"],
+];
 const _cycles = [
   ["AB", "BC", "CA"],
   ["AB", "BC", "CD", "DA", "BD", "DE", "EF", "FC"],
+  ["AB", "BC", "CD", "DE", "EF", "FA"],
+  ["AB", "AC", "AD", "BC", "BD", "CD"],
 ];
+
+const _oneLate = () => [delay("B", "A", { nth: 1, forMs: _hourMs })];
+
+/** On two cables, the first or the second message in each direction is late. */
+const _severalLate = (cables: string[], seed: number) =>
+  [seed, 2 * seed + 1].flatMap((place) => {
+    const [one, other] = cables[place % cables.length]!;
+    const nth = seed <= 8 ? 1 : 2;
+    return [delay(one!, other!, { nth, forMs: _hourMs }), delay(other!, one!, { nth, forMs: _hourMs / 2 })];
+  });
 
 judge(
   {
     "the total is right in garages without a cycle": () => _countAll(_trees),
     "the total is right in garages with cycles": () => _countAll(_cycles),
-    "the total is right if one message takes an hour": () => _countAll([..._trees, ..._cycles], _hourMs),
+    "the total is right if one message takes an hour": () => _countAll([..._trees, ..._cycles], _oneLate),
     "a sensor without neighbors answers by itself": () => _countAll([[]]),
+    "the total is right if several messages are very late": () =>
+      _countAll([..._trees, ..._cycles], _severalLate),
   },
   { stopAtFailure: true },
 );

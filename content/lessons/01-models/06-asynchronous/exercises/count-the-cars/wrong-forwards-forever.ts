@@ -1,4 +1,6 @@
-/** A sensor can hear the same thing twice. Does it have to send anything the second time? */
+/**
+ * The sensors never come to rest. Which message or timer keeps coming back, and does it tell anybody something new?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Message = { type: "Level"; node: string; cars: number };

@@ -1,7 +1,15 @@
 import { fails, judge } from "@lightcone/checkers/judge";
 
-const _timeouts = [100, 1000, 60_000, 1_800_000, 365 * 86_400_000];
-const _inWords = ["a tenth of a second", "a second", "a minute", "half an hour", "a year"];
+const _timeouts = [100, 1000, 60_000, 1_800_000, 365 * 86_400_000, 1999, 36_500 * 86_400_000];
+const _inWords = [
+  "a tenth of a second",
+  "a second",
+  "a minute",
+  "half an hour",
+  "a year",
+  "1999 ms",
+  "a century",
+];
 
 /** The Ping also takes some time. */
 const _asking = detector(100, 60);

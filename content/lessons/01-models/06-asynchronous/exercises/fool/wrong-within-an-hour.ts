@@ -1,4 +1,5 @@
 /**
- * You fool some timeouts, but not the longer ones. Does this model limit how long a message may take?
+ * You fool some timeouts, but not this one. What does your function return for it? The model sets no limit on how long
+ * a message may take.
  */
 const pongTakes = (timeoutMs: number) => Math.min(2 * timeoutMs, 3_600_000);

@@ -1,23 +1,25 @@
 import { fails, judge } from "@lightcone/checkers/judge";
 
-const _cases = [100, 500, 10_000].flatMap((leaseMs) =>
+const _cases = [100, 500, 10_000, 86_400_000].flatMap((leaseMs) =>
   [0, 0.001, 0.01, 0.05, 0.1, 0.2].map((rho) => ({ leaseMs, rho })),
 );
 
 /** Whether the holder stops before the server takes the lock back, if their clocks run at these rates. */
-const _isDone = (rateOf: (rho: number) => { holder: number; server: number }) => () => {
-  for (const { leaseMs, rho } of _cases) {
-    const { holder, server } = rateOf(rho);
-    const holderStops = holderMs(leaseMs, rho) / holder;
-    const serverTakes = leaseMs / server;
-    if (!(holderStops <= serverTakes * (1 + 1e-9)))
-      return fails(
-        `If the lease is ${leaseMs} ms and clocks are off by ${100 * rho} %, the server takes the lock back after ${serverTakes.toFixed(1)} ms, but the holder stops after ${holderStops.toFixed(1)} ms.`,
-        { reason: "overlap" },
-      );
-  }
-  return true;
-};
+const _isDone =
+  (rateOf: (rho: number) => { holder: number; server: number }, cases = _cases) =>
+  () => {
+    for (const { leaseMs, rho } of cases) {
+      const { holder, server } = rateOf(rho);
+      const holderStops = holderMs(leaseMs, rho) / holder;
+      const serverTakes = leaseMs / server;
+      if (!(holderStops <= serverTakes * (1 + 1e-9)))
+        return fails(
+          `If the lease is ${leaseMs} ms and clocks are off by ${100 * rho} %, the server takes the lock back after ${serverTakes.toFixed(1)} ms, but the holder stops after ${holderStops.toFixed(1)} ms.`,
+          { reason: "overlap" },
+        );
+    }
+    return true;
+  };
 
 judge({
   "the holder stops in time if its clock is slow": _isDone((rho) => ({ holder: 1 - rho, server: 1 })),
@@ -40,4 +42,9 @@ judge({
       { reason: _cases.some((one) => one.rho === 0 && isWasteful(one)) ? "perfect clocks" : "drift" },
     );
   },
+
+  "the holder also stops in time if both clocks are far off": _isDone(
+    (rho) => ({ holder: 1 - rho, server: 1 + rho }),
+    [{ leaseMs: 1_000, rho: 0.5 }],
+  ),
 });

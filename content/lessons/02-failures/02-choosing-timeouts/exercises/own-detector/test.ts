@@ -1,10 +1,14 @@
 import { fails, judge, privateSeed } from "lightcone/checkers/judge";
 import {
+  constant,
   crash,
   crashStop,
+  executionOf,
   type Fault,
   isolate,
+  links,
   lossy,
+  mixture,
   type NodeId,
   partition,
   simulate,
@@ -17,6 +21,14 @@ const _model = systemModel({
   links: lossy({ probability: 0 }),
   failures: crashStop({ f: 1 }),
 });
+/** Every message is either very fast or as slow as the task allows. */
+const _erratic = systemModel({
+  ..._model,
+  links: links({
+    loss: 0,
+    latency: mixture([0.1, 20].map((ms) => ({ weight: 1, latency: constant({ ms }) }))),
+  }),
+});
 const _clusters = [
   ["A", "B", "C"],
   ["A", "B", "C", "D"],
@@ -27,14 +39,29 @@ const _view = ({ suspected }: { suspected: readonly NodeId[] }) => ({
 });
 
 /** False suspicions are excused from `cutAtMs` on. From `settledMs` on, every list must be exactly right. */
-type _Case = { nodes: NodeId[]; faults: Fault[]; cutAtMs?: number; settledMs?: number };
+type _Case = {
+  nodes: NodeId[];
+  faults: Fault[];
+  cutAtMs?: number;
+  settledMs?: number;
+  model?: typeof _model;
+};
 
-function _problemIn({ nodes, faults, cutAtMs = Infinity, settledMs = 0 }: _Case, seed: number) {
-  const [endMs, events] = [3500, 20_000];
+function _problemIn(
+  { nodes, faults, cutAtMs = Infinity, settledMs = 0, model = _model }: _Case,
+  seed: number,
+) {
+  const endMs = Math.max(3500, settledMs + 700);
+  const events = Math.ceil(6 * endMs);
   const runUntil = (timeMs: number) =>
-    simulate(watchdog, { nodes, model: _model, faults, seed: privateSeed(seed), until: { timeMs, events } });
-  const failure = (text: string, reason: string, atMs: number) =>
-    fails(text, { reason, shows: runUntil(atMs + 1).drawn({ view: _view }) });
+    simulate(watchdog, { nodes, model, faults, seed: privateSeed(seed), until: { timeMs, events } });
+  function failure(text: string, reason: string, atMs: number) {
+    const shows = runUntil(atMs + 1).drawn({ view: _view });
+    const story = (executionOf(shows, { limit: events }).faults ?? []).map(
+      ({ at, words }) => `At ${Math.round(at / 1000)} ms, ${words}.`,
+    );
+    return fails([...story, text].join(" "), { reason, shows, event: shows.metrics.events - 1 });
+  }
   const run = runUntil(endMs);
   if (run.metrics.sent > endMs || run.metrics.events >= events)
     return failure(
@@ -80,6 +107,31 @@ const _crashes = (atMs: number) =>
     _eachNode.map(({ nodes, node }) => ({ nodes, faults: [crash(node, { atMs })], settledMs: atMs + 1000 })),
   );
 
+const _trio = _clusters[0]!;
+
+/** A crash is hardest to notice if the node has just sent something. */
+function _crashesAfterSending(): _Case[] {
+  const calm = simulate(watchdog, { nodes: _trio, model: _erratic, until: { timeMs: 2500 } });
+  const { envelopes } = executionOf(calm, { limit: Infinity });
+  return [1, 500, 1000, 1500].map((fromMs) => {
+    const sent = envelopes.find(({ sentAt }) => sentAt >= 1000 * fromMs);
+    const atMs = (sent ? sent.sentAt / 1000 : fromMs) + 1;
+    return {
+      nodes: _trio,
+      model: _erratic,
+      faults: [crash(_trio[sent?.from ?? 0]!, { atMs })],
+      settledMs: atMs + 1000,
+    };
+  });
+}
+
+const _cutOff = (nodes: NodeId[], node: NodeId, atMs: number, forMs: number): _Case => ({
+  nodes,
+  faults: [isolate(node, { atMs, forMs })],
+  cutAtMs: atMs,
+  settledMs: atMs + forMs + 1000,
+});
+
 judge(
   {
     "without faults, nobody is suspected and the traffic stays within the limit": () =>
@@ -98,14 +150,22 @@ judge(
         ),
       ),
     "suspicions end after a node is reconnected": () =>
-      _check(
-        _eachNode.map(({ nodes, node }) => ({
-          nodes,
-          faults: [isolate(node, { atMs: 300, forMs: 1500 })],
-          cutAtMs: 300,
-          settledMs: 2800,
-        })),
-      ),
+      _check([
+        ..._eachNode.map(({ nodes, node }) => _cutOff(nodes, node, 300, 1500)),
+        _cutOff(_trio, "A", 0, 700),
+        _cutOff(_trio, "B", 2100, 13_000),
+      ]),
+    "all this holds at the worst moments, with the worst delays, and in long runs": () =>
+      _check([
+        ..._crashesAfterSending(),
+        { nodes: _trio, model: _erratic, faults: [crash("C", { atMs: 12_001 })], settledMs: 13_001 },
+        {
+          nodes: _trio,
+          model: _erratic,
+          faults: [partition({ groups: [["A"], ["C"]] }, { atMs: 2100 })],
+          settledMs: 12_000,
+        },
+      ]),
   },
   { stopAtFailure: true },
 );

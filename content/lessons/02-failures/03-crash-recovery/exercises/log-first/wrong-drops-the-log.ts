@@ -1,7 +1,6 @@
 /**
- * After a crash, your bank copies the log to the balances and deletes the log at the same time. A second
- * crash can interrupt this write too. What is on the disk if the log is already deleted, and one of the
- * balances is still old?
+ * The total is wrong after two crashes. The state that `recover` returns is written to the disk too, and the second
+ * crash can interrupt that write. What does the next recovery find?
  */
 import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 

@@ -1,6 +1,6 @@
 /**
- * The bank no longer loses money. But it acknowledges a payment, crashes a moment later, and has forgotten
- * the payment. Which effect is a promise to the client, and what has to be on disk before it?
+ * The bank acknowledges a payment, and later has no record of it. What is on the disk when the acknowledgment leaves,
+ * and what does `recover` keep of it?
  */
 import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 

@@ -1,6 +1,6 @@
 /**
- * Only C leads. B crashed before it could vote for A, so it has no vote to forget. When does the request from
- * A reach B?
+ * Only C leads at the end. A has to stay up and get a vote from B. When does its request reach B, and what happens to
+ * the answer?
  */
 import { crash, delay, type Fault, restart } from "lightcone/simulation";
 

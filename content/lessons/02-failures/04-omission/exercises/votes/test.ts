@@ -14,7 +14,8 @@ const _all = Array.from({ length: 64 }, (_, set) => {
     faults: cut.map(([from, to]) => clog(from, to, { atMs: 0 })),
   });
   const isWhole = (a: NodeId, b: NodeId) => !cut.some((wire) => wire.includes(a) && wire.includes(b));
-  return { run, hasPair: isWhole("A", "B") || isWhole("A", "C") || isWhole("B", "C") };
+  const wires = cut.map(([from, to]) => `${from} → ${to}`).join(", ") || "none";
+  return { run, wires, hasPair: isWhole("A", "B") || isWhole("A", "C") || isWhole("B", "C") };
 });
 
 const _withoutC = simulate(_election, { nodes: 3, model, faults: [isolate("C", { atMs: 0 })] });
@@ -29,7 +30,10 @@ judge({
     const wrong = _all.filter(({ run }) => run.violations.length > 0);
     return (
       wrong.length === 0 ||
-      fails(`Two nodes lead in ${wrong.length} of 64 cases.`, { reason: "two", shows: wrong[0]!.run })
+      fails(`Two nodes lead in ${wrong.length} of 64 cases. Cut wires in this one: ${wrong[0]!.wires}.`, {
+        reason: "two",
+        shows: wrong[0]!.run,
+      })
     );
   },
 
@@ -41,7 +45,10 @@ judge({
     const wrong = _all.filter(({ run, hasPair }) => hasPair && !_hasLeader(run));
     return (
       wrong.length === 0 ||
-      fails(`No node leads in ${wrong.length} cases.`, { reason: "none", shows: wrong[0]!.run })
+      fails(`No node leads in ${wrong.length} cases. Cut wires in this one: ${wrong[0]!.wires}.`, {
+        reason: "none",
+        shows: wrong[0]!.run,
+      })
     );
   },
 

@@ -1,6 +1,6 @@
 /**
- * In some cases, two nodes lead. When the cable between A and B is broken, both hear C. Hearing C does not
- * mean that C votes for you. Which part of C's message says which leader it supports?
+ * In some cases, two nodes lead. Which reports has each of them counted? Hearing a node does not mean that it votes
+ * for you. Which part of a report says which leader it supports?
  */
 import type { NodeId } from "lightcone/simulation";
 

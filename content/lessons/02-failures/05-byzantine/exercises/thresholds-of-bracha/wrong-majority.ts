@@ -1,7 +1,6 @@
 /**
- * Your numbers work with four nodes. With seven nodes and two traitors, correct nodes can become ready for
- * different values, because the traitors echo both values. Two sets of _enough_ nodes must share a _correct_
- * node. How many nodes must they share for this?
+ * With seven nodes and two traitors, correct nodes become ready for different values. Did echoes convince them, or
+ * other ready nodes? How many of those can come from the traitors?
  */
 const enough = (n: number, f: number) => Math.floor(n / 2) + 1;
 const some = (f: number) => f + 1;

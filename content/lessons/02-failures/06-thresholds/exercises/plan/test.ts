@@ -1,14 +1,8 @@
 import { fails, judge } from "@lightcone/checkers/judge";
-import { hybridQuorum, smallestMeeting, threshold } from "@lightcone/protocols/quorums";
+import { hybridQuorum } from "@lightcone/protocols/quorums";
 
-const _cases = [
-  [1, 0],
-  [2, 0],
-  [0, 1],
-  [1, 1],
-  [0, 2],
-  [3, 1],
-] as const;
+const _counts = [1, 0, 2, 3, 11];
+const _cases = _counts.flatMap((liars) => _counts.map((crashes) => [crashes, liars] as const));
 
 /** A description of the first case in which something is wrong, or true if there is none. */
 const _inAll = (
@@ -28,8 +22,6 @@ const _inAll = (
 const _tooFew = (crashes: number, byzantine: number) =>
   hybridQuorum(plan(crashes, byzantine).nodes, { crashes, byzantine }) === null ? "nodes" : "quorum";
 
-const _names = (count: number) => Array.from({ length: Math.min(count, 14) }, (_, i) => `n${i + 10}`);
-
 judge({
   "a quorum remains if all faulty nodes are silent": () =>
     _inAll((crashes, liars) => {
@@ -41,8 +33,7 @@ judge({
     _inAll(
       (crashes, liars) => {
         const { nodes, quorum } = plan(crashes, liars);
-        if (2 * quorum - nodes > liars) return true; // follows from the sizes; otherwise two quorums show the problem
-        return smallestMeeting(threshold(_names(nodes), quorum)).nodes > liars;
+        return 2 * quorum - nodes > liars;
       },
       "two quorums may have no correct node in common",
       _tooFew,
@@ -56,8 +47,10 @@ judge({
 
   "one node fewer would not be enough": () =>
     _inAll(
-      (crashes, byzantine) =>
-        hybridQuorum(plan(crashes, byzantine).nodes - 1, { crashes, byzantine }) === null,
+      (crashes, byzantine) => {
+        const { nodes } = plan(crashes, byzantine);
+        return nodes <= 1 || hybridQuorum(nodes - 1, { crashes, byzantine }) === null;
+      },
       "fewer nodes are enough",
       () => (_cases.every(([c, b]) => plan(c, b).nodes === 3 * (c + b) + 1) ? "all lie" : "too many"),
     ),

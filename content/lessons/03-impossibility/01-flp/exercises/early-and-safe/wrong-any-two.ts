@@ -1,6 +1,6 @@
 /**
- * Two votes always arrive, but different nodes may get different pairs. So your nodes can decide differently. For
- * which pairs of votes does the third vote no longer matter?
+ * Your nodes decide differently. Which votes did each of them have, and in which order? For which pairs of votes does
+ * the third vote no longer matter?
  */
 import type { Bit } from "lightcone/checkers/impossibility";
 

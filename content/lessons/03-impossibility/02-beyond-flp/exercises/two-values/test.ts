@@ -9,4 +9,6 @@ const _tryAll = (inputs: readonly number[]) =>
 judge({
   "with 1, 2 and 3, in every order of events": () => _tryAll([1, 2, 3]),
   "with 9, 4 and 7, in every order of events": () => _tryAll([9, 4, 7]),
+  "with 10, 0 and 2, in every order of events": () => _tryAll([10, 0, 2]),
+  "with -1, -2.5 and 0, in every order of events": () => _tryAll([-1, -2.5, 0]),
 });

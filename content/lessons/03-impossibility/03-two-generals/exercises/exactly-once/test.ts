@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 import { basket, payments } from "@lightcone/protocols/two-generals";
 import {
   crash,
@@ -38,6 +38,16 @@ const _late = [..._ten, _ten[0]!].reduce((account, key) => rules.charge(account,
   keys: [] as readonly string[],
 });
 
+/** The total after payments of one cent each, and then another attempt at one of them. */
+function _chargedAfter(count: number, repeated: number, attempt: number) {
+  const keys = Array.from({ length: count }, (_, payment) => rules.keyOf(payment, 1));
+  const empty = { charged: 0, keys: [] as readonly string[] };
+  return [...keys, rules.keyOf(repeated, attempt)].reduce(
+    (account, key) => rules.charge(account, key, 1),
+    empty,
+  ).charged;
+}
+
 judge({
   "a repeated call has the same key as the first one": () =>
     rules.keyOf(0, 1) === rules.keyOf(0, 2) ||
@@ -70,4 +80,15 @@ judge({
       })
     );
   },
+  "each payment is charged once, however many payments and attempts there are": () =>
+    overInputs(_chargedAfter, (pick) => {
+      const count = pick.integer(1, 150);
+      const repeated = pick.integer(0, count - 1);
+      const attempt = pick.integer(1, 20);
+      return {
+        args: [count, repeated, attempt],
+        story: `The bank gets payments 0 to ${count - 1}, of one cent each, and then attempt ${attempt} of payment ${repeated}.`,
+        check: (charged) => charged === count || `It charges ${charged} cents instead of ${count}.`,
+      };
+    }),
 });

@@ -1,6 +1,6 @@
 /**
- * The keys are right, but the bank charges a repeated call again. What must the account contain when the second
- * call arrives, and what must the bank do with this call?
+ * The bank charges too much. What must the account contain when a call arrives for the second time, and what must the
+ * bank do with this call?
  */
 import type { PaymentRules } from "lightcone/protocols/two-generals";
 

@@ -18,7 +18,7 @@ const _fruit = ["plum", "kiwi", "kiwi", "mango", "lemon", "plum", "guava", "melo
 const _view = ({ delivered }: _Receiver) => ({ delivered: { queue: delivered } });
 
 /** Short lists come first, so that a failure has a small picture. */
-const _cases = [3, 3, 3, 1, 5, 10, 10, 10, 10, 10, 10, 10].map((length, i) => ({
+const _cases = [3, 3, 3, 1, 5, 10, 10, 10, 10, 10, 10, 10, 0].map((length, i) => ({
   seed: i + 1,
   ofA: _fruit.slice(0, length),
   ofB: _fruit.toReversed().slice(0, i),
@@ -55,23 +55,23 @@ function _problemIn({ seed, ofA, ofB }: (typeof _cases)[number], network: _Netwo
 
   const whole = runUntil(15_000);
   if (whole.violations.length > 0) return fails(disorder, { reason: "order", shows: whole });
-  const { messages, envelopes } = executionOf(whole);
+  const { messages, envelopes } = executionOf(whole, { limit: Infinity });
   if (
     messages.some(
       (message) => new Set(_fruit.filter((word) => JSON.stringify(message).includes(word))).size > 1,
     )
   )
     return fails("A message carries more than one word.", { reason: "size", shows: early });
-  if (envelopes.some(({ sentAt }) => sentAt / 1000 > 10_000))
-    return fails("The nodes are still sending after ten seconds. The picture shows how the run begins.", {
+  if (whole.endedBy === "events" || envelopes.some(({ sentAt }) => sentAt / 1000 > 10_000))
+    return fails("The nodes do not come to rest within ten seconds. The picture shows how the run begins.", {
       reason: "endless",
       shows: runUntil(500),
     });
   return null;
 }
 
-function _check(network: _Network, withinMs: number, cases = _cases) {
-  for (const one of cases) {
+function _check(network: _Network, withinMs: number) {
+  for (const one of _cases) {
     const problem = _problemIn(one, network, withinMs);
     if (problem) return problem;
   }
@@ -84,7 +84,8 @@ judge(
     "it works if messages are duplicated": () => _check({ duplication: 0.3 }, 100),
     "it works if three messages in ten are lost": () => _check({ loss: 0.3 }, 5000),
     "it works after an outage of two seconds": () =>
-      _check({ faults: [isolate("A", { atMs: 0, forMs: 2000 })] }, 5000, _cases.slice(0, 3)),
+      _check({ faults: [isolate("A", { atMs: 0, forMs: 2000 })] }, 5000),
+    "it works if messages are both lost and duplicated": () => _check({ loss: 0.3, duplication: 0.3 }, 5000),
   },
   { stopAtFailure: true },
 );

@@ -1,4 +1,6 @@
-/** All words have arrived, but one node does not know it. What happens if an acknowledgment is lost? */
+/**
+ * All words have arrived, but a node keeps sending. What is it waiting for, and what happens if that message is lost?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Packet = { type: "Word"; index: number; word: string } | { type: "Ack"; index: number };

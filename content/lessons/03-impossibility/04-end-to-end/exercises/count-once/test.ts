@@ -1,5 +1,5 @@
 import { explore } from "@lightcone/checkers";
-import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs, overSeeds } from "@lightcone/checkers/judge";
 import { workQueue } from "@lightcone/protocols/transfer";
 import { links, synchronous, systemModel } from "@lightcone/simulation";
 
@@ -8,6 +8,12 @@ const _lossy = systemModel({ timing: synchronous({ deltaMs: 20 }), links: links(
 
 /** The count after this job, if job 7 was counted before. */
 const _countAfter = (id: number) => work({ count: 1, done: [7] }, { id }, "A")[0].count;
+
+function _countOf(ids: number[]) {
+  let worker: Parameters<typeof work>[0] = { count: 0, done: [] };
+  for (const id of ids) [worker] = work(worker, { id }, "A");
+  return worker.count;
+}
 
 judge({
   "the worker recognizes jobs by their ids, in any order": () => {
@@ -26,4 +32,16 @@ judge({
 
   "in 50 executions with lost messages, all jobs are eventually finished": () =>
     overSeeds(_queue, { nodes: anyCrash.nodes, model: _lossy }, { count: 50 }),
+
+  "the count is right after many jobs and late repetitions": () =>
+    overInputs(_countOf, (pick) => {
+      const jobs = pick.list(1, 40, (place) => place + pick.integer(1, 200));
+      const ids = [...jobs, pick.oneOf(jobs)];
+      const { size } = new Set(ids);
+      return {
+        args: [ids],
+        story: `The worker gets the jobs ${ids.join(", ")}.`,
+        check: (count) => count === size || `Its count is ${count} instead of ${size}.`,
+      };
+    }),
 });

@@ -1,6 +1,6 @@
 /**
- * The worker recognizes the repeated job and answers at once. But the write of the first copy may not be complete
- * yet. What happens if the worker crashes now?
+ * A job is repeated, and the queue hears that it is finished although the count does not keep it. When the worker
+ * answers the second copy, is the write of the first one complete?
  */
 import { type Message, type Work } from "lightcone/protocols/transfer";
 import { effects } from "lightcone/simulation";

@@ -1,6 +1,6 @@
 /**
- * No job is counted twice. But if the first answer is lost, the queue repeats the job forever and never receives
- * another answer. What should the worker do with a job that it finished long ago?
+ * Messages are lost, and the queue never finishes its jobs. If an answer is lost, the queue repeats the job. What does
+ * your worker send then?
  */
 import { type Message, type Work } from "lightcone/protocols/transfer";
 import { effects } from "lightcone/simulation";

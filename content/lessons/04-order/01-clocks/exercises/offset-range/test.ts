@@ -9,6 +9,10 @@ const _exchanges = [0, 10].flatMap((work) =>
       [0, 40],
       [40, 0],
       [3, 8],
+      [0, 7],
+      [7, 0],
+      [0, 0],
+      [0, 5_000],
     ].map(([out = 0, back = 0]) => {
       const t1 = 1_000 + out;
       const t2 = t1 + out + offset;

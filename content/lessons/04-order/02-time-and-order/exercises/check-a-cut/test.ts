@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { vector } from "@lightcone/protocols/logical-clocks";
+import { fails, judge, overInputs, type Picker } from "@lightcone/checkers/judge";
+import { merged, vector, type Vector } from "@lightcone/protocols/logical-clocks";
 import { executionOf, simulate } from "@lightcone/simulation";
 
 /** Every cut of a few runs. The arrows decide whether it is consistent. */
@@ -34,6 +34,30 @@ const _cuts = [
   });
 });
 
+/** A cut of a run in which nodes have many events between their messages. Here too, the arrows decide. */
+function _longCut(pick: Picker) {
+  const nodes = [..."ABCDEF"].slice(0, pick.integer(2, 6));
+  const start = (node: string): Vector =>
+    Object.fromEntries(nodes.map((other) => [other, Number(other === node)]));
+  const clocks = Object.fromEntries(nodes.map((node) => [node, [start(node)]]));
+  function addEvent(node: string, received: Vector = {}) {
+    const before = clocks[node]!.at(-1)!;
+    const clock = { ...merged(before, received), [node]: before[node]! + pick.integer(1, 120) };
+    return { node, clock, index: clocks[node]!.push(clock) - 1 };
+  }
+  const arrows = pick.list(1, 8, () => {
+    const send = addEvent(pick.oneOf(nodes));
+    return { send, receipt: addEvent(pick.oneOf(nodes.filter((node) => node !== send.node)), send.clock) };
+  });
+  const cut = Object.fromEntries(nodes.map((node) => [node, pick.oneOf(clocks[node]!)]));
+  const isInside = ({ node, index }: ReturnType<typeof addEvent>) =>
+    index <= clocks[node]!.indexOf(cut[node]!);
+  return {
+    args: [cut] as const,
+    expected: arrows.every(({ send, receipt }) => isInside(send) || !isInside(receipt)),
+  };
+}
+
 judge({
   "every consistent cut is accepted": () => {
     const rejected = _cuts.filter(({ isRight, isAccepted }) => isRight && !isAccepted);
@@ -53,4 +77,7 @@ judge({
       shows: wrong.run,
     });
   },
+
+  "the answer is also right for longer runs and more nodes": () =>
+    overInputs(isConsistent, _longCut, { count: 500 }),
 });

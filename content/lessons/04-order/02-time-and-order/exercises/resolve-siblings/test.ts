@@ -1,7 +1,7 @@
 import { fails, judge } from "@lightcone/checkers/judge";
 import { isWithin, merged, type Vector } from "@lightcone/protocols/logical-clocks";
 
-const _replicas = ["A", "B", "C"];
+const _replicas = ["A", "B", "C", "D"];
 const _conflicts: Vector[][] = [
   [{ A: 1 }, { B: 1 }],
   [
@@ -15,11 +15,16 @@ const _conflicts: Vector[][] = [
   ],
   [{ A: 2, B: 5 }],
   [],
+  [
+    { A: 9, B: 10 },
+    { A: 10, B: 9 },
+  ],
+  [{ A: 100 }, { A: 99, B: 1 }, { C: 20 }, { C: 3, D: 1 }],
 ];
 
 const _cases = _conflicts.flatMap((vectors) =>
   _replicas.map((replica) => {
-    const siblings = vectors.map((vector, i) => ({ place: ["Oslo", "Rome", "Bern"][i]!, vector }));
+    const siblings = vectors.map((vector, i) => ({ place: ["Oslo", "Rome", "Bern", "Kyiv"][i]!, vector }));
     const version = resolve(siblings, replica, "Riga");
     const seen = vectors.reduce(merged, {});
     const text = `At ${replica}, you turn ${JSON.stringify(vectors)} into ${JSON.stringify(version.vector)}.`;
@@ -57,7 +62,9 @@ judge({
           .map(({ place }) => place)
           .join() !== "Riga",
     );
-    return !wrong || `${wrong.text} The user chose Riga, but your version says ${wrong.version.place}.`;
+    if (!wrong) return true;
+    const kept = receive(wrong.siblings, wrong.version).map(({ place }) => place);
+    return `${wrong.text} The user chose Riga, but the replica keeps ${kept.join(", ")}.`;
   },
 
   "a replica's first edit also gets a number": () => {

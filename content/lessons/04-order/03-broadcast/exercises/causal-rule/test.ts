@@ -1,4 +1,4 @@
-import { judge } from "@lightcone/checkers/judge";
+import { judge, overInputs, type Picker } from "@lightcone/checkers/judge";
 
 const _vectors = (nodes: readonly string[]): Counts[] =>
   nodes.reduce<Counts[]>(
@@ -34,6 +34,26 @@ function _expect(delivers: boolean, applies: (lacks: string[], sender: string) =
   return `${post}. A phone with the counts (${_words(bad.counts)}) ${delivers ? "holds it back" : "delivers it"}.`;
 }
 
+/** A phone that has caught up with the sender, except perhaps for the posts of one node. */
+function _anyGroup(pick: Picker) {
+  const group = pick.list(2, 12, (i) => ({
+    node: "ABCDEFGHIJKL"[i]!,
+    posts: pick.integer(0, 200),
+    lead: pick.integer(0, 200),
+  }));
+  const sender = pick.oneOf(group).node;
+  const seen = Object.fromEntries(group.map(({ node, posts }) => [node, posts]));
+  const counts = Object.fromEntries(
+    group.map(({ node, posts, lead }) => [node, node === sender ? posts : posts + lead]),
+  );
+  const isBehind = pick.oneOf([false, true]);
+  if (isBehind) {
+    const { node } = pick.oneOf(group);
+    seen[node] = counts[node]! + pick.integer(1, 200);
+  }
+  return { args: [{ type: "Post", text: "Yes", sender, seen }, counts] as const, expected: !isBehind };
+}
+
 judge({
   "a post waits for earlier posts of its sender": () =>
     _expect(false, (lacks, sender) => lacks.includes(sender)),
@@ -42,4 +62,7 @@ judge({
     _expect(false, (lacks) => lacks.length > 0),
 
   "a post waits for nothing else": () => _expect(true, (lacks) => lacks.length === 0),
+
+  "the rule works for any sender, in large groups and long conversations": () =>
+    overInputs(causal, _anyGroup),
 });

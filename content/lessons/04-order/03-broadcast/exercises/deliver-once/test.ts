@@ -1,4 +1,4 @@
-import { judge } from "@lightcone/checkers/judge";
+import { judge, overInputs } from "@lightcone/checkers/judge";
 
 const _range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i);
 
@@ -10,6 +10,7 @@ const _arrivals = [
   [..._range(1, 100), ..._range(1, 100)],
   [..._range(2, 100), ..._range(2, 100), 1, ..._range(1, 100)],
   [..._range(1, 100).reverse(), 50],
+  [..._range(2, 1_100), 2, 1_100, 1],
 ];
 
 function _play(arrivals: readonly number[]) {
@@ -37,7 +38,24 @@ judge({
     return !again || `${again.when}, message ${again.n} is delivered again.`;
   },
 
-  "the memory is small when no message is missing": () =>
-    _arrivals.every((arrivals) => JSON.stringify(_play(arrivals).memory).length < 80) ||
-    "All of 100 messages have arrived, and the memory still holds a long list.",
+  "the memory is small when no message is missing": () => {
+    const large = _arrivals.find((arrivals) => JSON.stringify(_play(arrivals).memory).length >= 80);
+    return (
+      !large ||
+      `All of ${new Set(large).size} messages have arrived, starting with ${large.slice(0, 3).join(", ")}, and the memory still holds a long list.`
+    );
+  },
+
+  "exactly the first copies are delivered if there are many gaps at once": () =>
+    overInputs(_play, (pick) => {
+      const arrivals = pick.list(1, 60, () => pick.integer(1, 25));
+      return {
+        args: [arrivals],
+        story: `The arrivals are ${arrivals.join(", ")}.`,
+        check({ copies }) {
+          const wrong = copies.find(({ isFirst, delivers }) => isFirst !== Boolean(delivers));
+          return !wrong || `Message ${wrong.n} is ${wrong.isFirst ? "not delivered" : "delivered again"}.`;
+        },
+      };
+    }),
 });

@@ -4,7 +4,21 @@ import { asynchronous, delay, links, scripted, systemModel, uniform } from "ligh
 type _Phone = { readonly screen: readonly string[] };
 
 // The texts are not in alphabetical order, so sorting them does not help.
-const _texts = ["tea", "pie", "soup", "jam", "rice", "egg", "nuts", "fig"];
+const _texts = [
+  "tea",
+  "pie",
+  "soup",
+  "jam",
+  "rice",
+  "egg",
+  "nuts",
+  "fig",
+  "oats",
+  "ham",
+  "kale",
+  "bun",
+  "yam",
+];
 const _startsWith = (long: readonly string[], short: readonly string[]) =>
   short.every((text, i) => long[i] === text);
 
@@ -46,11 +60,20 @@ const _sameOrder: Invariant<_Phone> = () => {
   };
 };
 
+/** A message between two phones, and its number on their link. */
+type _Late = [from: number, to: number, nth: number];
+
 /** Post i is written on phone `writers[i]`. Each seed shifts the phones by one. */
-const _chatting = (nodes: string[], writers: number[], seeds: number, lateMs = 0): Scenario<_Phone> => ({
+const _chatting = (
+  nodes: string[],
+  writers: number[],
+  seeds: number,
+  lateMs = 0,
+  late: _Late[] = [],
+): Scenario<_Phone> => ({
   nodes,
   seeds,
-  untilMs: 2_200 + lateMs,
+  untilMs: 2_200 + lateMs * late.length,
   vary(seed) {
     const phone = (place: number) => nodes[Math.abs(seed + place) % nodes.length]!;
     const lines = writers.map((writer, i) => ({
@@ -59,7 +82,7 @@ const _chatting = (nodes: string[], writers: number[], seeds: number, lateMs = 0
       at: phone(writer),
       operation: { text: _texts[i]! },
     }));
-    const faults = lateMs > 0 ? [delay(phone(0), phone(1), { nth: 1, forMs: lateMs })] : [];
+    const faults = late.map(([from, to, nth]) => delay(phone(from), phone(to), { nth, forMs: lateMs }));
     return { workload: scripted(lines, { patienceMs: 60_000 }), faults };
   },
   wrong(run) {
@@ -92,7 +115,27 @@ testService<_Phone, never, never>(
       "two phones post at the same time": _chatting(["A", "B"], [0, 1], 10),
       "one phone posts several times in a row": _chatting(["A", "B", "C"], [0, 0, 0], 12),
       "four phones all talk at once": _chatting(["P", "Q", "R", "S"], [0, 1, 0, 2, 1, 3, 0, 2], 16),
-      "one message is three seconds late": _chatting(["A", "B", "C"], [0, 1, 0, 0], 6, 3_000),
+      "one message is three seconds late": _chatting(["A", "B", "C"], [0, 1, 0, 0], 6, 3_000, [[0, 1, 1]]),
+      "one phone posts 13 times, and its first messages are late": _chatting(
+        ["A", "B", "C"],
+        _texts.map(() => 0),
+        6,
+        1_000,
+        [
+          [0, 1, 1],
+          [0, 2, 1],
+        ],
+      ),
+      "several messages of a long conversation are eleven seconds late": _chatting(
+        ["A", "B"],
+        _texts.map((_, i) => i % 2),
+        2,
+        11_000,
+        [
+          [0, 1, 2],
+          [1, 0, 3],
+        ],
+      ),
     },
   },
 );

@@ -1,7 +1,7 @@
 import { fails, judge } from "@lightcone/checkers/judge";
 import { defineProtocol, simulate } from "@lightcone/simulation";
 
-const _script = { Ann: ["red", "blue"], Bob: ["green"], Cem: ["pink"] };
+const _script = { Ann: ["red", "blue"], Bob: ["green"], Cem: ["dark red"] };
 const _all = Object.values(_script).flat();
 const _startsWith = (list: Texts, start: Texts) => start.every((text, i) => list[i] === text);
 

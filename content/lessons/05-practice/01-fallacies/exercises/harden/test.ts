@@ -12,6 +12,14 @@ const _bad = _days(100, (day) => [
   duplicate("front", "payment 1", { nth: 1, againAfterMs: 100 * day }),
 ]);
 
+/** The attacker's best moment comes just after payment has forgotten the order. */
+const _wellTimed = _days(5, () => [
+  duplicate("front", "payment 1", {
+    nth: 1,
+    againAfterMs: Math.min(10_000, (settings.remembersMs ?? Infinity) + 1),
+  }),
+]);
+
 const _chargedTwice = (days: typeof _bad) => days.find(({ violations }) => violations.length > 0) ?? true;
 /** A charge is a message, so it takes at least 10 ms to arrive. */
 const _isEverValid = (settings.validMs ?? Infinity) >= 10;
@@ -27,7 +35,8 @@ const _sellsAll = (days: typeof _bad, reason: string) => {
 
 judge({
   "no customer is charged twice if messages are lost": () => _chargedTwice(_ordinary),
-  "no customer is charged twice if an attacker also repeats charges": () => _chargedTwice(_bad),
+  "no customer is charged twice if an attacker also repeats charges": () =>
+    _chargedTwice([..._bad, ..._wellTimed]),
   "every order is sold if messages are lost": () => _sellsAll(_ordinary, "not sold"),
   "every order is sold if the stock also moves": () =>
     _sellsAll(_bad, settings.looksUpAgain === false ? "not found" : "not sold"),

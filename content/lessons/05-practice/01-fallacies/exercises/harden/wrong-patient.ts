@@ -1,6 +1,6 @@
 /**
- * Some orders take too long, because the browser waits for a long timeout before it tries again. How long does an
- * order take if no message is lost? After which time is a message probably lost?
+ * Some orders take too long. How long does an order take if no message is lost? After which time is a message probably
+ * lost, and when does your browser try again?
  */
 import { type Options } from "lightcone/protocols/shop";
 

@@ -13,7 +13,11 @@ function _play(replies: readonly _Reply[], { limitMs = 200, takesMs = 20, seed =
         report({ role: "returned", value, endedAtMs: Date.now() });
       } catch (error) {
         if (error instanceof TypeError || error instanceof ReferenceError) throw error;
-        report({ role: "threw", endedAtMs: Date.now() });
+        report({
+          role: "threw",
+          error: error instanceof Error ? error.name : String(error),
+          endedAtMs: Date.now(),
+        });
       }
     },
     users({ report }) {
@@ -39,7 +43,10 @@ function _play(replies: readonly _Reply[], { limitMs = 200, takesMs = 20, seed =
   const callsAtMs: number[] = users!.callsAtMs ?? [];
   return {
     run,
+    replies,
+    takesMs,
     limitMs,
+    ending: front!.role === "threw" ? `threw ${front!.error}` : `returned ${JSON.stringify(front!.value)}`,
     callsAtMs,
     hasUser: front!.value?.name === "Ann",
     hasThrown: front!.role === "threw",
@@ -53,22 +60,41 @@ const _seeds = [1, 2, 3, 4, 5, 6];
 const _plays = (replies: readonly _Reply[], options: { limitMs?: number; takesMs?: number } = {}) =>
   _seeds.map((seed) => _play(replies, { ...options, seed }));
 
-/** Fails with the first run about which there is a complaint. */
-function _all(plays: readonly _Played[], complaint: (played: _Played) => string | false) {
+/** The input of a run, and what the answer did with it. */
+function _story({ replies, takesMs, limitMs, callsAtMs, ending, endedAtMs }: _Played) {
+  const service = replies.map((reply) =>
+    reply === "silence" ? "stays silent" : `answers ${reply} in ${takesMs} ms`,
+  );
+  const end = endedAtMs === Infinity ? "was still running at 1500 ms" : `${ending} at ${endedAtMs} ms`;
+  const calls = callsAtMs.length === 1 ? "1 call" : `${callsAtMs.length} calls`;
+  return `limitMs is ${limitMs}, and the service ${service.join(", then ")}. Your function ${end}, after ${calls}.`;
+}
+
+/** Fails with the first run for which there is a reason. */
+function _all(plays: readonly _Played[], reasonOf: (played: _Played) => string | false) {
   for (const played of plays) {
-    const sentence = complaint(played);
-    if (sentence) return fails(sentence, { shows: played.run });
+    const reason = reasonOf(played);
+    if (reason) return fails(_story(played), { reason, shows: played.run });
   }
   return true;
 }
 
-const _lacksUser = ({ hasUser, callsAtMs }: _Played) =>
-  !hasUser &&
-  `Your function does not return the user. Calls that the service has received: ${callsAtMs.length}.`;
+function _lacksUser({ hasUser, hasThrown, endedAtMs, limitMs, takesMs }: _Played) {
+  if (hasUser) return false;
+  if (endedAtMs + takesMs > limitMs) return "out of time";
+  return hasThrown ? "throws early" : "other value";
+}
 const _callsMoreThan =
   (most: number) =>
   ({ callsAtMs }: _Played) =>
-    callsAtMs.length > most && `Your function calls the service ${callsAtMs.length} times.`;
+    callsAtMs.length > most && "too many calls";
+
+const _troubles = [503, "silence"] as const;
+const _twoTroubles = _troubles.flatMap((first) => _troubles.map((second) => [first, second]));
+const _notFound = () =>
+  [[], [503] as const, ["silence"] as const].map((before) => _play([...before, 404], {}));
+const _broken = (limitMs: number) =>
+  _twoTroubles.flatMap((before) => _troubles.map((last) => _play([...before, last], { limitMs })));
 
 judge({
   "one call is enough if the service answers within 40 ms": () =>
@@ -86,16 +112,13 @@ judge({
   "the third call succeeds after two calls without an answer": () =>
     _all(_plays(["silence", "silence", 200]), _lacksUser),
 
-  "a broken service gets at most three calls": () =>
-    _all([_play([503], { limitMs: 1000 }), _play(["silence"], { limitMs: 1000 })], _callsMoreThan(3)),
+  "a broken service gets at most three calls": () => _all(_broken(1000), _callsMoreThan(3)),
 
-  "a call that was answered with 404 is not repeated": () => _all([_play([404], {})], _callsMoreThan(1)),
+  "a call that was answered with 404 is not repeated": () =>
+    _all(_notFound(), (played) => _callsMoreThan(played.replies.length)(played)),
 
   "the function throws if no call succeeds": () =>
-    _all(
-      [_play([404], {}), _play([503], {}), _play(["silence"], {})],
-      ({ hasThrown }) => !hasThrown && "No call has succeeded, but your function does not throw.",
-    ),
+    _all([..._notFound(), ..._broken(200)], ({ hasThrown }) => !hasThrown && "does not throw"),
 
   // A timer waits at least 1 ms, and the clock counts whole milliseconds.
   "the function ends within its limit": () =>
@@ -103,22 +126,42 @@ judge({
       [22, 47, 70, 110, 200].flatMap((limitMs) => [
         ..._plays([503], { limitMs }),
         ..._plays(["silence"], { limitMs }),
+        ..._broken(limitMs),
+        _play([200], { limitMs, takesMs: 39 }),
       ]),
-      ({ endedAtMs, limitMs }) =>
-        endedAtMs > limitMs + 2 && `Your function is still running after its ${limitMs} ms.`,
+      ({ endedAtMs, limitMs }) => endedAtMs > limitMs + 2 && "late",
     ),
 
   "clients that fail together retry at different times": () => {
-    for (const reply of [503, "silence"] as const) {
-      const plays = _plays([reply]);
+    for (const replies of _twoTroubles) {
+      const plays = _plays(replies);
       for (const retry of [1, 2]) {
-        const gaps = new Set(plays.map(({ callsAtMs }) => callsAtMs[retry]! - callsAtMs[retry - 1]!));
-        if (gaps.size === 1)
-          return fails(`In all ${plays.length} runs, retry ${retry} comes after the same time.`, {
-            shows: plays[0]!.run,
+        const retried = plays.filter(({ callsAtMs }) => callsAtMs.length > retry);
+        if (retried.length < 2) {
+          const played = plays.find((one) => !retried.includes(one))!;
+          return fails(`${_story(played)} Retry ${retry} never came.`, {
+            reason: "no retry",
+            shows: played.run,
           });
+        }
+        const gaps = retried.map(({ callsAtMs }) => callsAtMs[retry]! - callsAtMs[retry - 1]!);
+        if (new Set(gaps).size === 1)
+          return fails(
+            `${_story(retried[0]!)} In all ${retried.length} runs with retry ${retry}, it came ${gaps[0]} ms after the call before it.`,
+            { reason: "same pause", shows: retried[0]!.run },
+          );
       }
     }
     return true;
   },
+
+  "the first healthy answer is returned, whichever failures come before it": () =>
+    _all(
+      [
+        ..._troubles.flatMap((trouble) => _plays([trouble, 200], { takesMs: 39 })),
+        ..._plays([503, "silence", 200]),
+        ..._plays(["silence", 503, 200]),
+      ],
+      (played) => _lacksUser(played) || _callsMoreThan(played.replies.length)(played),
+    ),
 });

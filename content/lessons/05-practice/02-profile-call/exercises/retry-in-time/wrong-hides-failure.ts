@@ -1,5 +1,5 @@
 /**
- * Your function returns although it has no answer, so its caller cannot choose a fallback. What should happen
+ * No call has succeeded, but your function does not throw, so its caller cannot choose a fallback. What should happen
  * after the last try?
  */
 async function getWithin(url: string, limitMs: number) {

@@ -1,5 +1,6 @@
 /**
- * Your function gives up on a call that a healthy service is about to answer. How long may a healthy answer take?
+ * The service is healthy, but your function throws. How long may a healthy answer take, and what does your code do
+ * with it?
  */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;

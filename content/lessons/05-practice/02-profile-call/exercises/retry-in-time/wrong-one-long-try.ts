@@ -1,6 +1,6 @@
 /**
- * A call without an answer uses up time that the next tries need. How long is it worth waiting for one answer, if
- * three tries and two pauses must fit into 200 ms?
+ * The time runs out before your function has the user. How much of the 200 ms goes into waiting for answers, and how
+ * much into pauses?
  */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;

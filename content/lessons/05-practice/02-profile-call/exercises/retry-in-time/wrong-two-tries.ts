@@ -1,6 +1,6 @@
 /**
- * The third call would have succeeded, but your function does not return its answer. Does it stop too early, or do
- * its pauses use up the time?
+ * The third call would have succeeded, but your function throws while there is still time. Which condition ends its
+ * tries?
  */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;

@@ -7,6 +7,13 @@ const _table: readonly Entry[] = [
   { client: "shop", key: "order 3", cents: 700, result: null },
   { client: "shop", key: "order 4", cents: 900, result: "receipt 42" },
   { client: "kiosk", key: "order 4", cents: 900, result: "receipt 43" },
+  { client: "shop", key: "12", cents: 0, result: "receipt 44" },
+  ...Array.from({ length: 120 }, (_, i) => ({
+    client: "shop",
+    key: `order ${50 + i}`,
+    cents: 900,
+    result: `receipt ${100 + i}`,
+  })),
 ];
 
 /** Compares the decision on one request with the acceptable ones. */
@@ -15,7 +22,7 @@ const _gets = (client: string, key: string, cents: number, ...right: Decision[])
   if (right.some((one) => JSON.stringify(one) === decision)) return true;
   const known = _table.filter((entry) => entry.key === key);
   const entries = known.map((one) => `${one.client}, ${one.cents} cents, ${one.result ?? "running"}`);
-  return `The ${client} sends "${key}" with ${cents} cents, and you decide ${decision}. Entries with this key: ${entries.join("; ") || "none"}.`;
+  return `The client "${client}" sends "${key}" with ${cents} cents, and you decide ${decision}. Entries with this key: ${entries.join("; ") || "none"}.`;
 };
 const _every = (...results: (true | string)[]) => results.find((result) => result !== true) ?? true;
 
@@ -38,13 +45,23 @@ judge({
     _every(
       _gets("shop", "order 1", 900, { replay: "receipt 41" }),
       _gets("shop", "order 2", 500, { replay: "declined" }),
+      _gets("shop", "12", 0, { replay: "receipt 44" }),
+      _gets("shop", "order 169", 900, { replay: "receipt 219" }),
     ),
   "a known key with another amount is neither executed nor replayed": () =>
-    _every(_gets("shop", "order 1", 100, "reject"), _gets("shop", "order 3", 100, "reject", "wait")),
+    _every(
+      _gets("shop", "order 1", 100, "reject"),
+      _gets("shop", "order 3", 100, "reject", "wait"),
+      _gets("shop", "order 1", 901, "reject"),
+      _gets("shop", "order 1", 0, "reject"),
+      _gets("shop", "order 2", 100, "reject"),
+      _gets("shop", "12", 100, "reject"),
+    ),
   "the keys of different clients are independent": () =>
     _every(
       _gets("kiosk", "order 1", 900, "execute"),
       _gets("kiosk", "order 3", 100, "execute"),
+      _gets("shop1", "2", 900, "execute"),
       _gets("shop", "order 4", 900, { replay: "receipt 42" }),
       _gets("kiosk", "order 4", 900, { replay: "receipt 43" }),
     ),

@@ -1,6 +1,6 @@
 /**
- * Two shops have chosen the same key, and the bank confuses their payments. Which fields together identify
- * a payment?
+ * The bank confuses the payments of two clients. Which fields together identify a payment, and does your code compare
+ * each of them?
  */
 const decide: Decide = (table, request) => {
   const entry = table.find(({ key }) => key === request.key);

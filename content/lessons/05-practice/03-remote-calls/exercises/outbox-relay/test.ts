@@ -84,4 +84,10 @@ judge({
       `After row 1 is confirmed, the rows are ${JSON.stringify(rows)}.`
     );
   },
+
+  "all this also holds for large ids that are far apart": () => {
+    const setting = { ids: [9, 10, 11, 20_000], crashes: 2 };
+    const inOrder = _explored({ ...setting, inOrder: true });
+    return inOrder === true ? _explored({ ...setting, crashes: 1, inOrder: false }) : inOrder;
+  },
 });

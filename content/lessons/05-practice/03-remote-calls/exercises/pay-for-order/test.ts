@@ -1,6 +1,6 @@
-import { fails, judge, privateSeed } from "@lightcone/checkers/judge";
+import { fails, judge, overFaults, privateSeed, type Strike } from "@lightcone/checkers/judge";
 import { defineServices, type Service } from "@lightcone/services";
-import { crash, drop, type Fault, restart, simulate } from "@lightcone/simulation";
+import { clog, crash, delay, drop, type Fault, restart, simulate } from "@lightcone/simulation";
 
 type _Day = {
   orders?: readonly number[];
@@ -10,17 +10,25 @@ type _Day = {
   hasProxyError?: boolean;
   /** The bank's replies do not get through before this time. */
   silentUntilMs?: number;
+  /** At these times, the proxy passes each request on, but answers 504 at once. */
+  proxyOutages?: readonly Pick<Strike, "atMs" | "forMs">[];
   faults?: Fault[];
 };
 
 const _bank =
-  ({ isDeclined = false, takesMs = 30, hasProxyError = false, silentUntilMs = 0 }: _Day): Service =>
+  ({
+    isDeclined = false,
+    takesMs = 30,
+    hasProxyError = false,
+    silentUntilMs = 0,
+    proxyOutages = [],
+  }: _Day): Service =>
   ({ report }) => {
     const statuses = new Map<string, number>();
     let charges = 0;
     let recentMs: number[] = [];
     let mostPerSecond = 0;
-    return async (request) => {
+    async function handle(request: Request) {
       recentMs = [...recentMs.filter((ms) => ms > Date.now() - 1000), Date.now()];
       mostPerSecond = Math.max(mostPerSecond, recentMs.length);
       report({ charges, mostPerSecond });
@@ -37,12 +45,17 @@ const _bank =
       if (Date.now() < silentUntilMs) await new Promise(() => {});
       const isReplaced = hasProxyError && isNew && statuses.size === 1;
       return new Response(null, { status: isReplaced ? 504 : statuses.get(key)! });
+    }
+    return (request) => {
+      const response = handle(request);
+      const isOut = proxyOutages.some(({ atMs, forMs }) => atMs <= Date.now() && Date.now() < atMs + forMs);
+      return isOut ? new Response(null, { status: 504 }) : response;
     };
   };
 
 function _unlessBug(error: unknown): string {
   if (error instanceof TypeError || error instanceof ReferenceError) throw error;
-  return "an exception";
+  return `${String(error)}, thrown at ${Date.now()} ms`;
 }
 
 function _play(day: _Day) {
@@ -61,37 +74,61 @@ function _play(day: _Day) {
         self === "shop" ? { result: results?.join(", ") ?? null } : { "card charged": `${charges ?? 0}×` },
     },
   );
-  const run = simulate(services, {
+  return simulate(services, {
     nodes: ["shop", "bank"],
     model: network(),
     faults,
     seed: privateSeed(1),
-    until: { timeMs: 60_000 },
+    // The task sets no deadline, so a long backoff is fine.
+    until: { timeMs: 86_400_000, events: 6_000 },
   });
-  const results: string[] = atEnd(run, "shop").results ?? [];
-  const { charges = 0, mostPerSecond = 0 } = atEnd(run, "bank");
-  return { run, results, charges, mostPerSecond };
 }
 
-/** On each of these days, every order ends with the true result and the right number of charges. */
+type _Run = ReturnType<typeof _play>;
+
+/** Every order ends with the true result and the right number of charges. */
+function _isSettled(run: _Run, day: _Day) {
+  const results: string[] = atEnd(run, "shop").results ?? [];
+  const { charges = 0 } = atEnd(run, "bank");
+  const orders = day.orders?.length ?? 1;
+  const truth = day.isDeclined ? "declined" : "paid";
+  const wrong = results.find((result) => result !== truth);
+  const because = (sentence: string) => fails(sentence, { shows: run });
+  if (charges > orders) return because(`The card is charged ${charges} times.`);
+  if (results.length < orders)
+    return because(
+      run.endedBy === "quiescence"
+        ? "The shop waits forever."
+        : `After ${Math.round(run.end.timeMs / 1000)} seconds, the shop still has no result.`,
+    );
+  if (wrong !== undefined)
+    return because(
+      `The shop's result is “${wrong}”, but the bank ${day.isDeclined ? "declines" : "accepts"} this card. Charges on it: ${charges}.`,
+    );
+  if (!day.isDeclined && charges < orders)
+    return because(`Orders that the shop counts as paid: ${orders}. Charges on the card: ${charges}.`);
+  return true;
+}
+
 function _settles(...days: _Day[]) {
   for (const day of days) {
-    const { run, results, charges } = _play(day);
-    const orders = day.orders?.length ?? 1;
-    const truth = day.isDeclined ? "declined" : "paid";
-    const wrong = results.find((result) => result !== truth);
-    const because = (sentence: string) => fails(sentence, { shows: run });
-    if (charges > orders) return because(`The card is charged ${charges} times.`);
-    if (results.length < orders) return because("After a minute, the shop still has no result.");
-    if (wrong !== undefined)
-      return because(
-        `The shop's result is “${wrong}”, but the card ${charges > 0 ? "was" : "was not"} charged.`,
-      );
-    if (!day.isDeclined && charges < orders)
-      return because(`Orders that the shop counts as paid: ${orders}. Charges on the card: ${charges}.`);
+    const outcome = _isSettled(_play(day), day);
+    if (outcome !== true) return outcome;
   }
   return true;
 }
+
+const _busyDays: Record<string, _Day> = {
+  // After its restart, the shop meets its own running payment, however long its timeout is.
+  "the payment is running": {
+    takesMs: 2000,
+    faults: [crash("shop", { atMs: 25 }), restart("shop", { atMs: 200 })],
+  },
+  "the proxy answers 504": { proxyOutages: [{ atMs: 0, forMs: 2000 }] },
+  "no reply gets through": { silentUntilMs: 2000 },
+};
+
+const _slowDay = (seed: number): _Day => ({ takesMs: 400, isDeclined: seed % 3 === 0 });
 
 judge({
   "on a calm day, an order is paid or declined as the bank says": () => _settles({}, { isDeclined: true }),
@@ -109,11 +146,31 @@ judge({
   "the shop finds out the result after ten seconds of silence": () =>
     _settles({ silentUntilMs: 10_000 }, { silentUntilMs: 10_000, isDeclined: true }),
   "the shop sends at most 20 requests per second": () => {
-    // After its restart, the shop meets its own running payment, however long its timeout is.
-    const faults = [crash("shop", { atMs: 25 }), restart("shop", { atMs: 200 })];
-    const { run, mostPerSecond } = _play({ takesMs: 2000, faults });
-    return (
-      mostPerSecond <= 20 || fails(`The bank gets ${mostPerSecond} requests in one second.`, { shows: run })
-    );
+    for (const [situation, day] of Object.entries(_busyDays)) {
+      const run = _play(day);
+      const { mostPerSecond = 0 } = atEnd(run, "bank");
+      if (mostPerSecond > 20)
+        return fails(`While ${situation}, the bank gets ${mostPerSecond} requests in one second.`, {
+          shows: run,
+        });
+    }
+    return true;
   },
+  "the result is right after long, repeated and combined faults": () =>
+    overFaults({
+      kinds: {
+        proxy: ({ forMs }) => `the proxy starts to answer 504 for ${forMs} ms`,
+        outage: ({ atMs, forMs }) => clog("bank", "shop", { atMs, forMs }),
+        crash: ({ atMs }) => [crash("shop", { atMs }), restart("shop", { atMs: atMs + 15 })],
+        "lost request": ({ nth }) => drop("shop", "bank", { nth }),
+        "late request": ({ nth, forMs }) => delay("shop", "bank", { nth, forMs: Math.min(forMs, 1000) }),
+      },
+      withinMs: 300,
+      longestMs: 20_000,
+      messages: 1,
+      count: 20,
+      run: ({ faults, strikes, seed }) =>
+        _play({ ..._slowDay(seed), faults, proxyOutages: strikes.filter(({ kind }) => kind === "proxy") }),
+      check: (run, { seed }) => _isSettled(run, _slowDay(seed)),
+    }),
 });

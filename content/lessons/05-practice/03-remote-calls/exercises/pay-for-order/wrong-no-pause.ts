@@ -1,6 +1,6 @@
 /**
- * The bank is busy with this payment, and your shop asks again as soon as it gets an answer. What should it do
- * between two attempts?
+ * The shop asks again too soon. Follow your code from this kind of failure to the next request. How long does it pause
+ * on that path?
  */
 async function payFor(order: { id: number; cents: number }): Promise<"paid" | "declined"> {
   while (true) {

@@ -32,4 +32,7 @@ judge({
 
   "about 80% are busy in a small pool in which half of the requests get stuck": () =>
     _other({ threads: 50, perSecond: 200, normalMs: 100, stuckShare: 0.5 }),
+
+  "about 80% are busy in a large pool in which few requests get stuck": () =>
+    _other({ threads: 2_000, perSecond: 1_000, normalMs: 10, stuckShare: 0.04 }),
 });

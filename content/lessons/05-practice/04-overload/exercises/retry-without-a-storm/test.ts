@@ -15,7 +15,7 @@ type _Facts = { served: number; failed: number; waiting: number };
 
 const _gapMs = 125;
 const _patienceMs = 1_500;
-const _counted = 80;
+const _sample = 80;
 const _sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 const _stockOf = (item: string) => `Item ${item} is in stock`;
 
@@ -33,7 +33,7 @@ const _database: Service = ({ report }) => {
 
 /** Each customer asks for another item. The shop reports only those who come after `fromMs`. */
 const _shopFrom =
-  (fromMs: number): Service =>
+  (fromMs: number, counted: number): Service =>
   ({ report }) => {
     const query = connect();
     const read = async (item: number) => (await query(item)).text();
@@ -45,7 +45,7 @@ const _shopFrom =
         if (error instanceof TypeError || error instanceof ReferenceError) throw error;
       });
       const place = item - fromMs / _gapMs;
-      if (place < 1 || place > _counted) return;
+      if (place < 1 || place > counted) return;
       const text = await Promise.race([answer, _sleep(_patienceMs)]);
       if (text === _stockOf(String(item))) count.served++;
       else count.failed++;
@@ -53,13 +53,13 @@ const _shopFrom =
     }, _gapMs);
   };
 
-function _run(fromMs: number, faults: Fault[]) {
-  const services = defineServices<_Facts>({ shop: _shopFrom(fromMs), database: _database });
+function _run(fromMs: number, counted: number, faults: Fault[]) {
+  const services = defineServices<_Facts>({ shop: _shopFrom(fromMs, counted), database: _database });
   const run = simulate(services, {
     nodes: ["shop", "database"],
     model: systemModel({ timing: asynchronous(), links: links({ loss: 0, latency: constant({ ms: 10 }) }) }),
     faults,
-    until: { timeMs: fromMs + (_counted + 1) * _gapMs + _patienceMs, events: 100_000 },
+    until: { timeMs: fromMs + (counted + 1) * _gapMs + _patienceMs, events: 100_000 },
   });
   const [shop, database] = run.worldAt(run.metrics.events - 1).nodes;
   return { served: shop!.state?.served ?? 0, waiting: database!.state?.waiting ?? 0 };
@@ -68,29 +68,34 @@ function _run(fromMs: number, faults: Fault[]) {
 const _freeze = (atMs: number) => pause("database", { atMs, forMs: 2_000 });
 
 /** The first query of every 25th customer is lost. */
-const _losses = (fromMs: number) =>
-  [25, 50, 75].map((place) => clog("shop", "database", { atMs: fromMs + place * _gapMs - 60, forMs: 120 }));
+const _losses = (fromMs: number, counted: number) =>
+  Array.from({ length: Math.floor(counted / 25) }, (_, i) =>
+    clog("shop", "database", { atMs: fromMs + 25 * (i + 1) * _gapMs - 60, forMs: 120 }),
+  );
 
-function _survivesLosses(fromMs: number, earlier: Fault[]) {
-  const { served } = _run(fromMs, [...earlier, ..._losses(fromMs)]);
+function _survivesLosses(fromMs: number, counted: number, earlier: Fault[]) {
+  const losses = _losses(fromMs, counted);
+  const { served } = _run(fromMs, counted, [...earlier, ...losses]);
   return (
-    served === _counted ||
-    `Three queries are lost, and ${served} of ${_counted} customers get the database's answer in time.`
+    served === counted ||
+    `${losses.length} queries are lost, and ${served} of ${counted} customers get the database's answer in time.`
   );
 }
 
 function _recovers(freezeAtMs: number) {
-  const { served, waiting } = _run(freezeAtMs + 62_000, [_freeze(freezeAtMs)]);
-  const sentence = `A minute after the freeze, ${served} of ${_counted} customers are served, and the queue holds ${waiting}.`;
-  return served === _counted || fails(sentence, { reason: waiting > 40 ? "grows" : "slow" });
+  const { served, waiting } = _run(freezeAtMs + 62_000, _sample, [_freeze(freezeAtMs)]);
+  const sentence = `A minute after the freeze, ${served} of ${_sample} customers are served, and the queue holds ${waiting}.`;
+  const reason = waiting > 40 ? "grows" : waiting > 2 ? "slow" : "short queue";
+  return served === _sample || fails(sentence, { reason });
 }
 
 judge(
   {
-    "every customer is served if one query in 25 is lost": () => _survivesLosses(0, []),
+    "every customer is served if one query in 25 is lost": () => _survivesLosses(0, 600, []),
     "a minute after a freeze, every customer is served again": () => _recovers(5_000),
     "this also holds if the freeze comes after five quiet minutes": () => _recovers(300_000),
-    "after the freeze, a lost query again costs no customer": () => _survivesLosses(67_000, [_freeze(5_000)]),
+    "after the freeze, a lost query again costs no customer": () =>
+      _survivesLosses(67_000, _sample, [_freeze(5_000)]),
   },
   { stopAtFailure: true },
 );

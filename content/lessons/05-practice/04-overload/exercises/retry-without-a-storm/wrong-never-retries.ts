@@ -1,6 +1,6 @@
 /**
- * A single lost message now costs a customer. A retry is cheap while timeouts are rare.
- * How can the shop retry then, and still notice when they become common?
+ * A lost query costs a customer. A retry is cheap while timeouts are rare. Can your shop afford one for every 25
+ * queries, and does its answer come in time?
  */
 function connect() {
   const ask = (item: number) => fetch(`http://database/stock/${item}`, { signal: AbortSignal.timeout(500) });

@@ -1,6 +1,6 @@
 /**
- * The queue shrinks, but too slowly. The database has only two queries per second to
- * spare. How many of them do your retries take?
+ * A minute after the freeze, queries still wait in the queue. The database has only two queries per second to spare.
+ * How many of them do your retries take?
  */
 function connect() {
   let budget = 10;

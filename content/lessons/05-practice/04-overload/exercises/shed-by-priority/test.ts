@@ -15,7 +15,7 @@ const _burst = (size: _Size) => {
   for (let waiting = 0; waiting + 1 <= (size.capacity * size.timeoutMs) / 3_000; waiting++)
     for (const isCritical of [false, true])
       if (!admits(isCritical, { ...size, waiting }))
-        return `It refuses a request when ${waiting} others are waiting.`;
+        return `It refuses ${isCritical ? "a critical" : "an ordinary"} request when ${waiting} others are waiting.`;
   return true;
 };
 
@@ -43,6 +43,8 @@ judge({
     for (const size of [
       { capacity: 20, timeoutMs: 3_000 },
       { capacity: 400, timeoutMs: 500 },
+      { capacity: 600, timeoutMs: 150 },
+      { capacity: 300, timeoutMs: 5_000 },
     ]) {
       const results = [_burst(size), _goodput(size, 0.2), _critical(size), _goodput(size, 1)];
       const problem = results.find((result) => result !== true);

@@ -1,5 +1,5 @@
 import { explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs, type Picker } from "@lightcone/checkers/judge";
 import { asynchronous, systemModel } from "@lightcone/simulation";
 
 /** The store after these requests, and whether it accepted the last one. */
@@ -15,6 +15,19 @@ function _after(...requests: Access[]) {
 }
 const _read = (token: number): Access => ({ type: "Read", token });
 const _write = (token: number, count: number): Access => ({ type: "Write", token, count });
+
+/** Holders read in any order, and then one of them writes. */
+function _manyHolders(pick: Picker) {
+  let latest = 0;
+  const tokens = pick.shuffled(pick.list(1, 12, () => (latest += pick.integer(1, 100))));
+  const writer = pick.oneOf([latest, pick.oneOf(tokens)]);
+  return {
+    args: [...tokens.map(_read), _write(writer, 1)],
+    story: `Reads arrive with the tokens ${tokens.join(", ")}, and then a write with token ${writer}.`,
+    check: ({ isAccepted }: ReturnType<typeof _after>) =>
+      isAccepted === (writer === latest) || `The store ${isAccepted ? "accepts" : "refuses"} the write.`,
+  };
+}
 
 judge({
   "a holder that is alone can read and write": () => {
@@ -45,4 +58,6 @@ judge({
   "an earlier holder cannot write after a later one has read": () =>
     !_after(_read(33), _read(35), _read(34), _write(34, 1)).isAccepted ||
     "Tokens 33, 35 and 34 read, in this order. Then the store accepts a write with token 34.",
+
+  "among many holders, only the latest one can write": () => overInputs(_after, _manyHolders),
 });

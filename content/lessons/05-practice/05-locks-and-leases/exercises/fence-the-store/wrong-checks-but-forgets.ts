@@ -1,5 +1,5 @@
 /**
- * Both workers read the same count, and the store accepts both writes. After the later holder has
+ * A saved sale is missing from the count. Follow `count` and `highest` through the run. After the later holder has
  * read, what must the store remember, and for how long?
  */
 const serve: Serve = (store, request) => {

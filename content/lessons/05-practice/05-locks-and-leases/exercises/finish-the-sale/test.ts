@@ -1,4 +1,4 @@
-import { fails, judge } from "lightcone/checkers/judge";
+import { fails, judge, overFaults } from "lightcone/checkers/judge";
 import { type Service } from "lightcone/services";
 import { type Fault, pause } from "lightcone/simulation";
 
@@ -17,9 +17,7 @@ const _store: Service = ({ report }) => {
 };
 
 /** Both workers must report their sales, and the count must end at 2. */
-function _sellsBoth(faults: Fault[], withinMs = Infinity) {
-  const run = boxOffice(sellUntilSaved, _store, faults);
-  if (run.violations.length > 0) return run;
+function _hasSoldBoth(run: ReturnType<typeof boxOffice>, withinMs = Infinity) {
   const { nodes } = run.worldAt(run.metrics.events - 1);
   const stateOf = (node: string) => nodes.find(({ id }) => id === node)!.state!;
   const { count, highest } = stateOf("store");
@@ -28,12 +26,17 @@ function _sellsBoth(faults: Fault[], withinMs = Infinity) {
   if (highest > (stateOf("lock").issued ?? 0))
     return wrong("token", `The store has seen token ${highest}, which the lock server never issued.`);
   const unfinished = ["Ann", "Bob"].find((worker) => stateOf(worker).sold !== true);
-  if (unfinished) return wrong("unfinished", `${unfinished} never finishes its sale.`);
+  if (unfinished) return wrong("unfinished", `${unfinished} has not finished its sale after five seconds.`);
   if (count !== 2) return wrong("count", `Two tickets are sold, but the count is ${JSON.stringify(count)}.`);
 
   const worlds = Array.from({ length: run.metrics.events }, (_, event) => run.worldAt(event));
   const { timeMs } = worlds.find((world) => world.nodes.filter(({ state }) => state?.sold).length >= 2)!;
   return timeMs < withinMs || wrong("slow", `The two sales take ${timeMs} ms, although nobody stalls.`);
+}
+
+function _sellsBoth(faults: Fault[], withinMs = Infinity) {
+  const run = boxOffice(sellUntilSaved, _store, faults);
+  return run.violations.length > 0 ? run : _hasSoldBoth(run, withinMs);
 }
 
 /** Each worker stalls when the store has just seen its token. The workers hold the lock in turns. */
@@ -57,4 +60,21 @@ judge({
 
   "both workers finish after many stalls in a row": () =>
     _sellsBoth(Array.from({ length: 12 }, (_, index) => _stallsOn(index + 1, 300))),
+
+  "each worker sells once, wherever and however often the workers stall": () =>
+    overFaults({
+      kinds: {
+        "Ann stalls": ({ atMs, forMs }) => pause("Ann", { atMs, forMs }),
+        "Bob stalls": ({ atMs, forMs }) => pause("Bob", { atMs, forMs }),
+        "a writer stalls": ({ forMs }) =>
+          pause("Ann", { when: (nodes) => nodes.some(({ state }) => Object(state).count === 1), forMs }),
+      },
+      withinMs: 600,
+      longestMs: 1_200,
+      run: ({ faults }) => boxOffice(sellUntilSaved, _store, faults),
+      check: (run) =>
+        run.violations.length > 0
+          ? "A worker reports a sale that the count does not include."
+          : _hasSoldBoth(run),
+    }),
 });

@@ -1,5 +1,6 @@
 /**
- * Each worker has one ticket to sell. Does it stop once the store has accepted its write?
+ * Two tickets are sold, but the count is not 2. Which value does each worker write, and does it stop once the store
+ * has accepted its write?
  */
 import { type Service } from "lightcone/services";
 

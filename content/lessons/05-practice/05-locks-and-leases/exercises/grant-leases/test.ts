@@ -1,4 +1,4 @@
-import { fails, judge, privateSeed } from "lightcone/checkers/judge";
+import { fails, judge, overFaults, type Picker, privateSeed } from "lightcone/checkers/judge";
 import {
   constant,
   crash,
@@ -28,25 +28,31 @@ const _model = systemModel({
   clocks: offsetClocks({ withinMs: 5000 }),
 });
 
-/** Judges one run by what the clients see. A request and its reply each travel for 10 ms. */
-function _play({ asks, faults = [], crashed, withinMs = 3000 }: _Case, seed: number) {
+function _simulate({ asks, faults = [], withinMs = 3000 }: _Case, seed: number) {
   const lines = asks.map(([at, atMs]) => ({
     client: `${at}'s client`,
     at,
     atMs,
     operation: { f: "acquire" },
   }));
-  const run = simulate(leaseService, {
+  return simulate(leaseService, {
     nodes: ["lock", "A", "B", "C"],
     model: _model,
-    seed: privateSeed(seed),
+    seed,
     faults,
     workload: scripted(lines, { patienceMs: 10_000 }),
     until: { timeMs: Math.max(...lines.map(({ atMs }) => atMs)) + withinMs + 21 },
   });
+}
+
+type _Run = ReturnType<typeof _simulate>;
+
+const _grantsIn = ({ history }: _Run) => history.filter(({ kind }) => kind === "ok");
+
+function _isSafe(run: _Run) {
   const failure = (reason: string, says: string) => fails(says, { reason, shows: run });
 
-  const grants = run.history.filter(({ kind }) => kind === "ok");
+  const grants = _grantsIn(run);
   for (const [i, { client, at, result }] of grants.entries()) {
     if (typeof result !== "number")
       return failure("no token", `${client} gets a token that is not a number.`);
@@ -58,19 +64,29 @@ function _play({ asks, faults = [], crashed, withinMs = 3000 }: _Case, seed: num
     if (result <= Number(last.result))
       return failure("tokens", `${client} gets token ${result} after token ${Number(last.result)}.`);
   }
+  return true;
+}
+
+/** A request and its reply each travel for 10 ms. */
+function _isInTime(run: _Run, { crashed, withinMs = 3000 }: _Case) {
+  const grants = _grantsIn(run);
   const waiting = run.history.find(
     ({ kind, client, id, at }) =>
       kind === "invoke" &&
       client !== `${crashed}'s client` &&
       !grants.some((grant) => grant.id === id && (grant.at - at) / 1000 <= withinMs + 20),
   );
-  return !waiting || failure("waits", `${waiting.client} does not get the lock within ${withinMs} ms.`);
+  return (
+    !waiting ||
+    fails(`${waiting.client} does not get the lock within ${withinMs} ms.`, { reason: "waits", shows: run })
+  );
 }
 
 function _playAll(cases: _Case[]) {
   for (const [i, one] of cases.entries()) {
-    const outcome = _play(one, i + 1);
-    if (outcome !== true) return outcome;
+    const run = _simulate(one, privateSeed(i + 1));
+    const failure = [_isSafe(run), _isInTime(run, one)].find((outcome) => outcome !== true);
+    if (failure) return failure;
   }
   return true;
 }
@@ -89,6 +105,7 @@ const _links = ["A", "B"].flatMap(
 );
 const _onEachMessage = (fault: (from: string, to: string, nth: number) => Fault[]) =>
   _links.flatMap(([from, to]) => [1, 2, 3].map((nth) => ({ asks: _all, faults: fault(from, to, nth) })));
+const _someLink = (pick: Picker): readonly [string, string] => pick.oneOf(_links);
 const _lateToA = (forMs: number) => delay("lock", "A", { nth: 1, forMs });
 
 judge(
@@ -104,6 +121,7 @@ judge(
           ],
           withinMs: 50,
         },
+        { asks: [..."AAAAAAAAAAABCB"].map((worker, i) => [worker, 1 + 1250 * i]), withinMs: 50 },
       ]),
 
     "workers that want the lock at the same time take turns": () =>
@@ -145,6 +163,14 @@ judge(
         ...[60, 150, 250, 400, 700].flatMap((forMs) =>
           _onEachMessage((from, to, nth) => [delay(from, to, { nth, forMs })]),
         ),
+        // An old message arrives during each of A's later attempts.
+        ...Array.from({ length: 40 }, (_, i): _Case => ({
+          asks: [
+            ["A", 1],
+            ["B", 25],
+          ],
+          faults: [_lateToA(35 + 20 * i)],
+        })),
         // A message from A's first turn arrives during its second one.
         {
           asks: [
@@ -155,6 +181,28 @@ judge(
           faults: [_lateToA(4000)],
         },
       ]),
+
+    "a worker gets the lock after a crash and a lost message, or after several lost messages": () =>
+      _playAll([
+        ..._onEachMessage((from, to, nth) => [drop(from, to, { nth }), crash("A", { atMs: 40 })]).map(
+          (one) => ({ ...one, crashed: "A" }),
+        ),
+        { asks: [["A", 1]], faults: [1, 2, 3].map((nth) => drop("A", "lock", { nth })) },
+      ]),
+
+    // The task promises that only a few messages fail, so these runs have no deadline.
+    "turns never overlap, however many messages are lost or late": () =>
+      overFaults({
+        kinds: {
+          loss: ({ nth }, pick) => drop(..._someLink(pick), { nth }),
+          delay: ({ nth, forMs }, pick) => delay(..._someLink(pick), { nth, forMs: 10 + forMs }),
+        },
+        withinMs: 1,
+        longestMs: 1_000,
+        count: 60,
+        run: ({ faults, seed }) => _simulate({ asks: _all, faults }, seed),
+        check: _isSafe,
+      }),
   },
   { stopAtFailure: true },
 );

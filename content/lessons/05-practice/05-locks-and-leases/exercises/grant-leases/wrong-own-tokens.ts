@@ -1,4 +1,7 @@
-/** Tokens have to grow across all workers. Which node sees every grant? */
+/**
+ * A token is not larger than the one before it. Tokens have to grow across all workers. Which node chooses them, and
+ * does it see every grant?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ServiceMessage = { type: "Ask"; attempt: number } | { type: "Grant"; attempt: number; token: number };

@@ -60,17 +60,48 @@ function _play(writes: readonly (readonly [_Name, number])[], reader: _Name) {
 
 function _reads(reader: _Name, ...writes: (readonly [_Name, number])[]) {
   const { run, read } = _play(writes, reader);
-  const [writer, euros] = writes.at(-1) ?? ["v1", 5];
+  const euros = writes.at(-1)?.[1] ?? 5;
+  const story = writes.map(([writer, price]) => ` Version ${writer[1]} sets ${price}.`).join("");
   return (
     read === euros ||
     fails(
-      `Version ${writer[1]} set the price to ${euros} euros, but version ${reader[1]} reads ${_inWords(read)}.`,
+      `Version 1 has stored a price of 5 euros.${story} Then version ${reader[1]} reads ${_inWords(read)}.`,
       {
         shows: run,
       },
     )
   );
 }
+
+type _Write = readonly [_Name, number];
+
+/** Version 2 saves an order in each state that it can find, with a new price and with the same one, as the backfill does. */
+const _pasts: _Write[][] = [
+  [],
+  [["v2", 12]],
+  [
+    ["v2", 12],
+    ["v1", 8],
+  ],
+  [
+    ["v2", 12],
+    ["v1", 0],
+  ],
+  [
+    ["v2", 12],
+    ["v3", 8],
+  ],
+];
+const _saves = _pasts.flatMap((past) =>
+  [...new Set([past.at(-1)?.[1] ?? 5, 12, 0])].map((euros): _Write[] => [...past, ["v2", euros]]),
+);
+
+/** Version 1 is gone before version 3 starts. */
+const _readersAfter = (writes: _Write[]): _Name[] =>
+  writes.some(([writer]) => writer === "v3") ? ["v2", "v3"] : ["v1", "v2", "v3"];
+
+const _every = (outcomes: ReturnType<typeof _reads>[]) =>
+  outcomes.find((outcome) => outcome !== true) ?? true;
 
 judge({
   "version 2 reads an order that only version 1 has touched": () => _reads("v2"),
@@ -82,10 +113,17 @@ judge({
   "that also holds if version 1 makes the order free": () => _reads("v2", ["v2", 12], ["v1", 0]),
   "version 3 gets a whole number of cents for 19.99 euros": () => _reads("v3", ["v2", 19.99]),
   "version 2 keeps the other fields": () => {
-    const { run, row } = _play([["v2", 12]], "v2");
-    return (
-      row.allergy === "peanuts" ||
-      fails("Version 2 has set a price, and Ann's allergy is gone.", { shows: run })
-    );
+    const lost = _saves.map((writes) => _play(writes, "v2")).find(({ row }) => row.allergy !== "peanuts");
+    return !lost || fails("Version 2 has set a price, and Ann's allergy is gone.", { shows: lost.run });
   },
+  "prices of all sizes pass between the versions unchanged": () =>
+    _every(
+      [0, 0.01, 0.07, 0.29, 0.35, 1.1, 1234.56, 30_000_000.01].flatMap((euros) => [
+        _reads("v1", ["v2", euros]),
+        _reads("v3", ["v2", euros]),
+        _reads("v2", ["v2", 12], ["v3", euros]),
+      ]),
+    ),
+  "every version reads what version 2 has saved, whichever version saved before it": () =>
+    _every(_saves.flatMap((writes) => _readersAfter(writes).map((reader) => _reads(reader, ...writes)))),
 });

@@ -1,0 +1,2 @@
+/** @like wrong-one-way-clock */
+const roundLength = (deltaMs: number, skewMs: number) => Math.round(deltaMs + skewMs);

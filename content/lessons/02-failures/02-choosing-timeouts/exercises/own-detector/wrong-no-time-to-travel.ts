@@ -1,0 +1,26 @@
+/** @evidence */
+import { defineProtocol, effects, type NodeId } from "lightcone/simulation";
+
+type Signal = { type: "Alive"; node: NodeId };
+type Alarm = "beat" | "silence";
+type Watcher = { suspected: NodeId[] };
+
+const { broadcast, setTimer } = effects<Signal, Alarm>();
+const nextBeat = setTimer("beat", { afterMs: 500 });
+const watch = (node: NodeId) => setTimer("silence", { afterMs: 990 }, node);
+
+const watchdog = defineProtocol<Watcher, Signal, Alarm>({
+  name: "watchdog",
+  init: ({ peers }) => [{ suspected: [] }, nextBeat, ...peers.map(watch)],
+  onMessage: {
+    Alive(state, { node }, { from, peers }) {
+      const suspected = state.suspected.filter((other) => other !== node);
+      const others = from === node ? peers.filter((peer) => peer !== node) : [];
+      return [{ suspected }, watch(node), ...broadcast(others, { type: "Alive", node })];
+    },
+  },
+  onTimer: {
+    beat: (state, { self, peers }) => [state, nextBeat, ...broadcast(peers, { type: "Alive", node: self })],
+    silence: ({ suspected }, { key }) => [{ suspected: [...suspected, key] }],
+  },
+});

@@ -1,0 +1,3 @@
+/** @evidence */
+const causal: Rule = (post, counts) =>
+  Object.keys(counts).every((node) => [post.seen[node]] <= [counts[node]]);

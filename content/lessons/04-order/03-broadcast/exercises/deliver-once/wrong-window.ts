@@ -1,0 +1,12 @@
+/** @like wrong-recent-only */
+type Memory = {
+  upTo: number; // all messages up to this number have been delivered
+  above: readonly number[]; // delivered messages with higher numbers
+};
+
+function receive({ upTo, above }: Memory, n: number): { memory: Memory; delivers: boolean } {
+  if (n <= upTo || above.includes(n)) return { memory: { upTo, above }, delivers: false };
+  const all = [...above, n];
+  while (all.includes(upTo + 1)) upTo++;
+  return { memory: { upTo, above: all.filter((each) => each > upTo).slice(-128) }, delivers: true };
+}

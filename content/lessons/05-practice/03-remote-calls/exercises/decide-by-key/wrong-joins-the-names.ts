@@ -1,0 +1,7 @@
+/** @like wrong-shared-keys */
+const decide: Decide = (table, request) => {
+  const entry = table.find(({ client, key }) => client + key === request.client + request.key);
+  if (!entry) return "execute";
+  if (entry.cents !== request.cents) return "reject";
+  return entry.result === null ? "wait" : { replay: entry.result };
+};

@@ -1,0 +1,15 @@
+/** @evidence */
+type Outbox = { rows: readonly { id: number; sent: boolean }[]; cursor: number };
+
+const nextId = (outbox: Outbox): number | null =>
+  outbox.rows
+    .filter((row) => !row.sent)
+    .map((row) => row.id)
+    .sort()[0] ?? null;
+
+const beforePublishing = (outbox: Outbox, id: number): Outbox => outbox;
+
+const afterConfirmation = (outbox: Outbox, id: number): Outbox => ({
+  ...outbox,
+  rows: outbox.rows.map((row) => (row.id === id ? { ...row, sent: true } : row)),
+});

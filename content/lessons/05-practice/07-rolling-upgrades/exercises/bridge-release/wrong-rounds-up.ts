@@ -1,0 +1,10 @@
+/** @evidence */
+async function getPrice() {
+  const order = await load();
+  return order.price ?? order.cents! / 100;
+}
+
+async function setPrice(euros: number) {
+  const order = await load();
+  await save({ ...order, price: euros, cents: Math.ceil(100 * euros) });
+}
