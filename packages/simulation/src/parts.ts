@@ -39,7 +39,7 @@ export { type AnyProtocol, type Tagged } from "./protocol/protocol.ts";
 export { asLive, isLive, resumedAtIn, type Surroundings, surroundingsOf } from "./protocol/live.ts";
 export type { ConnectionEnd } from "./engine/live/connections.ts";
 export { type LiveRun, liveRun, type NodeReports } from "./engine/live/live-run.ts";
-export { describeServices, factGapsIn } from "./sweep/service-coverage.ts";
+export { describeServices, factGapsIn } from "./sweep/facts-and-errors.ts";
 export { hiddenTimerText, httpText, isIdleTimer, timerDeedOf } from "./trace/live-story.ts";
 export type { Untyped } from "./values/untyped.ts";
 export { nameNodes } from "./protocol/node-names.ts";

@@ -6,7 +6,7 @@ import type { StruckFault } from "../faults/fault.ts";
 import { missingAssumptions } from "../protocol/assumptions.ts";
 import type { NodeView } from "../protocol/property-types.ts";
 import type { AnyProtocol, NodeId, Protocol, Tagged } from "../protocol/protocol.ts";
-import type { ServiceCoverage } from "../sweep/service-coverage.ts";
+import type { ServiceCoverage } from "../sweep/facts-and-errors.ts";
 import type { ExecutionCaption } from "../trace/execution.ts";
 import { fingerprint } from "../trace/fingerprint.ts";
 import type { HistoryEvent } from "../trace/history.ts";

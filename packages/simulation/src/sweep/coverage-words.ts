@@ -3,7 +3,7 @@ import { groupDigits } from "@lightcone/base";
 import type { FaultKind } from "../faults/fault.ts";
 import { type Coverage, emptyCoverage } from "./coverage.ts";
 import type { Named } from "./named.ts";
-import { describeServices, factGapsIn } from "./service-coverage.ts";
+import { describeServices, factGapsIn } from "./facts-and-errors.ts";
 import type { Summary } from "./summary.ts";
 
 /** The end of a partition harms nobody, so it has no entry. */

@@ -6,7 +6,7 @@ import type { Value } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import { isRecord } from "../values/is-record.ts";
 import { joined, type Named } from "./named.ts";
-import { mergeServiceCoverage, type ServiceCoverage } from "./service-coverage.ts";
+import { mergeServiceCoverage, type ServiceCoverage } from "./facts-and-errors.ts";
 
 /** What some runs have tested. A count of 0 marks something that was due, and that happened in none of them. */
 export type Coverage = {

@@ -16,7 +16,7 @@ import {
 import { binOf } from "./bins.ts";
 import type { Coverage } from "./coverage.ts";
 import type { Distribution } from "./distribution.ts";
-import type { Incident, ServiceCoverage } from "./service-coverage.ts";
+import type { Incident, ServiceCoverage } from "./facts-and-errors.ts";
 import type { Summary, Tally } from "./summary.ts";
 
 const format = "lightcone-sweep";

@@ -1,7 +1,7 @@
 /** What a run keeps for live programs beyond their states. Nothing here changes the run's fingerprint, except connections. */
 import { type Surroundings, resumedAtIn } from "../../protocol/live.ts";
 import type { NodeId } from "../../protocol/protocol.ts";
-import { type Incident, type ServiceCoverage, mergeServiceCoverage } from "../../sweep/service-coverage.ts";
+import { type Incident, type ServiceCoverage, mergeServiceCoverage } from "../../sweep/facts-and-errors.ts";
 import { runningWorld } from "../printing.ts";
 import type { World } from "../world.ts";
 import { Connections } from "./connections.ts";
