@@ -67,6 +67,14 @@ test("a kind that never strikes leaves the check untested", () => {
   });
 });
 
+test("runs that decide no property leave the check untested", () => {
+  const setting = { nodes: 2, model: steady({ latencyMs: 10, loss: 0 }) };
+  const finding = findingOf(1, {
+    run: ({ faults }) => simulate({ ...greeting(1), eventually: {} }, { ...setting, faults }),
+  });
+  expect(finding).toMatchObject({ untested: true, says: expect.stringContaining("No property was decided") });
+});
+
 test.each([
   [{ kinds: {} }, "a function for each kind"],
   [{ count: 0 }, "count"],

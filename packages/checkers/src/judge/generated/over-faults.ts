@@ -58,12 +58,18 @@ export const overFaultsWith =
     const names = Object.keys(range.kinds);
     const offset = meter?.seedOffset?.() ?? 0;
     const struck = new Set<string>();
+    let isJudged = range.check !== undefined;
     for (let index = 0; index < range.count; index++) {
       const seed = offset + index + 1;
       const trial = tryStrikes(range, strikesOf(names, range, index, seed), seed);
       if (trial.failure) return reportOf(smallest(trial, (strikes) => tryStrikes(range, strikes, seed)));
       for (const kind of struckKinds(trial)) struck.add(kind);
+      isJudged ||= decidesProperty(trial.run);
     }
+    if (!isJudged)
+      return untested([
+        "No property was decided: give a check, a property, or runs that reach its deadline.",
+      ]);
     const runs = counted(range.count, "execution");
     const gaps = names
       .filter((name) => !struck.has(name))
@@ -125,6 +131,11 @@ function violationIn({ protocol, violations: [first] }: Run): Failure | null {
     { reason: property, event },
     propertyCode(protocol, property),
   );
+}
+
+function decidesProperty({ protocol: { always, onStep, monitors, eventually }, undecided }: Run): boolean {
+  const names = Object.keys({ ...always, ...onStep, ...monitors, ...eventually });
+  return names.some((name) => !undecided.includes(name));
 }
 
 const struckKinds = ({ planned, run }: Trial): string[] =>

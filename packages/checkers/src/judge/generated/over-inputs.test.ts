@@ -58,9 +58,19 @@ test.each([
   [undefined, false, true],
   [NaN, null, false],
   ["1", 1, false],
+  [1n, 1, false],
+  [new Date(1), new Date(2), false],
+  [new Date(1), new Date(1), true],
+  [/a/, /b/, false],
 ])("the result %o for the expected %o passes: %s", (result, expected, passes) => {
   const answer = (): unknown => result;
   expect(findingOf(() => overInputs(answer, () => ({ args: [], expected }))).passes).toBe(passes);
+});
+
+test("arguments keep their classes", () => {
+  const sum = (bytes: Uint8Array, date: Date) => bytes.length + date.getTime();
+  const result = overInputs(sum, () => ({ args: [new Uint8Array(2), new Date(3)], expected: 5 }));
+  expect(findingOf(() => result).passes).toBe(true);
 });
 
 test("only private seeds change the inputs", () => {

@@ -14,7 +14,7 @@ import { type Choose, givenChoices, type Picker, pickerOf, randomChoices } from 
 import { shrinkChoices } from "./shrink-choices.ts";
 import { copyOf, literalOf } from "./values.ts";
 
-/** One generated call, with its right result or a rule for it. The function gets a copy of `args`. */
+/** One generated call, with its right result or a rule for it. The function gets a copy of the data in `args`. */
 export type InputCase<Args, Result> = {
   readonly args: Readonly<Args>;
   /** A sentence about the input, which a failure shows in place of the call. */
