@@ -14,6 +14,7 @@ import {
   synchronous,
   systemModel,
 } from "@lightcone/simulation";
+import { describeException, thrownOf } from "@lightcone/simulation/parts";
 import { describe, expect, test } from "vitest";
 import { lastState, model, runOf, servicesIn } from "../test/compiled.ts";
 import { defineServices } from "./index.ts";
@@ -321,10 +322,13 @@ describe("with clients", () => {
   });
 });
 
-test.each(["", 'await fetch("http://users/");'])("an exception names no internal handler: %s", (wait) => {
+test.each([
+  ["", "onChoice.seed"],
+  ['await fetch("http://users/");', "onMessage.Answer"],
+])("only the field of an exception names an internal handler: %s", (wait, handler) => {
   const source = `return { async front() { ${wait} null.name; }, users: () => () => Response.json(1) }`;
-  expect(runOf(source, { onException: "stop" }).exception).toMatchObject({
-    node: "front",
-    handler: "the service",
-  });
+  const run = runOf(source, { onException: "stop" });
+  expect(run.exception).toMatchObject({ node: "front", handler });
+  expect(describeException(run.exception)).toContain("the service at node front");
+  expect(thrownOf(null, run).during.handler).toBe("the service");
 });

@@ -1,4 +1,4 @@
-/** The facts that a node reports. They are copied as JSON, so values that JSON would change are refused. */
+/** The facts that a node reports. They are copied as JSON, so values that JSON would lose are refused. */
 import { isRecord } from "@lightcone/simulation/parts";
 import type { Process } from "./process.ts";
 import { runningIfAny } from "./running.ts";
@@ -50,6 +50,12 @@ function flawIn(value: unknown, path: string, around: readonly object[]): string
     return null;
   if (typeof value === "number" || value === undefined)
     return `which would turn ${path} from ${value} into null. Check how it is computed, or report another value.`;
+  if (hasJsonForm(value) && !around.includes(value)) {
+    const form = value.toJSON();
+    return form === null
+      ? `which would turn ${path} into null. Check how it is computed: it may be an invalid date.`
+      : flawIn(form, path, [...around, value]);
+  }
   if (value instanceof Map || value instanceof Set)
     return `which has no Map or Set. Report [...${path}], or its size.`;
   if (!isData(value))
@@ -66,6 +72,9 @@ function flawIn(value: unknown, path: string, around: readonly object[]): string
   return null;
 }
 
+/** Such as a date or a URL, which becomes its text. */
+const hasJsonForm = (value: unknown): value is { toJSON(): unknown } =>
+  isRecord(value) && typeof value["toJSON"] === "function";
+
 const isData = (value: unknown): value is object =>
-  Array.isArray(value) ||
-  (Object.prototype.toString.call(value) === "[object Object]" && !("toJSON" in (value as object)));
+  Array.isArray(value) || Object.prototype.toString.call(value) === "[object Object]";

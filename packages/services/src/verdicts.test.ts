@@ -53,6 +53,13 @@ test("errors are counted and quoted in passes and failures", () => {
   expect(judged(throwing(1))).toEqual(fails(quoted));
 });
 
+test("the exception of a property is not blamed on the service", () => {
+  const careless = { always: { full: ([a]) => a.up || a.state.cart.length > 0 } };
+  expect(judged(shop(""), { faults: reboot("A") }, careless)).toEqual(
+    fails("a property (at node A )?throws"),
+  );
+});
+
 test("loaded services meet failed connections, which are not bugs", () => {
   const services = (caller) => `return { A() { ${caller} }, B: () => () => new Response("") }`;
   const scenario = { faults: reboot("B") };
@@ -107,7 +114,8 @@ describe("a fact", () => {
     "-Infinity",
     "undefined",
     "new Map()",
-    "new Date(0)",
+    "new Date(NaN)",
+    "{ toJSON: () => NaN }",
     "() => 1",
     "1n",
     "/a/",
@@ -115,6 +123,28 @@ describe("a fact", () => {
   ])("cannot contain %s", (value) =>
     expect(() => runOf(`return { A: ({ report }) => report({ a: { b: [${value}] } }) }`)).toThrow("a.b[0]"),
   );
+
+  test("can be a date or a URL, which becomes its text", () => {
+    const run = runOf(`return { A: ({ report }) => report({ a: [new Date(0), new URL("http://b")] }) }`);
+    expect(lastState(run, "A").a).toEqual(["1970-01-01T00:00:00.000Z", "http://b/"]);
+  });
+
+  test("can be cloned with its state, also late in a run", () => {
+    const scenario = { faults: reboot("A") };
+    const once = ([a]) => structuredClone(a.state).starts <= 1;
+    expect(judged(counting(true), scenario, { always: { once } })).toEqual(fails("“once” is violated"));
+    expect(judged(counting(false), scenario, { always: { once } })).toEqual(passes("a crash erased"));
+
+    function crashesOnce() {
+      let crashes = 0;
+      return ({ up, after }) => up || (++crashes === 1 && structuredClone(after).starts === 1);
+    }
+    expect(judged(counting(true), { ...scenario, invariants: { crashesOnce } }).passes).toBe(true);
+
+    const eventually = { once: { afterMs: 500, withinMs: 1, holds: once } };
+    const { protocol, nodes } = servicesIn(counting(true), { eventually });
+    expect(simulate(protocol, { nodes, model })).toMatchObject({ violations: [], undecided: [] });
+  });
 
   test("does not turn from undefined into null", () => {
     const run = runOf(`return { A({ report }) { report({ a: 1 }); report({ a: undefined }) } }`);

@@ -20,6 +20,7 @@ export {
   setExploredStep,
   withoutPrints,
 } from "./engine/printing.ts";
+export { culpritOf } from "./engine/exception.ts";
 export { describeException, isSameException, type Thrown, thrownOf } from "./runs/exceptions.ts";
 export {
   capturePrints,

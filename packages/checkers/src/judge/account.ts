@@ -1,7 +1,7 @@
 /** Tells a failure in the order in which readers need it: one sentence, the advice, and the event that shows it. */
 import type { Verdict } from "@lightcone/histories";
 import { type Execution, type HistoryEvent, Mistake, type Run } from "@lightcone/simulation";
-import { failurePictureOf, isIdleTimer, resumedAtIn } from "@lightcone/simulation/parts";
+import { culpritOf, failurePictureOf, isIdleTimer } from "@lightcone/simulation/parts";
 import { briefEventWords, typeOf } from "../causes/event-words.ts";
 import { isLost, missedMessages } from "../causes/missed-messages.ts";
 import { leadingName } from "../causes/participant-name.ts";
@@ -104,11 +104,10 @@ export function latestEvent({ trace: { events }, names }: Run, client: string, a
 function violationSentence(run: Run, failing: number, execution: Execution): string {
   const { exception, violations } = run;
   if (exception?.event === failing) {
-    const { error, node, handler, state, text } = exception;
-    const thrower = resumedAtIn(state) === undefined ? handler : "the service";
+    const { error, node, text } = exception;
     return error instanceof Mistake
       ? error.message
-      : withPeriod(`At node ${node}, ${thrower} throws ${text}`);
+      : withPeriod(`At node ${node}, ${culpritOf(exception)} throws ${text}`);
   }
   const { property, event } = violations[0]!;
   const deadlineMs = deadlineOf(run, property);

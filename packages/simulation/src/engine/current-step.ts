@@ -37,10 +37,13 @@ export class CurrentStep {
     return happenings[this.happening] === "message" ? (this.cause as Tagged) : null;
   }
 
+  /** Whether the code of an async service is running. */
+  get isInService(): boolean {
+    return this.part !== "a property" && this.entity !== null && isLive(this.entity.record);
+  }
+
   /** Names the function that is running, such as "onMessage.Vote". */
   get handler(): string {
-    // The author of a service has written none of its handlers.
-    if (this.part !== "a property" && this.entity && isLive(this.entity.record)) return "the service";
     if (this.part !== null) return this.part;
     const happening = happenings[this.happening];
     if (happening === "start") return "init";

@@ -12,8 +12,10 @@ export type RunException = {
   readonly text: string;
   readonly seed: number;
   readonly node: NodeId;
-  /** Such as "onMessage.Vote", "init", "the service" or "a property". */
+  /** Such as "onMessage.Vote", "init" or "a property". */
   readonly handler: string;
+  /** True if an async service threw. Its `handler` is one of the simulator's own. */
+  readonly isInService?: boolean;
   /** The number of the event, which is the last one of the run. */
   readonly event: number;
   readonly timeMs: number;
@@ -22,6 +24,10 @@ export type RunException = {
   /** The message that the node was handling; null for other events. */
   readonly message: unknown;
 };
+
+/** The code that threw, for sentences. The author of a service has written none of its handlers. */
+export const culpritOf = ({ handler, isInService }: Pick<RunException, "handler" | "isInService">): string =>
+  isInService ? "the service" : handler;
 
 /**
  * Makes the step that threw the last event of the run. Returns null if the error was thrown between steps, as it is for
@@ -36,7 +42,7 @@ export function recordException(world: World, error: unknown): RunException | nu
     world.trace?.events.add(step.happening, entity.place, now, step.record, state);
   }
   world.properties.violations.push({ property: noExceptions, event });
-  const { handler, message } = step;
+  const { handler, isInService, message } = step;
   const text = textOfError(error);
   return {
     error,
@@ -44,6 +50,7 @@ export function recordException(world: World, error: unknown): RunException | nu
     seed: options.seed,
     node: entity.name,
     handler,
+    ...(isInService && { isInService }),
     event,
     timeMs: now / 1_000,
     state,

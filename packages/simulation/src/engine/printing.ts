@@ -1,7 +1,7 @@
 /** Tells a console in which event it is called. Handlers get no console from the kernel, so this state is global. */
 import type { NodeId } from "../protocol/protocol.ts";
 import type { Trace } from "../trace/trace.ts";
-import type { RunException } from "./exception.ts";
+import { culpritOf, type RunException } from "./exception.ts";
 import type { FailedStep } from "./stopped-runs.ts";
 import type { World } from "./world.ts";
 
@@ -37,8 +37,8 @@ export function setExploredStep(step: typeof exploredStep): typeof exploredStep 
 export function runningStep(): Omit<RunException, "error" | "text"> | FailedStep | null {
   const place = running && placeIn(running);
   if (running === null || place === null) return exploredStep?.() ?? null;
-  const { handler, state, message } = running.step;
-  return { ...place, seed: running.options.seed, handler, state, message };
+  const { state, message } = running.step;
+  return { ...place, seed: running.options.seed, handler: culpritOf(running.step), state, message };
 }
 
 /** Sets the run that is processing events, and returns the previous one. */

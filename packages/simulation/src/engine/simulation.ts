@@ -8,7 +8,7 @@ import { commit } from "./commit.ts";
 import { deliver } from "./deliver.ts";
 import type { Entity, TimerSlot } from "./entity.ts";
 import { kinds, type PendingEvent } from "./event-queue.ts";
-import { recordException, type RunException } from "./exception.ts";
+import { culpritOf, recordException, type RunException } from "./exception.ts";
 import { changesItsInput, draftAdvice, handlerMissing, impure, describeHandler } from "./handler-mistakes.ts";
 import { microseconds } from "../protocol/delay.ts";
 import type { ReadOptions } from "./options.ts";
@@ -22,9 +22,11 @@ import { World } from "./world.ts";
 /** One run, event by event. */
 export class Simulation {
   private readonly protocol: AnyProtocol;
-  private readonly world: World;
+  private world: World;
   private readonly end: number;
   private exception: RunException | null = null;
+  /** The argument of the latest call of `run`. */
+  private wantedEvents = 0;
 
   constructor(protocol: AnyProtocol, options: ReadOptions) {
     this.protocol = protocol;
@@ -42,6 +44,7 @@ export class Simulation {
     const { queue, metrics, adversary } = world;
     const limit = Math.min(events, world.options.maxEvents);
     if (this.exception !== null) return false;
+    this.wantedEvents = events;
     const outer = setRunning(world);
     try {
       while (metrics.events < limit) {
@@ -53,6 +56,7 @@ export class Simulation {
       }
       return metrics.events >= events;
     } catch (error) {
+      if (this.rewindsAfter(error)) return this.run(events);
       this.stopAt(this.explained(error));
       return false;
     } finally {
@@ -60,13 +64,27 @@ export class Simulation {
     }
   }
 
+  /**
+   * Properties see the states of services through proxies, which `structuredClone` refuses. The run then begins again with
+   * plain states. Calling only the property again would not do, because an invariant may have changed its variables.
+   */
+  private rewindsAfter(error: unknown): boolean {
+    const { live, notesReads, options } = this.world;
+    if (live === null || !notesReads || (Object(error) as Error).name !== "DataCloneError") return false;
+    this.world = new World(this.protocol, options);
+    this.world.notesReads = false;
+    return true;
+  }
+
   private explained(error: unknown): unknown {
     const { step, options } = this.world;
     if (!changesItsInput(error)) return withMissingAssumptions(error, this.protocol, options);
-    const { entity, handler } = step;
+    const { entity } = step;
     return impure(
       error,
-      entity ? describeHandler(entity.record, handler, entity.name) : `A handler of "${this.protocol.name}"`,
+      entity
+        ? describeHandler(entity.record, culpritOf(step), entity.name)
+        : `A handler of "${this.protocol.name}"`,
       draftAdvice,
     );
   }
@@ -96,6 +114,17 @@ export class Simulation {
 
   /** Ends the run and returns its outcome. With `isCut`, the run counts as stopped after its current number of events. */
   finish({ isCut = this.world.metrics.events >= this.world.options.maxEvents } = {}): Outcome {
+    try {
+      return this.outcome(isCut);
+    } catch (error) {
+      // An `eventually` property may be evaluated here for the first time.
+      if (!this.rewindsAfter(error)) throw error;
+      this.run(this.wantedEvents);
+      return this.outcome(isCut);
+    }
+  }
+
+  private outcome(isCut: boolean): Outcome {
     const { world, exception } = this;
     const { properties } = world;
     const isQuiescent = world.queue.size === 0;

@@ -61,6 +61,8 @@ export class World {
   readonly surroundings: Surroundings;
   /** Null until a live program starts. */
   live: LiveRun | null = null;
+  /** Whether the run notes which facts of live programs its properties read. */
+  notesReads = true;
   /** The number of lines that a console has reported. */
   printCount = 0;
   /** Integer microseconds. */

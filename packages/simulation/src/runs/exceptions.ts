@@ -1,6 +1,5 @@
-import { type RunException, textOfError } from "../engine/exception.ts";
+import { culpritOf, type RunException, textOfError } from "../engine/exception.ts";
 import { type FailedStep, failedStep, rememberStoppedRun, stoppedRun } from "../engine/stopped-runs.ts";
-import { resumedAtIn } from "../protocol/live.ts";
 import { capturePrints } from "./prints.ts";
 import { replay } from "./replay.ts";
 import type { Run } from "./run.ts";
@@ -38,8 +37,10 @@ export function isSameException(a: Run, b: Run): boolean {
 }
 
 /** An exception as a sentence, with its seed, time, node and handler. */
-export const describeException = ({ seed, timeMs, node, handler, state, text }: RunException): string =>
-  `With seed ${seed}, at ${timeMs} ms, ${resumedAtIn(state) === undefined ? handler : "the service"} at node ${node} throws ${text}${/[.?]$/.test(text) ? "" : "."}${isFrozen.test(text) ? frozenAdvice : ""}`;
+export function describeException(exception: RunException): string {
+  const { seed, timeMs, node, text } = exception;
+  return `With seed ${seed}, at ${timeMs} ms, ${culpritOf(exception)} at node ${node} throws ${text}${/[.?]$/.test(text) ? "" : "."}${isFrozen.test(text) ? frozenAdvice : ""}`;
+}
 
 /** The engine's error does not say whether the frozen value was an argument or a variable of the program. */
 const isFrozen = /changed what it was given/;
@@ -59,8 +60,8 @@ export function thrownOf(caught: unknown, run: Run | null = stoppedRun(caught)):
     const during = failedStep(caught);
     return { text: textOfError(caught), stack: stackOf(caught), ...(during && { during }) };
   }
-  const { error, text, ...during } = run.exception;
-  return { text, stack: stackOf(error), during };
+  const { error, text, isInService: _, ...during } = run.exception;
+  return { text, stack: stackOf(error), during: { ...during, handler: culpritOf(run.exception) } };
 }
 
 function stackOf(error: unknown): string {

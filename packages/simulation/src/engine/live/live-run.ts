@@ -72,7 +72,7 @@ export class LiveRun {
 
   /** A node's state for properties. It notes the facts that they read. */
   watched(place: number, state: unknown): unknown {
-    if (resumedAtIn(state) === undefined) return state;
+    if (!this.#world.notesReads || resumedAtIn(state) === undefined) return state;
     if (this.#watched[place]?.state !== state)
       this.#watched[place] = { state, proxy: new Proxy(state as object, this.#watcher) };
     return this.#watched[place]!.proxy;
@@ -81,7 +81,9 @@ export class LiveRun {
   /** Null if there is nothing to say. */
   get coverage(): ServiceCoverage | null {
     const { errors, statuses } = this.#incidents;
-    const read = [...this.#read].filter((name) => !notFacts.includes(name) && !(name in Object.prototype));
+    // A property that clones a state reads all its facts.
+    const names = this.#world.notesReads ? this.#read : this.#reported;
+    const read = [...names].filter((name) => !notFacts.includes(name) && !(name in Object.prototype));
     const reported = this.#world.properties.isWatching ? [...this.#reported] : [];
     if (read.length + reported.length + errors.size + statuses.size === 0) return null;
     return mergeServiceCoverage({
