@@ -1,4 +1,4 @@
-import { defineProtocol, drop, effects, pause, simulate, steady } from "@lightcone/simulation";
+import { clog, defineProtocol, drop, effects, pause, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { type FaultRange, judge, overFaults } from "../index.ts";
 
@@ -17,8 +17,9 @@ const greeting = (copies: number) =>
     eventually: { "B is greeted": { withinMs: 20_000, holds: (nodes) => nodes[1]!.state } },
   });
 
+const setting = { nodes: 2, model: steady({ latencyMs: 10, loss: 0 }), until: { timeMs: 30_000 } };
+
 function findingOf(copies: number, range: Partial<FaultRange<boolean, Hello>> = {}) {
-  const setting = { nodes: 2, model: steady({ latencyMs: 10, loss: 0 }), until: { timeMs: 30_000 } };
   const check = () =>
     overFaults({
       kinds: {
@@ -44,6 +45,19 @@ test("faults repeat, and a failure lists only those that it needs", () => {
     reason: "B is greeted",
     shows: { type: "execution" },
   });
+});
+
+test("a failure leaves out the cuts that every run has", () => {
+  const { says } = findingOf(1, {
+    run: ({ faults }) =>
+      simulate(greeting(1), { ...setting, faults: [clog("B", "A", { atMs: 0 }), ...faults] }),
+  });
+  expect(says).toBe("At 0 ms, Hello from A to B is lost. “B is greeted” is violated.");
+});
+
+test("a failure lists a generated cut that lasts for the whole run", () => {
+  const { says } = findingOf(1, { kinds: { cut: () => clog("A", "B", { atMs: 0 }) } });
+  expect(says).toBe("At 0 ms, no message from A reaches B. “B is greeted” is violated.");
 });
 
 test("each kind lasts for the longest time", () => {

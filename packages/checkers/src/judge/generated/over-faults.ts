@@ -102,6 +102,9 @@ type Trial = {
   readonly failure: Failure | null;
 };
 
+const faultsIn = (planned: Trial["planned"]): Fault[] =>
+  planned.flatMap(({ effect }) => (typeof effect === "string" ? [] : effect));
+
 function tryStrikes<State, Message>(
   range: FaultRange<State, Message>,
   strikes: readonly Strike[],
@@ -112,7 +115,7 @@ function tryStrikes<State, Message>(
     return { strike, effect: typeof made === "string" ? made : [made].flat() };
   });
   const given = {
-    faults: planned.flatMap(({ effect }) => (typeof effect === "string" ? [] : effect)),
+    faults: faultsIn(planned),
     strikes,
     seed,
     calmAtMs: Math.max(0, ...strikes.map(({ atMs, forMs }) => atMs + forMs)),
@@ -160,15 +163,24 @@ function smallest(first: Trial, retry: (strikes: readonly Strike[]) => Trial): T
   return best;
 }
 
+/** The faults that struck, without those that the test sets up for every run at 0 ms, such as permanent cuts. */
+function faultsWorthTelling({ planned, run }: Trial) {
+  const faults = executionOf(run, { limit: Infinity }).faults ?? [];
+  const generated = faultsIn(planned);
+  const startsWithGenerated = run.struckFaults.some(
+    ({ fault, at }) => at === 0 && generated.includes(fault!) && !("nth" in fault!),
+  );
+  return faults.filter(({ at, envelope }) => at > 0 || envelope !== null || startsWithGenerated);
+}
+
 /** The failure, after a list of the faults that struck. Its run is not shrunk again, so the list stays true. */
-function reportOf({ planned, run, failure }: Trial): Failure {
+function reportOf(trial: Trial): Failure {
+  const { planned, run, failure } = trial;
   const { says, reason, code, shows, told } = failure!;
   const own = planned.flatMap(({ strike, effect }) =>
     typeof effect === "string" ? [{ at: strike.atMs * 1_000, words: effect }] : [],
   );
-  const faults = [...own, ...(executionOf(run, { limit: Infinity }).faults ?? [])].sort(
-    (a, b) => a.at - b.at,
-  );
+  const faults = [...own, ...faultsWorthTelling(trial)].sort((a, b) => a.at - b.at);
   const story = faults
     .slice(0, mostListed)
     .map(({ at, words }) => `At ${Math.round(at / 1_000)} ms, ${words}.`);
