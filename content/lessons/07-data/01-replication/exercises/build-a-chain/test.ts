@@ -47,7 +47,7 @@ function _run({ nodes, gapMs, faults, values = _values }: _Case, readsMs: number
   const shortcuts = nodes.flatMap((from, i) =>
     nodes.filter((_, j) => Math.abs(i - j) > 1).map((to) => clog(from, to, { atMs: 0 })),
   );
-  const workload = scripted([...appends, ...inspections], { patienceMs: 10_000 });
+  const workload = scripted([...appends, ...inspections], { patienceMs: 60_000 });
   return simulate(chain, {
     nodes,
     model: _model,
@@ -64,7 +64,7 @@ function _failure(given: _Case) {
   const { values = _values, settledMs = 2_600 } = given;
   const run = _run(given, [], settledMs + 500);
   if (run.metrics.events >= _mostEvents(values))
-    return fails(`${values.length} appends take ${run.metrics.events} events. Do messages multiply?`, {
+    return fails(`The servers are still busy after ${run.metrics.events} events. Do messages multiply?`, {
       reason: "flood",
       shows: run,
     });
@@ -88,9 +88,10 @@ function _failure(given: _Case) {
     if (missing) return failure("too early", `append number ${missing.count} is already confirmed`);
   }
 
-  const inTime = confirmed.filter(({ sentMs }) => sentMs < settledMs).length;
-  if (inTime < values.length)
-    return fails(`Ann gets a confirmation for ${inTime} of her ${values.length} appends.`, {
+  const inTime = confirmed.filter(({ sentMs }) => sentMs < settledMs).map(({ count }) => count);
+  const open = values.findIndex((_, n) => !inTime.includes(n + 1));
+  if (open >= 0)
+    return fails(`After ${settledMs} ms, append number ${open + 1} has no confirmation.`, {
       reason: "unconfirmed",
       shows: run,
     });
@@ -194,6 +195,14 @@ judge(
       );
     },
     "four servers copy twelve appends through long, repeated and combined faults": _survivesEverything,
+    "a link may be down for half a minute": () =>
+      _failure({
+        nodes: ["A", "B"],
+        gapMs: 0,
+        values: ["x"],
+        faults: [clog("A", "B", { atMs: 0, forMs: 30_000 })],
+        settledMs: 32_000,
+      }) ?? true,
   },
   { stopAtFailure: true },
 );

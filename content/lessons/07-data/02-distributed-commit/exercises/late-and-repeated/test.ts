@@ -4,7 +4,7 @@ const _sagas = ["Ann", "Ben", "Cem"];
 const _messages = _sagas.flatMap((saga) => [`Book ${saga}`, `Cancel ${saga}`]);
 
 /** Delivers the messages, and compares the service with what the sagas were promised. */
-const _deliver = (rooms: number, messages: readonly string[]) => {
+const _deliver = (rooms: number, messages: readonly string[], story = messages.join(", ")) => {
   let service: Service = { free: rooms, sagas: {} };
   const seen = new Set<string>();
   const owners = new Set<string>();
@@ -19,7 +19,7 @@ const _deliver = (rooms: number, messages: readonly string[]) => {
   const booked = [...seen].filter((saga) => notes[saga] === "booked").sort();
   if (free === rooms - owners.size && booked.join() === [...owners].sort().join()) return true;
   return fails(
-    `Rooms: ${rooms}. Messages: ${messages.join(", ")}. Afterward, free is ${free}, and the service has a booking for ${booked.join(" and ") || "nobody"}.`,
+    `Rooms: ${rooms}. Messages: ${story}. Afterward, free is ${free}, and the service has a booking for ${booked.join(" and ") || "nobody"}.`,
     { reason: free > rooms - owners.size ? "too many free" : "too few free" },
   );
 };
@@ -51,7 +51,8 @@ judge({
         `Cancel s${length - i}`,
       ]).flat();
       for (const first of ["Book Ann", "Cancel Ann"]) {
-        const result = _deliver(2, [first, ...others, "Book Ann"]);
+        const story = `${first}, then Book and Cancel for each of ${length} other sagas, then Book Ann`;
+        const result = _deliver(2, [first, ...others, "Book Ann"], story);
         if (result !== true) return result;
       }
     }

@@ -1,16 +1,33 @@
 import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 import type { Outcome } from "@lightcone/simulation";
 
-const _harmless = ["rejected", "connection refused"] as const;
-const _unclear = ["timeout", "connection reset", "gateway timeout"] as const;
-const _errors = [..._harmless, ..._unclear];
-type _Attempts = readonly ((typeof _errors)[number] | "done")[];
+/** An attempt travels through these stages. A client sees only how it ends. */
+const _stages = [
+  { executions: 0, endings: ["timeout", "connection refused"] },
+  { executions: 0, endings: ["timeout", "connection reset", "gateway timeout", "rejected"] },
+  { executions: 1, endings: ["timeout", "connection reset", "gateway timeout", "done"] },
+] as const;
+const _endings = [...new Set(_stages.flatMap(({ endings }) => [...endings]))];
+const _errors = _endings.filter((ending) => ending !== "done");
+type _Attempts = readonly (typeof _endings)[number][];
+
+/** Tries every course of events that looks like this to the client. */
+function _truthOf(attempts: _Attempts): Outcome {
+  let counts = [0];
+  for (const attempt of attempts) {
+    const stages = _stages.filter(({ endings }) => endings.some((ending) => ending === attempt));
+    counts = [
+      ...new Set(counts.flatMap((count) => stages.map(({ executions }) => Math.max(count, executions)))),
+    ];
+  }
+  if (counts.length > 1) return "info";
+  return counts[0] === 1 ? "ok" : "fail";
+}
 
 /** Every list of two or three errors. */
 const _pairs = _errors.flatMap((first) => _errors.map((second) => [first, second]));
 const _lists = [..._pairs, ..._pairs.flatMap((pair) => _errors.map((third) => [...pair, third]))];
-const _isHarmless = (attempts: _Attempts) =>
-  attempts.every((attempt) => _harmless.some((error) => error === attempt));
+const _singles = _errors.map((error) => [error]);
 
 const _truths = {
   ok: "The write certainly took effect.",
@@ -18,53 +35,45 @@ const _truths = {
   info: "The client cannot know whether the write took effect.",
 };
 
-/** Checks that each list of attempts gets the expected outcome. */
-function _logs(expected: Outcome, lists: readonly _Attempts[], reasonOf = (_: Outcome) => "other") {
-  const wrong = lists.find((attempts) => outcomeOf(attempts) !== expected);
+/** Checks that each list of attempts gets its true outcome. */
+function _logs(lists: readonly _Attempts[], reasonOf = (_: Outcome) => "other") {
+  const wrong = lists.find((attempts) => outcomeOf(attempts) !== _truthOf(attempts));
   if (wrong === undefined) return true;
   const logged = outcomeOf(wrong);
   return fails(
-    `For ${JSON.stringify(wrong)}, the answer is ${JSON.stringify(logged)}. ${_truths[expected]}`,
+    `For ${JSON.stringify(wrong)}, the answer is ${JSON.stringify(logged)}. ${_truths[_truthOf(wrong)]}`,
     { reason: reasonOf(logged) },
   );
 }
 
 judge({
-  "a confirmed write is logged correctly": () => _logs("ok", [["done"]]),
+  "a confirmed write is logged correctly": () => _logs([["done"]]),
 
   "a timeout causes no false alarm": () =>
-    _logs("info", [["timeout"]], (logged) => (logged === "ok" ? "ok" : "fail")),
+    _logs([["timeout"]], (logged) => (logged === "ok" ? "ok" : "fail")),
 
-  "a broken connection causes no false alarm": () => _logs("info", [["connection reset"]]),
+  "a broken connection causes no false alarm": () => _logs([["connection reset"]]),
 
-  "a timeout of the proxy causes no false alarm": () => _logs("info", [["gateway timeout"]]),
+  "a timeout of the proxy causes no false alarm": () => _logs([["gateway timeout"]]),
 
   "the log says so if a write certainly did not happen": () =>
-    _logs("fail", [..._harmless.map((error) => [error]), ..._lists.filter(_isHarmless)]),
+    _logs([..._singles, ..._lists].filter((attempts) => _truthOf(attempts) === "fail")),
 
   "several attempts without a confirmation cause no false alarm": () =>
-    _logs(
-      "info",
-      _lists.filter((attempts) => !_isHarmless(attempts)),
-    ),
+    _logs(_lists.filter((attempts) => _truthOf(attempts) === "info")),
 
   "a write that is confirmed after errors is logged correctly": () =>
-    _logs(
-      "ok",
-      [..._errors.map((error) => [error]), ..._pairs].map((errors) => [...errors, "done"] as const),
-    ),
+    _logs([..._singles, ..._pairs].map((errors) => [...errors, "done"] as const)),
 
   "every attempt counts, however many there are": () =>
-    overInputs(outcomeOf, (pick) => {
-      const attempt = pick.oneOf([..._errors, "done"]);
-      const others = () => pick.list(0, 15, () => pick.oneOf(_harmless));
-      // The checks above have judged the answer for each attempt alone.
-      const alone = outcomeOf([attempt]);
-      return {
-        args: [[...others(), attempt, ...(attempt === "done" ? [] : others())]],
-        check: (outcome) =>
-          outcome === alone ||
-          `For "${attempt}" alone it returns "${alone}", and the other attempts had no effect.`,
-      };
-    }),
+    overInputs(
+      outcomeOf,
+      (pick) => {
+        const usual = pick.oneOf(_errors);
+        const attempts = pick.shuffled([pick.oneOf(_errors), ...pick.list(0, 30, () => usual)]);
+        const all = [...attempts, pick.oneOf(_endings)];
+        return { args: [all], expected: _truthOf(all) };
+      },
+      { count: 500 },
+    ),
 });
