@@ -196,8 +196,8 @@ export class Cell {
 
   /** Opens or focuses the editor. Beside its result, a cell has no Edit button. */
   async edit(): Promise<void> {
-    if (await this.button("Done").isVisible())
-      await this.locator.locator(".lc-editor").getByRole("textbox").first().focus();
+    const editor = this.locator.locator(".lc-editor");
+    if (await editor.isVisible()) await editor.getByRole("textbox").first().focus();
     else await this.activate(this.button("Edit"));
   }
 

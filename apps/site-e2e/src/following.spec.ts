@@ -53,3 +53,18 @@ test("a figure that an edit breaks shows the lesson's version, and leads to the 
   await expect(noteOf(course.cell("late"))).toContainText("This shows your code");
   await expect(game.failure).toHaveCount(0);
 });
+
+test("an automatic run leaves a prediction covered", async ({ course }) => {
+  await course.open();
+  const cell = course.cell("three-networks");
+  await runEdit(cell, '"Synchronous"', '"My network"');
+  await course.open();
+  const cover = cell.locator.locator(".lc-cover");
+  await cover.scrollIntoViewIfNeeded();
+  await expect(cell.status).toHaveText("up to date");
+  await expect(cover).toBeVisible();
+  await expect(cell.scene.locator).toBeHidden();
+  await course.showAnyway("three-networks");
+  await expect(cell.scene.locator).toBeVisible();
+  await expect(cell.scene.locator).toContainText("My network");
+});

@@ -67,7 +67,7 @@ function run(path: string, part: RegExp, replacement: (move: number) => string):
     await editButton.click();
     await page.waitForTimeout(readingMs);
     return timeMoves(reader, async (move) => {
-      await editButton.click();
+      await editButton.dispatchEvent("click"); // the button is hidden while the code is beside its scene
       await page.waitForFunction(() => stopwatch.isInEditor());
       await page.keyboard.press("ControlOrMeta+A");
       await page.keyboard.insertText(source.replace(part, replacement(move)));

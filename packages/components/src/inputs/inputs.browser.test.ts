@@ -121,7 +121,8 @@ describe("a cell that has run", () => {
     await run("told");
     await cell("wait").button("Edit").click();
     await cell("wait").root.locator(".lc-editor[data-ready=true]").waitFor();
-    await page.keyboard.type("// mine\n");
+    await page.keyboard.press("ControlOrMeta+A");
+    await page.keyboard.insertText("const waitMs = 3 * delta;");
     await slider.focus();
     await press(page, "ArrowRight", 1);
     await expect.poll(() => status("told")).toContain("changed");

@@ -123,6 +123,22 @@ describe("nothing runs unasked", () => {
     expect((await page.reload()).values()).toEqual(asRecorded);
   });
 
+  test("in a figure that was slow, until the reader runs it", async () => {
+    const page = await open();
+    const rerun = page.sandbox.rerun;
+    vi.spyOn(page.sandbox, "rerun").mockImplementation(async (request) => ({
+      ...(await rerun(request)),
+      events: 50_001,
+    }));
+    await page.run("idea", mine);
+    await page.run("idea", "const size = () => 3;");
+    // Run in a cell without output also asks for the nearest figure.
+    expect(page.values()).toEqual(["3", "30", "recorded"]);
+    expect(page.origin("far")).toEqual({ kind: "behind", cells: ["idea"] });
+    await page.after(() => page.session.run("far"));
+    expect(page.values()[0]).toBe("4");
+  });
+
   test("after a reload, if its run has failed", async () => {
     const page = await open();
     await page.run("idea", "const size = missing;");
