@@ -13,9 +13,10 @@ async function expectInView(...parts: readonly Locator[]): Promise<void> {
   for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
 }
 
-async function changeCode(cell: Cell): Promise<void> {
+/** With one copy, only a comment is new. */
+async function changeCode(cell: Cell, copies = 2): Promise<void> {
   const editor = cell.locator.locator(".lc-light-input");
-  await editor.fill(`// mine\n${await editor.inputValue()}`.replace("number = 1", "number = 2"));
+  await editor.fill(`// mine\n${await editor.inputValue()}`.replace("number = 1", `number = ${copies}`));
 }
 
 test.describe("with the light editor", () => {
@@ -53,6 +54,23 @@ test.describe("with the light editor", () => {
     await expect(scene.drawings).toBeVisible();
   });
 
+  test("a mark outlasts a new comment, and the focus follows a figure back to its place", async ({
+    course,
+  }) => {
+    await course.open(lesson);
+    const code = course.cell("courier");
+    await code.edit();
+    await changeCode(code, 1);
+    await code.run();
+    await code.scene.button("Next").click();
+    await expect(code.locator.locator("[data-ran]")).toContainText("onTimer: { tell");
+    await expect(code.scene.button("Code")).toBeHidden();
+
+    const figure = course.cell("loss");
+    await figure.button("Show it here").press("Enter");
+    await expect(figure.locator.locator(".lc-output")).toBeFocused();
+  });
+
   test("a failed answer is beside its scene and Check", async ({ course, page }) => {
     await course.open();
     const exercise = page.locator("#exercise-tight-timeout");
@@ -74,18 +92,22 @@ test.describe("with the light editor", () => {
     await expect(page.locator('[data-ran^="A ran this for c"]')).toContainText("onRequest");
   });
 
-  test("the workbench attacks an edit in the game of another cell", async ({ course, page }) => {
-    await course.open(lesson);
-    const code = course.cell("courier");
-    await code.edit();
-    await changeCode(code);
-    await code.button("Run").press("w");
-    const workbench = page.getByRole("dialog");
-    await button(workbench, "Attack my code").click();
-    await expect(workbench.getByRole("group", { name: "Opponent" })).toContainText(
-      "Your code lost in two moves.",
-    );
-  });
+  for (const [copies, moves] of [
+    [1, "one move"],
+    [2, "two moves"],
+  ] as const)
+    test(`the workbench attacks an edit in the game of another cell: ${moves}`, async ({ course, page }) => {
+      await course.open(lesson);
+      const code = course.cell("courier");
+      await code.edit();
+      await changeCode(code, copies);
+      await code.button("Run").press("w");
+      const workbench = page.getByRole("dialog");
+      await button(workbench, "Attack my code").click();
+      await expect(workbench.getByRole("group", { name: "Opponent" })).toContainText(
+        `Your code lost in ${moves}.`,
+      );
+    });
 
   test("Shift+Enter in the last cell of a notebook begins another", async ({ course, page }) => {
     await course.arrive("notebook/");

@@ -27,7 +27,8 @@ export function AttackButton({ id, onGame }: AttackButtonProps) {
       session.showLesson(game.cell, false);
     onGame?.(game.cell);
     const focused = document.activeElement;
-    await requestSearch(session, game, "attack");
+    // A workbench does not have the recorded outputs of other cells.
+    await requestSearch(session, game, "attack", { hasRecording: onGame === undefined });
     if (document.activeElement !== focused || !button.isConnected) return; // the reader is busy elsewhere
     const output = (button.closest("dialog") ?? document).querySelector(
       `[data-output-of="${CSS.escape(game.cell)}"]`,

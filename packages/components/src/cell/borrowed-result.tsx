@@ -1,6 +1,6 @@
 /** A result is only in one place at a time, because its game must not be played twice. */
 import { type ReactNode, useLayoutEffect, useRef } from "react";
-import { createPortal } from "react-dom";
+import { createPortal, flushSync } from "react-dom";
 import { createCellRequests } from "../page/cell-requests.ts";
 
 type Loan = {
@@ -19,7 +19,11 @@ export function LendableResult({ cell, children }: { readonly cell: string; read
   return (
     slot && (
       <>
-        <Away text="This figure is beside the code that you are editing." onWanted={() => loans.end(slot)} />
+        <Away
+          cell={cell}
+          text="This figure is beside the code that you are editing."
+          onWanted={() => loans.end(slot)}
+        />
         {createPortal(children, slot)}
       </>
     )
@@ -37,18 +41,33 @@ export function BorrowedResult({ cell }: { readonly cell: string }) {
   return (
     <>
       <div className="lc-borrowed" ref={slot} />
-      <Away text="The figure is elsewhere on the page." onWanted={() => borrow(cell, slot.current!)} />
+      <Away
+        cell={cell}
+        text="The figure is elsewhere on the page."
+        onWanted={() => borrow(cell, slot.current!)}
+      />
     </>
   );
 }
 
 const borrow = (cell: string, slot: HTMLElement) => loans.make(slot, [{ cell, slot }]);
 
-const Away = ({ text, onWanted }: { readonly text: string; readonly onWanted: () => void }) => (
-  <p className="lc-away">
-    {text}{" "}
-    <button type="button" className="lc-button" onClick={onWanted}>
-      Show it here
-    </button>
-  </p>
-);
+type AwayProps = { readonly cell: string; readonly text: string; readonly onWanted: () => void };
+
+function Away({ cell, text, onWanted }: AwayProps) {
+  // The button disappears, so the result takes its focus.
+  const bring = () => {
+    flushSync(onWanted);
+    const output = document.querySelector<HTMLElement>(`[data-output-of="${CSS.escape(cell)}"]`);
+    output?.setAttribute("tabindex", "-1");
+    output?.focus();
+  };
+  return (
+    <p className="lc-away">
+      {text}{" "}
+      <button type="button" className="lc-button" onClick={bring}>
+        Show it here
+      </button>
+    </p>
+  );
+}

@@ -37,6 +37,7 @@ export function Code({ id, name, highlighted, onLeave }: CodeProps) {
   // An editor that opened behind a workbench would replace the text that the two share by its older one.
   const [hasEditor, setHasEditor] = useState(false);
   if (cell.editing && !isCovered && !hasEditor) setHasEditor(true);
+  if (!cell.editing && hasEditor) setHasEditor(false);
   if (!cell.editing && wanted !== null) setWanted(null);
   const { cells, checks } = state;
   const marks = useMemo(() => marksOf({ cells, checks }, id), [cells, checks, id]);

@@ -43,7 +43,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
   const isRunning = cell.run.phase === "running";
   const actions: CellActions = {
     ...runActions(session, id, section),
-    ...(append && { next: append }),
+    ...(append && shareCell && { next: append }), // an embed cannot add or delete cells
     expand: shareCell === null ? null : workbench.open,
     reset: null,
     compare: null,

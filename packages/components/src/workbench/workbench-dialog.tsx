@@ -40,9 +40,10 @@ export function WorkbenchDialog({
     return coverPage();
   }, []);
   useLayoutEffect(() => {
-    loans.make(dialog, [{ cell: shown, slot: null }]);
+    // The own result must be back in the page as the dialog closes, because Inspect then takes the focus.
+    if (shown !== cell) loans.make(dialog, [{ cell: shown, slot: null }]);
     return () => loans.end(dialog);
-  }, [shown]);
+  }, [shown, cell]);
   const isPrinting = useIsPrinting();
   useEffect(() => {
     if (isPrinting) onClose(); // browsers print only one page of a dialog

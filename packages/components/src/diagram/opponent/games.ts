@@ -67,14 +67,21 @@ function goalIn({ type, data }: Shown): StoredGoal | undefined {
 export const endRequest = (store: Store): void => update(store, { request: null });
 
 /** Runs the game's cell if its output is out of date, and then lets its scene search. A run that fails shows its error instead. */
-export async function requestSearch(session: CellSession, game: GameAddress, purpose: Purpose) {
+export async function requestSearch(
+  session: CellSession,
+  game: GameAddress,
+  purpose: Purpose,
+  { hasRecording = true } = {},
+) {
   const { store } = session;
   const request = { ...game, purpose, isReady: false };
   const isReady = () => {
     const { run } = store.get().cells[game.cell] ?? {};
     if (run === undefined || run.phase === "running") return false;
     const { from, isCurrent } = drawnOutput(store.get(), game.cell);
-    return isCurrent && (from === "recording" || (run.phase === "ended" && run.result.error === null));
+    return (
+      isCurrent && (from === "recording" ? hasRecording : run.phase === "ended" && run.result.error === null)
+    );
   };
   update(store, { request });
   if (!isReady()) {

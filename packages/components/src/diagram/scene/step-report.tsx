@@ -34,8 +34,8 @@ function ReportOfCell({ cell, figure, execution, event }: StepReportProps & { re
   );
   const marks = useMemo(() => {
     const found = event === null ? undefined : marksAt?.(execution, event);
-    return chain.map(({ id, source }) => ({ cell: id, source, mark: found?.get(id) ?? null }));
-  }, [chain, marksAt, execution, event]);
+    return chain.map(({ id, source }) => ({ cell: id, shownBy: cell, source, mark: found?.get(id) ?? null }));
+  }, [cell, chain, marksAt, execution, event]);
   // The marks stay while the reader scrolls from the scene to the code, but never outlast their step.
   useLayoutEffect(() => () => stepMarks.end(figure), [figure, marks]);
   useLayoutEffect(() => {
