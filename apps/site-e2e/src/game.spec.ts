@@ -60,7 +60,8 @@ test("an edit's exception appears with its line and prints, and the model still 
   await cell.run();
   await game.wake();
   await pressAtOnce(game, "Cut");
-  await expect(game.caption).toContainText("That is not possible. The model's links deliver every message");
+  await expect(game.button("Cut")).toBeDisabled();
+  await expect(game.locator).toContainText("Cut: This network delivers every message in time.");
 
   await pressAtOnce(game, "Bob reads");
   await skipToEnd(game);
