@@ -50,7 +50,7 @@ judge({
     const isNever = times.includes(null);
     const longest = Math.ceil(Math.max(...times.map((time) => time ?? 0)));
     if (isNever) return fails("After some crashes, A never suspects the node.", { reason: "never" });
-    // The last check allows no period below 200 ms, which leaves 100 ms for the timeout.
+    // The timeout is to blame if no period that the last check allows can make up for it.
     const reason = settings.timeoutMs > 100 ? "late by timeout" : "late by period";
     return longest <= 300 || fails(`After one crash, it takes ${longest} ms.`, { reason });
   },

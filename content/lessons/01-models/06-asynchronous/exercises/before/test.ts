@@ -6,7 +6,7 @@ type _Pair = { readonly a: Vector; readonly b: Vector; readonly isBefore: boolea
 
 const _pairs: _Pair[] = [];
 for (let seed = 1; seed <= 30; seed++)
-  eachPair(simulate(vector({ acts: 4 }), { nodes: 3, model, seed }), (a, b, isBefore) => {
+  eachPair(simulate(vector({ acts: 4 }), { nodes: seed <= 27 ? 3 : 5, model, seed }), (a, b, isBefore) => {
     _pairs.push({ a: a.time, b: b.time, isBefore });
   });
 

@@ -24,10 +24,10 @@ const _conflicts: Vector[][] = [
 
 const _cases = _conflicts.flatMap((vectors) =>
   _replicas.map((replica) => {
-    const siblings = vectors.map((vector, i) => ({ place: ["Oslo", "Rome", "Bern", "Kyiv"][i]!, vector }));
+    const siblings = vectors.map((vector, i) => ({ place: ["Oslo", "Rome", "Bern", "Oslo"][i]!, vector }));
     const version = resolve(siblings, replica, "Riga");
     const seen = vectors.reduce(merged, {});
-    const text = `At ${replica}, you turn ${JSON.stringify(vectors)} into ${JSON.stringify(version.vector)}.`;
+    const text = `At ${replica}, you turn ${JSON.stringify(siblings)} into the vector ${JSON.stringify(version.vector)}.`;
     return { siblings, replica, version, seen, text };
   }),
 );

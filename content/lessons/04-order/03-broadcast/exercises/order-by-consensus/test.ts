@@ -63,4 +63,21 @@ judge({
       )
     );
   },
+
+  "a long conversation is delivered once": () => {
+    const stored = Array.from({ length: 120 }, (_, i) => `post ${i + 1}`);
+    let screen: Texts = [];
+    for (let instance = 0; instance <= stored.length; instance++) {
+      const batch = propose([...stored], screen);
+      if (batch.length === 0) break;
+      screen = decide([...stored], screen, batch);
+      if (screen.length > stored.length) break;
+    }
+    const story = `A phone has stored ${stored.length} posts, and each batch that it proposes is decided.`;
+    for (const text of stored) {
+      const { length } = screen.filter((shown) => shown === text);
+      if (length !== 1) return `${story} It shows "${text}" ${length} times.`;
+    }
+    return true;
+  },
 });

@@ -90,4 +90,12 @@ judge({
     const inOrder = _explored({ ...setting, inOrder: true });
     return inOrder === true ? _explored({ ...setting, crashes: 1, inOrder: false }) : inOrder;
   },
+
+  "a row that commits late is published before newer ones": () => {
+    const outbox = afterConfirmation(beforePublishing({ rows: [{ id: 2, sent: false }], cursor: 0 }, 2), 2);
+    const id = nextId({ ...outbox, rows: [{ id: 1, sent: false }, ...outbox.rows, { id: 3, sent: false }] });
+    return (
+      id === 1 || `Row 2 is published and confirmed. Then rows 1 and 3 commit, and nextId returns ${id}.`
+    );
+  },
 });

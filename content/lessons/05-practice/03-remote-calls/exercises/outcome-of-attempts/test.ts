@@ -8,6 +8,10 @@ const _lists: _Attempts[] = _results.map((result) => [result]);
 for (const list of _lists)
   if (list.length < 4 && !list.includes("ok")) _lists.push(..._results.map((next) => [...list, next]));
 
+// In a long list, a single attempt can make the difference.
+const _refusals = Array<"refused">(12).fill("refused");
+_lists.push([..._refusals, "ok"], [..._refusals, "invalid"], [..._refusals, "timeout", ..._refusals]);
+
 const _isOpen = (result: string) => result === "timeout" || result === "reset";
 const _errors = _lists.filter((list) => !list.includes("ok"));
 const _open = _errors.filter((list) => list.some(_isOpen));

@@ -1,6 +1,6 @@
 import { fails, judge, overFaults } from "lightcone/checkers/judge";
 import { type Service } from "lightcone/services";
-import { type Fault, pause } from "lightcone/simulation";
+import { type Fault, pause, simulate } from "lightcone/simulation";
 
 const _store: Service = ({ report }) => {
   let count = 0;
@@ -16,8 +16,26 @@ const _store: Service = ({ report }) => {
   };
 };
 
+let _calm: ReturnType<typeof boxOffice> | undefined;
+
+/** The task sets no deadline, so these runs last longer than those of the lesson. */
+function _play(faults: Fault[]) {
+  _calm ??= boxOffice(sellUntilSaved, _store, []);
+  const { protocol, names, options } = _calm;
+  return simulate(protocol, {
+    nodes: names,
+    model: options.model,
+    faults,
+    until: { timeMs: 600_000, events: 1_000 },
+  });
+}
+
+type _Run = ReturnType<typeof _play>;
+
+const _worldsOf = (run: _Run) => Array.from({ length: run.metrics.events }, (_, event) => run.worldAt(event));
+
 /** Both workers must report their sales, and the count must end at 2. */
-function _hasSoldBoth(run: ReturnType<typeof boxOffice>, withinMs = Infinity) {
+function _hasSoldBoth(run: _Run, withinMs = Infinity) {
   const { nodes } = run.worldAt(run.metrics.events - 1);
   const stateOf = (node: string) => nodes.find(({ id }) => id === node)!.state!;
   const { count, highest } = stateOf("store");
@@ -26,16 +44,17 @@ function _hasSoldBoth(run: ReturnType<typeof boxOffice>, withinMs = Infinity) {
   if (highest > (stateOf("lock").issued ?? 0))
     return wrong("token", `The store has seen token ${highest}, which the lock server never issued.`);
   const unfinished = ["Ann", "Bob"].find((worker) => stateOf(worker).sold !== true);
-  if (unfinished) return wrong("unfinished", `${unfinished} has not finished its sale after five seconds.`);
+  if (unfinished) return wrong("unfinished", `${unfinished} has not finished its sale when the run ends.`);
   if (count !== 2) return wrong("count", `Two tickets are sold, but the count is ${JSON.stringify(count)}.`);
 
-  const worlds = Array.from({ length: run.metrics.events }, (_, event) => run.worldAt(event));
-  const { timeMs } = worlds.find((world) => world.nodes.filter(({ state }) => state?.sold).length >= 2)!;
+  const { timeMs } = _worldsOf(run).find(
+    (world) => world.nodes.filter(({ state }) => state?.sold).length >= 2,
+  )!;
   return timeMs < withinMs || wrong("slow", `The two sales take ${timeMs} ms, although nobody stalls.`);
 }
 
 function _sellsBoth(faults: Fault[], withinMs = Infinity) {
-  const run = boxOffice(sellUntilSaved, _store, faults);
+  const run = _play(faults);
   return run.violations.length > 0 ? run : _hasSoldBoth(run, withinMs);
 }
 
@@ -59,7 +78,7 @@ judge({
     _firstFailure([200, 250, 600].map((forMs) => pause("Ann", { atMs: 15, forMs }))),
 
   "both workers finish after many stalls in a row": () =>
-    _sellsBoth(Array.from({ length: 12 }, (_, index) => _stallsOn(index + 1, 300))),
+    _sellsBoth(Array.from({ length: 24 }, (_, index) => _stallsOn(index + 1, 300))),
 
   "each worker sells once, wherever and however often the workers stall": () =>
     overFaults({
@@ -71,10 +90,27 @@ judge({
       },
       withinMs: 600,
       longestMs: 1_200,
-      run: ({ faults }) => boxOffice(sellUntilSaved, _store, faults),
+      run: ({ faults }) => _play(faults),
       check: (run) =>
         run.violations.length > 0
           ? "A worker reports a sale that the count does not include."
           : _hasSoldBoth(run),
     }),
+
+  "a worker that finishes after a refusal does not keep the other one waiting": () => {
+    const run = _play([_stallsOn(1, 300), _stallsOn(2, 300)]);
+    const outcome = _hasSoldBoth(run);
+    if (outcome !== true) return outcome;
+    const worlds = _worldsOf(run);
+    const sale = worlds.find(({ nodes }) => nodes.some(({ state }) => state?.sold))!;
+    const seller = sale.nodes.find(({ state }) => state?.sold)!.id;
+    const later = worlds.findLast(({ timeMs }) => timeMs <= sale.timeMs + 50)!;
+    return (
+      later.nodes.find(({ id }) => id === "lock")!.state!.holder !== seller ||
+      fails(
+        `Both workers stall once. ${seller} finishes at ${sale.timeMs} ms, and still holds the lock 50 ms later.`,
+        { reason: "holds", shows: run },
+      )
+    );
+  },
 });

@@ -1,0 +1,7 @@
+/** @like wrong-all-smaller */
+import type { Vector } from "lightcone/protocols/logical-clocks";
+
+const isEarlier = (a: Vector, b: Vector): boolean => {
+  const nodes = ["A", "B", "C"];
+  return nodes.every((node) => a[node]! <= b[node]!) && nodes.some((node) => a[node]! < b[node]!);
+};
