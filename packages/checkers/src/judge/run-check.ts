@@ -44,7 +44,9 @@ function wordsOfError(error: unknown, shrink: typeof shrinkRun): Words {
   const run = runOf(error);
   const subject = thrown.during && !run ? `At node ${thrown.during.node}, ${thrown.during.handler}` : "It";
   const [says, reason] =
-    error instanceof Mistake ? [error.message, "mistake"] : [`${subject} throws ${String(error)}.`, "throws"];
+    error instanceof Mistake
+      ? [error.message, "mistake"]
+      : [`${subject} throws ${String(error).replace(/\.$/, "")}.`, "throws"];
   const bare = { ...wordsOfOutcome(new Failure(says, { reason }), shrink), thrown };
   if (run === null) return bare;
   const isSame = run.violations.length > 1 ? (other: Run) => isSameException(run, other) : null;

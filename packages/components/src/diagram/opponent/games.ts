@@ -22,7 +22,7 @@ const none: Games = { known: [], request: null };
 const byPage = new WeakMap<Store, Games>();
 const listeners = new Set<() => void>();
 
-const gamesOf = (store: Store | undefined) => (store && byPage.get(store)) ?? none;
+export const gamesOf = (store: Store | undefined) => (store && byPage.get(store)) ?? none;
 
 function update(store: Store, change: Partial<Games>): void {
   byPage.set(store, { ...gamesOf(store), ...change });

@@ -77,7 +77,7 @@ function survivalOf(survived: Survived, goal: StoredGoal): Verdict {
     ? {
         headline: "Your repair held.",
         tone: "good",
-        text: "No attack was found, and your code does its job.",
+        text: "No attack was found, and your code still works in the game’s test run.",
       }
     : { headline: "The opponent found no attack.", text: doubt };
 }
