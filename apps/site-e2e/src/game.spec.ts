@@ -32,7 +32,7 @@ test("moves count at any speed, also before the page has its scripts, and only t
   await skipToEnd(game);
   await expect(game.caption).toContainText("You win.");
 
-  await pressAtOnce(game, "Undo", "Ann writes", "Bob reads");
+  await pressAtOnce(game, "Undo", "Ann writes", ...Array<string>(80).fill("Bob reads"));
   await expect(game.locator).toContainText("Bob reads: No moves are left.");
   await skipToEnd(game);
   await expect(game.caption).toContainText("A: value 2. No moves left. Still open:");

@@ -80,16 +80,21 @@ async function expectContained(lesson, edited, kind: keyof typeof edits): Promis
     const error = (page.state().cells[cell.id].aside?.result ?? result)?.error;
     expect.soft(isCurrent, about).toBe(true);
     if (error) {
-      const places = [error.cell, error.failedCell, ...(error.callers ?? []).map((caller) => caller.cell)];
+      const text = `${error.message} ${error.hint}`;
+      const named = [...text.matchAll(/line \d+ of (\S*\w)/g)].map(([, id]) => id);
+      const places = [
+        error.cell,
+        error.failedCell,
+        ...named,
+        ...(error.callers ?? []).map((caller) => caller.cell),
+      ];
       expect
         .soft(
           places.filter((id) => id && !open.includes(id)),
           about,
         )
         .toEqual([]);
-      expect
-        .soft(`${error.message} ${error.hint}`, about)
-        .not.toMatch(/\.[jt]s:\d|The runtime failed|line \d+ of /);
+      expect.soft(text, about).not.toMatch(/\.[jt]s:\d|The runtime failed/);
     }
     if (error && cell !== edited)
       expect

@@ -1,5 +1,8 @@
 import { useEffectEvent, useLayoutEffect, useState } from "react";
 
+/** React takes fifty renders without a pause for an endless loop. */
+const MOST_AT_ONCE = 8;
+
 /** Carries out items in order, one for each render, so that each sees the result of the one before it. */
 export function useQueue<Item>(isHeld: boolean, carryOut: (item: Item) => void) {
   const [items, setItems] = useState<readonly Item[]>([]);
@@ -8,7 +11,10 @@ export function useQueue<Item>(isHeld: boolean, carryOut: (item: Item) => void) 
     carryOut(items[0]!);
   });
   useLayoutEffect(() => {
-    if (!isHeld && items.length > 0) takeFirst();
+    if (isHeld || items.length === 0) return undefined;
+    if (items.length % MOST_AT_ONCE !== 0) return takeFirst();
+    const pause = setTimeout(() => takeFirst());
+    return () => clearTimeout(pause);
   }, [isHeld, items]);
   return {
     isEmpty: items.length === 0,
