@@ -6,7 +6,7 @@ const reached = { text: "That reaches the goal.", tone: "good" } as const;
 const endings = {
   solution: reached,
   attack: { text: "The attack succeeds.", tone: "bad" },
-  idle: { text: "The code has not done its job.", tone: "bad" },
+  idle: { text: "Your code misses the requirement below.", tone: "bad" },
   unjudged: { text: "This play has no verdict.", tone: "plain" },
   threw: undefined,
   earlier: undefined,
