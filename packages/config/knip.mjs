@@ -31,6 +31,7 @@ const notImported = {
       "batch/*.ts",
       "build/hash.mjs",
       "src/{lightcone,root,authoring,dev/recorder,*/*-thread}.ts",
+      "src/node/services/fixtures/programs.js",
       "test/fixtures/*.ts",
     ],
   },

@@ -73,8 +73,18 @@ export class Calls {
     return receivers;
   }
 
-  make(request: Request): SimulatedPromise<Response> {
-    return new PendingResponse((resolve, reject) => this.send(request, 0, { resolve, reject }));
+  make(requestOf: () => Request): SimulatedPromise<Response> {
+    const { process } = this;
+    return new PendingResponse((resolve, rejectNow) => {
+      // Node passes an error through a second promise, so an aborted call loses a race with a listener of its signal.
+      const reject =
+        process.platform === null ? rejectNow : (error: unknown) => process.enqueue(() => rejectNow(error));
+      try {
+        this.send(requestOf(), 0, { resolve, reject });
+      } catch (error) {
+        reject(error);
+      }
+    });
   }
 
   private send(request: Request, redirects: number, { resolve, reject }: Resolvers): void {

@@ -83,7 +83,8 @@ export class Server {
       if (node === undefined) return end(response);
       if (node === process.name) return this.perform(operation, next, redirects + 1);
       // After a failed connection, the client gets no answer and tries again.
-      void process.calls.make(new Request(href, next)).then(end, () => {});
+      const onward = new Request(href, next);
+      void process.calls.make(() => onward).then(end, () => {});
     });
   }
 

@@ -1,4 +1,4 @@
-import { running } from "../running.ts";
+import { running, runningIfAny } from "../running.ts";
 import { Event, EventTarget } from "./events.ts";
 import { defineHidden, tagClass } from "./tags.ts";
 
@@ -20,6 +20,16 @@ export class DOMException extends Error {
 }
 
 export const abortError = (): DOMException => new DOMException("The operation was aborted.", "AbortError");
+
+/** A loaded module gets the words of Node, because packages compare them. */
+const usualReason = (): DOMException =>
+  runningIfAny()?.platform ? new DOMException("This operation was aborted", "AbortError") : abortError();
+
+const timeoutError = (ms: number, isLoaded: boolean): DOMException =>
+  new DOMException(
+    isLoaded ? "The operation was aborted due to timeout" : `No answer came within ${ms} ms.`,
+    "TimeoutError",
+  );
 
 type AbortEvent = { readonly type: "abort"; readonly target: AbortSignal };
 type Listener = (event: AbortEvent) => void;
@@ -64,7 +74,7 @@ export class AbortSignal extends EventTarget<AbortEvent> {
   get reason(): unknown {
     if (this.#reasonOf === null) return undefined;
     if (this.#reason === undefined) this.#reason = this.#reasonOf();
-    if (this.#reason === undefined) this.#reason = abortError();
+    if (this.#reason === undefined) this.#reason = usualReason();
     return this.#reason;
   }
 
@@ -81,9 +91,7 @@ export class AbortSignal extends EventTarget<AbortEvent> {
     if (platform !== null && ms !== ms >>> 0)
       throw new RangeError(`In Node, AbortSignal.timeout needs a whole number below 2 ** 32, not ${ms}.`);
     const signal = new AbortSignal();
-    timers.start("timeout", ms, () =>
-      abort(signal, () => new DOMException(`No answer came within ${ms} ms.`, "TimeoutError")),
-    );
+    timers.start("timeout", ms, () => abort(signal, () => timeoutError(ms, platform !== null)));
     return signal;
   }
 

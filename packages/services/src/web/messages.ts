@@ -1,6 +1,6 @@
 /** Requests and responses, with the checks of Node's. */
 import type { Untyped } from "@lightcone/simulation/parts";
-import { unsupported } from "../running.ts";
+import { runningIfAny, unsupported } from "../running.ts";
 import { abortError, AbortSignal } from "./abort.ts";
 import { type BodyInit, bodyOf, onlyText, Stream, usedBody } from "./body.ts";
 import { fieldsIn } from "./forms.ts";
@@ -78,8 +78,9 @@ class Message {
     return this.#read(withoutByteOrderMark).then((text) => {
       try {
         return JSON.parse(text) as unknown;
-      } catch {
-        // The engines' own messages differ, and a service may pass this one on.
+      } catch (error) {
+        if (runningIfAny()?.platform) throw error;
+        // The engines' own messages differ, and a cell may pass this one on.
         throw new SyntaxError(`The body is not JSON: "${text.slice(0, 60)}"`);
       }
     });
