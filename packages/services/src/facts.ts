@@ -25,8 +25,8 @@ export function report(owner: Process, given: unknown, options: unknown): void {
     }
     const flaw = flawIn(value, name, []);
     if (flaw !== null) process.fail(`facts are copied as JSON, ${flaw}`, null);
+    if (!Object.hasOwn(all, name)) process.run.noteReport(name);
     all[name] = copyOf(value);
-    process.run.noteReport(name);
   }
   reports.facts = all;
 }

@@ -40,6 +40,18 @@ test("mayRefuse allows refusals, but not silence", () => {
   );
 });
 
+test("a pass says if a route was only refused after the faults", () => {
+  const mix = [{ operation: order }, { operation: { ...order, method: "GET" } }];
+  const scenario = { mix, mayRefuse: ["POST /api"], faults: reboot("A") };
+  const stuck = shop(
+    `if (request.method === "POST" && performance.now() > 400) return new Response("", { status: 503 })`,
+  );
+  expect(judged(stuck, scenario)).toEqual(
+    passes("In 2 runs, no POST /api/orders succeeded after the faults"),
+  );
+  expect(judged(shop(""), scenario).text).not.toContain("mayRefuse");
+});
+
 test("each route must succeed", () => {
   const mix = [{ operation: order }, { operation: { ...order, path: "/api/carts" }, weight: 4 }];
   const code = shop(`if (request.url.endsWith("orders")) return new Response("", { status: 404 })`);
@@ -99,6 +111,11 @@ describe("a fact", () => {
     expect(judged(shop(""), {}, atMostOne("starts"))).toEqual(fails("No node reported “starts”"));
     const both = { always: { once: ([a]) => a.state.starts === 1 && !a.state.isBroken } };
     expect(judged(counting(true), {}, both)).toEqual(passes("“isBroken”, which no node reported"));
+  });
+
+  test("cannot be read from the node in place of its state", () => {
+    const careless = { always: { once: ([a]) => (a.starts ?? 0) <= 1 } };
+    expect(judged(counting(true), {}, careless)).toEqual(fails("read node.state.starts, not node.starts"));
   });
 
   test("leaves a gap in a sweep, also in one with several parts", () => {

@@ -110,7 +110,13 @@ describe("a service test", () => {
     );
   });
 
+  it("claims only faults of the network if there are no targets", () =>
+    expect(
+      JSON.stringify(testService(tally, { specification: counter, seeds: 1, targets: [], shrink: false })),
+    ).toContain("faults of the network alone"));
+
   it.each([
+    [{ scenarios: { calm: { targets: ["a"] } } }, 'testService({ targets }) is ["a"]'],
     [{ harsh: ["crash"] }, 'testService({ harsh }): There is no harsh fault "crash"'],
     [{ targets: ["a"] }, 'testService({ targets }) is ["a"]: give a list with some of the nodes A, B, C.'],
   ])("names the option in %j", (options, words) =>

@@ -38,6 +38,8 @@ const without = <Item>(list: readonly Item[], item: Item): Item[] => list.filter
 export class Properties {
   readonly violations: Violation[] = [];
   nodes: readonly NodeView<never>[];
+  /** Gets each new view of a node before the properties do. */
+  onView: ((node: NodeView<never>) => void) | null = null;
   private readonly places: readonly (number | null)[];
   private readonly waitingFor: Set<number>;
   /** The nodes that have a state. A fault can strike a node before its start, and null is a state like any other. */
@@ -95,6 +97,7 @@ export class Properties {
     if (hasChanged) {
       const nodes = previous.slice(); // much faster than `with`
       nodes[index] = { id: before.id, up, state: state as never };
+      this.onView?.(nodes[index]);
       this.nodes = nodes;
     }
     if (this.waitingFor.size > 0) return;

@@ -4,9 +4,10 @@ import type { FullScenario } from "./options.ts";
 import { checkTargets, serviceModel } from "./trial.ts";
 
 /** Checks `harsh` and `targets` before any run, in which a mistake would look like a fault of the service. */
-export function checkHarsh(scenario: FullScenario): void {
+export function checkHarsh(scenario: FullScenario, commonTargets: FullScenario["targets"]): void {
   const { harsh: kinds, targets, nodes: given = 3, vary, crashAfterMessages } = scenario;
-  if (kinds?.length === 0 && !crashAfterMessages) return;
+  // A scenario with other nodes may inherit targets that it does not use.
+  if (kinds?.length === 0 && !crashAfterMessages && targets === commonTargets) return;
   // If seeds have their own nodes or models, only their runs can check those.
   const isFixed = typeof given !== "function" && !vary;
   const nodes = nameNodes(isFixed ? given : 3, "testService");

@@ -1,3 +1,4 @@
+import { plainCount } from "@lightcone/base";
 import type { FaultKind, HarshKind, HistoryEvent, Run } from "@lightcone/simulation";
 import {
   type AnyProtocol,
@@ -12,7 +13,7 @@ import {
 import type { Tested } from "../judgment.ts";
 import { testedBy } from "../tested.ts";
 import type { FullScenario } from "./options.ts";
-import { withoutExcusedOperations } from "./refusals.ts";
+import { onlyRefusedSince, withoutExcusedOperations } from "./refusals.ts";
 import type { Trial } from "./trial.ts";
 
 /** The kind of fault by which each harsh fault shows in a run. */
@@ -41,6 +42,8 @@ export class ScenarioCoverage {
   /** The kinds of operation that were invoked after the faults and failed, and those that succeeded after the faults. */
   private readonly failedLate = new Set<string>();
   private readonly succeededLate = new Set<string>();
+  /** By kind of operation: the number of runs in which only `mayRefuse` excused it after the faults. */
+  private readonly onlyRefused = new Map<string, number>();
 
   constructor(protocol: AnyProtocol, scenario: FullScenario) {
     this.protocol = protocol;
@@ -63,6 +66,9 @@ export class ScenarioCoverage {
     this.unreached = this.unreached.filter((name) => run.unreached.includes(name));
     this.hasClients ||= run.options.clients.length > 0;
     this.addOperations(history, 1000 * calmAtMs);
+    if (calmAtMs > 0)
+      for (const kind of onlyRefusedSince(1000 * calmAtMs, run.history, this.scenario))
+        this.onlyRefused.set(kind, (this.onlyRefused.get(kind) ?? 0) + 1);
     this.hasRecovered ||= harsh?.length === 0 && isServed(run.history, history);
     const firstStrike = run.struckFaults.find(({ fault }) => fault !== null);
     this.hasOperationAfterFault ||= !firstStrike || lastsUntil(run.history, firstStrike.at);
@@ -83,7 +89,12 @@ export class ScenarioCoverage {
     const undecided = Object.keys(this.protocol.eventually ?? {}).filter(
       (name) => !this.coverage.decided[name],
     );
-    return testedBy(this.coverage, [...undecided, ...this.unreached]);
+    const tested = testedBy(this.coverage, [...undecided, ...this.unreached]);
+    const excuses = [...this.onlyRefused].map(
+      ([kind, runs]) =>
+        `In ${plainCount(runs, "run")}, no ${kind} succeeded after the faults: mayRefuse allows that, even if the service is stuck.`,
+    );
+    return { ...tested, says: [tested.says, ...excuses].join(" ") };
   }
 
   /** One sentence for each reason why the properties have decided nothing. */

@@ -69,6 +69,7 @@ export function readScenarios(options: ServiceOptions<unknown>, { crashes }: Sur
     const usualSeeds = (scenario.crashAfterMessages ?? common.crashAfterMessages) ? 40 : leastSeeds;
     return { ...common, id, sentence: id, seeds: usualSeeds, harsh: [], ...scenario, invariants };
   });
+  const faults = common.targets?.length === 0 ? "faults of the network alone" : "faults";
   if (seeds > 0)
     all.push({
       ...common,
@@ -76,13 +77,13 @@ export function readScenarios(options: ServiceOptions<unknown>, { crashes }: Sur
       sentence:
         common.harsh?.length === 0
           ? "the service stays correct without added faults"
-          : "the service stays correct under harsh faults, and recovers",
+          : `the service stays correct under harsh ${faults}, and recovers`,
       seeds,
     });
   if (all.length === 0)
     throw new Mistake("testService has nothing to run: give scenarios, or at least one seed.");
   all.forEach(checkScenario);
-  all.forEach(checkHarsh);
+  for (const scenario of all) checkHarsh(scenario, common.targets);
   return all;
 }
 

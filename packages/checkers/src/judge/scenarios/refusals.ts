@@ -42,6 +42,19 @@ export function withoutExcusedOperations(
   });
 }
 
+/** The kinds of operation that may be refused, and that had refusals but no success from this time on. */
+export function onlyRefusedSince(
+  at: number,
+  history: readonly HistoryEvent[],
+  scenario: FullScenario,
+): Set<string> {
+  const late = history.filter((event) => event.at >= at && mayBeRefused(event.operation, scenario));
+  const kinds = new Set<string>();
+  for (const { kind, operation } of late) if (kind === "fail") kinds.add(kindOfOperation(operation));
+  for (const { kind, operation } of late) if (kind === "ok") kinds.delete(kindOfOperation(operation));
+  return kinds;
+}
+
 /** A route includes the routes below it. */
 const mayBeRefused = (operation: Value, { mayRefuse = [] }: FullScenario): boolean =>
   mayRefuse.some((kind) => `${kindOfOperation(operation)}/`.startsWith(`${kind}/`));

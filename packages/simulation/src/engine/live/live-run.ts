@@ -1,4 +1,5 @@
 /** What a run keeps for live programs beyond their states. Nothing here changes the run's fingerprint, except connections. */
+import { Mistake } from "../../values/mistake.ts";
 import { type Surroundings, resumedAtIn } from "../../protocol/live.ts";
 import type { NodeId } from "../../protocol/protocol.ts";
 import { type Incident, type ServiceCoverage, mergeServiceCoverage } from "../../sweep/facts-and-errors.ts";
@@ -26,6 +27,7 @@ export class LiveRun {
   readonly #reports = new Map<NodeId, NodeReports>();
   readonly #read = new Set<string>();
   readonly #reported = new Set<string>();
+  readonly #unguarded = new Set<string>();
   readonly #erased = new Set<string>();
   readonly #incidents = { errors: new Map<string, Incident>(), statuses: new Map<string, Incident>() };
   /** The latest state of each node, and the same state as properties see it. */
@@ -41,6 +43,7 @@ export class LiveRun {
     this.#world = world;
     this.surroundings = world.surroundings;
     this.connections = stopsProcesses ? (Object.freeze(new Connections(world)) as Connections) : null;
+    world.properties.onView = (node) => this.#guard(node);
     Object.freeze(this); // the code under test must not replace what properties see
   }
 
@@ -54,8 +57,23 @@ export class LiveRun {
     return reports;
   }
 
+  /** Notes a fact that its node did not have. */
   noteReport(fact: string): void {
     this.#reported.add(fact);
+    this.#unguarded.add(fact);
+  }
+
+  /** Makes `node.charges` a mistake instead of undefined. Getters are costly, so only a view with new facts gets them. */
+  #guard(node: object): void {
+    for (const fact of this.#unguarded) {
+      this.#unguarded.delete(fact);
+      if (fact in node) continue;
+      Object.defineProperty(node, fact, {
+        get() {
+          throw new Mistake(`A node has its facts in its state: read node.state.${fact}, not node.${fact}.`);
+        },
+      });
+    }
   }
 
   /** Counts an error or a status. Those with the same key count as one kind. */
