@@ -3,23 +3,12 @@ import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import type { CellError, CellResult } from "@lightcone/runtime";
 import { inputId } from "@lightcone/notebook";
 import type { Execution } from "@lightcone/simulation";
+import { placed } from "../games/finding.ts";
+import { inCell, type Place } from "./in-cell.ts";
 import { drawnRuns, lostCaptions } from "./lost-captions.ts";
 import { adviceOnImport, isOurs } from "../modules/advice.ts";
 import type { Problem } from "../course/problem.ts";
 import type { TypeProblem } from "../types/type-check.ts";
-
-type Place = { readonly line: number; readonly column: number };
-
-/** A problem in a cell, with its position in the file of the lesson. */
-export function inCell(
-  lesson: LessonIR,
-  cell: LessonCell,
-  place: Place,
-  words: { message: string; hint: string; details?: readonly string[] },
-): Problem {
-  const line = cell.position.line + place.line - 1;
-  return { file: lesson.file, line, column: cell.position.column + place.column - 1, ...words };
-}
 
 const start: Place = { line: 1, column: 1 };
 
@@ -124,7 +113,13 @@ const essentialOptions = ["clients", "check", "narrate", "moves", "goal"];
 const sceneProblems = (lesson: LessonIR, cell: LessonCell, outputs: CellResult["outputs"]): Problem[] =>
   failedOptionsIn(outputs)
     .filter(({ option }) => essentialOptions.includes(option))
-    .map(({ message }) => inCell(lesson, cell, start, { message, hint: "Correct this option of `drawn`." }));
+    .map(({ option, message }) =>
+      placed(lesson, [cell], {
+        at: [option],
+        message,
+        hint: "Correct this option of `drawn`. Until then, the scene cannot be recorded or played.",
+      }),
+    );
 
 /** The page would show these mistakes to readers instead of a chart or a figure. */
 const chartProblems = (lesson: LessonIR, cell: LessonCell, outputs: CellResult["outputs"]): Problem[] =>

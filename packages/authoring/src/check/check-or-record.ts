@@ -128,7 +128,7 @@ function tally(problems: readonly Problem[]): string {
     .join(", ");
 }
 
-function progress({ slug, isUnlisted }: CourseLesson, outcome: Outcome): string {
+function progress({ slug, isUnlisted, formerSlugs = [] }: CourseLesson, outcome: Outcome): string {
   if (!outcome.ok) return verdict(slug, outcome.problems);
   const events = outcome.results.reduce((sum, result) => sum + result.events, 0);
   const { warnings = [] } = outcome;
@@ -137,12 +137,12 @@ function progress({ slug, isUnlisted }: CourseLesson, outcome: Outcome): string 
   const ran = outcome.isSkipped
     ? "from Lightcone, not run again"
     : `${counted(outcome.results.length, "cell")}, ${counted(events, "event")}`;
-  const notes = [...(isUnlisted ? [splitNote] : []), ...(outcome.notes ?? [])];
+  const notes = [...(isUnlisted ? [splitNote(slug, formerSlugs)] : []), ...(outcome.notes ?? [])];
   return `✓ ${slug}  ${ran}${warned}\n${noted(notes)}${mutants}${report(warnings)}`;
 }
 
-const splitNote =
-  'this was part of a lesson that you include, and has some of its cells and exercises. To leave it out, name it under "without" in that entry of course.json.';
+const splitNote = (slug: string, formerSlugs: readonly string[]) =>
+  `this was part of ${formerSlugs.join(" and ") || "a lesson that you include"}, and has some of its cells and exercises. To leave it out, add "without": ["${slug.replace(/^lightcone-/, "")}"] to that entry of course.json.`;
 
 const noted = (notes: readonly string[] = []) => notes.map((note) => `  note: ${note}\n`).join("");
 

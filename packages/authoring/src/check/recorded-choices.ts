@@ -10,7 +10,7 @@ import { writeIfChanged } from "../course/files.ts";
 import type { Problem } from "../course/problem.ts";
 import { execute } from "../execute/execute.ts";
 import { differenceFrom, formatRecording, readOutput, recordingFile, recordingsIn } from "../recording.ts";
-import { inCell } from "./cell-problems.ts";
+import { inCell } from "./in-cell.ts";
 import { diffLines, showDiff } from "./line-diff.ts";
 
 export type ChoiceResult = Combination & { readonly result: CellResult };

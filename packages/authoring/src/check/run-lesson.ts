@@ -14,7 +14,8 @@ import {
 import { piecesOf } from "../exercises/judge-request.ts";
 import { judgeMutants, type MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
-import { inCell, inputProblems, resultProblems, cellTypeProblems } from "./cell-problems.ts";
+import { inCell } from "./in-cell.ts";
+import { inputProblems, resultProblems, cellTypeProblems } from "./cell-problems.ts";
 import { choiceFailures, runChoices, type ChoiceResult } from "./recorded-choices.ts";
 import { locateCompiled, type Locate } from "../course/locate.ts";
 import type { ResultCache } from "../cache/result-cache.ts";

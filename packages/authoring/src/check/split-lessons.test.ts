@@ -57,7 +57,18 @@ test.each([
 
 test("the check says why a lesson that nobody listed is in the course", async () => {
   const printed = await lightcone(courseWith([from("time-and-order")]), "check --quick");
-  expect(printed).toMatch(/✓ clocks .*\n {2}note: this was part of a lesson that you include/);
+  expect(printed).toMatch(
+    /✓ clocks .*\n {2}note: this was part of time-and-order, .*"without": \["clocks"\]/,
+  );
+});
+
+test("a new lesson cannot take the address of one that nobody listed", async () => {
+  let printed = "";
+  const cwd = courseWith([from("time-and-order")]);
+  expect(
+    await built.main(["new", "lesson", "Clocks"], { cwd, print: (text: string) => (printed += text) }),
+  ).toBe(2);
+  expect(printed).toMatch(/came with time-and-order\..*"without"/);
 });
 
 test("a moved exercise keeps its points, its week and its secret solution", async () => {

@@ -129,7 +129,7 @@ test.each<[string, Edits, RegExp]>([
   [
     "an unknown role, even if a menu has the button's name",
     { 'crash: "informed"': 'crash: "infromed"' },
-    /:24:25 .*unknown node or role "infromed"\n.*Did you mean `informed`\? Choose from A, B, idle/,
+    /:24:25 .*unknown node or role "infromed"\n.*Did you mean `informed`\? Choose from A, B, idle.*a node that is down/,
   ],
   [
     "an unknown message",
@@ -212,7 +212,9 @@ test("in our own course, findings are errors, and every game needs a solution", 
 test("a narrator that throws in the lesson's own run still blocks the recording", async () => {
   const { folder } = courseAfter({ "received?.type": "received.a.b" });
   const outcome = await recordLesson({ root: folder, typeCheck: () => [], stallSeconds: 60, runners }, entry);
-  expect(outcome.problems).toMatchObject([{ message: expect.stringContaining("without “narrate”") }]);
+  expect(outcome.problems).toMatchObject([
+    { line: 21, message: expect.stringContaining("without “narrate”") },
+  ]);
 });
 
 test("--endings lists each ending with its shortest play and its final state, even beside problems", async () => {

@@ -6,16 +6,20 @@ import type { Finding } from "./finding.ts";
 import type { Game, Trial } from "./game.ts";
 
 /** The names of one kind. */
-type Known = { readonly noun: string; readonly names: readonly string[] };
+type Known = { readonly noun: string; readonly names: readonly string[]; readonly note?: string };
 
-function unknown(option: string, used: readonly (string | undefined)[], { noun, names }: Known): Finding[] {
+function unknown(
+  option: string,
+  used: readonly (string | undefined)[],
+  { noun, names, note = "" }: Known,
+): Finding[] {
   const known = [...new Set(names)];
   const remedy =
     known.length === 0 ? "There is none: add it, or remove this name." : `Choose from ${listed(known)}.`;
   return used.flatMap((name) => {
     if (name === undefined || known.includes(name)) return [];
     const message = `\`${option}\` names the unknown ${noun} ${JSON.stringify(name)}`;
-    return { at: [option, name], message, hint: didYouMean(name, known) + remedy };
+    return { at: [option, name], message, hint: didYouMean(name, known) + remedy + note };
   });
 }
 
@@ -69,7 +73,8 @@ function targetsOf(kind: string, trials: readonly Trial[], option: "moves" | "fa
   const all = (field: "nodes" | "roles" | "messages") => surveysOf(trials).flatMap((one) => one[field]);
   if (kind === "lose" || kind === "delay") return { noun: "message", names: all("messages") };
   if (option === "faults") return { noun: "node", names: all("nodes") };
-  return { noun: "node or role", names: [...all("nodes"), ...all("roles"), "crashed"] };
+  const note = ' "crashed" means a node that is down.';
+  return { noun: "node or role", names: [...all("nodes"), ...all("roles"), "crashed"], note };
 }
 
 export const faultFindings = ({ goals }: Game, trials: readonly Trial[]): Finding[] =>

@@ -1,6 +1,6 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { textsOf } from "@lightcone/lessons";
+import { findRenamedLesson } from "@lightcone/lessons";
 import { isDeepStrictEqual } from "node:util";
 import { formatJson, formatProblem } from "@lightcone/authoring/course";
 import { openCourseAt } from "@lightcone/authoring/load";
@@ -27,8 +27,12 @@ export async function newLesson(
   }
   const slug = nameFrom(title);
   if (slug === "") return refuse(needsLetters(title));
-  if (textsOf(course.value).some((text) => text.slug === slug || text.formerSlugs?.includes(slug)))
-    return refuse(`The course already has a lesson "${slug}". Choose another name.`);
+  const taken = findRenamedLesson(course.value, slug);
+  if (taken?.isUnlisted)
+    return refuse(
+      `The course already has Lightcone's lesson "${taken.slug}", which came with ${taken.formerSlugs?.join(" and ") || "a lesson that you include"}. Choose another name, or name it under "without" in that entry of course.json.`,
+    );
+  if (taken) return refuse(`The course already has a lesson "${slug}". Choose another name.`);
   const path = `lessons/${slug}/lesson.mdx`;
   const table = reader.nameOf("course.json");
   const template = await readFile(join(installation.template, "lesson/lesson.mdx"), "utf8");
