@@ -186,6 +186,8 @@ describe("code that a cell cannot contain", () => {
     ["const a =", 1, 10, "The cell ends too early.", /a value after `=`/],
     ["const f = () => { const a = ; };", 1, 29, "Unexpected `;`.", null],
     ["const a = 1;\nconst b = ) 2", 2, 11, "Unexpected `)`.", null],
+    ["f([\n  g(1)\n  g(2),\n]);", 3, 3, "Unexpected `g`.", /comma is probably missing/],
+    ["f({ window=3 });", 1, 11, "A field of an object needs `:` instead of `=`.", /name: value/],
     ["if = 3", 1, 4, "Unexpected `=`.", null],
     ["let a = 1; let a = 2", 1, 16, "Identifier 'a' has already been declared.", /Rename one of the two/],
     ["return 1", 1, 1, "'return' outside of function.", /last line/],

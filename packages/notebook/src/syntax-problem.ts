@@ -1,4 +1,5 @@
 import { exported, type CellProblem } from "./rules.ts";
+import { parseProgram } from "./syntax.ts";
 import { openBracketIn, openTemplateIn, outdentedBracketIn } from "./unclosed.ts";
 
 const hints: readonly (readonly [RegExp, string])[] = [
@@ -8,6 +9,7 @@ const hints: readonly (readonly [RegExp, string])[] = [
   [/^Unterminated comment/, "Close the comment with */."],
   [/already been declared/, "Rename one of the two."],
   [/'return' outside of function/, "Write the expression alone on the last line: a cell shows its value."],
+  [/^A field of an object/, "Write `{ name: value }`."],
   [/ends too early/, "Something is missing at the end, for example a value after `=`."],
 ];
 
@@ -29,6 +31,8 @@ export function problemOfError(error: unknown, source: string): CellProblem {
   if (template !== null) return { ...template, message: unclosedTemplate, hint: hintFor(unclosedTemplate) };
   const message = messageOf(error, source.slice(pos));
   if (/^(Unexpected|The cell ends)/.test(message)) {
+    if (lacksComma(source, pos))
+      return { ...place, message, hint: "A comma is probably missing after the item before this line." };
     const missing = missingBracket(source, pos);
     // Each later `}` closes the wrong block, so only the indentation tells which one is missing.
     const isCertain = missing !== null && !missing.message.startsWith("A `}`");
@@ -46,6 +50,18 @@ const unclosedTemplate = "Unterminated template.";
 
 const hintFor = (message: string) => hints.find(([pattern]) => pattern.test(message))?.[1] ?? null;
 
+/** Whether the error is at the start of a line, and a comma before it would make the code valid. */
+function lacksComma(source: string, pos: number): boolean {
+  const before = source.slice(0, pos);
+  if (before.slice(before.lastIndexOf("\n") + 1).trim() !== "") return false;
+  try {
+    parseProgram(`${before},${source.slice(pos)}`);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** The problem if a bracket is not closed where a statement or another bracket ends; null otherwise. */
 function missingBracket(source: string, pos: number): Pick<CellProblem, "message" | "hint"> | null {
   const next = /^\s*(\S?)/.exec(source.slice(pos))![1]!;
@@ -62,6 +78,8 @@ function missingBracket(source: string, pos: number): Pick<CellProblem, "message
 
 function messageOf(error: SyntaxError, rest: string): string {
   const message = error.message.replace(/ \(\d+:\d+\)$/, "");
+  if (message.startsWith("Shorthand property assignments"))
+    return "A field of an object needs `:` instead of `=`.";
   if (message !== "Unexpected token") return `${message}.`;
   const token = /^\s*([\w$]+|\S)/.exec(rest)?.[1];
   return token === undefined ? "The cell ends too early." : `Unexpected \`${token}\`.`;

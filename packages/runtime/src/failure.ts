@@ -51,6 +51,9 @@ const elsewhere: readonly (readonly [names: RegExp, hint: string])[] = [
     /^require$/,
     'A cell loads a package with `import`, for example `import { simulate } from "lightcone/simulation"`.',
   ],
+  [/^True$/, "Write `true`."],
+  [/^False$/, "Write `false`."],
+  [/^None$/, "Write `null`."],
   [/^(module|exports)$/, "A cell needs no exports: other cells can use every name that it defines."],
   [
     /^(document|window|alert|prompt|confirm|HTMLElement)$/,

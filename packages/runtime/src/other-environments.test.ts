@@ -8,6 +8,7 @@ describe("a cell", () => {
     ["require('fs')", "with `import`"],
     ["module.exports = 1", "needs no exports"],
     ["document.title", "use `show(value)`"],
+    ["True", "Write `true`"],
     ["leader", "how it is spelled"],
   ])("the hint for %s says what a cell has instead", (source, hint) => {
     expect(runCells([source]).error).toMatchObject({ kind: "name", hint: expect.stringContaining(hint) });

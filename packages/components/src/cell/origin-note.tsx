@@ -1,16 +1,14 @@
 import { Fragment, type ReactNode } from "react";
 import { useLesson } from "../page/context.ts";
 import { LineLink } from "../page/line-link.tsx";
+import { cellName } from "../session/cell-name.ts";
 import type { Origin } from "../session/origin.ts";
 
 /** One line above an output that says whose code it shows, with a button for the other version. */
 export function OriginNote({ id, origin }: { readonly id: string; readonly origin: Origin }) {
   const { session, state } = useLesson(id);
   const { original, run } = state.cells[id]!;
-  const nameOf = (cell: string) => {
-    const title = session.cells().find((each) => each.id === cell)?.title;
-    return cell === id ? "this cell" : `“${title ?? cell}”`;
-  };
+  const nameOf = (cell: string) => cellName(session.cells(), cell, id);
   const linksTo = (cells: readonly string[]) =>
     cells.map((cell, place) => (
       <Fragment key={cell}>
@@ -34,9 +32,12 @@ export function OriginNote({ id, origin }: { readonly id: string; readonly origi
 
   if (origin.kind === "behind") {
     if (origin.cells.length === 0) return null;
-    const text = <>This does not show your changes to {linksTo(origin.cells)} yet.</>;
-    if (run.phase === "running") return note(text, "Cancel the update", () => session.stopRun(id));
-    return note(text, "Update it", runIt);
+    const links = linksTo(origin.cells);
+    if (run.phase === "running")
+      return note(<>Updating with your changes to {links}…</>, "Cancel the update", () =>
+        session.stopRun(id),
+      );
+    return note(<>This does not show your changes to {links} yet.</>, "Update it", runIt);
   }
   if (origin.kind === "reader") {
     const text = <>This shows your code from {linksTo(origin.cells)}.</>;

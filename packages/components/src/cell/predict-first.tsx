@@ -11,7 +11,7 @@ import type { QuestionData } from "../session/lesson.ts";
 import { lessonIn } from "../session/session.ts";
 
 const words = {
-  cover: "Predict the output first. It appears after your answer.",
+  cover: "A question asks you to predict this output. It appears after your answer.",
   toQuestion: "Go to the question",
   skip: "Show it anyway",
   watch: "Watch the run to its end.",

@@ -19,10 +19,32 @@ export function mistakeIn(state: LessonState, edits: readonly CellSource[], erro
     edits.find((edit) => error.hint?.includes(`“${edit.id}”`)) ??
     edits.findLast((edit) => state.references[edit.id] === undefined) ?? // an answer has passed its checks
     edits.at(-1)!;
+  return { cell: id, line: firstChangedLine(state, { id, source }), isCertain: false };
+}
+
+function firstChangedLine(state: LessonState, { id, source }: CellSource): number {
   const written = state.cells[id]!.original.split("\n");
   const lines = source.split("\n");
   const changed = lines.findIndex((line, place) => line !== written[place]);
-  return { cell: id, line: changed < 0 ? lines.length : changed + 1, isCertain: false };
+  return changed < 0 ? lines.length : changed + 1;
+}
+
+/** Names the first changed line of the error's cell, if the stack has only lines that the lesson has, too. */
+export function withFirstChange(
+  state: LessonState,
+  edits: readonly CellSource[],
+  error: CellError,
+): CellError {
+  const edit = edits.find(({ id }) => id === error.cell);
+  if (edit === undefined || error.kind !== "runtime" || error.line === null) return error;
+  if (state.references[edit.id] !== undefined) return error; // an answer is all the reader's
+  const isChanged = ({ cell, line }: Pick<CellError, "cell" | "line">) => {
+    const code = edits.find(({ id }) => id === cell)?.source.split("\n")[(line ?? 0) - 1];
+    return code !== undefined && !state.cells[cell]!.original.split("\n").includes(code);
+  };
+  const first = firstChangedLine(state, edit);
+  if (first === error.line || [error, ...(error.callers ?? [])].some(isChanged)) return error;
+  return { ...error, hint: `${error.hint ?? ""} Your changes begin at line ${first}.`.trim() };
 }
 
 /** The same error without places in code that the reader does not see: folded cells and reference solutions. */

@@ -3,7 +3,7 @@ import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { inputCell } from "@lightcone/notebook/inputs";
 import type { CellResult } from "../result.ts";
 import { isLocked } from "./accepted.ts";
-import { isExpected, outsideScenery } from "./blame.ts";
+import { isExpected, outsideScenery, withFirstChange } from "./blame.ts";
 import { chainFor, chainShown, type Notebook } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy, withoutEdit } from "./environment.ts";
 import { missingAnswer } from "./graded.ts";
@@ -37,8 +37,9 @@ export function cellJobs(cells: readonly RunnableCell[], store: Store, parts: Ru
           const endWith = (result: CellResult) => {
             if (result.error === null || exerciseOfTest(id) !== null || isExpected(result.error, cell))
               return { result, chain, edits };
+            const visible = outsideScenery(store.get(), cells, edits, result.error);
             return {
-              result: { ...result, error: outsideScenery(store.get(), cells, edits, result.error) },
+              result: { ...result, error: withFirstChange(store.get(), edits, visible) },
               chain,
               edits,
             };

@@ -2,6 +2,9 @@ import { describe, expect, test, vi } from "vitest";
 import { cellOf, failure } from "../../test/examples/lesson.ts";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
+import { withFirstChange } from "./blame.ts";
+import { cellName } from "./cell-name.ts";
+import { nearestFigure } from "./nearest-figure.ts";
 
 const at = (line, id, source, isFolded = true) => ({
   ...cellOf(id, source),
@@ -201,4 +204,29 @@ test("after the opponent has shown values of an input, the reader's own returns 
   await page.after(() => page.session.restoreInput("n"));
   expect(page.values()[0]).toBe("7");
   expect((await page.reload()).values()[0]).toBe("7");
+});
+
+test("a covered figure is beside the code only if there is no other", async () => {
+  const state = (await open()).session.store.get();
+  const questions = [{ id: "guess", kind: "number", cell: "near" }];
+  const asking = { ...lesson, questions, ancestors: { near: ["idea"], far: ["idea"] } };
+  expect(nearestFigure(state, asking, "idea")).toBe("far");
+  expect(nearestFigure({ ...state, answers: { guess: 1 } }, asking, "idea")).toBe("near");
+  expect(nearestFigure(state, { ...asking, ancestors: { near: ["idea"] } }, "idea")).toBe("near");
+});
+
+test("a note names a cell by its title or its place", () => {
+  const cells = [{ id: "a" }, { id: "b" }, { id: "c" }, { id: "d", title: "Votes" }];
+  const names = cells.map(({ id }) => cellName(cells, id, "b"));
+  expect(names).toEqual(["an earlier cell", "this cell", "a later cell", "“Votes”"]);
+});
+
+test("an error in unchanged lines also names the first change", () => {
+  const state = { references: {}, cells: { a: { original: "start();\nlet ms = 60;\nwait(ms);" } } };
+  const edits = [{ id: "a", source: "start();\nlet ms;\nms = '60';\nwait(ms);" }];
+  const hintAt = (line, callers = []) =>
+    withFirstChange(state, edits, { kind: "runtime", cell: "a", line, callers, hint: null }).hint;
+  expect(hintAt(4)).toBe("Your changes begin at line 2.");
+  expect(hintAt(3)).toBeNull();
+  expect(hintAt(4, [{ cell: "a", line: 3 }])).toBeNull();
 });

@@ -284,7 +284,7 @@ describe("endings", () => {
   test("without a goal, the ending compares the run with the original", () => {
     const { captions } = play(written, "Cut A off");
     expect(captions).toContain("A answered Ann's “write 7”: done.");
-    expect(captions.at(-1)).toBe("The run ends differently. B: value –.");
+    expect(captions.at(-1)).toBe("The run ends differently. B: value none.");
     expect(ending(written, "Delay Copy")).toBe(
       "In the end, your change made no difference to what the nodes show.",
     );

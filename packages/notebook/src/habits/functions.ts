@@ -21,7 +21,9 @@ const tuple: Rule = (node) =>
   node.type === "SequenceExpression" &&
   parentOf(node)!["callee"] !== node &&
   isOnlyValue(children(node, "expressions")[0]!) &&
-  certain("`(a, b)` is not a tuple: its value is only `b`. Write `[a, b]`.");
+  certain(
+    "`(a, b)` is not a tuple: its value is only `b`. Write an array, `[a, b]`, or an object, `{ a, b }`.",
+  );
 
 /** Whether a statement clearly can reach its end. A switch may be exhaustive, and a called function may always throw. */
 function canEnd(statement: Node | null): boolean {

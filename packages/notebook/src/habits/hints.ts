@@ -1,5 +1,6 @@
 import { type Position, positionOf } from "../syntax.ts";
 import { collectionRules } from "./collections.ts";
+import { conditionRules } from "./conditions.ts";
 import { effectRules } from "./effects.ts";
 import { withExpectedTypes } from "./expected-types.ts";
 import { functionRules } from "./functions.ts";
@@ -26,6 +27,7 @@ type Surroundings = {
 const rules = [
   ...vocabularyRules,
   ...collectionRules,
+  ...conditionRules,
   ...numberRules,
   ...effectRules,
   ...functionRules,

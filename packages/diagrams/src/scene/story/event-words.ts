@@ -51,7 +51,8 @@ export function changesOf({ fields }: Staging, before: StateView, after: StateVi
       const part = partIn(after, field);
       const committed = (part as { committed?: number } | null)?.committed;
       const isCommit = committed !== undefined && partWords(old) === partWords(part);
-      return isCommit ? `committed up to ${committed}` : `${brief(field, 24)} ${brief(partWords(part), 32)}`;
+      const value = partWords(part) === "–" ? "none" : brief(partWords(part), 32);
+      return isCommit ? `committed up to ${committed}` : `${brief(field, 24)} ${value}`;
     }),
   ];
 }
