@@ -1,6 +1,6 @@
 import { fails, judge, overFaults } from "lightcone/checkers/judge";
 import { type Service } from "lightcone/services";
-import { type Fault, pause, simulate } from "lightcone/simulation";
+import { type Fault, pause, type Protocol, simulate } from "lightcone/simulation";
 
 const _store: Service = ({ report }) => {
   let count = 0;
@@ -16,21 +16,21 @@ const _store: Service = ({ report }) => {
   };
 };
 
-let _calm: ReturnType<typeof boxOffice> | undefined;
+type _Run = ReturnType<typeof boxOffice>;
+
+let _calm: _Run | undefined;
 
 /** The task sets no deadline, so these runs last longer than those of the lesson. */
 function _play(faults: Fault[]) {
   _calm ??= boxOffice(sellUntilSaved, _store, []);
   const { protocol, names, options } = _calm;
-  return simulate(protocol, {
+  return simulate(protocol as Protocol<unknown>, {
     nodes: names,
     model: options.model,
     faults,
     until: { timeMs: 600_000, events: 1_000 },
-  });
+  }) as _Run;
 }
-
-type _Run = ReturnType<typeof _play>;
 
 const _worldsOf = (run: _Run) => Array.from({ length: run.metrics.events }, (_, event) => run.worldAt(event));
 

@@ -1,4 +1,4 @@
-/** @like wrong-never-repeats */
+/** @evidence */
 import { type Context, defineProtocol, effects, type Step } from "lightcone/simulation";
 
 type Operation = { f: "append"; value: string } | { f: "read" };
