@@ -24,7 +24,7 @@ let _calm: _Run | undefined;
 function _play(faults: Fault[]) {
   _calm ??= boxOffice(sellUntilSaved, _store, []);
   const { protocol, names, options } = _calm;
-  return simulate(protocol as Protocol<unknown>, {
+  return simulate(protocol as Protocol<unknown, { type: string }, string>, {
     nodes: names,
     model: options.model,
     faults,
