@@ -187,6 +187,8 @@ describe("code that a cell cannot contain", () => {
     ["const f = () => { const a = ; };", 1, 29, "Unexpected `;`.", null],
     ["const a = 1;\nconst b = ) 2", 2, 11, "Unexpected `)`.", null],
     ["f([\n  g(1)\n  g(2),\n]);", 3, 3, "Unexpected `g`.", /comma is probably missing/],
+    ["f({ log: [] acks: 0 });", 1, 13, "Unexpected `acks`.", /comma is probably missing/],
+    ["if (not done) {}", 1, 9, "Unexpected `done`.", null],
     ["f({ window=3 });", 1, 11, "A field of an object needs `:` instead of `=`.", /name: value/],
     ["if = 3", 1, 4, "Unexpected `=`.", null],
     ["let a = 1; let a = 2", 1, 16, "Identifier 'a' has already been declared.", /Rename one of the two/],

@@ -31,8 +31,7 @@ export function problemOfError(error: unknown, source: string): CellProblem {
   if (template !== null) return { ...template, message: unclosedTemplate, hint: hintFor(unclosedTemplate) };
   const message = messageOf(error, source.slice(pos));
   if (/^(Unexpected|The cell ends)/.test(message)) {
-    if (lacksComma(source, pos))
-      return { ...place, message, hint: "A comma is probably missing after the item before this line." };
+    if (lacksComma(source, pos)) return { ...place, message, hint: "A comma is probably missing before it." };
     const missing = missingBracket(source, pos);
     // Each later `}` closes the wrong block, so only the indentation tells which one is missing.
     const isCertain = missing !== null && !missing.message.startsWith("A `}`");
@@ -50,12 +49,11 @@ const unclosedTemplate = "Unterminated template.";
 
 const hintFor = (message: string) => hints.find(([pattern]) => pattern.test(message))?.[1] ?? null;
 
-/** Whether the error is at the start of a line, and a comma before it would make the code valid. */
+/** Whether a comma would make the code valid. The spread limits this to arrays, objects and arguments. */
 function lacksComma(source: string, pos: number): boolean {
-  const before = source.slice(0, pos);
-  if (before.slice(before.lastIndexOf("\n") + 1).trim() !== "") return false;
+  if (!/^[\w$"'`{]/.test(source.slice(pos))) return false;
   try {
-    parseProgram(`${before},${source.slice(pos)}`);
+    parseProgram(`${source.slice(0, pos)}, ...[], ${source.slice(pos)}`);
     return true;
   } catch {
     return false;

@@ -66,13 +66,8 @@ export function Cell({ id, recorded, highlighted, isFolded, children, onExpand }
   const result = useRef<HTMLDivElement>(null);
   const host = useSceneHost(workbench, result, code);
   const game = useGames(session.store).known.find((one) => one.repairCell === id && one.cell !== id);
-  // An answer that is given while the editor is open must not take its figure away from the question.
-  const [answers, setAnswers] = useState(state.answers);
-  if (isSilent && !cell.editing && answers !== state.answers) setAnswers(state.answers);
   const figure =
-    isSilent && cell.editing
-      ? (game?.cell ?? nearestFigure({ ...state, answers }, session.lesson, id))
-      : undefined;
+    isSilent && cell.editing ? (game?.cell ?? nearestFigure(state, session.lesson, id)) : undefined;
   // An exercise puts its answer beside the verdict instead.
   const isBeside = useBeside(
     section,

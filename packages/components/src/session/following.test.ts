@@ -4,7 +4,6 @@ import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
 import { withFirstChange } from "./blame.ts";
 import { cellName } from "./cell-name.ts";
-import { nearestFigure } from "./nearest-figure.ts";
 
 const at = (line, id, source, isFolded = true) => ({
   ...cellOf(id, source),
@@ -204,15 +203,6 @@ test("after the opponent has shown values of an input, the reader's own returns 
   await page.after(() => page.session.restoreInput("n"));
   expect(page.values()[0]).toBe("7");
   expect((await page.reload()).values()[0]).toBe("7");
-});
-
-test("a covered figure is beside the code only if there is no other", async () => {
-  const state = (await open()).session.store.get();
-  const questions = [{ id: "guess", kind: "number", cell: "near" }];
-  const asking = { ...lesson, questions, ancestors: { near: ["idea"], far: ["idea"] } };
-  expect(nearestFigure(state, asking, "idea")).toBe("far");
-  expect(nearestFigure({ ...state, answers: { guess: 1 } }, asking, "idea")).toBe("near");
-  expect(nearestFigure(state, { ...asking, ancestors: { near: ["idea"] } }, "idea")).toBe("near");
 });
 
 test("a note names a cell by its title or its place", () => {

@@ -70,7 +70,20 @@ export const logNormal = (options: Options<"logNormal">): Latency => made({ kind
 /** Delays of at least `scaleMs` with a heavy tail. A smaller `alpha` makes the tail heavier. */
 export const pareto = (options: Options<"pareto">): Latency => made({ kind: "pareto", ...options });
 
-/** Each message takes one of several latencies, with probabilities in proportion to their weights. */
+/**
+ * Each message takes one of several latencies, with probabilities in proportion to their weights.
+ *
+ * @example
+ * const latency = mixture([
+ *   { weight: 9, latency: constant({ ms: 10 }) },
+ *   { weight: 1, latency: constant({ ms: 80 }) },
+ * ]);
+ * simulate(ping(), {
+ *   nodes: 3,
+ *   model: systemModel({ timing: asynchronous(), links: links({ latency }) }),
+ *   until: { timeMs: 400 },
+ * });
+ */
 export const mixture = (parts: readonly MixturePart[]): Latency => made({ kind: "mixture", parts });
 
 /** Each message takes one of the measured times, all equally likely. */

@@ -106,10 +106,11 @@ const Sentences = ({ headline, tone, text, details }: Verdict) => (
 );
 
 /** What the reader has achieved in this game, also on earlier visits. */
-export const Achieved = ({ game: { isWon, isRepaired } }: { readonly game: Game }) =>
+export const Achieved = ({ game: { isWon, isRepaired, edits } }: { readonly game: Game }) =>
   (isWon || isRepaired) && (
     <span className="lc-achievement">
       <span aria-hidden="true">✓ </span>
       {isRepaired ? "Repaired" : "Won"}
+      {isRepaired && edits === "" && " earlier"}
     </span>
   );

@@ -6,6 +6,8 @@ import type { Forking } from "../fork/use-fork.ts";
 export function refusalWords({ refused }: Forking): string | null {
   if (refused === null) return null;
   const reason = refused.message.replace(/(?<=\.) (?:Choose|Raise|To see why) .*$/s, "");
+  if (!refused.isKept && reason.endsWith("made no progress."))
+    return `${reason} Look for an endless loop in the code that this move runs.`;
   return `${refused.isKept ? "The saved faults cannot be applied." : "That is not possible."} ${reason}`;
 }
 
