@@ -5,6 +5,7 @@ type Choices = readonly number[];
 const mostTries = 2_000;
 /** The most choices that one item of a list is expected to take. */
 const longestItem = 6;
+const smallValues = 12;
 
 /**
  * Shrinks the choices that generated an input, and not the input itself, so every smaller input is one that the generator
@@ -28,6 +29,10 @@ export function shrinkChoices(choices: Choices, failing: (choices: Choices) => C
     }
     for (let length = 2; length <= longestItem; length++)
       for (let at = best.length - length; at >= 0; at--) improves(best.toSpliced(at, length));
+    // A bisection misses small failing values between passing ones, such as the even numbers.
+    for (let at = 0; at < best.length; at++)
+      for (let value = 1; value < Math.min(best[at] ?? 0, smallValues); value++)
+        improves(best.with(at, value));
   }
   return best;
 }
