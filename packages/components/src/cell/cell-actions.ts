@@ -1,6 +1,7 @@
 import type { RefObject } from "react";
 import { flushSync } from "react-dom";
 import { endOfRun } from "../session/end-of-run.ts";
+import { changedCode, drawnOutput } from "../session/shown-output.ts";
 import { cellAnchor } from "../page/anchors.ts";
 import { scrollIntoView } from "../page/scroll.ts";
 import type { CellSession } from "../session/session.ts";
@@ -17,6 +18,10 @@ export function runActions(
   root: RefObject<HTMLElement | null>,
 ): Omit<CellActions, "expand" | "reset" | "compare"> {
   const { run, editing } = session.store.get().cells[id]!;
+  // Run must not become Stop under the pointer when a figure begins to follow an edit. Its note can cancel that update.
+  const canStop =
+    run.phase === "running" &&
+    (!run.isAutomatic || changedCode(drawnOutput(session.store.get(), id), id).length === 0);
   const close = () => {
     flushSync(() => session.store.dispatch({ type: "closed", cell: id }));
     root.current?.querySelector<HTMLElement>(".lc-edit")?.focus();
@@ -29,7 +34,7 @@ export function runActions(
     },
     close: editing ? close : null,
     runAll: session.runAll,
-    stop: run.phase === "running" ? () => session.stopRun(id) : null,
+    stop: canStop ? () => session.stopRun(id) : null,
     next: () => goToCell(1, root.current),
     edit() {
       if (!editing) return session.open(id);

@@ -20,6 +20,8 @@ export type Run =
       readonly work: LongWork | null;
       /** The id of the job that has the sandbox, while this run waits for its turn. */
       readonly waitsFor?: string;
+      /** Nobody has pressed Run for it. */
+      readonly isAutomatic?: true;
       /** Its output stays until this run produces something, and it returns if this run is withdrawn. */
       readonly previous: SettledRun;
     };

@@ -15,7 +15,12 @@ export type Action =
   | { readonly type: "worked"; readonly cell: string; readonly work: CellWork }
   | ({ readonly type: "recalled" } & Pick<LessonState, "answers" | "done">)
   | { readonly type: "opened" | "closed"; readonly cell: string }
-  | { readonly type: "started"; readonly cell: string; readonly waitsFor?: string }
+  | {
+      readonly type: "started";
+      readonly cell: string;
+      readonly waitsFor?: string;
+      readonly isAutomatic?: true;
+    }
   /** A run has given way to another job, and leaves no trace. */
   | { readonly type: "withdrawn"; readonly cell: string }
   | ({ readonly type: "progressed"; readonly cell: string } & Progress)
@@ -114,6 +119,7 @@ function reduceRun(run: Run, action: RunAction): Run {
         outputs: [],
         work: null,
         ...(action.waitsFor !== undefined && { waitsFor: action.waitsFor }),
+        ...(action.isAutomatic && { isAutomatic: true }),
         previous: settledRun(run),
       };
     case "withdrawn":

@@ -216,7 +216,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     const giveWay = () => queue.interrupt((other) => other === own, "replaced");
     superseded.addEventListener("abort", giveWay);
     return queue.add(own, async (signal) => {
-      const show = () => signal.aborted || store.dispatch({ type: "started", cell: id });
+      const show = () => signal.aborted || store.dispatch({ type: "started", cell: id, isAutomatic: true });
       const timer = setTimeout(show, quietMs);
       if (slowCell === id) {
         clearTimeout(timer);
