@@ -10,7 +10,8 @@ const { send, reply, setTimer } = effects<Message, "repeat">();
 const successor = ({ cluster, self }: Context) => cluster[cluster.indexOf(self) + 1];
 
 function passOn(state: State, context: Context): Step<State, Message, "repeat"> {
-  const [next, entry] = [successor(context), state.log[state.acked]];
+  const next = successor(context);
+  const entry = state.log[state.acked];
   if (!next || !entry) return [state];
   return [state, send(next, { type: "Pass", index: state.acked, entry }), setTimer("repeat", { afterMs: 8 })];
 }

@@ -11,7 +11,8 @@ function rebalance(owners: readonly string[], nodes: readonly string[]): string[
 
   for (;;) {
     const sorted = emptiestFirst();
-    const [emptiest, fullest] = [sorted[0]!, sorted.at(-1)!];
+    const emptiest = sorted[0]!;
+    const fullest = sorted.at(-1)!;
     if (count(fullest) - count(emptiest) <= 1) return map;
     map[map.indexOf(fullest)] = emptiest;
   }
