@@ -23,7 +23,7 @@ export class Camera {
     this.pointer = { x: clip.x + clip.width / 2, y: clip.y + clip.height - 30 };
   }
 
-  /** Stops the clock, which must have been installed before the page was opened. */
+  /** Films from the subject down, so that it can grow. Stops the clock, which must have been installed before the page was opened. */
   static async start(subject: Locator): Promise<Camera> {
     const page = subject.page();
     const now = await page.evaluate(async () => {
@@ -32,7 +32,9 @@ export class Camera {
     });
     await page.clock.pauseAt(now + 2_000);
     await page.evaluate(addPointer);
-    const camera = new Camera(page, await boxOf(subject));
+    await subject.evaluate((element) => element.scrollIntoView({ block: "start", behavior: "instant" }));
+    const box = await boxOf(subject);
+    const camera = new Camera(page, { ...box, height: page.viewportSize()!.height - box.y });
     await page.mouse.move(camera.pointer.x, camera.pointer.y);
     return camera;
   }
@@ -62,6 +64,23 @@ export class Camera {
     await this.page.mouse.down();
     await this.hold(150);
     await this.page.mouse.up();
+  }
+
+  /** Selects some text in a focused field, and types over it. */
+  async retype(field: Locator, before: string, after: string): Promise<void> {
+    const start = (await field.inputValue()).indexOf(before);
+    if (start < 0) throw new Error(`The code lacks ${before}. Has the lesson changed?`);
+    await field.evaluate(
+      (element: HTMLTextAreaElement, range) => element.setSelectionRange(range.start, range.end),
+      { start, end: start + before.length },
+    );
+    await this.hold(800);
+    for (const character of after) {
+      await this.page.keyboard.insertText(character);
+      await this.page.clock.runFor(frameMs);
+      await this.hold(frameMs);
+    }
+    await this.hold(800);
   }
 
   private async glideTo(to: Point): Promise<void> {
