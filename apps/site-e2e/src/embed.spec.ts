@@ -180,7 +180,7 @@ test("the sandbox is as strict in an embed as in a lesson", async ({
   expect([canary.requests, page.url()]).toEqual([[], address]);
 });
 
-test("a shared notebook runs in another site without storage, and only on request", async ({
+test("a shared notebook runs in another site without storage, and only on request @quick", async ({
   course,
   page,
   context,

@@ -42,6 +42,18 @@ for (const [name, path] of Object.entries(pages))
     if (name === "missing") course.messages.length = 0; // the browser reports the status 404
   });
 
+test("the map, the key points and the licenses open @quick", async ({ course, page }) => {
+  for (const [path, text] of [
+    [pages.map, /map/i],
+    [pages["key points"], /key points/i],
+    [pages.licenses, /licenses/i],
+  ] as const) {
+    await course.open(path);
+    await expect(page.getByRole("heading", { level: 1 })).toHaveText(text);
+    await expect(page.getByRole("button", { name: "Search" })).toBeEnabled(); // the scripts run
+  }
+});
+
 test("a missing page has the status 404 and a heading @quick", async ({ page, site }) => {
   const response = await page.goto(new URL("no-such-page/", site.url).href);
   expect(response?.status()).toBe(404);
