@@ -90,6 +90,8 @@ describe.each(hasPandoc() ? [...new Set(programs)] : [])("with %s", (program) =>
       [tex`\begin{figure}[t]Rows\caption{Their names}\end{figure}`, /Rows\n\nTheir names/],
       [tex`Open. \begin{outline}SECRET\end{outline}\mine{SECRET}\iffalse SECRET \fi % SECRET`, /Open\./],
       [tex`\newcommand{\key}[1]{\term{#1}}\term{One \key{vote}}`, /One.*vote/],
+      [tex`So $x=\phantom{SECRET}$ and \[\vphantom{\text{SECRET}}y\]`, /x=\\phantom\{0\}/],
+      [tex`\renewcommand{\paragraph}[1]{\textbf{#1}}\paragraph{Votes} Count.`, /Votes/],
       [tex`\input{part} If $x<0$ or $y>\phantom{-}1$.`, /First\.\s+If/],
     ])("%s is published", async (body, expected) => {
       const { printed, copy } = await imported({
@@ -118,6 +120,8 @@ describe.each(hasPandoc() ? [...new Set(programs)] : [])("with %s", (program) =>
       [tex`\tip{A}`, tex`\newcommand{\tip}[1]{\if@long#1\fi}`],
       [tex`{\renewcommand{\tip}[1]{#1}} \tip{A}`, tex`\newcommand{\tip}[1]{}`],
       [tex`\tip{A}`, tex`\newcommand{\tip}[1]{\textcolor{white}{#1}}`],
+      [tex`\paragraph{A} One.`, tex`\renewcommand{\paragraph}[1]{}`],
+      [tex`\paragraph{A} One.`, tex`\let\paragraph\@gobble`],
       [tex`One.`, tex`\includeonly{first}`],
       [tex`\begin{itemize}\item<0> A\end{itemize}`, ""],
       [tex`\begin{block}<handout:0>{B}A\end{block}`, ""],

@@ -9,7 +9,7 @@ import { macroExpander } from "./macros.ts";
 import { algorithmsAsCode, plainLatex } from "./plain-latex.ts";
 import { proseOf } from "./prose.ts";
 import { readSources } from "./sources.ts";
-import { commandsIn, environments, rewrite } from "./syntax.ts";
+import { commandsIn, environments, type Rewrite, rewrite } from "./syntax.ts";
 import { algorithms, drawings, layoutCommand } from "./vocabulary.ts";
 
 const argumentsOf = (text: string, names: string) =>
@@ -24,6 +24,13 @@ const disguises = {
   "step 0 of a slide": /\\(?:item|begin\{\w+\}(?:\[[^\]]*\]|\{[^{}]*\})*)\s*<(?:[^<>\n]*[:|])?0[>|]/,
   "a blank made with \\phantom": /\\(?:underline|boxed|fbox)\s*\{\s*\\h?phantom/,
 };
+
+/** A formula keeps the text of a phantom in the page's source. Signs and zeros only align, so they may stay. */
+const blankPhantoms: Rewrite = [
+  "[vh]?phantom",
+  "m",
+  ([text = ""], source) => (/^[-+=0.,{}\s]*$/.test(text) ? source : `${/^\\[a-z]+/.exec(source)![0]}{0}`),
+];
 
 export function convertLatex(file: string, read: Reader, paths: ReadonlySet<string>): Converted {
   const { document, styles, missingStyles, listing, restore } = readSources(file, read);
@@ -122,7 +129,7 @@ function visiblePart(document: string, styles: string) {
   ].filter((source) => !/\\\w*@/.test(source));
   return {
     preamble: preamble.join("\n"),
-    body,
+    body: rewrite(body, blankPhantoms),
     doubts: [...new Set(doubts)],
     hasRemoved: hasCuts || body !== expanded,
   };

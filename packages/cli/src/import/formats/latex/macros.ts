@@ -49,10 +49,13 @@ export function macroExpander() {
 
   function define(command: string, name: string, macro: Macro | null, isConditional: boolean) {
     const earlier = macros.get(name);
-    if (structure.test(name) || (earlier && command === "providecommand")) return;
+    if (structure.test(name)) {
+      if (macro !== null && name !== "label" && dropsArgument(macro)) contested.add(name);
+      return;
+    }
+    if (earlier && command === "providecommand") return;
     // A definition ends with its group, after which the earlier one may hide its arguments again.
-    const mayRevert =
-      isConditional || (earlier !== undefined && earlier.count > 0 && !earlier.body.includes("#"));
+    const mayRevert = isConditional || (earlier !== undefined && dropsArgument(earlier));
     if (macro === null || (mayRevert && earlier && visibilityOf(earlier) !== visibilityOf(macro)))
       contested.add(name);
     if (macro === null) macros.delete(name);
@@ -126,6 +129,9 @@ export function macroExpander() {
 }
 
 const commandNames = (text: string): string[] => text.match(/(?<=\\)[a-zA-Z@]+/g) ?? [];
+
+const dropsArgument = ({ body, count }: Macro): boolean =>
+  (count > 0 && !body.includes("#")) || body.includes("\\@gobble");
 
 /** Two definitions that agree in this show the same arguments. */
 const visibilityOf = ({ body }: Macro): string =>
