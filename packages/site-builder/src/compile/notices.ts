@@ -26,6 +26,7 @@ export type Manifest = {
 /** These dependencies only build the site. All others are credited, so that nobody can forget a new one. */
 const onlyBuild = [
   "@lightcone/site-builder",
+  "@retorquere/bibtex-parser",
   "esbuild",
   "mdx-bundler",
   "rehype-pretty-code",
