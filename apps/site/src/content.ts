@@ -66,6 +66,9 @@ const readAgain = cache(read);
 
 const parsed = memory<LessonReading>();
 
+/** Only the author's own server shows drafts and private notes. */
+const isPreview = () => process.env.NODE_ENV === "development" || "LIGHTCONE_PREVIEW" in process.env;
+
 /**
  * The site is compiled without a course, and shows the folder that LIGHTCONE_COURSE names. The scripts that start the server
  * always set it. With a default folder here, the bundler would pack everything in it.
@@ -77,15 +80,12 @@ const open = () =>
       parsed(`${slug} ${file} ${language} ${shufflesOptions}`, text + JSON.stringify(files), parse),
     process.env["LIGHTCONE_COURSE_SHOWN_AS"],
     process.env["LIGHTCONE_BUILT_IN"],
+    isPreview(),
   );
 
 async function read(): Promise<ReadCourse> {
   if (process.env.NODE_ENV === "development") for (const load of Object.values(changes)) await load();
-  const loaded = await loadWhole(
-    open(),
-    Number(process.env["LIGHTCONE_LESSONS"] ?? Infinity),
-    process.env.NODE_ENV === "development" || "LIGHTCONE_PREVIEW" in process.env,
-  );
+  const loaded = await loadWhole(open(), Number(process.env["LIGHTCONE_LESSONS"] ?? Infinity), isPreview());
   if (!loaded.ok) throw new Error(report(loaded.problems));
   const { course, texts, labs, references, theme, bundles, broken } = withLanguages(loaded.value);
   const textOf = ({ slug }: { readonly slug: string }) => texts.find((text) => text.slug === slug)!;

@@ -106,23 +106,27 @@ export type WholeCourse = {
 
 /**
  * Opens the course in a folder. Nothing is read yet. `shownAs` is the folder in messages; by default, only its own name. Entries
- * with `from` need `builtIn`, the folder of the course that comes with Lightcone.
+ * with `from` need `builtIn`, the folder of the course that comes with Lightcone. Only an author's preview sets `keepsPrivateNotes`.
  */
 export function openCourse(
   place: string | OwnFolder,
   parseOnce: ParseMemory = (_, parse) => parse(),
   shownAs?: string,
   builtIn?: string,
+  keepsPrivateNotes = false,
 ): CourseReader {
   const folder = typeof place === "string" ? openFolder(place, shownAs) : completeFolder(place);
-  if (builtIn === undefined) return openReader(folder, parseOnce);
-  return withIncluded(folder, openFolder(builtIn), (each, complete) => openReader(each, parseOnce, complete));
+  if (builtIn === undefined) return openReader(folder, parseOnce, keepsPrivateNotes);
+  return withIncluded(folder, openFolder(builtIn), (each, complete) =>
+    openReader(each, parseOnce, keepsPrivateNotes, complete),
+  );
 }
 
 /** `complete` adds to the table of contents what only the built-in course knows. */
 function openReader(
   folder: CourseFolder,
   parseOnce: ParseMemory,
+  keepsPrivateNotes: boolean,
   complete = async (value: Course): Promise<Loaded<Course>> => ({ ok: true, value }),
 ): CourseReader {
   const table = folder.nameOf("course.json");
@@ -169,7 +173,7 @@ function openReader(
     const shufflesOptions = course.shuffleOptions === true || isIncluded(path);
     const source = { slug, file, files, language: languageOf(course, entry), shufflesOptions };
     const reading = parseOnce({ ...source, text }, () =>
-      parseLesson(text, { ...source, elements: textElements }),
+      parseLesson(text, { ...source, elements: textElements, keepsPrivateNotes }),
     );
     if (!reading.ok) return reading;
     const { format, components } = reading.lesson;

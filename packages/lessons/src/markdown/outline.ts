@@ -1,7 +1,7 @@
 import Slugger from "github-slugger";
 import { visit } from "unist-util-visit";
 import { formulaAsText, headingText } from "../text/formulas.ts";
-import { isOnlySlide } from "../text/headings.ts";
+import { hidesOnPage } from "../text/headings.ts";
 import type { Heading } from "../text/ir.ts";
 import { idOf, textOf, type Tree, type TreeNode } from "../text/tree.ts";
 
@@ -50,7 +50,7 @@ function headingsIn(tree: Tree): Found[] {
   visit(tree, (node, _, parent) => {
     if (
       folded.has(parent!) ||
-      ("name" in node && (node.name === "details" || node.attributes.some(isOnlySlide)))
+      ("name" in node && (node.name === "details" || node.attributes.some(hidesOnPage)))
     )
       folded.add(node);
     if (node.type !== "heading") return;

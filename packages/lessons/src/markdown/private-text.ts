@@ -4,21 +4,21 @@ import type { Tree, TreeNode } from "../text/tree.ts";
 import { innerComments } from "./inner-comments.ts";
 import { comments, lineBreaksOf } from "./tags.ts";
 
-type Range = { readonly start: number; readonly end: number };
+export type Range = { readonly start: number; readonly end: number };
 
-const rangeOf = ({ position }: TreeNode): Range => ({
+export const rangeOf = ({ position }: TreeNode): Range => ({
   start: position!.start.offset!,
   end: position!.end.offset!,
 });
 
-function rangesOf(tree: Tree, isWanted: (node: TreeNode) => boolean): Range[] {
+export function rangesOf(tree: Tree, isWanted: (node: TreeNode) => boolean): Range[] {
   const ranges: Range[] = [];
   visit(tree, (node) => void (isWanted(node) && ranges.push(rangeOf(node))));
   return ranges;
 }
 
 /** Replaces parts of a text, by default without moving the lines after them. */
-function without(text: string, ranges: Range[], replace = lineBreaksOf): string {
+export function without(text: string, ranges: Range[], replace = lineBreaksOf): string {
   let kept = "";
   let from = 0;
   for (const { start, end } of ranges.sort((a, b) => a.start - b.start)) {

@@ -21,7 +21,7 @@ export const schema: Options = {
       "dataKeptNode",
       ["id", /^(?!__)/], // an id becomes a global name, and Next's own begin like this
     ],
-    div: [["dataSlide", "", "only", "skip"]],
+    div: [["dataSlide", "", "only", "skip", "notes"]],
     ol: [...defaultSchema.attributes!["ol"]!, "type", "reversed"],
     audio: ["src"],
     iframe: ["src"],

@@ -6,7 +6,7 @@ import { textOf, type Tree } from "./tree.ts";
 /**
  * The headings of depth 2 and 3 in the order of the text, each with an id that is unique in the lesson. Their nodes get the ids.
  * Headings inside a quiz or a prediction are left out: the page shows them only after an answer. So are those of a
- * slide that the page hides.
+ * slide that the page hides, and of private notes.
  */
 export function readHeadings(tree: Tree): readonly Heading[] {
   const taken = new Set<string>();
@@ -14,7 +14,7 @@ export function readHeadings(tree: Tree): readonly Heading[] {
   visit(tree, (node) => {
     if (
       node.type === "mdxJsxFlowElement" &&
-      (node.name === "Quiz" || node.name === "Predict" || node.attributes.some(isOnlySlide))
+      (node.name === "Quiz" || node.name === "Predict" || node.attributes.some(hidesOnPage))
     )
       return SKIP;
     if (node.type !== "heading" || (node.depth !== 2 && node.depth !== 3)) return;
@@ -27,8 +27,8 @@ export function readHeadings(tree: Tree): readonly Heading[] {
   return headings;
 }
 
-export const isOnlySlide = ({ name, value }: { name?: string; value?: unknown }) =>
-  name === "data-slide" && value === "only";
+export const hidesOnPage = ({ name, value }: { name?: string; value?: unknown }) =>
+  name === "data-slide" && (value === "only" || value === "notes");
 
 /** Like GitHub: lower case, without punctuation, with hyphens for spaces. */
 export function slugOf(text: string): string {

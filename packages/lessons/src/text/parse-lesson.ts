@@ -21,6 +21,7 @@ import { publicMdx, withoutCode, withoutMdxComments } from "../markdown/private-
 import { readMentions } from "./mentions.ts";
 import { pageProblems } from "../diagnostics/page-problems.ts";
 import { asWarning, inFileOrder } from "../diagnostics/problem.ts";
+import { withoutPrivateNotes } from "./private-notes.ts";
 import { proseNumbers } from "./prose-numbers.ts";
 import { quotes } from "./quotes.ts";
 import { readingMinutes } from "./reading-time.ts";
@@ -44,6 +45,8 @@ export type LessonSource = {
   readonly language?: string | undefined;
   /** Whether readers see the options of questions in a shuffled order; false by default. */
   readonly shufflesOptions?: boolean;
+  /** Whether the lecturer's private notes stay in the lesson; false by default. Never publish such a lesson. */
+  readonly keepsPrivateNotes?: boolean;
 };
 
 /**
@@ -52,6 +55,12 @@ export type LessonSource = {
  */
 export function parseLesson(text: string, source: LessonSource): LessonReading {
   const normal = text.replace(/^\uFEFF+/, "").replace(/\r\n?/g, "\n");
+  const published = withoutPrivateNotes(normal, source.file);
+  if (!published.ok) return published;
+  return parseEitherFormat(source.keepsPrivateNotes ? normal : published.value, source);
+}
+
+function parseEitherFormat(normal: string, source: LessonSource): LessonReading {
   const { file } = source;
   if (!/\.(?:md|markdown)$/i.test(file)) return parseMdx(normal, source);
   const { objectives, rest } = readNoteHead(normal);

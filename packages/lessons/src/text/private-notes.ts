@@ -1,0 +1,223 @@
+/**
+ * A lecturer's private notes: `<div data-slide="notes">`. They leave the text before anything else reads it, so nothing that is made
+ * from a lesson can contain them. Every doubt about where they begin or end is an error.
+ */
+import { visit } from "unist-util-visit";
+import type { Loaded } from "../diagnostics/problem.ts";
+import { sizeProblem, tooDeep } from "../markdown/limits.ts";
+import { readNoteHead } from "../markdown/note-head.ts";
+import { type Range, rangeOf, rangesOf, without } from "../markdown/private-text.ts";
+import { parseGitHubMarkdown } from "../markdown/syntax.ts";
+import { lineBreaksOf } from "../markdown/tags.ts";
+import { parseTree, type Tree, type TreeNode } from "./tree.ts";
+
+type Mistake = { readonly at: number; readonly message: string; readonly hint: string };
+
+/** The attribute and its likely misspellings, with its value. */
+const marks =
+  /(?<![\w-])(data[-_]?slides?)(?![\w-])(?:\s*=\s*("[^"\n]*"|'[^'\n]*'|\{[^{}\n]*\}|[^\s<>]*)|[\s:"']+(notes?)\b)?/gi;
+const publicValues = ["", "true", "only", "skip"];
+/** Notes can cite and draw. Everything else has code or saved work, which the build would lack. */
+const allowed = ["Cite", "Term", "Claim", "Figure"];
+
+const ownLines =
+  'Write `<div data-slide="notes">` and `</div>` on lines of their own, outside quotations and code.';
+
+/** The text of a file without its private notes. The other lines keep their numbers. */
+export function withoutPrivateNotes(text: string, file: string): Loaded<string> {
+  if (text.search(marks) < 0) return { ok: true, value: text };
+  const tooLarge = sizeProblem(text);
+  if (tooLarge !== null) return { ok: false, problems: [{ file, ...tooLarge }] };
+  try {
+    return removeNotes(text, file);
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    return { ok: false, problems: [{ file, ...tooDeep }] }; // the libraries are recursive
+  }
+}
+
+function removeNotes(text: string, file: string): Loaded<string> {
+  const { rest } = readNoteHead(text);
+  const isMdx = !/\.(?:md|markdown)$/i.test(file);
+  const { tree, problem } = isMdx
+    ? parseTree(rest, file)
+    : { tree: parseGitHubMarkdown(rest), problem: null };
+  const prose = without(
+    rest,
+    rangesOf(tree, (node) => isQuoted(node, rest)),
+    (part) => part.replace(/./g, " "),
+  );
+  const { notes, mistakes } = findNotes(prose, isMdx);
+  const isPrivate = within(notes);
+  const definitions = privateDefinitions(tree, isPrivate, mistakes);
+  visit(tree, "code", (node) => {
+    const at = rangeOf(node).start;
+    if (isPrivate(at) && /(?:^|\s)cell\b/.test(`${node.lang} ${node.meta}`))
+      mistakes.push(misplaced(at, "a cell"));
+    else if (!/^ *[`~]/.test(rest.slice(at, at + 4)) && /^\s*<div data-slide/m.test(node.value))
+      mistakes.push({ at, message: "this mark is indented, so it is shown as code", hint: ownLines });
+  });
+  if (mistakes.length > 0) {
+    const { at, ...words } = mistakes.reduce((first, each) => (each.at < first.at ? each : first));
+    const lines = rest.slice(0, at).split("\n");
+    return {
+      ok: false,
+      problems: [{ file, line: lines.length, column: lines.at(-1)!.length + 1, ...words }],
+    };
+  }
+  // Without the notes, the parser would no longer see a mistake in them.
+  if (problem !== null && notes.length > 0) return { ok: false, problems: [problem] };
+  const shift = text.length - rest.length;
+  const ranges = [...notes, ...definitions].map(({ start, end }) => ({
+    start: start + shift,
+    end: end + shift,
+  }));
+  return { ok: true, value: without(text, ranges, lineBreaksOf) };
+}
+
+/** Code and comments may mention a mark. */
+function isQuoted(node: TreeNode, text: string): boolean {
+  if (node.type === "mdxFlowExpression" || node.type === "mdxTextExpression")
+    return node.data?.estree?.body.length === 0;
+  if (node.type !== "html") return node.type === "code" || node.type === "inlineCode";
+  const { start, end } = rangeOf(node);
+  return /^\s*<!--(?!-?>)(?:(?!-->)[^])*-->\s*$/.test(text.slice(start, end));
+}
+
+function findNotes(prose: string, isMdx: boolean): { notes: Range[]; mistakes: Mistake[] } {
+  const mistakes: Mistake[] = [];
+  const notes: Range[] = [];
+  const openings = new Set<number>();
+  for (const { 1: name, 2: written = "", 3: loose, index: at } of prose.matchAll(marks)) {
+    const value = written.replace(/^[{"'`]+|[}"'`]+$/g, "");
+    if (loose === undefined && publicValues.includes(value)) continue;
+    if (!isMdx && (value === "prev" || value === "next")) continue; // a carousel in an imported page
+    if (name === "data-slide" && value === "notes") openings.add(at);
+    else mistakes.push(unknown(at, `${name}${loose ? ` ${loose}` : `=${written.slice(0, 40)}`}`));
+  }
+  if (openings.size === 0) return { notes, mistakes };
+
+  const open: { readonly at: number; readonly isNote: boolean }[] = [];
+  let openNotes = 0;
+  let openQuestions = 0;
+  for (const { 0: tag, 1: slash, 2: name = "", index: at } of prose.matchAll(/<(\/?)([a-z]\w*)[^<>]*>?/gi)) {
+    const end = at + tag.length;
+    if (name.toLowerCase() !== "div") {
+      const isElement = isMdx ? /^[A-Z]/.test(name) : /\s(?:id|ask)=/.test(tag) && /^[A-Z][a-z]/.test(name);
+      if (openNotes > 0 && isElement && !allowed.includes(name))
+        mistakes.push(misplaced(at, `\`<${name}>\``));
+      if (/^(?:Quiz|Predict)$/.test(name) && !tag.endsWith("/>")) openQuestions += slash ? -1 : 1;
+    } else if (slash) {
+      const closed = open.pop();
+      if (closed === undefined) mistakes.push(unopened(at));
+      else if (closed.isNote && --openNotes === 0) {
+        notes.push({ start: closed.at, end });
+        if (!endsLine(prose, end)) mistakes.push({ at, message: "text follows these notes", hint: ownLines });
+      }
+    } else {
+      const isNote = openings.delete(at + tag.indexOf("data-slide"));
+      if (isNote && !beginsLine(prose, at)) mistakes.push(notAlone(at));
+      if (isNote && openQuestions > 0) mistakes.push(inQuestion(at));
+      if (isNote) openNotes++;
+      if (isNote || !tag.endsWith("/>")) open.push({ at, isNote });
+    }
+  }
+  for (const at of openings) mistakes.push(notAlone(at));
+  for (const { at, isNote } of open) if (isNote) mistakes.push(unclosed(at));
+  return { notes, mistakes };
+}
+
+function beginsLine(text: string, at: number): boolean {
+  const blanks = /(?<=^[ \t]*)/my;
+  blanks.lastIndex = at;
+  return blanks.test(text);
+}
+
+function endsLine(text: string, at: number): boolean {
+  const blanks = /[ \t]*$/my;
+  blanks.lastIndex = at;
+  return blanks.test(text);
+}
+
+/** A test for offsets, in constant time. */
+function within(ranges: readonly Range[]): (offset: number) => boolean {
+  const covered = new Uint8Array(ranges.at(-1)?.end ?? 0);
+  for (const { start, end } of ranges) covered.fill(1, start, end);
+  return (offset) => covered[offset] === 1;
+}
+
+/** The footnotes, and the addresses of links and pictures, that only private notes use. */
+function privateDefinitions(
+  tree: Tree,
+  isPrivate: (offset: number) => boolean,
+  mistakes: Mistake[],
+): Range[] {
+  const definitions = new Map<string, TreeNode>();
+  const labelOf = (node: TreeNode) =>
+    "identifier" in node ? `${node.type.startsWith("footnote") ? "^" : ""}${node.identifier}` : "";
+  const isDefinition = ({ type }: TreeNode) => type === "definition" || type === "footnoteDefinition";
+  const referencesIn = (outer: TreeNode) => {
+    const found: TreeNode[] = [];
+    visit(outer, (node) => {
+      if (node.type.endsWith("Reference")) found.push(node);
+      return node !== outer && isDefinition(node) ? "skip" : undefined;
+    });
+    return found;
+  };
+  visit(tree, (node) => {
+    if (isDefinition(node) && !definitions.has(labelOf(node))) definitions.set(labelOf(node), node);
+  });
+  const usedBy = (references: readonly TreeNode[]) => {
+    const used = new Set(references.map((reference) => definitions.get(labelOf(reference))!));
+    for (const definition of used)
+      for (const reference of referencesIn(definition)) used.add(definitions.get(labelOf(reference))!);
+    return used;
+  };
+  const all = referencesIn(tree);
+  const inPublic = usedBy(all.filter((reference) => !isPrivate(rangeOf(reference).start)));
+  for (const { start } of [...inPublic].map(rangeOf))
+    if (isPrivate(start)) mistakes.push(neededOutside(start));
+  return [...usedBy(all)].filter((definition) => !inPublic.has(definition)).map(rangeOf);
+}
+
+const unknown = (at: number, written: string): Mistake => ({
+  at,
+  message: `\`${written}\` is not a mark for slides, so readers would see this text`,
+  hint: 'Write `data-slide="notes"` for private notes. The other marks are `data-slide`, `data-slide="only"` and `data-slide="skip"`.',
+});
+
+const notAlone = (at: number): Mistake => ({
+  at,
+  message: "private notes must be a `<div>` that begins a line",
+  hint: ownLines,
+});
+
+const unclosed = (at: number): Mistake => ({
+  at,
+  message: "these private notes are never closed",
+  hint: "End them with a line `</div>`.",
+});
+
+const unopened = (at: number): Mistake => ({
+  at,
+  message: "this `</div>` closes nothing, so private notes above it may end too early",
+  hint: "Remove it, or the `</div>` before it.",
+});
+
+const misplaced = (at: number, what: string): Mistake => ({
+  at,
+  message: `private notes cannot contain ${what}`,
+  hint: 'Move it out of `<div data-slide="notes">`. Notes can have text, formulas, listings, pictures and citations.',
+});
+
+const inQuestion = (at: number): Mistake => ({
+  at,
+  message: "private notes cannot be inside a question",
+  hint: "Move them below the question.",
+});
+
+const neededOutside = (at: number): Mistake => ({
+  at,
+  message: "this definition is in private notes, but the public text uses it",
+  hint: "Move it below the notes.",
+});
