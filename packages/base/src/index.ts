@@ -1,9 +1,11 @@
 /** Small functions that every layer may import. They are bundled into their users, and have no public entry point. */
 export { counted, plainCount, plural } from "./counts.ts";
 export { escapeHtml } from "./escape-html.ts";
+export { escapeId } from "./escape-id.ts";
 export { fixedShuffle } from "./fixed-shuffle.ts";
 export { groupBy } from "./group-by.ts";
 export { groupDigits } from "./group-digits.ts";
+export { labelParts, type LabelPart } from "./label-parts.ts";
 export { listed } from "./listed.ts";
 export { isObject, isRecord } from "./objects.ts";
 export { absent, PairTable } from "./pair-table.ts";

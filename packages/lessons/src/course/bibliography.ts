@@ -3,7 +3,7 @@ import { listed } from "@lightcone/base";
 import { z } from "zod";
 import type { LessonProblem } from "../text/ir.ts";
 import { readJson } from "../diagnostics/json.ts";
-import { isKebabCase } from "./names.ts";
+import { entriesById } from "./entries-by-id.ts";
 import { remember } from "../diagnostics/positions.ts";
 import { inFileOrder } from "../diagnostics/problem.ts";
 
@@ -46,8 +46,9 @@ const work = z.strictObject(
   },
   { error: "Write `{ authors, title, venue, year }`, and `doi` or `url` if there is one." },
 );
-const schema = z.record(z.string().refine(isKebabCase, { error: id }), work, {
-  error: "Write one object: each key an id, each value a work.",
+export const bibliographySchema = entriesById(work, {
+  id,
+  whole: "Write one object: each key an id, each value a work.",
 });
 
 export type BibliographyReading =
@@ -56,7 +57,7 @@ export type BibliographyReading =
 
 /** Reads the bibliography from the text of its file. */
 export function readBibliography(json: string, file: string): BibliographyReading {
-  const reading = readJson(json, schema, { file, name: "the bibliography" });
+  const reading = readJson(json, bibliographySchema, { file, name: "the bibliography" });
   if (!reading.ok) return { ok: false, problems: inFileOrder(reading.problems) };
   const works = Object.entries(reading.value).map(([id, { doi, url, label, ...entry }]) => ({
     ...entry,

@@ -28,3 +28,8 @@ test("a definition is a sentence", () => {
     '`bivalent.definition` cannot be "undecided" — End the definition with a period.',
   ]);
 });
+
+test("`$schema` is for editors, and is not a term", () => {
+  const json = JSON.stringify({ $schema: "glossary.schema.json", a: { term: "a", definition: "A." } });
+  expect(readGlossary(json, "glossary.json")).toMatchObject({ definitions: [{ id: "a" }] });
+});

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { LessonProblem } from "../text/ir.ts";
 import { readJson } from "../diagnostics/json.ts";
-import { isKebabCase } from "./names.ts";
+import { entriesById } from "./entries-by-id.ts";
 import { remember } from "../diagnostics/positions.ts";
 import { inFileOrder } from "../diagnostics/problem.ts";
 
@@ -31,8 +31,9 @@ const definition = z.strictObject(
   { error: "Write `{ term, definition }`, and `source` if the definition follows a work." },
 );
 const id = "Write the id in lower-case words joined by hyphens: `happens-before`.";
-const schema = z.record(z.string().refine(isKebabCase, { error: id }), definition, {
-  error: "Write one object: each key an id, each value `{ term, definition }`.",
+export const glossarySchema = entriesById(definition, {
+  id,
+  whole: "Write one object: each key an id, each value `{ term, definition }`.",
 });
 
 export type GlossaryReading =
@@ -41,7 +42,7 @@ export type GlossaryReading =
 
 /** Reads the glossary from the text of its file. The definitions are in alphabetical order. */
 export function readGlossary(json: string, file: string): GlossaryReading {
-  const reading = readJson(json, schema, { file, name: "the glossary" });
+  const reading = readJson(json, glossarySchema, { file, name: "the glossary" });
   if (!reading.ok) return { ok: false, problems: inFileOrder(reading.problems) };
   const definitions = Object.entries(reading.value).map(([id, { source = null, ...entry }]) => ({
     ...entry,

@@ -3,6 +3,7 @@ import { readBibliography, type Work } from "./bibliography.ts";
 import type { CourseFolder } from "./course-folder.ts";
 import { readText } from "./course-texts.ts";
 import { readGlossary, type Definition } from "./glossary.ts";
+import type { Reading } from "../diagnostics/document.ts";
 import { readJson } from "../diagnostics/json.ts";
 import { remember } from "../diagnostics/positions.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
@@ -19,6 +20,20 @@ export type References = {
 
 const hint = 'Write a list of ids from the bibliography: `["flp85"]`.';
 const ids = z.array(z.string({ error: hint }), { error: hint });
+/** A list cannot have `$schema`, so it may be in an object. */
+const idsInObject = z.strictObject({
+  $schema: z.string({ error: "Write the address of the schema." }).optional(),
+  works: ids,
+});
+export const furtherReadingSchema = z.union([ids, idsInObject]);
+
+function readFurtherReading(json: string, file: string): Reading<string[]> {
+  const source = { file, name: "the further reading" };
+  if (!json.trimStart().startsWith("{")) return readJson(json, ids, source);
+  const reading = readJson(json, idsInObject, source);
+  if (!reading.ok) return reading;
+  return { ok: true, value: reading.value.works, locate: (path) => reading.locate(["works", ...path]) };
+}
 
 /** Reads these four files of a course. A file that does not exist counts as an empty one. */
 export async function readReferences(folder: CourseFolder): Promise<Loaded<References>> {
@@ -33,8 +48,7 @@ export async function readReferences(folder: CourseFolder): Promise<Loaded<Refer
   const works = readBibliography(bibliography ?? "{}", folder.nameOf("bibliography.json"));
   const words = readGlossary(glossary ?? "{}", folder.nameOf("glossary.json"));
   const claims = readClaims(recorded ?? "[]", folder.nameOf("claims.json"));
-  const file = folder.nameOf("further-reading.json");
-  const further = readJson(list ?? "[]", ids, { file, name: "the further reading" });
+  const further = readFurtherReading(list ?? "[]", folder.nameOf("further-reading.json"));
   if (!works.ok || !words.ok || !claims.ok || !further.ok) {
     const problems = [works, words, claims, further].flatMap((part) => (part.ok ? [] : part.problems));
     return { ok: false, problems };

@@ -143,7 +143,7 @@ function nameOf(path: Path): string {
 }
 
 function keysAt(schema: z.ZodType, path: Path): string[] {
-  let here: unknown = schema;
+  let here: unknown = schema instanceof z.ZodPipe && schema.out instanceof z.ZodRecord ? schema.out : schema;
   for (const step of path) {
     if (here instanceof z.ZodObject) here = here.shape[String(step)];
     else if (here instanceof z.ZodArray) here = here.element;
