@@ -4,6 +4,7 @@ export { countdownsAt } from "./cluster/countdowns.ts";
 export type { Floor, Size, Target } from "./scene/floor/floor.ts";
 export { floorOf, NARROW, sizeOf } from "./scene/floor/floors.ts";
 export { hasClock, memberWords, type Moment, momentAt, momentWords } from "./scene/moment.ts";
+export { paperScene } from "./scene/paper.ts";
 export { playedFor, secondsBetween } from "./scene/pace.ts";
 export {
   captionList,

@@ -6,7 +6,7 @@ import type { Floor } from "./floor/floor.ts";
 import { floorOf, sizeOf, stillWidths } from "./floor/floors.ts";
 import { momentAt, momentWords } from "./moment.ts";
 import { stagedFor, stagingOf } from "./staging.ts";
-import { type Panel, panelAt, type SharedStory, sharedStory } from "./story/shared-story.ts";
+import { type Panel, panelAt, type SharedStep, type SharedStory, sharedStory } from "./story/shared-story.ts";
 import type { Step } from "./story/steps.ts";
 import { storyOf } from "./story/story.ts";
 
@@ -25,28 +25,38 @@ export function stepPicture(
   step: number,
   failing: number | null = null,
 ): Markup {
-  const stagings = panels.map(({ staging }) => staging);
-  const drawings = (["wide", "narrow"] as const).map((kind) => {
-    const size = sizeOf(stagings, stillWidths[kind]);
-    const all = panels.map(({ name, staging }, panel) => {
-      const { now, emphasis } = panelAt(story, { step, micros: story.steps[step]!.micros }, staging, panel);
-      const moment = momentAt(staging, now, { ...emphasis, failing });
-      const floor = floorOf(staging, size);
-      const label = { role: "img", "aria-label": momentWords(staging, moment) };
-      const svg: SvgElement = element("svg", { ...floorAttributes(floor), ...label }, [
-        floor.back(moment),
-        floor.front(moment).marks,
-      ]);
-      return html(
-        "div",
-        "lc-sc-panel",
-        name !== "" && html("p", moment.hasFailed ? "lc-sc-broken" : {}, name),
-        svg,
-      );
-    });
-    return html("div", { class: `lc-sc-panels lc-sc-${kind}`, "data-columns": size.columns }, ...all);
+  const kinds = ["wide", "narrow"] as const;
+  return html("div", "lc-sc-picture", ...kinds.map((kind) => stepPanels(panels, story, step, failing, kind)));
+}
+
+export function stepPanels(
+  panels: readonly Panel[],
+  story: SharedStory,
+  step: number,
+  failing: number | null,
+  kind: keyof typeof stillWidths,
+): Markup {
+  const size = sizeOf(
+    panels.map(({ staging }) => staging),
+    stillWidths[kind],
+  );
+  const all = panels.map(({ name, staging }, panel) => {
+    const { now, emphasis } = panelAt(story, { step, micros: story.steps[step]!.micros }, staging, panel);
+    const moment = momentAt(staging, now, { ...emphasis, failing });
+    const floor = floorOf(staging, size);
+    const label = { role: "img", "aria-label": momentWords(staging, moment) };
+    const svg: SvgElement = element("svg", { ...floorAttributes(floor), ...label }, [
+      floor.back(moment),
+      floor.front(moment).marks,
+    ]);
+    return html(
+      "div",
+      "lc-sc-panel",
+      name !== "" && html("p", moment.hasFailed ? "lc-sc-broken" : {}, name),
+      svg,
+    );
   });
-  return html("div", "lc-sc-picture", ...drawings);
+  return html("div", { class: `lc-sc-panels lc-sc-${kind}`, "data-columns": size.columns }, ...all);
 }
 
 /** The caption of a step, with its emphasized sentence. */
@@ -57,17 +67,25 @@ export const captionOf = ({ words, stress }: Step): (Markup | string)[] => [
 
 const MOST_CAPTIONS = 20;
 
-/** The captions up to the decisive step, and a few after it. */
-export function captionList({ steps, decisive }: SharedStory): Markup {
+export type ListedStep = SharedStep & { readonly number: number };
+
+/** The steps up to the decisive one, and a few after it, with their numbers in the list of captions. */
+export function listedSteps({ steps, decisive }: SharedStory): ListedStep[] {
   const from = Math.max(0, Math.min(decisive + 3, steps.length) - MOST_CAPTIONS);
-  const items = steps.slice(from, from + MOST_CAPTIONS).flatMap((step, place, listed) => {
+  const told = steps.slice(from, from + MOST_CAPTIONS).flatMap((step, place, listed) => {
     const previous = listed[place - 1];
     const { stress, ...plain } = step;
     const isRecalled = stress?.text === previous?.stress?.text;
     if (isRecalled && step.words() === previous?.words()) return [];
-    return [html("li", {}, ...captionOf(isRecalled ? plain : step))];
+    return [isRecalled ? plain : step];
   });
-  return html("ol", { class: "lc-sc-captions", start: from + 1 }, ...items);
+  return told.map((step, place) => ({ ...step, number: from + place + 1 }));
+}
+
+export function captionList(story: SharedStory): Markup {
+  const steps = listedSteps(story);
+  const items = steps.map((step) => html("li", {}, ...captionOf(step)));
+  return html("ol", { class: "lc-sc-captions", start: steps[0]!.number }, ...items);
 }
 
 export type StillOptions = {

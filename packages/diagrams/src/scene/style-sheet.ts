@@ -32,6 +32,9 @@ const timelineRules = `
 .lc-floor .lc-sc-timeline .lc-message-label { fill: var(--lc-shade, var(--lc-ink)); }
 .lc-floor .lc-sc-timeline .lc-sc-role { fill: var(--lc-node); font-weight: 600; }
 .lc-floor .lc-horizontal .lc-sc-role { text-anchor: start; }
+.lc-sc-pointer { stroke: var(--lc-quiet); stroke-width: 0.8; stroke-dasharray: 1 3; }
+.lc-sc-numbered { fill: var(--lc-paper); stroke: var(--lc-quiet); }
+.lc-floor:has(> .lc-sc-numbers) .lc-tick { display: none; }
 `;
 
 /** The style rules of a scene's drawings. They need `styleSheet`, which defines the colors. */

@@ -53,13 +53,13 @@ function roomFor(story: SharedStory, isOpenEnded: boolean): string {
   return longest;
 }
 
-type OnPaperProps = {
+export type OnPaperProps = {
   readonly panels: readonly Panel[];
   readonly story: SharedStory;
   readonly failing: number | null;
 };
 
-/** What print and pages without scripts show in place of the player. */
+/** What a served page shows in place of the player, without scripts or on paper. The live scene prints its messages. */
 export const OnPaper = ({ panels, story, failing }: OnPaperProps) => (
   <div className="lc-scene-paper">
     {nodeOf(stepPicture(panels, story, story.decisive, failing))}
@@ -67,8 +67,9 @@ export const OnPaper = ({ panels, story, failing }: OnPaperProps) => (
   </div>
 );
 
-/** The number of steps at which Present stops. It passes a long run that nobody has captioned, and a game. */
-export function stopsOf({ steps, opening }: SharedStory): number {
+/** The number of steps at which Present stops. It passes a long run that nobody has captioned, and an unplayed game. */
+export function stopsOf({ steps, opening }: SharedStory, isUnplayedGame: boolean): number {
+  if (isUnplayedGame) return 0;
   const isTold = opening === 0 && steps.length <= 24;
   return steps.length > 1 && (isTold || steps.length <= 8) ? steps.length : 0;
 }

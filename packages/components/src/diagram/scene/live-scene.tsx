@@ -1,20 +1,20 @@
 /** A scene that plays and can be touched. Loaded when the reader first uses the page, or when a scene is to play. */
 import { indexIn } from "@lightcone/diagrams/executions";
-import { momentAt, panelAt, sizeOf } from "@lightcone/diagrams/scene";
+import { momentAt, panelAt, paperScene, sizeOf } from "@lightcone/diagrams/scene";
 import { memo, type ReactNode, type RefObject, useContext, useMemo, useState } from "react";
 import { NotebookContext } from "../../page/context.ts";
 import { useIsPresenting } from "../../presenting.ts";
 import { runsCells } from "../../session/session.ts";
-import { useIsPrinting } from "../../use-printing.ts";
 import { words } from "../../words.ts";
 import { ErrorBoundary } from "../error-boundary.tsx";
+import { nodeOf } from "../nodes.tsx";
 import { Achieved, OpponentRow } from "../opponent/opponent-row.tsx";
 import { ShownMoves } from "../opponent/shown-moves.tsx";
 import { useOpponent } from "../opponent/use-opponent.ts";
 import { arrivalIn } from "./arrival.ts";
 import { Bar, type Control } from "./bar.tsx";
 import { SceneHostContext } from "./context.ts";
-import { Caption, captionNodes, isGame, OnPaper, plays, stopsOf } from "./frame.tsx";
+import { Caption, captionNodes, isGame, type OnPaperProps, plays, stopsOf } from "./frame.tsx";
 import { refusalWords, weakeningWords } from "./notice.ts";
 import { Notes } from "./notes.tsx";
 import { Panel } from "./panel.tsx";
@@ -37,6 +37,7 @@ export type LiveSceneProps = {
   readonly saysInCaption: boolean;
   readonly tools: ReactNode;
   readonly width: number;
+  readonly isPrinting: boolean;
   readonly figure: RefObject<HTMLElement | null>;
   readonly early: () => EarlyUse;
   /** With the present event, by its number in the run, unless the diagram will show another run. */
@@ -64,7 +65,9 @@ function ReadScene({ runs, ...rest }: LiveSceneProps) {
 /** The controls that leave the run as it is. */
 const watching: readonly Control[] = ["back", "next", "play", "pause", "replay"];
 
-const Paper = memo(OnPaper);
+const Paper = memo(function Paper({ panels, story, failing }: OnPaperProps) {
+  return <div className="lc-scene-paper">{paperScene(panels, story, failing).map(nodeOf)}</div>;
+});
 
 type PlayerProps = Omit<LiveSceneProps, "runs"> & { readonly originals: readonly StagedRun[] };
 
@@ -75,6 +78,7 @@ function Player({
   saysInCaption,
   tools,
   width,
+  isPrinting,
   figure,
   early,
   onInspect,
@@ -149,12 +153,12 @@ function Player({
   const weakening = forking.fork && weakeningWords(forking.fork.weakening);
   const keptFocus = useKeptFocus(figure);
   // Slides copy their sheets of paper from the page at the moment when printing begins.
-  const isOnPaper = useIsPrinting() || isPresenting;
+  const isOnPaper = isPrinting || isPresenting;
   return (
     <>
       <div
         className="lc-scene-player"
-        data-stops={stopsOf(story)}
+        data-stops={stopsOf(story, isPlayed && changed === null)}
         data-step={playhead.destination}
         data-moving={playhead.isMoving || undefined}
         aria-busy={moves.isBusy}

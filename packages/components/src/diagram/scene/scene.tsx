@@ -3,6 +3,7 @@
 import { StillScene } from "#still";
 import { memo, useContext, useMemo, useRef, useState, type ReactNode } from "react";
 import { useWasServed } from "../../hydration.ts";
+import { useIsPrinting } from "../../use-printing.ts";
 import { words } from "../../words.ts";
 import { IsInnerRunContext } from "../context.ts";
 import { OpeningContext } from "../debug/debug-context.ts";
@@ -57,7 +58,8 @@ export const Scene = memo(function Scene({ execution, caption, failure: given, t
   const wasServed = useWasServed() && execution === first;
   const early = useEarlyUse(figure);
   const live = useLive(scenes, wasServed && !early.wantsCode);
-  const width = useWidth(figure, wasServed);
+  const isPrinting = useIsPrinting();
+  const width = useWidth(figure, wasServed, isPrinting);
   const isLive = live !== null && live !== "failed" && width !== null && !(wasServed && early.isPressed);
 
   // A run inside a result would be closed by the move into the workbench, so its tools appear in its place.
@@ -118,7 +120,7 @@ export const Scene = memo(function Scene({ execution, caption, failure: given, t
         </>
       ) : isLive ? (
         <live.LiveScene
-          {...{ runs, caption, failure, tools, width, figure }}
+          {...{ runs, caption, failure, tools, width, isPrinting, figure }}
           saysInCaption={given === undefined}
           early={choice === null ? early.take : returned}
           onInspect={inspect}

@@ -24,7 +24,11 @@ export function StillScene({ runs, caption, failure }: StillSceneProps) {
   const moves = panels.length === 1 ? buttonsAt(startOf(panels[0]!.staging), steps[opening]!) : [];
   return (
     <div className="lc-scene-still">
-      <div className="lc-scene-player" data-stops={stopsOf(story)} data-plays={plays(panels) || undefined}>
+      <div
+        className="lc-scene-player"
+        data-stops={stopsOf(story, isGame(panels) && failing === null)}
+        data-plays={plays(panels) || undefined}
+      >
         <Caption story={story} isOpenEnded={isGame(panels)}>
           {captionNodes(steps[opening]!)}
         </Caption>

@@ -8,8 +8,14 @@ const onSlide = 724;
  * The inner width of an element, or null until it is known. Measuring a served picture at once would force a layout just as the
  * page hydrates.
  */
-export function useWidth(place: RefObject<HTMLElement | null>, wasServed: boolean): number | null {
+export function useWidth(
+  place: RefObject<HTMLElement | null>,
+  wasServed: boolean,
+  isPrinting: boolean,
+): number | null {
   const [width, setWidth] = useState<number | null>(null);
+  // A scene that was never near the screen has no width yet, but paper needs the live one.
+  if (isPrinting && width === null) setWidth(onSlide);
   useLayoutEffect(() => {
     const element = place.current!;
     const measure = () => {

@@ -27,9 +27,9 @@ const ACROSS = { top: 20, leastGap: 15, mostGap: 84, bottom: 34, numbers: 22 };
 /** A frame with this much height for each lane has room for larger text. */
 const ROOMY = 56;
 
-export function timelineOf(staging: Staging, size: Size): Timeline {
+/** The `idle` nodes get no lane. */
+export function timelineOf(staging: Staging, size: Size, idle = idleNodes(staging.execution)): Timeline {
   const execution = reworded(staging);
-  const idle = idleNodes(execution);
   const count = execution.nodes.length - idle.size;
   const isUpright = size.width < 560 && size.height > 300;
   const isDown = isUpright && namesFitAbove(execution, size.width - 8, idle);
