@@ -5,9 +5,9 @@ export const slidePrefix = "#slide=";
 
 export const isPresenting = (): boolean => globalThis.location?.hash.startsWith(slidePrefix) ?? false;
 
-function subscribe(update: () => void) {
+export function onAddress(update: () => void) {
   addEventListener("hashchange", update);
   return () => removeEventListener("hashchange", update);
 }
 
-export const useIsPresenting = (): boolean => useSyncExternalStore(subscribe, isPresenting, () => false);
+export const useIsPresenting = (): boolean => useSyncExternalStore(onAddress, isPresenting, () => false);

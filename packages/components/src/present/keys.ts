@@ -1,6 +1,15 @@
 import { areSingleKeysOn, isTyping } from "../shortcuts/single-keys.ts";
 
-export type Command = "next" | "previous" | "first" | "last" | "edit" | "fullScreen" | "blank" | "leave";
+export type Command =
+  | "next"
+  | "previous"
+  | "first"
+  | "last"
+  | "edit"
+  | "fullScreen"
+  | "blank"
+  | "notes"
+  | "leave";
 
 type Keys = Readonly<Record<string, Command>>;
 
@@ -14,7 +23,7 @@ const ofMoves: Keys = {
   Home: "first",
   End: "last",
 };
-const ofLetters: Keys = { e: "edit", f: "fullScreen", b: "blank", ".": "blank" };
+const ofLetters: Keys = { e: "edit", f: "fullScreen", b: "blank", ".": "blank", p: "notes" };
 
 /** The command of a key; undefined if the key belongs to the focused element or to the browser. */
 export function commandOf(press: KeyboardEvent): Command | undefined {

@@ -10,23 +10,36 @@ export type Slide = {
   readonly view: View;
   readonly title: Element | null;
   readonly blocks: readonly Element[];
+  /** The heading of its section, if the slide begins the section in place of a slide with nothing but that heading. */
+  readonly opens?: { readonly id: string; readonly heading: Element };
+  /** What the lecturer may say: the paragraphs that the slides leave out, and private notes. */
+  readonly notes: readonly Element[];
 };
+
+type Draft = Omit<Slide, "notes">;
 
 const headings = "h1, h2, h3, h4";
 const questions = ".lc-quiz, .lc-drill, .lc-question, .lc-misconception";
 const live = ".lc-cell, .lc-shared-fold, .lc-exercise";
 const alone = `${questions}, ${live}, .lc-box, .lc-finding, .lc-figure, summary`;
-const leftOut = `[data-slide=skip], [hidden], [popover], script, style, link, :is(a, span, div, p):empty,
+const asides = "[data-slide=skip], [data-slide=notes]";
+const leftOut = `[hidden], [popover], script, style, link, :is(a, span, div, p):empty,
   .lc-sidenote, .lc-references, h2:has(+ .lc-references), [data-footnotes]`;
 
 export function outline(lesson: Element, asked: readonly QuestionData[]): Slide[] {
-  const blocks = blocksIn(lesson.querySelector(".prose")!);
-  for (const { id, cell } of asked)
-    if (cell !== null) moveBefore(blocks, questionAnchor(id), cellAnchor(cell));
+  const text = blocksIn(lesson.querySelector(".prose")!);
+  for (const { id, cell } of asked) if (cell !== null) moveBefore(text, questionAnchor(id), cellAnchor(cell));
+  const blocks = text.filter((block) => !block.matches(asides));
   const head = lesson.querySelector(".lesson-head")!;
-  const slides: Slide[] = [{ id: "title", view: "title", title: null, blocks: [head] }];
+  const drafts: Draft[] = [{ id: "title", view: "title", title: null, blocks: [head] }];
   for (const section of runs(blocks, startsSection))
-    slides.push(...slidesOfSection(section, head.querySelector("h1")));
+    drafts.push(...slidesOfSection(section, head.querySelector("h1")));
+  const slides = withoutBareHeadings(numbered(drafts), blocks);
+  const notes = notesOf(slides, text);
+  return slides.map((slide) => ({ ...slide, notes: [...notes.get(slide)!] }));
+}
+
+function numbered(slides: readonly Draft[]): Draft[] {
   const uses = new Map<string, number>();
   return slides.map((slide) => {
     const use = (uses.get(slide.id) ?? 0) + 1;
@@ -35,9 +48,69 @@ export function outline(lesson: Element, asked: readonly QuestionData[]): Slide[
   });
 }
 
+/** A heading keeps its own slide only if it opens a part with subsections, or if the author has marked it as a slide. */
+function withoutBareHeadings(slides: readonly Draft[], blocks: readonly Element[]): Draft[] {
+  const following = new Map(blocks.map((block, place) => [block, blocks[place + 1]]));
+  const kept: Draft[] = [];
+  let opens: Draft["opens"];
+  for (const slide of slides) {
+    const heading = slide.blocks[0]!;
+    const next = following.get(heading);
+    const opensPart = next?.matches(headings) && next.tagName > heading.tagName;
+    const isByAuthor = markedSlideOf(heading)?.childElementCount === 1;
+    if (slide.view === "heading" && !opensPart && !isByAuthor) {
+      opens = next === undefined || next.matches(headings) ? undefined : { id: slide.id, heading };
+    } else {
+      kept.push({ ...slide, ...(opens && { opens }) });
+      opens = undefined;
+    }
+  }
+  return kept;
+}
+
+/**
+ * A note belongs to the slide before it, or at the beginning of a section to the one after it. The last paragraph before a cell
+ * introduces that cell; if it is the only one after another cell, it may also be about that one.
+ */
+function notesOf(slides: readonly Draft[], text: readonly Element[]): Map<Draft, Set<Element>> {
+  const notes = new Map(slides.map((slide) => [slide, new Set<Element>()]));
+  const showing = new Map<Element, Draft[]>();
+  for (const slide of slides)
+    for (const block of slide.blocks) showing.set(block, [...(showing.get(block) ?? []), slide]);
+  const add = (block: Element, added: Iterable<Element>) => {
+    for (const note of added) for (const slide of showing.get(block)!) notes.get(slide)!.add(note);
+  };
+  const told = text.filter((block) => showing.has(block) || block.matches(headings) || isNote(block));
+  let previous: Element | null = null;
+  const waiting: Element[] = [];
+  for (const [place, block] of told.entries()) {
+    if (showing.has(block)) {
+      add(block, [...waiting.splice(0), ...block.querySelectorAll("[data-slide=notes]")]);
+      previous = block.matches(".lc-objectives") ? null : block;
+    } else if (block.matches(headings)) {
+      previous = null;
+    } else {
+      const introduces = block.matches("p") && told[place + 1]?.matches(live);
+      const isForNext = previous === null || introduces || waiting.length > 0;
+      if (isForNext) waiting.push(block);
+      if (previous && (!isForNext || (told[place - 1] === previous && previous.matches(live))))
+        add(previous, [block]);
+    }
+  }
+  add(slides.at(-1)!.blocks[0]!, waiting);
+  return notes;
+}
+
+/** A skipped section or cell is not something to say. */
+const isNote = (block: Element): boolean =>
+  block.matches("[data-slide=skip]")
+    ? !block.querySelector(`${headings}, ${live}, ${questions}`)
+    : block.matches("p:not(.lc-box-title), [data-slide=notes]");
+
 function blocksIn(parent: Element): Element[] {
   return [...parent.children].flatMap((child) => {
     if (child.matches(leftOut)) return [];
+    if (child.matches(asides)) return [child];
     const isGroup = child.matches("[data-slide]") || child.querySelector(`${live}, ${questions}`) !== null;
     return isGroup && !child.matches(`${live}, ${questions}`) && !hasOwnText(child)
       ? blocksIn(child)
@@ -74,17 +147,20 @@ const startsSection = (block: Element, previous: Element): boolean =>
   block.matches(headings) &&
   (markedSlideOf(block) === null || markedSlideOf(block) !== markedSlideOf(previous));
 
-function slidesOfSection(section: readonly Element[], lessonTitle: Element | null): Slide[] {
+function slidesOfSection(section: readonly Element[], lessonTitle: Element | null): Draft[] {
   const heading = section[0]!.matches(headings) ? section[0]! : null;
   const id = heading?.id || "start";
   const hasMore = section.some((block) => block.matches(live) || block.closest("[data-slide=only]"));
-  const kept = section.filter((block, place) => !hasMore || !isSpoken(block, section[place + 1]));
+  const unspoken = section.filter((block, place) => !hasMore || !isSpoken(block, section[place + 1]));
+  // If its cells show nothing, the paragraphs are all that a section has.
+  const isEmpty = unspoken.every((block) => block === heading || viewsOf(block).length === 0);
+  const kept = isEmpty ? section : unspoken;
   const isNew = (block: Element, previous: Element) =>
     block.matches(`${alone}, hr`) ||
     previous.matches(alone) ||
     (markedSlideOf(previous) === null && foldsIn(previous).length > 0) ||
     markedSlideOf(block) !== markedSlideOf(previous);
-  return runs(kept, isNew).flatMap((run): Slide[] => {
+  return runs(kept, isNew).flatMap((run): Draft[] => {
     const blocks = run.filter((block) => block !== heading && !block.matches("hr"));
     const [first] = blocks;
     if (first === undefined)
@@ -100,7 +176,7 @@ function slidesOfSection(section: readonly Element[], lessonTitle: Element | nul
       title,
       blocks,
     }));
-    const answers = blocks.flatMap(foldsIn).map((fold): Slide => {
+    const answers = blocks.flatMap(foldsIn).map((fold): Draft => {
       const before = fold.previousElementSibling;
       const question = before?.matches("p") && blocks.some((block) => block.contains(before)) ? [before] : [];
       return { id: `${name}.answer`, view: "answer", title, blocks: [...question, fold] };
@@ -116,7 +192,8 @@ const seenClosed = new WeakSet<Element>();
 function foldsIn(block: Element): Element[] {
   const folds = [block, ...block.querySelectorAll("details")].filter(
     (each) =>
-      each.matches("details:not(.lc-finding)") && !each.closest(`${live}, ${questions}, figure, ${leftOut}`),
+      each.matches("details:not(.lc-finding)") &&
+      !each.closest(`${live}, ${questions}, figure, ${asides}, ${leftOut}`),
   );
   for (const fold of folds) if (!fold.hasAttribute("open")) seenClosed.add(fold);
   return folds.filter((fold) => seenClosed.has(fold));

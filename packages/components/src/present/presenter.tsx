@@ -1,23 +1,50 @@
-import { useEffect, useEffectEvent, useRef, useState } from "react";
+import { useEffect, useEffectEvent, useRef, useState, useSyncExternalStore } from "react";
 import { createPortal } from "react-dom";
 import { questionAnchor } from "../page/anchors.ts";
+import { onAddress } from "../presenting.ts";
 import type { QuestionData } from "../session/lesson.ts";
 import { type Command, commandOf } from "./keys.ts";
+import { isNotesWindow } from "./link.ts";
+import { NotesWindow } from "./notes-window.tsx";
 import { outline } from "./outline.ts";
 import { RoomQuestion } from "./room-question.tsx";
 import { openScreen } from "./screen.ts";
 import { type Position, type Show, startShow } from "./show.ts";
 import { SlideBar } from "./slide-bar.tsx";
+import { useNotesWindows } from "./use-notes-windows.ts";
 import "../styles/slides.css";
 import "../styles/slide-text.css";
 import "../styles/slide-cells.css";
+import "../styles/slide-notes.css";
 
-/** Shows the lesson of this page as slides, for as long as it is mounted. */
-export function Presenter({ questions }: { readonly questions: readonly QuestionData[] }) {
+type Props = { readonly questions: readonly QuestionData[] };
+
+/** Shows the lesson of this page as slides, or as their notes, for as long as it is mounted. */
+export function Presenter({ questions }: Props) {
+  const isForNotes = useSyncExternalStore(onAddress, isNotesWindow);
+  return (
+    <>
+      {questions.map((question) => {
+        const place = document.getElementById(questionAnchor(question.id));
+        return place && createPortal(<RoomQuestion question={question} />, place, question.id);
+      })}
+      {isForNotes ? <NotesWindow questions={questions} /> : <Projector questions={questions} />}
+    </>
+  );
+}
+
+const blocked = "The browser has blocked the presenter's window. Allow pop-ups, and press P.";
+
+/** The window that the audience sees. */
+function Projector({ questions }: Props) {
   const title = useRef<HTMLHeadingElement>(null);
   const show = useRef<Show>(null);
   const [at, setAt] = useState<Position | null>(null);
   const [isBlank, setBlank] = useState(false);
+  const [blockedAt, setBlockedAt] = useState<number | null>(null);
+  const openNotes = useNotesWindows(at, isBlank, (command) =>
+    isBlank ? setBlank(false) : commands[command](),
+  );
 
   const commands: Record<Command, () => void> = {
     next: () => show.current!.move(1),
@@ -27,6 +54,7 @@ export function Presenter({ questions }: { readonly questions: readonly Question
     edit: () => show.current!.toggleEditing(),
     fullScreen: () => setFullScreen(!document.fullscreenElement),
     blank: () => setBlank(true),
+    notes: () => setBlockedAt(openNotes() ? null : at!.index),
     leave,
   };
   const onKey = useEffectEvent((press: KeyboardEvent) => {
@@ -57,11 +85,13 @@ export function Presenter({ questions }: { readonly questions: readonly Question
   return (
     <>
       <h1 className="lc-slide-title" ref={title} />
-      {questions.map((question) => {
-        const place = document.getElementById(questionAnchor(question.id));
-        return place && createPortal(<RoomQuestion question={question} />, place, question.id);
-      })}
-      {at !== null && <SlideBar at={at} onCommand={(command) => commands[command]()} />}
+      {at !== null && (
+        <SlideBar
+          at={at}
+          notice={blockedAt === at.index ? blocked : null}
+          onCommand={(command) => commands[command]()}
+        />
+      )}
       {isBlank && (
         <button
           type="button"
@@ -81,6 +111,7 @@ function leave(): void {
 }
 
 function setFullScreen(isOn: boolean): void {
-  if (isOn && document.fullscreenEnabled) void document.documentElement.requestFullscreen();
+  // A browser may refuse a request that comes from the presenter's window, which then says what to do.
+  if (isOn && document.fullscreenEnabled) document.documentElement.requestFullscreen().catch(() => {});
   else if (document.fullscreenElement) void document.exitFullscreen();
 }

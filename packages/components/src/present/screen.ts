@@ -31,16 +31,21 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
   return {
     lesson,
     body,
-    resize({ width, height }: Size): void {
+    /** `zoom` shows the same layout at another size. */
+    resize({ width, height }: Size, zoom = 1): void {
       const scale = Math.max(1, Math.min(width / base.width, height / base.height));
-      root.style.setProperty("--slide-scale", String(scale));
+      root.style.setProperty("--slide-scale", String(scale * zoom));
       root.style.setProperty("--slide-width", `${width / scale}px`);
       root.style.setProperty("--slide-height", `${height / scale}px`);
     },
     show(slide: Slide): void {
       ofSlide.clear();
       ofSlide.set(lesson, "data-view", slide.view);
-      title.replaceChildren(...(slide.title?.cloneNode(true).childNodes ?? []));
+      const section = slide.opens?.heading === slide.title ? null : slide.opens?.heading;
+      title.replaceChildren(
+        ...titleParts(section, "lc-slide-section"),
+        ...titleParts(slide.title, "lc-slide-name"),
+      );
       for (const block of slide.blocks) {
         ofSlide.set(block, "data-on-slide");
         for (const outer of around(block, lesson).slice(1)) {
@@ -85,6 +90,13 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
       for (const each of [ofPart, ofSlide, always]) each.clear();
     },
   };
+}
+
+function titleParts(source: Element | null | undefined, className: string): Element[] {
+  if (!source) return [];
+  const part = Object.assign(document.createElement("span"), { className });
+  part.append(...source.cloneNode(true).childNodes);
+  return [part];
 }
 
 /** An element and its ancestors inside `limit`, from the inside out. */

@@ -22,7 +22,7 @@ export type Show = ReturnType<typeof startShow>;
 export const hasCell = ({ blocks }: Slide): boolean => blocks[0]!.matches(".lc-cell, .lc-exercise");
 
 /** Smaller type than this share of the usual size would not reach the back row. */
-const leastShare = 0.76;
+export const leastShare = 0.76;
 
 export function startShow(screen: Screen, readSlides: () => Slide[], onChange: (at: Position) => void) {
   const { body, lesson } = screen;
@@ -102,10 +102,9 @@ export function startShow(screen: Screen, readSlides: () => Slide[], onChange: (
   }
   function followAddress(): void {
     if (!isPresenting()) return;
-    const place = slideAt(
-      location.hash,
-      at.slides.map(({ id }) => id),
-    );
+    const ids = at.slides.map(({ id }) => id);
+    const headings = at.slides.map(({ id, opens }) => opens?.id ?? id);
+    const place = slideAt(location.hash, ids) ?? slideAt(location.hash, headings);
     go(place?.index ?? 0, place?.part);
     if (place === null) put({ isLost: true });
   }
