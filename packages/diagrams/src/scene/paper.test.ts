@@ -25,7 +25,7 @@ const numbersIn = (html) =>
 
 test("paper has the messages, and a number in the diagram for each caption", () => {
   const html = printed(writes(1, 3));
-  expect(html).toMatch(/lc-message-label[^>]*>Copy</);
+  expect(html).toMatch(/lc-message-label[^>]*>Copy\(0\)</);
   expect(numbersIn(html)).toEqual([1, 2, 3, 4, 5]);
   expect(html.match(/<li>/g)).toHaveLength(5);
   expect(html).not.toContain("leaves out");
@@ -34,7 +34,7 @@ test("paper has the messages, and a number in the diagram for each caption", () 
 test("a long run with many nodes shows an excerpt, and counts the messages that it leaves out", () => {
   const html = printed(writes(20, 24));
   expect(html).toMatch(/leaves out \d+ messages/);
-  expect(html.match(/class="lc-name"/g).length).toBeLessThanOrEqual(16);
+  expect(new Set(html.match(/(?<=class="lc-name"[^>]*>)\w+/g)).size).toBe(16);
   expect(numbersIn(html)[0]).toBe(Number(/<ol[^>]*start="(\d+)"/.exec(html)[1]));
   expect(numbersIn(html)[0]).toBeGreaterThan(1);
 });
