@@ -9,6 +9,7 @@ export { labelParts, type LabelPart } from "./label-parts.ts";
 export { listed } from "./listed.ts";
 export { isObject, isRecord } from "./objects.ts";
 export { absent, PairTable } from "./pair-table.ts";
+export { type Plain, plainCopy } from "./plain-copy.ts";
 export {
   among,
   isBoolean,

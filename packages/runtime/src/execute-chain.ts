@@ -90,7 +90,8 @@ function runOnce(
   marks: Marks | null,
 ): { readonly result: CellResult; readonly hasThrown: boolean } {
   const budget = openBudget(request.budget, (events, status) => host.onProgress?.(events, status));
-  const outputs = openOutputs(host.library, (output) => host.emit?.(output), askingOf(request, host), budget);
+  const emit = (output: Output) => host.emit?.(output);
+  const outputs = openOutputs(host.library, emit, askingOf(request, host), budget, request.sharesData);
   const cell = request.chain.at(-1)?.id ?? "";
   const loops = openLoopWatch({
     lastCell: cell,

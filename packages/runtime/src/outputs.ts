@@ -1,3 +1,4 @@
+import { plainCopy } from "@lightcone/base";
 import type { Printer } from "./console.ts";
 import { inspect } from "./inspect/inspect.ts";
 import { cut } from "./inspect/text.ts";
@@ -37,6 +38,7 @@ export function openOutputs(
   emit: (output: Output) => void,
   asking: Asking | null = null,
   meter?: Meter,
+  sharesData = false,
 ): Outputs {
   const outputs: Output[] = [];
   const { runEvents } = library;
@@ -96,6 +98,7 @@ export function openOutputs(
         kind: "value",
         text: caption === null ? inspect(value) : `${caption}: ${inspect(value)}`,
         ...source,
+        ...(sharesData && source.from === undefined && { plain: plainCopy(value) }),
       });
   };
   const show = (value: unknown, caption: unknown, source: Source) => {

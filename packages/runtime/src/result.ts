@@ -44,7 +44,13 @@ export type Output =
    * The value of the cell's last expression, or a value given to `show` that the library cannot draw, with its caption.
    * It is written in JavaScript notation.
    */
-  | { readonly kind: "value"; readonly text: string; readonly from?: string | undefined }
+  | {
+      readonly kind: "value";
+      readonly text: string;
+      readonly from?: string | undefined;
+      /** Only if the request has `sharesData`: the value itself, or the reason why it is not plain data. */
+      readonly plain?: { readonly value: unknown } | { readonly mistake: string } | undefined;
+    }
   /** A value that the library can draw, with the caption given to `show`. */
   | {
       readonly kind: "shown";
@@ -119,6 +125,8 @@ export type RunRequest = {
   readonly seedOffset?: number | undefined;
   /** The ids of the checks that the reference solution leaves untested. They do not count against an answer that does too. */
   readonly excusedChecks?: readonly string[] | undefined;
+  /** Whether the outputs also have the cell's values as data, because a component of the lesson draws them. */
+  readonly sharesData?: boolean | undefined;
   /** Missing if the run is for the outputs. */
   readonly ask?: Ask | undefined;
 };

@@ -125,6 +125,8 @@ const line = { level: z.enum(["log", "info", "warn", "error"]), text: z.string()
 const event = z.object({ event: count, node: z.string(), timeMs: z.number() });
 const prints = z.object({ lines: z.readonly(z.array(z.extend(z.partial(event), line))), omitted: count });
 
+const plain = z.union([z.object({ mistake: z.string() }), z.object({ value: z.unknown() })]);
+
 const output = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("console"),
@@ -133,7 +135,12 @@ const output = z.discriminatedUnion("kind", [
     from: z.optional(z.string()),
   }),
   z.object({ kind: z.literal("omitted"), lines: count }),
-  z.object({ kind: z.literal("value"), text: z.string(), from: z.optional(z.string()) }),
+  z.object({
+    kind: z.literal("value"),
+    text: z.string(),
+    from: z.optional(z.string()),
+    plain: z.optional(plain),
+  }),
   z.object({
     kind: z.literal("shown"),
     caption: z.nullable(z.string()),
@@ -180,6 +187,7 @@ const request = z.object({
   budget: count,
   failingSeeds: z.optional(z.array(z.number())),
   excusedChecks: z.optional(z.array(z.string())),
+  sharesData: z.optional(z.boolean()),
   ask: z.optional(ask),
 }) satisfies z.ZodMiniType<RunRequest>;
 

@@ -28,8 +28,19 @@ export function createTrust(lesson: string, formerSlugs: readonly string[], text
   const markOf = (slug: string, cell: string) => texts?.get(keyOf("foreign", slug, cell));
   const foreignIn = (cell: string) =>
     [lesson, ...formerSlugs].map((slug) => markOf(slug, cell)).find(Boolean);
-  const mark = (slug: string, cell: string, where: Foreign) =>
-    void texts?.set(keyOf("foreign", slug, cell), where);
+  /** False if the browser refuses to store marks, so that a missing mark proves nothing. Undefined until it matters. */
+  let storesMarks: boolean | undefined;
+
+  function mark(slug: string, cell: string, where: Foreign): void {
+    if (texts?.set(keyOf("foreign", slug, cell), where) === false) storesMarks = false;
+  }
+
+  function canStoreMarks(): boolean {
+    const key = keyOf("foreign", lesson, "(trial)");
+    const isStored = texts?.set(key, "shown") !== false;
+    texts?.remove(key);
+    return isStored;
+  }
 
   /** Ends the trust for later visits. Returns a function that restores it. */
   function suspend(codes: readonly CellSource[]): () => void {
@@ -40,6 +51,12 @@ export function createTrust(lesson: string, formerSlugs: readonly string[], text
 
   return {
     has: (code: CellSource) => inVisit.has(nameOf(code)) || isKept(code),
+    /** Whether this code of a cell is certainly not from a link or a file. It may be an earlier text, or an answer that has passed. */
+    isOwnCode(code: CellSource, work: CellWork): boolean {
+      if (!(storesMarks ??= canStoreMarks())) return false;
+      const foreign = foreignIn(code.id);
+      return !foreign || isKept(code) || (foreign === "aside" && code.source === work.source);
+    },
     grantForVisit: (code: CellSource) => void inVisit.add(nameOf(code)),
     /** Trusts code in later visits too, unless it may come from a link or a file. `work` is that of its cell. */
     grant(code: CellSource, work: CellWork) {
