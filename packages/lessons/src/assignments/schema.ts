@@ -1,19 +1,29 @@
 import { z } from "zod";
-import { isKebabCase } from "../course/names.ts";
+import { kebabCase } from "../course/names.ts";
 
 const text = (hint: string) => z.string({ error: hint }).min(1, { error: hint });
 
 const aNumber = "Write the points as a number from 0.01 to 10000, with at most two decimals.";
 const points = z
   .number({ error: aNumber })
-  .refine((value) => value > 0 && value <= 10_000 && Number(value.toFixed(2)) === value, { error: aNumber });
+  .refine((value) => value > 0 && value <= 10_000 && Number(value.toFixed(2)) === value, { error: aNumber })
+  .meta({ minimum: 0.01, maximum: 10_000 });
 const pointsByName = (hint: string) => z.record(z.string(), points, { error: hint }).default({});
 
 const aCount = "Write a whole number from 1 to 100.";
 const count = z.int({ error: aCount }).min(1, { error: aCount }).max(100, { error: aCount });
 const someDrills = 'Write `"drills"` such as `{ "clocks/vectors": { "points": 6, "variants": 3 } }`.';
 const drill = z
-  .strictObject({ points, variants: count, tries: count.optional() }, { error: someDrills })
+  .strictObject(
+    {
+      points,
+      variants: count.describe("The number of right variants that earn all points."),
+      tries: count
+        .optional()
+        .describe("The number of variants that a student may try. The default is twice `variants`."),
+    },
+    { error: someDrills },
+  )
   .refine(({ variants, tries = variants }) => tries >= variants, {
     path: ["tries"],
     error: 'Allow at least as many `"tries"` as `"variants"`, or nobody can earn all points.',
@@ -25,6 +35,7 @@ const aTime =
 /** A day without a time means its last minute. */
 const deadline = z
   .string({ error: aTime })
+  .meta({ pattern: String.raw`^\d{4}-\d\d-\d\d([ T]\d\d:\d\d)?$` })
   .transform((written) => (written.length === 10 ? `${written}T23:59` : written.replace(" ", "T")))
   .pipe(z.iso.datetime({ local: true, precision: -1, error: aTime }).length(16, { error: aTime }))
   .transform((minute) => minute.replace("T", " "));
@@ -33,7 +44,7 @@ const id = 'Write `"id"` in lower-case words joined by hyphens: it is the assign
 const assignment = z
   .strictObject(
     {
-      id: text(id).refine(isKebabCase, { error: id }),
+      id: text(id).regex(kebabCase, { error: id }),
       title: text('Write `"title"`, the assignment\'s name.'),
       summary: text('Write `"summary"`, a few sentences such as when and where to hand in.').optional(),
       deadline: deadline.optional(),

@@ -4,7 +4,7 @@ import { openFolder, type CourseFolder } from "./course-folder.ts";
 import { readCourse } from "./course.ts";
 import { decodeText } from "../decode-text.ts";
 import type { Course, LessonProblem } from "../text/ir.ts";
-import { readJson } from "../diagnostics/json.ts";
+import { readJson, schemaAddress } from "../diagnostics/json.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 
 export type CourseList = {
@@ -18,8 +18,9 @@ const text = (hint: string) => z.string({ error: hint }).min(1, { error: hint })
 const aName =
   "Write the name of a folder beside courses.json, in lower-case letters, digits and hyphens: it is also the address of the course.";
 const aList = 'Write `"courses"`, a list with the folder of at least one course.';
-const schema = z.strictObject(
+export const courseListSchema = z.strictObject(
   {
+    $schema: schemaAddress,
     title: text('Write `"title"`, the name of the site.'),
     description: text('Write `"description"`, one sentence about the site.').optional(),
     courses: z
@@ -42,7 +43,7 @@ export async function loadCourseList(path: string, shownAs?: string): Promise<Lo
     return { ok: false, problems: [{ file, line: 1, column: 1, message, hint }] };
   }
   const json = await textOf(folder, "courses.json");
-  const list = json.ok ? readJson(json.value, schema, { file, name: "the list of courses" }) : json;
+  const list = json.ok ? readJson(json.value, courseListSchema, { file, name: "the list of courses" }) : json;
   if (!list.ok) return list;
 
   const problems: LessonProblem[] = [];

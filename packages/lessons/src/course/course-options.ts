@@ -26,18 +26,26 @@ export const courseOptions = z.object({
   language: languageTag.optional(),
   rules: z
     .strictObject(
-      { numberSources: flag, objectives: flag, takeaways: flag, unusedReferences: flag, fairOptions: flag },
+      {
+        numberSources: flag.describe("`check` fails if a number in the text has no source."),
+        objectives: flag.describe("`check` fails if a lesson has no objectives."),
+        takeaways: flag.describe("`check` fails if a lesson has no takeaways."),
+        unusedReferences: flag.describe("`check` fails if nothing cites a work of the bibliography."),
+        fairOptions: flag.describe("`check` fails if readers can guess the answers of quizzes."),
+      },
       { error: 'Write `"rules"` like this: `{ "takeaways": true }`.' },
     )
-    .optional(),
-  shuffleOptions: flag,
+    .optional()
+    .describe("Stricter checks of your texts."),
+  shuffleOptions: flag.describe("Shows the options of quizzes and predictions in a shuffled order."),
   allowedHosts: z
     .array(
       z
         .string({ error: hosts })
         .toLowerCase()
-        .regex(/^[a-z\d-]+(?:\.[a-z\d-]+)*(?::\d+)?$/, { error: hosts }),
+        .regex(/^[a-zA-Z\d-]+(?:\.[a-zA-Z\d-]+)*(?::\d+)?$/, { error: hosts }),
       { error: hosts },
     )
-    .optional(),
+    .optional()
+    .describe('The hosts from which pages may load pictures and frames, such as `["upload.wikimedia.org"]`.'),
 }) satisfies z.ZodType<CourseOptions>;

@@ -4,8 +4,8 @@ import { assignmentsSchema } from "../assignments/schema.ts";
 import { from, labEntries, labFolders, withPath } from "../included/entries.ts";
 import { isIncluded } from "../included/reuse.ts";
 import type { Course, LessonProblem } from "../text/ir.ts";
-import { readJson } from "../diagnostics/json.ts";
-import { isKebabCase } from "./names.ts";
+import { readJson, schemaAddress } from "../diagnostics/json.ts";
+import { kebabCase } from "./names.ts";
 import { remember } from "../diagnostics/positions.ts";
 import { inFileOrder } from "../diagnostics/problem.ts";
 
@@ -23,13 +23,10 @@ const without =
 const lesson = z
   .strictObject(
     {
-      slug: text(slug).refine(isKebabCase, { error: slug }),
+      slug: text(slug).regex(kebabCase, { error: slug }),
       path: text(file).optional(),
       /** Old addresses, saved work and receipts contain these. */
-      formerSlugs: list(
-        text(formerSlugs).refine(isKebabCase, { error: formerSlugs }),
-        formerSlugs,
-      ).optional(),
+      formerSlugs: list(text(formerSlugs).regex(kebabCase, { error: formerSlugs }), formerSlugs).optional(),
       from: from.optional(),
       without: z.array(text(without), { error: without }).optional(),
       language: languageTag.optional(),
@@ -37,7 +34,8 @@ const lesson = z
     { error: 'Write `{ "slug": ..., "path": ... }`.' },
   )
   .refine((entry) => (entry.path ?? entry.from) !== undefined, { path: ["path"], error: file })
-  .refine((entry) => !entry.without || entry.from !== undefined, { path: ["without"], error: without });
+  .refine((entry) => !entry.without || entry.from !== undefined, { path: ["without"], error: without })
+  .meta({ anyOf: [{ required: ["path"] }, { required: ["from"] }], dependencies: { without: ["from"] } });
 
 const part = z.strictObject(
   {
@@ -143,8 +141,9 @@ const id =
 const assumes =
   'Write `"assumes"`, a list such as `["system-models"]`: the lessons of Lightcone whose content your readers know.';
 
-const schema = z.strictObject(
+export const courseSchema = z.strictObject(
   {
+    $schema: schemaAddress,
     title: text('Write `"title"`, the course\'s name.'),
     description: text('Write `"description"`, one sentence about the course.'),
     subtitle: text('Write `"subtitle"`, a few words that follow the title of the home page.').optional(),
@@ -161,18 +160,19 @@ const schema = z.strictObject(
         },
         { error: 'Write `{ "name": ..., "url": ... }`.' },
       )
-      .optional(),
-    opening: lesson.nullable().default(null),
-    home: home.optional(),
+      .optional()
+      .describe("The license of your texts."),
+    opening: lesson.nullable().default(null).describe("A text for the home page, written like a lesson."),
+    home: home.optional().describe("Links to lessons on the first screen of the home page."),
     parts: list(part, 'Write `"parts"`, a list of at least one part.'),
     paths: z.array(path, { error: 'Write `"paths"`, a list of paths through the course.' }).default([]),
     ...courseOptions.shape,
     labs: labEntries.optional(),
     assumes: z.array(text(assumes), { error: assumes }).optional(),
     assignments: assignmentsSchema.optional(),
-    syllabus: syllabus.optional(),
+    syllabus: syllabus.optional().describe("A plan of the term, week by week."),
     textbooks: list(textbook, 'Write `"textbooks"`, a list of at least one book or course.').optional(),
-    id: text(id).refine(isKebabCase, { error: id }).optional(),
+    id: text(id).regex(kebabCase, { error: id }).optional(),
     builtIn: z
       .boolean({ error: 'Remove `"builtIn"`: it marks the course that comes with Lightcone.' })
       .optional(),
@@ -186,9 +186,9 @@ export type CourseReading =
 
 /** Reads the table of contents from the text of `course.json`. Slugs and paths must be unique. */
 export function readCourse(json: string, file: string): CourseReading {
-  const reading = readJson(json, schema, { file, name: "the course" });
+  const reading = readJson(json, courseSchema, { file, name: "the course" });
   if (!reading.ok) return { ok: false, problems: inFileOrder(reading.problems) };
-  const { opening, parts, labs, ...rest } = reading.value;
+  const { $schema: _, opening, parts, labs, ...rest } = reading.value;
   const course: Course = {
     ...rest,
     opening: opening && withPath(opening),

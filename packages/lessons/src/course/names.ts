@@ -1,7 +1,7 @@
 /** Lower-case words and numbers joined by single hyphens, beginning with a letter: `slow-or-dead`. */
-export function isKebabCase(name: string): boolean {
-  return /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name);
-}
+export const kebabCase = /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/;
+
+export const isKebabCase = (name: string): boolean => kebabCase.test(name);
 
 /** A name in kebab-case, or "" if no letter remains: `SlowOrDead` becomes `slow-or-dead`. */
 export function toKebabCase(name: string): string {

@@ -17,7 +17,7 @@ type Rule = {
 };
 
 /** The elements that no other reader checks. */
-const rules: Readonly<Record<string, Rule>> = {
+export const rules: Readonly<Record<string, Rule>> = {
   Cite: { attributes: ["id", "at", "inText"], isEmpty: true, isInline: true },
   Term: { attributes: ["id"], isInline: true },
   Claim: { attributes: ["id"], isInline: true },

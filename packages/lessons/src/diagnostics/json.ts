@@ -1,7 +1,14 @@
-import type { z } from "zod";
+import { z } from "zod";
 import { readDocument, type Reading } from "./document.ts";
 import type { LessonProblem } from "../text/ir.ts";
 import { jsonMistake } from "./json-mistake.ts";
+
+/** The key `$schema` of a file that authors write. Only their editors read it. */
+export const schemaAddress = z
+  .string({
+    error: 'Write `"$schema"`, the path of the JSON Schema from which your editor completes this file.',
+  })
+  .optional();
 
 /**
  * Reads JSON and checks it against a schema, like `readDocument`. The text must be strict JSON, because other programs read it too.

@@ -1,10 +1,12 @@
 /** The entries of `course.json` with `"from": "lightcone"`. One with a path is a copy; one without is included from the package. */
 import { z } from "zod";
 import { labName } from "../labs/names.ts";
-import { isKebabCase } from "../course/names.ts";
+import { isKebabCase, kebabCase } from "../course/names.ts";
 import { builtInFolder } from "./reuse.ts";
 
-export const from = z.literal("lightcone", { error: 'Write `"from": "lightcone"`, or remove the key.' });
+export const from = z
+  .literal("lightcone", { error: 'Write `"from": "lightcone"`, or remove the key.' })
+  .describe("Marks a lesson or lab of Lightcone's course. With a `path`, it is your copy.");
 
 const error =
   'Write `"labs"`, a list such as `["labs/queue", { "from": "lightcone", "slug": "raft" }]`, named in lower-case words joined by hyphens.';
@@ -13,7 +15,7 @@ const lab = z.union(
   [
     folder,
     z
-      .strictObject({ from, slug: z.string().refine(isKebabCase, { error }), path: folder.optional() })
+      .strictObject({ from, slug: z.string({ error }).regex(kebabCase, { error }), path: folder.optional() })
       .refine(({ slug, path = slug }) => labName(path) === slug, {
         path: ["path"],
         error: "Name the folder of a lab like its slug.",

@@ -1,16 +1,36 @@
 /** The keys of `theme.json`. */
 import { z } from "zod";
-import { standardColors } from "./colors.ts";
+import { schemaAddress } from "../diagnostics/json.ts";
+import type { ColorName } from "./colors.ts";
 
 const inHex = { error: 'Write `#` and three or six hexadecimal digits, such as `"#8c1515"`.' };
 const color = z
   .string(inHex)
-  .regex(/^#(?:[\da-f]{3}){1,2}$/i, inHex)
+  .regex(/^#(?:[\da-fA-F]{3}){1,2}$/, inHex)
   .transform((text) => (text.length === 4 ? text.replace(/\w/g, "$&$&") : text).toLowerCase());
+
+const uses: Record<ColorName, string> = {
+  paper: "the background of the page",
+  codePaper: "the background of code",
+  ink: "text",
+  inkSoft: "secondary text",
+  rule: "lines",
+  accent: "links and controls",
+  accentInk: "text on the accent",
+  accentWash: "the background of selected items",
+  danger: "errors",
+  ok: "successes",
+  warn: "warnings",
+};
 
 const colors = z
   .strictObject(
-    Object.fromEntries(Object.keys(standardColors.light).map((name) => [name, color.optional()])),
+    Object.fromEntries(
+      Object.entries(uses).map(([name, use]) => [
+        name,
+        color.optional().describe(`The color of ${use}, as \`#rgb\` or \`#rrggbb\`.`),
+      ]),
+    ),
     {
       error: 'Write `{ "accent": "#8c1515" }`.',
     },
@@ -35,15 +55,16 @@ const font = z
 
 export const themeSchema = z.strictObject(
   {
+    $schema: schemaAddress,
     colors: z
       .strictObject(
         { light: colors, dark: colors },
         { error: 'Write `{ "light": { "accent": "#8c1515" } }`.' },
       )
       .optional(),
-    logo: path.optional(),
-    darkLogo: path.optional(),
-    icon: path.optional(),
+    logo: path.optional().describe("The path of an SVG, PNG or JPEG file for the header and link previews."),
+    darkLogo: path.optional().describe("The path of a picture that replaces the logo on dark pages."),
+    icon: path.optional().describe("The path of a picture that replaces the logo in the browser's tab."),
     fonts: z
       .strictObject(
         { text: font, interface: font, code: font },
