@@ -74,7 +74,7 @@ export const field = {
     }),
   /** One of the options. */
   choice: (given: Listed<string>): Field<string> =>
-    fieldOf("choice", given, {
+    fieldOf<string>("choice", given, {
       entry: given.key,
       read: (entry) =>
         typeof entry === "string" && given.options.includes(entry)
@@ -86,7 +86,7 @@ export const field = {
   choices(given: Listed<Texts>): Field<Texts> {
     const { key, options } = given;
     const inOrder = (picked: Texts) => [...picked].sort((a, b) => options.indexOf(a) - options.indexOf(b));
-    return fieldOf("choices", given, {
+    return fieldOf<Texts>("choices", given, {
       entry: inOrder(key),
       read: (entry) =>
         isAmong(entry, options)
@@ -97,7 +97,7 @@ export const field = {
   },
   /** All options in an order. The page lists them as you give them, so shuffle them. */
   order: (given: Listed<Texts>): Field<Texts> =>
-    fieldOf("order", given, {
+    fieldOf<Texts>("order", given, {
       entry: given.key,
       read: (entry) =>
         isAmong(entry, given.options) && entry.length === given.options.length

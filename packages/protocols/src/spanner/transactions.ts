@@ -45,7 +45,7 @@ export function transactions(spanner: Spanner) {
     const holds = state.holding[id];
     if (holds?.phase !== "coordinating") return [state];
     const { participants, writes } = holds.commit!;
-    const answers = participants.map((group) => state.prepared[id]?.[group]?.atMs);
+    const answers = participants.map<number | null | undefined>((group) => state.prepared[id]?.[group]?.atMs);
     if (answers.includes(null)) return abort(state, id, context);
     if (answers.includes(undefined)) return [state];
     const atMs = spanner.rules.assign(holds.arrivedMs, floorOf(state), answers as readonly number[]);
