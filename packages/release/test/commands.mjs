@@ -28,7 +28,7 @@ export async function proveCommands({ path, run }) {
   assert.match(await lightcone("lab check store store.ts --stage 1"), /Stage 1 passes/);
   await lightcone("new with-lab");
   await run("cd with-lab && npx --no lightcone new drill first-lesson Quorums");
-  assert.match(await run("cd with-lab && npx --no lightcone record --lesson first-lesson"), /1 drill/);
+  assert.match(await run("cd with-lab && npx --no lightcone record --lesson first-lesson"), /2 drills/);
   await run("cd with-lab && npx --no lightcone new lab Set");
   assert.match(await run("cd with-lab && npx --no lightcone lab verify set"), /✓ ignores-the-disk/);
   await run("cd with-lab && npx --no lightcone copy lab store");

@@ -39,7 +39,7 @@ test(
     });
     expect({ stdout, stderr }).toEqual({
       stdout: expect.stringMatching(
-        /^✓ first-lesson {2}3 cells, .*\n✓ time-clocks-order-b {2}1 cell, 0 events\n$/,
+        /^✓ first-lesson {2}4 cells, .*\n✓ time-clocks-order-b {2}1 cell, 0 events\n$/,
       ),
       stderr: "",
     });
