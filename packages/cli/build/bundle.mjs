@@ -51,6 +51,24 @@ export async function bundle(dist, hash, options) {
   });
   await addInnerNames(dist, points.filter(hasInnerName));
   await addFormulaStyles(dist);
+  const syntax = await addMdxSyntax(dist);
+  return { ...metafile, inputs: { ...metafile.inputs, ...syntax.inputs } };
+}
+
+/** Writes one file without imports, which the language server of MDX can `require` in every version of Node. @param {string} dist */
+async function addMdxSyntax(dist) {
+  const { metafile } = await build({
+    entryPoints: ["packages/lessons/src/editor/mdx-syntax.ts"],
+    absWorkingDir: root,
+    outfile: join(dist, "lib/mdx-syntax.cjs"),
+    bundle: true,
+    format: "cjs",
+    platform: "node",
+    tsconfigRaw: {},
+    metafile: true,
+    minify: true,
+    logLevel: "warning",
+  });
   return metafile;
 }
 

@@ -17,5 +17,7 @@ export const copy = command({
     return { original, kind };
   },
   run: (request, call) =>
-    onCourse(call, {}, async (context) => (await import("../new/copy.ts")).copy(request, context)),
+    onCourse(call, { refreshesEditor: true }, async (context) =>
+      (await import("../new/copy.ts")).copy(request, context),
+    ),
 });

@@ -4,6 +4,7 @@ import { checkHistory } from "./check-history.ts";
 import { check } from "./check.ts";
 import { copy } from "./copy.ts";
 import { dev } from "./dev.ts";
+import { editor } from "./editor.ts";
 import { exam } from "./exam.ts";
 import { grade } from "./grade.ts";
 import { gradescope } from "./gradescope.ts";
@@ -29,6 +30,7 @@ export const commands: readonly Command[] = [
   list,
   copy,
   importNotes,
+  editor,
   dev,
   check,
   record,

@@ -44,16 +44,16 @@ export const create = command({
       case "course":
         return (await import("../new/add-course.ts")).addCourse(request, call);
       case "lesson":
-        return onCourse(call, {}, async (context) =>
+        return onCourse(call, { refreshesEditor: true }, async (context) =>
           (await import("../new/new-lesson.ts")).newLesson(request, context),
         );
       case "lab":
-        return onCourse(call, {}, async (context) =>
+        return onCourse(call, { refreshesEditor: true }, async (context) =>
           (await import("../new/new-lab.ts")).newLab(request, context),
         );
       case "drill":
       case "exercise":
-        return onCourse(call, { slugs: [request.lesson] }, async (context) =>
+        return onCourse(call, { slugs: [request.lesson], refreshesEditor: true }, async (context) =>
           (await import("../new/new-exercise.ts")).newExercise(request, context),
         );
     }

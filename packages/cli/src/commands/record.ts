@@ -24,7 +24,7 @@ export const record = command({
     return { name: "record", slugs, only, models, again, quick: false };
   },
   run: (request, call) =>
-    onCourse(call, { slugs: request.slugs, worksOnEach: true }, (context, slugs) =>
+    onCourse(call, { slugs: request.slugs, worksOnEach: true, refreshesEditor: true }, (context, slugs) =>
       checkOrRecord({ ...request, slugs }, context),
     ),
 });

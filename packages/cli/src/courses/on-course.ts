@@ -14,6 +14,8 @@ export type CourseNeeds = Clues & {
   readonly worksAnywhere?: boolean;
   /** In a site with several courses, the command works in the site's folder, and reads none of them. */
   readonly worksAtTop?: boolean;
+  /** Afterwards, the files for the author's editor are brought up to date. */
+  readonly refreshesEditor?: boolean;
   /** The action for a whole site with several courses, unless `--course` names one. */
   onSite?(
     site: { top: string; list: CourseList },
@@ -23,8 +25,9 @@ export type CourseNeeds = Clues & {
 
 type Action = (context: CourseContext, slugs: readonly string[]) => Promise<number>;
 
-export async function runOnCourse(call: Call, needs: CourseNeeds, action: Action): Promise<number> {
+export async function runOnCourse(call: Call, needs: CourseNeeds, given: Action): Promise<number> {
   const { cwd, print, chosen, installation } = call;
+  const action = needs.refreshesEditor ? refreshingAfter(given) : given;
   const run = (course: string) => action(inCourse(course, call), needs.slugs ?? []);
   const known = call.course ?? needs.folder;
   if (known !== undefined) return run(known);
@@ -40,6 +43,17 @@ export async function runOnCourse(call: Call, needs: CourseNeeds, action: Action
   );
   return 2;
 }
+
+const refreshingAfter =
+  (action: Action): Action =>
+  async (context, slugs) => {
+    const status = await action(context, slugs);
+    if (status === 2) return status; // a refused command has changed nothing
+    const { refreshGenerated } = await import("../editor/generated-folder.ts");
+    const warning = await refreshGenerated(context);
+    if (warning !== null) context.print(`${warning}\n`);
+    return status;
+  };
 
 async function runOnSeveral(top: string, call: Call, needs: CourseNeeds, action: Action): Promise<number> {
   const { cwd, print, chosen } = call;

@@ -29,7 +29,7 @@ const change = async (file: string, from: string, to: string) =>
 
 test("the courses share the files for npm and git", async () => {
   expect((await readdir(top)).sort().join(" ")).toBe(
-    ".github .gitignore advanced basics courses.json package.json",
+    ".github .gitignore .lightcone .vscode advanced basics courses.json package.json",
   );
   expect(await readdir(join(top, "basics"))).not.toContain("package.json");
 });
@@ -68,7 +68,7 @@ test.each([
   ["courses.json", '"advanced"', '"../advanced"', "Write the name of a folder beside courses.json"],
   ["advanced/course.json", '"advanced"', '"basics"', 'both have the id "basics"'],
   ["advanced/course.json", '"Advanced"', '"Basics"', 'both have the title "Basics"'],
-  ["advanced/course.json", '"advanced"', '"A b"', "advanced/course.json:2:"],
+  ["advanced/course.json", '"advanced"', '"A b"', "advanced/course.json:3:"],
 ])("check and build report the same mistake if in %s, %s becomes %s", async (file, from, to, message) => {
   await change(file, from, to);
   const printed = await lightcone("check");

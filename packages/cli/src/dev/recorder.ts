@@ -19,6 +19,7 @@ import {
 } from "@lightcone/authoring/check";
 import { openCourseAt } from "@lightcone/authoring/load";
 import { formatProblem, openCache } from "@lightcone/authoring/course";
+import { refreshGenerated } from "../editor/generated-folder.ts";
 import type { FromRecorder, RecorderData, ToRecorder } from "./messages.ts";
 
 const { course: root, cwd, library, stallSeconds, cache: source } = workerData as RecorderData;
@@ -130,8 +131,10 @@ let last = Promise.resolve();
 parentPort!.on("message", (changed: ToRecorder) => {
   waiting.push(...(changed ?? []));
   last = last.then(async () => {
-    if (changed === null) return follow(null);
-    const all = waiting.splice(0);
-    if (all.length > 0) await follow(all);
+    const all = changed === null ? null : waiting.splice(0);
+    if (all?.length === 0) return;
+    await follow(all);
+    const warning = await refreshGenerated({ course: root, cwd, cache }, all ?? undefined);
+    if (warning !== null) post({ warnings: [warning] });
   });
 });

@@ -4,6 +4,7 @@ import { basename, dirname, join, relative, resolve } from "node:path";
 import { findCourse } from "@lightcone/authoring/course";
 import { findList, listFile, readList } from "../courses/course-list.ts";
 import type { Context } from "../context.ts";
+import { setUpEditor } from "../editor/set-up-editor.ts";
 import { nameFrom, needsLetters } from "./names.ts";
 import { courseFiles, planProject, titleOf, writeAllNew } from "./new-course.ts";
 
@@ -11,10 +12,8 @@ import { courseFiles, planProject, titleOf, writeAllNew } from "./new-course.ts"
  * Adds a course to a site with several courses. Outside of such a site, the current folder becomes one. The exit status is 1 if the
  * list cannot be read, and 2 if the name is taken.
  */
-export async function addCourse(
-  command: { readonly title: string },
-  { cwd, print, installation }: Context,
-): Promise<number> {
+export async function addCourse(command: { readonly title: string }, context: Context): Promise<number> {
+  const { cwd, print, installation } = context;
   const refuse = (reason: string) => {
     print(`✗ ${reason}\n`);
     return 2;
@@ -53,6 +52,7 @@ export async function addCourse(
   const courses = [...list.courses.map((each) => each.name), name];
   await writeFile(join(top, listFile), `${JSON.stringify({ ...list, courses }, null, 2)}\n`);
   print(`Created the course "${title}" in ${shown(name)}, and added it to ${shown(listFile)}.\n`);
+  print((await setUpEditor(join(top, name), context)).problems);
   if (project !== null) {
     const kept = await writeAllNew(top, project.files);
     print(`${kept}${project.warning}\nTo see it:\n\n  ${project.steps.join("\n  ")}\n`);

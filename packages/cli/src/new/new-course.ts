@@ -5,6 +5,8 @@ import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { formatJson } from "@lightcone/authoring/course";
 import { listFile } from "../courses/course-list.ts";
 import type { Context } from "../context.ts";
+import { generated, schemaFile } from "../editor/places.ts";
+import { setUpEditor } from "../editor/set-up-editor.ts";
 import type { Installation } from "../installation.ts";
 import { dependencyOn, type Files } from "./dependency.ts";
 import { nameFrom } from "./names.ts";
@@ -12,10 +14,8 @@ import { nameFrom } from "./names.ts";
 const firstLesson = "first-lesson";
 
 /** Creates a course in a folder. Files that exist there stay as they are. The exit status is 2 if there is a course already. */
-export async function newCourse(
-  { folder }: { readonly folder: string },
-  { cwd, print, installation }: Context,
-): Promise<number> {
+export async function newCourse({ folder }: { readonly folder: string }, context: Context): Promise<number> {
+  const { cwd, print, installation } = context;
   const path = resolve(cwd, folder);
   const refuse = (reason: string) => {
     print(`✗ ${reason}\n`);
@@ -32,9 +32,10 @@ export async function newCourse(
   const project = await planProject(path, title, installation);
   if (typeof project === "string") return refuse(project);
   const existing = await writeAllNew(path, [...project.files, ...(await courseFiles(title, installation))]);
+  const { advice, problems } = await setUpEditor(path, context);
   const steps = [...(path === resolve(cwd) ? [] : [`cd ${quoted(folder)}`]), ...project.steps];
   print(
-    `Created the course "${title}".\n${existing}${project.warning}\nTo see it:\n\n${steps.map((step) => `  ${step}\n`).join("")}`,
+    `Created the course "${title}".\n${existing}${advice}${problems}${project.warning}\nTo see it:\n\n${steps.map((step) => `  ${step}\n`).join("")}`,
   );
   return 0;
 }
@@ -109,6 +110,7 @@ export const titleOf = (name: string) =>
     : name;
 
 const courseNamed = (title: string) => ({
+  $schema: `./${generated}/${schemaFile("course")}`,
   id: nameFrom(title) || `course-${createHash("sha256").update(title).digest("hex").slice(0, 8)}`,
   title,
   description: "A course whose code runs in the page.",
