@@ -5,6 +5,7 @@
 import { assignmentProblems } from "./assignments/assignment-problems.ts";
 import { markGradedExercises, markGradedLab } from "./assignments/mark-graded.ts";
 import { followMovedExercises } from "./assignments/moved-exercises.ts";
+import { withCitedWorks } from "./bibliography/cited-works.ts";
 import type { Bundle } from "./components/bundle.ts";
 import { courseProblems, nameProblems } from "./diagnostics/course-problems.ts";
 import { languageOf, textsOf, type CourseLesson, readCourse } from "./course/course.ts";
@@ -296,7 +297,7 @@ export async function loadWhole(
     course,
     texts,
     labs,
-    references: references.value,
+    references: withCitedWorks(references.value, course, texts),
     theme: theme.value,
     bundles: reader.bundles,
     broken: new Map(broken.map(({ page, own }) => [page, own])),

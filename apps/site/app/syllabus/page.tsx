@@ -117,7 +117,7 @@ function OneWeek({ number, week, language, assignment, lessons, labs, works }: W
             <dt>Paper</dt>
             <dd>
               <cite>{paper.link === null ? paper.title : <a href={paper.link}>{paper.title}</a>}</cite> (
-              {paper.by}, {paper.year})
+              {paper.by}, {paper.year || paper.when})
             </dd>
           </div>
         )}

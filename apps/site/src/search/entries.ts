@@ -31,7 +31,9 @@ export function entriesOf(
   const { parts, data } = course;
   const terms = [...data.definitions.values()].map(({ id, term, definition, source, language }): Entry => {
     const work = source === null ? undefined : data.works.get(source);
-    const texts = work ? [definition, `${work.authors.join(", ")}: ${work.title}`] : [definition];
+    const texts = work
+      ? [definition, [work.authors.join(", "), work.title].filter(Boolean).join(": ")]
+      : [definition];
     return { kind: "term", url: address(termPath(id)), title: term, within: "Glossary", texts, language };
   });
   const claims = [...data.claims.values()].map(({ id, sentence, source }): Entry => {

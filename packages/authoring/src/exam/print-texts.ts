@@ -17,9 +17,10 @@ export async function printQuiz(
   reader: CourseReader,
 ): Promise<Printed> {
   const { kind, context = "", ask, options, why, range } = question;
-  const { works, definitions } = loaded(await reader.references());
+  const { works, collection, definitions } = loaded(await reader.references());
+  const exported = lesson.mentions.flatMap(({ id }) => collection?.find(id)?.work ?? []);
   const mentioned = {
-    works: new Map(works.map((work) => [work.id, work])),
+    works: new Map([...exported, ...works].map((work) => [work.id, work])),
     definitions: new Map(definitions.map((definition) => [definition.id, definition])),
   };
   const html = (text: string) => markdownHtml(mentionsAsText(text, mentioned), lesson);

@@ -56,6 +56,22 @@ test("an entry without a link is plain text", () => {
   expect(html(<References works={[{ ...flp, link: null }]} />)).not.toContain("<a");
 });
 
+test("an exported work may have any id, editors, and no year or venue", () => {
+  const work = {
+    ...flp,
+    id: "DBLP:a/b",
+    isEdited: true,
+    title: "Why?",
+    venue: "",
+    when: "n.d.",
+    link: null,
+  } as const;
+  expect(html(<Cite work={work} />)).toContain('href="#reference-DBLP_3a_a_2f_b"');
+  expect(html(<References works={[{ ...work, authors: ["Jim Gray"] }]} />)).toContain(
+    '<li id="reference-DBLP_3a_a_2f_b">Jim Gray, editor. <cite>Why?</cite> n.d.</li>',
+  );
+});
+
 test("a term links to the glossary and is described by its definition", () => {
   const bivalent: Definition = { id: "bivalent", term: "bivalent", definition: "Undecided.", source: null };
   const word = html(<Term definition={bivalent} glossary="/glossary/" />);

@@ -1,8 +1,9 @@
-import { listed } from "@lightcone/base";
+import { escapeId, listed } from "@lightcone/base";
 import type { Work } from "@lightcone/lessons";
+import { Label } from "./label.tsx";
 
 /** The id of a work in the list of references. */
-export const referenceAnchor = (id: string) => `reference-${id}`;
+const referenceAnchor = (id: string) => `reference-${escapeId(id)}`;
 
 export type CiteProps = {
   readonly work: Work;
@@ -35,18 +36,22 @@ export function References({ works }: { readonly works: readonly Work[] }) {
   );
 }
 
-export function WorkEntry({ work: { authors, title, venue, when, link } }: { readonly work: Work }) {
+export function WorkEntry({ work }: { readonly work: Work }) {
+  const { authors, isEdited, title, titleHtml, venue, when, link } = work;
+  const role = !isEdited ? "" : authors.length === 1 ? ", editor" : ", editors";
+  const cited = (
+    <cite>
+      <Label text={title} html={titleHtml} />
+    </cite>
+  );
   return (
     <>
-      {listed(authors)}.{" "}
-      {link === null ? (
-        <cite>{title}</cite>
-      ) : (
-        <a href={link}>
-          <cite>{title}</cite>
-        </a>
-      )}
-      . {venue}, {when}.
+      {authors.length > 0 && `${sentence(listed(authors) + role)} `}
+      {link === null ? cited : <a href={link}>{cited}</a>}
+      {`${endOf(title)} ${sentence(venue === "" ? when : `${venue}, ${when}`)}`}
     </>
   );
 }
+
+const endOf = (text: string) => (/[.?!]$/.test(text) ? "" : ".");
+const sentence = (text: string) => text + endOf(text);

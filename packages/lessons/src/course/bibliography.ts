@@ -1,5 +1,5 @@
 /** Reads `content/bibliography.json`, the works that the course cites. */
-import { listed } from "@lightcone/base";
+import { groupBy, listed } from "@lightcone/base";
 import { z } from "zod";
 import type { LessonProblem } from "../text/ir.ts";
 import { readJson } from "../diagnostics/json.ts";
@@ -10,11 +10,16 @@ import { inFileOrder } from "../diagnostics/problem.ts";
 export type Work = {
   /** The id in `<Cite id="..." />`: `flp85`. */
   readonly id: string;
-  /** Full names, in the order of the publication. */
+  /** Full names, in the order of the publication. The last one may be "others". */
   readonly authors: readonly string[];
+  /** Present if the names are those of its editors. */
+  readonly isEdited?: true;
   readonly title: string;
-  /** The journal or conference, with volume and number. */
+  /** Present if the title has a formula. */
+  readonly titleHtml?: string | undefined;
+  /** The journal or conference, with volume and number; empty if it is unknown. */
   readonly venue: string;
+  /** 0 if it is unknown. */
   readonly year: number;
   /** The address of its DOI, or another address; null if neither is known. */
   readonly link: string | null;
@@ -48,7 +53,8 @@ const work = z.strictObject(
 );
 export const bibliographySchema = entriesById(work, {
   id,
-  whole: "Write one object: each key an id, each value a work.",
+  whole:
+    "Write one object: each key an id, each value a work. If this file is CSL JSON, rename it to bibliography.csl.json.",
 });
 
 export type BibliographyReading =
@@ -78,20 +84,23 @@ function familyName(name: string): string {
 }
 
 /** Up to three names. If there are more, only the first one is listed. */
-function authorsInShort(names: readonly string[]): string {
+export function authorsInShort(names: readonly string[]): string {
   return names.length > 3 ? `${names[0]} and others` : listed(names);
 }
 
-type Dated = { readonly id: string; readonly by: string; readonly year: number };
-
-export const withYears = (works: readonly Omit<Work, "when">[]): Work[] =>
-  works.map((each) => ({ ...each, when: yearOf(each, works) }));
-
-function yearOf({ id, by, year }: Dated, works: readonly Dated[]): string {
-  const sameNames = works.filter((other) => other.by === by && other.year === year);
-  const letter = "abcdefghij"[sameNames.findIndex((other) => other.id === id)]!;
-  return sameNames.length === 1 ? String(year) : `${year}${letter}`;
+export function withYears(works: readonly Omit<Work, "when">[]): Work[] {
+  const keyOf = ({ by, year }: Omit<Work, "when">) => `${year} ${by}`;
+  const alike = groupBy(works, keyOf);
+  return works.map((each) => {
+    const group = alike.get(keyOf(each))!;
+    const letters = group.length === 1 ? "" : lettersFor(group.indexOf(each));
+    return { ...each, when: each.year === 0 ? `n.d.${letters && `-${letters}`}` : `${each.year}${letters}` };
+  });
 }
+
+/** "a" to "z", and then "aa". */
+const lettersFor = (place: number): string =>
+  (place < 26 ? "" : lettersFor(Math.floor(place / 26) - 1)) + String.fromCharCode(97 + (place % 26));
 
 /** Works in the order of a list of references: by their authors, then by year. */
 export function inListOrder(works: readonly Work[]): Work[] {

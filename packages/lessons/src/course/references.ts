@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { readCollection, type Collection } from "../bibliography/collection.ts";
 import { readBibliography, type Work } from "./bibliography.ts";
 import type { CourseFolder } from "./course-folder.ts";
 import { readText } from "./course-texts.ts";
@@ -11,7 +12,10 @@ import { readClaims, type RecordedClaim } from "./recorded-claims.ts";
 
 /** Everything that a lesson can refer to by an id. */
 export type References = {
+  /** Those of `bibliography.json`. `loadWhole` adds the works of the collection that the course cites. */
   readonly works: readonly Work[];
+  /** Missing if the course has no BibTeX or CSL file. */
+  readonly collection?: Collection;
   readonly definitions: readonly Definition[];
   readonly claims: readonly RecordedClaim[];
   /** The ids of works that are in the bibliography although no lesson cites them. */
@@ -35,7 +39,7 @@ function readFurtherReading(json: string, file: string): Reading<string[]> {
   return { ok: true, value: reading.value.works, locate: (path) => reading.locate(["works", ...path]) };
 }
 
-/** Reads these four files of a course. A file that does not exist counts as an empty one. */
+/** Reads the files of references in a course. A file that does not exist counts as an empty one. */
 export async function readReferences(folder: CourseFolder): Promise<Loaded<References>> {
   const texts = await Promise.all(
     ["bibliography.json", "glossary.json", "claims.json", "further-reading.json"].map((path) =>
@@ -49,15 +53,17 @@ export async function readReferences(folder: CourseFolder): Promise<Loaded<Refer
   const words = readGlossary(glossary ?? "{}", folder.nameOf("glossary.json"));
   const claims = readClaims(recorded ?? "[]", folder.nameOf("claims.json"));
   const further = readFurtherReading(list ?? "[]", folder.nameOf("further-reading.json"));
-  if (!works.ok || !words.ok || !claims.ok || !further.ok) {
-    const problems = [works, words, claims, further].flatMap((part) => (part.ok ? [] : part.problems));
-    return { ok: false, problems };
+  const collection = await readCollection(folder, works.ok ? works.works : []);
+  if (!works.ok || !collection.ok || !words.ok || !claims.ok || !further.ok) {
+    const parts = [works, collection, words, claims, further];
+    return { ok: false, problems: parts.flatMap((part) => (part.ok ? [] : part.problems)) };
   }
   remember(further.value, further.locate);
   return {
     ok: true,
     value: {
       works: works.works,
+      ...(collection.value && { collection: collection.value }),
       definitions: words.definitions,
       claims: claims.claims,
       furtherReading: further.value,

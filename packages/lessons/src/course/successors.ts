@@ -1,4 +1,5 @@
 /** Where the parts of a renamed or split lesson are today. All functions are pure. */
+import { escapeId } from "@lightcone/base";
 import { parseCell } from "@lightcone/notebook";
 import { inputId } from "@lightcone/notebook/inputs";
 import { findSuccessors, textsOf } from "./course.ts";
@@ -38,7 +39,9 @@ export const anchorsOf = ({
   ...exercises.map(({ id }) => `exercise-${id}`),
   ...questions.map(({ id }) => `question-${id}`),
   ...drills.map(({ id }) => `drill-${id}`),
-  ...new Set(mentions.filter(({ element }) => element === "Cite").map(({ id }) => `reference-${id}`)),
+  ...new Set(
+    mentions.filter(({ element }) => element === "Cite").map(({ id }) => `reference-${escapeId(id)}`),
+  ),
 ];
 
 /** The ids of the cells that the lesson no longer has. `formerAnchors` leads their addresses to a heading. */

@@ -1,3 +1,4 @@
+import { brokenWork, collectionWarnings, workIds } from "../bibliography/cited-works.ts";
 import { textsOf } from "../course/course.ts";
 import type { Course, LessonIR, LessonProblem, Position } from "../text/ir.ts";
 import { anchorProblems, linkProblems } from "../text/links.ts";
@@ -12,14 +13,15 @@ const lessonSlugs = ({ parts }: Course) => parts.flatMap(({ lessons }) => lesson
 const ids = (entries: readonly { readonly id: string }[]) => entries.map(({ id }) => id);
 
 /** The works, terms, claims and lessons that a lesson refers to although they do not exist, and needed lessons that come later. */
-export function nameProblems(
-  lesson: LessonIR,
-  course: Course,
-  { works, definitions, claims }: References,
-): LessonProblem[] {
+export function nameProblems(lesson: LessonIR, course: Course, references: References): LessonProblem[] {
+  const { definitions, claims } = references;
   const slugs = lessonSlugs(course);
   return [
-    ...unknownMentions(lesson, { Cite: ids(works), Term: ids(definitions), Claim: ids(claims) }),
+    ...unknownMentions(lesson, { Cite: workIds(references), Term: ids(definitions), Claim: ids(claims) }),
+    ...lesson.mentions.flatMap(({ element, id, position }) => {
+      const broken = element === "Cite" ? brokenWork(references, id) : null;
+      return broken === null ? [] : { file: lesson.file, ...position, ...broken };
+    }),
     ...(slugs.includes(lesson.slug) ? needProblems([lesson], slugs) : []),
     ...(lesson.format === "markdown" ? [] : linkProblems([lesson], slugs)), // those of a note are among its warnings
   ];
@@ -33,20 +35,24 @@ export function nameProblems(
 export function courseProblems(
   course: Course,
   texts: readonly LessonIR[],
-  { works, definitions, furtherReading }: References,
+  references: References,
   nameOf: (path: string) => string,
 ): LessonProblem[] {
+  const { definitions, furtherReading } = references;
   const lessons = textsOf({ ...course, opening: null }).map(
     ({ slug, path }) =>
       texts.find((text) => text.slug === slug) ?? { slug, file: path, needs: [], readingMinutes: 0 },
   );
-  const known = ids(works);
+  const known = workIds(references);
   const unknown = (id: string, file: string, place: Position, message: string): LessonProblem[] => {
+    const broken = brokenWork(references, id);
+    if (broken !== null) return [{ file: nameOf(file), ...place, ...broken }];
     if (known.includes(id)) return [];
     const hint = `${didYouMean(id, known)}Correct the id, or add the work to ${nameOf("bibliography.json")}.`;
     return [{ file: nameOf(file), ...place, message, hint }];
   };
   return [
+    ...collectionWarnings(references, course, texts),
     // A copy may have lost an anchor, and its author cannot edit the included lessons that link to it.
     ...anchorProblems(
       course,

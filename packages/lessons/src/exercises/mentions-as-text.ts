@@ -1,3 +1,4 @@
+import { escapeId } from "@lightcone/base";
 import type { Work } from "../course/bibliography.ts";
 import type { Definition } from "../course/glossary.ts";
 
@@ -19,8 +20,9 @@ export function mentionsAsText(markdown: string, { works, definitions }: Mention
       if (work === undefined) return "";
       const at = valueOf(attributes, "at");
       const when = at === "" ? work.when : `${work.when}, ${at}`;
-      const text = /\binText\b/.test(attributes) ? `${work.by} (${when})` : `(${work.by} ${when})`;
-      return `[${text}](#reference-${id})`;
+      const by = work.by.replace(/[\\[\]*_$<`{~]/g, "\\$&");
+      const text = /\binText\b/.test(attributes) ? `${by} (${when})` : `(${by} ${when})`;
+      return `[${text}](#reference-${escapeId(id)})`;
     })
     .replace(
       /<Term\s([^>]*)\/>/g,
@@ -30,4 +32,4 @@ export function mentionsAsText(markdown: string, { works, definitions }: Mention
 }
 
 const valueOf = (attributes: string, name: string) =>
-  new RegExp(`(?:^|\\s)${name}\\s*=\\s*["']([^"']*)["']`).exec(attributes)?.[1] ?? "";
+  new RegExp(`(?:^|\\s)${name}\\s*=\\s*(["'])([^]*?)\\1`).exec(attributes)?.[2] ?? "";

@@ -1,5 +1,6 @@
 /** Adds the works, terms and claims of reused lessons to those of a course. If both use an id differently, ours gets a prefix. */
 import { isDeepStrictEqual } from "node:util";
+import { findWork } from "../bibliography/cited-works.ts";
 import { withYears } from "../course/bibliography.ts";
 import { inGlossaryOrder } from "../course/glossary.ts";
 import type { Element } from "../text/ir.ts";
@@ -15,8 +16,8 @@ const find = <Entry extends { readonly id: string }>(entries: readonly Entry[], 
 
 /** The fields in which two entries must agree to be the same; undefined for an unknown id. */
 const identityOf: Record<Element, (references: References, id: string) => unknown> = {
-  Cite({ works }, id) {
-    const work = find(works, id);
+  Cite(references, id) {
+    const work = findWork(references, id);
     return work && [work.title.toLowerCase(), work.year];
   },
   Term({ definitions }, id) {

@@ -45,7 +45,7 @@ describe("what a lesson names", () => {
     expect(
       unknownIn('Shown <Cite id="flp" />.', '<Term id="valency" />', '<Claim id="wars.visible">x</Claim>'),
     ).toEqual([
-      "7:7 there is no work `flp` — Did you mean `flp85`? The works are in bibliography.json.",
+      "7:7 there is no work `flp` — Did you mean `flp85`? The works are in bibliography.json, bibliography.bib or bibliography.csl.json.",
       "8:1 there is no term `valency` — The terms are in glossary.json.",
       "9:1 there is no claim `wars.visible` — Did you mean `wars.visibility`? If the claim is new, record it: `npx --no lightcone record --claims`.",
     ]);

@@ -33,7 +33,7 @@ export function readMentions(
 export type Known = Readonly<Record<Element, readonly string[]>>;
 
 const places: Readonly<Record<Element, string>> = {
-  Cite: "The works are in bibliography.json.",
+  Cite: "The works are in bibliography.json, bibliography.bib or bibliography.csl.json.",
   Term: "The terms are in glossary.json.",
   Claim: "If the claim is new, record it: `npx --no lightcone record --claims`.",
 };

@@ -107,13 +107,15 @@ export const elements: readonly Mistake[] = [
     name: "an unknown work",
     broken: 'Shown <Cite id="flp58" />.',
     fixed: 'Shown <Cite id="flp85" />.',
-    message: "7:7 there is no work `flp58` — Did you mean `flp85`? The works are in bibliography.json.",
+    message:
+      "7:7 there is no work `flp58` — Did you mean `flp85`? The works are in bibliography.json, bibliography.bib or bibliography.csl.json.",
   },
   {
     name: "the id of a work in capitals",
     broken: 'Shown <Cite id="FLP85" />.',
     fixed: 'Shown <Cite id="flp85" />.',
-    message: "7:7 there is no work `FLP85` — Did you mean `flp85`? The works are in bibliography.json.",
+    message:
+      "7:7 there is no work `FLP85` — Did you mean `flp85`? The works are in bibliography.json, bibliography.bib or bibliography.csl.json.",
   },
   {
     name: "an unknown term",

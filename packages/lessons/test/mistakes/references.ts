@@ -76,7 +76,7 @@ export const references: readonly Mistake[] = [
     broken: { "bibliography.json": "[]\n" },
     fixed: sound,
     message:
-      "bibliography.json:1:1 the bibliography must be keys with values, but it is a list — Write one object: each key an id, each value a work.",
+      "bibliography.json:1:1 the bibliography must be keys with values, but it is a list — Write one object: each key an id, each value a work. If this file is CSL JSON, rename it to bibliography.csl.json.",
   },
   {
     name: "a definition without a period",

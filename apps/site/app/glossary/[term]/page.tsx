@@ -32,7 +32,8 @@ export default async function TermPage({ params }: Props) {
         <p {...inLanguage(language)}>{definition}</p>
         {work && (
           <p className="source">
-            Source: <WorkEntry work={work} />
+            {/* This page has no style sheet for formulas. */}
+            Source: <WorkEntry work={{ ...work, titleHtml: undefined }} />
           </p>
         )}
         {first && (
