@@ -1,16 +1,15 @@
 import { bundleMDX } from "mdx-bundler";
-import rehypeKatex from "rehype-katex";
 import { type LineElement, rehypePrettyCode } from "rehype-pretty-code";
 import type { Processor } from "unified";
 import { withTargets } from "./files/written-addresses.ts";
 import { emptyHeaders } from "./text/empty-headers.ts";
-import { katexOptions, noteKatexOptions } from "./text/formulas.ts";
 import { loadHighlighter } from "./text/highlighter.ts";
 import type { LessonIR } from "./text/ir.ts";
 import { lessonPlugin } from "./text/lesson-plugin.ts";
 import { type PageLayout, pageLayout } from "./text/page-layout.ts";
 import { themes } from "./theme/code-colors.ts";
 import type { Tree } from "./text/tree.ts";
+import { typeset } from "./text/typeset.ts";
 
 export { labHtml, paragraphsOf } from "./labs/lab-text.ts";
 export { markdownHtml } from "./exercises/markdown-html.ts";
@@ -19,7 +18,7 @@ export { type Guide, type GuideBlock, readGuide } from "./text/guide.ts";
 export { highlight } from "./text/highlighter.ts";
 
 type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> &
-  Partial<Pick<LessonIR, "inputs" | "file" | "targets" | "format">>;
+  Partial<Pick<LessonIR, "inputs" | "file" | "targets" | "format" | "notation">>;
 
 /**
  * Compiles a lesson to code for `getMDXComponent` of mdx-bundler. The component needs `components` with `Cell`, which gets the `id`
@@ -28,7 +27,7 @@ type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> &
  * MDX is code: compile only lessons that you trust.
  */
 export async function compileLesson(
-  { tree, formerAnchors, inputs = [], file, targets, format }: Compiled,
+  { tree, formerAnchors, inputs = [], file, targets, format, notation }: Compiled,
   layout: PageLayout = {},
 ): Promise<string> {
   const { code } = await bundleMDX({
@@ -44,7 +43,7 @@ export async function compileLesson(
         [pageLayout, layout],
       ],
       rehypePlugins: [
-        [rehypeKatex, format === "markdown" ? noteKatexOptions() : katexOptions],
+        [typeset, { notation, format }],
         [rehypePrettyCode, codeOptions],
       ],
     }),

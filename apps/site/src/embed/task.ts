@@ -16,10 +16,15 @@ export function taskOf({ tree, file }: LessonIR, { id }: Pick<LessonExercise, "i
   const { start, end } = element.position;
   // Links and footnotes in the task may be defined anywhere in the lesson.
   const definitions = nodes.filter(({ type }) => type === "definition" || type === "footnoteDefinition");
+  const sharedParts = new Set(
+    withDescendants(element).map(({ position }) => (position?.start as Position | undefined)?.file),
+  );
   return {
     tree: { type: "root", children: [...element.children, ...definitions] } satisfies Tree,
-    contains: ({ position: { line } }: { readonly position: Position }) =>
-      line >= start.line && line <= end.line,
+    contains: ({ position }: { readonly position: Position }) =>
+      position.file === undefined
+        ? position.line >= start.line && position.line <= end.line
+        : sharedParts.has(position.file),
   };
 }
 

@@ -12,9 +12,14 @@ const backtick: Words = {
   hint: "Write a second one after the code, or `\\`` for the character.",
 };
 
+const outsideFormula: Words = {
+  message: "this command works only in a formula",
+  hint: "Put it between dollar signs, as in `$\\eqref{name}$`.",
+};
+
 /** Whether braces on the same line belong to a tag or to code, and only look like code of MDX because of this mistake. */
 export const bringsBraces = ({ message }: Words): boolean =>
-  message === tagEnd.message || message === backtick.message;
+  [tagEnd, backtick, outsideFormula].some((words) => words.message === message);
 
 export const openFormula: Words = {
   message: "this formula is never closed",
@@ -34,9 +39,9 @@ export const inText: readonly Mark[] = [
     hint: "Write `[^name]: ...` in a paragraph of its own, or use `<Sidenote>`.",
   },
   {
-    pattern: /(?<![\\\w])\[![A-Z]+\]/,
-    message: "Markdown has no boxes of this kind",
-    hint: "Write `<Sidenote>`, `<Question>` or `<Misconception>`.",
+    pattern: /(?<![\\\w])\[![A-Z]+(?: *#[^\]]*)?\]/,
+    message: "this does not begin a box",
+    hint: "Begin a quotation with `> [!NOTE]`. The other kinds are TIP, IMPORTANT, WARNING, CAUTION, DEFINITION, THEOREM, LEMMA, PROPOSITION, COROLLARY and PROOF.",
   },
   {
     pattern: /(?<![\\\w\]])\[[^\]]+\]\((?=\S|$)|(?<![\\\w\]])\[[^\]]+\] +\((?:$|https?:|mailto:|[/#.])/,
@@ -69,6 +74,10 @@ export const inText: readonly Mark[] = [
     hint: "Write `<mark>text</mark>`.",
   },
   { pattern: /(?<!\\)\$\$/, ...openFormula },
+  {
+    pattern: /(?<!\\)\\(?:(?:eq)?ref|label|(?:re)?newcommand)$/,
+    ...outsideFormula,
+  },
   {
     pattern: /(?<!\\)\](?:\(?(?:\/|#|https?:)[^\s)]*\)|\((?:\/|#|https?:))|\[[^\]\s(]*\((?:\/|#|https?:)/,
     message: "a bracket of this link is missing",
@@ -103,7 +112,7 @@ export const atStart: readonly Mark[] = [
   {
     pattern: /^:::/,
     message: "Markdown has no boxes of this kind",
-    hint: "Write `<Sidenote>`, `<Question>` or `<Misconception>`.",
+    hint: "Write `> [!NOTE]`, `<Sidenote>`, `<Question>` or `<Misconception>`.",
   },
   {
     pattern: /^(?:[-+•·–—*](?=[^\s*+-]).*(?:\n|$)){2,}|^[•·]\s/,

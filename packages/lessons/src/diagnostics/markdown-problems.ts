@@ -2,7 +2,10 @@
 import { visit } from "unist-util-visit";
 import type { LessonProblem } from "../text/ir.ts";
 import { atStart, inText, openFormula, type Words } from "./markdown-marks.ts";
+import { theoremMarker } from "../text/theorems.ts";
 import type { Tree, TreeNode } from "../text/tree.ts";
+
+const boxMarker = new RegExp(`^\\[!(?:note|tip|important|warning|caution)\\]|${theoremMarker.source}`, "i");
 
 export function markdownProblems(tree: Tree, text: string, file: string): LessonProblem[] {
   const problems: LessonProblem[] = [];
@@ -13,6 +16,7 @@ export function markdownProblems(tree: Tree, text: string, file: string): Lesson
     problems.push({ file, line: before.length, column: before.at(-1)!.length + 1, message, hint });
   };
   const sourceOf = ({ position }: TreeNode) => text.slice(position!.start.offset, position!.end.offset);
+  const openings = new Set<TreeNode | undefined>(); // the first texts of quotations
 
   visit(tree, (node, _, parent) => {
     if ("name" in node && node.name === "svg") return "skip";
@@ -56,15 +60,19 @@ export function markdownProblems(tree: Tree, text: string, file: string): Lesson
           hint: "Write `\\|` for the character inside a cell, or add a column to the first two lines.",
         });
     }
-    if (node.type === "math" && !/\${2,}\s*$/.test(sourceOf(node).slice(2))) report(start, openFormula);
+    if (node.type === "math" && !/(?:\${2,}|\\\])\s*$/.test(sourceOf(node).slice(2)))
+      report(start, openFormula);
+    if (node.type === "blockquote" && node.children[0]?.type === "paragraph")
+      openings.add(node.children[0].children[0]);
     if (node.type !== "text" || parent?.position === undefined) return;
     // Text beside an address without brackets has no position of its own.
     const source = node.position ? sourceOf(node) : node.value;
     const from = node.position
       ? start
       : parent.position.start.offset! + Math.max(0, sourceOf(parent).indexOf(source));
+    const prose = openings.has(node) ? source.replace(boxMarker, ({ length }) => " ".repeat(length)) : source;
     for (const mark of inText) {
-      const index = source.search(mark.pattern);
+      const index = prose.search(mark.pattern);
       if (index < 0) continue;
       report(from + index, mark);
       return;

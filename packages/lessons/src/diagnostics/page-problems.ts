@@ -1,5 +1,4 @@
 /** The mistakes in a lesson's text that would break its page or change what it shows. */
-import { addressProblems } from "../text/addresses.ts";
 import { elementProblems } from "./element-problems.ts";
 import type { LessonProblem } from "../text/ir.ts";
 import { bringsBraces } from "./markdown-marks.ts";
@@ -9,7 +8,7 @@ import type { Tree } from "../text/tree.ts";
 
 export function pageProblems(
   tree: Tree,
-  { text, file, elements, anchors, isNotebook = false }: PageSource,
+  { text, file, elements, isNotebook = false }: PageSource,
 ): readonly LessonProblem[] {
   // The writer of a notebook has already seen what Markdown makes of the text.
   const inMarkdown = isNotebook ? [] : markdownProblems(tree, text, file);
@@ -18,7 +17,6 @@ export function pageProblems(
     ...unknownNames(tree, elements, file).filter(({ line }) => !lines.includes(line)),
     ...elementProblems(tree, file),
     ...inMarkdown,
-    ...addressProblems(tree, anchors, file),
   ];
 }
 
@@ -28,7 +26,5 @@ type PageSource = {
   readonly file: string;
   /** The elements that the page has. */
   readonly elements: readonly string[];
-  /** The anchors of the page. */
-  readonly anchors: readonly string[];
   readonly isNotebook?: boolean;
 };

@@ -19,7 +19,9 @@ type Placed = { readonly position?: { readonly start: Position } | undefined };
 
 export type Warn = (node: Placed, message: string, hint: string) => void;
 
+/** In `{ file, ...startOf(node) }`, the file of a shared part replaces that of the lesson. */
 export const startOf = ({ position }: Placed): Position => ({
   line: position?.start.line ?? 1,
   column: position?.start.column ?? 1,
+  ...(position?.start.file !== undefined && { file: position.start.file }),
 });

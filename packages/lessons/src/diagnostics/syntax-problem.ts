@@ -145,7 +145,7 @@ function inBraces(text: string, reason: string, end: number): Found | null {
 
 /** The brace before `end` that is not closed before it. Braces in code, in formulas and after a backslash do not count. */
 function openBrace(text: string, end: number): number {
-  const quiet = /^(`{3,}|~{3,})[^]*?^\1|`[^`\n]+`|\$\$[^]*?\$\$|\$[^$\n]+\$|\\[{}]/gm;
+  const quiet = /^(`{3,}|~{3,})[^]*?^\1|`[^`\n]+`|\$\$[^]*?\$\$|\$[^$\n]+\$|\\\([^()\n]*\\\)|\\[{}]/gm;
   const visible = text.slice(0, end).replace(quiet, (hidden) => " ".repeat(hidden.length));
   const open: number[] = [];
   for (const { 0: brace, index } of visible.matchAll(/[{}]/g)) {

@@ -1,4 +1,4 @@
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem, Notation } from "../text/ir.ts";
 import { isKebabCase, toKebabCase } from "../course/names.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { hintProblems } from "./hint-problems.ts";
@@ -20,6 +20,7 @@ export function readExerciseFolder(
   files: ExerciseFiles,
   id: string,
   { file, line, column }: { file: string; line: number; column: number },
+  notation?: Notation,
 ): { readonly texts: Texts | null; readonly problems: readonly LessonProblem[] } {
   const folder = `exercises/${id}/`;
   const base = file.replace(/[^/]+$/, "");
@@ -77,7 +78,7 @@ export function readExerciseFolder(
       );
   }
   const hintsFile = `${folder}hints.md`;
-  problems.push(...hintProblems(files[hintsFile] ?? "", `${base}${hintsFile}`));
+  problems.push(...hintProblems(files[hintsFile] ?? "", `${base}${hintsFile}`, notation));
   if (problems.length > 0) return { texts: null, problems };
   const hints = (files[hintsFile] ?? "").split(/^---[ \t]*$/m).map((hint) => hint.trim());
   return {

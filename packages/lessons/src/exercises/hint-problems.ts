@@ -1,20 +1,19 @@
-import remarkGfm from "remark-gfm";
-import remarkMath from "remark-math";
-import remarkParse from "remark-parse";
-import { unified } from "unified";
 import { visit } from "unist-util-visit";
+import { decoded } from "../text/addresses.ts";
 import { formulaProblems } from "../text/formulas.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem, Notation } from "../text/ir.ts";
 import { markdownProblems } from "../diagnostics/markdown-problems.ts";
-
-const markdown = unified().use(remarkParse).use(remarkGfm).use(remarkMath);
+import { markDisplayed } from "../text/notation.ts";
+import { markerOf } from "../text/theorems.ts";
+import { markdown } from "./markdown-html.ts";
 
 /** The mistakes in the hints of an exercise, which are Markdown without elements. */
-export function hintProblems(text: string, file: string): LessonProblem[] {
+export function hintProblems(text: string, file: string, notation?: Notation): LessonProblem[] {
   // The rules between hints would make headings of the text before them.
   const source = text.replace(/^---[ \t]*$/gm, (rule) => " ".repeat(rule.length));
   const tree = markdown.parse(source);
-  const problems = [...formulaProblems(tree, file), ...markdownProblems(tree, source, file)];
+  markDisplayed(tree, source);
+  const problems = [...formulaProblems(tree, file, notation), ...markdownProblems(tree, source, file)];
   visit(tree, (node) => {
     const at = node.position?.start ?? { line: 1, column: 1 };
     const report = (message: string, hint: string) =>
@@ -23,6 +22,16 @@ export function hintProblems(text: string, file: string): LessonProblem[] {
       report(
         "hints have no elements, so this one would disappear",
         "Write only Markdown, or `\\<` for the character.",
+      );
+    if (markerOf(node) !== null)
+      report(
+        "a hint cannot contain this box",
+        "Move it into the lesson, and refer to it with `[](#anchor)`.",
+      );
+    if (node.type === "link" && node.children.length === 0 && !notation?.theorems[decoded(node.url.slice(1))])
+      report(
+        "this link has no text",
+        "Write `[text](address)`, or the anchor of one of the lesson's theorems.",
       );
     if (node.type === "thematicBreak")
       report("this line does not separate two hints", "Write `---`: three hyphens and nothing else.");

@@ -2,7 +2,7 @@ import { notebook, parseCell } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
 import { importedNames } from "../components/read-imports.ts";
 import { readDrill } from "../drills/read-drill.ts";
-import type { LessonCell, LessonDrill, LessonProblem } from "../text/ir.ts";
+import type { LessonCell, LessonDrill, LessonProblem, Notation } from "../text/ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { idOf, type Tree } from "../text/tree.ts";
 import { readExerciseFolder, strayFolders, type ExerciseFiles } from "./exercise-files.ts";
@@ -21,7 +21,7 @@ export type ExerciseReading = {
 export function readExercises(
   tree: Tree,
   text: string,
-  lesson: QuestionContext & { readonly files: ExerciseFiles },
+  lesson: QuestionContext & { readonly files: ExerciseFiles; readonly notation: Notation },
 ): ExerciseReading {
   const { file, cells, files } = lesson;
   const exercises: LessonExercise[] = [];
@@ -64,7 +64,7 @@ export function readExercises(
       }
       for (const name of [value.id, ...value.formerIds]) take(name);
       claimed.push(value.id);
-      const { texts, problems: inFolder } = readExerciseFolder(files, value.id, at);
+      const { texts, problems: inFolder } = readExerciseFolder(files, value.id, at, lesson.notation);
       problems.push(...inFolder);
       if (texts === null) return;
       const { graded, ...attributes } = value;

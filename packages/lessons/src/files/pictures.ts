@@ -8,6 +8,8 @@ const isElsewhere = (url: string) => /^(?:[a-z][a-z\d+.-]*:|\/)/i.test(url);
 /** The pictures of a text whose files are in its folder: `![A ring of nodes](ring.png)`. */
 export const picturesAmong = (addresses: readonly WrittenAddress[]): LessonPicture[] =>
   addresses
-    .filter(({ kind, url }) => kind === "medium" && !isElsewhere(url))
+    .filter(
+      ({ kind, url, position }) => kind === "medium" && position.file === undefined && !isElsewhere(url),
+    )
     .map(({ url, position }) => ({ path: decoded(url).replace(/^(?:\.\/)+/, ""), position }))
     .filter(({ path }) => path !== "" && !path.split("/").includes(".."));

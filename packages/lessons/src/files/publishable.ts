@@ -30,6 +30,9 @@ export function publishedName(path: string): string {
 
 export const isOutside = (path: string): boolean => /^(?:\.\.(?:\/|$)|\/|[a-z]:\/)/i.test(path);
 
+export const isHidden = (path: string): boolean =>
+  /(?:^|\/)(?:\.(?!(?:gitbook\/assets|attachments)\/)|node_modules\/)/i.test(path);
+
 /** The path of an existing file from the folder `root`, without symbolic links. */
 export async function realPathOf(folder: CourseFolder, path: string, root = ""): Promise<string> {
   const [file, top] = await Promise.all([folder.locate(path), folder.locate(root)]);
@@ -44,8 +47,7 @@ export async function reasonToHide(folder: CourseFolder, path: string, root = ""
   const inside = await realPathOf(folder, path, root);
   const both = [inside, path.slice(root.length)];
   if (both.some(isOutside)) return "is outside the folder of the course";
-  if (both.some((each) => /(?:^|\/)(?:\.(?!(?:gitbook\/assets|attachments)\/)|node_modules\/)/i.test(each)))
-    return "is hidden or installed";
+  if (both.some(isHidden)) return "is hidden or installed";
   if (/\.(?:mdx?|markdown)\b[^/]*$/i.test(inside) && !/\.(?:pdf|png|svg|jpe?g)$/i.test(inside))
     return "is not a lesson of course.json";
   if (/^course\.json|(?:^|\/)recorded\/.*\.json$/i.test(inside) || (await isAnswer(folder, root + inside)))

@@ -15,7 +15,7 @@ export const readAddresses = (tree: Tree, file: string, isStrict = false): Writt
   addressesIn(tree).map(({ url, kind, node }) => ({
     url,
     kind,
-    file,
+    file: startOf(node).file ?? file,
     position: startOf(node),
     ...("alt" in node && !node.alt && elementOf(node, url) === "img" && { lacksDescription: true }),
     ...(isStrict && /^(?:link|linkReference|image)$/.test(node.type) && { isStrict }),
@@ -33,7 +33,8 @@ export const withTargets =
   ({ file = "", targets = {}, address = (path) => path }: Origin) =>
   (tree: Tree): void => {
     for (const found of addressesIn(tree)) {
-      const { url, ...rest } = targets[targetKey({ ...found, file })] ?? { url: found.url };
+      const key = targetKey({ ...found, file: startOf(found.node).file ?? file });
+      const { url, ...rest } = targets[key] ?? { url: found.url };
       found.replace({
         ...rest,
         url: url !== null && /^\/(?!\/)/.test(url) ? address(url as `/${string}`) : url,

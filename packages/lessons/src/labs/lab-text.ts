@@ -1,7 +1,6 @@
 /** The Markdown of a lab, for its page and for the search. */
-import { toHtml } from "hast-util-to-html";
 import { visit } from "unist-util-visit";
-import { markdown } from "../exercises/markdown-html.ts";
+import { markdown, parseAside, treeHtml } from "../exercises/markdown-html.ts";
 import { withTargets, type Origin } from "../files/written-addresses.ts";
 import { loadHighlighter } from "../text/highlighter.ts";
 import { themes } from "../theme/code-colors.ts";
@@ -10,7 +9,7 @@ import { textOf } from "../text/tree.ts";
 /** HTML with colored code, and with tables that scroll. The text must be trusted. */
 export async function labHtml(text: string, origin: Origin): Promise<string> {
   const highlighter = await loadHighlighter();
-  const tree = markdown.parse(text);
+  const tree = parseAside(text);
   withTargets(origin)(tree);
   visit(tree, (node) => {
     if (node.type === "html") Object.assign(node, { type: "text" }); // as in List<Entry>
@@ -23,7 +22,7 @@ export async function labHtml(text: string, origin: Origin): Promise<string> {
     });
     node.data = { hChildren: colored.children.filter((child) => child.type === "element") };
   });
-  return toHtml(markdown.runSync(tree))
+  return treeHtml(tree)
     .replaceAll("<table>", '<div class="lc-table" role="group" aria-label="Table" tabindex="0"><table>')
     .replaceAll("</table>", "</table></div>");
 }

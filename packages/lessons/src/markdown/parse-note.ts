@@ -1,26 +1,18 @@
 /** Reads a lesson in Markdown as GitHub does. Only its cells can have errors. */
-import remarkGemoji from "remark-gemoji";
-import { remarkAlert } from "remark-github-blockquote-alert";
-import { visit } from "unist-util-visit";
 import { ownAnchors } from "../text/addresses.ts";
-import { readCells } from "../text/cells.ts";
 import { picturesAmong } from "../files/pictures.ts";
 import { readAddresses } from "../files/written-addresses.ts";
 import type { LessonProblem } from "../text/ir.ts";
 import type { LessonReading, LessonSource } from "../text/parse-lesson.ts";
-import { asWarning, inFileOrder, isError, startOf, type Warn } from "../diagnostics/problem.ts";
+import { inFileOrder, isError, type Warn } from "../diagnostics/problem.ts";
 import { proseNumbers } from "../text/prose-numbers.ts";
 import { readingMinutes } from "../text/reading-time.ts";
-import { idOf, textOf, type Tree } from "../text/tree.ts";
-import { removeInnerComments } from "./inner-comments.ts";
-import { prepareFormulas } from "./note-formulas.ts";
+import { nameLanguages, showAlerts, showEmoji } from "./github-marks.ts";
+import { notationField, prepareFormulas, type Formula } from "../text/notation.ts";
+import { readTheorems } from "../text/theorems.ts";
 import { readNoteHead } from "./note-head.ts";
+import { parseNoteText, warnIn } from "./note-text.ts";
 import { readOutline } from "./outline.ts";
-import { publicText, withoutSplitComments } from "./private-text.ts";
-import { withSafeHtml } from "./safe-html.ts";
-import { parseGitHubMarkdown } from "./syntax.ts";
-import { escapeUnknownTags } from "./tags.ts";
-import { unconvertedWarnings } from "./unconverted.ts";
 import { sizeProblem, tooDeep, isTooDeep } from "./limits.ts";
 
 export function parseNote(
@@ -44,29 +36,16 @@ export function parseNote(
 }
 
 function readNote(text: string, { file, slug }: LessonSource, problems: LessonProblem[]): LessonReading {
-  const warn: Warn = (node, message, hint) =>
-    void problems.push(asWarning({ file, ...startOf(node), message, hint }));
-  const { rest: belowHead, isDraft, ...head } = readNoteHead(text);
-  const { written, rest } = parseText(belowHead);
-  const body = publicText(written, rest);
-  removeInnerComments(written);
-  const { cells, problems: inFences } = readCells(written, rest, file);
-  const lines = rest.split("\n");
-  problems.push(
-    ...inFences.map((problem) =>
-      /\bts\s+cell\b|\bcell\s+id=/.test(lines[problem.line - 1]!) ? problem : asWarning(problem),
-    ),
+  const warn = warnIn(file, problems);
+  const { rest, isDraft, ...head } = readNoteHead(text);
+  const { tree, body, cells, prepared } = parseNoteText(rest, file, problems, (written) =>
+    prepareFormulas(written, (node, error) => showAsCode(node, error, warn), "markdown"),
   );
-  problems.push(...unconvertedWarnings(written, rest, file));
-  prepareFormulas(written, rest, warn);
-  escapeUnknownTags(written, rest, warn);
-  const tree = withSafeHtml(written, warn);
   showEmoji(tree);
   const { title, ...outline } = readOutline(tree, head.title);
+  const theorems = readTheorems(tree, ownAnchors(tree), warn);
   showAlerts(tree);
-  visit(tree, "code", (node) => {
-    if (idOf(node) === undefined) node.lang = /[\w+#-]+/.exec(node.lang ?? "")?.[0].toLowerCase() ?? "text";
-  });
+  nameLanguages(tree, "text");
   if (problems.some(isError)) return { ok: false, problems: inFileOrder(problems) };
   const addresses = readAddresses(tree, file);
   return {
@@ -79,6 +58,7 @@ function readNote(text: string, { file, slug }: LessonSource, problems: LessonPr
       cells,
       body,
       tree,
+      ...notationField({ ...prepared, theorems }),
       inputs: [],
       exercises: [],
       questions: [],
@@ -97,34 +77,15 @@ function readNote(text: string, { file, slug }: LessonSource, problems: LessonPr
   };
 }
 
-function parseText(text: string): { written: Tree; rest: string } {
-  const written = parseGitHubMarkdown(text);
-  const rest = withoutSplitComments(written, text);
-  return rest === text ? { written, rest } : parseText(rest);
-}
-
-/** The plugin gets only whole words. It would also find an emoji in the key `user:100:name`. */
-function showEmoji(tree: Tree): void {
-  const convert = remarkGemoji();
-  visit(tree, "text", (node) => {
-    node.value = node.value.replace(/(?<![\w:])(?::[\w+-]+:)+(?!\w)/g, (value) => {
-      const word: Tree = { type: "root", children: [{ type: "text", value }] };
-      convert(word);
-      return textOf(word);
-    });
-  });
-}
-
-function showAlerts(tree: Tree): void {
-  visit(tree, "blockquote", ({ children }) => {
-    for (const block of children) {
-      if (block.type !== "paragraph") continue;
-      const first = (block.children[0] ??= { type: "text", value: "" });
-      // The plugin would drop text on the line of the marker.
-      if (first.type === "text") first.value = first.value.replace(/^(\[!\w+\])(?=.)/, "$1\n");
-    }
-  });
-  (remarkAlert as () => (tree: Tree) => void)()(tree);
+function showAsCode(node: Formula, error: unknown, warn: Warn): void {
+  const { message, rawMessage = message } = error as Error & { rawMessage?: string };
+  warn(
+    node,
+    `the page shows this formula as code: ${rawMessage}`,
+    "Correct it. If the dollar sign does not begin a formula, write `\\$`.",
+  );
+  const type = node.type === "inlineMath" ? "inlineCode" : "code";
+  Object.assign(node, { type, lang: "latex", data: undefined });
 }
 
 function titleOfFile(file: string, slug: string): string {

@@ -5,6 +5,7 @@ import { innerComments } from "./inner-comments.ts";
 import { comments, lineBreaksOf } from "./tags.ts";
 
 export type Range = { readonly start: number; readonly end: number };
+export type Replacement = Range & { readonly text?: string };
 
 export const rangeOf = ({ position }: TreeNode): Range => ({
   start: position!.start.offset!,
@@ -18,12 +19,12 @@ export function rangesOf(tree: Tree, isWanted: (node: TreeNode) => boolean): Ran
 }
 
 /** Replaces parts of a text, by default without moving the lines after them. */
-export function without(text: string, ranges: Range[], replace = lineBreaksOf): string {
+export function without(text: string, ranges: Replacement[], replace = lineBreaksOf): string {
   let kept = "";
   let from = 0;
-  for (const { start, end } of ranges.sort((a, b) => a.start - b.start)) {
+  for (const { start, end, text: own } of ranges.sort((a, b) => a.start - b.start)) {
     if (start < from) continue;
-    kept += text.slice(from, start) + replace(text.slice(start, end));
+    kept += text.slice(from, start) + (own ?? replace(text.slice(start, end)));
     from = end;
   }
   return kept + text.slice(from);
@@ -62,11 +63,15 @@ export function publicText(tree: Tree, text: string): string {
 }
 
 /** The text of valid MDX without its comments. */
-export function publicMdx(tree: Tree, text: string): string {
+export function publicMdx(tree: Tree, text: string, replacements: readonly Replacement[] = []): string {
   const isComment = (node: TreeNode) =>
     (node.type === "mdxFlowExpression" || node.type === "mdxTextExpression") &&
     node.data?.estree?.body.length === 0;
-  return without(text, [...rangesOf(tree, isComment), ...innerComments(tree, text)], () => "");
+  return without(
+    text,
+    [...replacements, ...rangesOf(tree, isComment), ...innerComments(tree, text)],
+    () => "",
+  );
 }
 
 /** The text with spaces in place of its code. */

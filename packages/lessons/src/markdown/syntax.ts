@@ -2,16 +2,20 @@
 import remarkGfm from "remark-gfm";
 import remarkMath from "remark-math";
 import remarkParse from "remark-parse";
-import { unified, type Data, type Processor } from "unified";
+import { unified, type Processor } from "unified";
+import { texDelimiters, type Construct } from "../text/tex-delimiters.ts";
 import type { Tree } from "../text/tree.ts";
-
-type Extension = NonNullable<Data["micromarkExtensions"]>[number];
-type Construct = Exclude<NonNullable<Extension["text"]>[string], undefined | unknown[]>;
 
 const dollar = "$".charCodeAt(0);
 
 export const parseGitHubMarkdown = (text: string): Tree =>
-  unified().use(remarkParse).use(remarkGfm).use(remarkMath).use(withPlainDollars, text).parse(text);
+  unified()
+    .use(remarkParse)
+    .use(remarkGfm)
+    .use(remarkMath)
+    .use(withPlainDollars, text)
+    .use(texDelimiters)
+    .parse(text);
 
 /**
  * Narrows the syntax that remark-math has just added. On its own, it reads "$5 or $10" as a formula, and the whole rest of a file

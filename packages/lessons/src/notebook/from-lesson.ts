@@ -5,6 +5,7 @@ import { targetKey } from "../files/types.ts";
 import type { LessonExercise, LessonIR, LessonQuestion } from "../text/ir.ts";
 import { fenced, piecesOf, textBreak } from "./fences.ts";
 import { attributeOf } from "./loose-tags.ts";
+import { notationWriter } from "./lesson-notation.ts";
 import { looseBlocks } from "./loose.ts";
 import type { NotebookDocument } from "./types.ts";
 import { writeBlock } from "./write.ts";
@@ -14,16 +15,19 @@ import { writeBlock } from "./write.ts";
  * get a folded answer. An exercise becomes its task and a cell with its id.
  */
 export function notebookOfLesson(lesson: LessonIR, names: Mentioned): NotebookDocument {
-  const { title, summary, objectives, body, slug, file, targets = {} } = lesson;
+  const { title, summary, objectives, body, slug, targets = {} } = lesson;
+  const writeNotation = notationWriter(lesson);
+  const fileOf = fileFinder(lesson);
   const pieces = piecesOf(body).map(({ text, cell }) => {
     if (cell !== null) return text;
-    const plain = mentionsAsText(withoutQuestions(text, lesson.questions), names)
+    const plain = mentionsAsText(writeNotation(withoutQuestions(text, lesson.questions)), names)
       .replace(/\[([^[\]]*)\]\(#reference-[^)]*\)/g, "$1")
       .replaceAll("](#", `](/lessons/${slug}/#`)
       .replace(
         /(!?)\[([^[\]]*)\]\((?:<([^<>]*)>|([^\s()]+))[^()]*\)/g,
         (whole, mark: string, label: string, long?: string, url: string = long!) => {
           const kind = mark === "" ? "link" : "medium";
+          const file = fileOf(`${kind} ${url}`);
           const target = [url, encodeURI(url)]
             .map((url) => targets[targetKey({ file, kind, url })])
             .find(Boolean);
@@ -41,6 +45,16 @@ export function notebookOfLesson(lesson: LessonIR, names: Mentioned): NotebookDo
     ...(summary !== "" && { summary }),
     ...(objectives.length > 0 && { objectives }),
     blocks: looseBlocks(pieces.join("\n\n")).blocks,
+  };
+}
+
+/** Gives the file of each address in the order of the text. In a shared part, the same path means another file. */
+function fileFinder({ file, addresses }: LessonIR): (kindAndUrl: string) => string {
+  const files = new Map(addresses.map(({ kind, url }) => [`${kind} ${url}`, [] as string[]]));
+  for (const address of addresses) files.get(`${address.kind} ${address.url}`)!.push(address.file);
+  return (kindAndUrl) => {
+    const waiting = files.get(kindAndUrl) ?? [];
+    return (waiting.length > 1 ? waiting.shift() : waiting[0]) ?? file;
   };
 }
 

@@ -37,7 +37,7 @@ const isOpenFormula = (node: TreeNode, text: string): boolean =>
 export function parseText(text: string, file: string): Read<Tree> {
   const excess = textExcess(text);
   if (excess !== null) return { ok: false, problems: [{ file, column: 1, ...excess }] };
-  const parsed = withinDepth(() => parseTree(text, file));
+  const parsed = withinDepth(() => parseTree(text, file, "notebook"));
   if (parsed === null) return { ok: false, problems: [{ file, line: 1, column: 1, ...tooDeep }] };
   const { tree, problem } = parsed;
   if (problem !== null) return { ok: false, problems: [forNotebook(problem)] };

@@ -1,9 +1,10 @@
 /** The addresses of links in a lesson. */
-import { visit } from "unist-util-visit";
+import { SKIP, visit } from "unist-util-visit";
 import { slugOf } from "./headings.ts";
 import type { LessonProblem } from "./ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
-import { idOf, textOf, type Tree } from "./tree.ts";
+import { startOf } from "../diagnostics/problem.ts";
+import { idOf, textOf, type Tree, type TreeNode } from "./tree.ts";
 
 /** The pages of the site besides those of lessons and terms. A test of the site compares them with its folders. */
 export const sitePages: readonly string[] = [
@@ -35,15 +36,19 @@ export function addressProblems(tree: Tree, anchors: readonly string[], file: st
     const isNamed =
       node.type === "definition" || textOf(node) !== "" || node.children.some(({ type }) => type !== "text");
     if (isNamed && /^(?![a-z][a-z\d+.-]*:)[^/#]/i.test(node.url)) return;
-    const found = isNamed
-      ? addressMistake(node.url, own)
-      : { message: "this link has no text", hint: "Write `[text](address)`." };
+    const found = isNamed ? addressMistake(node.url, own) : withoutText(node.url, own);
     if (found === null) return;
-    const { line, column } = node.position.start;
-    problems.push({ file, line, column, ...found });
+    problems.push({ file, ...startOf(node), ...found });
   });
   return problems;
 }
+
+/** A link to a theorem has its text by now. */
+const withoutText = (url: string, anchors: ReadonlySet<string>): Words =>
+  (url.startsWith("#") ? addressMistake(url, anchors) : null) ?? {
+    message: "this link has no text",
+    hint: "Write `[text](address)`.",
+  };
 
 /** The anchors that the elements of a text define. */
 export function ownAnchors(tree: Tree): string[] {
@@ -51,14 +56,30 @@ export function ownAnchors(tree: Tree): string[] {
   visit(tree, (node) => {
     // Another check asks for `##` here, and then the anchor exists.
     if (node.type === "heading" && node.depth === 1) anchors.push(slugOf(textOf(node)));
-    if (node.type !== "code" && idOf(node) !== undefined) anchors.push(idOf(node)!);
-    if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
-    for (const one of node.attributes) {
-      if (one.type !== "mdxJsxAttribute" || typeof one.value !== "string") continue;
-      if (one.name === "id" || (one.name === "name" && node.name === "a")) anchors.push(one.value);
-    }
+    anchors.push(...anchorsOfNode(node));
   });
   return anchors;
+}
+
+/** The anchors in MDX to which other lessons can link, besides those of sections: theorems, deeper headings and HTML. */
+export function innerAnchors(tree: Tree): string[] {
+  const anchors: string[] = [];
+  visit(tree, (node) => {
+    if ("name" in node && node.name === "svg") return SKIP;
+    const isHtml = "name" in node && /^[a-z]/.test(node.name ?? "");
+    if (isHtml || node.type === "blockquote" || (node.type === "heading" && node.depth > 3))
+      anchors.push(...anchorsOfNode(node));
+    return;
+  });
+  return anchors;
+}
+
+function anchorsOfNode(node: TreeNode): string[] {
+  if (!("attributes" in node)) return node.type === "code" || idOf(node) === undefined ? [] : [idOf(node)!];
+  return node.attributes.flatMap((one) => {
+    if (one.type !== "mdxJsxAttribute" || typeof one.value !== "string") return [];
+    return one.name === "id" || (one.name === "name" && node.name === "a") ? one.value : [];
+  });
 }
 
 export function decoded(url: string): string {

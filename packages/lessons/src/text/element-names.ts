@@ -34,6 +34,9 @@ export const selfClosing: readonly string[] = [
   "Drill",
 ];
 
+/** The HTML for pictures, videos, sounds and frames. */
+export const mediaElements: readonly string[] = "audio iframe img picture source track video".split(" ");
+
 const voids = "area base br col embed hr img input link meta source track wbr".split(" ");
 
 /** HTML for text, tables and forms. Drawings in `<svg>` have many more names. */
@@ -52,6 +55,7 @@ const html = new Set([
     " ",
   ),
   ..."td template textarea tfoot th thead time tr u ul var video".split(" "),
+  ..."big center font strike tt".split(" "), // obsolete, but GitHub shows them
 ]);
 
 const blocks = new Set(

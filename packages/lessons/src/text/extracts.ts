@@ -1,13 +1,12 @@
 /** Parts of a lesson's text as HTML, for pages that show them without the lesson. */
-import { toHtml } from "hast-util-to-html";
 import { visit } from "unist-util-visit";
-import { markdown } from "../exercises/markdown-html.ts";
+import { treeHtml } from "../exercises/markdown-html.ts";
 import type { Mentioned } from "../exercises/mentions-as-text.ts";
 import { withTargets, type Origin } from "../files/written-addresses.ts";
 import type { LessonIR } from "./ir.ts";
 import { idOf, textOf, type Tree, type TreeNode } from "./tree.ts";
 
-type Source = Pick<LessonIR, "tree" | "cells"> & Origin;
+type Source = Pick<LessonIR, "tree" | "cells" | "notation" | "format"> & Origin;
 
 const nameOf = (node: TreeNode) => ("attributes" in node ? node.name : null);
 const attributeOf = (node: TreeNode, name: string) =>
@@ -74,5 +73,5 @@ function htmlOf(nodes: readonly TreeNode[], lesson: Source, { works, definitions
   const links = lesson.tree!.children.filter(({ type }) => type === "definition");
   const tree = structuredClone({ type: "root", children: [...nodes.flatMap(plain), ...links] }) as Tree;
   withTargets(lesson)(tree);
-  return toHtml(markdown.runSync(tree));
+  return treeHtml(tree, lesson);
 }

@@ -1,54 +1,86 @@
 import katex from "katex";
 import { visit } from "unist-util-visit";
-import type { LessonProblem } from "./ir.ts";
-import { isPrice, price } from "../diagnostics/markdown-marks.ts";
+import type { LessonProblem, Notation } from "./ir.ts";
+import { isPrice, price, type Words } from "../diagnostics/markdown-marks.ts";
+import { didYouMean } from "../diagnostics/nearest.ts";
+import { startOf } from "../diagnostics/problem.ts";
+import { adaptFormula, formulasIn, optionsWith, prepareFormulas, type Formula } from "./notation.ts";
+import { forKatex, labelsIn } from "./tex.ts";
 import type { Tree, TreeNode } from "./tree.ts";
 
-/** Options of KaTeX. Its warnings are errors here. */
-export const katexOptions = { strict: "error" } as const;
-
-/** The options for one Markdown note, whose formulas share their macros. */
-export const noteKatexOptions = () => ({ strict: false, globalGroup: true, macros: {} });
-
-/** The formulas of a lesson that KaTeX cannot typeset. */
-export function formulaProblems(tree: Tree, file: string): LessonProblem[] {
+/** Prepares the formulas of an MDX lesson for the page, and finds its macros, its labels and the mistakes. */
+export function readFormulas(tree: Tree, file: string) {
   const problems: LessonProblem[] = [];
-  visit(tree, (node) => {
-    if (node.type !== "inlineMath" && node.type !== "math") return;
-    const { line, column } = node.position!.start;
-    if (node.type === "inlineMath" && isPrice(node.value)) {
-      problems.push({ file, line, column, ...price });
-      return;
+  const labels = new Set<string>();
+  for (const node of formulasIn(tree)) {
+    const report = (words: Words) => problems.push({ file, ...startOf(node), ...words });
+    if (isMeantAsPrice(node)) report(price);
+    for (const label of labelsIn(node.value)) {
+      if (labels.has(label))
+        report({ message: `another equation has the label \`${label}\``, hint: "Give each one its own." });
+      labels.add(label);
     }
+  }
+  const notation = prepareFormulas(tree, (node, error) => {
+    if (!isMeantAsPrice(node)) problems.push({ file, ...explain(node, error, [...labels]) });
+  });
+  return { notation, problems };
+}
+
+/** The mistakes in the formulas of a text that the page sets apart from its lesson, such as a hint. */
+export function formulaProblems(tree: Tree, file: string, notation?: Notation): LessonProblem[] {
+  const formulas = formulasIn(tree);
+  if (formulas.length === 0) return [];
+  const options = optionsWith(notation?.macros);
+  return formulas.flatMap((node) => {
+    if (isMeantAsPrice(node)) return { file, ...startOf(node), ...price };
+    const adapted = { ...node };
+    const mode = adaptFormula(adapted, notation?.labels);
     try {
-      katex.renderToString(node.value, { ...katexOptions, displayMode: node.type === "math" });
+      katex.renderToString(adapted.value, { ...options, ...mode, macros: { ...options.macros } });
+      return [];
     } catch (error) {
-      const { message, position, rawMessage } = error as Error & { position?: number; rawMessage?: string };
-      const isInLine = node.type === "inlineMath" && !node.value.includes("\n");
-      const foreign = /(?:character|text) "(.)"/u.exec(/strict mode/.test(message) ? message : "")?.[1];
-      if (foreign !== undefined) {
-        const code = foreign.codePointAt(0)!.toString(16).toUpperCase().padStart(4, "0");
-        problems.push({
-          file,
-          line,
-          column: isInLine ? column + 1 + node.value.indexOf(foreign) : column,
-          message: `a formula cannot contain the character \`${foreign}\` (U+${code})`,
-          hint: /\s/.test(foreign)
-            ? "Write a normal space."
-            : "Write its command, such as `\\times`, or `\\text{...}` for words.",
-        });
-        return;
-      }
-      problems.push({
-        file,
-        line,
-        column: isInLine ? column + 1 + (position ?? -1) : column,
-        message: `KaTeX cannot typeset this formula: ${rawMessage ?? message}`,
-        hint: "Correct it. If the dollar sign does not begin a formula, write `\\$`.",
-      });
+      return { file, ...explain(node, error, notation?.labels ?? []) };
     }
   });
-  return problems;
+}
+
+const isMeantAsPrice = ({ type, value, position }: Formula) =>
+  type === "inlineMath" &&
+  isPrice(value) &&
+  position!.end.offset! - position!.start.offset! < value.length + 4;
+
+function explain(node: Formula, error: unknown, labels: readonly string[]): Omit<LessonProblem, "file"> {
+  const { message, position, rawMessage } = error as Error & { position?: number; rawMessage?: string };
+  const start = startOf(node);
+  const isInLine =
+    node.type === "inlineMath" && !node.value.includes("\n") && forKatex(node.value, labels) === node.value;
+  const at = (index: number) => ({ ...start, column: isInLine ? start.column + 1 + index : start.column });
+  const unknown = [...node.value.matchAll(/\\(?:eq)?ref\{([^{}]*)\}/g)]
+    .map(([, label]) => label!)
+    .find((label) => !labels.includes(label));
+  if (unknown !== undefined)
+    return {
+      ...start,
+      message: `no equation has the label \`${unknown}\``,
+      hint: `${didYouMean(unknown, labels)}Write \`\\label{${unknown}}\` in an equation of the lesson.`,
+    };
+  const foreign = /(?:character|text) "(.)"/u.exec(/strict mode/.test(message) ? message : "")?.[1];
+  if (foreign !== undefined) {
+    const code = foreign.codePointAt(0)!.toString(16).toUpperCase().padStart(4, "0");
+    return {
+      ...at(node.value.indexOf(foreign)),
+      message: `a formula cannot contain the character \`${foreign}\` (U+${code})`,
+      hint: /\s/.test(foreign)
+        ? "Write a normal space."
+        : "Write its command, such as `\\times`, or `\\text{...}` for words.",
+    };
+  }
+  return {
+    ...at(position ?? -1),
+    message: `KaTeX cannot typeset this formula: ${rawMessage ?? message}`,
+    hint: "Correct it. If the dollar sign does not begin a formula, write `\\$`.",
+  };
 }
 
 /** A formula as plain text, for a title or the table of contents: `\Delta` becomes Δ. */

@@ -1,7 +1,7 @@
 import { SKIP, visit } from "unist-util-visit";
 import { headingText } from "./formulas.ts";
 import type { Heading } from "./ir.ts";
-import { textOf, type Tree } from "./tree.ts";
+import { idOf, textOf, type Tree } from "./tree.ts";
 
 /**
  * The headings of depth 2 and 3 in the order of the text, each with an id that is unique in the lesson. Their nodes get the ids.
@@ -25,6 +25,17 @@ export function readHeadings(tree: Tree): readonly Heading[] {
     return;
   });
   return headings;
+}
+
+/** Gives anchors to the deeper headings too. They come last, so that they never change the `others`. */
+export function nameMinorHeadings(tree: Tree, others: readonly string[]): void {
+  const taken = new Set([...others, "references"]);
+  visit(tree, "heading", (node) => {
+    if (node.depth <= 3 || idOf(node) !== undefined) return;
+    const id = free(slugOf(textOf(node)), taken);
+    taken.add(id);
+    node.data = { ...node.data, hProperties: { id } };
+  });
 }
 
 export const hidesOnPage = ({ name, value }: { name?: string; value?: unknown }) =>

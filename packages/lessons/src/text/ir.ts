@@ -9,7 +9,22 @@ import type { Tree } from "./tree.ts";
 export type * from "../exercises/types.ts";
 
 /** A position in the MDX file of a lesson. Lines and columns count from 1. */
-export type Position = { readonly line: number; readonly column: number };
+export type Position = {
+  readonly line: number;
+  readonly column: number;
+  /** Present if the position is in a shared part that the lesson imports. */
+  readonly file?: string;
+};
+
+/** The names that a lesson defines for all its text, including hints and questions. */
+export type Notation = {
+  /** The formulas that define macros, in the order of the text. */
+  readonly macros: readonly string[];
+  /** The labels of the numbered equations, in their order. */
+  readonly labels: readonly string[];
+  /** The names of theorems and definitions, such as "Lemma 2", by their anchors. */
+  readonly theorems: Readonly<Record<string, string>>;
+};
 
 export type LessonCell = {
   /** Unique in the lesson, and permanent because saved work belongs to it. */
@@ -139,8 +154,11 @@ export type LessonIR = Linked & {
   readonly format?: "markdown";
   /** The anchor of the heading that became a note's title. */
   readonly titleId?: string;
-  /** The ids of the elements in a note. */
+  /** The ids of the elements in its text. */
   readonly anchors?: readonly string[];
+  readonly notation?: Notation;
+  /** The files of the Markdown and MDX that it imports; missing if there are none. */
+  readonly sharedParts?: readonly string[];
   /** Estimated from the words of the prose and the lines of the code. */
   readonly readingMinutes: number;
   readonly headings: readonly Heading[];

@@ -1,6 +1,7 @@
 import { visit } from "unist-util-visit";
 import type { Element, LessonIR, LessonProblem, Mention } from "./ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
+import { startOf } from "../diagnostics/problem.ts";
 import type { Tree } from "./tree.ts";
 
 const elements: readonly Element[] = ["Cite", "Term", "Claim"];
@@ -16,14 +17,14 @@ export function readMentions(
     if (node.type !== "mdxJsxTextElement" && node.type !== "mdxJsxFlowElement") return;
     const element = elements.find((name) => name === node.name);
     if (element === undefined) return;
-    const { line, column } = node.position!.start;
+    const position = startOf(node);
     const id = node.attributes.find(
       (attribute) => attribute.type === "mdxJsxAttribute" && attribute.name === "id",
     );
-    if (typeof id?.value === "string") mentions.push({ element, id: id.value, position: { line, column } });
+    if (typeof id?.value === "string") mentions.push({ element, id: id.value, position });
     else {
       const hint = `Write \`<${element} id="..."\`, with the id in double quotes.`;
-      problems.push({ file, line, column, message: `this ${element} has no id`, hint });
+      problems.push({ file, ...position, message: `this ${element} has no id`, hint });
     }
   });
   return { mentions, problems };

@@ -1,3 +1,4 @@
+import { addressProblems, innerAnchors } from "./addresses.ts";
 import { readCells } from "./cells.ts";
 import { choiceProblems } from "./choices.ts";
 import { readComponents } from "../components/read-components.ts";
@@ -6,7 +7,6 @@ import { readExercises } from "../exercises/read-exercises.ts";
 import { picturesAmong } from "../files/pictures.ts";
 import { readAddresses } from "../files/written-addresses.ts";
 import { formerAnchorProblems } from "../diagnostics/former-anchors.ts";
-import { formulaProblems } from "./formulas.ts";
 import { splitFrontMatter } from "./front-matter.ts";
 import { readHeadings } from "./headings.ts";
 import { placeInputs } from "./input-places.ts";
@@ -17,14 +17,17 @@ import { removeInnerComments } from "../markdown/inner-comments.ts";
 import { sizeProblem } from "../markdown/limits.ts";
 import { readNoteHead } from "../markdown/note-head.ts";
 import { parseNote } from "../markdown/parse-note.ts";
-import { publicMdx, withoutCode, withoutMdxComments } from "../markdown/private-text.ts";
+import { withoutCode, withoutMdxComments } from "../markdown/private-text.ts";
 import { readMentions } from "./mentions.ts";
-import { pageProblems } from "../diagnostics/page-problems.ts";
-import { asWarning, inFileOrder } from "../diagnostics/problem.ts";
+import { asWarning, inFileOrder, isError } from "../diagnostics/problem.ts";
+import { notationField } from "./notation.ts";
+import { finishTree, prepareFile, readNotation } from "./prepare-mdx.ts";
 import { withoutPrivateNotes } from "./private-notes.ts";
 import { proseNumbers } from "./prose-numbers.ts";
 import { quotes } from "./quotes.ts";
 import { readingMinutes } from "./reading-time.ts";
+import { insertSharedParts } from "../shared-parts/insert-parts.ts";
+import type { SharedParts } from "../shared-parts/types.ts";
 import { anchorsOf } from "../course/successors.ts";
 import { isOpenTag } from "../diagnostics/syntax-problem.ts";
 import { parseTree } from "./tree.ts";
@@ -39,6 +42,8 @@ export type LessonSource = {
   readonly slug: string;
   /** The texts in the folders `exercises` and `drills` beside the lesson. */
   readonly files?: ExerciseFiles;
+  /** The Markdown and MDX files that the lesson imports. */
+  readonly sharedParts?: SharedParts;
   /** The elements that the page has, such as `Cite`. Other elements are problems; null allows all. */
   readonly elements?: readonly string[] | null;
   /** Only English, the default, gets typographic quotation marks. */
@@ -84,20 +89,22 @@ function parseEitherFormat(normal: string, source: LessonSource): LessonReading 
   return parseNote(withoutMdxComments(normal, prose.padStart(normal.length)), source, warnings);
 }
 
-function parseMdx(
-  normal: string,
-  { file, slug, files = {}, elements = null, language = "en", shufflesOptions = false }: LessonSource,
-): LessonReading {
+function parseMdx(normal: string, source: LessonSource): LessonReading {
+  const { file, slug, files = {}, elements = null, language = "en", shufflesOptions = false } = source;
   const { frontMatter, problems: inFrontMatter, rest, body } = splitFrontMatter(normal, file);
   const { tree, problem: inSyntax } = parseTree(rest, file);
   removeInnerComments(tree, true);
   const { cells, problems: inFences, isClosed } = readCells(tree, rest, file);
   const { inputs, problems: inInputs } = readInputs(tree, cells, file);
+  const { formerAnchors = {}, notebook: isNotebook = false } = frontMatter ?? {};
+  const inText = prepareFile(tree, { text: rest, file, elements, isNotebook });
+  const shared = insertSharedParts(tree, rest, source);
   const headings = readHeadings(tree);
-  const asked = readExercises(tree, rest, { file, cells, files, shufflesOptions });
+  const { notation, problems: inNotation } = readNotation(tree, file);
+  const asked = readExercises(tree, rest, { file, cells, files, shufflesOptions, notation });
+  finishTree(tree);
   const { mentions, problems: inMentions } = readMentions(tree, file);
   const { components, problems: inComponents } = readComponents(tree, file);
-  const { formerAnchors = {}, notebook: isNotebook = false } = frontMatter ?? {};
   const parts = { headings, formerAnchors, cells, ...asked };
   const problems = [...inFrontMatter, ...inFences];
   if (inSyntax !== null && (isClosed || !isOpenTag(inSyntax))) problems.push(inSyntax);
@@ -109,14 +116,15 @@ function parseMdx(
       ...asked.problems,
       ...inMentions,
       ...inComponents,
-      ...formulaProblems(tree, file),
+      ...inNotation,
+      ...inText,
+      ...shared.problems,
     );
-    const anchors = anchorsOf(parts);
-    if (elements !== null)
-      problems.push(...pageProblems(tree, { text: rest, file, elements, anchors, isNotebook }));
+    if (elements !== null) problems.push(...addressProblems(tree, anchorsOf(parts), file));
   }
-  if (frontMatter === null || problems.length > 0) return { ok: false, problems: inFileOrder(problems) };
+  if (frontMatter === null || problems.some(isError)) return { ok: false, problems: inFileOrder(problems) };
   const addresses = readAddresses(tree, file, true);
+  const anchors = innerAnchors(tree);
   const lesson: LessonIR = {
     slug,
     file,
@@ -134,7 +142,11 @@ function parseMdx(
     pictures: picturesAmong(addresses),
     ...(components && { components }),
     numbers: proseNumbers(tree),
-    body: publicMdx(tree, rest).slice(rest.length - body.length),
+    ...(anchors.length > 0 && { anchors }),
+    ...notationField(notation),
+    ...(shared.files.length > 0 && { sharedParts: shared.files }),
+    ...(problems.length > 0 && { warnings: inFileOrder(problems) }),
+    body: shared.body.slice(rest.length - body.length),
     tree,
   };
   const inChoices = choiceProblems(lesson);

@@ -1,4 +1,5 @@
-import type { ProseNumber } from "./ir.ts";
+import type { Position, ProseNumber } from "./ir.ts";
+import { startOf } from "../diagnostics/problem.ts";
 import type { Tree, TreeNode } from "./tree.ts";
 
 /**
@@ -15,8 +16,7 @@ type Block = Piece[];
 /** A text with its position in the file, or a citation, which is the source for its whole sentence. */
 type Piece = {
   readonly text: string;
-  readonly line: number;
-  readonly column: number;
+  readonly start: Position;
   readonly claim: string | null;
 };
 
@@ -34,8 +34,8 @@ function blocksOf(tree: Tree): Block[] {
     return block;
   };
   const walk = (node: TreeNode, block: Block, claim: string | null): void => {
-    const { line, column } = node.position?.start ?? { line: 1, column: 1 };
-    const add = (text: string) => void block.push({ text, line, column, claim });
+    const start = startOf(node);
+    const add = (text: string) => void block.push({ text, start, claim });
     switch (node.type) {
       case "text":
         return add(node.value);
@@ -50,7 +50,7 @@ function blocksOf(tree: Tree): Block[] {
         for (const attribute of node.attributes) {
           const { type, value } = attribute;
           if (type === "mdxJsxAttribute" && typeof value === "string" && shown.includes(attribute.name))
-            open().push({ text: value, line, column, claim: null });
+            open().push({ text: value, start, claim: null });
         }
         const own = node.name === "Claim" ? (attributeOf(node, "id") ?? null) : claim;
         // The text of a side note or a box is separate from the sentence around it.
@@ -61,7 +61,7 @@ function blocksOf(tree: Tree): Block[] {
       default: {
         const isBlock = ["paragraph", "heading", "table"].includes(node.type);
         const inner = isBlock ? open() : block;
-        if (node.type === "tableCell") block.push({ text: " ", line, column, claim });
+        if (node.type === "tableCell") block.push({ text: " ", start, claim });
         if ("children" in node) for (const child of node.children) walk(child, inner, claim);
       }
     }
@@ -82,7 +82,7 @@ function attributeOf(node: Jsx, name: string): string | undefined {
 /** Digits with commas between thousands, and decimals, but not as a part of a name or of another number. */
 const number = /(?<![\p{L}\p{N}_.\-–])\d+(?:,\d{3})*(?:\.\d+)?(?![\p{L}\p{N}_]|[-–]\p{L})/gu;
 const place =
-  /(?:§|\b(?:sections?|chapters?|figures?|tables?|parts?|lessons?|steps?|theorems?|lemmas?|lines?|versions?|RFC))\s*$/i;
+  /(?:§|\b(?:sections?|chapters?|figures?|tables?|parts?|lessons?|steps?|theorems?|lemmas?|definitions?|propositions?|corollary|lines?|versions?|RFC))\s*$/i;
 const sentenceEnd = /[.!?]["”’)]*\s+(?=["“‘(]*\p{Lu})/gu;
 
 function numbersIn(block: Block): ProseNumber[] {
@@ -96,9 +96,14 @@ function numbersIn(block: Block): ProseNumber[] {
     if (isExempt(written, text.slice(Math.max(0, index - 80), index))) return [];
     while (ends[sentence + 1]! <= index) sentence++;
     while ((lines[at + 1]?.begin ?? Infinity) <= index) at++;
-    const { line, column, begin, claim } = lines[at]!;
+    const { start, begin, claim } = lines[at]!;
     return [
-      { written, isCited: cited[sentence]!, claim, position: { line, column: column + index - begin } },
+      {
+        written,
+        isCited: cited[sentence]!,
+        claim,
+        position: { ...start, column: start.column + index - begin },
+      },
     ];
   });
 }
@@ -109,10 +114,11 @@ const isExempt = (written: string, before: string): boolean =>
 /** The lines of all pieces, each with the index at which it begins in the block's text. */
 function linesOf(block: Block) {
   let end = 0;
-  return block.flatMap(({ text, line, column, claim }) =>
+  return block.flatMap(({ text, start, claim }) =>
     text.split(/(?<=\n)/).map(({ length }, down) => {
       end += length;
-      return { begin: end - length, line: line + down, column: down === 0 ? column : 1, claim };
+      const own = down === 0 ? start : { ...start, line: start.line + down, column: 1 };
+      return { begin: end - length, start: own, claim };
     }),
   );
 }

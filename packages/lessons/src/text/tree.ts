@@ -4,6 +4,7 @@ import remarkMdx from "remark-mdx";
 import remarkParse from "remark-parse";
 import { unified } from "unified";
 import { visit } from "unist-util-visit";
+import { formulaSyntax } from "./formula-syntax.ts";
 import type { LessonProblem } from "./ir.ts";
 import { mdxProblem, type Failure } from "../diagnostics/syntax-problem.ts";
 
@@ -15,14 +16,20 @@ function withoutHtml(this: { data(): object }) {
 
 const markdown = unified().use(withoutHtml).use(remarkParse).use(remarkGfm).use(remarkMath);
 const mdx = unified().use(remarkParse).use(remarkMdx).use(remarkGfm).use(remarkMath);
+const lessonMarkdown = markdown().use(formulaSyntax);
+const lessonMdx = mdx().use(formulaSyntax);
 
 /** The syntax tree of a lesson's text. */
 export type Tree = ReturnType<typeof markdown.parse>;
 export type TreeNode = Tree | Tree["children"][number];
 export type Code = Extract<TreeNode, { type: "code" }>;
 
+/** A notebook has formulas only between dollar signs. */
+type Dialect = "lesson" | "notebook";
+
 /** Parses a text as plain Markdown, in which tags and braces are text. */
-export const parseMarkdown = (text: string): Tree => markdown.parse(text);
+export const parseMarkdown = (text: string, of: Dialect = "notebook"): Tree =>
+  (of === "lesson" ? lessonMarkdown : markdown).parse(text);
 
 /** The id of a heading or a cell. The functions that read these store it in the node, where the compiler expects attributes. */
 export const idOf = ({ data }: TreeNode): string | undefined =>
@@ -42,11 +49,15 @@ export function textOf(node: TreeNode): string {
  * Parses MDX. Its parser stops at the first error. The tree is then that of plain Markdown, so that other problems of the lesson
  * can be reported at the same time.
  */
-export function parseTree(text: string, file: string): { tree: Tree; problem: LessonProblem | null } {
+export function parseTree(
+  text: string,
+  file: string,
+  of: Dialect = "lesson",
+): { tree: Tree; problem: LessonProblem | null } {
   try {
-    return { tree: mdx.parse(text), problem: null };
+    return { tree: (of === "lesson" ? lessonMdx : mdx).parse(text), problem: null };
   } catch (error) {
     const problem = mdxProblem(text, error as Failure, file);
-    return { tree: markdown.parse(text), problem };
+    return { tree: parseMarkdown(text, of), problem };
   }
 }

@@ -217,13 +217,6 @@ export const elements: readonly Mistake[] = [
     message: "7:9 an element of a lesson cannot run code — Remove this attribute, and write a cell.",
   },
   {
-    name: "a film",
-    broken: '<iframe src="https://example.org/film" />',
-    fixed: "[text](https://example.org/film)",
-    message:
-      "7:1 a lesson cannot contain `<iframe>` — Remove it. For a film or another page, write a link: `[text](https://...)`.",
-  },
-  {
     name: "a line break with content",
     broken: "One<br>two</br>",
     fixed: "One<br />two",
@@ -255,6 +248,7 @@ export const elements: readonly Mistake[] = [
     name: "a picture in HTML",
     broken: '<img src="ring.png" alt="A ring" />',
     fixed: "Text.",
-    message: "7:1 a lesson cannot contain `<img>` — Write `![What the picture shows](picture.png)`.",
+    message:
+      "7:1 there is no picture `ring.png` — Correct the path, which begins at the folder of this file.",
   },
 ];

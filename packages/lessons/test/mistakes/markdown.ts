@@ -165,17 +165,17 @@ export const markdown: readonly Mistake[] = [
   },
   {
     name: "a box of GitHub",
-    broken: "> [!NOTE]\n> Mind this.",
-    fixed: "<Sidenote>Mind this.</Sidenote>",
+    broken: "> [!INFO]\n> Mind this.",
+    fixed: "> [!NOTE]\n> Mind this.",
     message:
-      "7:3 Markdown has no boxes of this kind — Write `<Sidenote>`, `<Question>` or `<Misconception>`.",
+      "7:3 this does not begin a box — Begin a quotation with `> [!NOTE]`. The other kinds are TIP, IMPORTANT, WARNING, CAUTION, DEFINITION, THEOREM, LEMMA, PROPOSITION, COROLLARY and PROOF.",
   },
   {
     name: "a box with colons",
     broken: ":::note\nMind this.\n:::",
     fixed: "<Sidenote>Mind this.</Sidenote>",
     message:
-      "7:1 Markdown has no boxes of this kind — Write `<Sidenote>`, `<Question>` or `<Misconception>`.",
+      "7:1 Markdown has no boxes of this kind — Write `> [!NOTE]`, `<Sidenote>`, `<Question>` or `<Misconception>`.",
   },
   {
     name: "marked text",
@@ -208,21 +208,7 @@ export const markdown: readonly Mistake[] = [
     broken: "One node costs $5 a day, two cost $ten a day.",
     fixed: "One node costs \\$5 a day, two cost \\$ten a day.",
     message:
-      "7:16 Markdown reads the text between two dollar signs as a formula — Write `\\$` for a dollar sign. In a formula, no space comes before the last one.",
-  },
-  {
-    name: "two prices in numbers",
-    broken: "It costs $5 or $6.",
-    fixed: "It costs \\$5 or \\$6.",
-    message:
-      "7:10 Markdown reads the text between two dollar signs as a formula — Write `\\$` for a dollar sign. In a formula, no space comes before the last one.",
-  },
-  {
-    name: "a range of prices",
-    broken: "It costs $5–$10.",
-    fixed: "It costs \\$5–\\$10.",
-    message:
-      "7:10 Markdown reads the text between two dollar signs as a formula — Write `\\$` for a dollar sign. In a formula, no space comes before the last one.",
+      "7:35 this dollar sign does not belong to a formula — Write a formula between two of them, `$n > 3f$`, or `\\$` for the character.",
   },
   {
     name: "names of the shell",

@@ -1,0 +1,39 @@
+/** GitHub's alerts, emoji and names of languages, for notes and MDX alike. */
+import remarkGemoji from "remark-gemoji";
+import { remarkAlert } from "remark-github-blockquote-alert";
+import { SKIP, visit } from "unist-util-visit";
+import { idOf, textOf, type Tree } from "../text/tree.ts";
+
+/** The plugin gets only whole words. It would also find an emoji in the key `user:100:name`. */
+export function showEmoji(tree: Tree): void {
+  const convert = remarkGemoji();
+  visit(tree, (node) => {
+    if ("name" in node && /^(?:code|svg)$/.test(node.name ?? "")) return SKIP;
+    if (node.type !== "text") return;
+    node.value = node.value.replace(/(?<![\w:])(?::[\w+-]+:)+(?!\w)/g, (value) => {
+      const word: Tree = { type: "root", children: [{ type: "text", value }] };
+      convert(word);
+      return textOf(word);
+    });
+    return;
+  });
+}
+
+export function showAlerts(tree: Tree): void {
+  visit(tree, "blockquote", ({ children }) => {
+    for (const block of children) {
+      if (block.type !== "paragraph") continue;
+      const first = (block.children[0] ??= { type: "text", value: "" });
+      // The plugin would drop text on the line of the marker.
+      if (first.type === "text") first.value = first.value.replace(/^(\[!\w+\])(?=.)/, "$1\n");
+    }
+  });
+  (remarkAlert as () => (tree: Tree) => void)()(tree);
+}
+
+/** Reduces `C++` and `js{1,3}` to the names that the highlighter knows. `unnamed` is the language of blocks that have none. */
+export function nameLanguages(tree: Tree, unnamed: string | null): void {
+  visit(tree, "code", (node) => {
+    if (idOf(node) === undefined) node.lang = /[\w+#-]+/.exec(node.lang ?? "")?.[0].toLowerCase() ?? unnamed;
+  });
+}

@@ -1,0 +1,43 @@
+/** The steps that give the tree of an MDX lesson everything that a note has. */
+import { pageProblems } from "../diagnostics/page-problems.ts";
+import { startOf } from "../diagnostics/problem.ts";
+import { nameLanguages, showAlerts, showEmoji } from "../markdown/github-marks.ts";
+import { readMediaTags } from "../markdown/media-tags.ts";
+import { ownAnchors } from "./addresses.ts";
+import { readFormulas } from "./formulas.ts";
+import { nameMinorHeadings } from "./headings.ts";
+import type { LessonProblem, Notation } from "./ir.ts";
+import { markDisplayed } from "./notation.ts";
+import { readTheorems } from "./theorems.ts";
+import type { Tree } from "./tree.ts";
+
+type MdxFile = {
+  readonly text: string;
+  readonly file: string;
+  readonly elements: readonly string[] | null;
+  readonly isNotebook?: boolean;
+};
+
+/** The first step, for each file by itself, because it needs the text as it was written. */
+export function prepareFile(tree: Tree, { elements, ...source }: MdxFile): LessonProblem[] {
+  const inMedia = readMediaTags(tree, source.file);
+  markDisplayed(tree, source.text);
+  return [...inMedia, ...(elements === null ? [] : pageProblems(tree, { ...source, elements }))];
+}
+
+/** The second step, when the tree has the shared parts and its headings have their anchors. */
+export function readNotation(tree: Tree, file: string): { notation: Notation; problems: LessonProblem[] } {
+  nameLanguages(tree, null);
+  const { notation, problems } = readFormulas(tree, file);
+  const theorems = readTheorems(tree, ownAnchors(tree), (node, message, hint) =>
+    problems.push({ file, ...startOf(node), message, hint }),
+  );
+  return { notation: { ...notation, theorems }, problems };
+}
+
+/** The last step, after questions have taken their text and exercises their sections. */
+export function finishTree(tree: Tree): void {
+  nameMinorHeadings(tree, ownAnchors(tree));
+  showEmoji(tree);
+  showAlerts(tree);
+}

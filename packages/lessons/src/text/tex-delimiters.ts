@@ -1,0 +1,153 @@
+/** LaTeX's `\(...\)` and `\[...\]`. Markdown also escapes brackets in this way, so only content that looks like a formula counts. */
+import type { Data, Processor } from "unified";
+
+type Extension = NonNullable<Data["micromarkExtensions"]>[number];
+export type Construct = Exclude<NonNullable<Extension["text"]>[string], undefined | unknown[]>;
+type Tokenizer = Construct["tokenize"];
+type State = ReturnType<Tokenizer>;
+type Code = Parameters<State>[0];
+type TokenType = Parameters<Parameters<Tokenizer>[0]["enter"]>[0];
+
+/** remark-math does not export the types of its tokens. */
+const token = (name: `math${string}`) => name as TokenType;
+
+const backslash = "\\".charCodeAt(0);
+
+/** The parser has negative codes for the ends of lines and for tabs. */
+const characterOf = (code: Code) =>
+  code === null ? "" : code < -2 ? "\n" : code < 0 ? " " : String.fromCharCode(code);
+
+/** A plugin that adds both forms. They produce the tokens of remark-math, which makes the nodes. */
+export function texDelimiters(this: Processor): void {
+  (this.data().micromarkExtensions ??= []).push({
+    text: { [backslash]: { tokenize: inText } },
+    flow: { [backslash]: { tokenize: onOwnLines, concrete: true } },
+  });
+}
+
+function looksLikeFormula(tex: string, opening: string, before: string): boolean {
+  if (tex.trim() === "" || before === "]") return false; // an escaped link
+  if (/\\[a-z]|\^|_\{/i.test(tex)) return true;
+  if (opening === "(") return !/\p{L}{4}|\p{L}{2} \p{L}{2}|\\[^{},;]/u.test(tex);
+  return /^\n?$/.test(before) && /(?<!\\)[=<>+_]/.test(tex) && !/\p{L}{4}/u.test(tex);
+}
+
+function inText(this: ThisParameterType<Tokenizer>, ...[effects, ok, nok]: Parameters<Tokenizer>): State {
+  const before = characterOf(this.previous);
+  let opening = "";
+  let tex = "";
+
+  const start: State = (code) => {
+    effects.enter(token("mathText"));
+    effects.enter(token("mathTextSequence"));
+    effects.consume(code);
+    return bracket;
+  };
+  const bracket: State = (code) => {
+    opening = characterOf(code);
+    if (opening !== "(" && opening !== "[") return nok(code);
+    effects.consume(code);
+    effects.exit(token("mathTextSequence"));
+    return content;
+  };
+  const content: State = (code) => {
+    if (code === null || characterOf(code) === "`") return nok(code);
+    if (code === backslash) return effects.attempt(closing(opening === "(" ? ")" : "]"), end, command)(code);
+    tex += characterOf(code);
+    return take(code, content);
+  };
+  const command: State = (code) => take(code, escaped);
+  const escaped: State = (code) => {
+    // Giving up at the next opening keeps the cost linear.
+    if (code === null || characterOf(code) === opening) return nok(code);
+    tex += `\\${characterOf(code)}`;
+    return take(code, content);
+  };
+  const end: State = (code) => {
+    if (!looksLikeFormula(tex, opening, before)) return nok(code);
+    effects.exit(token("mathText"));
+    return ok(code);
+  };
+  function take(code: Code, next: State): State {
+    const type = characterOf(code) === "\n" ? "lineEnding" : token("mathTextData");
+    effects.enter(type);
+    effects.consume(code);
+    effects.exit(type);
+    return next;
+  }
+  return start;
+}
+
+const closing = (bracket: string): Construct => ({
+  partial: true,
+  tokenize: (effects, ok, nok) => (first) => {
+    effects.enter(token("mathTextSequence"));
+    effects.consume(first);
+    return (second) => {
+      if (characterOf(second) !== bracket) return nok(second);
+      effects.consume(second);
+      effects.exit(token("mathTextSequence"));
+      return ok;
+    };
+  },
+});
+
+/** `\[` and `\]` are alone on their lines. The lines between them may look like Markdown, as `+ b` does. */
+function onOwnLines(this: ThisParameterType<Tokenizer>, ...[effects, ok, nok]: Parameters<Tokenizer>): State {
+  const start: State = (code) => {
+    effects.enter(token("mathFlow"));
+    return effects.attempt(fence("["), lineEnd, nok)(code);
+  };
+  const lineEnd: State = (code) => {
+    if (code === null) return nok(code);
+    effects.enter("lineEnding");
+    effects.consume(code);
+    effects.exit("lineEnding");
+    return lineStart;
+  };
+  const lineStart: State = (code) => {
+    if (/^\n?$/.test(characterOf(code)) || this.parser.lazy[this.now().line]) return nok(code);
+    return effects.attempt(fence("]"), end, effects.check(fence("["), nok, line))(code);
+  };
+  const line: State = (code) => {
+    effects.enter(token("mathFlowValue"));
+    return rest(code);
+  };
+  const rest: State = (code) => {
+    if (/^\n?$/.test(characterOf(code))) {
+      effects.exit(token("mathFlowValue"));
+      return lineEnd(code);
+    }
+    effects.consume(code);
+    return rest;
+  };
+  const end: State = (code) => {
+    effects.exit(token("mathFlow"));
+    return ok(code);
+  };
+  return start;
+}
+
+/** A line with only a backslash and this bracket. */
+const fence = (bracket: string): Construct => ({
+  partial: true,
+  tokenize(effects, ok, nok) {
+    let seen = "";
+    const next: State = (code) => {
+      const character = characterOf(code);
+      if (/^\n?$/.test(character)) {
+        if (seen !== `\\${bracket}`) return nok(code);
+        effects.exit(token("mathFlowFence"));
+        return ok(code);
+      }
+      seen += character.trim();
+      if (seen.length > 2) return nok(code);
+      effects.consume(code);
+      return next;
+    };
+    return (code) => {
+      effects.enter(token("mathFlowFence"));
+      return next(code);
+    };
+  },
+});
