@@ -1,10 +1,11 @@
 /** Goes through the plays of a game, those with fewer moves first. */
 import { buttonsAt, type Offer } from "../game/offers.ts";
 import { outcomeOf, type Position } from "../game/position.ts";
+import { offersAt } from "../game/step-offers.ts";
 import { firstOpenStep, restingStep } from "../game/timing.ts";
 import type { Turn } from "../scene/story/change.ts";
 import { type Play, pressesFor } from "./script.ts";
-import { offersAt, type Table } from "./table.ts";
+import type { Table } from "./table.ts";
 
 /** "buttons" presses each button after the previous move is over. "everything" also uses menus, and moves at every step. */
 export type Reach = "buttons" | "everything";

@@ -2,8 +2,9 @@
 import type { PlayStep } from "@lightcone/simulation";
 import { keepRunning, type Offer, waitingIn } from "../game/offers.ts";
 import { outcomeOf, type Position } from "../game/position.ts";
+import { offersAt } from "../game/step-offers.ts";
 import { restingStep } from "../game/timing.ts";
-import { offersAt, type Table } from "./table.ts";
+import type { Table } from "./table.ts";
 
 /** A position, and what to press for it. */
 export type Play = { readonly position: Position; readonly script: readonly string[] };

@@ -1,7 +1,6 @@
 /** Plays a game without a page: the rules, joined with the simulator. */
 import { executionOf, fork, type Meter, Mistake, type Run, runOf } from "@lightcone/simulation";
-import type { Thing } from "../game/menus.ts";
-import { buttonsAt, menuAt, type Offer } from "../game/offers.ts";
+import type { Offer } from "../game/offers.ts";
 import { editsOf, type Position, positionOf, startOf } from "../game/position.ts";
 import { objectionTo, turnsAfter } from "../game/timing.ts";
 import { stagingOf } from "../scene/staging.ts";
@@ -53,19 +52,4 @@ function forked(run: Run, turns: readonly Turn[], meter: Meter | undefined): Run
     if (stopped === null) throw error;
     return stopped;
   }
-}
-
-/** Everything that a reader can choose at a step. That includes the messages that are sent on the way to the next step. */
-export function offersAt(position: Position, step: number): Offer[] {
-  const { staging, story, execution } = position;
-  const now = story.steps[step]!;
-  const next = story.steps[step + 1]?.micros ?? now.micros;
-  const things: Thing[] = [
-    ...execution.envelopes.flatMap(({ sentAt, sentBy }, envelope) =>
-      sentAt < next || sentBy <= now.event ? [{ kind: "message", envelope } as const] : [],
-    ),
-    ...staging.servers.map((node) => ({ kind: "node", node }) as const),
-    ...staging.pairs.map((pair) => ({ kind: "link", ...pair }) as const),
-  ];
-  return [...buttonsAt(position, now), ...menuAt(position, now, ...things)];
 }

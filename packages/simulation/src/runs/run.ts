@@ -150,12 +150,19 @@ export class Run<State = unknown, Message = Tagged> {
   /** The same run for another scene: with another `view`, other labels, a narrator, moves or a goal. `Operation` is the type of `call.operation`. */
   drawn<Operation extends Fields = Fields>({
     view,
+    game = true,
     ...picture
   }: PictureOptions<State, Message, NoInfer<Operation>> & {
     view?(state: State, context: SceneViewContext<State>): StateView;
+    /** False drops the moves and the goal that the run has, so that it becomes a plain figure. */
+    game?: boolean;
   }): Run<State, Message> {
     const { protocol } = this;
-    const merged = { ...protocol.picture, ...readPictureOptions(picture, "drawn(options)") };
+    const { moves: _moves, goal: _goal, ...figure } = protocol.picture ?? {};
+    const merged = {
+      ...(game ? protocol.picture : figure),
+      ...readPictureOptions(picture, "drawn(options)"),
+    };
     return this.#copy({ ...protocol, ...(view && { view }), picture: merged }, this.#captions);
   }
 

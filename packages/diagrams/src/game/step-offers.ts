@@ -1,0 +1,18 @@
+import type { Thing } from "./menus.ts";
+import { buttonsAt, menuAt, type Offer } from "./offers.ts";
+import type { Position } from "./position.ts";
+
+/** Everything that a reader can choose at a step. That includes the messages that are sent on the way to the next step. */
+export function offersAt(position: Position, step: number): Offer[] {
+  const { staging, story, execution } = position;
+  const now = story.steps[step]!;
+  const next = story.steps[step + 1]?.micros ?? now.micros;
+  const things: Thing[] = [
+    ...execution.envelopes.flatMap(({ sentAt, sentBy }, envelope) =>
+      sentAt < next || sentBy <= now.event ? [{ kind: "message", envelope } as const] : [],
+    ),
+    ...staging.servers.map((node) => ({ kind: "node", node }) as const),
+    ...staging.pairs.map((pair) => ({ kind: "link", ...pair }) as const),
+  ];
+  return [...buttonsAt(position, now), ...menuAt(position, now, ...things)];
+}
