@@ -26,8 +26,12 @@ export async function readChunks(out: string) {
   for (const name of names.sort())
     texts.set(`static/chunks/${name}`, await readFile(join(out, "_next/static/chunks", name), "utf8"));
   const monaco = [...texts].flatMap(([name, text]) => (text.includes("MonacoEnvironment") ? [name] : []));
-  const withoutEditor = (text: string) =>
-    text.replace(chunkList, (list) => (monaco.some((name) => list.includes(name)) ? "" : list));
+  const withoutEditor = (text: string) => withoutListsOf(monaco, text);
+  // Only `lightcone dev` loads the tools with which authors save. Their class is in no other script.
+  const saving = names.filter(
+    (name) => name.endsWith(".js") && texts.get(`static/chunks/${name}`)!.includes("lc-saving"),
+  );
+  for (const [name, text] of texts) texts.set(name, withoutListsOf(saving, text));
 
   const namedIn = (text: string) => (text.match(chunkName) ?? []).filter((name) => texts.has(name));
   const linksIn = (part: (text: string) => string) =>
@@ -59,6 +63,9 @@ export async function readChunks(out: string) {
     },
   };
 }
+
+const withoutListsOf = (chunks: readonly string[], text: string) =>
+  text.replace(chunkList, (list) => (chunks.some((name) => list.includes(name)) ? "" : list));
 
 function reachable(first: string[], links: Map<string, string[]>) {
   const found = new Set(first);

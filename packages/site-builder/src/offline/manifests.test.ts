@@ -24,7 +24,8 @@ const index = JSON.stringify({
 const compiled = {
   "_next/static/chunks/page.js":
     'load(["static/chunks/run.js"]); load(["static/chunks/monaco.js","static/chunks/shared.js"])',
-  "_next/static/chunks/run.js": 'load(["static/chunks/shared.js"])',
+  "_next/static/chunks/run.js": 'load(["static/chunks/shared.js"]); load(["static/chunks/saving.js"])',
+  "_next/static/chunks/saving.js": 'className: "lc-saving"',
   "_next/static/chunks/shared.js": "",
   "_next/static/chunks/monaco.js": 'MonacoEnvironment = worker("static/media/typescript-worker.1.js")',
   "_next/static/media/typescript-worker.1.js": "",
@@ -71,7 +72,7 @@ async function exported(path: string, body: string) {
 
 const lesson = `<h1>Raft &amp; <em>logs</em></h1><link href="/course/assets/dial.css"/>${sandbox} import "lightcone/raft"`;
 
-test("a lesson needs its lazy scripts, its pictures, the sandbox and its modules, but not Monaco", async () => {
+test("a lesson needs its lazy scripts, its pictures, the sandbox and its modules, but neither Monaco nor the tools of authors", async () => {
   const { manifest } = await exported("/lessons/raft/", lesson);
   expect(manifest).toMatchObject({
     lesson: { title: "Raft &amp; logs", place: 3 },

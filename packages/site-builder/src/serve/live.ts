@@ -7,8 +7,12 @@ import type { ServerResponse, IncomingMessage } from "node:http";
 import { escapeHtml } from "@lightcone/base";
 import { pagePolicy, withPolicy } from "../html/policy.ts";
 
-/** The address of the messages, and that of the script that reads them. */
-export const addresses = { messages: "/lightcone/messages", script: "/lightcone/live.js" };
+/** The addresses of the messages, of the script that reads them, and of the requests that save code. */
+export const addresses = {
+  messages: "/lightcone/messages",
+  script: "/lightcone/live.js",
+  blocks: "/lightcone/blocks",
+};
 
 export type Message = {
   /** Changes with every change of the course. */
@@ -49,12 +53,14 @@ function listen() {
 
 export const script = `(${listen})();\n`;
 
-/** Adds the script to a page that shows this version of the course. React ignores it. */
-export const withScript = (html: string, version: string) =>
-  html.replace(
+/** Adds the script to a page that shows this version of the course. React ignores it. `data-blocks` tells a lesson that it can save. */
+export function withScript(html: string, version: string, saves = false) {
+  const blocks = saves ? ` data-blocks="${addresses.blocks}"` : "";
+  return html.replace(
     "</head>",
-    `<script src="${addresses.script}" data-messages="${addresses.messages}" data-version="${version}" defer=""></script></head>`,
+    `<script src="${addresses.script}" data-messages="${addresses.messages}" data-version="${version}"${blocks} defer=""></script></head>`,
   );
+}
 
 /** The answer to a page that cannot be rendered. It shows the reason, and then the page as soon as that is possible. */
 export function problemPage(problem: string, version: string) {

@@ -8,6 +8,7 @@ import { openCourseModules, type Modules } from "../cell-modules/course-modules.
 import { finishPage } from "../html/finish-page.ts";
 import { compiled } from "../folders.ts";
 import { embedRules, headerRules, headersFor } from "../export/headers.ts";
+import { maySave, receiveBlockRequest, type AnswerBlock } from "./block-requests.ts";
 import { addresses, openLive, problemPage, reasonOf, script, withScript } from "./live.ts";
 import { requireCompiledSite, startRenderer, type Course } from "../render/renderer.ts";
 import { startServer, type Served } from "./local-server.ts";
@@ -46,6 +47,8 @@ type Options = Course & {
   readonly port?: number;
   /** Open pages follow the changes of the course, and show its mistakes. */
   readonly live?: boolean;
+  /** Reads and saves code for the author's pages. Only for a live course. */
+  readonly answerBlock?: AnswerBlock;
 };
 
 export const serveCourse = ({ port = 0, ...options }: Options = {}): Promise<ServedCourse> =>
@@ -53,7 +56,7 @@ export const serveCourse = ({ port = 0, ...options }: Options = {}): Promise<Ser
     openHandler({ ...options, origin: options.origin ?? (process.env["LIGHTCONE_ORIGIN"] || origin) }),
   );
 
-async function openHandler({ live: isLive = false, ...course }: Options) {
+async function openHandler({ live: isLive = false, answerBlock, ...course }: Options) {
   requireCompiledSite();
   const modules = isLive ? openCourseModules(null) : null;
   const renderer = await startRenderer({ ...course, generated: modules?.generated, showsDrafts: isLive });
@@ -94,7 +97,9 @@ async function openHandler({ live: isLive = false, ...course }: Options) {
     if (location !== null) return response.writeHead(status, { Location: location }).end();
     const isPage = type.startsWith("text/html") && !isEmbedForward(path);
     if (!isPage) return response.writeHead(status, { "Content-Type": type }).end(body);
-    send(response, path, status, finishPage(isLive ? withScript(String(body), version) : String(body), ""));
+    const saves = answerBlock !== undefined && maySave(path);
+    const html = isLive ? withScript(String(body), version, saves) : String(body);
+    send(response, path, status, finishPage(html, ""));
   };
 
   const refuse = (error: Error, path: string, response: ServerResponse) => {
@@ -106,6 +111,8 @@ async function openHandler({ live: isLive = false, ...course }: Options) {
     const { pathname } = new URL(request.url ?? "/", "http://host");
     for (const [name, value] of headersFor(rulesForFiles, pathname)) response.setHeader(name, value);
     if (isLive && pathname === addresses.messages) return void live.connect(request, response);
+    if (isLive && answerBlock && pathname === addresses.blocks)
+      return receiveBlockRequest(request, response, answerBlock);
     if (isLive && pathname === addresses.script)
       return response.writeHead(200, { "Content-Type": "text/javascript; charset=utf-8" }).end(script);
     const render = () => {

@@ -1,0 +1,89 @@
+/** Changes some lines of a file, and keeps all its other bytes: the encoding, the byte order mark and the ending of each line. */
+import { groupBy } from "@lightcone/base";
+import { encodingOf } from "@lightcone/lessons/load";
+
+/** The last line of a file has no ending, and may be empty. */
+type Line = { readonly text: string; readonly ending: string };
+
+/** The file with a new text, whose lines end with `\n`. */
+export const withText = (bytes: Uint8Array, text: string): Uint8Array =>
+  edited(bytes, (lines) => replaced(lines, text.split("\n"), lines[0]!.ending || "\n"))!;
+
+/**
+ * The file with new code in a cell; null if the cell is not at this place.
+ * @param line the first line of its code, counted from 1
+ */
+export const withCell = (bytes: Uint8Array, cell: { id: string; line: number }, code: string) =>
+  edited(bytes, (lines) => {
+    const start = cell.line - 1;
+    const opening = lines[start - 1];
+    const marker = /^(`{3,}|~{3,})\s*ts\s+cell\s/.exec(opening?.text ?? "")?.[1];
+    if (marker === undefined || !opening!.text.includes(cell.id)) return null;
+    const closing = new RegExp(`^[ \\t]*${marker}+[ \\t]*$`);
+    const end = lines.findIndex(({ text }, place) => place >= start && closing.test(text));
+    if (end < 0) return null;
+
+    const texts = code === "" ? [] : code.split("\n");
+    const fence = fenceAround(texts, marker);
+    const fenced = ({ text, ending }: Line) => ({
+      text: text.replace(/`+|~+/, (written) => (written.length < fence.length ? fence : written)),
+      ending,
+    });
+    return [
+      ...lines.slice(0, start - 1),
+      fenced(opening!),
+      ...replaced(lines.slice(start, end), texts, opening!.ending),
+      fenced(lines[end]!),
+      ...lines.slice(end + 1),
+    ];
+  });
+
+/** A fence must be longer than those in its code. */
+function fenceAround(texts: readonly string[], marker: string): string {
+  const inner = new RegExp(`^\\s*(${marker}+)`);
+  const length = texts.reduce(
+    (longest, text) => Math.max(longest, (inner.exec(text)?.[1]!.length ?? 0) + 1),
+    marker.length,
+  );
+  return marker[0]!.repeat(length);
+}
+
+/** Lines that stay keep their endings, and the others get the usual one. */
+function replaced(old: readonly Line[], texts: readonly string[], usual: string): Line[] {
+  const shared = Math.min(old.length, texts.length);
+  let head = 0;
+  while (head < shared && old[head]!.text === texts[head]) head++;
+  let tail = 0;
+  while (head + tail < shared && old.at(-1 - tail)!.text === texts.at(-1 - tail)) tail++;
+  const between = groupBy(old.slice(head, old.length - tail).reverse(), ({ text }) => text);
+  return texts.map((text, place) => {
+    const fromEnd = texts.length - place;
+    const kept = place < head ? old[place] : fromEnd <= tail ? old.at(-fromEnd) : between.get(text)?.pop();
+    return { text, ending: kept?.ending || usual };
+  });
+}
+
+function edited(
+  bytes: Uint8Array,
+  edit: (lines: readonly Line[]) => readonly Line[] | null,
+): Uint8Array | null {
+  const encoding = encodingOf(bytes);
+  const whole = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
+  const mark = whole.startsWith("\uFEFF") ? "\uFEFF" : "";
+  const pieces = whole.slice(mark.length).split(/(\r\n?|\n)/);
+  const lines = edit(
+    pieces.flatMap((text, place) => (place % 2 === 0 ? [{ text, ending: pieces[place + 1] ?? "" }] : [])),
+  );
+  if (lines === null) return null;
+  const text = mark + lines.map(joined).join("");
+  if (encoding === "utf-8") return Buffer.from(text);
+  const little = Buffer.from(text, "utf16le");
+  return encoding === "utf-16le" ? little : little.swap16();
+}
+
+function joined({ text, ending }: Line, place: number, lines: readonly Line[]): string {
+  const next = lines[place + 1];
+  if (next === undefined) return text;
+  // A lone CR and an empty line with LF would be read as one ending.
+  return text + (ending === "\r" && next.text === "" && next.ending === "\n" ? "\n" : ending);
+}
