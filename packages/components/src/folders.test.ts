@@ -24,6 +24,7 @@ const folders = [
   "drill",
   "embed",
   "present",
+  "authoring",
   "notebook",
   "templates",
   "own-notebook",

@@ -1,7 +1,8 @@
-import { useState, type RefObject } from "react";
+import { useContext, useState, type RefObject } from "react";
+import { AuthoringContext } from "../page/authoring.ts";
 import { useCourseCode } from "../page/context.ts";
 import { useDownloads } from "../saved-work/use-downloads.ts";
-import { isEdited } from "../session/saved-work/cell-work.ts";
+import { isEdited, isOutdated } from "../session/saved-work/cell-work.ts";
 import type { PanelOf } from "../saved-work/panel.tsx";
 import type { Text } from "../session/saved-work/versions.ts";
 import { Bar, type BarProps } from "./bar.tsx";
@@ -29,12 +30,15 @@ export function CellTools({ id, panel, setPanel, focus, choose, ...bar }: CellTo
   const { session, state } = useCourseCode(id);
   const cell = state.cells[id]!;
   const downloads = useDownloads();
+  const authoring = useContext(AuthoringContext);
   return (
     <>
       <Bar id={id} {...bar} downloads={downloads} onPanel={setPanel} />
+      {authoring && <authoring.CellSaving id={id} isInWorkbench={bar.actions === null} />}
       <UsedAnswers id={id} />
       <Notices
         work={cell}
+        isOutdated={authoring === null && isOutdated(cell)} // authors get a notice of their own
         remarks={state.needs?.[id]?.remarks ?? []}
         downloadTrouble={downloads.trouble}
         onChoose={(text) => {

@@ -1,8 +1,9 @@
 "use client";
-import { useMemo, useRef, useState, type ReactNode } from "react";
+import { useContext, useMemo, useRef, useState, type ReactNode } from "react";
 import { SceneHostContext } from "../diagram/scene/context.ts";
 import { prefetchDrawing } from "../diagram/drawing-code.ts";
 import { cellAnchor } from "../page/anchors.ts";
+import { AuthoringContext } from "../page/authoring.ts";
 import { useLesson } from "../page/context.ts";
 import type { CellResult } from "../result.ts";
 import { isEdited } from "../session/saved-work/cell-work.ts";
@@ -77,6 +78,7 @@ export function Cell({ id, recorded, highlighted, isFolded, children, hasInputsB
     figure !== undefined,
   );
 
+  const authoring = useContext(AuthoringContext);
   const language = useTextLanguage();
   const setUpLabel =
     title === null ? (
@@ -158,6 +160,7 @@ export function Cell({ id, recorded, highlighted, isFolded, children, hasInputsB
             {!isOutputFirst && outputInPage}
           </>
         )}
+        {authoring && <authoring.SceneOutcome id={id} />}
         <Announcement id={id} />
       </section>
       {workbench.Dialog !== null && (

@@ -1,6 +1,6 @@
 import { listed } from "@lightcone/base";
 import type { ReactNode } from "react";
-import { isOutdated, rivals } from "../session/saved-work/cell-work.ts";
+import { rivals } from "../session/saved-work/cell-work.ts";
 import type { NoticesProps } from "./notices.tsx";
 import { WithLinks } from "../page/with-links.tsx";
 
@@ -19,10 +19,10 @@ const words = {
 } as const;
 
 /** All notices as sentences, for screen readers. */
-export function noticeTexts({ work, remarks, downloadTrouble }: NoticesProps): string[] {
+export function noticeTexts({ work, isOutdated, remarks, downloadTrouble }: NoticesProps): string[] {
   const [rival] = rivals(work);
   return [
-    isOutdated(work) ? words.outdated : null,
+    isOutdated ? words.outdated : null,
     rival !== undefined ? words.rival : work.hasArrived ? words.arrived : null,
     ownNames(remarks)?.replaceAll("`", "") ?? null,
     downloadTrouble,
@@ -39,14 +39,14 @@ function ownNames(remarks: NoticesProps["remarks"]): string | null {
 }
 
 /** All notices, with buttons for the reader's decision. */
-export function NoticeList({ work, remarks, downloadTrouble, onChoose, onPanel }: NoticesProps) {
+export function NoticeList({ work, isOutdated, remarks, downloadTrouble, onChoose, onPanel }: NoticesProps) {
   const names = ownNames(remarks);
   const [rival] = rivals(work);
   const mine = { source: work.source, original: work.original };
   const lessons = { source: work.original, original: work.original };
   return (
     <>
-      {isOutdated(work) && (
+      {isOutdated && (
         <Notice text={words.outdated}>
           <Button text={words.keepMine} onClick={() => onChoose(mine)} />
           <Button text={words.takeLessons} onClick={() => onChoose(lessons)} />

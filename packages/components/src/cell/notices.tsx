@@ -2,7 +2,7 @@ import { passedAnswer } from "../session/accepted.ts";
 import { exerciseAnchor } from "../page/anchors.ts";
 import type { Remark } from "../session/chain.ts";
 import { useNotebook } from "../page/context.ts";
-import { isOutdated, rivals, type CellWork } from "../session/saved-work/cell-work.ts";
+import { rivals, type CellWork } from "../session/saved-work/cell-work.ts";
 import type { PanelOf, PanelProps } from "../saved-work/panel.tsx";
 import type { Text } from "../session/saved-work/versions.ts";
 import { lessonIn } from "../session/session.ts";
@@ -11,6 +11,8 @@ import { words } from "../words.ts";
 
 export type NoticesProps = {
   readonly work: CellWork;
+  /** Whether to say that the lesson has changed since the edit. */
+  readonly isOutdated: boolean;
   /** The names that the reader defined for this cell only. */
   readonly remarks: readonly Remark[];
   /** Why the last download failed; null if it did not. */
@@ -21,8 +23,8 @@ export type NoticesProps = {
 
 /** Tells the reader when the lesson or another tab has changed the cell, names clash, or a download failed. */
 export function Notices(props: NoticesProps) {
-  const { work, remarks, downloadTrouble } = props;
-  const isAbout = isOutdated(work) || rivals(work).length > 0 || work.hasArrived || remarks.length > 0;
+  const { work, isOutdated, remarks, downloadTrouble } = props;
+  const isAbout = isOutdated || rivals(work).length > 0 || work.hasArrived || remarks.length > 0;
   const isNeeded = isAbout || downloadTrouble !== null;
   const list = useLoaded(isNeeded, () => import("./notice-list.tsx"));
   return (

@@ -1,7 +1,8 @@
 "use client";
 import { hashOf } from "@lightcone/notebook/exercises";
-import { useLayoutEffect, useState, type ReactNode } from "react";
+import { useContext, useLayoutEffect, useState, type ReactNode } from "react";
 import { SourceHost } from "../sources/source-view.tsx";
+import { AuthoringContext, useAuthoringTools } from "../page/authoring.ts";
 import { NotebookContext } from "../page/context.ts";
 import { AnswerViewsContext } from "../page/predictions.ts";
 import { answerViews } from "../exercise/explanation.tsx";
@@ -27,7 +28,11 @@ export function Notebook(props: NotebookProps) {
     `${cells.map((cell) => `${cell.id}\n${cell.source}`).join("\n")}${JSON.stringify(inputs)}${JSON.stringify(exercises)}`,
   );
   const { entryPoints, choices } = props.urls;
-  return <OpenNotebook key={`${props.lesson.slug} ${version} ${entryPoints} ${choices}`} {...props} />;
+  return (
+    <AuthoringContext value={useAuthoringTools()}>
+      <OpenNotebook key={`${props.lesson.slug} ${version} ${entryPoints} ${choices}`} {...props} />
+    </AuthoringContext>
+  );
 }
 
 function OpenNotebook({ lesson, urls, tellsOfWork = true, keepsWork = true, children }: NotebookProps) {
@@ -35,11 +40,13 @@ function OpenNotebook({ lesson, urls, tellsOfWork = true, keepsWork = true, chil
   const [context] = useState(() => openNotebook(lesson, urls, keepsWork));
   // A layout effect, because a plain one may come after the reader's first event.
   useLayoutEffect(() => context.session.attach(), [context]);
+  const authoring = useContext(AuthoringContext);
   return (
     <NotebookContext value={context}>
       <AnswerViewsContext value={answerViews}>{children}</AnswerViewsContext>
       <YourWork isExplained={tellsOfWork} />
       <SourceHost view={context.sources} />
+      {authoring && <authoring.FollowFiles />}
     </NotebookContext>
   );
 }

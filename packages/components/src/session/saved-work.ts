@@ -186,7 +186,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     ...createStudentName(keeper),
     trust,
     type(cell, source) {
-      if (workOf(cell) && source !== workOf(cell).source) trust.noteTyping(cell, workOf(cell));
+      if (workOf(cell) && source !== workOf(cell).source) trust.noteTyping(cell, workOf(cell), source);
       store.dispatch({ type: "edited", cell, source });
       cancel();
       cancel = later(saveAll);

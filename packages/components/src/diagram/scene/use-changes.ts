@@ -108,6 +108,8 @@ export function useChanges(originals: readonly StagedRun[]) {
   };
   return {
     forking,
+    /** Asks the run that is changed, or else the first one. */
+    ask,
     changed,
     /** For each panel. */
     positions,

@@ -64,6 +64,8 @@ export function createTrust(lesson: string, formerSlugs: readonly string[], text
       const foreign = foreignIn(code.id);
       if (!foreign || (foreign === "aside" && code.source === work.source)) keep(code);
     },
+    /** False if the code that a cell shows may come from a link or a file. Running it changes nothing. */
+    isOwn: (cell: string) => foreignIn(cell) !== "shown",
     suspend,
     revoke(codes: readonly CellSource[]) {
       suspend(codes);
@@ -84,9 +86,15 @@ export function createTrust(lesson: string, formerSlugs: readonly string[], text
     noteChoice(cell: string) {
       if (foreignIn(cell)) mark(lesson, cell, "shown");
     },
-    /** An edit is the reader's own if it starts from the lesson's code, or from trusted code. */
-    noteTyping(id: string, { source, original }: CellWork) {
-      if (foreignIn(id) === "shown" && (source === original || isKept({ id, source })))
+    /**
+     * An edit is the reader's own if it starts from the lesson's code, or from trusted code. But after a reset, the editor's Undo
+     * brings back a version that was set aside.
+     */
+    noteTyping(id: string, { source, original, others }: CellWork, next: string) {
+      const foreign = foreignIn(id);
+      if (!foreign) return;
+      if (others.some((version) => version.source === next)) mark(lesson, id, "shown");
+      else if (foreign === "shown" && (source === original || isKept({ id, source })))
         mark(lesson, id, "aside");
     },
   };

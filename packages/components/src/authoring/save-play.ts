@@ -1,0 +1,113 @@
+/** Writes a play into the cell that shows its scene, runs the cell to see that the new code is right, and saves it. */
+import { faultCode, type Fork, type ForkEdit, readExecution } from "@lightcone/diagrams/executions";
+import type { StoredGoal } from "@lightcone/diagrams/game";
+import { inputId } from "@lightcone/notebook/inputs";
+import { solutionProperty, withSolution } from "@lightcone/notebook/with-solution";
+import { rewritten } from "../diagram/fork/into-code.ts";
+import type { Shown } from "../result.ts";
+import { isInputChanged } from "../session/current-inputs.ts";
+import { endOfRun } from "../session/end-of-run.ts";
+import { valueOf } from "../session/inputs.ts";
+import type { LessonSession } from "../session/session.ts";
+import { chainOf, editsSeenBy } from "../session/shown-output.ts";
+import type { Saver } from "./saver.ts";
+import { words } from "./words.ts";
+
+/** A picture of a cell, by its index. */
+export type Scene = {
+  readonly session: LessonSession;
+  readonly saver: Saver;
+  readonly cell: string;
+  readonly picture: number;
+};
+
+/** The changed run of a scene. */
+type Played = { readonly fork: Fork; readonly edits: readonly ForkEdit[]; readonly discard: () => void };
+
+/** Makes the changed run the one that the cell shows. A game loses its goal and its moves, which the figure has used up. */
+export async function saveFigure(
+  scene: Scene,
+  { fork, edits, discard }: Played,
+  isGame: boolean,
+): Promise<void> {
+  const { saver, cell } = scene;
+  const objection = objectionTo(scene, []);
+  const code = faultCode(edits, fork.weakening);
+  if (objection !== null || code === null) return saver.refuse(cell, "scene", objection ?? words.noCode);
+  const ending = isGame ? ".drawn({ game: false })" : "";
+  const rewrite = await rewritten(scene, { ...code, write: (run, local) => code.write(run, local) + ending });
+  if (typeof rewrite === "string") return saver.refuse(cell, "scene", rewrite);
+  discard();
+  const { fingerprint } = fork.execution;
+  await saveIf(scene, rewrite.after, ({ data }) => readExecution(data)?.fingerprint === fingerprint);
+}
+
+/** Makes a winning play, and the values of the game's inputs, the solution of its goal. */
+export async function saveSolution(
+  scene: Scene,
+  goal: StoredGoal,
+  findScript: () => Promise<readonly string[] | null>,
+): Promise<void> {
+  const { session, saver, cell } = scene;
+  const objection = objectionTo(scene, goal.inputs ?? []);
+  if (objection !== null) return saver.refuse(cell, "scene", objection);
+  const state = session.store.get();
+  const { source } = state.cells[cell]!;
+  const values = (goal.inputs ?? [])
+    .filter((name) => isInputChanged(state, inputId(name)))
+    .map((name) => [name, valueOf(state.inputs[inputId(name)]!, state.answers[inputId(name)])] as const);
+  const script = await findScript();
+  if (script === null) return saver.refuse(cell, "scene", words.noScript);
+  const solution = [...(values.length === 0 ? [] : [{ set: Object.fromEntries(values) }]), ...script];
+  const after = withSolution(source, goal.text, solution);
+  if (after === null) return saver.refuse(cell, "scene", words.noGoal(`${solutionProperty(solution)},`));
+  if (session.store.get().cells[cell]!.source !== source) return saver.refuse(cell, "scene", words.changed);
+  await saveIf(scene, after, (shown) => solutionsIn(shown).some((stored) => isSamePlay(stored, solution)));
+}
+
+/** The file must give the same run as the page, so no other code and no other input may differ from the lesson's. */
+function objectionTo({ session, saver, cell }: Scene, playedInputs: readonly string[]): string | null {
+  const state = session.store.get();
+  const edits = editsSeenBy(state, cell).map(({ id }) => id);
+  const foreign = edits.map(saver.objectionTo).find((objection) => objection !== null);
+  if (foreign !== undefined) return foreign;
+  // An answer that has passed stands for the solution.
+  const other = edits.find((id) => id !== cell && state.references[id] === undefined);
+  if (other !== undefined)
+    return words.otherEdit(session.cells().find(({ id }) => id === other)?.title ?? other);
+  const input = chainOf(state, cell)
+    .flatMap((id) => (id in state.inputs && isInputChanged(state, id) ? [state.inputs[id]!] : []))
+    .find(({ name }) => !playedInputs.includes(name));
+  return input === undefined ? null : words.otherInput(input.label);
+}
+
+/** Runs the cell with new code, and saves it if its picture is right. Otherwise the cell gets its earlier code again. */
+async function saveIf(scene: Scene, source: string, isRight: (picture: Shown) => boolean): Promise<void> {
+  const { session, saver, cell, picture } = scene;
+  const now = () => session.store.get().cells[cell]!;
+  const before = now().source;
+  session.edit(cell, source);
+  session.run(cell);
+  await endOfRun(session.store, cell);
+  const { run } = now();
+  if (now().source !== source) return saver.refuse(cell, "scene", words.changed);
+  const outputs = run.phase === "ended" && run.result.error === null ? run.result.outputs : [];
+  const shown = outputs.flatMap((output) => (output.kind === "shown" ? [output.shown] : []))[picture];
+  if (shown !== undefined && isRight(shown)) return saver.save(cell, "scene");
+  session.edit(cell, before);
+  session.run(cell);
+  saver.refuse(cell, "scene", words.otherRun);
+}
+
+function solutionsIn({ type, data }: Shown): StoredGoal["solution"][] {
+  const runs = type === "runs" && Array.isArray(data) ? data.map((run) => run?.execution) : [data];
+  return runs.map((run) => readExecution(run)?.appearance?.goal?.solution);
+}
+
+/** The simulator may store the inputs in another order. */
+function isSamePlay(...plays: readonly StoredGoal["solution"][]): boolean {
+  const [first, second] = plays.map((play) =>
+    JSON.stringify(play?.map((step) => (typeof step === "string" ? step : Object.entries(step.set).sort()))),
+  );
+  return first === second;
+}
