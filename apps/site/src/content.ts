@@ -76,8 +76,12 @@ const isPreview = () => process.env.NODE_ENV === "development" || "LIGHTCONE_PRE
 const open = () =>
   openCourse(
     process.env["LIGHTCONE_COURSE"] ?? "",
-    ({ slug, file, text, files, language, shufflesOptions }, parse) =>
-      parsed(`${slug} ${file} ${language} ${shufflesOptions}`, text + JSON.stringify(files), parse),
+    ({ slug, file, text, files, sharedParts, language, shufflesOptions }, parse) =>
+      parsed(
+        `${slug} ${file} ${language} ${shufflesOptions}`,
+        text + JSON.stringify([files, sharedParts]),
+        parse,
+      ),
     process.env["LIGHTCONE_COURSE_SHOWN_AS"],
     process.env["LIGHTCONE_BUILT_IN"],
     isPreview(),

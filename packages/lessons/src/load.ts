@@ -29,6 +29,8 @@ import { parseLesson, type LessonReading } from "./text/parse-lesson.ts";
 import { placeNeeds } from "./course/order.ts";
 import { isError, type Loaded } from "./diagnostics/problem.ts";
 import { readReferences, type References } from "./course/references.ts";
+import { loadSharedParts } from "./shared-parts/load-parts.ts";
+import type { SharedParts } from "./shared-parts/types.ts";
 import { readTheme, type Theme } from "./theme/read-theme.ts";
 
 export { assetOf, type Asset } from "./files/assets.ts";
@@ -57,6 +59,7 @@ export type LessonTexts = {
   readonly file: string;
   readonly text: string;
   readonly files: ExerciseFiles;
+  readonly sharedParts?: SharedParts;
   readonly language?: string | undefined;
   readonly shufflesOptions?: boolean;
 };
@@ -172,7 +175,8 @@ function openReader(
     );
     const course = await contents();
     const shufflesOptions = course.shuffleOptions === true || isIncluded(path);
-    const source = { slug, file, files, language: languageOf(course, entry), shufflesOptions };
+    const sharedParts = await loadSharedParts(folder, path, text);
+    const source = { slug, file, files, sharedParts, language: languageOf(course, entry), shufflesOptions };
     const reading = parseOnce({ ...source, text }, () =>
       parseLesson(text, { ...source, elements: textElements, keepsPrivateNotes }),
     );
@@ -310,5 +314,6 @@ export async function loadWhole(
 function errorsOf(text: Loaded<LessonIR | Lab>, all: readonly LessonProblem[]): LessonProblem[] {
   if (!text.ok) return text.problems.filter(isError);
   const { value } = text;
-  return all.filter(({ file }) => ("folder" in value ? file.startsWith(value.folder) : file === value.file));
+  if ("folder" in value) return all.filter(({ file }) => file.startsWith(value.folder));
+  return all.filter(({ file }) => file === value.file || value.sharedParts?.includes(file));
 }

@@ -91,6 +91,18 @@ async function usesModules(reader: CourseReader, entry: CourseLesson): Promise<b
   return code.some(({ source }) => mayImport(source, coursePrefix));
 }
 
+/** While a shared part was broken, its lessons could not be recorded. */
+async function importsAny(
+  reader: CourseReader,
+  entry: CourseLesson,
+  paths: readonly string[],
+): Promise<boolean> {
+  const texts = paths.filter((path) => /\.(?:mdx?|markdown)$/i.test(path)).map(reader.nameOf);
+  if (texts.length === 0) return false;
+  const lesson = await reader.lesson(entry);
+  return lesson.ok && texts.some((file) => lesson.value.sharedParts?.includes(file));
+}
+
 async function record(reader: CourseReader, changed: ToRecorder, hasNewModules = false): Promise<void> {
   const course = await reader.course();
   if (!course.ok) return;
@@ -100,7 +112,9 @@ async function record(reader: CourseReader, changed: ToRecorder, hasNewModules =
   if (removed.length > 0) tell();
   for (const entry of textsOf(course.value)) {
     const isChanged =
-      (hasNewModules && (await usesModules(reader, entry))) || changed?.some((path) => concerns(path, entry));
+      (hasNewModules && (await usesModules(reader, entry))) ||
+      (await importsAny(reader, entry, changed ?? [])) ||
+      changed?.some((path) => concerns(path, entry));
     if (isChanged === false || (isChanged === undefined && (await isRecorded(reader, entry)))) continue;
     const lesson = await reader.lesson(entry);
     if (!lesson.ok) continue; // the page reports its problems

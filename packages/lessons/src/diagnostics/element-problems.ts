@@ -31,7 +31,7 @@ export const rules: Readonly<Record<string, Rule>> = {
 };
 
 /** The policy of the site blocks them, or they would do nothing in a page without scripts of its own. */
-const blocked = ["script", "iframe", "video", "audio", "embed", "object", "style", "link", "form"];
+const blocked = ["script", "embed", "object", "style", "link", "form"];
 
 type Report = (message: string, hint: string, at?: Placed) => void;
 type Placed = { readonly position?: TreeNode["position"] };
@@ -128,10 +128,6 @@ function checkHtml(
       `a lesson cannot contain \`<${name}>\``,
       "Remove it. For a film or another page, write a link: `[text](https://...)`.",
     );
-    return;
-  }
-  if (name === "img") {
-    report("a lesson cannot contain `<img>`", "Write `![What the picture shows](picture.png)`.");
     return;
   }
   if (!isInDrawing && isBlock(name) && isInText(node, parent)) {

@@ -10,8 +10,10 @@ import { inputs } from "./inputs.ts";
 import { links } from "./links.ts";
 import { markdown } from "./markdown.ts";
 import { metadata } from "./metadata.ts";
+import { notation } from "./notation.ts";
 import { questions } from "./questions.ts";
 import { references } from "./references.ts";
+import { sharedParts } from "./shared-parts.ts";
 import { syntax } from "./syntax.ts";
 import { theme } from "./theme.ts";
 
@@ -20,6 +22,8 @@ export const mistakes = {
   syntax,
   elements,
   markdown,
+  notation,
+  sharedParts,
   links,
   cells,
   metadata,

@@ -1,0 +1,78 @@
+import { expect, test } from "vitest";
+import { rendered } from "../../test/rendered.ts";
+import { anchorsOf } from "../course/successors.ts";
+import { markdownHtml } from "../exercises/markdown-html.ts";
+import { notebookOfLesson } from "../notebook/from-lesson.ts";
+import { textElements } from "./element-names.ts";
+import { keyPointsHtml, taskHtml } from "./extracts.ts";
+import { parseLesson } from "./parse-lesson.ts";
+
+const nothing = { works: new Map(), definitions: new Map() };
+
+function lessonOf(text: string, files = {}) {
+  const source = { file: "clocks.mdx", slug: "clocks", elements: textElements, files };
+  const reading = parseLesson(`---\ntitle: Clocks\nsummary: S\n---\n\n${text}\n`, source);
+  if (!reading.ok) throw new Error(JSON.stringify(reading.problems));
+  return reading.lesson;
+}
+
+const names =
+  "$$\n\\newcommand{\\hb}{\\rightarrow}\n$$\n\n$$x \\label{a}$$\n\n> [!LEMMA #meet]\n> They meet.\n\n";
+const use = "By \\(a \\hb b\\), $\\eqref{a}$ and [](#meet).";
+
+test("macros, labels and theorems hold in tasks, hints, questions and key points", () => {
+  const exercise = { start: "", solution: "", test: "" };
+  const files = {
+    ...Object.fromEntries(Object.keys(exercise).map((name) => [`exercises/e/${name}.ts`, "1"])),
+    "exercises/e/hints.md": use,
+  };
+  const elements = [
+    `<Exercise id="e" title="E">\n\n${use}\n\n</Exercise>`,
+    `<Quiz id="q">\n\n${use}\n\n- [x] Yes\n- [ ] No\n\n</Quiz>`,
+    `<Takeaways>\n\n- ${use}\n\n</Takeaways>`,
+  ];
+  const lesson = lessonOf(names + elements.join("\n\n"), files);
+  for (const html of [
+    taskHtml(lesson, "e", nothing),
+    markdownHtml(lesson.exercises[0]!.hints[0]!, lesson),
+    markdownHtml(lesson.questions[0]!.ask, lesson),
+    keyPointsHtml(lesson, nothing),
+  ])
+    expect(html).toMatch(/<mo>→.*<mn>1<.*<a href="#meet">Lemma 1<\/a>/);
+});
+
+test("a notebook gets formulas that need no other formula, and boxes as quotations", () => {
+  const { blocks } = notebookOfLesson(lessonOf(`${names}${use}\n\n> [!TIP]\n> Retry.`), nothing);
+  expect(blocks).toEqual([
+    {
+      kind: "text",
+      source: [
+        "$$\nx \\tag{1}\n$$\n\n\n> **Lemma 1**\n> They meet.",
+        "By $\\providecommand{\\hb}{}\\renewcommand{\\hb}{\\rightarrow}a \\hb b$, $(1)$ and [Lemma 1](/lessons/clocks/#meet).",
+        "> **Tip**\n> Retry.",
+      ].join("\n\n"),
+    },
+  ]);
+});
+
+test("each kind of theorem has its own numbers, and no anchor depends on them", async () => {
+  const lesson = lessonOf(
+    [
+      "[](#second) follows from [](#lemma-two-quorums).",
+      "> [!THEOREM]\n> One.",
+      '<div data-slide="only">\n\n> [!THEOREM]\n> On a slide.\n\n</div>',
+      "> [!lemma] Two *quorums*\n>\n> Two.",
+      "> [!THEOREM #second]\n> Three.",
+      "> [!PROOF] of [](#second)\n> Four.",
+    ].join("\n\n"),
+  );
+  expect(anchorsOf(lesson)).toEqual(["lemma-two-quorums", "second"]);
+  expect((await rendered(lesson)).replace(/<\/p>/g, "|").replace(/<[^>]*>/g, "")).toBe(
+    "Theorem 2 follows from Lemma 1.|Theorem 1|One.|Theorem|On a slide.|Lemma 1 (Two quorums)|Two.|Theorem 2|Three.|Proof of Theorem 2|Four.|",
+  );
+});
+
+test("brackets that never close stay text, however many they are", () => {
+  const { tree } = lessonOf(`${"\\( ".repeat(3000)}\n\n${"\\[\n".repeat(1000)}`);
+  expect(tree!.children.map(({ type }) => type)).toEqual(["paragraph", "paragraph"]);
+});
