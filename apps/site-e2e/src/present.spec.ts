@@ -146,3 +146,24 @@ test("inputs and the editor stay live, and keep their own keys", async ({ course
   await page.keyboard.press("PageDown");
   await expect(cell.console.getByText("line 25.")).toBeInViewport();
 });
+
+test("one press of a clicker passes a game that nobody has played", async ({ course, page }) => {
+  await present(course, "cell-game", "scenes");
+  await expect(page.locator("#cell-game .lc-scene-player")).toHaveAttribute("data-step", "0");
+  await page.keyboard.press("PageDown");
+  await expect(page.locator("#cell-game")).toBeHidden();
+});
+
+test("paper has the messages of a scene that was never on the screen @quick", async ({ course, page }) => {
+  await course.open();
+  await course.cell("gst").scene.button("Next").click();
+  await expect(page.locator("#cell-gst .lc-scene-player")).toHaveAttribute("data-step");
+  await expect(page.locator("#cell-three-networks .lc-scene-still").first()).toBeAttached();
+  await expect(page.locator(".lc-sc-numbers")).toHaveCount(0);
+  // The browser lays out the paper directly after this event.
+  const arrows = await page.evaluate(() => {
+    dispatchEvent(new Event("beforeprint"));
+    return document.querySelectorAll("#cell-three-networks svg:has(.lc-sc-numbers) .lc-arrow").length;
+  });
+  expect(arrows).toBeGreaterThan(0);
+});

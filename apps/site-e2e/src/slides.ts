@@ -22,7 +22,10 @@ async function advance(): Promise<boolean> {
   return location.hash !== hash;
 }
 
-/** Runs in the page. `typePx` is the smallest type on the screen, apart from the time bar, exponents and indexes. */
+/**
+ * Runs in the page. `typePx` is the smallest type on the screen, apart from the time bar, exponents and indexes. A slide is bare if it
+ * has only a heading, and opens no part.
+ */
 async function measure() {
   await new Promise(requestAnimationFrame);
   const lesson = document.querySelector<HTMLElement>("[data-screen]")!;
@@ -40,5 +43,10 @@ async function measure() {
     if (typePx < smallest.typePx) smallest = { typePx, text: element.outerHTML.slice(0, 80) };
   }
   const overflowPx = Math.max(body.scrollHeight - body.clientHeight, body.scrollWidth - body.clientWidth);
-  return { id: location.hash.replace("#slide=", ""), overflowPx, ...smallest };
+  const shown = [...body.querySelectorAll("[data-on-slide]")];
+  const [first] = shown;
+  const isHeading = shown.length === 1 && /^H\d$/.test(first!.tagName);
+  const opensPart = isHeading && first!.matches("h2:has(+ h3), h3:has(+ h4)");
+  const isBare = isHeading && !opensPart;
+  return { id: location.hash.replace("#slide=", ""), overflowPx, isBare, ...smallest };
 }

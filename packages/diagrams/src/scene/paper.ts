@@ -66,7 +66,8 @@ function excerptOf(execution: Execution, listed: readonly ListedStep[], panel: n
   const { envelopes, events } = execution;
   const steps = listed.filter((step) => step.panel === panel || step.number === 1);
   const from = listed[0]!.micros;
-  const to = listed.at(-1)!.micros;
+  // A scene that plays by itself may have only its opening caption.
+  const to = listed.at(-1)!.micros > from ? listed.at(-1)!.micros : execution.endedAt;
   const subjects = new Set(steps.map(({ subject }) => subject));
   const isReceived = (index: number) => subjects.has(envelopes[index]!.deliveredBy ?? -1);
   const during = [...envelopes.keys()].filter((index) => {
@@ -75,7 +76,8 @@ function excerptOf(execution: Execution, listed: readonly ListedStep[], panel: n
   });
   const isTold = (index: number) => isReceived(index) || subjects.has(envelopes[index]!.sentBy);
   const told = during.filter(isTold);
-  const wanted = during.length <= MOST.messages || told.length === 0 ? during : told;
+  const isBusy = during.length > MOST.messages && steps.length > 1 && told.length > 0;
+  const wanted = isBusy ? told : during;
 
   const nodes = new Set(steps.flatMap(({ subject }) => (subject === null ? [] : events[subject]!.node)));
   const messages = new Set<number>();
@@ -131,7 +133,7 @@ function layoutOf(staging: Staging, excerpt: Excerpt, moments: readonly number[]
   const others = [...execution.nodes.keys()].filter((node) => !excerpt.nodes.has(node));
   const hidden = execution.nodes.length > MOST.lanes ? new Set(others) : idleNodes(execution);
   const lanes = execution.nodes.length - hidden.size;
-  const gap = lanes > 8 ? 22 : lanes > 5 || runs > 1 ? 32 : lanes > 3 ? 40 : 48;
+  const gap = lanes > 8 ? 22 : lanes > 5 || runs > 1 ? 32 : lanes > 3 ? 36 : 48;
   const size = { width: WIDTH, height: 54 + gap * (lanes - 0.5) };
   const { layout, magnification } = timelineOf(staging, size, hidden);
   const width = Math.round(size.width / magnification);
