@@ -98,10 +98,10 @@ test("every snippet passes `check` with its defaults, and `record` restores the 
 
   const elements = await read(".lightcone/elements.d.ts");
   expect(elements).toMatch(/Slider\(attributes[^}]*`min=\{0\}`.*\n {4}min: number;/);
-  const { default: preset } = createRequire(join(cwd, "tsconfig.json"))(
+  const { default: plugin } = createRequire(join(cwd, "tsconfig.json"))(
     JSON.parse(await read("tsconfig.json")).mdx.plugins[0],
   );
-  expect(preset.plugins).toHaveLength(3);
+  expect(plugin).toBeTypeOf("function");
 });
 
 const parts = [{ title: "P", summary: "S", lessons: [{ slug: "a", path: "a.mdx" }] }];

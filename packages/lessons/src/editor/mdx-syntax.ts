@@ -1,6 +1,9 @@
-/** The syntax that lessons add to MDX, as a preset for its language server. The build makes one file of it, which a course gets. */
 import remarkFrontmatter from "remark-frontmatter";
 import remarkGfm from "remark-gfm";
 import remarkMath from "remark-math";
+import type { Processor } from "unified";
 
-export default { plugins: [remarkFrontmatter, remarkGfm, remarkMath] };
+/** The syntax that lessons add to MDX, for its language server, which accepts no presets. The build makes one file of it, which a course gets. */
+export default function lessonSyntax(this: Processor): void {
+  this.use([remarkFrontmatter, remarkGfm, remarkMath]);
+}
