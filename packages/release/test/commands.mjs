@@ -34,6 +34,8 @@ export async function proveCommands({ path, run }) {
   await run("cd with-lab && npx --no lightcone copy lab store");
   assert.match(readFileSync(path("with-lab/labs/store/lab.md"), "utf8"), /^title:/m);
 
+  await run("cd with-lab && rm -r tsconfig.json .vscode .lightcone && npx --no lightcone editor");
+
   mkdirSync(path("notes"));
   writeFileSync(path("notes/quorums.md"), "# Quorums\n\n??? question\n    They overlap.\n");
   await run("cd with-lab && npx --no lightcone import ../notes");

@@ -36,7 +36,9 @@ export const proxy: Service = () => (request) => request.body ? fetch(request.cl
 /** Compiles the same program as TypeScript, with the strictest rules for declarations. @param {Terminal} terminal */
 export async function compileProgram(terminal) {
   writeFileSync(terminal.path("use.ts"), program + service);
-  await terminal.run("npx tsc --module nodenext --strict --skipLibCheck false --noEmit use.ts");
+  await terminal.run(
+    "npx tsc --ignoreConfig --module nodenext --strict --skipLibCheck false --noEmit use.ts",
+  );
 }
 
 /** @param {string} installed */

@@ -38,15 +38,30 @@ export async function proveTutorial(terminal, source) {
   const write = async (page) => {
     await beginCourse(page);
     const lesson = terminal.path(section("Create it").codeAfter("text is in"));
-    const added = "A new sentence.\n\n```ts cell id=added\n111 * 111;\n```\n\n<Takeaways>";
+    const added =
+      "A new sentence.\n\n```ts cell id=added\nconst square = 111 * 111;\nsquare;\n```\n\n<Takeaways>";
     writeFileSync(lesson, readFileSync(lesson, "utf8").replace("<Takeaways>", added));
     await page.getByText("A new sentence.").waitFor();
     await page.locator("#cell-added", { hasText: "12321" }).waitFor();
+    const names = terminal.path(".lightcone/lessons/first-lesson/names.d.ts");
+    await expect.poll(() => readFileSync(names, "utf8"), { timeout: 180_000 }).toContain("import square");
   };
   cpSync(source, terminal.path(basename(source)));
   await follow(terminal, "Create it", { use: (url) => visit(url, write) });
   await follow(terminal, "Add to it");
+  await proveTypes(terminal);
   await follow(terminal, "Publish it");
+}
+
+/** The compiler that comes with the package accepts the course, and finds a mistake. @param {Terminal} terminal */
+async function proveTypes({ path, run }) {
+  await run("npx tsc");
+  const file = path("lessons/first-lesson/exercises/patient-enough/test.ts");
+  const test = readFileSync(file, "utf8");
+  const older = 'import { simulate } from "@lightcone/simulation";\nimport "@lightcone/checkers/judge";';
+  writeFileSync(file, `${older}\nsimulate();\ntalk(square, "50");\n${test}`);
+  assert.deepEqual((await run("npx tsc; test $? != 0")).match(/TS\d+/g), ["TS2554", "TS2345"]);
+  writeFileSync(file, test);
 }
 
 /** @param {Terminal} terminal In a project that has the package. @param {string} install */
