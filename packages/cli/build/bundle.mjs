@@ -63,6 +63,8 @@ async function addMdxSyntax(dist) {
     outfile: join(dist, "lib/mdx-syntax.cjs"),
     bundle: true,
     format: "cjs",
+    // Older servers call the module itself, and newer ones its `default`.
+    footer: { js: "module.exports = Object.assign(module.exports.default, module.exports);" },
     platform: "node",
     tsconfigRaw: {},
     metafile: true,

@@ -30,6 +30,8 @@ export const check = command({
   },
   run(request, call) {
     const needs = { slugs: request.slugs, worksOnEach: true, worksAnywhere: request.only === "claims" };
-    return onCourse(call, needs, (context, slugs) => checkOrRecord({ ...request, slugs }, context));
+    return onCourse(call, { ...needs, refreshesEditor: true }, (context, slugs) =>
+      checkOrRecord({ ...request, slugs }, context),
+    );
   },
 });

@@ -17,6 +17,9 @@ type Layout = {
   readonly labs: readonly string[];
 };
 
+/** The names of modules, each with the files in which the compiler looks for it. */
+type Paths = readonly (readonly [name: string, places: readonly string[]])[];
+
 /** The options with which `check` compiles cells, and `jsx` for lessons and their components. */
 const options = {
   target: "esnext",
@@ -42,11 +45,17 @@ export async function compilerSettings({ course, project, lessons, labs }: Layou
     ...homes.flatMap((home) => [`${home}/exercises/*/*.ts`, `${home}/drills/*.ts`]),
     ...labs.map((lab) => `${lab}/**/*.ts`),
   ];
+  const modules: Paths = [
+    [`${coursePrefix}*`, [join(course, "modules/*.ts")]],
+    ...(existsSync(join(root, "packages/cli/src")) ? clonePaths() : packagePaths(project)),
+  ];
   const merged = await Promise.all(labs.map((lab) => mergedFolders(join(course, lab))));
   return {
     compilerOptions: {
       ...options,
-      paths: modulePaths(folder, course, project),
+      paths: Object.fromEntries(
+        modules.map(([name, places]) => [name, places.map((place) => pathFrom(folder, place))]),
+      ),
       rootDirs: merged.flat().map((path) => pathFrom(folder, path)),
     },
     // The declarations stay in the project even if the author's own settings replace `include`.
@@ -63,26 +72,27 @@ async function mergedFolders(lab: string): Promise<string[]> {
   return [lab, ...stages.map((stage) => join(lab, "stages", stage))];
 }
 
-type Exports = Readonly<Record<string, { readonly types?: string | readonly string[] }>>;
-
 /**
- * The option `paths` of a configuration in `folder`. Our modules are those of the project's own package. Until that is installed, or if
- * it is an unbuilt clone, they are those of the running command.
+ * The installed package needs only its older names. Programs such as tsx follow `paths` too, so `lightcone/NAME` must not lead to a
+ * declaration file.
  */
-function modulePaths(folder: string, course: string, project: string): Record<string, string[]> {
-  const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { exports: Exports };
-  const isClone = existsSync(join(root, "packages/cli/src"));
-  const running = (types: string) =>
-    join(root, isClone ? types.replace("dist/types", "packages").replace(/\.d\.ts$/, ".ts") : types);
-  const ours = Object.entries(exports).flatMap(([subpath, { types }]) => {
+const packagePaths = (project: string): Paths => [
+  [
+    "@lightcone/*",
+    ["*.d.mts", "*/index.d.mts"].map((file) =>
+      join(project, "node_modules/lightcone/dist/node_modules/@lightcone", file),
+    ),
+  ],
+];
+
+/** A clone has no declarations until it is packed, so its sources take their place. */
+function clonePaths(): Paths {
+  type Manifest = { exports: Record<string, { types?: string | readonly string[] }> };
+  const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as Manifest;
+  return Object.entries(exports).flatMap(([subpath, { types }]) => {
     if (typeof types !== "string") return []; // editors should not offer the entry points that only stay compatible
-    const places = [join(project, "node_modules/lightcone", types), running(types)];
-    return [[posix.join("lightcone", subpath), places.map((place) => pathFrom(folder, place))] as const];
+    const name = posix.join("lightcone", subpath);
+    const source = join(root, types.replace("dist/types", "packages").replace(/\.d\.ts$/, ".ts"));
+    return [name, moduleName(name)].map((each) => [each, [source]] as const);
   });
-  return Object.fromEntries([
-    [`${coursePrefix}*`, [pathFrom(folder, join(course, "modules/*.ts"))]],
-    // An editor writes the first name into new imports.
-    ...ours,
-    ...ours.map(([name, places]) => [moduleName(name), places]),
-  ]);
 }

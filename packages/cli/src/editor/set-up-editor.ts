@@ -23,6 +23,8 @@ const editorSettings = (): Settings => ({
   // The extension takes the addresses of pages, such as /lessons/tcp/ and #cell-vote, for missing files and headings.
   "mdx.validate.validateFileLinks": "ignore",
   "mdx.validate.validateFragmentLinks": "ignore",
+  // It takes a formula such as $x[1][2]$ for a link.
+  "mdx.validate.validateReferences": "ignore",
 });
 
 /** The command `editor`. The exit status is 1 if a file cannot be read or written. */
