@@ -43,11 +43,13 @@ export async function importNotes(
     say(formatNotices(notices, (file) => join(path, pathFrom(source, join(root, file)))));
     if (lessons === null)
       throw new Error(
-        `${path} has no notes to import. Choose a folder with .md, .mdx, .qmd or .ipynb files.`,
+        `${path} has no notes to import. Choose a folder with .md, .mdx, .qmd, .ipynb, .tex or .rst files.`,
       );
     const file = realpathSync(join(course, "course.json"));
-    const changed = addLessons(json!, lessons);
-    if (changed !== json)
+    // The author, or another import, may have changed the file meanwhile.
+    const current = (await openCourseAt(given, { cwd }).text("course.json"))!;
+    const changed = addLessons(current, lessons);
+    if (changed !== current)
       replaceFile(file, readFileSync(file).includes("\r") ? changed.replaceAll("\n", "\r\n") : changed);
     say(summary);
     return notices.some(({ isFailure }) => isFailure) ? 1 : 0;

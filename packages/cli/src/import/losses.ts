@@ -28,12 +28,14 @@ export function lostFigures({ figures }: Original, { addresses }: LessonIR): str
   return figures.filter((figure) => !shown.has(nameOf(figure)));
 }
 
-/** The first line of these texts that has all the pieces, in any case. */
+/** The lines of these texts that have all the pieces, in any case. */
+export function* placesOf(pieces: readonly string[], texts: ReadonlyMap<string, string>) {
+  for (const [file, text] of texts)
+    for (const [at, line] of text.toLowerCase().split("\n").entries())
+      if (pieces.every((piece) => line.includes(piece.toLowerCase()))) yield { file, line: at + 1 };
+}
+
 export function placeOf(pieces: readonly string[], texts: ReadonlyMap<string, string>) {
-  for (const [file, text] of texts) {
-    const lines = text.toLowerCase().split("\n");
-    const at = lines.findIndex((line) => pieces.every((piece) => line.includes(piece.toLowerCase())));
-    if (at >= 0) return { file, line: at + 1 };
-  }
-  return null;
+  const [first = null] = placesOf(pieces, texts);
+  return first;
 }

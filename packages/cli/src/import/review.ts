@@ -2,7 +2,7 @@
 import { parseLesson } from "@lightcone/lessons";
 import type { convertPage, Doubt } from "./convert/convert-page.ts";
 import { lineFinder } from "./convert/line-finder.ts";
-import { lostFigures, lostProse, placeOf } from "./losses.ts";
+import { lostFigures, lostProse, placeOf, placesOf } from "./losses.ts";
 import { lostWords, shownText } from "./lost-words.ts";
 import type { Notice } from "./report.ts";
 import type { Page } from "./source/page.ts";
@@ -52,11 +52,11 @@ export function reviewPage(
   const lost = original
     ? lostProse(original, `${accounted}\n${page.summary}`)
     : lostWords(page.body, accounted);
-  const figures = (original ? lostFigures(original, lesson) : []).map((name): Notice => ({
-    file,
-    ...placeOf([name], sources),
-    message: `the figure "${name}" is not on the page. Add it as an SVG or PNG file.`,
-  }));
+  const figures = [...new Set(original ? lostFigures(original, lesson) : [])].flatMap((name): Notice[] => {
+    const places = [...placesOf([name], sources)];
+    const message = `the figure "${name}" is not on the page. Add it as an SVG or PNG file.`;
+    return (places.length > 0 ? places : [{ file }]).map((place) => ({ ...place, message }));
+  });
   const vanished = lost.map(({ line, words }, index): Notice => {
     const quoted = words.slice(0, mostWordsQuoted).join(" ") + (words.length > mostWordsQuoted ? " …" : "");
     const message =

@@ -14,6 +14,11 @@ export function convertRole(source: string, context: Context): string | null {
   if (/^(?:index|term|abbr|guilabel|menuselection)$/.test(name)) return text || content;
   if (/^(?:doc|download|ref|numref|eq|any|prf:ref)$/.test(name)) {
     const labeled = name === "doc" || name === "download" ? null : labelLink(text, target, context);
+    // A link would take the text before the colon for a protocol.
+    if (labeled === null && name.endsWith("ref") && target.includes(":")) {
+      report(source, `no label is named "${target}", so the reference is only text. Write it as a link.`);
+      return text || target;
+    }
     return labeled ?? link(text, target, context);
   }
   if (name.startsWith("cite")) {

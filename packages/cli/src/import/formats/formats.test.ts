@@ -165,6 +165,15 @@ describe("grading tools", () => {
     [{ "a.ipynb": notebook(code("mine()", released)) }, "a student's work"],
     [{ "a.ipynb": notebook(text("```otter\n# ASSIGNMENT CONFIG\ntoken: TOKEN\n```")) }, "otter assign"],
     [{ "a.ipynb": notebook(code("mine()", { tags: ["otter_answer_cell"] })) }, "a student's work"],
+    [
+      {
+        "a.ipynb": notebook(
+          ...["...", "mine()"].map((each) => code(each, { tags: ["otter_answer_cell"] }, [])),
+        ),
+      },
+      "a student's work",
+    ],
+    [{ "a.ipynb": notebook(code("mine()"), code('grader.check("q1")')) }, "a student's work"],
     [{ "a.ipynb": notebook(code("a # IGNORE")) }, "otter assign"],
     [
       { "a.ipynb": notebook(raw("# BEGIN SOLUTION"), code("a # SOLUTION"), raw("# END SOLUTION")) },

@@ -17,7 +17,7 @@ const inline = (text: string): Node => ({ t: "RawInline", c: ["html", text] });
 const block = (text: string): Node => ({ t: "RawBlock", c: ["markdown", `${text}\n`] });
 const paragraph = (content: readonly Node[]): Node => ({ t: "Para", c: content });
 const isSpace = ({ t }: Node) => t === "Space" || t === "SoftBreak";
-const forKatex = (tex: string) => tex.replace(/\\ensuremath\b|(?<!\\)\\ $/g, "").trim();
+const forKatex = (tex: string) => tex.replace(/\\(?:ensuremath|qedhere)\b|(?<!\\)\\ $/g, "").trim();
 const idOf = (label: string) => label.replace(/[^\w:-]/g, "-");
 const anchorOf = (label: string) => (label === "" ? [] : [inline(`[]{#${idOf(label)}}`)]);
 const optionOf = ([, , options]: Attributes, name: string) => options.find(([key]) => key === name)?.[1];

@@ -39,6 +39,18 @@ test("without Pandoc, its formats are listed with advice", async () => {
 describe.each(hasPandoc() ? [...new Set(programs)] : [])("with %s", (program) => {
   beforeEach(() => void vi.stubEnv("PATH", dirname(program) + delimiter + path));
 
+  test("every lost drawing is reported", { tags: "deep" }, async () => {
+    const drawing = tex`\begin{tikzpicture}\end{tikzpicture}`;
+    const { printed } = await imported({ "a.tex": document(`One.\n${drawing}\nTwo.\n${drawing}`) });
+    expect(printed).toMatch(/a\.tex:3 the figure .* Also on line 5\./);
+  });
+
+  test("a reference to an unknown label with a colon is reported", { tags: "deep" }, async () => {
+    const { printed, copy } = await imported({ "a.rst": "See :ref:`the end <Chapter 9: Uses>`." });
+    expect(printed).toContain("so the reference is only text");
+    expect(copy("a.md")).toContain("See the end.");
+  });
+
   test("a page that lost words or figures is a draft, and the report has their lines", async () => {
     const { printed, copy } = await imported({
       "a.tex": document(tex`Vote. \input{part}`),
@@ -92,6 +104,9 @@ describe.each(hasPandoc() ? [...new Set(programs)] : [])("with %s", (program) =>
       [tex`\newcommand{\key}[1]{\term{#1}}\term{One \key{vote}}`, /One.*vote/],
       [tex`So $x=\phantom{SECRET}$ and \[\vphantom{\text{SECRET}}y\]`, /x=\\phantom\{0\}/],
       [tex`\renewcommand{\paragraph}[1]{\textbf{#1}}\paragraph{Votes} Count.`, /Votes/],
+      [tex`\frame{\frametitle{Terms}Count \alt<2>{up}{down}.}`, /Terms.*Count up down/s],
+      [tex`\section{On \texorpdfstring{$n$}{many} nodes} One.`, /On \$n\$ nodes/],
+      [tex`\definecolor{ink}{rgb}{1,0,0}\textcolor{ink}{Vote} \[x\qedhere\]`, /Vote.*\nx\n/s],
       [tex`\input{part} If $x<0$ or $y>\phantom{-}1$.`, /First\.\s+If/],
     ])("%s is published", async (body, expected) => {
       const { printed, copy } = await imported({
@@ -123,6 +138,17 @@ describe.each(hasPandoc() ? [...new Set(programs)] : [])("with %s", (program) =>
       [tex`\paragraph{A} One.`, tex`\renewcommand{\paragraph}[1]{}`],
       [tex`\paragraph{A} One.`, tex`\let\paragraph\@gobble`],
       [tex`One.`, tex`\includeonly{first}`],
+      [tex`\begin{frame}[label=b]A\end{frame}`, tex`\includeonlyframes{a}`],
+      [tex`\begin{frame}<1>One \pause A\end{frame}`, ""],
+      [tex`One {\color{gap}A}`, tex`\definecolor{paper}{HTML}{ffffff}\colorlet{gap}{paper}`],
+      [tex`One \textcolor[gray]{1}{A}`, ""],
+      [
+        tex`\begin{tabular}{lH}One&A\end{tabular}`,
+        tex`\newcolumntype{H}{>{\setbox0=\hbox\bgroup}c<{\egroup}}`,
+      ],
+      ["\\begin{lstlisting}[lastline=1]\none\nA\n\\end{lstlisting}", ""],
+      ["\\begin{lstlisting}\n/*< A >*/\n\\end{lstlisting}", tex`\lstset{morecomment=[is]{/*<}{>*/}}`],
+      [tex`\includegraphics[page=1]{figures.pdf}`, ""],
       [tex`\begin{itemize}\item<0> A\end{itemize}`, ""],
       [tex`\begin{block}<handout:0>{B}A\end{block}`, ""],
       [tex`$x=\underline{\phantom{42}}$`, ""],

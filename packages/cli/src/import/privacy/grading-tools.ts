@@ -70,8 +70,9 @@ export const otterAnswerTag = "otter_answer_cell";
 
 function hasOtterAnswers(cells: readonly Cell[]): boolean {
   const answers = cells.filter(({ metadata }) => asTexts(metadata["tags"]).includes(otterAnswerTag));
-  const blanks = answers.filter(({ source }) => /\.\.\.|your \w+ here/i.test(source));
-  return answers.some(({ outputs }) => outputs.length > 0) || blanks.length < answers.length / 2;
+  const checks = cells.filter(({ source }) => /^grader\.(?:check|export)/m.test(source));
+  const isBlank = ({ source }: Cell) => source.trim() === "" || /\.\.\.|your \w+ here/i.test(source);
+  return !answers.every(isBlank) || [...answers, ...checks].some(({ outputs }) => outputs.length > 0);
 }
 
 const gradingOf = ({ metadata }: Cell) => asData(metadata["nbgrader"]);

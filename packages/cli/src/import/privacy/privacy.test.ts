@@ -122,6 +122,7 @@ describe("a page becomes a draft, with the reason", () => {
       { "conf.py": "exclude_patterns = [\n  '_build',\n  'late/*',\n]" },
       "conf.py excludes it",
     ],
+    ["a.md", "", { "../conf.py": "exclude_patterns = ['notes']" }, "conf.py excludes it"],
     ["late/a.md", "", { "../hugo.toml": "ignoreFiles = ['content/late/.*']" }, "hugo.toml excludes it"],
     ["a.md", slides("One.\n\nNote: ask about this.", "Two."), {}, "speaker notes"],
     ["x/a.md", "", { "x/mkdocs.yml": "", "y/_config.yml": "" }, "x/mkdocs.yml applies only if"],

@@ -37,7 +37,7 @@ export function readPrivacy(settings: Settings) {
   return {
     doubts: [
       ...doubtsOfTool(settings),
-      ...others.flatMap(doubtsOfOtherTool),
+      ...others.flatMap((other) => doubtsOfOtherTool(other).map(seenFrom(other, settings.root))),
       ...settings.otherSites.map(ofOtherSite),
     ],
     hiddenSelectors: selectors,
@@ -186,6 +186,13 @@ function otherSettings(root: string, { paths }: Files): OtherSettings[] {
     .flatMap((folder) => otherNames.map((name) => join(folder, name)))
     .filter((path) => existsSync(path) && statSync(path).isFile() && statSync(path).size < 1_000_000)
     .map((path) => ({ name: pathFrom(root, path), text: readFileSync(path, "utf8") }));
+}
+
+/** Settings above the notes name a file by its path from their own folder. */
+function seenFrom({ name }: OtherSettings, root: string): (doubt: Doubt) => Doubt {
+  const [above] = /^(?:\.\.\/)*/.exec(name)!;
+  const prefix = pathFrom(join(root, above), root);
+  return ({ applies, reason }) => ({ applies: (file) => applies(posix.join(prefix, file)), reason });
 }
 
 const excluding =

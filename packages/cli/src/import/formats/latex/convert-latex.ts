@@ -4,6 +4,7 @@ import { endOfGroup, hiddenInLatex } from "../../privacy/hidden-latex.ts";
 import { applyCuts } from "../../privacy/hidden-parts.ts";
 import type { Converted, Reader } from "../converted.ts";
 import { pandoc } from "../pandoc.ts";
+import { disguisesIn } from "./disguises.ts";
 import { judgeEnvironments } from "./environments.ts";
 import { macroExpander } from "./macros.ts";
 import { algorithmsAsCode, plainLatex } from "./plain-latex.ts";
@@ -18,13 +19,6 @@ const sourcesOf = (text: string, names: string, shape: string) =>
   commandsIn(text, names, shape).map(({ start, end }) => text.slice(start, end));
 const unreadable = (name: string) => `${name} cannot be read, and its definitions may hide a part of it`;
 
-/** Ways to hide text whose content Pandoc keeps. */
-const disguises = {
-  "white text": /\\(?:text)?color\s*\{white\}/,
-  "step 0 of a slide": /\\(?:item|begin\{\w+\}(?:\[[^\]]*\]|\{[^{}]*\})*)\s*<(?:[^<>\n]*[:|])?0[>|]/,
-  "a blank made with \\phantom": /\\(?:underline|boxed|fbox)\s*\{\s*\\h?phantom/,
-};
-
 /** A formula keeps the text of a phantom in the page's source. Signs and zeros only align, so they may stay. */
 const blankPhantoms: Rewrite = [
   "[vh]?phantom",
@@ -32,9 +26,11 @@ const blankPhantoms: Rewrite = [
   ([text = ""], source) => (/^[-+=0.,{}\s]*$/.test(text) ? source : `${/^\\[a-z]+/.exec(source)![0]}{0}`),
 ];
 
+const withoutBookmarks: Rewrite = ["texorpdfstring", "mm", ([printed]) => `{${printed}}`];
+
 export function convertLatex(file: string, read: Reader, paths: ReadonlySet<string>): Converted {
   const { document, styles, missingStyles, listing, restore } = readSources(file, read);
-  const { preamble, body: visible, doubts, hasRemoved } = visiblePart(document, styles);
+  const { preamble, body: visible, doubts, hasRemoved } = visiblePart(document, styles, restore);
   const drawn = [...visible.matchAll(environments(drawings))].map(([, name]) => `\\begin{${name}}`);
   const folders = [
     "",
@@ -54,7 +50,7 @@ export function convertLatex(file: string, read: Reader, paths: ReadonlySet<stri
   );
   const figures = argumentsOf(body, "includegraphics");
   if (unknown.length > 0)
-    remarks.push(`Pandoc left out \\${unknown.join(", \\")}. Add any text that is missing.`);
+    remarks.push(`Pandoc left out \\${unknown.join(", \\")}. Compare the page with the printed document.`);
   if (figures.some((name) => /\.pdf$/i.test(name)))
     remarks.push("figures in PDF are only links. Put an SVG or PNG file with the same name beside each.");
   return {
@@ -76,7 +72,7 @@ function pictureFiles(name: string, folders: readonly string[]): string[] {
 }
 
 /** The document with its macros expanded and its hidden parts removed, and the reasons to think that more is hidden. */
-function visiblePart(document: string, styles: string) {
+function visiblePart(document: string, styles: string, restore: (text: string) => string) {
   let hasCuts = false;
   let cutLeavesGroup = false;
   let isCutShort = false;
@@ -107,11 +103,8 @@ function visiblePart(document: string, styles: string) {
     ...hiddenInLatex(sourcesOf(head, "documentclass", "om").join("") + judged).doubts,
     ...[...macros.undecided].map((name) => `the definition of \\${name} may hide a part of it`),
     ...sourcesOf(head, String.raw`input(?=\{(?!glyphtounicode|xy|epsf))`, "g").map(unreadable),
-    ...sourcesOf(definitions, "includeonly", "g").map((source) => `${source} may hide a part of it`),
     ...(cutLeavesGroup ? ["a condition that begins in a macro may hide a part of it"] : []),
-    ...Object.entries(disguises)
-      .filter(([, pattern]) => pattern.test(judged))
-      .map(([name]) => `${name} may hide a part of it`),
+    ...disguisesIn(judged, definitions, restore).map((name) => `${name} may hide a part of it`),
     ...unknownIn(judged).map((name) => `\\begin{${name}} may hide a part of it`),
   ];
   // Pandoc fails on much of the code in style files, and needs only these commands.
@@ -129,7 +122,7 @@ function visiblePart(document: string, styles: string) {
   ].filter((source) => !/\\\w*@/.test(source));
   return {
     preamble: preamble.join("\n"),
-    body: rewrite(body, blankPhantoms),
+    body: [blankPhantoms, withoutBookmarks].reduce(rewrite, body),
     doubts: [...new Set(doubts)],
     hasRemoved: hasCuts || body !== expanded,
   };

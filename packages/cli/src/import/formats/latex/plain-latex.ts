@@ -15,6 +15,8 @@ function content(values: Values): string {
 
 const rewrites: readonly Rewrite[] = [
   [`(?:only|uncover|visible|onslide)${steps}`, "", () => ""],
+  [`alt${steps}`, "mm", (both) => both.map((text) => content([text])).join(" ")],
+  [String.raw`frame(?=[[{])`, "om", (values) => `\\begin{frame}\n\n${content(values)}\n\\end{frame}`],
   [String.raw`centerline|fbox|makebox|framebox|[hv]box(?: +to[^{}\n]*)?`, "oom", content],
   ["scalebox|rotatebox|raisebox", "omom", content],
   ["resizebox", "mmm", content],
