@@ -130,6 +130,10 @@ function checkHtml(
     );
     return;
   }
+  if (isInDrawing && name === "img") {
+    report("a drawing cannot contain `<img>`", "Move the picture out of the `<svg>`.");
+    return;
+  }
   if (!isInDrawing && isBlock(name) && isInText(node, parent)) {
     report(`\`${name}\` cannot be inside a line of text`, "Put a blank line before it and after it.");
     return;

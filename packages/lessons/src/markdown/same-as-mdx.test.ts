@@ -42,6 +42,11 @@ test.each([
     "\\[1\\] \\(see below\\) \\[a\\]\\(b\\) \\[x = 1\\] `\\(n\\)`",
     "[1] (see below) [a](b) [x = 1] <code>\\(n\\)",
   ],
+  [
+    "brackets that other tools have escaped",
+    "\\(1\\) node\\(s\\) \\(RPC\\) \\(e.g.\\) \\(1978\\) \\[^1\\] \\[2^k\\] \\[C:\\\\dir\\]",
+    "(1) node(s) (RPC) (e.g.) (1978) [^1] [2^k] [C:\\dir]",
+  ],
   ["prices", "It costs $5 or $6, $5–$10 a day for $n$ nodes.", /\$5 or \$6, \$5–\$10 a day for <span/],
   ["a picture with a width", '<img src="a.png" alt="A ring" width="200" />', 'width="200"'],
   [

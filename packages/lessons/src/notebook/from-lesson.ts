@@ -18,11 +18,17 @@ export function notebookOfLesson(lesson: LessonIR, names: Mentioned): NotebookDo
   const { title, summary, objectives, body, slug, targets = {} } = lesson;
   const writeNotation = notationWriter(lesson);
   const fileOf = fileFinder(lesson);
+  const written = new Set(lesson.addresses.map(({ url }) => url));
   const pieces = piecesOf(body).map(({ text, cell }) => {
     if (cell !== null) return text;
     const plain = mentionsAsText(writeNotation(withoutQuestions(text, lesson.questions)), names)
       .replace(/\[([^[\]]*)\]\(#reference-[^)]*\)/g, "$1")
       .replaceAll("](#", `](/lessons/${slug}/#`)
+      .replace(/<img\s[^<>]*>/g, (tag) => {
+        const url = attributeOf(tag, "src");
+        const isLinked = written.has(url); // otherwise the tag is in a listing
+        return isLinked ? `![${attributeOf(tag, "alt").replace(/[[\]]/g, "")}](<${url}>)` : tag;
+      })
       .replace(
         /(!?)\[([^[\]]*)\]\((?:<([^<>]*)>|([^\s()]+))[^()]*\)/g,
         (whole, mark: string, label: string, long?: string, url: string = long!) => {

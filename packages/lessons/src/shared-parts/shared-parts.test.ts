@@ -49,7 +49,8 @@ test("the headings, citations, search and reading time of a lesson include its p
 test.each(["md", "mdx"])(
   "a part in .%s has its own paths and labels, and shares its macros",
   async (ending) => {
-    const part = "![Part](a.png) [Raft][to]\n\n$\\newcommand{\\n}{7}$\n\n[to]: ../lessons/raft/lesson.mdx";
+    const part =
+      '<img src="a.png" alt="Part" /> [Raft][to]\n\n$\\newcommand{\\n}{7}$\n\n[to]: ../lessons/raft/lesson.mdx';
     const text = importing(
       `../../shared/a.${ending}`,
       "<Model />\n\n![Own](a.png) [Up][to] $\\n$\n\n[to]: /",

@@ -16,7 +16,9 @@ export function optionsWith(macros: Notation["macros"] = [], format?: "markdown"
     globalGroup: true,
     macros: {},
   };
-  for (const definition of macros) katex.renderToString(definition, { ...options, displayMode: true });
+  // A formula with a definition may also use a macro that is not among these.
+  for (const definition of macros)
+    katex.renderToString(definition, { ...options, displayMode: true, throwOnError: false });
   return options;
 }
 

@@ -25,11 +25,16 @@ export function texDelimiters(this: Processor): void {
   });
 }
 
+/** `before` is the character before the opening bracket. */
 function looksLikeFormula(tex: string, opening: string, before: string): boolean {
   if (tex.trim() === "" || before === "]") return false; // an escaped link
-  if (/\\[a-z]|\^|_\{/i.test(tex)) return true;
-  if (opening === "(") return !/\p{L}{4}|\p{L}{2} \p{L}{2}|\\[^{},;]/u.test(tex);
-  return /^\n?$/.test(before) && /(?<!\\)[=<>+_]/.test(tex) && !/\p{L}{4}/u.test(tex);
+  if (/(?<!\\)(?:\\[a-z]|[_^]\{)/i.test(tex)) return true;
+  const beginsLine = /^\n?$/.test(before);
+  const hasOperator = /[^\\][=<>+_^]/.test(tex) && !/\p{L}{4}/u.test(tex);
+  if (opening === "[") return beginsLine && hasOperator;
+  const isProse = /\p{L}{3}|\p{L}{2} \p{L}{2}|\p{L}\.|^\d{4}$|\\[^{},;]/u.test(tex);
+  const isItemNumber = beginsLine && /^\d+$/.test(tex);
+  return hasOperator || !(isProse || isItemNumber || /\p{L}/u.test(before)); // as in node(s)
 }
 
 function inText(this: ThisParameterType<Tokenizer>, ...[effects, ok, nok]: Parameters<Tokenizer>): State {
