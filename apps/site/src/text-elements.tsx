@@ -18,6 +18,8 @@ export const textElements = (data: ReferenceData) => ({
   img: ({ src, alt = "", ...rest }: ComponentProps<"img">) => (
     <img src={served(src)} alt={alt} loading="lazy" {...rest} />
   ),
+  // Markdown makes this element only for the items of task lists.
+  input: (props: ComponentProps<"input">) => <input aria-label="Done" {...props} />,
   audio: player("audio"),
   video: player("video"),
   track: player("track"),
