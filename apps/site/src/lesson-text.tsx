@@ -92,7 +92,8 @@ export async function LessonText({
   const BoundDrill = ({ id }: { id: string }) => (
     <grammar.Drill drill={drills.find((drill) => drill.id === id)!} urls={{ sandbox, entryPoints }} />
   );
-  const own = await ownElements(lesson);
+  const own = await ownElements(lesson, results);
+  const sharing = lesson.cells.filter(({ sharesData }) => sharesData).map(({ id }) => id);
   const choices = await choicesAsset(lesson);
   const silentCells = [...results.values()]
     .filter(({ outputs, error }) => outputs.length === 0 && error === null)
@@ -106,7 +107,7 @@ export async function LessonText({
   return (
     <TextLanguage value={inLanguage(lesson.language)}>
       <grammar.Notebook
-        key={sandbox} // a new sandbox needs a new notebook
+        key={`${sandbox} ${sharing.join()}`} // a new sandbox or other requests need a new notebook
         lesson={{
           slug: lesson.slug,
           cells: lesson.cells,

@@ -25,7 +25,7 @@ test("a cell gives the last value that it shows itself, or a part of it", () => 
 });
 
 test("a packed run arrives unpacked, and the data in its texts is checked like any other", () => {
-  const protocol = defineProtocol({ name: "idle", init: () => ({ term: 1 }), onMessage: {} });
+  const protocol = defineProtocol({ name: "idle", init: () => [{ term: 1 }], onMessage: {} });
   const model = systemModel({ timing: synchronous({ deltaMs: 50 }) });
   const run = executionOf(simulate(protocol, { nodes: 2, model, seed: 1 }));
   const packed = packExecution(run);

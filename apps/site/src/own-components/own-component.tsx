@@ -1,4 +1,5 @@
 /** Shows a component of the course as a part of the page's own React tree, so that it can contain text, cells and other components. */
+import type { OwnDrawingProps } from "@lightcone/components/own-drawing";
 import type { Bundle } from "@lightcone/lessons/load";
 import * as React from "react";
 import * as ReactDOM from "react-dom";
@@ -32,34 +33,81 @@ function loadOnce(script: string) {
   return loading.get(script)!;
 }
 
+/** Only pages that read data load this code. */
+const OwnDrawing = React.lazy(async () => ({
+  default: (await import("@lightcone/components/own-drawing")).OwnDrawing,
+}));
+
+type Source = { readonly script: string; readonly name: string };
+
 type Props = React.PropsWithChildren<{
-  readonly lightcone: { readonly script: string; readonly name: string };
+  readonly lightcone: Source & { readonly data?: Omit<OwnDrawingProps, "draw"> };
 }>;
+
+export default function OwnComponent({ lightcone: { script, name, data }, ...props }: Props) {
+  if (data === undefined) return <Guarded {...props} lightcone={{ script, name }} />;
+  if (name === "_Value") return <OwnDrawing {...data} draw={([text]) => text as string} />;
+  const draw = (values: readonly unknown[]) => {
+    const given = Object.fromEntries(data.reads.map(({ attribute }, place) => [attribute, values[place]]));
+    return <Guarded {...props} {...given} lightcone={{ script, name, values }} />;
+  };
+  return <OwnDrawing {...data} draw={draw} />;
+}
+
+type GuardedProps = React.PropsWithChildren<{
+  /** `values` are the data among the props. */
+  readonly lightcone: Source & { readonly values?: readonly unknown[] };
+}>;
+
+const areSame = (some: readonly unknown[], others: readonly unknown[]) =>
+  some.length === others.length && some.every((value, place) => value === others[place]);
 
 /**
  * `Suspense` would let the server send the markup in a hidden element, which only a script shows. `Activity` does not, and it also
  * confines the repair to this component if the browser renders other markup than the server did.
  */
-export default function OwnComponent({ lightcone: { script, name }, ...props }: Props) {
+function Guarded({ lightcone: { script, name, values = [] }, ...props }: GuardedProps) {
   const Own = React.use(loadOnce(script))?.[name];
+  const advice =
+    Own && values.length > 0
+      ? "cannot show this data. It tries again when you change the inputs or the code."
+      : "does not work. Reload the page to try again.";
   const instead = (
     <>
       <span role="alert" style={{ display: "block", color: "var(--danger)" }}>
-        This part of the page ({name}) does not work. Reload the page to try again.
+        This part of the page ({name.replace(/\$\d+$/, "")}) {advice}
       </span>
       {props.children}
     </>
   );
   return (
     <React.Activity key={script}>
-      <Guard instead={instead}>{Own ? <Own {...props} /> : instead}</Guard>
+      <Guard instead={instead} values={values}>
+        {Own ? <Unchanged Own={Own} props={props} /> : instead}
+      </Guard>
     </React.Activity>
   );
 }
 
-/** Keeps the rest of the lesson if a component throws. */
-class Guard extends React.Component<React.PropsWithChildren<{ readonly instead: React.ReactNode }>> {
-  override state = { hasFailed: false };
+/** Every key that the reader types changes the state of the page, but seldom the data of a component. */
+const Unchanged = React.memo(
+  ({ Own, props }: { readonly Own: Components[string]; readonly props: object }) => <Own {...props} />,
+  (before, now) =>
+    before.Own === now.Own && areSame(Object.entries(before.props).flat(), Object.entries(now.props).flat()),
+);
+
+type GuardProps = React.PropsWithChildren<{
+  readonly instead: React.ReactNode;
+  readonly values: readonly unknown[];
+}>;
+
+/** Keeps the rest of the lesson if a component throws, and tries it again with other values. */
+class Guard extends React.Component<GuardProps> {
+  override state = { hasFailed: false, values: this.props.values };
+
+  static getDerivedStateFromProps({ values }: GuardProps, state: Guard["state"]) {
+    return areSame(values, state.values) ? null : { hasFailed: false, values };
+  }
 
   static getDerivedStateFromError() {
     return { hasFailed: true };

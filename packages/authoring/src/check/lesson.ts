@@ -5,6 +5,7 @@ import { isOwnCourse } from "../compare/own-course.ts";
 import { isCheckedByRelease } from "../course/course-files.ts";
 import { driftOf } from "../drift.ts";
 import { drillDrift, writeDrills } from "../drills/drill-recording.ts";
+import { drawingProblems } from "./drawing-problems.ts";
 import { choiceDrift, writeChoices } from "./recorded-choices.ts";
 import { runLesson, type CheckContext } from "./run-lesson.ts";
 import { judgedDrift, readJudged, writeJudged } from "../exercises/exercise-recording.ts";
@@ -70,6 +71,7 @@ export async function checkLesson(context: CheckContext, entry: CourseLesson): P
   const problems = [
     ...inText.sort((a, b) => a.line - b.line || a.column - b.column),
     ...(run.warnings ?? []),
+    ...drawingProblems(reader, lesson, results),
     ...games.problems,
     ...drift.problems,
     ...(await choiceDrift(reader, lesson, choices)),

@@ -60,6 +60,7 @@ async function checksumOf({ course, libraryHash }: Setting, lesson: LessonIR, te
   const drills = (lesson.drills ?? []).map(({ id, source }) => ({ id, source }));
   const code = [...piecesOf(lesson), ...asidesOf(lesson), ...drills];
   const { scripts = {} } = withModules({ chain: code, seed: 0, budget: 0 }, await modulesOf(course));
+  const sharing = lesson.cells.filter(({ sharesData }) => sharesData).map(({ id }) => id);
   return sha256(
     JSON.stringify({
       packageVersions,
@@ -67,6 +68,7 @@ async function checksumOf({ course, libraryHash }: Setting, lesson: LessonIR, te
       scripts,
       code,
       cells: lesson.cells.map((cell) => [cell.seed, cell.budget, cell.expectThrows, cell.recordsChoices]),
+      ...(sharing.length > 0 && { sharing }),
       options: lesson.inputs.map((input) => (input.kind === "choice" ? input.options : null)),
       tests: lesson.exercises.map(exerciseTest),
       explained: lesson.exercises.map(({ wrong }) => wrong.map(({ feedback }) => feedback !== "")),

@@ -24,7 +24,7 @@ export function cellJobs(cells: readonly RunnableCell[], store: Store, parts: Ru
     run(id) {
       const cell = cellOf(id);
       if (cell === undefined || isLocked(store.get(), id)) return null;
-      const { seed, budget, excusedChecks } = cell;
+      const { seed, budget, excusedChecks, sharesData } = cell;
       const seen = sourcesSeenBy(cells, store.get(), id);
       const sources = runSetAside(store.get(), id) === null ? seen : seen.map(withoutEdit);
       const own = sources.filter((source) => source.id === id);
@@ -47,7 +47,13 @@ export function cellJobs(cells: readonly RunnableCell[], store: Store, parts: Ru
           if (error !== null) return { ...endWith(failure(id, error)), isBarred: true };
           const missing = missingAnswer(store.get(), id, chain);
           if (missing !== null) return { result: failure(id, missing), chain };
-          const result = await execute({ chain, seed, budget, ...(excusedChecks && { excusedChecks }) });
+          const result = await execute({
+            chain,
+            seed,
+            budget,
+            ...(excusedChecks && { excusedChecks }),
+            ...(sharesData && { sharesData }),
+          });
           return endWith(await explain(result, chain, sources, notebook));
         },
       };

@@ -4,12 +4,14 @@ import { build, type BuildFailure, type BuildOptions, type Message } from "esbui
 import { assetOf, type Asset } from "../files/assets.ts";
 import type { CourseFolder } from "../course/course-folder.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
+import type { LessonIR, LessonProblem } from "../text/ir.ts";
 import { bundleProblem } from "./bundle-problem.ts";
 import type { Place } from "./place.ts";
 import { courseFiles, mediaLoaders } from "./course-files-plugin.ts";
 import { evaluate, type Evaluate } from "./evaluate.ts";
 import { packageNotices, type PackageNotice } from "./package-notices.ts";
-import type { ComponentImport } from "./types.ts";
+import { tryComponents } from "./try-components.ts";
+import type { CellData, ComponentImport } from "./types.ts";
 
 export type Bundle = {
   /** A module for the browser. Its default export does the same as `evaluate` on the server. */
@@ -20,10 +22,17 @@ export type Bundle = {
   /** The fonts of the style sheet, which expects them in its own folder. */
   readonly fonts: readonly Asset[];
   readonly packages: readonly PackageNotice[];
+  /** Tries the components of a lesson. One that reads a cell is tried only if `cellData` has its data. */
+  problemsIn(lesson: Pick<LessonIR, "file" | "components">, cellData?: CellData): readonly LessonProblem[];
 };
 
 /** An import whose file exists. `path` begins in the folder of the course. */
-export type FoundImport = Pick<ComponentImport, "names"> & { readonly path: string; readonly place: Place };
+export type FoundImport = Pick<ComponentImport, "names"> & {
+  readonly path: string;
+  readonly place: Place;
+  /** Only if the file is the lesson itself: the module with its definitions. */
+  readonly code?: string;
+};
 
 const options = {
   bundle: true,
@@ -53,7 +62,13 @@ const isBrokenStyle = ({ id, location }: Message) =>
   ["css-syntax-error", "js-comment-in-css", "unsupported-css-property"].includes(id) &&
   location?.file.includes("node_modules/") === false;
 
-type Made = { readonly bundle: Bundle; readonly read: ReadonlyMap<string, Uint8Array> };
+type Made = {
+  readonly bundle: Bundle;
+  readonly read: ReadonlyMap<string, Uint8Array>;
+  readonly code: string | undefined;
+};
+
+const lessonAmong = (imports: readonly FoundImport[]) => imports.find(({ code }) => code !== undefined);
 
 /** The last bundle for each list of imports. While an author writes, every request reads the course again. */
 const made = new Map<string, Promise<Loaded<Made>>>();
@@ -67,7 +82,8 @@ export async function bundleOf(
   const before = made.get(key);
   const next = (async () => {
     const last = await before?.catch(() => undefined); // its own caller has received the error
-    return last?.ok && (await isCurrent(folder, last.value)) ? last : make(folder, entry, imports);
+    const hasSameCode = last?.ok && last.value.code === lessonAmong(imports)?.code;
+    return hasSameCode && (await isCurrent(folder, last.value)) ? last : make(folder, entry, imports);
   })();
   made.set(key, next);
   const result = await next;
@@ -93,6 +109,7 @@ async function make(
   imports: readonly FoundImport[],
 ): Promise<Loaded<Made>> {
   const read = new Map<string, Uint8Array>();
+  const lesson = lessonAmong(imports);
   const places = imports.map(({ place }) => place);
   const failure = (messages: readonly Message[]): Loaded<never> => ({
     ok: false,
@@ -102,7 +119,7 @@ async function make(
     ...options,
     stdin: { contents: entry },
     absWorkingDir: folder.path,
-    plugins: [courseFiles(folder, read)],
+    plugins: [courseFiles(folder, read, lesson)],
   }).catch((error: Error | BuildFailure) => {
     if ("errors" in error) return error;
     throw error;
@@ -115,13 +132,14 @@ async function make(
   const output = (ending: string) => result.outputFiles.find(({ path }) => path.endsWith(ending))?.text;
   const code = output(".js")!;
   const style = output(".css");
-  const bundle = {
+  const bundle: Bundle = {
     script: assetOf(`export default ${code}`, "js"),
     evaluate: evaluate(code),
     sourceMap: output(".js.map")!,
     style: style === undefined ? null : assetOf(style, "css"),
     fonts: files.filter(({ name }) => posix.extname(name).toLowerCase() in mediaLoaders),
     packages: await packageNotices(folder, Object.keys(result.metafile.inputs), read),
+    problemsIn: (text, cellData) => tryComponents(bundle, text, { folder, cellData }),
   };
-  return { ok: true, value: { bundle, read } };
+  return { ok: true, value: { bundle, read, code: lesson?.code } };
 }

@@ -48,8 +48,12 @@ export async function findFile(folder: CourseFolder, importer: string, source: s
   return { message: `there is no file \`${source}\``, hint };
 }
 
-/** `read` receives the content of each file of the course that the bundle contains. */
-export function courseFiles(folder: CourseFolder, read: Map<string, Uint8Array>): Plugin {
+/** `read` receives the content of each file of the course that the bundle contains. The code of `lesson` stands for its file. */
+export function courseFiles(
+  folder: CourseFolder,
+  read: Map<string, Uint8Array>,
+  lesson?: { readonly path: string; readonly code?: string },
+): Plugin {
   async function resolve({
     path,
     importer,
@@ -78,6 +82,7 @@ export function courseFiles(folder: CourseFolder, read: Map<string, Uint8Array>)
   }
 
   async function load({ path }: { readonly path: string }): Promise<OnLoadResult> {
+    if (path === lesson?.path) return { contents: lesson.code!, loader: "jsx" };
     const bytes = (await folder.read(path)) ?? new Uint8Array();
     read.set(path, bytes);
     const ending = posix.extname(path).toLowerCase();

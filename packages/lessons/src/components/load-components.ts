@@ -3,7 +3,6 @@ import type { LessonProblem } from "../text/ir.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 import { bundleOf, type Bundle, type FoundImport } from "./bundle.ts";
 import { findFile } from "./course-files-plugin.ts";
-import { tryComponents } from "./try-components.ts";
 import type { LessonComponents } from "./types.ts";
 
 /** The last trial of each lesson. It is repeated only if the lesson or its bundle has changed. */
@@ -24,12 +23,16 @@ export async function loadComponents(
     else missing.push({ file, ...position, ...found });
   }
   if (missing.length > 0) return { ok: false, problems: missing };
+  if (components.definitions) {
+    const { code, names, position } = components.definitions;
+    const exports = names.map((name) => ({ local: name, exported: name }));
+    imports.push({ path, names: exports, place: { file, ...position }, code });
+  }
   const made = await bundleOf(folder, imports);
   if (!made.ok) return made;
   const bundle = made.value;
   const last = trials.get(components);
-  const problems =
-    last?.bundle === bundle ? last.problems : tryComponents(bundle, components, { file, folder });
+  const problems = last?.bundle === bundle ? last.problems : bundle.problemsIn({ file, components });
   trials.set(components, { bundle, problems });
   return problems.length > 0 ? { ok: false, problems } : made;
 }

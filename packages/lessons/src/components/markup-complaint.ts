@@ -1,8 +1,10 @@
 import { isBlock } from "../text/element-names.ts";
+import { writtenName } from "./marks.ts";
 import type { ComponentUse } from "./types.ts";
 
 /** The reason why a browser could not show or start a component, from the results of rendering it twice; null if it can. */
-export function markupComplaint({ name, isInline }: ComponentUse, html: string, again: string) {
+export function markupComplaint({ name: inBundle, isInline }: ComponentUse, html: string, again: string) {
+  const name = writtenName(inBundle);
   if (html !== again)
     return {
       message: `\`${name}\` looks different each time that it is rendered`,

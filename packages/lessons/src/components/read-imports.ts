@@ -5,20 +5,23 @@ import type { LessonProblem } from "../text/ir.ts";
 import type { Tree, TreeNode } from "../text/tree.ts";
 import type { ComponentImport } from "./types.ts";
 
-type Module = NonNullable<NonNullable<Extract<TreeNode, { type: "mdxjsEsm" }>["data"]>["estree"]>;
-type Statement = Module["body"][number];
+type CodeBlock = Extract<TreeNode, { type: "mdxjsEsm" }>;
+type Module = NonNullable<NonNullable<CodeBlock["data"]>["estree"]>;
+export type Statement = Module["body"][number];
 type Import = Extract<Statement, { type: "ImportDeclaration" }>;
 
 /** Whether a statement imports a file by its path, and not a package. */
 export const importsFile = (statement: Statement): boolean =>
   statement.type === "ImportDeclaration" && /^\.\.?\//.test(String(statement.source.value));
 
-/** An import may also be between the tags of an element. */
-function modulesOf(tree: Tree): readonly Module[] {
-  const modules: Module[] = [];
-  visit(tree, "mdxjsEsm", ({ data }) => void (data?.estree && modules.push(data.estree)));
-  return modules;
+/** The blocks of imports and exports. They may also be between the tags of an element. */
+export function codeBlocksOf(tree: Tree): readonly CodeBlock[] {
+  const blocks: CodeBlock[] = [];
+  visit(tree, "mdxjsEsm", (node) => void (node.data?.estree && blocks.push(node)));
+  return blocks;
 }
+
+const modulesOf = (tree: Tree): readonly Module[] => codeBlocksOf(tree).map(({ data }) => data!.estree!);
 
 const importsOf = (tree: Tree): readonly Import[] =>
   modulesOf(tree).flatMap(({ body }) => body.filter((statement) => statement.type === "ImportDeclaration"));

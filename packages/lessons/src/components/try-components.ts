@@ -3,13 +3,14 @@ import { SourceMap } from "node:module";
 import { createContext, runInContext } from "node:vm";
 import { isObject } from "@lightcone/base";
 import type { CourseFolder } from "../course/course-folder.ts";
-import type { LessonProblem, Position } from "../text/ir.ts";
+import type { LessonIR, LessonProblem, Position } from "../text/ir.ts";
 import type { Bundle } from "./bundle.ts";
 import { namespace } from "./course-files-plugin.ts";
 import { bundleName } from "./evaluate.ts";
+import { writtenName } from "./marks.ts";
 import { markupComplaint } from "./markup-complaint.ts";
 import { createElement, renderToString, requireReact } from "./plain-react.ts";
-import type { LessonComponents, Outline } from "./types.ts";
+import type { CellData, DataRead, Outline } from "./types.ts";
 
 const limitSeconds = 10;
 const timed = createContext();
@@ -23,9 +24,20 @@ const inTime = <Result>(work: () => Result): Result =>
 
 export function tryComponents(
   bundle: Bundle,
-  { imports, uses }: LessonComponents,
-  { file, folder }: { readonly file: string; readonly folder: CourseFolder },
+  { file, components }: Pick<LessonIR, "file" | "components">,
+  {
+    folder,
+    cellData = () => null,
+  }: { readonly folder: CourseFolder; readonly cellData: CellData | undefined },
 ): readonly LessonProblem[] {
+  const { imports, uses, definitions, reads = [] } = components!;
+  const dataOf: CellData = (read) => (read.from === "cells" ? cellData(read) : { value: read.initial });
+  const unusable = reads.flatMap((read) => {
+    const data = dataOf(read);
+    return data !== null && "mistake" in data ? [{ file, ...dataComplaint(read, data.mistake) }] : [];
+  });
+  if (unusable.length > 0) return unusable;
+
   function failure(error: unknown, subject: string, position: Position): LessonProblem {
     const { reason, hint } = explain(error);
     const place = sourceOfError(error, bundle);
@@ -39,12 +51,17 @@ export function tryComponents(
     // The server and the browser each run the bundle, and must get the same markup.
     copies = inTime(() => [bundle.evaluate(requireReact), bundle.evaluate(requireReact)] as const);
   } catch (error) {
-    return [failure(error, "an import", imports[0]!.position)];
+    const { position } = definitions ?? imports[0]!;
+    return [failure(error, definitions ? "the code" : "an import", position)];
   }
-  const wrong = imports.flatMap(({ names, position }) =>
+  const sources = imports.map(({ names, position }) => ({
+    names: names.map(({ local }) => local),
+    position,
+  }));
+  const wrong = [...sources, ...(definitions ? [definitions] : [])].flatMap(({ names, position }) =>
     names
-      .filter(({ local }) => !isComponent(copies[0][local]))
-      .map(({ local }) => ({
+      .filter((local) => !isComponent(copies[0][local]))
+      .map((local) => ({
         file,
         ...position,
         message: `\`${local}\` is not a component`,
@@ -57,11 +74,11 @@ export function tryComponents(
   for (const use of uses) {
     if (problems.has(use.name)) continue;
     try {
-      const [html, again] = inTime(() => copies.map((copy) => renderToString(elementOf(use, copy))));
+      const [html, again] = inTime(() => copies.map((copy) => renderToString(elementOf(use, copy, dataOf))));
       const words = markupComplaint(use, html!, again!);
       if (words !== null) problems.set(use.name, { file, ...use.position, ...words });
     } catch (error) {
-      problems.set(use.name, failure(error, `\`${use.name}\``, use.position));
+      problems.set(use.name, failure(error, `\`${writtenName(use.name)}\``, use.position));
     }
   }
   return [...problems.values()];
@@ -73,13 +90,27 @@ const isComponent = (value: unknown) =>
     ? value.constructor.name !== "AsyncFunction"
     : isObject(value) && "$$typeof" in value && !("props" in value);
 
-function elementOf(part: Outline, components: Readonly<Record<string, unknown>>): unknown {
+function elementOf(part: Outline, components: Readonly<Record<string, unknown>>, dataOf: CellData): unknown {
   if (typeof part === "string") return part;
-  const children = part.children.map((child) => elementOf(child, components));
-  return "tag" in part
-    ? createElement(part.tag, null, ...children)
-    : createElement(components[part.name], structuredClone(part.props), ...children);
+  const children = part.children.map((child) => elementOf(child, components, dataOf));
+  if ("tag" in part) return createElement(part.tag, null, ...children);
+  const props = { ...part.props };
+  for (const read of part.reads ?? []) {
+    const data = dataOf(read);
+    if (data === null || "mistake" in data) return null;
+    props[read.attribute!] = data.value;
+  }
+  return createElement(components[part.name], structuredClone(props), ...children);
 }
+
+const dataComplaint = ({ name, attribute, position }: DataRead, mistake: string) => ({
+  ...position,
+  message: `the data of cell \`${name}\` ${mistake}`,
+  hint:
+    attribute === null
+      ? "End the cell with a short value, or name a part of its data, as in `cells.ID.count`."
+      : "End the cell with a run, or with numbers, texts, lists and plain objects. The attribute names all of it, or a part that exists.",
+});
 
 function explain(error: unknown) {
   const { code, message = String(error) } = Object(error) as Partial<NodeJS.ErrnoException>;
@@ -91,7 +122,9 @@ function explain(error: unknown) {
     ? "A component is first rendered without a browser. Move this code into `useEffect`, and load a package that needs a browser there, with `import()`."
     : /^(?:React|use[A-Z]\w*) is not defined/.test(message)
       ? 'Import it from `"react"`.'
-      : "Correct the component, or its attributes in the lesson.";
+      : /^(?:inputs|cells) is not defined/.test(message)
+        ? "Give it to the component as an attribute, as in `size={inputs.size}`."
+        : "Correct the component, or its attributes in the lesson.";
   return { reason: message, hint };
 }
 

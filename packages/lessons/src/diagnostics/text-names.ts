@@ -1,7 +1,10 @@
 import { visit } from "unist-util-visit";
+import { sourceIn } from "../components/data-reads.ts";
+import { definitionsIn } from "../components/definitions.ts";
 import { importedNames, importsFile } from "../components/read-imports.ts";
 import { readElsewhere } from "../text/element-names.ts";
 import type { LessonProblem, Position } from "../text/ir.ts";
+import { namesIn } from "./code-names.ts";
 import { didYouMean } from "./nearest.ts";
 import { standardNames, valueShown, type CodeNode } from "./shown-value.ts";
 import type { Tree } from "../text/tree.ts";
@@ -11,7 +14,10 @@ import type { Tree } from "../text/tree.ts";
  * names in braces, such as `{a, b}`. Both are easily written by accident, and MDX finds them only when the page is rendered.
  */
 export function unknownNames(tree: Tree, standard: readonly string[], file: string): LessonProblem[] {
-  const imported = importedNames(tree);
+  // `readComponents` checks the code that goes into the bundle, and the code that reads data.
+  const definitions = definitionsIn(tree);
+  const moved = [...definitions.movedNames];
+  const imported = [...importedNames(tree), ...moved.filter((name) => /^[A-Z]/.test(name))];
   const elements = [...standard, ...imported];
   const problems: LessonProblem[] = [];
   const names: { readonly used: readonly string[]; readonly at: Position }[] = [];
@@ -29,6 +35,11 @@ export function unknownNames(tree: Tree, standard: readonly string[], file: stri
       for (const name of found.bound) bound.add(name);
       names.push({ used: found.used, at });
       for (const name of found.elements) element(name, at);
+      const inBrowser = found.used.find((name) => moved.includes(name) && !found.bound.includes(name));
+      if (inBrowser !== undefined && !imported.includes(inBrowser)) {
+        const message = `this element cannot use \`${inBrowser}\`, which needs a component or React`;
+        problems.push({ file, ...at, message, hint: "Move the element into a component of your own." });
+      }
       const own = [...found.used, ...found.elements].find(
         (name) => /^[A-Z]/.test(name) && imported.includes(name),
       );
@@ -42,6 +53,8 @@ export function unknownNames(tree: Tree, standard: readonly string[], file: stri
       });
     };
     if (node.type === "mdxFlowExpression" || node.type === "mdxTextExpression") {
+      if (sourceIn(node.data?.estree, definitions.declared) || definitions.needsBundle(node.data?.estree))
+        return;
       const [statement] = (node.data?.estree?.body ?? []) as unknown as readonly CodeNode[];
       const shown = node.value.trim() === "" ? "shows nothing" : valueShown(statement);
       if (shown !== null) {
@@ -49,7 +62,11 @@ export function unknownNames(tree: Tree, standard: readonly string[], file: stri
         problems.push({ file, ...at, message, hint: escape });
       } else read(node.data?.estree);
     }
-    if (node.type === "mdxjsEsm") read(node.data?.estree);
+    const onServer =
+      node.type === "mdxjsEsm"
+        ? node.data?.estree?.body.filter((part) => !definitions.moved.has(part))
+        : undefined;
+    if (onServer) read(onServer);
     if (
       node.type === "mdxjsEsm" &&
       node.data?.estree?.body.some(({ type }) => type === "ExportDefaultDeclaration")
@@ -57,10 +74,7 @@ export function unknownNames(tree: Tree, standard: readonly string[], file: stri
       const hint = "Remove `export default`: the text itself is what the page shows.";
       problems.push({ file, ...at, message: "this would replace the text of the lesson", hint });
     }
-    if (
-      node.type === "mdxjsEsm" &&
-      node.data?.estree?.body.some((part) => "source" in part && part.source && !importsFile(part))
-    ) {
+    if (onServer?.some((part) => "source" in part && part.source && !importsFile(part))) {
       const hint =
         "Import a package in a cell or in a component. The path of a component begins with `./` or `../`.";
       problems.push({
@@ -72,52 +86,29 @@ export function unknownNames(tree: Tree, standard: readonly string[], file: stri
     }
     if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
     if (node.name !== null) element(node.name, at);
-    if ([...readElsewhere, ...imported].some((name) => name === node.name)) return;
+    if ([...readElsewhere, ...imported].some((name) => name === node.name?.split(".")[0])) return;
     for (const attribute of node.attributes) {
       if (attribute.type === "mdxJsxExpressionAttribute") read(attribute.data?.estree);
       else if (typeof attribute.value === "object") read(attribute.value?.data?.estree);
     }
   });
   for (const { used, at } of names) {
-    const name = used.find((each) => !bound.has(each) && !standardNames.includes(each));
+    const name = used.find(
+      (each) => !bound.has(each) && !moved.includes(each) && !standardNames.includes(each),
+    );
     if (name === undefined) continue;
     const message = `MDX reads text in braces as code, and \`${name}\` is not defined`;
-    problems.push({ file, ...at, message, hint: escape });
+    problems.push({
+      file,
+      ...at,
+      message,
+      hint: name === "inputs" || name === "cells" ? readingData : escape,
+    });
   }
   return problems;
 }
 
+const readingData =
+  "Only a sentence and an attribute of your own component can read it, as in `{inputs.size}`.";
+
 const escape = "Write `\\{` for a brace in the text, or put the text in backticks.";
-
-type Names = { readonly used: string[]; readonly bound: string[]; readonly elements: string[] };
-
-/** The names that code uses, and those that it defines anywhere in it. */
-function namesIn(program: CodeNode | null | undefined): Names {
-  const names: Names = { used: [], bound: [], elements: [] };
-  const walk = (value: unknown, isPattern: boolean): void => {
-    if (Array.isArray(value)) return value.forEach((item) => walk(item, isPattern));
-    if (typeof value !== "object" || value === null || !("type" in value)) return;
-    const node = value as CodeNode;
-    if (node.type === "Identifier")
-      return void names[isPattern ? "bound" : "used"].push(String(node["name"]));
-    if (node.type === "JSXOpeningElement") {
-      const name = node["name"] as CodeNode;
-      if (name.type === "JSXIdentifier") names.elements.push(String(name["name"]));
-    }
-    for (const [key, child] of Object.entries(node)) {
-      const isLabel =
-        (node.type === "ImportSpecifier" && key === "imported") ||
-        (node.type === "MemberExpression" && key === "property") ||
-        (node.type === "Property" && key === "key");
-      if (isLabel && node["computed"] !== true) continue;
-      const isBinding =
-        ["params", "id", "local"].includes(key) || (key === "param" && node.type === "CatchClause");
-      walk(
-        child,
-        isBinding || (isPattern && key !== "right" && !(key === "key" && node["computed"] === true)),
-      );
-    }
-  };
-  walk(program, false);
-  return names;
-}

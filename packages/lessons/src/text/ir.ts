@@ -46,6 +46,8 @@ export type LessonCell = {
   readonly isBelow?: true;
   /** `record=choices`: the output is recorded for every combination of the choices and toggles that it depends on. */
   readonly recordsChoices?: true;
+  /** The text reads `cells.ID`, so the outputs also have the cell's values as data. */
+  readonly sharesData?: true;
   /** The first line of the code (not of the fence) in the MDX file. */
   readonly position: Position;
 };
@@ -174,7 +176,7 @@ export type LessonIR = Linked & {
   readonly addresses: readonly WrittenAddress[];
   /** The part of `addresses` that shows files in the lesson's own folder. */
   readonly pictures: readonly LessonPicture[];
-  /** Missing if the lesson imports no files. */
+  /** Missing if the lesson has no components of its own, and its text reads no data. */
   readonly components?: LessonComponents;
   readonly numbers: readonly ProseNumber[];
   /** The problems of its text that do not keep the page from being shown. */

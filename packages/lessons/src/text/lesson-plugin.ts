@@ -1,4 +1,5 @@
 import { SKIP, visit } from "unist-util-visit";
+import { applyMarks } from "../components/marks.ts";
 import { removeImports } from "../components/read-imports.ts";
 import { readElement } from "./elements.ts";
 import { isInputElement } from "./input-schemas.ts";
@@ -13,6 +14,7 @@ import { idOf, type Tree, type TreeNode } from "./tree.ts";
 export function lessonPlugin({ formerAnchors, inputs }: Pick<LessonIR, "formerAnchors" | "inputs">) {
   return (tree: Tree): void => {
     removeImports(tree);
+    applyMarks(tree);
     const inputsOf = takeInputs(tree, inputs);
     visit(tree, (node, place, parent) => {
       const id = idOf(node);

@@ -1,6 +1,7 @@
 import { addressProblems, innerAnchors } from "./addresses.ts";
 import { readCells } from "./cells.ts";
 import { choiceProblems } from "./choices.ts";
+import { withSharedData } from "../components/data-reads.ts";
 import { readComponents } from "../components/read-components.ts";
 import type { ExerciseFiles } from "../exercises/exercise-files.ts";
 import { readExercises } from "../exercises/read-exercises.ts";
@@ -104,7 +105,7 @@ function parseMdx(normal: string, source: LessonSource): LessonReading {
   const asked = readExercises(tree, rest, { file, cells, files, shufflesOptions, notation });
   finishTree(tree);
   const { mentions, problems: inMentions } = readMentions(tree, file);
-  const { components, problems: inComponents } = readComponents(tree, file);
+  const { components, problems: inComponents } = readComponents(tree, file, { inputs, cells });
   const parts = { headings, formerAnchors, cells, ...asked };
   const problems = [...inFrontMatter, ...inFences];
   if (inSyntax !== null && (isClosed || !isOpenTag(inSyntax))) problems.push(inSyntax);
@@ -131,7 +132,7 @@ function parseMdx(normal: string, source: LessonSource): LessonReading {
     ...frontMatter,
     readingMinutes: readingMinutes(tree),
     headings,
-    cells,
+    cells: withSharedData(cells, components),
     inputs: placeInputs(inputs, cells, asked.exercises),
     exercises: asked.exercises,
     questions: asked.questions,

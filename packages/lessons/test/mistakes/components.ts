@@ -1,5 +1,6 @@
 import { returning, withDial } from "./component-texts.ts";
 import type { Mistake } from "./mistake.ts";
+import { ownDrawings } from "./own-drawings.ts";
 
 const styled = (css: string) => ({
   ...withDial({ before: 'import "./dial.css";\n' }),
@@ -10,6 +11,7 @@ const quiz = (question: string) =>
   `<Quiz id="q">\n\n${question}\n\n- [x] One\n\n  Yes.\n\n- [ ] Two\n\n  No.\n\n</Quiz>`;
 
 export const components: readonly Mistake[] = [
+  ...ownDrawings,
   {
     name: "a misspelled file",
     broken: withDial({ line: 'import Dial from "./Dial.tsx"' }),
