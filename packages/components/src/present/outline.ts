@@ -22,6 +22,8 @@ const headings = "h1, h2, h3, h4";
 const questions = ".lc-quiz, .lc-drill, .lc-question, .lc-misconception";
 const live = ".lc-cell, .lc-shared-fold, .lc-exercise";
 const alone = `${questions}, ${live}, .lc-box, .lc-finding, .lc-figure, summary`;
+/** A drawing of an author that follows a cell shares its slide, which has the inputs. */
+const drawing = ".lc-own";
 const asides = "[data-slide=skip], [data-slide=notes]";
 const leftOut = `[hidden], [popover], script, style, link, :is(a, span, div, p):empty,
   .lc-sidenote, .lc-references, h2:has(+ .lc-references), [data-footnotes]`;
@@ -157,7 +159,8 @@ function slidesOfSection(section: readonly Element[], lessonTitle: Element | nul
   const kept = isEmpty ? section : unspoken;
   const isNew = (block: Element, previous: Element) =>
     block.matches(`${alone}, hr`) ||
-    previous.matches(alone) ||
+    (previous.matches(`${alone}, ${drawing}`) && !block.matches(drawing)) ||
+    (block.matches(drawing) && previous.matches(alone) && !previous.matches(".lc-cell")) ||
     (markedSlideOf(previous) === null && foldsIn(previous).length > 0) ||
     markedSlideOf(block) !== markedSlideOf(previous);
   return runs(kept, isNew).flatMap((run): Draft[] => {
