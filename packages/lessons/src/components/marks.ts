@@ -16,7 +16,7 @@ type Mark = {
 /** The element for a value in a sentence. No component of an author begins with an underscore. */
 export const valueElement = "_Value";
 
-const markOf = ({ data }: TreeNode): Mark | undefined => (data as { own?: Mark } | undefined)?.own;
+export const markOf = ({ data }: TreeNode): Mark | undefined => (data as { own?: Mark } | undefined)?.own;
 
 export function setMark(node: TreeNode, own: Mark): void {
   node.data = Object.assign(node.data ?? {}, { own });

@@ -5,7 +5,7 @@ import type { LessonIR, LessonProblem, Position } from "../text/ir.ts";
 import { idOf, textOf, type Tree, type TreeNode } from "../text/tree.ts";
 import { readIn, sourceIn } from "./data-reads.ts";
 import { elementComplaint, moduleOf, takeDefinitions } from "./definitions.ts";
-import { setMark, valueElement } from "./marks.ts";
+import { markOf, setMark, valueElement } from "./marks.ts";
 import { readImports } from "./read-imports.ts";
 import type { ComponentUse, DataRead, LessonComponents, Outline } from "./types.ts";
 
@@ -40,6 +40,7 @@ export function readComponents(
     const isParagraph = node.type === "paragraph";
     const children = node.children.flatMap((child) => outline(child, isInline || isParagraph));
     if (isElement(node)) {
+      if (node.name === "Quiz" || node.name === "Predict") refuseBraces(node);
       const root = node.name?.split(".")[0] ?? "";
       if (defined.components.has(root) || imported.includes(node.name ?? ""))
         return [{ ...readUse(node, isInline), isInline, children }];
@@ -50,6 +51,15 @@ export function readComponents(
         });
     }
     return [{ tag: isParagraph ? "p" : node.type === "list" ? "ul" : "span", children }];
+  }
+
+  /** The page takes the text of a question from elsewhere, as HTML. */
+  function refuseBraces(question: MdxElement): void {
+    visit(question, (node) => {
+      if (isElement(node) || markOf(node) === undefined) return;
+      const message = "a question cannot show data or a component in braces";
+      report(startOf(node), { message, hint: "Move this before the question." });
+    });
   }
 
   /** Null if the code reads no data. The list is empty after a mistake. */

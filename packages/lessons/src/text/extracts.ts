@@ -1,5 +1,6 @@
 /** Parts of a lesson's text as HTML, for pages that show them without the lesson. */
 import { visit } from "unist-util-visit";
+import { markOf } from "../components/marks.ts";
 import { treeHtml } from "../exercises/markdown-html.ts";
 import type { Mentioned } from "../exercises/mentions-as-text.ts";
 import { withTargets, type Origin } from "../files/written-addresses.ts";
@@ -56,6 +57,8 @@ function htmlOf(nodes: readonly TreeNode[], lesson: Source, { works, definitions
   function plain(node: TreeNode): TreeNode[] {
     const name = nameOf(node);
     const id = String(attributeOf(node, "id"));
+    const read = markOf(node)?.reads.find(({ attribute }) => attribute === null);
+    if (read) return [{ type: "text", value: String(read.initial ?? "…") }];
     if (name === "Sidenote" || /^footnote|Expression$/.test(node.type)) return [];
     if (!("children" in node)) return [node];
     const work = name === "Cite" && works.get(id);

@@ -6,6 +6,8 @@ const using = (definition: string, text = "<Rule>Vote once.</Rule>") => `${defin
 
 const slider = '<Slider name="size" label="Size" min={1} max={9} value={3} />';
 const cell = "```ts cell id=vote-count\n1;\n```";
+const quiz = (question: string) =>
+  `<Quiz id="q">\n\n${question}\n\n- [x] One\n\n  Yes.\n\n- [ ] Two\n\n  No.\n\n</Quiz>`;
 const reading = (text: string, code = returning("<b>{props.n}</b>")) =>
   withDial({ text: `${text}\n\n${slider}\n\n${cell}`, code });
 
@@ -78,6 +80,12 @@ export const ownDrawings: readonly Mistake[] = [
     fixed: reading("<Dial n={inputs.size} />", returning("props.n.toFixed()")),
     message:
       "lessons/clocks/dial.tsx:2:18 `Dial` in lessons/clocks/lesson.mdx:9 fails here: props.n.map is not a function — Correct the component, or its attributes in the lesson.",
+  },
+  {
+    name: "a value in a question",
+    broken: reading(quiz("Is it {inputs.size}?")),
+    fixed: reading(`It is {inputs.size}.\n\n${quiz("Is it?")}`),
+    message: "11:7 a question cannot show data or a component in braces — Move this before the question.",
   },
   {
     name: "a cell inside its drawing",
