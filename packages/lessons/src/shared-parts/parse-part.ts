@@ -58,8 +58,10 @@ function parseMarkdownPart(
   { file, prefix }: { file: string; prefix: string },
   problems: LessonProblem[],
 ): ParsedPart {
-  const { tree, body, cells } = parseNoteText(text, file, problems, (written) => addPrefix(written, prefix));
-  problems.push(...cellProblems(cells, file));
+  const found: LessonProblem[] = [];
+  const { tree, body, cells } = parseNoteText(text, file, found, (written) => addPrefix(written, prefix));
+  // The warnings of a note are errors in an MDX lesson. Some say that the page would show comments or answers.
+  problems.push(...found.map(({ severity: _, ...error }) => error), ...cellProblems(cells, file));
   return { tree, text, body };
 }
 

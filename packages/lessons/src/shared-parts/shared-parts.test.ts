@@ -78,6 +78,13 @@ test("comments, front matter and private notes of nested parts stay out of the l
   }
 });
 
+test("a part goes together with a component that the lesson defines", async () => {
+  const text = `import Model from "../../shared/model.mdx";\nexport const Rule = () => <b>Vote.</b>;\n\n<Model />\n\n<Rule />`;
+  const lesson = await lessonWith(withPart("Nodes crash.", text));
+  expect(lesson.body).toMatch(/export const Rule[^]*Nodes crash/);
+  expect(lesson.components?.uses).toMatchObject([{ name: "Rule" }]);
+});
+
 test("a preview leaves out only the lessons whose part has a mistake", async () => {
   const folder = await folderWith(withPart('<Cite id="missing" />'));
   const loaded = await loadWhole(openCourse(folder), Infinity, true);

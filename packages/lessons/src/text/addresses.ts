@@ -44,11 +44,15 @@ export function addressProblems(tree: Tree, anchors: readonly string[], file: st
 }
 
 /** A link to a theorem has its text by now. */
-const withoutText = (url: string, anchors: ReadonlySet<string>): Words =>
-  (url.startsWith("#") ? addressMistake(url, anchors) : null) ?? {
-    message: "this link has no text",
-    hint: "Write `[text](address)`.",
+function withoutText(url: string, anchors: ReadonlySet<string>): Words {
+  const anchor = decoded(url.slice(1));
+  if (!/^#./.test(url) || anchors.has(anchor))
+    return { message: "this link has no text", hint: "Write `[text](address)`." };
+  return {
+    message: `no theorem or definition has the anchor \`${anchor}\``,
+    hint: `${didYouMean(anchor, [...anchors])}An anchor is in the brackets of its box: \`> [!THEOREM #name]\`.`,
   };
+}
 
 /** The anchors that the elements of a text define. */
 export function ownAnchors(tree: Tree): string[] {

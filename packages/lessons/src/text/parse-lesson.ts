@@ -20,7 +20,7 @@ import { readNoteHead } from "../markdown/note-head.ts";
 import { parseNote } from "../markdown/parse-note.ts";
 import { withoutCode, withoutMdxComments } from "../markdown/private-text.ts";
 import { readMentions } from "./mentions.ts";
-import { asWarning, inFileOrder, isError } from "../diagnostics/problem.ts";
+import { asWarning, inFileOrder } from "../diagnostics/problem.ts";
 import { notationField } from "./notation.ts";
 import { finishTree, prepareFile, readNotation } from "./prepare-mdx.ts";
 import { withoutPrivateNotes } from "./private-notes.ts";
@@ -123,7 +123,7 @@ function parseMdx(normal: string, source: LessonSource): LessonReading {
     );
     if (elements !== null) problems.push(...addressProblems(tree, anchorsOf(parts), file));
   }
-  if (frontMatter === null || problems.some(isError)) return { ok: false, problems: inFileOrder(problems) };
+  if (frontMatter === null || problems.length > 0) return { ok: false, problems: inFileOrder(problems) };
   const addresses = readAddresses(tree, file, true);
   const anchors = innerAnchors(tree);
   const lesson: LessonIR = {
@@ -146,7 +146,6 @@ function parseMdx(normal: string, source: LessonSource): LessonReading {
     ...(anchors.length > 0 && { anchors }),
     ...notationField(notation),
     ...(shared.files.length > 0 && { sharedParts: shared.files }),
-    ...(problems.length > 0 && { warnings: inFileOrder(problems) }),
     body: shared.body.slice(rest.length - body.length),
     tree,
   };

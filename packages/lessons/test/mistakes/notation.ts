@@ -37,7 +37,7 @@ export const notation: readonly Mistake[] = [
     broken: `${theorem}By [](#flq).`,
     fixed: `${theorem}By [](#flp).`,
     message:
-      "10:4 this lesson has no anchor `flq` — Did you mean `flp`? The anchor of a heading is its text in lower case, with hyphens for spaces.",
+      "10:4 no theorem or definition has the anchor `flq` — Did you mean `flp`? An anchor is in the brackets of its box: `> [!THEOREM #name]`.",
   },
   {
     name: "a theorem with the anchor of a heading",

@@ -54,6 +54,13 @@ export const sharedParts: readonly Mistake[] = [
     "\n\n$\\fraq$",
     "3:2 KaTeX cannot typeset this formula: Undefined control sequence: \\fraq — Correct it. If the dollar sign does not begin a formula, write `\\$`.",
   ),
+  {
+    name: "a comment of MDX in Markdown",
+    broken: withPart("", standard.replace(".mdx", ".md"), { "shared/model.md": "{/* secret */}" }),
+    fixed: withPart("", standard.replace(".mdx", ".md"), { "shared/model.md": "<!-- secret -->" }),
+    message:
+      "shared/model.md:1:1 the page shows this private comment to everyone — Write `<!-- ... -->`, or convert the notes with `lightcone import FOLDER`.",
+  },
   inPart("a cell", "```ts cell id=a\n1\n```", `1:1 a shared part cannot contain a cell — ${onlyText}`),
   inPart("an input", '<Toggle name="a" />', `1:1 a shared part cannot contain \`<Toggle>\` — ${onlyText}`),
   inPart("an export", "export const a = 1;", `1:1 a shared part cannot contain an export — ${onlyText}`),
