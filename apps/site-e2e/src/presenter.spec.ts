@@ -20,6 +20,7 @@ const common = [
   "## End\n\nGoodbye.\n\n[^a]: A hush-hush footnote.",
 ];
 const inMdx = [
+  'import First from "./first.mdx"\nimport Second from "./second.md"\n\n<First />\n\n<Second />',
   notes('See <Cite id="hush-hush" />.'),
   `<Question ask="Why?">\n\nHeat.\n\n${notes("A hush-hush answer.")}\n\n</Question>`,
   `<Takeaways>\n\n- Clocks drift.\n\n${notes("A hush-hush point.")}\n\n</Takeaways>`,
@@ -36,6 +37,8 @@ const files = {
   }),
   "lesson.md": common.join("\n\n"),
   "lesson.mdx": [...common, ...inMdx].join("\n\n"),
+  "first.mdx": `A shared part.\n\n${notes("A hush-hush aside.")}`,
+  "second.md": `Another one.\n\n${notes("A hush-hush remark.")}`,
   "hush-hush.svg": drawing("hush-hush"),
   "dial.svg": drawing("public dial"),
 };
