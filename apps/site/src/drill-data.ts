@@ -7,11 +7,19 @@ import { type ReadCourse, recording } from "./content.ts";
 
 export async function drillData(
   lesson: LessonIR,
-  { id, title, source, hash }: LessonDrill,
+  { id, title, titleHtml, source, hash }: LessonDrill,
 ): Promise<DrillData> {
   const result = await recording<CellResult>(lesson, `drills/${id}.json`);
   const read = result && readDrillResult(result);
-  return { slug: lesson.slug, id, title, source, hash, recorded: read?.ok ? read.variant : null };
+  return {
+    slug: lesson.slug,
+    id,
+    title,
+    ...(titleHtml && { titleHtml }),
+    source,
+    hash,
+    recorded: read?.ok ? read.variant : null,
+  };
 }
 
 const drillAsset = async (lesson: LessonIR, drill: LessonDrill) =>

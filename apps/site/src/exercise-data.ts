@@ -36,6 +36,7 @@ export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): 
   return {
     id,
     title,
+    ...(exercise.titleHtml && { titleHtml: exercise.titleHtml }),
     seed,
     budget,
     usedBy,

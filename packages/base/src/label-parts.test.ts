@@ -23,6 +23,7 @@ test.each([
   "5$ or 6$",
   "5$/6$",
   "$HOME/$USER",
+  '{"$set":1,"$inc":2}',
   "in $ or in $",
   "$$$ and $$",
   "``quoted'' and ``again''",

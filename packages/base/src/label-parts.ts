@@ -13,7 +13,7 @@ const marks = new RegExp(
     /\\\((?<inParentheses>[^]{1,500}?)\\\)/,
     /(?<!\$)\$\$(?!\s)(?<doubled>(?:\\[^]|[^$\\]){1,500})\$\$/,
     // The dollar signs of a formula touch it, and no digit touches them. So `$5 or $6` and `5$/6$` are text, like `$HOME/$USER`.
-    /(?<![\d$])\$(?!\s)(?<single>(?:\\[^]|[^$\\`]){1,500})(?<!\s)\$(?!\d)(?<![/:,(-]\$(?=\w))/,
+    /(?<![\d$])\$(?!\s)(?<single>(?:\\[^]|[^$\\`]){1,500})(?<!\s)\$(?!\d)(?<![^\w)}\]]\$(?=\w))/,
   ]
     .map(({ source }) => source)
     .join("|"),

@@ -67,6 +67,7 @@ export async function reviewLesson(course: ReadCourse, lesson: LessonIR): Promis
     kind: "drill" as const,
     id: drill.id,
     title: drill.title,
+    ...(drill.titleHtml && { titleHtml: drill.titleHtml }),
     file: await drillAddress(lesson, drill),
   }));
   return {
@@ -104,6 +105,8 @@ export function offlineNeedsOf(course: ReadCourse): string {
   const modules = drills.flatMap(({ source }) => source.match(/(?<=from\s*["'])[\w@/.-]+/g) ?? []);
   return (
     [...new Set([...pictures, ...modules])].join(" ") +
-    (texts.includes("katex") ? '<span class="katex"></span>' : "")
+    (texts.includes("katex") || drills.some(({ titleHtml }) => titleHtml?.includes("katex"))
+      ? '<span class="katex"></span>'
+      : "")
   );
 }

@@ -21,6 +21,7 @@ import { useGames } from "../diagram/opponent/games.ts";
 import { nearestFigure } from "../session/nearest-figure.ts";
 import { BorrowedResult, LendableResult } from "./borrowed-result.tsx";
 import { useBeside } from "./use-beside.ts";
+import { Label } from "../grammar/label.tsx";
 
 export type CellProps = {
   readonly id: string;
@@ -80,12 +81,13 @@ export function Cell({ id, recorded, highlighted, isFolded, children, hasInputsB
 
   const authoring = useContext(AuthoringContext);
   const language = useTextLanguage();
+  const shownTitle = <Label text={title ?? ""} html={written?.titleHtml} />;
   const setUpLabel =
     title === null ? (
       words.setUp
     ) : (
       <>
-        {words.setUp}: <span {...language}>{title}</span>
+        {words.setUp}: <span {...language}>{shownTitle}</span>
       </>
     );
   // The floating bar stays inside this element, so it never covers the moves of a scene.
@@ -138,7 +140,7 @@ export function Cell({ id, recorded, highlighted, isFolded, children, hasInputsB
       >
         {title !== null && (
           <p className="lc-title" hidden={isSilent} {...language}>
-            {title}
+            {shownTitle}
           </p>
         )}
         {hasFold ? (

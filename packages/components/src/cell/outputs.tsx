@@ -21,6 +21,7 @@ import {
   type PrintedLine,
   PrintedLinesContext,
 } from "../diagram/prints/event-links.tsx";
+import { withFormulas } from "../page/formulas.tsx";
 
 /** The outputs of a cell, in order. */
 export function Outputs({ outputs }: { readonly outputs: readonly Output[] }) {
@@ -114,7 +115,7 @@ function Picture({ shown, caption, number }: PictureProps) {
   if (type === "sketch" && isSketch(data))
     return (
       <figure className="lc-shown">
-        {caption !== null && <figcaption>{caption}</figcaption>}
+        {caption !== null && <figcaption>{withFormulas(caption)}</figcaption>}
         <SketchView sketch={data} />
       </figure>
     );
@@ -167,7 +168,7 @@ function JudgmentOutput({ data, caption }: { readonly data: object; readonly cap
   if (judgment === null) return <p className="lc-omitted">{words.cannotDraw}</p>;
   return (
     <div>
-      {caption !== null && <p className="lc-remark">{caption}</p>}
+      {caption !== null && <p className="lc-remark">{withFormulas(caption)}</p>}
       {loaded === null || loaded === "failed" ? (
         <p className="lc-verdict-line">
           {countOfFailures(judgment)} {loaded === "failed" && words.notLoaded}

@@ -5,6 +5,7 @@ import { useLesson } from "../page/context.ts";
 import { useTextLanguage } from "../page/language.tsx";
 import { isEdited } from "../session/saved-work/cell-work.ts";
 import { words } from "../words.ts";
+import { Label } from "../grammar/label.tsx";
 
 type Props = {
   readonly cells: readonly string[];
@@ -41,7 +42,10 @@ export function SharedFold({ cells, children }: Props) {
     for (const cell of cells) session.store.dispatch({ type: "closed", cell });
   };
 
-  const titles = cells.map((id) => session.lesson.cells.find((cell) => cell.id === id)?.title ?? id);
+  const titles = cells.map((id) => {
+    const cell = session.lesson.cells.find((each) => each.id === id);
+    return <Label key={id} text={cell?.title ?? id} html={cell?.titleHtml} />;
+  });
   return (
     <div className="lc-shared-fold" lang="en" dir="ltr">
       <details
@@ -51,7 +55,10 @@ export function SharedFold({ cells, children }: Props) {
         suppressHydrationWarning
       >
         <summary>
-          {words.setUp} ({cells.length} cells): <span {...language}>{titles.join(" · ")}</span>
+          {words.setUp} ({cells.length} cells):{" "}
+          <span {...language}>
+            {titles.flatMap((title, place) => (place === 0 ? title : [" · ", title]))}
+          </span>
         </summary>
         {Children.toArray(children).map((cell, place) => (
           <Fragment key={cells[place]}>

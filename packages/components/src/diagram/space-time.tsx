@@ -16,6 +16,7 @@ import { useWasServed } from "../hydration.ts";
 import { useIsPresenting } from "../presenting.ts";
 import { words } from "../words.ts";
 import { drawing, useLive } from "./drawing-code.ts";
+import { withFormulas } from "../page/formulas.tsx";
 
 export type SpaceTimeProps = {
   /** An execution, packed or not. */
@@ -59,7 +60,11 @@ export const SpaceTime = memo(function SpaceTime({ execution, caption }: SpaceTi
       onPointerLeave={() => !isLive && setHovered(null)}
       onClick={({ target }) => !isLive && setClicked(eventAt(target))}
     >
-      {caption !== undefined && <figcaption id={captionId}>{caption}</figcaption>}
+      {caption !== undefined && (
+        <figcaption id={captionId}>
+          {typeof caption === "string" ? withFormulas(caption) : caption}
+        </figcaption>
+      )}
       {isLive ? (
         <live.LivePictures data={execution} {...{ orientation, focused, hovered, clicked }} />
       ) : (

@@ -8,6 +8,7 @@ import { useTextLanguage } from "../page/language.tsx";
 import type { Urls } from "../session/lesson.ts";
 import { isPracticeSeed, linkedSeed, variantHash } from "./address.ts";
 import { DrillCard, type DrillData } from "./drill-card.tsx";
+import { Label } from "../grammar/label.tsx";
 
 /** The variant at which the reader stopped, as a row of the lesson's answers. */
 type Saved = {
@@ -68,7 +69,10 @@ export function Drill({ drill, urls }: { readonly drill: DrillData; readonly url
     <>
       <div className="lc-exercise-head">
         <p>
-          <span className="lc-kind">Practice</span> <span {...useTextLanguage()}>{title}</span>
+          <span className="lc-kind">Practice</span>{" "}
+          <span {...useTextLanguage()}>
+            <Label text={title} html={drill.titleHtml} />
+          </span>
         </p>
         <a ref={link} href={variantHash(id, shown)} title="A link to this variant">{`Variant ${shown}`}</a>
       </div>

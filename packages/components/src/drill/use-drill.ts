@@ -10,6 +10,7 @@ export type DrillData = {
   readonly slug: string;
   readonly id: string;
   readonly title: string;
+  readonly titleHtml?: string;
   readonly source: string;
   readonly hash: string;
   readonly recorded: DrillVariant | null;

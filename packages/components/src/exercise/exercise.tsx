@@ -13,6 +13,7 @@ import { useWorkbenchDialog } from "../cell/workbench-opener.tsx";
 import { Html } from "./html.tsx";
 import { words } from "./words.ts";
 import { useTextLanguage } from "../page/language.tsx";
+import { Label } from "../grammar/label.tsx";
 
 export type ExerciseProps = {
   readonly id: string;
@@ -145,7 +146,10 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
       <section className="lc-exercise" lang="en" dir="ltr" id={exerciseAnchor(id)} aria-labelledby={titleId}>
         <header className="lc-exercise-head">
           <p id={titleId}>
-            <span className="lc-kind">{words.exercise}</span> <span {...language}>{exercise.title}</span>
+            <span className="lc-kind">{words.exercise}</span>{" "}
+            <span {...language}>
+              <Label text={exercise.title} html={exercise.titleHtml} />
+            </span>
           </p>
           {/* Always in the page, so that nothing moves when the reader solves the exercise. */}
           <p className="lc-solved" data-solved={done !== undefined}>

@@ -27,7 +27,7 @@ export function Takeaways({ children }: WithChildren) {
 }
 
 /** A common false belief (`wrong`) and its correction (the children). */
-export function Misconception({ wrong, children }: WithChildren & { readonly wrong: string }) {
+export function Misconception({ wrong, children }: WithChildren & { readonly wrong: ReactNode }) {
   return (
     <section className="lc-box lc-misconception">
       <p className="lc-box-title" lang="en">
@@ -42,7 +42,7 @@ export function Misconception({ wrong, children }: WithChildren & { readonly wro
 }
 
 /** A question to answer before the next run. The answer (the children) is folded. */
-export function Question({ ask, children }: WithChildren & { readonly ask: string }) {
+export function Question({ ask, children }: WithChildren & { readonly ask: ReactNode }) {
   return (
     <section className="lc-box lc-question">
       <p className="lc-box-title" lang="en">
@@ -61,7 +61,7 @@ export function Question({ ask, children }: WithChildren & { readonly ask: strin
  * A question, the cells that answer it (the children), and the result in a `Finding`. Readers who think about the
  * question first see more in the run.
  */
-export function Experiment({ ask, children }: WithChildren & { readonly ask: string }) {
+export function Experiment({ ask, children }: WithChildren & { readonly ask: ReactNode }) {
   return (
     <section className="lc-experiment">
       <p className="lc-box-title" lang="en">

@@ -1,5 +1,6 @@
 import { escapeId, listed } from "@lightcone/base";
 import type { Work } from "@lightcone/lessons";
+import type { ReactNode } from "react";
 import { Label } from "./label.tsx";
 
 /** The id of a work in the list of references. */
@@ -8,17 +9,24 @@ const referenceAnchor = (id: string) => `reference-${escapeId(id)}`;
 export type CiteProps = {
   readonly work: Work;
   /** The place in the work, such as "section 3". */
-  readonly at?: string | undefined;
+  readonly at?: ReactNode;
   /** Whether the authors are part of the sentence: "Lamport (1978)" instead of "(Lamport 1978)". */
   readonly inText?: boolean | undefined;
 };
 
 /** A citation: a link to the lesson's references, with the entry as a card. */
 export function Cite({ work: { id, by, when }, at, inText = false }: CiteProps) {
-  const place = at === undefined ? "" : `, ${at}`;
+  const start = (inText ? `${by} (${when}` : `(${by} ${when}`) + (at === undefined ? "" : ", ");
   return (
     <a className="lc-cite" dir="auto" href={`#${referenceAnchor(id)}`} data-card={referenceAnchor(id)}>
-      {inText ? `${by} (${when}${place})` : `(${by} ${when}${place})`}
+      {typeof at === "object" ? (
+        <>
+          {start}
+          {at})
+        </>
+      ) : (
+        `${start}${at ?? ""})`
+      )}
     </a>
   );
 }

@@ -5,6 +5,8 @@ import { useCells } from "../page/context.ts";
 import { useIsHydrated } from "../hydration.ts";
 import { valueText, valueOf } from "../session/inputs.ts";
 import { useTextLanguage } from "../page/language.tsx";
+import { Label } from "../grammar/label.tsx";
+import { withFormulas } from "../page/formulas.tsx";
 
 export type InputLineProps = {
   /** The id of the control. */
@@ -23,7 +25,7 @@ export function InputLine({ id, input, value, onReset, children }: InputLineProp
   return (
     <div className={`lc-input lc-input-${input.kind}`}>
       <label htmlFor={id} {...language}>
-        {input.label}
+        <InputLabel input={input} />
       </label>
       <span className="lc-input-control">{children}</span>
       {/* Screen readers already announce the control's own value. */}
@@ -46,6 +48,10 @@ export function InputLine({ id, input, value, onReset, children }: InputLineProp
     </div>
   );
 }
+
+/** The server has typeset the labels of a lesson, but not those of a notebook. */
+export const InputLabel = ({ input: { label, labelHtml } }: Pick<InputLineProps, "input">) =>
+  labelHtml === undefined ? withFormulas(label) : <Label text={label} html={labelHtml} />;
 
 type Kind = LessonInput["kind"];
 type InputOf<K extends Kind> = Extract<LessonInput, { kind: K }>;

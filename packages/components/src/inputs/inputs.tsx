@@ -1,15 +1,19 @@
 "use client";
+import type { LessonInput } from "@lightcone/lessons";
 import { useState } from "react";
 import { useIsHydrated } from "../hydration.ts";
 import { valueText, isSeed } from "../session/inputs.ts";
 import { isCut, readLog } from "../session/edit-log.ts";
 import { useTextLanguage } from "../page/language.tsx";
-import { InputLine, useInput } from "./input-line.tsx";
+import { InputLabel, InputLine, useInput } from "./input-line.tsx";
 
 export type InputProps = {
   /** The name of an input that the lesson declares. */
   readonly name: string;
 };
+
+/** Browsers leave MathML out of the name of a control. */
+const nameOf = ({ label, labelHtml }: LessonInput) => (labelHtml === undefined ? undefined : label);
 
 /** A number, set with a slider. */
 export function Slider({ name }: InputProps) {
@@ -19,6 +23,7 @@ export function Slider({ name }: InputProps) {
     <InputLine id={id} input={input} value={value} onReset={() => setValue(input.value)}>
       <input
         id={id}
+        aria-label={nameOf(input)}
         type="range"
         min={input.min}
         max={input.max}
@@ -41,6 +46,7 @@ export function Toggle({ name }: InputProps) {
     <InputLine id={id} input={input} value={value} onReset={() => setValue(input.value)}>
       <input
         id={id}
+        aria-label={nameOf(input)}
         type="checkbox"
         role="switch"
         checked={value}
@@ -61,6 +67,7 @@ export function Editors({ name }: InputProps) {
     <InputLine id={id} input={input} value={value} onReset={() => setValue(input.value)}>
       <input
         id={id}
+        aria-label={nameOf(input)}
         type="checkbox"
         role="switch"
         checked={isCut(log)}
@@ -80,6 +87,7 @@ export function Choice({ name }: InputProps) {
     <InputLine id={id} input={input} value={value} onReset={() => setValue(input.value)}>
       <select
         id={id}
+        aria-label={nameOf(input)}
         value={value}
         autoComplete="off"
         disabled={!isAlive}
@@ -100,7 +108,9 @@ export function ChoiceButtons({ name }: InputProps) {
   const language = useTextLanguage();
   return (
     <fieldset className="lc-choice-buttons" {...language}>
-      <legend>{input.label}</legend>
+      <legend>
+        <InputLabel input={input} />
+      </legend>
       {input.options.map((option) => (
         <label key={option}>
           <input
@@ -143,6 +153,7 @@ export function SeedStepper({ name }: InputProps) {
       </button>
       <input
         id={id}
+        aria-label={nameOf(input)}
         type="number"
         min={0}
         step={1}

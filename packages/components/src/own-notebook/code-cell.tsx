@@ -21,6 +21,7 @@ import { CellSettings } from "./cell-settings.tsx";
 import { compare, currentResult, fingerprintOf } from "../session/own-notebook/comparison.ts";
 import { InputControl } from "./input-control.tsx";
 import { useOwnNotebook } from "./context.ts";
+import { withFormulas } from "../page/formulas.tsx";
 
 type CodeCellProps = BlockProps<CodeBlock> & {
   /** Adds a cell at the end of the notebook; null if a code cell follows this one. */
@@ -82,7 +83,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
         onKeyDown={(event) => onCellKey(event, actions)}
         onFocus={() => prefetchDrawing(source)}
       >
-        <p className="lc-title">{name}</p>
+        <p className="lc-title">{withFormulas(name)}</p>
         <div className="lc-program">
           <Code id={id} name={name} highlighted="" onLeave={() => focus(".lc-run")} />
           <div className="lc-bar">

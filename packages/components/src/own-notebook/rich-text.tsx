@@ -1,7 +1,8 @@
 import { textTree, type TextNode } from "@lightcone/lessons/notebook";
-import { createElement, memo, useEffect, useRef, type ElementType, type ReactNode } from "react";
+import { createElement, memo, type ElementType, type ReactNode } from "react";
 import * as boxes from "../grammar/boxes.tsx";
 import { pageAddress } from "./routes.ts";
+import { Formula, withFormulas } from "../page/formulas.tsx";
 
 /** The text of a notebook. It may be a stranger's, so it is drawn from data and never becomes markup. */
 export const RichText = memo(function RichText({ source }: { readonly source: string }) {
@@ -60,8 +61,15 @@ function elementOf(node: TextNode, key: number): ReactNode {
   const { tag, props, children } = node;
   const more = tag === "a" ? linkTo(String(props["href"] ?? "")) : tag === "code" ? { translate: "no" } : {};
   const content = children.length === 0 ? undefined : children.map(elementOf);
-  return createElement(components.get(tag) ?? tag, { ...props, ...more, key }, content);
+  return createElement(components.get(tag) ?? tag, { ...props, ...labelsIn(props), ...more, key }, content);
 }
+
+const labelsIn = (props: object) =>
+  Object.fromEntries(
+    Object.entries(props)
+      .filter(([name]) => ["ask", "wrong", "caption"].includes(name))
+      .map(([name, text]) => [name, withFormulas(String(text))]),
+  );
 
 /** A link opens a new tab, so that the outputs stay. An address in the course gets the folder in which that is served. */
 const linkTo = (href: string) => ({
@@ -69,22 +77,3 @@ const linkTo = (href: string) => ({
   rel: "nofollow noopener noreferrer ugc",
   target: "_blank",
 });
-
-/** Shows the TeX until KaTeX has loaded. KaTeX trusts nothing by default, so a formula cannot link or load anything. */
-function Formula({ tex, isBlock }: { readonly tex: string; readonly isBlock: boolean }) {
-  const place = useRef<HTMLSpanElement>(null);
-  useEffect(() => {
-    const element = place.current!;
-    let isGone = false;
-    element.textContent = tex;
-    const options = { displayMode: isBlock, strict: false, maxSize: 20, maxExpand: 200 };
-    import("katex")
-      .then(({ default: katex }) => isGone || katex.render(tex, element, options))
-      .catch(() => {
-        element.textContent = tex;
-        element.title = "This formula cannot be shown. Check its TeX.";
-      });
-    return () => void (isGone = true);
-  }, [tex, isBlock]);
-  return <span ref={place} className="lc-formula" />;
-}

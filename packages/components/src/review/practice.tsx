@@ -19,6 +19,7 @@ import { newId } from "../session/saved-work/versions.ts";
 import type { Change } from "../session/saved-work/work.ts";
 import { addressOf, Rows } from "./another-look.tsx";
 import { StepCard } from "./step-card.tsx";
+import { Label } from "../grammar/label.tsx";
 
 type Props = {
   readonly urls: Urls;
@@ -85,7 +86,11 @@ export function Practice({ choice, items, urls, takesFocus, onChange }: Props) {
       <p className="lc-review-line" ref={line} tabIndex={-1}>
         Question {behind.length + 1} of {behind.length + 1 + later.length} ·{" "}
         <span {...item.lesson.language}>
-          {item.kind === "drill" && `${item.title} · `}
+          {item.kind === "drill" && (
+            <>
+              <Label text={item.title} html={item.titleHtml} /> ·{" "}
+            </>
+          )}
           <a href={addressOf(item)}>{item.lesson.title}</a>
         </span>
       </p>

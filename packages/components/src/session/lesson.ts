@@ -43,7 +43,7 @@ export type Urls = {
 /** An exercise. Fields that end in `Html` come from the repository's own Markdown and code, so they are trusted. */
 export type ExerciseData = Pick<
   LessonExercise,
-  "id" | "title" | "seed" | "budget" | "imports" | "forbids" | "usedBy" | "position"
+  "id" | "title" | "titleHtml" | "seed" | "budget" | "imports" | "forbids" | "usedBy" | "position"
 > & {
   readonly start: string;
   readonly test: string;

@@ -22,6 +22,8 @@ export type LessonExercise = {
   /** Earlier ids, which old receipts may contain. */
   readonly formerIds: readonly string[];
   readonly title: string;
+  /** Present if the title has formulas or code. */
+  readonly titleHtml?: string;
   /** The seed for `Math.random` in the answer and the test. */
   readonly seed: number;
   /** The number of simulated events that the answer and the test may use together. */

@@ -1,4 +1,4 @@
-import katex from "katex";
+import katex, { type KatexOptions } from "katex";
 import { visit } from "unist-util-visit";
 import type { LessonProblem, Notation } from "./ir.ts";
 import { isPrice, price, type Words } from "../diagnostics/markdown-marks.ts";
@@ -84,7 +84,7 @@ function explain(node: Formula, error: unknown, labels: readonly string[]): Omit
 }
 
 /** A formula as plain text, for a title or the table of contents: `\Delta` becomes Δ. */
-export function formulaAsText(tex: string): string {
+export function formulaAsText(tex: string, macros: KatexOptions["macros"] = {}): string {
   // Plain text has only one line.
   const inLine = tex
     .replace(
@@ -92,17 +92,27 @@ export function formulaAsText(tex: string): string {
       (_, first?: string, second?: string) => `\\text{${"⁰¹²³⁴⁵⁶⁷⁸⁹"[Number(first ?? second)]}}`,
     )
     .replace(/(?<!\\)[_^]/g, (mark) => (mark === "_" ? "\\_" : "\\text{\\textasciicircum}"))
-    .replace(/\\frac(\{[^{}]*\})/g, "$1/")
+    .replace(
+      /\\[dt]?frac(\{[^{}]*\})(\{[^{}]*\})?/g,
+      (_, above: string, below = "") => `${grouped(above)}/${grouped(below)}`,
+    )
+    .replace(/\\(?:log|ln|lg|min|max)\b(?=\s*[a-z\d])/g, "\\ $&\\ ")
+    .replace(/\\sqrt(\{[^{}]*\})/g, (_, below: string) => `\\surd${grouped(below)}`)
     .replaceAll("\\sqrt", "\\surd");
   try {
     return katex
-      .renderToString(inLine, { output: "mathml", strict: false })
+      .renderToString(inLine, { output: "mathml", strict: false, macros })
       .replace(/<annotation[^]*<\/annotation>|<[^>]*>|[\u2061-\u2064]/g, "")
-      .replace(/&(lt|gt|amp|quot|#x27);/g, (_, name: keyof typeof entities) => entities[name]);
+      .replace(/&(lt|gt|amp|quot|#x27);/g, (_, name: keyof typeof entities) => entities[name])
+      .replace(/\s+/g, " ")
+      .replace(/^ |(?<=[(/]) /g, "");
   } catch {
     return tex; // it uses a macro of its note
   }
 }
+
+/** A sum needs parentheses if it is not above or below a line. */
+const grouped = (tex: string) => (/[-+]/.test(tex) ? `(${tex})` : tex);
 
 const entities = { lt: "<", gt: ">", amp: "&", quot: '"', "#x27": "'" };
 

@@ -1,4 +1,5 @@
 /** Reads the attributes after the opening fence of a code block: `ts cell id=heartbeat title="..."`. */
+import { labelParts } from "@lightcone/base";
 
 export type Attribute = {
   readonly name: string;
@@ -67,15 +68,27 @@ export function readAttributes(line: string, from: number): { attributes: Attrib
       continue;
     }
     const value =
-      other !== null
-        ? other
-        : quoted === null
-          ? (take(/\S*/) ?? "")
-          : quoted.slice(1, -1).replace(/\\(.)/g, "$1");
+      other !== null ? other : quoted === null ? (take(/\S*/) ?? "") : unescaped(quoted.slice(1, -1), name);
     attributes.push({ name, value, isQuoted: quoted !== null || other !== null, nameColumn, valueColumn });
   }
   return { attributes, flaws };
 }
+
+/** A title keeps the backslashes of its formulas, and that of `\$`. */
+function unescaped(text: string, name: string): string {
+  if (name !== "title") return text.replace(/\\(.)/g, "$1");
+  const title = text.replace(/\\(["\\])|\\/g, (_, character?: string) => character ?? lone);
+  const parts = labelParts(title.replaceAll(lone, "\\"));
+  return parts
+    .map(({ kind, offset }, place) => {
+      const written = title.slice(offset, parts[place + 1]?.offset);
+      return written.replaceAll(lone, kind === "formula" || written === `${lone}$` ? "\\" : "");
+    })
+    .join("");
+}
+
+/** Marks a backslash that escapes neither a quote nor a backslash. Authors never write this character. */
+const lone = "\uE002";
 
 export const pairs =
   'Write attributes as `name=value`, and values with spaces in quotes: `title="Slow or dead?"`.';

@@ -36,6 +36,8 @@ export type LessonCell = {
   readonly budget: number;
   /** A caption for the cell, from the fence's `title="..."`. */
   readonly title: string | null;
+  /** Present if the title has formulas or code. */
+  readonly titleHtml?: string;
   /** `expect-throws="..."`: the cell must fail with a message that contains this. */
   readonly expectThrows: string | null;
   /** `expect-error=TS2322`: the cell must have type errors with this code, and no others. */
@@ -58,6 +60,8 @@ export type LessonInput = Control & {
   readonly name: string;
   /** A few words for the reader. */
   readonly label: string;
+  /** Present if the label has formulas or code. */
+  readonly labelHtml?: string;
   /** The id of the cell beside whose output the page shows the input; missing if no output depends on it. */
   readonly cell?: string;
   /** The position of its element in the MDX file. */
@@ -87,6 +91,8 @@ export type LessonDrill = {
   /** Unique in the lesson, and permanent because saved work and addresses contain it. */
   readonly id: string;
   readonly title: string;
+  /** Present if the title has formulas or code. */
+  readonly titleHtml?: string;
   /** The name of `drills/ID.ts` in messages. */
   readonly file: string;
   readonly source: string;

@@ -2,34 +2,45 @@
 import { escapeHtml, labelParts, type LabelPart } from "@lightcone/base";
 import katex, { type KatexOptions } from "katex";
 import { formulaAsText } from "./formulas.ts";
+import { forKatex } from "./tex.ts";
 
 export type Label = {
   /** Plain text, for accessible names, menus and the search. */
   readonly text: string;
-  /** Missing if the label has neither a formula nor code. */
+  /** The same in pieces. */
+  readonly parts: readonly Shown[];
+  /** Missing if the label is shown as it was written. */
   readonly html?: string;
   /** The formulas that KaTeX cannot typeset. They stay as they were written. */
   readonly mistakes: readonly { readonly offset: number; readonly reason: string }[];
 };
 
-export function readLabel(written: string, options: KatexOptions = {}): Label {
+type Shown = { readonly kind: LabelPart["kind"]; readonly text: string; readonly html: string };
+
+/** `equations` are the labels of a lesson's numbered equations. */
+export function readLabel(
+  written: string,
+  options: KatexOptions = {},
+  equations: readonly string[] = [],
+): Label {
   const mistakes: Label["mistakes"][number][] = [];
-  const parts = labelParts(written).map((part, place, all) => {
+  const parts = labelParts(written).map(({ kind, value, offset }, place, all): Shown => {
+    if (kind === "text") return asText(value);
+    if (kind === "code")
+      return { kind, text: value, html: `<code translate="no">${escapeHtml(value)}</code>` };
     try {
-      return shown(part, options);
+      const tex = forKatex(value, equations);
+      const html = katex.renderToString(tex, { ...options, macros: { ...options.macros }, strict: false });
+      return { kind, text: formulaAsText(tex, { ...options.macros }), html };
     } catch (error) {
       const { message, rawMessage = message } = error as Error & { rawMessage?: string };
-      mistakes.push({ offset: part.offset, reason: rawMessage });
-      return { text: written.slice(part.offset, all[place + 1]?.offset) };
+      mistakes.push({ offset, reason: rawMessage });
+      return asText(written.slice(offset, all[place + 1]?.offset));
     }
   });
   const text = parts.map((part) => part.text).join("");
-  if (parts.every(({ html }) => html === undefined)) return { text, mistakes };
-  return { text, html: parts.map((part) => part.html ?? escapeHtml(part.text)).join(""), mistakes };
+  const isAsWritten = text === written && mistakes.length === 0;
+  return { text, parts, mistakes, ...(!isAsWritten && { html: parts.map(({ html }) => html).join("") }) };
 }
 
-function shown({ kind, value }: LabelPart, options: KatexOptions): { text: string; html?: string } {
-  if (kind === "text") return { text: value };
-  if (kind === "code") return { text: value, html: `<code translate="no">${escapeHtml(value)}</code>` };
-  return { html: katex.renderToString(value, { ...options, strict: false }), text: formulaAsText(value) };
-}
+const asText = (text: string): Shown => ({ kind: "text", text, html: escapeHtml(text) });

@@ -13,6 +13,7 @@ import { readHeadings } from "./headings.ts";
 import { placeInputs } from "./input-places.ts";
 import { readInputs } from "./inputs.ts";
 import type { LessonIR, LessonProblem } from "./ir.ts";
+import { withLabels } from "./lesson-labels.ts";
 import { readLinks } from "./links.ts";
 import { removeInnerComments } from "../markdown/inner-comments.ts";
 import { sizeProblem } from "../markdown/limits.ts";
@@ -63,7 +64,8 @@ export function parseLesson(text: string, source: LessonSource): LessonReading {
   const normal = text.replace(/^\uFEFF+/, "").replace(/\r\n?/g, "\n");
   const published = withoutPrivateNotes(normal, source.file);
   if (!published.ok) return published;
-  return parseEitherFormat(source.keepsPrivateNotes ? normal : published.value, source);
+  const reading = parseEitherFormat(source.keepsPrivateNotes ? normal : published.value, source);
+  return reading.ok ? { ok: true, lesson: withLabels(reading.lesson) } : reading;
 }
 
 function parseEitherFormat(normal: string, source: LessonSource): LessonReading {

@@ -1,5 +1,6 @@
 /** The text of a lesson as the search reads it. */
 import type { LessonIR, Mention } from "./ir.ts";
+import { labelOf } from "./lesson-labels.ts";
 import { idOf, type TreeNode } from "./tree.ts";
 
 /** A paragraph, an item of a list, a row of a table, or the code of a cell. */
@@ -89,6 +90,9 @@ export function passagesOf(
         const { name } = node;
         const attribute = (wanted: string) => {
           const found = node.attributes.find((one) => one.type === "mdxJsxAttribute" && one.name === wanted);
+          const parts = found && labelOf(found)?.parts;
+          if (parts)
+            return parts.map(({ kind, text }) => (kind === "formula" ? gap + text + gap : text)).join("");
           return typeof found?.value === "string" ? found.value : null;
         };
         const id = attribute("id") ?? "";

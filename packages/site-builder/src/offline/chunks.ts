@@ -18,7 +18,7 @@ const fontName = /(?<=url\(["']?\.\.\/)media\/(?:[^)"']+\.woff2|codicon[^)"']+)/
 
 /**
  * Reads the compiled chunks. The result gives the paths, from the home page, of the files that a page may load: `editor` for
- * those that only Monaco needs, and `others` for the rest.
+ * those that only Monaco needs, and `others` for the rest. `typesetter` names those that have KaTeX and are loaded on demand.
  */
 export async function readChunks(out: string) {
   const names = (await readdir(join(out, "_next/static/chunks"))).filter((name) => /\.(js|css)$/.test(name));
@@ -26,6 +26,7 @@ export async function readChunks(out: string) {
   for (const name of names.sort())
     texts.set(`static/chunks/${name}`, await readFile(join(out, "_next/static/chunks", name), "utf8"));
   const monaco = [...texts].flatMap(([name, text]) => (text.includes("MonacoEnvironment") ? [name] : []));
+  const katex = [...texts].flatMap(([name, text]) => (text.includes("KaTeX parse error") ? [name] : []));
   const withoutEditor = (text: string) => withoutListsOf(monaco, text);
   // Only `lightcone dev` loads the tools with which authors save. Their class is in no other script.
   const saving = names.filter(
@@ -59,7 +60,8 @@ export async function readChunks(out: string) {
       if (first.length === 0) throw nextHasChanged("This page names no chunks", "chunks.ts");
       const others = reachable([...first, ...(html.match(mermaidName) ?? [])], otherLinks);
       const editor = reachable(first, allLinks).filter((path) => !others.includes(path));
-      return { others, editor };
+      const typesetter = katex.filter((name) => !first.includes(name)).map((name) => `_next/${name}`);
+      return { others, editor, typesetter };
     },
   };
 }

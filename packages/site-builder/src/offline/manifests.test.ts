@@ -27,6 +27,8 @@ const compiled = {
   "_next/static/chunks/run.js": 'load(["static/chunks/shared.js"]); load(["static/chunks/saving.js"])',
   "_next/static/chunks/saving.js": 'className: "lc-saving"',
   "_next/static/chunks/shared.js": "",
+  "_next/static/chunks/captions.js": 'load(["static/chunks/katex.js"])',
+  "_next/static/chunks/katex.js": "KaTeX parse error",
   "_next/static/chunks/monaco.js": 'MonacoEnvironment = worker("static/media/typescript-worker.1.js")',
   "_next/static/media/typescript-worker.1.js": "",
   "_next/static/chunks/old-browsers.js": "",
@@ -114,6 +116,15 @@ test("a page with a formula and without cells needs the fonts of formulas, but n
   expect(manifest.lesson).toBeNull();
   expect(manifest.needed).toContain("_next/static/media/KaTeX_Main.woff2");
   expect(filesOf(manifest).join()).not.toContain("generated/");
+});
+
+test("only a page with a computed formula, and the notebook, store KaTeX before they use it", async () => {
+  const script = '<script src="/_next/static/chunks/captions.js"></script>';
+  const needsKatex = async (path: string, body: string) =>
+    (await exported(path, script + body)).manifest.needed.includes("_next/static/chunks/katex.js");
+  expect(await needsKatex("/lessons/raft/", '<span class="katex"></span>')).toBe(false);
+  expect(await needsKatex("/lessons/raft/", '<span class="lc-formula"></span>')).toBe(true);
+  expect(await needsKatex("/notebook/", "")).toBe(true);
 });
 
 test("the old address of a lesson names the new one, and is not listed as a lesson", async () => {

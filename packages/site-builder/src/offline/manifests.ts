@@ -48,9 +48,13 @@ export async function prepareOffline(
 
   return async (page) => {
     const { html, path, position, files } = page;
-    const { others, editor } = chunks.of(html);
-    const hasFormulas = html.includes('class="katex');
-    const unusedFonts = hasFormulas ? [] : others.filter((file) => file.includes("/KaTeX_"));
+    const { others, editor, typesetter } = chunks.of(html);
+    const hasComputedFormulas = html.includes('class="lc-formula"');
+    const hasFormulas = hasComputedFormulas || html.includes('class="katex');
+    const typesets = hasComputedFormulas || /^(?:\/embed)?\/notebook\/$/.test(path);
+    const unused = others.filter((file) =>
+      file.includes("/KaTeX_") ? !hasFormulas : typesetter.includes(file) && !typesets,
+    );
     const cells = cellFiles(html, generated);
     const template = await save(offlinePage(underBasePath(html, basePath)), "txt");
     const movedTo = /<meta http-equiv="refresh" content="0; url=([^"#]*)/.exec(html)?.[1];
@@ -63,7 +67,7 @@ export async function prepareOffline(
       offlinePage: template,
       needed: [
         template,
-        ...others.filter((file) => !unusedFonts.includes(file)),
+        ...others.filter((file) => !unused.includes(file)),
         ...cells.needed,
         ...(await listed(await courseFiles(page), files)),
       ],
@@ -75,7 +79,7 @@ export async function prepareOffline(
         )),
       ],
       editor,
-      onUse: [...cells.onUse, ...unusedFonts],
+      onUse: [...cells.onUse, ...unused],
     };
     return withVisitScript(html, await save(JSON.stringify(manifest), "json"), basePath);
   };

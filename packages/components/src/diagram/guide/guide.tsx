@@ -1,6 +1,7 @@
 import { duration, type Layout } from "@lightcone/diagrams/executions";
 import { useState, type KeyboardEvent } from "react";
 import { stepsOf } from "./steps.ts";
+import { withFormulas } from "../../page/formulas.tsx";
 
 export type GuideProps = {
   readonly layout: Layout;
@@ -56,14 +57,14 @@ export function Guide({ layout, event, onGo, startsFolded = false }: GuideProps)
           <li key={place} aria-current={place === current ? "step" : undefined}>
             <b aria-hidden="true">{place + 1}</b>
             <span>
-              {step.text} <small>{duration(execution.events[step.event]!.at)}</small>
+              {withFormulas(step.text)} <small>{duration(execution.events[step.event]!.at)}</small>
             </span>
           </li>
         ))}
       </ol>
       {lost > 0 && <p>{lost === 1 ? "One caption does" : `${lost} captions do`} not apply to this run.</p>}
       <p className="lc-unseen" aria-live="polite">
-        {current >= 0 && `Step ${current + 1} of ${steps.length}: ${steps[current]!.text}`}
+        {current >= 0 && withFormulas(`Step ${current + 1} of ${steps.length}: ${steps[current]!.text}`)}
       </p>
     </div>
   );

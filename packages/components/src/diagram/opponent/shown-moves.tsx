@@ -1,5 +1,6 @@
 import type { FoundPlay } from "./search.ts";
 import { pressesIn } from "./verdict.ts";
+import { withFormulas } from "../../page/formulas.tsx";
 
 type ShownMovesProps = {
   readonly play: FoundPlay;
@@ -15,7 +16,7 @@ export function ShownMoves({ play: { script, turns }, micros }: ShownMovesProps)
       <ol className="lc-shown-moves" aria-label="The moves of this play">
         {pressesIn(script).map((press, place) => (
           <li key={place} aria-current={place === current ? "step" : undefined}>
-            {press}
+            {withFormulas(press)}
           </li>
         ))}
       </ol>

@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useContext } from "react";
 import { SceneHostContext } from "./context.ts";
+import { withFormulas } from "../../page/formulas.tsx";
 
 /** The controls of a scene. An author's moves are named by their places. */
 export type Control =
@@ -97,7 +98,7 @@ export function Bar(props: BarProps) {
       title={reason ?? undefined}
       onClick={onControl && (() => onControl(control))}
     >
-      {text}
+      {withFormulas(text)}
     </button>
   );
   const next = steps > 1 && hasOwnNext && button("next", texts.next, { isDisabled: isLast });

@@ -8,10 +8,9 @@ import {
   stepPicture,
 } from "@lightcone/diagrams/scene";
 import type { ReactNode } from "react";
-import { nodeOf } from "../nodes.tsx";
+import { captionNodeOf, nodeOf } from "../nodes.tsx";
 
-export const captionNodes = (step: Step): ReactNode =>
-  captionOf(step).map((part, place) => (typeof part === "string" ? part : nodeOf(part, place)));
+export const captionNodes = (step: Step): ReactNode => captionOf(step).map(captionNodeOf);
 
 /** The length of a usual generated caption. */
 const USUAL =

@@ -11,6 +11,7 @@ import {
 import { memo, useMemo } from "react";
 import { nodeOf } from "../nodes.tsx";
 import { Targets, type TargetsProps } from "./targets.tsx";
+import { withFormulas } from "../../page/formulas.tsx";
 
 type PanelProps = Size & {
   readonly name: string;
@@ -29,7 +30,7 @@ export function Panel({ name, staging, view, moment, stateKey, width, height, to
   const { marks, targets } = floor.front(moment);
   return (
     <div className="lc-sc-panel">
-      {name !== "" && <p className={moment.hasFailed ? "lc-sc-broken" : undefined}>{name}</p>}
+      {name !== "" && <p className={moment.hasFailed ? "lc-sc-broken" : undefined}>{withFormulas(name)}</p>}
       <div className="lc-scene-floor">
         <Back {...{ floor, staging, moment, stateKey }} />
         {nodeOf({

@@ -8,6 +8,7 @@ import { AskRunContext } from "../context.ts";
 import { views, useLive } from "../drawing-code.ts";
 import { Scene } from "../scene/scene.tsx";
 import type { ViewKind, ViewProps } from "./views.tsx";
+import { withFormulas } from "../../page/formulas.tsx";
 
 export type ShownViewProps = {
   readonly kind: ViewKind;
@@ -31,7 +32,11 @@ export const ShownView = memo(function ShownView({ kind, data, caption }: ShownV
       translate="no"
       aria-labelledby={caption === undefined ? undefined : captionId}
     >
-      {caption !== undefined && <figcaption id={captionId}>{caption}</figcaption>}
+      {caption !== undefined && (
+        <figcaption id={captionId}>
+          {typeof caption === "string" ? withFormulas(caption) : caption}
+        </figcaption>
+      )}
       {viewOf(kind)}
       {live === "failed" && !wasServed && <p>{words.drawingNotLoaded}</p>}
       {run !== null && (

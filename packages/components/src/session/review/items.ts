@@ -10,7 +10,7 @@ type Titled = { readonly id: string; readonly title: string };
 type ListedItem = Titled &
   (
     | { readonly kind: "question"; readonly key: AnswerKey }
-    | { readonly kind: "drill"; readonly file: string }
+    | { readonly kind: "drill"; readonly file: string; readonly titleHtml?: string }
   );
 
 /** What the page knows of a lesson before it loads the lesson's file. */

@@ -1,0 +1,56 @@
+/** Formulas in texts that the server has not seen, such as a notebook or a caption that a cell computes. They may be a stranger's. */
+import { labelParts } from "@lightcone/base";
+import { type ReactNode, useLayoutEffect, useRef } from "react";
+
+/** A caption or a label with its formulas and code. Without these it stays a string, and nothing is loaded. */
+export function withFormulas(text: string): ReactNode {
+  const parts = labelParts(text);
+  if (parts.every(({ kind }) => kind === "text")) return parts.map(({ value }) => value).join("");
+  return parts.map(({ kind, value, offset }, place) => {
+    if (kind === "text") return value;
+    return kind === "code" ? (
+      <code key={place} translate="no">
+        {value}
+      </code>
+    ) : (
+      <span key={place} className="lc-label-formula">
+        <Formula tex={value} isBlock={false} written={text.slice(offset, parts[place + 1]?.offset)} />
+      </span>
+    );
+  });
+}
+
+type FormulaProps = {
+  readonly tex: string;
+  readonly isBlock: boolean;
+  /** The text that shows until KaTeX has loaded, and if the formula is broken. */
+  readonly written?: string;
+};
+
+/** Once KaTeX is here, a new caption is typeset before it is painted. */
+let katex: typeof import("katex").default | undefined;
+
+/** KaTeX builds elements without parsing HTML. It trusts nothing by default, so a formula cannot link or load anything. */
+export function Formula({ tex, isBlock, written = tex }: FormulaProps) {
+  const place = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => {
+    const element = place.current!;
+    let isGone = false;
+    async function typeset() {
+      katex ??= (await import("katex")).default;
+      const options = { displayMode: isBlock, strict: false, maxSize: 20, maxExpand: 200 };
+      if (!isGone) katex.render(tex, element, options);
+    }
+    typeset().catch(() => {
+      element.textContent = written;
+      element.title = "This formula cannot be shown. Check its TeX.";
+    });
+    return () => void (isGone = true);
+  }, [tex, isBlock, written]);
+  // KaTeX replaces the text, so React must make a new element when it changes.
+  return (
+    <span key={written} ref={place} className="lc-formula">
+      {written}
+    </span>
+  );
+}
