@@ -52,7 +52,7 @@ export function markDisplayed(tree: Tree, text: string): void {
   });
 }
 
-export const isDisplayed = ({ type, data }: Formula): boolean =>
+const isDisplayed = ({ type, data }: Formula): boolean =>
   type !== "inlineMath" || String(data?.hProperties?.["className"]) === "math-display";
 
 /** Rewrites a formula for KaTeX, and returns its options for the display. */
