@@ -99,6 +99,29 @@ test("the starter and the secret solution are saved to their files", async () =>
   expect(await read(solution)).toBe("const add = 2;\n");
 });
 
+test("the solution of a lab is saved with the comments that divide it into stages", async () => {
+  const staged = "export const a = 1;\nexport const b = 2; // @stage 1\n";
+  await write(
+    "course.json",
+    JSON.stringify({ ...JSON.parse(await read("course.json")), labs: ["labs/set"] }),
+  );
+  await write("labs/set/lab.md", "---\ntitle: L\nsummary: S\nimports: []\n---\n");
+  await write("labs/set/start.ts", "export const a = 0;\n");
+  await write("labs/set/solution.ts", staged);
+  await write("labs/set/stages/01-one/stage.md", "# One\n");
+  await write("labs/set/stages/01-one/checks.ts", "export const checks = () => ({});\n");
+  const block = { lesson: "labs/set", id: "answer", part: "solution" };
+  expect(await ask(block)).toMatchObject({ source: staged });
+  expect(await save(staged, `${staged}// @end\n`, block)).toEqual(refusal("solution.ts:3"));
+  await save(staged, `${staged}1;\n`, block);
+  expect(await read("labs/set/solution.ts")).toBe(`${staged}1;\n`);
+
+  const start = (to: string) => save("export const a = 0;\n", to, { ...block, part: "start" });
+  expect(await start("export const a = 1;\nexport const b = 2;\n1;")).toEqual(refusal("is the solution"));
+  await start("export const a = -1;\n");
+  expect(await read("labs/set/start.ts")).toBe("export const a = -1;\n");
+});
+
 test("the solution is never saved as the starter", async () => {
   const answer = await save("const add = 0;\n", "const add = 1;", { id: "add", part: "start" });
   expect(answer).toEqual(refusal("This code is the solution"));

@@ -1,12 +1,12 @@
 /** Reads and saves the cells, starters and solutions of a course for its author's page. Only the course says where a block is. */
 import { realpathSync } from "node:fs";
 import { isAbsolute, join, relative, sep } from "node:path";
-import { isError, isIncluded, textsOf, type LessonProblem } from "@lightcone/lessons";
-import type { Block, BlockAnswer, BlockRequest } from "@lightcone/lessons/blocks";
+import type { BlockAnswer, BlockRequest } from "@lightcone/lessons/blocks";
 import { openFolder, type CourseFolder } from "@lightcone/lessons/course-folder";
-import { decodeText, openCourse } from "@lightcone/lessons/load";
+import { decodeText } from "@lightcone/lessons/load";
 import { z } from "zod";
 import { withCell, withText } from "./edit-bytes.ts";
+import { findBlock, sentenceOf } from "./find-block.ts";
 import { replaceFile } from "./replace-file.ts";
 
 const requestSchema = z.strictObject({
@@ -52,7 +52,7 @@ async function answer(
 ): Promise<BlockAnswer> {
   const files = new Map<string, Uint8Array | null>();
   const folder = remembering(disk, files);
-  const found = await find(folder, builtIn, block);
+  const found = await findBlock(folder, builtIn, block);
   if (typeof found === "string") return refused(found);
   const { path, line, source } = found;
   const name = disk.nameOf(path);
@@ -68,18 +68,18 @@ async function answer(
   if (code.value === source) return { kind: "done", source, place }; // a second click, or another tab was first
   const base = asRead(change.from);
   if (!base.ok || base.value !== source) return { kind: "conflict", source, place };
-  if (code.value.trim() === found.secret?.trim())
+  if (found.solutions?.some((solution) => solution.trim() === code.value.trim()))
     return refused("This code is the solution, which readers must not get as their starter.");
 
   const before = await folder.read(path);
   const after =
     before &&
     (line === null ? withText(before, code.value) : withCell(before, { id: block.id, line }, code.value));
-  const elsewhere = `The cell is not written in ${name} itself. Change it in its own file.`;
+  const elsewhere = `This code cannot be written to ${place} as it is. Change the file in your editor.`;
   if (before === null || after === null) return refused(elsewhere);
   files.set(path, after);
-  const saved = await find(folder, builtIn, block);
-  if (typeof saved === "string") return refused(`The lesson could not be shown with this code. ${saved}`);
+  const saved = await findBlock(folder, builtIn, block);
+  if (typeof saved === "string") return refused(`The page could not be shown with this code. ${saved}`);
   if (saved.source !== code.value) return refused(elsewhere);
   return replaceFile(realPath, before, after)
     ? { kind: "done", source: code.value, place }
@@ -97,56 +97,6 @@ const remembering = (disk: CourseFolder, files: Map<string, Uint8Array | null>):
 
 /** Code as the course would read it from a file. The mark settles the encoding. */
 const asRead = (code: string) => decodeText(Buffer.from(`\uFEFF${code}`), "");
-
-type Found = {
-  /** From the folder of the course. */
-  readonly path: string;
-  /** The first line of a cell's code; null if the block is the whole file. */
-  readonly line: number | null;
-  readonly source: string;
-  /** For a starter, its solution. */
-  readonly secret?: string;
-};
-
-/** A block, or the reason why it cannot be saved. */
-async function find(
-  folder: CourseFolder,
-  builtIn: string,
-  { lesson: slug, id, part }: Block,
-): Promise<Found | string> {
-  const reader = openCourse(folder, undefined, undefined, builtIn);
-  const course = await reader.course();
-  if (!course.ok) return mistakeIn(course.problems);
-  const entry = textsOf(course.value).find((one) => one.slug === slug);
-  if (entry === undefined) return `The course has no lesson “${slug}”. Load the page again.`;
-  if (isIncluded(entry.path))
-    return `This lesson comes with Lightcone. Make your own copy first: npx lightcone copy ${slug}`;
-  const lesson = await reader.lesson(entry);
-  if (!lesson.ok) return mistakeIn(lesson.problems);
-
-  const { file, cells, exercises } = lesson.value;
-  const pathOf = (name: string) => name.slice(folder.nameOf("").length);
-  const isGone = `${file} has no ${part === "cell" ? "cell" : "exercise"} “${id}”. Restore it, or copy your code.`;
-  if (part === "cell") {
-    const cell = cells.find((one) => one.id === id);
-    return cell ? { path: entry.path, line: cell.position.line, source: cell.source } : isGone;
-  }
-  const exercise = exercises.find((one) => one.id === id);
-  if (exercise === undefined) return isGone;
-  return {
-    path: pathOf(exercise[part].file),
-    line: null,
-    source: exercise[part].text,
-    ...(part === "start" && { secret: exercise.solution.text }),
-  };
-}
-
-const sentenceOf = ({ message, hint }: LessonProblem) => `${message}. ${hint}`;
-
-function mistakeIn(problems: readonly LessonProblem[]): string {
-  const problem = problems.find(isError) ?? problems[0]!;
-  return `${problem.file}:${problem.line}: ${sentenceOf(problem)}`;
-}
 
 /** The path of a file without symbolic links; null if that is not among the sources of the course. */
 function realPathInside(course: string, path: string): string | null {

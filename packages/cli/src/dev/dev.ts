@@ -3,6 +3,7 @@ import { Worker } from "node:worker_threads";
 import { builtFile } from "@lightcone/authoring/built";
 import { libraryFile } from "@lightcone/authoring/course";
 import type { CourseContext } from "../context.ts";
+import { openBlocks } from "./blocks.ts";
 import type { FromRecorder, RecorderData, ToRecorder, Unrecorded } from "./messages.ts";
 import { serverOfParent } from "./parent-server.ts";
 
@@ -21,6 +22,7 @@ export async function dev({ port }: { readonly port: number }, context: CourseCo
       port,
       shownAs,
       live: true,
+      answerBlock: openBlocks({ course, shownAs, builtIn: installation.course }),
     }));
   print(
     `\n  The course is at ${served.url}\n  Every file that you save appears in the page. Ctrl+C ends this.\n\n`,

@@ -4,6 +4,7 @@ import { DiffView } from "../saved-work/diff-view.tsx";
 import { MergeForm } from "../saved-work/merge-form.tsx";
 import { isEdited } from "../session/saved-work/cell-work.ts";
 import { diff } from "../session/saved-work/merge.ts";
+import { runsCells } from "../session/session.ts";
 import "./authoring.css";
 import type { Conflict, Trigger } from "./saver.ts";
 import { useSaver } from "./use-saver.ts";
@@ -30,7 +31,7 @@ export function CellSaving({ id, isInWorkbench }: Props & { readonly isInWorkben
   async function switchPart() {
     if (part === "solution") return saver.reset(id);
     await saver.openSolution(id);
-    if (!isInWorkbench && saver.partOf(id) === "solution") session.open(id);
+    if (runsCells(session) && !isInWorkbench && saver.partOf(id) === "solution") session.open(id);
   }
   return (
     <>
@@ -80,7 +81,7 @@ function OutcomeView({ id, trigger }: Props & { readonly trigger: Trigger | null
   const latest = saver.outcomeOf(id);
   const outcome = trigger === null || latest?.trigger === trigger ? latest : undefined;
   return (
-    <div className="lc-outcome" data-outcome={outcome?.kind} tabIndex={outcome && -1} ref={box}>
+    <div className="lc-save-outcome" data-save-outcome={outcome?.kind} tabIndex={outcome && -1} ref={box}>
       <span role="status">{outcome?.text}</span>
       {outcome?.earlier !== undefined && (
         <button
@@ -114,7 +115,7 @@ function ConflictNotice({ conflict: { base, source, inFile, isShown }, onResolve
     </button>
   );
   return (
-    <div className="lc-notice lc-conflict" tabIndex={-1} ref={notice}>
+    <div className="lc-notice lc-save-conflict" tabIndex={-1} ref={notice}>
       <p role="alert">{isShown ? words.behind : words.overtaken}</p>
       {isMerging ? (
         <MergeForm

@@ -157,6 +157,15 @@ test("an edit of the solution stays one, after a reload and after a reset", asyn
   expect(files).toMatchObject({ start: "const add = 0;", solution: "const add = 2;" });
 });
 
+test("an open solution without an edit follows its file", async () => {
+  const { files, open } = course();
+  const page = await open();
+  await page.done(page.saver.openSolution("add"));
+  files.solution = "const add = 3;";
+  await page.done(page.saver.followFiles());
+  expect([page.shown("add"), page.saver.partOf("add")]).toEqual([files.solution, "solution"]);
+});
+
 test("a changed solution wins over its copy too", async () => {
   const { files, open } = course();
   const page = await open();

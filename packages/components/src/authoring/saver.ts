@@ -1,9 +1,9 @@
-/** Saves the code of a lesson's page to the course, and keeps the browser's copies from hiding newer files. */
+/** Saves the code of a lesson or a lab to the course, and keeps the browser's copies from hiding newer files. */
 import type { BlockAnswer, BlockRequest } from "@lightcone/lessons/blocks";
 import { isEdited, setAside } from "../session/saved-work/cell-work.ts";
 import { databaseName } from "../session/saved-work/may-have-work.ts";
 import type { Texts } from "../session/saved-work/trust.ts";
-import type { LessonSession } from "../session/session.ts";
+import { isLesson, type CourseSession } from "../session/session.ts";
 import { editOf, textOf, type Edit, type Part } from "./edit.ts";
 import { words } from "./words.ts";
 
@@ -34,14 +34,15 @@ export type SaverParts = {
 
 export type Saver = ReturnType<typeof createSaver>;
 
-export function createSaver(session: LessonSession, { ask, texts, outcomes, onChange }: SaverParts) {
+export function createSaver(session: CourseSession, { ask, texts, outcomes, onChange }: SaverParts) {
   const { slug, store, savedWork } = session;
   /** The code in the files, if the server has told it. It may be newer than the page. */
   const told = new Map<string, string>();
   let last = Promise.resolve();
 
   const workOf = (id: string) => store.get().cells[id]!;
-  const isExercise = (id: string) => Object.hasOwn(store.get().references, id);
+  /** The one cell of a lab counts as an exercise. */
+  const isExercise = (id: string) => !isLesson(session) || Object.hasOwn(store.get().references, id);
   const overtakenKey = (id: string) => `${databaseName}-overtaken-1-${slug}/${id}`;
 
   /** Undefined for a solution that has not been read: the page lacks those of graded exercises. */
@@ -131,8 +132,9 @@ export function createSaver(session: LessonSession, { ask, texts, outcomes, onCh
       await request(id, "solution");
     const { part, base, source } = shownEdit(id);
     const work = workOf(id);
-    if (work.seen.length === 0 || work.isUnsaved) return;
     const newest = inFile(id, part);
+    if (!isEdited(work) && work.seen.length === 0) return;
+    if (part === "solution" && source === base && newest !== undefined) return showFile(id, part, newest);
     if (source === newest || source === base)
       return showFile(id, isExercise(id) ? "start" : "cell", work.original);
     if (newest === undefined || newest === base) return;

@@ -5,6 +5,7 @@ import { useContext, useState } from "react";
 import { IsInnerRunContext, PictureIndexContext, ShownByContext } from "../diagram/context.ts";
 import type { Changes } from "../diagram/scene/use-changes.ts";
 import { useIsPresenting } from "../presenting.ts";
+import { isLesson } from "../session/session.ts";
 import { drawnOutput } from "../session/shown-output.ts";
 import { saveFigure, saveSolution } from "./save-play.ts";
 import { useSaver } from "./use-saver.ts";
@@ -18,7 +19,8 @@ export function SceneSaving({ changes }: { readonly changes: Changes }) {
   const isPresenting = useIsPresenting();
   const { session, state, saver } = useSaver(cell);
   const [isWorking, setWorking] = useState(false);
-  const isOfCell = cell !== null && exerciseOfTest(cell) === null && saver.partOf(cell) === "cell";
+  const isOfCell =
+    isLesson(session) && cell !== null && exerciseOfTest(cell) === null && saver.partOf(cell) === "cell";
   if (!isOfCell || isInner || isPresenting) return null;
 
   const { forking, changed, positions, ask } = changes;
@@ -47,7 +49,7 @@ export function SceneSaving({ changes }: { readonly changes: Changes }) {
         // The new code replaces the scene, and this button with it.
         currentTarget
           .closest(".lc-cell")
-          ?.querySelector<HTMLElement>(":scope > .lc-outcome")
+          ?.querySelector<HTMLElement>(":scope > .lc-save-outcome")
           ?.focus({ preventScroll: true });
         void action().finally(() => setWorking(false));
       }}

@@ -39,6 +39,7 @@ export function FileMenu({ lab, isChecking }: { readonly lab: LabData; readonly 
   async function open(file: File) {
     const read = await readAnswer(file, lab.name);
     if (typeof read === "string") return show("The file was not opened", <p>{read}</p>);
+    savedWork.trust.noteLink(labAnswer);
     savedWork.choose(labAnswer, { source: read.answer, original: lab.start });
     show(
       `${file.name} is in the editor`,

@@ -1,7 +1,8 @@
 "use client";
 import { hashOf, labAnswer, suppliedFiles } from "@lightcone/notebook/exercises";
-import { useLayoutEffect, useState, useSyncExternalStore } from "react";
+import { useContext, useLayoutEffect, useState, useSyncExternalStore } from "react";
 import { useTextLanguage } from "../page/language.tsx";
+import { AuthoringContext, useAuthoringTools } from "../page/authoring.ts";
 import { NotebookContext, useNotebook } from "../page/context.ts";
 import type { Urls } from "../session/lesson.ts";
 import { openSession } from "../notebook/open-notebook.ts";
@@ -21,7 +22,11 @@ type Props = { readonly lab: LabData; readonly urls: Urls };
 
 /** The page of a lab. It fills its parent. A lab whose code its author has just changed gets a new session. */
 export function LabPage({ lab, urls }: Props) {
-  return <OpenLab key={hashOf(JSON.stringify([lab.start, lab.tests, urls]))} lab={lab} urls={urls} />;
+  return (
+    <AuthoringContext value={useAuthoringTools()}>
+      <OpenLab key={hashOf(JSON.stringify([lab.start, lab.tests, urls]))} lab={lab} urls={urls} />
+    </AuthoringContext>
+  );
 }
 
 function OpenLab({ lab, urls }: Props) {
@@ -31,8 +36,10 @@ function OpenLab({ lab, urls }: Props) {
     return { ...opened, project: { ...opened.project, files } };
   });
   useLayoutEffect(() => context.session.attach(), [context]);
+  const authoring = useContext(AuthoringContext);
   return (
     <NotebookContext value={context}>
+      {authoring && <authoring.FollowFiles />}
       <LabWorkbench lab={lab} session={context.session} />
       <YourWork isExplained={false} />
       <SourceHost view={context.sources} />

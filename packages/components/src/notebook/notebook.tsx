@@ -43,10 +43,10 @@ function OpenNotebook({ lesson, urls, tellsOfWork = true, keepsWork = true, chil
   const authoring = useContext(AuthoringContext);
   return (
     <NotebookContext value={context}>
+      {authoring && <authoring.FollowFiles />}
       <AnswerViewsContext value={answerViews}>{children}</AnswerViewsContext>
       <YourWork isExplained={tellsOfWork} />
       <SourceHost view={context.sources} />
-      {authoring && <authoring.FollowFiles />}
     </NotebookContext>
   );
 }

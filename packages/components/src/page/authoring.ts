@@ -1,4 +1,4 @@
-/** The tools with which an author saves code to the course. Only a lesson that `lightcone dev` serves loads them. */
+/** The tools with which an author saves code to the course. Only a lesson or a lab that `lightcone dev` serves loads them. */
 import { createContext, useEffect, useState } from "react";
 
 const load = () => import("../authoring/tools.ts");

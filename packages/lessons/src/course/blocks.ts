@@ -1,8 +1,8 @@
-/** What the page of a lesson asks of `lightcone dev` when its author saves code. The page names a block, never a path. */
+/** What the page of a course asks of `lightcone dev` when its author saves code. The page names a block, never a path. */
 
-/** The code of a cell, or the starter or the solution of an exercise. */
+/** The code of a cell, or the starter or the solution of an exercise or a lab. */
 export type Block = {
-  /** The slug. */
+  /** The slug of the lesson or the lab. */
   readonly lesson: string;
   readonly id: string;
   readonly part: "cell" | "start" | "solution";

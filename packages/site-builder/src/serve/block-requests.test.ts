@@ -82,7 +82,15 @@ test("a body that is not JSON is passed on as null", async () => {
   expect(answer).toHaveBeenCalledExactlyOnceWith(null);
 });
 
-test("only the home page and lessons get the tools", () => {
-  const paths = ["/", "/lessons/a/", "/embed/a/sum/", "/embed/notebook/", "/notebook/", "/docs/games/"];
-  expect(paths.filter(maySave)).toEqual(["/", "/lessons/a/"]);
+test("only the home page, lessons and labs get the tools", () => {
+  const paths = [
+    "/",
+    "/lessons/a/",
+    "/labs/b/",
+    "/embed/a/sum/",
+    "/embed/notebook/",
+    "/notebook/",
+    "/docs/games/",
+  ];
+  expect(paths.filter(maySave)).toEqual(["/", "/lessons/a/", "/labs/b/"]);
 });

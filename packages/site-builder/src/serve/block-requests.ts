@@ -5,8 +5,8 @@ import type { BlockAnswer } from "@lightcone/lessons/blocks";
 /** Gets the JSON of a request, which may be anything. */
 export type AnswerBlock = (request: unknown) => Promise<BlockAnswer>;
 
-/** Only the home page and the lessons save. Embeds do not, because any site may frame them. */
-export const maySave = (path: string): boolean => /^\/(?:lessons\/[^/]+\/)?$/.test(path);
+/** Only the home page, lessons and labs save. Embeds do not, because any site may frame them. */
+export const maySave = (path: string): boolean => /^\/(?:(?:lessons|labs)\/[^/]+\/)?$/.test(path);
 
 const mostMegabytes = 4;
 
@@ -25,7 +25,7 @@ export async function receiveBlockRequest(
 
   const { method, headers, socket } = request;
   if (!isFromOwnPage(request))
-    return refuse(403, `Only a lesson at http://localhost:${socket.localPort}/ can save. Open it there.`);
+    return refuse(403, `Only a page at http://localhost:${socket.localPort}/ can save. Open it there.`);
   if (method !== "POST" || headers["content-type"] !== "application/json" || !headers["content-length"])
     return refuse(400, "The request must be a POST of JSON, with its length.");
   if (Number(headers["content-length"]) > mostMegabytes * 1e6)

@@ -2,6 +2,7 @@
 import { indexIn } from "@lightcone/diagrams/executions";
 import { momentAt, panelAt, paperScene, sizeOf } from "@lightcone/diagrams/scene";
 import { memo, type ReactNode, type RefObject, useContext, useMemo, useState } from "react";
+import { AuthoringContext } from "../../page/authoring.ts";
 import { NotebookContext } from "../../page/context.ts";
 import { useIsPresenting } from "../../presenting.ts";
 import { runsCells } from "../../session/session.ts";
@@ -151,6 +152,7 @@ function Player({
   const isLast = place.step === story.steps.length - 1;
   const refusal = refusalWords(forking);
   const weakening = forking.fork && weakeningWords(forking.fork.weakening);
+  const authoring = useContext(AuthoringContext);
   const keptFocus = useKeptFocus(figure);
   // Slides copy their sheets of paper from the page at the moment when printing begins.
   const isOnPaper = isPrinting || isPresenting;
@@ -229,6 +231,7 @@ function Player({
       {game && (
         <OpponentRow game={game} search={search} hasWon={opponent.isEarned && isLast} {...keptFocus} />
       )}
+      {authoring && <authoring.SceneSaving changes={changes} />}
       <StepReport figure={figure} execution={stagings[step.panel]!.execution} event={step.subject} />
       <Notes forking={forking} stagings={stagings} />
       {isOnPaper && <Paper panels={panels} story={story} failing={changed === null ? failing : null} />}

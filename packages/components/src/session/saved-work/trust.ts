@@ -71,6 +71,7 @@ export function createTrust(lesson: string, formerSlugs: readonly string[], text
       suspend(codes);
       for (const code of codes) inVisit.delete(nameOf(code));
     },
+    /** The cell is about to show code from a link, or from a file of code. */
     noteLink: (cell: string) => mark(lesson, cell, "shown"),
     /** An import may change any lesson. Its receipts contain code too. */
     noteImport(changes: readonly Change[]) {
