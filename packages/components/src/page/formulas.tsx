@@ -1,5 +1,6 @@
 /** Formulas in texts that the server has not seen, such as a notebook or a caption that a cell computes. They may be a stranger's. */
 import { labelParts } from "@lightcone/base";
+import type Katex from "katex";
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 
 /** A caption or a label with its formulas and code. Without these it stays a string, and nothing is loaded. */
@@ -28,7 +29,7 @@ type FormulaProps = {
 };
 
 /** Once KaTeX is here, a new caption is typeset before it is painted. */
-let katex: typeof import("katex").default | undefined;
+let katex: typeof Katex | undefined;
 
 /** KaTeX builds elements without parsing HTML. It trusts nothing by default, so a formula cannot link or load anything. */
 export function Formula({ tex, isBlock, written = tex }: FormulaProps) {
