@@ -15,16 +15,6 @@ export function Dots({ tally }) {
   return <p className="dots">{"●".repeat(tally.votes)}</p>;
 }
 
-<Slider name="size" label="Size" min={1} max={9} value={3} />
-
-\`\`\`ts cell id=tally
-({ votes: 2 * size });
-\`\`\`
-
-<Dots tally={cells.tally} />
-
-The {inputs.size} nodes have {cells.tally.votes} votes.
-
 <Predict id="guess" cell="tally">
 
 How many votes are there?
@@ -38,6 +28,16 @@ How many votes are there?
   No.
 
 </Predict>
+
+<Slider name="size" label="Size" min={1} max={9} value={3} />
+
+\`\`\`ts cell id=tally
+({ votes: 2 * size });
+\`\`\`
+
+<Dots tally={cells.tally} />
+
+The {inputs.size} nodes have {cells.tally.votes} votes.
 `;
 
 const files = {
