@@ -23,7 +23,16 @@ export function partsOf(blocks: readonly Element[], room: number): Element[][] {
   parts.forEach((part, place) => {
     if (part.length > 1 && isLeadIn(part.at(-1)!)) parts[place + 1]?.unshift(part.pop()!);
   });
-  return parts;
+  return withInputs(parts, blocks);
+}
+
+/** An author's drawing after a cell keeps the cell's inputs in view, even if it needs a part of its own. */
+function withInputs(parts: Element[][], blocks: readonly Element[]): Element[][] {
+  const inputs = blocks.some((block) => block.matches(".lc-own")) && blocks[0]!.querySelector(".lc-controls");
+  if (!inputs || heightOf(inputs) === 0 || parts.length === 1) return parts;
+  const withoutInputs = (piece: Element) =>
+    piece.contains(inputs) ? piece.querySelector(".lc-output")! : piece;
+  return parts.map((part) => [...part.map(withoutInputs), inputs]);
 }
 
 type Piece = Extent & { readonly element: Element };
