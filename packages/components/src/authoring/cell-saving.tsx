@@ -81,7 +81,7 @@ function OutcomeView({ id, trigger }: Props & { readonly trigger: Trigger | null
   const latest = saver.outcomeOf(id);
   const outcome = trigger === null || latest?.trigger === trigger ? latest : undefined;
   return (
-    <div className="lc-save-outcome" data-save-outcome={outcome?.kind} tabIndex={outcome && -1} ref={box}>
+    <div className="lc-save-outcome" data-save-outcome={outcome?.kind} tabIndex={-1} ref={box}>
       <span role="status">{outcome?.text}</span>
       {outcome?.earlier !== undefined && (
         <button

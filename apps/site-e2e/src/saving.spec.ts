@@ -1,0 +1,190 @@
+/** An author saves from the page, with the real `lightcone dev`. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { Course, expect, saveData, test as base } from "./course.ts";
+
+const lightcone = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
+const lesson = "lessons/opponent/lesson.mdx";
+
+type Dev = {
+  readonly author: Course;
+  readonly read: (file: string) => Promise<string>;
+  readonly write: (file: string, text: string) => Promise<void>;
+  readonly stop: () => Promise<unknown>;
+};
+
+const test = base.extend<{ dev: Dev }>({
+  dev: async ({ page }, use) => {
+    const folder = await mkdtemp(join(tmpdir(), "course-"));
+    await cp(fileURLToPath(new URL("../course/content", import.meta.url)), folder, { recursive: true });
+    const read = (file: string) => readFile(join(folder, file), "utf8");
+    const write = (file: string, text: string) => writeFile(join(folder, file), text);
+    await write(lesson, (await read(lesson)).replaceAll("\n", "\r\n"));
+
+    const server = spawn(process.execPath, [lightcone, "dev", "--port=0"], { cwd: folder });
+    const ended = once(server, "exit");
+    const stop = () => {
+      server.kill("SIGINT");
+      return ended;
+    };
+    let printed = "";
+    for (const stream of [server.stdout, server.stderr]) stream.on("data", (text) => (printed += text));
+    await expect.poll(() => printed).toContain("The course is at");
+    await use({ author: new Course(page, /http:\S+/.exec(printed)![0]), read, write, stop });
+    await stop();
+    await rm(folder, { recursive: true, maxRetries: 3 });
+  },
+});
+
+test("an author saves a cell and a winning play, and a newer file wins over an edit @quick", async ({
+  page,
+  dev,
+}) => {
+  const { author, read, write } = dev;
+  const original = await read(lesson);
+  await author.open("lessons/opponent/");
+  const cell = author.cell("bound");
+  await page.locator("summary", { hasText: "A bound" }).first().click();
+  await cell.write("const boundMs: number = 50;");
+  await page.keyboard.press("ControlOrMeta+S");
+  await expect(cell.locator.getByText(`Saved to ${lesson}:`)).toBeVisible();
+  const saved = original.replace("boundMs: number = 45", "boundMs: number = 50");
+  expect(await read(lesson)).toBe(saved);
+  // The saved lesson arrives, and the editor has the focus again.
+  await expect(cell.button("Reset")).toBeHidden();
+  await expect(cell.locator.locator(".lc-editor:focus-within")).toBeVisible();
+
+  await cell.write("const boundMs: number = 60;");
+  const newer = saved.replace("boundMs: number = 50", "boundMs: number = 70");
+  await write(lesson, newer);
+  await expect(cell.locator.getByText("Your unsaved edit is kept")).toBeVisible();
+  await expect(cell.locator.locator(".lc-code")).toContainText("70");
+  await expect(cell.locator.locator(".lc-diff ins")).toContainText("60");
+
+  const game = author.cell("loss");
+  await game.scene.wake();
+  await game.scene.button("Next").click();
+  await game.scene.touch(/News/, "Lose it");
+  await game.button("Save as the solution").dblclick();
+  await expect(game.locator.getByText(`Saved to ${lesson}:`)).toBeVisible();
+  expect(await read(lesson)).toBe(newer.replace('["Lose a message"]', '["Lose “News” from A to B"]'));
+  expect(author.messages).toEqual([]);
+});
+
+test("a played game becomes a figure, and Undo restores it", async ({ dev: { author, read } }) => {
+  const original = await read(lesson);
+  await author.open("lessons/opponent/");
+  const game = author.cell("loss");
+  await game.scene.wake();
+  await game.scene.button("Lose a message").click();
+  await game.button("Replace the game by a figure").click();
+  await expect(game.locator.getByText(`Saved to ${lesson}:`)).toBeVisible();
+  expect(await read(lesson)).toContain('drop("A", "B", { nth: 1 }),\r\n');
+  await expect.poll(() => read("lessons/opponent/recorded/loss.json")).not.toContain("Can you keep the news");
+  await expect(game.locator.locator("[data-save-outcome]")).toBeFocused();
+  await game.button("Undo").click();
+  await expect.poll(() => read(lesson)).toBe(original);
+});
+
+test("a win with an input becomes the solution", async ({ page, dev: { author, read } }) => {
+  const original = await read(lesson);
+  await author.open("lessons/opponent/");
+  const game = author.cell("late");
+  await game.scene.wake();
+  await page.getByRole("slider", { name: "Delay" }).fill("50");
+  await game.button("Save as the solution").click();
+  await expect.poll(() => read(lesson)).toBe(original.replace("{ delayMs: 40 }", "{ delayMs: 50 }"));
+});
+
+test("an author saves a starter and a solution, and keeps an edit while the server is stopped", async ({
+  dev,
+}) => {
+  const { author, read, stop } = dev;
+  const folder = "lessons/system-models/exercises/tight-timeout";
+  await author.open();
+  const answer = author.cell("tight-timeout");
+  const starter = "const settings = { periodMs: 500, timeoutMs: 41 };";
+  await answer.write(starter);
+  await answer.button("Save the starter").click();
+  await expect.poll(() => read(`${folder}/start.ts`)).toBe(starter);
+  await expect(answer.button("Reset")).toBeHidden();
+
+  await answer.button("Edit the solution").click();
+  await expect(answer.locator.locator(".lc-code")).toContainText("Pong");
+  const solution = "const settings = { periodMs: 200, timeoutMs: 81 };";
+  await answer.write(solution);
+  await answer.button("Save the solution").click();
+  await expect.poll(() => read(`${folder}/solution.ts`)).toBe(solution);
+  expect(await read(`${folder}/start.ts`)).toBe(starter);
+
+  await stop();
+  await answer.write(`${solution} 1;`);
+  await answer.button("Save the solution").click();
+  await expect(answer.locator.getByText("does not answer")).toBeVisible();
+});
+
+test("the starter of a lab is saved, but not the code of an opened file", async ({
+  page,
+  dev: { author, read },
+}) => {
+  const original = await read("labs/set/start.ts");
+  await author.open("labs/set/");
+  await page.locator(".lc-editor[data-ready=true] .view-lines").click();
+  await page.keyboard.press("ControlOrMeta+Home");
+  await page.keyboard.type("// New\n");
+  await page.keyboard.press("ControlOrMeta+S");
+  await expect.poll(() => read("labs/set/start.ts")).toBe(`// New\n${original}`);
+  await expect(page.getByRole("button", { name: "Reset", exact: true })).toBeHidden();
+
+  const file = { name: "set.ts", mimeType: "text/plain", buffer: Buffer.from(`// Foreign\n${original}`) };
+  await page.locator("input[name=code]").setInputFiles(file);
+  await expect(page.getByText("set.ts is in the editor")).toBeVisible();
+  await page.getByRole("button", { name: "Save the starter" }).press("Enter");
+  await expect(page.getByText("may come from a link or an imported file")).toBeVisible();
+});
+
+test("neither a link, nor the code of a cell, nor an embed can save", async ({
+  page,
+  dev: { author, read },
+}) => {
+  await page.addInitScript(saveData);
+  const original = await read(lesson);
+  const work = { id: "courier", source: "1;", inputs: {} };
+  await author.open(`lessons/opponent/#work=1.${Buffer.from(JSON.stringify(work)).toString("base64url")}`);
+  const cell = author.cell("courier");
+  await expect(cell.button("Reset")).toBeVisible();
+  await page.reload();
+  await cell.button("Save to the lesson").click();
+  await expect(cell.locator.getByText("may come from a link")).toBeVisible();
+
+  const change = { from: "const boundMs: number = 45;", to: "1;" };
+  const body = JSON.stringify({ lesson: "opponent", id: "bound", part: "cell", change });
+  const options = JSON.stringify({ method: "POST", headers: { "Content-Type": "application/json" }, body });
+  const address = new URL("/lightcone/blocks", page.url()).href;
+  await cell.write(`fetch("${address}", ${options});`);
+  await cell.button("Run").click();
+  await expect(cell.failure).toContainText("network");
+
+  await author.open("embed/opponent/courier/");
+  await page.getByRole("button", { name: "Edit", exact: true }).click();
+  await expect(page.locator(".lc-editor")).toBeVisible();
+  await expect(page.locator("script[data-blocks], .lc-saving")).toHaveCount(0);
+  expect(await read(lesson)).toBe(original);
+});
+
+test("a built site loads no tools for saving, and its host saves nothing", async ({ course, page }) => {
+  const scripts: Promise<string>[] = [];
+  page.on("response", (response) => {
+    if (response.url().endsWith(".js")) scripts.push(response.text());
+  });
+  await course.open("lessons/opponent/");
+  await course.cell("courier").write("1;");
+  await expect(page.locator(".lc-saving")).toHaveCount(0);
+  expect((await Promise.all(scripts)).filter((text) => text.includes("lc-saving"))).toEqual([]);
+  const answer = await page.request.post(new URL("/lightcone/blocks", page.url()).href, { data: {} });
+  expect(answer.status()).toBe(404);
+});
