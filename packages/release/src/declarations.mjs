@@ -109,6 +109,7 @@ function compile({ sources, modules, draft, options }) {
     emitDeclarationOnly: true,
     declaration: true,
     noCheck: true, // the target `typecheck` has checked them
+    stripInternal: true,
     allowJs: true,
     rootDir: root,
     outDir: draft,
@@ -145,7 +146,7 @@ export function withRelativeImports(text, source, modules) {
     const target = fileName.startsWith(".")
       ? posix.join(posix.dirname(source), fileName)
       : modules.get(fileName);
-    if (target === undefined && fileName.startsWith("@lightcone/"))
+    if (target === undefined && !/^(?:node:|typescript$)/.test(fileName))
       throw new Error(`The types of ${source} need ${fileName}, which the package has no types for.`);
     if (target === undefined) continue;
     imports.push(target);

@@ -29,3 +29,7 @@ test("an import that only works in this repository fails the build", () => {
   const text = `import type * as builder from "@lightcone/site-builder";`;
   expect(() => withRelativeImports(text, source, modules)).toThrow("need @lightcone/site-builder");
 });
+
+test("refuses types of a package that an installation lacks", () => {
+  expect(() => withRelativeImports('import { z } from "zod";', source, modules)).toThrow("need zod");
+});

@@ -51,6 +51,7 @@ const work = z.strictObject(
   },
   { error: "Write `{ authors, title, venue, year }`, and `doi` or `url` if there is one." },
 );
+/** @internal The package has no types of zod. */
 export const bibliographySchema = entriesById(work, {
   id,
   whole:

@@ -18,6 +18,7 @@ const text = (hint: string) => z.string({ error: hint }).min(1, { error: hint })
 const aName =
   "Write the name of a folder beside courses.json, in lower-case letters, digits and hyphens: it is also the address of the course.";
 const aList = 'Write `"courses"`, a list with the folder of at least one course.';
+/** @internal The package has no types of zod. */
 export const courseListSchema = z.strictObject(
   {
     $schema: schemaAddress,

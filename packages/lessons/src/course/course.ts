@@ -141,6 +141,7 @@ const id =
 const assumes =
   'Write `"assumes"`, a list such as `["system-models"]`: the lessons of Lightcone whose content your readers know.';
 
+/** @internal The package has no types of zod. */
 export const courseSchema = z.strictObject(
   {
     $schema: schemaAddress,

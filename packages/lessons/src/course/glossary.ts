@@ -31,6 +31,7 @@ const definition = z.strictObject(
   { error: "Write `{ term, definition }`, and `source` if the definition follows a work." },
 );
 const id = "Write the id in lower-case words joined by hyphens: `happens-before`.";
+/** @internal The package has no types of zod. */
 export const glossarySchema = entriesById(definition, {
   id,
   whole: "Write one object: each key an id, each value `{ term, definition }`.",

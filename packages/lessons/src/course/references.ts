@@ -29,6 +29,7 @@ const idsInObject = z.strictObject({
   $schema: z.string({ error: "Write the address of the schema." }).optional(),
   works: ids,
 });
+/** @internal The package has no types of zod. */
 export const furtherReadingSchema = z.union([ids, idsInObject]);
 
 function readFurtherReading(json: string, file: string): Reading<string[]> {
