@@ -10,7 +10,7 @@ const marks = new RegExp(
   [
     /\\(?<dollar>\$)/,
     /(?<!`)`(?<code>[^`]{1,500})`(?!`)/,
-    /\\\((?<inParentheses>[^]{1,500}?)\\\)/,
+    /\\\((?<inParentheses>(?:(?!\\\()[^]){1,500}?)\\\)/,
     /(?<!\$)\$\$(?!\s)(?<doubled>(?:\\[^]|[^$\\]){1,500})\$\$/,
     // The dollar signs of a formula touch it, and no digit touches them. So `$5 or $6` and `5$/6$` are text, like `$HOME/$USER`.
     /(?<![\d$])\$(?!\s)(?<single>(?:\\[^]|[^$\\`]){1,500})(?<!\s)\$(?!\d)(?<![^\w)}\]]\$(?=\w))/,

@@ -2,20 +2,29 @@
 import { labelParts } from "@lightcone/base";
 import type Katex from "katex";
 import { type ReactNode, useLayoutEffect, useRef } from "react";
+import { isBounded, takeRoom } from "./formula-limits.ts";
+
+/** A longer text is not a caption, and could have thousands of parts. */
+const longestCaption = 2_000;
 
 /** A caption or a label with its formulas and code. Without these it stays a string, and nothing is loaded. */
 export function withFormulas(text: string): ReactNode {
+  if (text.length > longestCaption) return text;
   const parts = labelParts(text);
   if (parts.every(({ kind }) => kind === "text")) return parts.map(({ value }) => value).join("");
   return parts.map(({ kind, value, offset }, place) => {
     if (kind === "text") return value;
-    return kind === "code" ? (
-      <code key={place} translate="no">
-        {value}
-      </code>
-    ) : (
+    if (kind === "code")
+      return (
+        <code key={place} translate="no">
+          {value}
+        </code>
+      );
+    const written = text.slice(offset, parts[place + 1]?.offset);
+    if (!isBounded(value)) return written;
+    return (
       <span key={place} className="lc-label-formula">
-        <Formula tex={value} isBlock={false} written={text.slice(offset, parts[place + 1]?.offset)} />
+        <Formula tex={value} isBlock={false} written={written} isInCaption />
       </span>
     );
   });
@@ -26,15 +35,19 @@ type FormulaProps = {
   readonly isBlock: boolean;
   /** The text that shows until KaTeX has loaded, and if the formula is broken. */
   readonly written?: string;
+  /** The formulas of all captions share a limit. */
+  readonly isInCaption?: boolean;
 };
 
 /** Once KaTeX is here, a new caption is typeset before it is painted. */
 let katex: typeof Katex | undefined;
 
 /** KaTeX builds elements without parsing HTML. It trusts nothing by default, so a formula cannot link or load anything. */
-export function Formula({ tex, isBlock, written = tex }: FormulaProps) {
+export function Formula({ tex, isBlock, written = tex, isInCaption = false }: FormulaProps) {
   const place = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
+    const giveBack = isInCaption ? takeRoom(tex) : undefined;
+    if (giveBack === null) return;
     const element = place.current!;
     let isGone = false;
     async function typeset() {
@@ -46,8 +59,11 @@ export function Formula({ tex, isBlock, written = tex }: FormulaProps) {
       element.textContent = written;
       element.title = "This formula cannot be shown. Check its TeX.";
     });
-    return () => void (isGone = true);
-  }, [tex, isBlock, written]);
+    return () => {
+      isGone = true;
+      giveBack?.();
+    };
+  }, [tex, isBlock, written, isInCaption]);
   // KaTeX replaces the text, so React must make a new element when it changes.
   return (
     <span key={written} ref={place} className="lc-formula">
