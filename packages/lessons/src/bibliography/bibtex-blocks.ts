@@ -19,6 +19,8 @@ export type Block = {
 
 /** An abbreviation may repeat others, so its length could double with every line. */
 const longestAbbreviation = 10_000;
+/** Each use of an abbreviation copies its parts. */
+const mostParts = 100;
 
 /** An entry ends before the next line that begins one, so a missing brace breaks only that entry. */
 const entryLines = /^(?=[ \t]*@[ \t]*[a-z][\w-]*\s*[{(])/im;
@@ -86,6 +88,8 @@ function readBlock(cursor: Cursor, abbreviations: ReadonlyMap<string, Value>): B
     const value = readValue(cursor, abbreviations);
     if (value === null)
       return broken(`has no complete value for \`${name}\``, "Write it in braces, and close each `{`.");
+    if (value.length > mostParts)
+      return broken(`has more than ${mostParts} parts in \`${name}\``, "Join fewer texts with `#`.");
     if (type === "string" && value.join("").length > longestAbbreviation)
       return broken(`has more than ${longestAbbreviation} characters`, "Shorten it.");
     if (!fields.has(name)) fields.set(name, value);
@@ -96,14 +100,15 @@ function readBlock(cursor: Cursor, abbreviations: ReadonlyMap<string, Value>): B
 
 const word = /[^\s=,{}()"#%]+/y;
 
+/** It stops early if the value has too many parts. */
 function readValue(cursor: Cursor, abbreviations: ReadonlyMap<string, Value>): Value | null {
-  const parts: Value[] = [];
+  const parts: string[] = [];
   do {
     const part = cursor.takeDelimited() ?? cursor.take(word);
     if (part === null) return null;
-    parts.push(abbreviations.get(part.toLowerCase()) ?? [part]);
-  } while (cursor.take(/#/y));
-  return parts.flat();
+    parts.push(...(abbreviations.get(part.toLowerCase()) ?? [part]));
+  } while (parts.length <= mostParts && cursor.take(/#/y));
+  return parts;
 }
 
 /** A place in a text that only moves forward. It skips spaces and comments before everything that it takes. */

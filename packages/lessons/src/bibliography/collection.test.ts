@@ -145,6 +145,7 @@ describe("BibTeX", () => {
     ["author = {A}\n  title = {T}}", "3", "has no comma after `author`"],
     ["author = {A},\n  title = {{{T}}", "4", "has no complete value for `title`"],
     ["title = {T},", "2", "is not closed"],
+    [`title = ${"{T} # ".repeat(100)}{T}}`, "3", "has more than 100 parts in `title`"],
   ])("names a broken entry, and refuses it only if it is cited (%#)", async (fields, line, message) => {
     const files = bib(`\n@article{broken,\n  ${fields}\n\n@article{sound, title = {T}}`);
     expect(await cite(files, "sound")).toMatchObject({
