@@ -8,6 +8,8 @@ import type { LessonProblem } from "../text/ir.ts";
 import { readCsl } from "./csl.ts";
 import { type Entry, type ExportedFile, type Words, workOf } from "./publication.ts";
 
+export const exportedFiles = ["bibliography.bib", "bibliography.csl.json"];
+
 /** The entries of `bibliography.bib` and `bibliography.csl.json`. */
 export type Collection = {
   readonly ids: readonly string[];
@@ -28,7 +30,7 @@ export async function readCollection(
   written: readonly Work[],
 ): Promise<Loaded<Collection | null>> {
   const files: ExportedFile[] = [];
-  for (const path of ["bibliography.bib", "bibliography.csl.json"]) {
+  for (const path of exportedFiles) {
     const bytes = await folder.read(path);
     if (bytes === null) continue;
     const reading = await readOnce(path, folder.nameOf(path), bytes);

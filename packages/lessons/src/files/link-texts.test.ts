@@ -123,6 +123,18 @@ test("no link publishes a private file, not even through a symbolic link", { tag
   await expect(load(courseWith({ "../a.md": "" }))).rejects.toThrow("outside the folder");
 });
 
+test("a link to the course's own export of works warns that it publishes everything", async () => {
+  const files = ["bibliography.bib", "handouts/bibliography.bib"];
+  const text = "[a](../bibliography.bib)\n[b](/handouts/bibliography.bib)";
+  for (const own of [{ "x/a.md": text }, { "x/a.mdx": mdx + text }]) {
+    const { published, warnings } = await first(courseWith(own, files));
+    expect(published.map(({ path }) => path)).toEqual(files);
+    expect(warnings).toMatchObject([
+      { severity: "warning", message: expect.stringContaining("publishes all of `../bibliography.bib`") },
+    ]);
+  }
+});
+
 test("an SVG file that may run code becomes a picture of itself", () => {
   const served = (text: string) => String(passiveSvg(Buffer.from(text)));
   expect(served("<svg><path/></svg>")).toBe("<svg><path/></svg>");

@@ -1,8 +1,9 @@
 /** Finds out where one address of a text leads. */
 import { posix } from "node:path";
 import { addressMistake, decoded, sitePages } from "../text/addresses.ts";
+import { exportedFiles } from "../bibliography/collection.ts";
 import type { CourseFolder } from "../course/course-folder.ts";
-import { isMedium, isOutside, isPassive, publishedName, reasonToHide } from "./publishable.ts";
+import { isMedium, isOutside, isPassive, publishedName, realPathOf, reasonToHide } from "./publishable.ts";
 import type { PublishedFile, Target, WrittenAddress } from "./types.ts";
 
 export type AddressContext = {
@@ -19,6 +20,8 @@ export type AddressContext = {
 export type Resolution = Target & {
   readonly published?: PublishedFile;
   readonly mistake?: { readonly message: string; readonly hint: string };
+  /** The address works, but its author may not want it. */
+  readonly warning?: Resolution["mistake"];
 };
 
 export const dead = (message: string, hint: string): Resolution => ({
@@ -102,8 +105,17 @@ async function publish(
     published: { path, address },
     ...(kind !== "link" && !isShown && { isLink: true }),
     ...(!isPassive(path) && { download: posix.basename(path) }),
+    ...(exportedFiles.includes((await realPathOf(folder, path)).toLowerCase()) && {
+      warning: wholeExport(name),
+    }),
   };
 }
+
+/** Earlier releases published these files like any other, so this is not an error. */
+const wholeExport = (name: string) => ({
+  message: `this publishes all of \`${name}\`, with its notes, abstracts, file paths and uncited works`,
+  hint: "Remove the link, or link to a copy without private fields in a folder such as `handouts`.",
+});
 
 /** An address that names no file may still name a page of the site. */
 function missing({ url, kind, isStrict, isMdxTag }: WrittenAddress, name: string, page: string): Resolution {
