@@ -39,6 +39,7 @@ export function readComponents(
       return node.children.filter(isElement).flatMap((child) => outline(child, isInline));
     const isParagraph = node.type === "paragraph";
     const children = node.children.flatMap((child) => outline(child, isInline || isParagraph));
+    if (node.type === "heading") refuseValues(node);
     if (isElement(node)) {
       if (node.name === "Quiz" || node.name === "Predict") refuseBraces(node);
       const root = node.name?.split(".")[0] ?? "";
@@ -59,6 +60,15 @@ export function readComponents(
       if (isElement(node) || markOf(node) === undefined) return;
       const message = "a question cannot show data or a component in braces";
       report(startOf(node), { message, hint: "Move this before the question." });
+    });
+  }
+
+  /** The anchor of a heading and the table of contents cannot follow a value. */
+  function refuseValues(heading: TreeNode): void {
+    visit(heading, (node) => {
+      if (markOf(node)?.name !== valueElement) return;
+      const message = "a heading cannot show the value of an input or a cell";
+      report(startOf(node), { message, hint: "Move this into a sentence below it." });
     });
   }
 

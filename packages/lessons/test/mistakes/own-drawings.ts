@@ -88,6 +88,13 @@ export const ownDrawings: readonly Mistake[] = [
     message: "11:7 a question cannot show data or a component in braces — Move this before the question.",
   },
   {
+    name: "a value in a heading",
+    broken: reading("## With {inputs.size} nodes"),
+    fixed: reading("## Nodes\n\nThere are {inputs.size}."),
+    message:
+      "9:9 a heading cannot show the value of an input or a cell — Move this into a sentence below it.",
+  },
+  {
     name: "a cell inside its drawing",
     broken: withDial({ text: `<Dial n={cells["vote-count"]}>\n\n${cell}\n\n</Dial>` }),
     fixed: withDial({ text: `${cell}\n\n<Dial n={cells["vote-count"]} />` }),
