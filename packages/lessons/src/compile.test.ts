@@ -108,12 +108,12 @@ describe("a compiled lesson", () => {
     expect(ofType(elements, "Cell")).toEqual([{ id: "next" }]);
   });
 
-  test("has ids on all headings", async () => {
+  test("has ids on headings of depth 2 and 3 only", async () => {
     const elements = await elementsOf("## Time\n\n### Time\n\n#### Time\n");
     expect(["h2", "h3", "h4"].map((type) => ofType(elements, type)[0]?.id)).toEqual([
       "time",
       "time-1",
-      "time-2",
+      undefined,
     ]);
   });
 

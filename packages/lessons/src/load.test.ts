@@ -72,7 +72,7 @@ test("if a shared file cannot be read, only that is reported", async () => {
   const files = { "course.json": table(["a"]), "lessons/a/lesson.mdx": lesson('<Cite id="flp85" />') };
   expect(await problemsOf({ ...files, "bibliography.json": "{", "further-reading.json": "{}" })).toEqual([
     expect.stringMatching(/^my-course\/bibliography\.json:1:\d+ this is not JSON/),
-    "my-course/further-reading.json:1:1 the further reading must be a list, but it is keys with values",
+    "my-course/further-reading.json:1:1 the key `works` is missing",
   ]);
 });
 

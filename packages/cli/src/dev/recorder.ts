@@ -2,7 +2,7 @@
  * A thread that records lessons while their author writes. It keeps the compiler, so that later checks take a fraction of the time, and
  * the pages are served in the meantime.
  */
-import { dirname, posix } from "node:path";
+import { dirname } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { combinationsOf, textsOf, type CourseLesson } from "@lightcone/lessons";
 import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
@@ -20,6 +20,7 @@ import {
 import { openCourseAt } from "@lightcone/authoring/load";
 import { formatProblem, openCache } from "@lightcone/authoring/course";
 import { refreshGenerated } from "../editor/generated-folder.ts";
+import { isAffected } from "./affected-lessons.ts";
 import type { FromRecorder, RecorderData, ToRecorder } from "./messages.ts";
 
 const { course: root, cwd, library, stallSeconds, cache: source } = workerData as RecorderData;
@@ -27,15 +28,6 @@ const cache = source === null ? undefined : openCache(source.folder, source.buil
 /** The library is compiled only once, so the outputs do not belong to later versions of its file. */
 const libraryHash = libraryHashOf({ folder: root });
 let typeCheck = createTypeCheck(cache);
-
-/** The folder of a lesson, from that of the course, with a slash at its end. */
-const folderOf = ({ path }: CourseLesson) => path.replace(/[^/]+$/, "");
-
-/** Notes share their folder, so saving one must not record the others. */
-const concerns = (path: string, entry: CourseLesson) =>
-  /\.md$/i.test(path) && !path.includes("exercises/")
-    ? path === posix.normalize(entry.path)
-    : path.startsWith(folderOf(entry));
 
 async function isRecorded(reader: CourseReader, entry: CourseLesson): Promise<boolean> {
   const lesson = await reader.lesson(entry);
@@ -91,18 +83,6 @@ async function usesModules(reader: CourseReader, entry: CourseLesson): Promise<b
   return code.some(({ source }) => mayImport(source, coursePrefix));
 }
 
-/** While a shared part was broken, its lessons could not be recorded. */
-async function importsAny(
-  reader: CourseReader,
-  entry: CourseLesson,
-  paths: readonly string[],
-): Promise<boolean> {
-  const texts = paths.filter((path) => /\.(?:mdx?|markdown)$/i.test(path)).map(reader.nameOf);
-  if (texts.length === 0) return false;
-  const lesson = await reader.lesson(entry);
-  return lesson.ok && texts.some((file) => lesson.value.sharedParts?.includes(file));
-}
-
 async function record(reader: CourseReader, changed: ToRecorder, hasNewModules = false): Promise<void> {
   const course = await reader.course();
   if (!course.ok) return;
@@ -111,11 +91,10 @@ async function record(reader: CourseReader, changed: ToRecorder, hasNewModules =
   for (const slug of removed) problems.delete(slug);
   if (removed.length > 0) tell();
   for (const entry of textsOf(course.value)) {
-    const isChanged =
+    const isDue =
       (hasNewModules && (await usesModules(reader, entry))) ||
-      (await importsAny(reader, entry, changed ?? [])) ||
-      changed?.some((path) => concerns(path, entry));
-    if (isChanged === false || (isChanged === undefined && (await isRecorded(reader, entry)))) continue;
+      (changed === null ? !(await isRecorded(reader, entry)) : await isAffected(reader, entry, changed));
+    if (!isDue) continue;
     const lesson = await reader.lesson(entry);
     if (!lesson.ok) continue; // the page reports its problems
     if (changed?.includes(entry.path)) post({ warnings: (lesson.value.warnings ?? []).map(formatProblem) });

@@ -3,7 +3,8 @@ import { visit } from "unist-util-visit";
 import type { MdxElement } from "../text/elements.ts";
 import type { LessonCell, LessonProblem } from "../text/ir.ts";
 import { suggest } from "../diagnostics/nearest.ts";
-import type { TreeNode } from "../text/tree.ts";
+import { publicMdx } from "../markdown/private-text.ts";
+import type { Tree, TreeNode } from "../text/tree.ts";
 import { predictSchema, quizSchema, readBySchema } from "./schemas.ts";
 import type { LessonQuestion, NumberRange, QuestionOption } from "./types.ts";
 
@@ -117,14 +118,20 @@ function elementsIn(element: MdxElement): readonly MdxElement[] {
   return found;
 }
 
-/** The Markdown of adjacent nodes, without the indentation of the element around them. */
+/** The Markdown of adjacent nodes, without comments and without the indentation of the element around them. */
 function sourceOf(nodes: readonly Placed[], text: string): string {
   const first = nodes[0];
   const last = nodes.at(-1);
   if (first === undefined || last === undefined) return "";
   const { start } = first.position!;
   const indent = new RegExp(`\n {0,${start.column - 1}}`, "g");
-  return text.slice(start.offset, last.position!.end.offset).replace(indent, "\n").trim();
+  const around = [
+    { start: 0, end: start.offset! },
+    { start: last.position!.end.offset!, end: text.length },
+  ];
+  return publicMdx({ type: "root", children: nodes } as Tree, text, around)
+    .replace(indent, "\n")
+    .trim();
 }
 
 function optionOf(item: List["children"][number], text: string): QuestionOption {

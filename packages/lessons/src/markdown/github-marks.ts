@@ -4,18 +4,27 @@ import { remarkAlert } from "remark-github-blockquote-alert";
 import { SKIP, visit } from "unist-util-visit";
 import { idOf, textOf, type Tree } from "../text/tree.ts";
 
-/** The plugin gets only whole words. It would also find an emoji in the key `user:100:name`. */
+/** The plugin gets only whole words. It would also find an emoji in the key `user:100:name` and the path `users/:id:`. */
 export function showEmoji(tree: Tree): void {
   const convert = remarkGemoji();
   visit(tree, (node) => {
     if ("name" in node && /^(?:code|svg)$/.test(node.name ?? "")) return SKIP;
     if (node.type !== "text") return;
-    node.value = node.value.replace(/(?<![\w:])(?::[\w+-]+:)+(?!\w)/g, (value) => {
+    node.value = node.value.replace(/(?<![\w:]|\w\/)(?::[\w+-]+:)+(?!\w)/g, (value) => {
       const word: Tree = { type: "root", children: [{ type: "text", value }] };
       convert(word);
       return textOf(word);
     });
     return;
+  });
+}
+
+/** `> \[!NOTE]` is text. An empty text before it keeps the later steps from finding a marker. */
+export function keepEscapedMarkers(tree: Tree, text: string): void {
+  visit(tree, "blockquote", ({ children }) => {
+    for (const block of children)
+      if (block.type === "paragraph" && text.startsWith("\\[!", block.position?.start.offset))
+        block.children.unshift({ type: "text", value: "" });
   });
 }
 

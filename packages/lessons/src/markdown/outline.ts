@@ -1,8 +1,10 @@
 import Slugger from "github-slugger";
+import type { KatexOptions } from "katex";
 import { visit } from "unist-util-visit";
 import { formulaAsText, headingText } from "../text/formulas.ts";
 import { hidesOnPage } from "../text/headings.ts";
-import type { Heading } from "../text/ir.ts";
+import type { Heading, Notation } from "../text/ir.ts";
+import { optionsWith } from "../text/notation.ts";
 import { idOf, textOf, type Tree, type TreeNode } from "../text/tree.ts";
 
 type HeadingNode = Extract<TreeNode, { type: "heading" }>;
@@ -17,11 +19,14 @@ type Found = {
  * Gives the headings of a note GitHub's anchors, and finds its title unless the front matter has `given` one. The page shows the
  * title above the text, so its heading leaves the tree, and the other headings begin at depth 2.
  */
-export function readOutline(tree: Tree, given: string | undefined) {
-  const found = headingsIn(tree);
+export function readOutline(tree: Tree, given: string | undefined, definitions: Notation["macros"]) {
+  const { macros } = optionsWith(definitions, "markdown");
+  const found = headingsIn(tree, macros);
   const [first, ...others] = found;
   const isTitle = first !== undefined && (first.node.depth === 1 || first.node === tree.children[0]);
-  const written = given?.replace(/\$(?=\S)([^$]+)(?<=\S)\$(?!\d)/g, (_, tex: string) => formulaAsText(tex));
+  const written = given?.replace(/\$(?=\S)([^$]+)(?<=\S)\$(?!\d)/g, (_, tex: string) =>
+    formulaAsText(tex, { ...macros }),
+  );
   const title = written ?? (isTitle ? first.text : undefined);
   const isRepeated =
     isTitle &&
@@ -43,7 +48,7 @@ export function readOutline(tree: Tree, given: string | undefined) {
 }
 
 /** Headings in folded parts only get an anchor, because the table of contents would give them away. */
-function headingsIn(tree: Tree): Found[] {
+function headingsIn(tree: Tree, macros: KatexOptions["macros"]): Found[] {
   const slugger = new Slugger();
   const folded = new Set<TreeNode>();
   const found: Found[] = [];
@@ -54,7 +59,7 @@ function headingsIn(tree: Tree): Found[] {
     )
       folded.add(node);
     if (node.type !== "heading") return;
-    const text = headingText(node).replace(/\s+/g, " ").trim();
+    const text = headingText(node, macros).replace(/\s+/g, " ").trim();
     const id = idOf(node) ?? (slugger.slug(textOf(node)) || slugger.slug("section"));
     if (text !== "" && !folded.has(node))
       return void found.push({ node, siblings: parent!.children, id, text });

@@ -42,7 +42,7 @@ function readNote(text: string, { file, slug }: LessonSource, problems: LessonPr
     prepareFormulas(written, (node, error) => showAsCode(node, error, warn), "markdown"),
   );
   showEmoji(tree);
-  const { title, ...outline } = readOutline(tree, head.title);
+  const { title, ...outline } = readOutline(tree, head.title, prepared.macros);
   const theorems = readTheorems(tree, ownAnchors(tree), warn);
   showAlerts(tree);
   nameLanguages(tree, "text");

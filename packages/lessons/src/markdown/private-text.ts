@@ -22,7 +22,7 @@ export function rangesOf(tree: Tree, isWanted: (node: TreeNode) => boolean): Ran
 export function without(text: string, ranges: Replacement[], replace = lineBreaksOf): string {
   let kept = "";
   let from = 0;
-  for (const { start, end, text: own } of ranges.sort((a, b) => a.start - b.start)) {
+  for (const { start, end, text: own } of ranges.sort((a, b) => a.start - b.start || b.end - a.end)) {
     if (start < from) continue;
     kept += text.slice(from, start) + (own ?? replace(text.slice(start, end)));
     from = end;

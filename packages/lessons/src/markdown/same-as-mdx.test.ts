@@ -47,6 +47,14 @@ test.each([
     "\\(1\\) node\\(s\\) \\(RPC\\) \\(e.g.\\) \\(1978\\) \\[^1\\] \\[2^k\\] \\[C:\\\\dir\\]",
     "(1) node(s) (RPC) (e.g.) (1978) [^1] [2^k] [C:\\dir]",
   ],
+  [
+    "escaped brackets around signs that no formula has",
+    "So \\(50%\\) \\(#3\\) \\(R&D\\) \\(^_^\\) \\(да\\) \\(?\\) \\(C:\\temp\\) \\(*a*\\) \\(<b>x</b>\\)",
+    "(50%) (#3) (R&amp;D) (^_^) (да) (?) (C:\\temp) (<em>a</em>) (<b>x</b>)",
+  ],
+  ["escaped brackets around a formula", "So \\(or $\\alpha$\\)", /\(or <span.*α.*\)<\/p>/],
+  ["escaped brackets before a sentence", "\\[a_b\\] is a list.", "[a_b] is a list."],
+  ["a path that looks like an emoji", "See users/:id:/name", "users/:id:/name"],
   ["prices", "It costs $5 or $6, $5–$10 a day for $n$ nodes.", /\$5 or \$6, \$5–\$10 a day for <span/],
   ["a picture with a width", '<img src="a.png" alt="A ring" width="200" />', 'width="200"'],
   [
@@ -71,10 +79,24 @@ test.each([
   ["small HTML", "H<sub>2</sub> <kbd>C</kbd> <mark>m</mark> <tt>t</tt>", "<tt>t</tt>"],
   ["the name of a language", "```Python\nx = 1\n```", 'data-language="python"'],
   ["a diagram", "```Mermaid\ngraph LR\n```", "<canvas"],
-  ["a link to a deep heading", "## A\n\n### B\n\n#### Deep\n\n[up](#deep)", '<h4 id="deep">'],
   ["a theorem", "> [!THEOREM #flp] FLP\n> No.\n\nBy [](#flp).", '<a href="#flp">Theorem 1</a>'],
 ])("%s", async (_, text, expected) => {
   const note = await page(text, "md");
   expect(note).toMatch(expected);
   expect(await page(text, "mdx")).toBe(note);
+});
+
+test.each(["md", "mdx"])("the contents of .%s show macros and emoji as the page does", (ending) => {
+  const text =
+    "---\ntitle: T\nsummary: S\n---\n\n$\\newcommand{\\hb}{\\rightarrow}$\n\n## Order $a \\hb b$ :tada:";
+  expect(parseLesson(text, { file: `a.${ending}`, slug: "a" })).toMatchObject({
+    lesson: { headings: [{ text: "Order a→b 🎉" }] },
+  });
+});
+
+test.each([
+  ["md", "<!-- secret \\alpha -->"],
+  ["mdx", "{/* secret \\alpha */}"],
+])("a comment between escaped brackets stays private in .%s", async (ending, comment) => {
+  expect(await page(`So \\(a ${comment}\\)\n\n\\[\na\n${comment}\n\\]`, ending)).not.toContain("secret");
 });

@@ -80,7 +80,9 @@ function definitionsIn(tex: string): { name: string; source: string }[] {
       else if (tex[end] === "}") depth--;
     }
     heads.lastIndex = end;
-    found.push({ name: head[1] ?? head[2]!, source: tex.slice(head.index, end) });
+    const name = head[1] ?? head[2]!;
+    // Tables read this one without naming it, so it stays in its place.
+    if (name !== "\\arraystretch") found.push({ name, source: tex.slice(head.index, end) });
   }
   return found;
 }

@@ -123,6 +123,7 @@ function takeImports(tree: Tree, file: string, known: SharedParts, problems: Les
       removed.push({ start: statement.range![0], end: statement.range![1], text: "" });
       return false;
     });
+    if (module.body.length === 0) removed.push({ ...rangeOf(node), text: "" }); // with its comments
   });
   return { parts, removed };
 }

@@ -35,7 +35,8 @@ export function parsePart(
   if (tooLarge !== null) return refuse({ file, ...tooLarge });
   const published = withoutPrivateNotes(normal, file);
   if (!published.ok) return refuse(...published.problems);
-  const { rest, isDraft } = readNoteHead(keepsPrivateNotes ? normal : published.value);
+  problems.push(...published.value.warnings.map(asError));
+  const { rest, isDraft } = readNoteHead(keepsPrivateNotes ? normal : published.value.text);
   if (isDraft) return refuse({ file, line: 1, column: 1, ...draft });
   try {
     const part = /\.mdx$/i.test(file)
@@ -47,6 +48,9 @@ export function parsePart(
     return refuse({ file, ...tooDeep }); // the libraries are recursive
   }
 }
+
+/** The warnings of a part are errors of its lesson. Some say that the page would show comments or answers. */
+const asError = ({ severity: _, ...error }: LessonProblem): LessonProblem => error;
 
 const draft = {
   message: "this file is a draft, but a lesson imports it",
@@ -60,8 +64,7 @@ function parseMarkdownPart(
 ): ParsedPart {
   const found: LessonProblem[] = [];
   const { tree, body, cells } = parseNoteText(text, file, found, (written) => addPrefix(written, prefix));
-  // The warnings of a note are errors in an MDX lesson. Some say that the page would show comments or answers.
-  problems.push(...found.map(({ severity: _, ...error }) => error), ...cellProblems(cells, file));
+  problems.push(...found.map(asError), ...cellProblems(cells, file));
   return { tree, text, body };
 }
 

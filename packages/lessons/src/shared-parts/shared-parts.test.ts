@@ -68,7 +68,7 @@ test.each(["md", "mdx"])(
 
 test("comments, front matter and private notes of nested parts stay out of the lesson", async () => {
   const notes = '\n\n<div data-slide="notes">\n\nsecret\n\n</div>\n';
-  const outer = `---\nnote: secret\n---\n${importing("./inner.md")}\nOuter {/* secret */}${notes}`;
+  const outer = `---\nnote: secret\n---\n${importing("./inner.md").replace(";", "; // secret")}\nOuter {/* secret */}${notes}`;
   const inner = `Inner <!-- secret -->\n\n[//]: # (secret)${notes}`;
   const lesson = await lessonWith(withPart(outer, undefined, { "shared/inner.md": inner }));
   const notebook = JSON.stringify(notebookOfLesson(lesson, nothing));
@@ -91,7 +91,7 @@ test("a preview leaves out only the lessons whose part has a mistake", async () 
   expect(loaded.ok && [...loaded.value.broken.keys()]).toEqual(["/lessons/clocks/"]);
 });
 
-// Windows needs a privilege for symbolic links.
+// Not on Windows, because symbolic links need a privilege there.
 test.skipIf(process.platform === "win32")("a symbolic link cannot lead out of the course", async () => {
   const folder = await folderWith(withPart("", importing("./link.mdx")));
   await writeFile(join(folder, "../outside.mdx"), "Secret.");

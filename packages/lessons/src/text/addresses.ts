@@ -71,7 +71,7 @@ export function innerAnchors(tree: Tree): string[] {
   visit(tree, (node) => {
     if ("name" in node && node.name === "svg") return SKIP;
     const isHtml = "name" in node && /^[a-z]/.test(node.name ?? "");
-    if (isHtml || node.type === "blockquote" || (node.type === "heading" && node.depth > 3))
+    if (isHtml || node.type === "blockquote" || node.type === "emphasis")
       anchors.push(...anchorsOfNode(node));
     return;
   });

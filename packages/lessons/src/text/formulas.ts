@@ -107,7 +107,7 @@ export function formulaAsText(tex: string, macros: KatexOptions["macros"] = {}):
       .replace(/\s+/g, " ")
       .replace(/^ |(?<=[(/]) /g, "");
   } catch {
-    return tex; // it uses a macro of its note
+    return tex; // the check of the formulas reports the mistake
   }
 }
 
@@ -117,11 +117,11 @@ const grouped = (tex: string) => (/[-+]/.test(tex) ? `(${tex})` : tex);
 const entities = { lt: "<", gt: ">", amp: "&", quot: '"', "#x27": "'" };
 
 /** The text of a heading as a reader sees it. */
-export function headingText(heading: TreeNode): string {
+export function headingText(heading: TreeNode, macros: KatexOptions["macros"] = {}): string {
   let text = "";
   visit(heading, (node) => {
     if (node.type === "text" || node.type === "inlineCode") text += node.value;
-    if (node.type === "inlineMath") text += formulaAsText(node.value);
+    if (node.type === "inlineMath") text += formulaAsText(node.value, { ...macros });
   });
   return text;
 }

@@ -1,6 +1,7 @@
 import { SKIP, visit } from "unist-util-visit";
 import { headingText } from "./formulas.ts";
-import type { Heading } from "./ir.ts";
+import type { Heading, Notation } from "./ir.ts";
+import { optionsWith } from "./notation.ts";
 import { idOf, textOf, type Tree } from "./tree.ts";
 
 /**
@@ -27,14 +28,29 @@ export function readHeadings(tree: Tree): readonly Heading[] {
   return headings;
 }
 
-/** Gives anchors to the deeper headings too. They come last, so that they never change the `others`. */
+/** The same headings with the texts that the finished tree shows, which may have macros and emoji. */
+export function withShownTexts(
+  headings: readonly Heading[],
+  tree: Tree,
+  definitions: Notation["macros"],
+): Heading[] {
+  const { macros } = optionsWith(definitions);
+  const texts = new Map<string | undefined, string>();
+  visit(tree, "heading", (node) => void texts.set(idOf(node), headingText(node, macros)));
+  return headings.map((heading) => ({ ...heading, text: texts.get(heading.id) ?? heading.text }));
+}
+
+/**
+ * Gives anchors to the deeper headings too. They come last, so that they never change the `others`. Each is an element inside its
+ * heading, because an id of the heading itself would change the addresses of the slides.
+ */
 export function nameMinorHeadings(tree: Tree, others: readonly string[]): void {
   const taken = new Set([...others, "references"]);
   visit(tree, "heading", (node) => {
-    if (node.depth <= 3 || idOf(node) !== undefined) return;
+    if (node.depth <= 3) return;
     const id = free(slugOf(textOf(node)), taken);
     taken.add(id);
-    node.data = { ...node.data, hProperties: { id } };
+    node.children.unshift({ type: "emphasis", children: [], data: { hName: "span", hProperties: { id } } });
   });
 }
 

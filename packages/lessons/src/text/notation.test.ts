@@ -76,3 +76,38 @@ test("brackets that never close stay text, however many they are", () => {
   const { tree } = lessonOf(`${"\\( ".repeat(3000)}\n\n${"\\[\n".repeat(1000)}`);
   expect(tree!.children.map(({ type }) => type)).toEqual(["paragraph", "paragraph"]);
 });
+
+test("an escaped marker begins no box", async () => {
+  const html = await rendered(lessonOf("> \\[!NOTE] One\n\n> \\[!THEOREM] Two"));
+  expect(html).toBe(
+    "<blockquote><p>[!NOTE] One</p></blockquote><blockquote><p>[!THEOREM] Two</p></blockquote>",
+  );
+});
+
+test("the spacing of a table holds only for that table, also in a notebook", async () => {
+  const table = "\\begin{array}{c}a\\\\b\\end{array}";
+  const spaced = `$$\n\\def\\arraystretch{2}${table}\n$$`;
+  const lesson = lessonOf(`${spaced}\n\n$$\n${table}\n$$`);
+  expect((await rendered(lesson)).match(/(?<=rowspacing=")[^"]*/g)).toEqual(["1.16em", "0.16em"]);
+  expect(notebookOfLesson(lesson, nothing).blocks).toMatchObject([
+    { source: expect.stringContaining(spaced) },
+  ]);
+});
+
+test("a deep heading does not take the anchor of a cell", () => {
+  expect(lessonOf("#### Cell a\n\n```ts cell id=a\n1\n```").anchors).toEqual(["cell-a-1"]);
+});
+
+test("a link can lead to a deep heading, which has no id that would rename its slides", async () => {
+  expect(await rendered(lessonOf("#### Deep\n\n[up](#deep)"))).toContain(
+    '<h4><span id="deep"></span>Deep</h4>',
+  );
+});
+
+test("a question leaves out its comments", () => {
+  const text =
+    '<Quiz id="q">\n\nWhy? {/* secret */}\n\n- [x] Yes {/* secret */}\n- [ ] No\n\n{/* secret */}\n\nSo.\n\n</Quiz>';
+  const lesson = lessonOf(text);
+  expect(lesson.questions).toMatchObject([{ ask: "Why?", why: "So." }]);
+  expect(JSON.stringify([lesson.questions, notebookOfLesson(lesson, nothing)])).not.toContain("secret");
+});

@@ -57,7 +57,9 @@ const isDisplayed = ({ type, data }: Formula): boolean =>
 
 /** Rewrites a formula for KaTeX, and returns its options for the display. */
 export function adaptFormula(node: Formula, labels: Notation["labels"] = []): { displayMode: boolean } {
-  const value = forKatex(node.value.replace(/^`([^]+)`$/, "$1"), labels);
+  const tex = forKatex(node.value.replace(/^`([^]+)`$/, "$1"), labels);
+  // The spacing of one table must not change the later ones.
+  const value = /\\arraystretch[^]*\\begin\{/.test(tex) ? `\\begingroup ${tex}\n\\endgroup` : tex;
   const displayMode = isDisplayed(node) || /\\tag|\\begin\{(?:align|equation|gather)\*?\}/.test(value);
   const type = node.type === "inlineMath" ? node.type : "math";
   Object.assign(node, { type, value, data: dataOf(value, displayMode) });

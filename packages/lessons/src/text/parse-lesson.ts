@@ -9,7 +9,7 @@ import { picturesAmong } from "../files/pictures.ts";
 import { readAddresses } from "../files/written-addresses.ts";
 import { formerAnchorProblems } from "../diagnostics/former-anchors.ts";
 import { splitFrontMatter } from "./front-matter.ts";
-import { readHeadings } from "./headings.ts";
+import { readHeadings, withShownTexts } from "./headings.ts";
 import { placeInputs } from "./input-places.ts";
 import { readInputs } from "./inputs.ts";
 import type { LessonIR, LessonProblem } from "./ir.ts";
@@ -64,8 +64,11 @@ export function parseLesson(text: string, source: LessonSource): LessonReading {
   const normal = text.replace(/^\uFEFF+/, "").replace(/\r\n?/g, "\n");
   const published = withoutPrivateNotes(normal, source.file);
   if (!published.ok) return published;
-  const reading = parseEitherFormat(source.keepsPrivateNotes ? normal : published.value, source);
-  return reading.ok ? { ok: true, lesson: withLabels(reading.lesson) } : reading;
+  const reading = parseEitherFormat(source.keepsPrivateNotes ? normal : published.value.text, source);
+  if (!reading.ok) return reading;
+  const lesson = withLabels(reading.lesson);
+  const warnings = inFileOrder([...published.value.warnings, ...(lesson.warnings ?? [])]);
+  return { ok: true, lesson: warnings.length > 0 ? { ...lesson, warnings } : lesson };
 }
 
 function parseEitherFormat(normal: string, source: LessonSource): LessonReading {
@@ -102,10 +105,11 @@ function parseMdx(normal: string, source: LessonSource): LessonReading {
   const { formerAnchors = {}, notebook: isNotebook = false } = frontMatter ?? {};
   const inText = prepareFile(tree, { text: rest, file, elements, isNotebook });
   const shared = insertSharedParts(tree, rest, source);
-  const headings = readHeadings(tree);
+  const written = readHeadings(tree);
   const { notation, problems: inNotation } = readNotation(tree, file);
   const asked = readExercises(tree, rest, { file, cells, files, shufflesOptions, notation });
-  finishTree(tree);
+  finishTree(tree, anchorsOf({ headings: written, formerAnchors, cells, ...asked }));
+  const headings = withShownTexts(written, tree, notation.macros);
   const { mentions, problems: inMentions } = readMentions(tree, file);
   const { components, problems: inComponents } = readComponents(tree, file, { inputs, cells });
   const parts = { headings, formerAnchors, cells, ...asked };

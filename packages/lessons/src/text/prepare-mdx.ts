@@ -1,7 +1,7 @@
 /** The steps that give the tree of an MDX lesson everything that a note has. */
 import { pageProblems } from "../diagnostics/page-problems.ts";
 import { startOf } from "../diagnostics/problem.ts";
-import { nameLanguages, showAlerts, showEmoji } from "../markdown/github-marks.ts";
+import { keepEscapedMarkers, nameLanguages, showAlerts, showEmoji } from "../markdown/github-marks.ts";
 import { readMediaTags } from "../markdown/media-tags.ts";
 import { ownAnchors } from "./addresses.ts";
 import { readFormulas } from "./formulas.ts";
@@ -22,7 +22,9 @@ type MdxFile = {
 export function prepareFile(tree: Tree, { elements, ...source }: MdxFile): LessonProblem[] {
   const inMedia = readMediaTags(tree, source.file);
   markDisplayed(tree, source.text);
-  return [...inMedia, ...(elements === null ? [] : pageProblems(tree, { ...source, elements }))];
+  const inPage = elements === null ? [] : pageProblems(tree, { ...source, elements });
+  keepEscapedMarkers(tree, source.text);
+  return [...inMedia, ...inPage];
 }
 
 /** The second step, when the tree has the shared parts and its headings have their anchors. */
@@ -35,9 +37,9 @@ export function readNotation(tree: Tree, file: string): { notation: Notation; pr
   return { notation: { ...notation, theorems }, problems };
 }
 
-/** The last step, after questions have taken their text and exercises their sections. */
-export function finishTree(tree: Tree): void {
-  nameMinorHeadings(tree, ownAnchors(tree));
+/** The last step, after questions have taken their text and exercises their sections. The page also has these `anchors`. */
+export function finishTree(tree: Tree, anchors: readonly string[]): void {
+  nameMinorHeadings(tree, [...anchors, ...ownAnchors(tree)]);
   showEmoji(tree);
   showAlerts(tree);
 }

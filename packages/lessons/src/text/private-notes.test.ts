@@ -45,9 +45,30 @@ describe.each(["md", "mdx"])("private notes in .%s", (ending) => {
     expect(lesson(text).body).toMatch(/Shared[^]*Example/);
   });
 
+  test.each(["wide", "none", "2", "notation"])("the value %s is only a warning", (value) => {
+    const { body, warnings } = lesson(
+      `<div data-slide="${value}">\n\nShown\n\n</div>\n\n<div data-slide="b"></div>`,
+    );
+    expect(body).toContain("Shown");
+    expect(warnings).toMatchObject([
+      { line: 6, column: 6, severity: "warning", message: expect.stringContaining(value) },
+      { line: 12, column: 6 },
+    ]);
+  });
+
+  test("a sentence may mention the attribute", () => {
+    expect(lesson("Set data-slide=3, as the data-slides note says.").warnings ?? []).toEqual([]);
+  });
+
   test.each([
     ['<div data-slide="note">\n\nx\n\n</div>', 6, '`data-slide="note"` is not a mark'],
     ['<div data-slide="Notes">\n\nx\n\n</div>', 6, "is not a mark"],
+    ['<div data-slide="speaker-notes">\n\nx\n\n</div>', 6, "is not a mark"],
+    ['<div data-slide="privat">\n\nx\n\n</div>', 6, "is not a mark"],
+    ['<div data-slide="hiden">\n\nx\n\n</div>', 6, "is not a mark"],
+    ['<div data-slide="\nnotes">\n\nx\n\n</div>', 6, "is not a mark"],
+    ['<div data-slide={\n"notes"}>\n\nx\n\n</div>', 6, "is not a mark"],
+    ['<div data-slid="notes">\n\nx\n\n</div>', 6, "is not a mark"],
     ['<div data-slides="notes">\n\nx\n\n</div>', 6, "is not a mark"],
     ["<div data-slide notes>\n\nx\n\n</div>", 6, "is not a mark"],
     ["<div data-slide=“notes”>\n\nx\n\n</div>", 6, "is not a mark"],
@@ -72,9 +93,15 @@ describe.each(["md", "mdx"])("private notes in .%s", (ending) => {
 });
 
 test("an indented mark in Markdown is refused, because it would be published as code", () => {
-  expect(parseLesson('a\n\n    <div data-slide="notes">x</div>', { file: "a.md", slug: "a" })).toMatchObject({
+  expect(
+    parseLesson('a\n\n    <div id="a" data-slide="notes">x</div>', { file: "a.md", slug: "a" }),
+  ).toMatchObject({
     problems: [{ line: 3, message: expect.stringContaining("indented") }],
   });
+});
+
+test("an indented example of a public mark stays code", () => {
+  expect(parseLesson('a\n\n    <div data-slide="only">x</div>', { file: "a.md", slug: "a" }).ok).toBe(true);
 });
 
 test("a citation in private notes is not one of the lesson", () => {

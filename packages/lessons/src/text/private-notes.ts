@@ -3,20 +3,17 @@
  * from a lesson can contain them. Every doubt about where they begin or end is an error.
  */
 import { visit } from "unist-util-visit";
-import type { Loaded } from "../diagnostics/problem.ts";
+import { asWarning, type Loaded } from "../diagnostics/problem.ts";
 import { sizeProblem, tooDeep } from "../markdown/limits.ts";
 import { readNoteHead } from "../markdown/note-head.ts";
 import { type Range, rangeOf, rangesOf, without } from "../markdown/private-text.ts";
 import { parseGitHubMarkdown } from "../markdown/syntax.ts";
-import { lineBreaksOf } from "../markdown/tags.ts";
+import type { LessonProblem } from "./ir.ts";
+import { mayHaveMarks, type Mistake, readSlideMarks } from "./slide-marks.ts";
 import { parseTree, type Tree, type TreeNode } from "./tree.ts";
 
-type Mistake = { readonly at: number; readonly message: string; readonly hint: string };
+type Published = { readonly text: string; readonly warnings: readonly LessonProblem[] };
 
-/** The attribute and its likely misspellings, with its value. */
-const marks =
-  /(?<![\w-])(data[-_]?slides?)(?![\w-])(?:\s*=\s*("[^"\n]*"|'[^'\n]*'|\{[^{}\n]*\}|[^\s<>]*)|[\s:"']+(notes?)\b)?/gi;
-const publicValues = ["", "true", "only", "skip"];
 /** Notes can cite and draw. Everything else has code or saved work, which the build would lack. */
 const allowed = ["Cite", "Term", "Claim", "Figure"];
 
@@ -24,8 +21,8 @@ const ownLines =
   'Write `<div data-slide="notes">` and `</div>` on lines of their own, outside quotations and code.';
 
 /** The text of a file without its private notes. The other lines keep their numbers. */
-export function withoutPrivateNotes(text: string, file: string): Loaded<string> {
-  if (text.search(marks) < 0) return { ok: true, value: text };
+export function withoutPrivateNotes(text: string, file: string): Loaded<Published> {
+  if (!mayHaveMarks(text)) return { ok: true, value: { text, warnings: [] } };
   const tooLarge = sizeProblem(text);
   if (tooLarge !== null) return { ok: false, problems: [{ file, ...tooLarge }] };
   try {
@@ -36,7 +33,7 @@ export function withoutPrivateNotes(text: string, file: string): Loaded<string> 
   }
 }
 
-function removeNotes(text: string, file: string): Loaded<string> {
+function removeNotes(text: string, file: string): Loaded<Published> {
   const { rest } = readNoteHead(text);
   const isMdx = !/\.(?:md|markdown)$/i.test(file);
   const { tree, problem } = isMdx
@@ -47,23 +44,23 @@ function removeNotes(text: string, file: string): Loaded<string> {
     rangesOf(tree, (node) => isQuoted(node, rest)),
     (part) => part.replace(/./g, " "),
   );
-  const { notes, mistakes } = findNotes(prose, isMdx);
+  const { openings, mistakes, warnings } = readSlideMarks(prose, isMdx);
+  const notes = findNotes(prose, openings, isMdx, mistakes);
   const isPrivate = within(notes);
   const definitions = privateDefinitions(tree, isPrivate, mistakes);
   visit(tree, "code", (node) => {
     const at = rangeOf(node).start;
     if (isPrivate(at) && /(?:^|\s)cell\b/.test(`${node.lang} ${node.meta}`))
       mistakes.push(misplaced(at, "a cell"));
-    else if (!/^ *[`~]/.test(rest.slice(at, at + 4)) && /^\s*<div data-slide/m.test(node.value))
+    else if (
+      !/^ *[`~]/.test(rest.slice(at, at + 4)) &&
+      /^ *<div[^<>]*\sdata-slide[\s="']+notes/m.test(node.value)
+    )
       mistakes.push({ at, message: "this mark is indented, so it is shown as code", hint: ownLines });
   });
   if (mistakes.length > 0) {
-    const { at, ...words } = mistakes.reduce((first, each) => (each.at < first.at ? each : first));
-    const lines = rest.slice(0, at).split("\n");
-    return {
-      ok: false,
-      problems: [{ file, line: lines.length, column: lines.at(-1)!.length + 1, ...words }],
-    };
+    const first = mistakes.reduce((earliest, each) => (each.at < earliest.at ? each : earliest));
+    return { ok: false, problems: placed([first], rest, file) };
   }
   // Without the notes, the parser would no longer see a mistake in them.
   if (problem !== null && notes.length > 0) return { ok: false, problems: [problem] };
@@ -72,7 +69,24 @@ function removeNotes(text: string, file: string): Loaded<string> {
     start: start + shift,
     end: end + shift,
   }));
-  return { ok: true, value: without(text, ranges, lineBreaksOf) };
+  return {
+    ok: true,
+    value: { text: without(text, ranges), warnings: placed(warnings, rest, file).map(asWarning) },
+  };
+}
+
+/** The mistakes must be in the order of the text. */
+function placed(mistakes: readonly Mistake[], text: string, file: string): LessonProblem[] {
+  const lines = text.split("\n");
+  let line = 1;
+  let lineStart = 0;
+  return mistakes.map(({ at, ...words }) => {
+    while (lineStart + lines[line - 1]!.length < at) {
+      lineStart += lines[line - 1]!.length + 1;
+      line++;
+    }
+    return { file, line, column: at - lineStart + 1, ...words };
+  });
 }
 
 /** Code and comments may mention a mark. */
@@ -84,18 +98,9 @@ function isQuoted(node: TreeNode, text: string): boolean {
   return /^\s*<!--(?!-?>)(?:(?!-->)[^])*-->\s*$/.test(text.slice(start, end));
 }
 
-function findNotes(prose: string, isMdx: boolean): { notes: Range[]; mistakes: Mistake[] } {
-  const mistakes: Mistake[] = [];
+function findNotes(prose: string, openings: Set<number>, isMdx: boolean, mistakes: Mistake[]): Range[] {
   const notes: Range[] = [];
-  const openings = new Set<number>();
-  for (const { 1: name, 2: written = "", 3: loose, index: at } of prose.matchAll(marks)) {
-    const value = written.replace(/^[{"'`]+|[}"'`]+$/g, "");
-    if (loose === undefined && publicValues.includes(value)) continue;
-    if (!isMdx && (value === "prev" || value === "next")) continue; // a carousel in an imported page
-    if (name === "data-slide" && value === "notes") openings.add(at);
-    else mistakes.push(unknown(at, `${name}${loose ? ` ${loose}` : `=${written.slice(0, 40)}`}`));
-  }
-  if (openings.size === 0) return { notes, mistakes };
+  if (openings.size === 0) return notes;
 
   const open: { readonly at: number; readonly isNote: boolean }[] = [];
   let openNotes = 0;
@@ -124,7 +129,7 @@ function findNotes(prose: string, isMdx: boolean): { notes: Range[]; mistakes: M
   }
   for (const at of openings) mistakes.push(notAlone(at));
   for (const { at, isNote } of open) if (isNote) mistakes.push(unclosed(at));
-  return { notes, mistakes };
+  return notes;
 }
 
 function beginsLine(text: string, at: number): boolean {
@@ -179,12 +184,6 @@ function privateDefinitions(
     if (isPrivate(start)) mistakes.push(neededOutside(start));
   return [...usedBy(all)].filter((definition) => !inPublic.has(definition)).map(rangeOf);
 }
-
-const unknown = (at: number, written: string): Mistake => ({
-  at,
-  message: `\`${written}\` is not a mark for slides, so readers would see this text`,
-  hint: 'Write `data-slide="notes"` for private notes. The other marks are `data-slide`, `data-slide="only"` and `data-slide="skip"`.',
-});
 
 const notAlone = (at: number): Mistake => ({
   at,

@@ -25,13 +25,21 @@ export function texDelimiters(this: Processor): void {
   });
 }
 
-/** `before` is the character before the opening bracket. */
-function looksLikeFormula(tex: string, opening: string, before: string): boolean {
+/** A formula would publish a comment. */
+const hasComment = (tex: string) => /<!--|\{\s*\/\*/.test(tex);
+
+/** Signs of prose: the characters that TeX reserves, tags, emphasis, and the letters and symbols of other scripts. */
+const foreign = /(?<!\\)[%#&]|[_^]{2}|<\/|\/>|^\*.*\*$|[^\s -~\p{Script=Greek}\p{Sm}]/u;
+
+/** `before` and `after` are the characters around the brackets. */
+function looksLikeFormula(tex: string, opening: string, before: string, after: string): boolean {
   if (tex.trim() === "" || before === "]") return false; // an escaped link
-  if (/(?<!\\)(?:\\[a-z]|[_^]\{)/i.test(tex)) return true;
+  if (hasComment(tex) || (/(?<!\\)\$/.test(tex) && !/\\(?:text|mbox|tag)/.test(tex))) return false;
+  if (/(?<!\\|^[A-Z]:)(?:\\[a-zA-Z]|[_^]\{)/.test(tex)) return true;
+  if (foreign.test(tex) || !/[\p{L}\d\p{Sm}]/u.test(tex)) return false;
   const beginsLine = /^\n?$/.test(before);
   const hasOperator = /[^\\][=<>+_^]/.test(tex) && !/\p{L}{4}/u.test(tex);
-  if (opening === "[") return beginsLine && hasOperator;
+  if (opening === "[") return beginsLine && hasOperator && after !== " ";
   const isProse = /\p{L}{3}|\p{L}{2} \p{L}{2}|\p{L}\.|^\d{4}$|\\[^{},;]/u.test(tex);
   const isItemNumber = beginsLine && /^\d+$/.test(tex);
   return hasOperator || !(isProse || isItemNumber || /\p{L}/u.test(before)); // as in node(s)
@@ -69,7 +77,7 @@ function inText(this: ThisParameterType<Tokenizer>, ...[effects, ok, nok]: Param
     return take(code, content);
   };
   const end: State = (code) => {
-    if (!looksLikeFormula(tex, opening, before)) return nok(code);
+    if (!looksLikeFormula(tex, opening, before, characterOf(code))) return nok(code);
     effects.exit(token("mathText"));
     return ok(code);
   };
@@ -99,6 +107,8 @@ const closing = (bracket: string): Construct => ({
 
 /** `\[` and `\]` are alone on their lines. The lines between them may look like Markdown, as `+ b` does. */
 function onOwnLines(this: ThisParameterType<Tokenizer>, ...[effects, ok, nok]: Parameters<Tokenizer>): State {
+  let tex = "";
+
   const start: State = (code) => {
     effects.enter(token("mathFlow"));
     return effects.attempt(fence("["), lineEnd, nok)(code);
@@ -123,10 +133,12 @@ function onOwnLines(this: ThisParameterType<Tokenizer>, ...[effects, ok, nok]: P
       effects.exit(token("mathFlowValue"));
       return lineEnd(code);
     }
+    tex += characterOf(code);
     effects.consume(code);
     return rest;
   };
   const end: State = (code) => {
+    if (hasComment(tex)) return nok(code);
     effects.exit(token("mathFlow"));
     return ok(code);
   };

@@ -37,7 +37,7 @@ export const theme: readonly Mistake[] = [
     broken: light({ primary: "#8c1515" }),
     fixed: red,
     message:
-      "theme.json:4:7 unknown key `colors.light.primary` — Did you mean `accent`? Possible names are paper, ink, inkSoft, rule, accent, accentInk, accentWash, danger, ok, warn and codePaper.",
+      "theme.json:4:7 unknown key `colors.light.primary` — Did you mean `accent`? Possible names are paper, codePaper, ink, inkSoft, rule, accent, accentInk, accentWash, danger, ok and warn.",
   },
   {
     name: "a color as a word",
