@@ -6,7 +6,7 @@ import { readElement, type MdxElement } from "../text/elements.ts";
 import { isInputElement } from "../text/input-schemas.ts";
 import type { LessonProblem } from "../text/ir.ts";
 import { isPrice, openFormula, price, type Words } from "../diagnostics/markdown-marks.ts";
-import { inFileOrder } from "../diagnostics/problem.ts";
+import { inFileOrder, startOf } from "../diagnostics/problem.ts";
 import { isOpenTag } from "../diagnostics/syntax-problem.ts";
 import { parseTree, type Tree, type TreeNode } from "../text/tree.ts";
 import { limits } from "./limits.ts";
@@ -55,7 +55,22 @@ export function parseText(text: string, file: string): Read<Tree> {
     else if (isElement(node) && !isInputElement(node.name)) problems.push(...attributeProblems(node, file));
   });
   if (problems.length === 0) problems.push(...elementProblems(tree, file));
+  if (problems.length === 0) problems.push(...problemsAsLesson(text, file));
   return problems.length === 0 ? { ok: true, value: tree } : { ok: false, problems: inFileOrder(problems) };
+}
+
+/** In a lesson, a formula in `\(...\)` may end inside a listing or a title. The rest must not become code in a saved notebook. */
+function problemsAsLesson(text: string, file: string): LessonProblem[] {
+  const parsed = /\\[([]/.test(text) ? withinDepth(() => parseTree(text, file, "lesson")) : null;
+  if (parsed === null) return [];
+  const problems: LessonProblem[] = [];
+  visit(parsed.tree, (node, _, parent) => {
+    if (node.type === "math" || node.type === "inlineMath") return;
+    const words = mistakeIn(node, parent);
+    if (words !== null) problems.push({ file, ...startOf(node), ...words });
+    else if (isElement(node) && !isInputElement(node.name)) problems.push(...attributeProblems(node, file));
+  });
+  return problems;
 }
 
 /** The result of a parser; null if its tree is too deep for functions that call themselves. */
