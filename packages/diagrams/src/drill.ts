@@ -19,4 +19,4 @@ export {
   readDrillResult,
 } from "./drill/request.ts";
 export { sketchSvg } from "./drill/sketch-svg.ts";
-export { answerText, textParts } from "./drill/words.ts";
+export { answerText } from "./drill/words.ts";

@@ -2,7 +2,7 @@ import type { LessonIR } from "@lightcone/lessons";
 import { ping } from "@lightcone/protocols/ping";
 import { asynchronous, executionOf, simulate, systemModel } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { resultProblems } from "./cell-problems.ts";
+import { cellTypeProblems, resultProblems } from "./cell-problems.ts";
 
 test("a chart with a mistake is a problem of its cell", () => {
   const cell = { id: "sawtooth", expectThrows: null, position: { line: 7, column: 1 } };
@@ -38,4 +38,26 @@ test("a caption without an event is a problem at its own line, even if its text 
     { file: "lesson.mdx", line: 9, message: 'caption 2 finds no event: "Lost"' },
     { line: 10, message: "caption 3 finds no event", details: ["It threw TypeError: no log"] },
   ]);
+});
+
+test("a name that only another cell imports gets the advice to import it again", () => {
+  const cellOf = (id, source) => ({ id, source, expectError: null, position: { line: 7, column: 1 } });
+  const cells = [
+    cellOf("first", 'import {\n  tally,\n} from "course/votes";'),
+    cellOf("second", "tally(other);"),
+  ];
+  const hintFor = (name) => {
+    const problem = {
+      cell: "second",
+      code: "TS2304",
+      message: `Cannot find name '${name}'.`,
+      line: 1,
+      column: 1,
+    };
+    return cellTypeProblems({ file: "lesson.mdx", cells }, [problem])[0].hint;
+  };
+  expect(hintFor("tally")).toBe(
+    'Each cell has its own imports. Import `tally` from "course/votes" here too.',
+  );
+  expect(hintFor("other")).toContain("Correct the code");
 });

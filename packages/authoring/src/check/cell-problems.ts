@@ -12,6 +12,14 @@ import type { TypeProblem } from "../types/type-check.ts";
 
 const start: Place = { line: 1, column: 1 };
 
+/** Cells share the names that they define, so authors expect them to share imports too. */
+function importAdvice({ cells }: LessonIR, { message }: TypeProblem): string | null {
+  const [, name] = /^Cannot find name '(\w+)'/.exec(message) ?? [];
+  const importing = new RegExp(`^import [^;"']*\\b${name}\\b[^;"']*from ("[^"]+")`, "m");
+  const [, module] = (name && cells.map(({ source }) => importing.exec(source)).find(Boolean)) || [];
+  return module ? `Each cell has its own imports. Import \`${name}\` from ${module} here too.` : null;
+}
+
 /** The type errors that the fences do not declare, and the declared errors that do not occur. */
 export function cellTypeProblems(lesson: LessonIR, found: readonly TypeProblem[]): Problem[] {
   return lesson.cells.flatMap((cell) => {
@@ -21,7 +29,7 @@ export function cellTypeProblems(lesson: LessonIR, found: readonly TypeProblem[]
       const { code, message, details } = problem;
       const declare = `Correct the code. If the error is intended, write \`expect-error=${code}\` on the fence.`;
       const advice = adviceFor(problem);
-      const hint = problem.hint ?? advice ?? declare;
+      const hint = problem.hint ?? advice ?? importAdvice(lesson, problem) ?? declare;
       const cause = advice === null ? message : causeOf(message);
       return inCell(lesson, cell, problem, { message: `${code}: ${cause}`, hint, details });
     });

@@ -1,11 +1,6 @@
 import { escapeHtml } from "@lightcone/base";
-import {
-  isSketch,
-  textParts,
-  type DrillAnswer,
-  type DrillField,
-  type DrillVariant,
-} from "@lightcone/diagrams/drill";
+import { isSketch, type DrillAnswer, type DrillField, type DrillVariant } from "@lightcone/diagrams/drill";
+import { readLabel } from "@lightcone/lessons/labels";
 import { Refusal } from "../grade/refusal.ts";
 import { blankHtml, optionsHtml, type Printed } from "./answer-space.ts";
 import { pictureHtml } from "./pictures.ts";
@@ -58,13 +53,9 @@ function fieldHtml(
   );
 }
 
-const inlineHtml = (line: string) =>
-  textParts(line)
-    .flat()
-    .map(({ text, isCode }) => (isCode ? `<code>${escapeHtml(text)}</code>` : escapeHtml(text)))
-    .join("");
+const inlineHtml = (line: string) => readLabel(line).html ?? escapeHtml(line);
 
-/** Plain text with code in backticks. */
+/** Plain text with formulas, and code in backticks. */
 export const paragraphsHtml = (text: string): string =>
   text
     .split("\n")

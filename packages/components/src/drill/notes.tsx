@@ -1,22 +1,12 @@
 /** The texts and pictures of a drill: its feedback, and its worked answer. */
-import { answerText, type DrillPicture, type DrillVariant, textParts } from "@lightcone/diagrams/drill";
+import { answerText, type DrillPicture, type DrillVariant } from "@lightcone/diagrams/drill";
 import { Fragment, useMemo, useState } from "react";
 import { Outputs } from "../cell/outputs.tsx";
+import { withFormulas } from "../page/formulas.tsx";
 import { useTextLanguage } from "../page/language.tsx";
 import type { Judged } from "./use-drill.ts";
 
-export const Inline = ({ text }: { readonly text: string }) =>
-  textParts(text)
-    .flat()
-    .map((part, place) =>
-      part.isCode ? (
-        <code key={place} translate="no">
-          {part.text}
-        </code>
-      ) : (
-        part.text
-      ),
-    );
+export const Inline = ({ text }: { readonly text: string }) => withFormulas(text);
 
 export function Paragraphs({ text, lead }: { readonly text: string; readonly lead?: string | undefined }) {
   const language = useTextLanguage();

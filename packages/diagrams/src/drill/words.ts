@@ -6,10 +6,3 @@ export function answerText({ kind, unit }: DrillField, entry: DrillAnswer[string
   if (kind === "order") return entry.join(" → ");
   return entry.join(entry.some((option) => option.includes(",")) ? "; " : ", ") || "None of these";
 }
-
-/** The paragraphs of a drill's text, each divided into prose and code. */
-export const textParts = (text: string): { readonly text: string; readonly isCode: boolean }[][] =>
-  text
-    .split("\n")
-    .filter((line) => line.trim() !== "")
-    .map((line) => line.split(/`([^`]+)`/).map((part, place) => ({ text: part, isCode: place % 2 === 1 })));

@@ -57,3 +57,8 @@ test("links follow the base path, and tags stay text", async () => {
     '<p><a href="/base/map/">a</a> List&#x3C;Entry></p>',
   );
 });
+
+test("private notes in a lab are refused, because they would be published", () => {
+  const { problems } = read({ "stages/1-a/stage.md": '# Title\n\n<div data-slide="notes">\n\nA.\n\n</div>' });
+  expect(problems).toMatchObject([{ file: "stages/1-a/stage.md", line: 3 }]);
+});

@@ -119,6 +119,19 @@ function layoutProblems(files: Files, stages: readonly StageFolder[]): LessonPro
       report(task, "this stage has no title", "Begin the file with `# Title`.");
     problems.push(...hintProblems(files[`${path}/hints.md`] ?? "", `${path}/hints.md`));
   }
+  for (const file of ["lab.md", ...stages.map(({ path }) => `${path}/stage.md`)]) {
+    const line =
+      (files[file] ?? "").split("\n").findIndex((text) => /<div\b[^<>]*\bdata-slide\b/i.test(text)) + 1;
+    const message = "a lab has no slides or private notes, so students would see this text";
+    if (line > 0)
+      problems.push({
+        file,
+        line,
+        column: 1,
+        message,
+        hint: "Remove it, or make it a comment: `<!-- ... -->`.",
+      });
+  }
   const texts = ["stage.md", "hints.md", "bugs.md"];
   for (const file of Object.keys(files)) {
     const name = /^stages\/[^/]+\/(.+\.mdx?)$/.exec(file)?.[1];
