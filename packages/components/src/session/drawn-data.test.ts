@@ -101,6 +101,18 @@ test.each(["link", "file"])(
   },
 );
 
+test("a link's code stays foreign in one tab after another tab has replaced it", async () => {
+  const browser = fakeBrowser();
+  const first = await open(browser);
+  await first.after(() => arrivals.link(first.session));
+  const [idle, busy] = [await open(browser), await open(browser)];
+  const shown = idle.session.store.get().cells.base;
+  await busy.reset("base");
+  await busy.type("base", "const base = 20;");
+  expect(busy.session.savedWork.trust.isOwn("base")).toBe(true);
+  expect(idle.session.savedWork.trust.isOwnCode({ id: "base", source: shown.source }, shown)).toBe(false);
+});
+
 test("no edit reaches a drawing if the browser cannot remember where code came from", async () => {
   const first = await open(fakeBrowser(), { texts: { get: () => null, set: () => false, remove() {} } });
   await first.after(() => arrivals.link(first.session));

@@ -162,8 +162,9 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     const { cells } = store.get();
     for (const [cell, work] of Object.entries(cells)) {
       const kept = edits.filter((version) => version.cell === cell);
-      if (kept.length + work.seen.length + work.others.length > 0)
-        show(cell, reconcile(work, kept, !hasLoaded));
+      if (kept.length + work.seen.length + work.others.length === 0) continue;
+      trust.noteLoading(cell);
+      show(cell, reconcile(work, kept, !hasLoaded));
     }
     hasLoaded = true;
     for (const { id, savedAt } of answers) answeredAt.set(id, savedAt);

@@ -26,12 +26,19 @@ export function createTrust(lesson: string, formerSlugs: readonly string[], text
   const isKept = ({ id, source }: CellSource) => texts?.get(keyOf("ran", lesson, id)) === source;
   const keep = ({ id, source }: CellSource) => void texts?.set(keyOf("ran", lesson, id), source);
   const markOf = (slug: string, cell: string) => texts?.get(keyOf("foreign", slug, cell));
-  const foreignIn = (cell: string) =>
-    [lesson, ...formerSlugs].map((slug) => markOf(slug, cell)).find(Boolean);
+  /** Tabs share the marks. If another one sets foreign code aside, this one may still show it. */
+  const shownHere = new Set<string>();
+  function foreignIn(cell: string) {
+    const stored = [lesson, ...formerSlugs].map((slug) => markOf(slug, cell)).find(Boolean);
+    if (stored === "shown") shownHere.add(cell);
+    return shownHere.has(cell) ? "shown" : stored;
+  }
   /** False if the browser refuses to store marks, so that a missing mark proves nothing. Undefined until it matters. */
   let storesMarks: boolean | undefined;
 
   function mark(slug: string, cell: string, where: Foreign): void {
+    if (slug === lesson && where === "aside") shownHere.delete(cell);
+    if (slug === lesson && where === "shown") shownHere.add(cell);
     if (texts?.set(keyOf("foreign", slug, cell), where) === false) storesMarks = false;
   }
 
@@ -73,6 +80,8 @@ export function createTrust(lesson: string, formerSlugs: readonly string[], text
     },
     /** The cell is about to show code from a link, or from a file of code. */
     noteLink: (cell: string) => mark(lesson, cell, "shown"),
+    /** The cell is about to show the versions that the browser has stored. */
+    noteLoading: (cell: string) => void foreignIn(cell),
     /** An import may change any lesson. Its receipts contain code too. */
     noteImport(changes: readonly Change[]) {
       for (const change of changes) {
