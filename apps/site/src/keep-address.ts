@@ -1,13 +1,17 @@
+/** Next makes a new tree for each of its own writes. All other writes copy the tree that the entry has. */
+type State = { readonly __PRIVATE_NEXTJS_INTERNALS_TREE?: object } | null;
+
+const treeOf = (state: State) => state?.__PRIVATE_NEXTJS_INTERNALS_TREE;
+
 /**
- * Next reads the address before React starts and writes it back afterwards, which would undo a link to an anchor, a slide or a
- * lab's stage that the reader followed in between. So Next's first write, which it marks with `__NA`, keeps the current address.
+ * Next writes back the address that it remembers when React has started, and whenever `lightcone dev` refreshes the page. That would
+ * undo every move to an anchor, a slide or a lab's stage since Next read it. So Next's own writes keep the address within a page.
  */
 export function keepAddress(history: History): void {
   const replaceState = history.replaceState.bind(history);
-  let hasStarted = false;
-  history.replaceState = (state: { __NA?: boolean } | null, unused, url) => {
-    const isStart = !hasStarted && state?.__NA === true;
-    hasStarted ||= isStart;
-    replaceState(state, unused, isStart ? null : url);
+  history.replaceState = (state: State, unused, url) => {
+    const isByNext = treeOf(state) !== undefined && treeOf(state) !== treeOf(history.state);
+    const isKept = isByNext && new URL(url ?? "", location.href).pathname === location.pathname;
+    replaceState(state, unused, isKept ? null : url);
   };
 }
