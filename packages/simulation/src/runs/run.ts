@@ -13,6 +13,7 @@ import type { HistoryEvent } from "../trace/history.ts";
 import { none, type Trace } from "../trace/trace.ts";
 import { type Sight, viewOf } from "../trace/view.ts";
 import { Mistake } from "../values/mistake.ts";
+import { flag } from "../values/shape.ts";
 import type { Fields } from "../views/caption-event.ts";
 import { type PictureOptions, readPictureOptions } from "../views/picture-options.ts";
 import type { SceneViewContext, StateView } from "../views/state-view.ts";
@@ -160,7 +161,7 @@ export class Run<State = unknown, Message = Tagged> {
     const { protocol } = this;
     const { moves: _moves, goal: _goal, ...figure } = protocol.picture ?? {};
     const merged = {
-      ...(game ? protocol.picture : figure),
+      ...(flag(game, "drawn(options).game") ? protocol.picture : figure),
       ...readPictureOptions(picture, "drawn(options)"),
     };
     return this.#copy({ ...protocol, ...(view && { view }), picture: merged }, this.#captions);

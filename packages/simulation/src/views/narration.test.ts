@@ -71,6 +71,7 @@ test.each([
   [{ moves: { a: { delay: "Ack" } } }, /forMs is missing/],
   [{ moves: { a: [] } }, /moves\["a"\]/],
   [{ goal: { text: "x", move: 3 } }, /has no "move"/],
+  [{ game: "false" }, /game is "false": give true or false/],
   [{ as: "log" }, /"cards" or "logs"/],
 ])("drawn refuses %j", (options, message) => expect(() => run.drawn(options)).toThrow(message));
 
