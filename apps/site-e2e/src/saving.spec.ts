@@ -75,6 +75,85 @@ test("an author saves a cell and a winning play, and a newer file wins over an e
   expect(author.messages).toEqual([]);
 });
 
+test("a changed file keeps the slide, and does not reopen closed slides @quick", async ({ page, dev }) => {
+  const { author, read, write } = dev;
+  const original = await read(lesson);
+  async function change(word: string) {
+    await write(lesson, original.replace("must tell B", `must ${word} B`));
+    await expect(page.getByText(`A must ${word} B`).first()).toBeAttached();
+  }
+  await author.open("lessons/opponent/#slide=title");
+  const bar = page.locator(".lc-slide-bar");
+  await expect(bar).toBeVisible();
+  await page.keyboard.press("End");
+  await expect(page).not.toHaveURL(/#slide=title/);
+  const address = page.url();
+  await change("bring");
+  expect(page.url()).toBe(address);
+
+  await page.keyboard.press("Escape");
+  await expect(bar).toBeHidden();
+  await change("send");
+  expect(page.url()).not.toContain("#");
+  await expect(bar).toBeHidden();
+});
+
+test("a won game outlasts changes of the prose and of other cells @quick", async ({ page, dev }) => {
+  const { author, read, write } = dev;
+  await author.open("lessons/opponent/");
+  const game = author.cell("loss");
+  await game.scene.wake();
+  await game.scene.button("Next").click();
+  await game.scene.touch(/News/, "Lose it");
+  const save = game.button("Save as the solution");
+  await expect(save).toBeVisible();
+  for (const [before, after] of [
+    ["must tell B", "must bring B"],
+    ["The network may lose", "A new paragraph.\r\n\r\nThe network may lose"],
+    ["boundMs + 1", "boundMs + 2"],
+  ] as const) {
+    await write(lesson, (await read(lesson)).replace(before, after));
+    await expect(page.locator("main")).toContainText(after.split("\r")[0]!);
+    await expect(save).toBeVisible();
+  }
+  await save.click();
+  await expect.poll(() => read(lesson)).toContain('["Lose “News” from A to B"]');
+});
+
+test("a saved figure names the inputs that its moves were made for", async ({ dev }) => {
+  const { author, read, write } = dev;
+  const slider = '<Slider name="lossMs" label="Latency" min={10} max={20} step={10} value={10} />';
+  const text = (await read(lesson)).replace("The network may lose a message.", slider);
+  await write(lesson, text.replace("sent(10).drawn", "sent(lossMs).drawn"));
+  await author.open("lessons/opponent/");
+  await expect(author.page.getByRole("slider", { name: "Latency" })).toBeVisible();
+  const game = author.cell("loss");
+  await game.scene.wake();
+  await game.scene.button("Lose a message").click();
+  await game.button("Replace the game by a figure").click();
+  await expect(game.locator.getByText("made for the default value of “Latency”")).toBeVisible();
+  await expect.poll(() => read("lessons/opponent/recorded/loss.json")).not.toContain("Can you keep the news");
+  await expect(game.scene.button("Lose a message")).toBeHidden();
+});
+
+test("a lab on a phone shows the outcome of a save", async ({ page, dev: { author } }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await author.open("labs/set/");
+  await page.getByRole("tab", { name: "Code" }).click();
+  await page.locator(".lc-editor[data-ready=true] .view-lines").click();
+  await page.keyboard.type(" ");
+  // A finger does not scroll the button into view, as Playwright would.
+  await page.getByRole("button", { name: "Save the starter" }).evaluate((button: HTMLElement) => {
+    button.focus({ preventScroll: true });
+    button.click();
+  });
+  // The saved lab arrives.
+  await expect(page.getByRole("button", { name: "Reset", exact: true })).toBeHidden();
+  const outcome = page.locator("[data-save-outcome=saved]");
+  await expect(outcome).toBeFocused();
+  await expect(outcome).toBeInViewport({ ratio: 1 });
+});
+
 test("a played game becomes a figure, and Undo restores it", async ({ dev: { author, read } }) => {
   const original = await read(lesson);
   await author.open("lessons/opponent/");
@@ -110,7 +189,7 @@ test("an author saves a starter and a solution, and keeps an edit while the serv
   const starter = "const settings = { periodMs: 500, timeoutMs: 41 };";
   await answer.write(starter);
   await answer.button("Save the starter").click();
-  await expect.poll(() => read(`${folder}/start.ts`)).toBe(starter);
+  await expect.poll(() => read(`${folder}/start.ts`)).toBe(`${starter}\n`);
   await expect(answer.button("Reset")).toBeHidden();
 
   await answer.button("Edit the solution").click();
@@ -118,8 +197,8 @@ test("an author saves a starter and a solution, and keeps an edit while the serv
   const solution = "const settings = { periodMs: 200, timeoutMs: 81 };";
   await answer.write(solution);
   await answer.button("Save the solution").click();
-  await expect.poll(() => read(`${folder}/solution.ts`)).toBe(solution);
-  expect(await read(`${folder}/start.ts`)).toBe(starter);
+  await expect.poll(() => read(`${folder}/solution.ts`)).toBe(`${solution}\n`);
+  expect(await read(`${folder}/start.ts`)).toBe(`${starter}\n`);
 
   await stop();
   await answer.write(`${solution} 1;`);

@@ -19,13 +19,20 @@ export function CellSaving({ id, isInWorkbench }: Props & { readonly isInWorkben
   const cell = state.cells[id]!;
   const part = saver.partOf(id);
   const conflict = saver.conflictOf(id);
-  const hasNews = conflict !== null || saver.outcomeOf(id)?.trigger === "code";
+  const outcome = saver.outcomeOf(id);
+  const hasNews = conflict !== null || outcome?.trigger === "code";
   const isNeeded = isInWorkbench || part !== "cell" || cell.editing || isEdited(cell) || hasNews;
   const isShown = !useIsPresenting() && isNeeded;
   useSaveKey(row, () => saver.save(id));
   useEffect(() => {
     if (hasNews) row.current?.closest("details")?.setAttribute("open", "");
   }, [hasNews]);
+  // On a small screen, the foot of a lab is below the window until the site's header has scrolled away.
+  const newerCode = conflict?.inFile;
+  useEffect(() => {
+    if (outcome !== undefined || newerCode !== undefined)
+      row.current?.closest(".lc-pane-foot")?.scrollIntoView({ block: "nearest" });
+  }, [outcome, newerCode]);
   if (!isShown) return null;
 
   async function switchPart() {
@@ -82,7 +89,10 @@ function OutcomeView({ id, trigger }: Props & { readonly trigger: Trigger | null
   const outcome = trigger === null || latest?.trigger === trigger ? latest : undefined;
   return (
     <div className="lc-save-outcome" data-save-outcome={outcome?.kind} tabIndex={-1} ref={box}>
-      <span role="status">{outcome?.text}</span>
+      <span role="status">
+        {outcome?.text}
+        {outcome?.kind === "saved" && outcome.warning && <b> {outcome.warning}</b>}
+      </span>
       {outcome?.earlier !== undefined && (
         <button
           type="button"

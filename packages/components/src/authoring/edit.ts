@@ -23,3 +23,9 @@ export const textOf = ({ part, base, source }: Edit): Text => ({
   source,
   original: part === "solution" ? solutionPrefix + base : base,
 });
+
+/** A starter or a solution is a whole file, which keeps its final newline. */
+export function withFinalNewline(edit: Edit): Edit {
+  const isDropped = edit.part !== "cell" && edit.base.endsWith("\n") && !edit.source.endsWith("\n");
+  return isDropped ? { ...edit, source: `${edit.source}\n` } : edit;
+}

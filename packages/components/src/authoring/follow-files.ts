@@ -1,6 +1,8 @@
 /** Changed code gives the page a new session. The author goes on there without a gap, because keys outside an editor are shortcuts. */
 import { useLayoutEffect, useReducer } from "react";
 import { flushSync } from "react-dom";
+import { copyValues } from "../diagram/fork/per-picture.ts";
+import { rememberedFaults } from "../diagram/fork/use-kept-faults.ts";
 import { changeBetween } from "../editor/undo-history.ts";
 import { cellAnchor } from "../page/anchors.ts";
 import { showLine } from "../page/show-line.ts";
@@ -18,6 +20,7 @@ type Place = {
 };
 
 let place: Place | null = null;
+let lastSession: CourseSession | null = null;
 
 /** By cell, the end of its last change. */
 const carets = new Map<string, number>();
@@ -27,6 +30,7 @@ export function FollowFiles(): null {
   const { session, saver } = useSaver(null);
   const [, renderAtOnce] = useReducer((count: number) => count + 1, 0);
   useLayoutEffect(() => {
+    if (lastSession !== null) keepMoves(lastSession, session);
     if (place !== null) resume(session, place);
     renderAtOnce(); // React then also runs the effects that open the editor, before the next key
     void saver.followFiles();
@@ -34,9 +38,16 @@ export function FollowFiles(): null {
     return () => {
       endNoting();
       place = placeIn(session, saver);
+      lastSession = session;
     };
   }, [session, saver]);
   return null;
+}
+
+/** The scene of an unchanged cell repeats its moves, if it still shows the same run. */
+function keepMoves({ store: from }: CourseSession, { store: to }: CourseSession): void {
+  for (const [id, { original }] of Object.entries(to.get().cells))
+    if (from.get().cells[id]?.original === original) copyValues(rememberedFaults, from, to, id);
 }
 
 function noteCarets({ store }: CourseSession): () => void {
@@ -85,7 +96,14 @@ function resume(session: CourseSession, { id, cell, isSolution, isInEditor }: Pl
         .cells[id]!.source.slice(0, carets.get(id) ?? 0)
         .split("\n");
       flushSync(() => showLine(id, lines.length, lines.at(-1)!.length + 1));
-    } else
-      (element ?? document).querySelector<HTMLElement>("[data-save-outcome]")?.focus({ preventScroll: true });
+    } else focusOutcome(element ?? document);
   });
+}
+
+function focusOutcome(within: ParentNode): void {
+  const outcome = within.querySelector<HTMLElement>("[data-save-outcome]");
+  // A narrow lab begins with its task in front of the code.
+  const pane = outcome?.closest(".lc-pane");
+  if (pane) flushSync(() => document.querySelector<HTMLElement>(`[aria-controls="${pane.id}"]`)?.click());
+  outcome?.focus({ preventScroll: true });
 }

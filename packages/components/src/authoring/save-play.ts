@@ -39,7 +39,11 @@ export async function saveFigure(
   if (typeof rewrite === "string") return saver.refuse(cell, "scene", rewrite);
   discard();
   const { fingerprint } = fork.execution;
-  await saveIf(scene, rewrite.after, ({ data }) => readExecution(data)?.fingerprint === fingerprint);
+  const isRight = ({ data }: Shown) => readExecution(data)?.fingerprint === fingerprint;
+  if (!(await tryCode(scene, rewrite.after, isRight))) return;
+  // The session knows the dependencies of a cell only once something has changed.
+  const labels = inputsOf(scene).map(({ label }) => label);
+  await saver.save(cell, "scene", labels.length === 0 ? undefined : words.tryInputs(labels));
 }
 
 /** Makes a winning play, and the values of the game's inputs, the solution of its goal. */
@@ -62,11 +66,13 @@ export async function saveSolution(
   const after = withSolution(source, goal.text, solution);
   if (after === null) return saver.refuse(cell, "scene", words.noGoal(`${solutionProperty(solution)},`));
   if (session.store.get().cells[cell]!.source !== source) return saver.refuse(cell, "scene", words.changed);
-  await saveIf(scene, after, (shown) => solutionsIn(shown).some((stored) => isSamePlay(stored, solution)));
+  const isRight = (shown: Shown) => solutionsIn(shown).some((stored) => isSamePlay(stored, solution));
+  if (await tryCode(scene, after, isRight)) await saver.save(cell, "scene");
 }
 
 /** The file must give the same run as the page, so no other code and no other input may differ from the lesson's. */
-function objectionTo({ session, saver, cell }: Scene, playedInputs: readonly string[]): string | null {
+function objectionTo(scene: Scene, playedInputs: readonly string[]): string | null {
+  const { session, saver, cell } = scene;
   const state = session.store.get();
   const edits = editsSeenBy(state, cell).map(({ id }) => id);
   const foreign = edits.map(saver.objectionTo).find((objection) => objection !== null);
@@ -75,14 +81,20 @@ function objectionTo({ session, saver, cell }: Scene, playedInputs: readonly str
   const other = edits.find((id) => id !== cell && state.references[id] === undefined);
   if (other !== undefined)
     return words.otherEdit(session.cells().find(({ id }) => id === other)?.title ?? other);
-  const input = chainOf(state, cell)
-    .flatMap((id) => (id in state.inputs && isInputChanged(state, id) ? [state.inputs[id]!] : []))
-    .find(({ name }) => !playedInputs.includes(name));
+  const input = inputsOf(scene).find(
+    ({ name }) => isInputChanged(state, inputId(name)) && !playedInputs.includes(name),
+  );
   return input === undefined ? null : words.otherInput(input.label);
 }
 
-/** Runs the cell with new code, and saves it if its picture is right. Otherwise the cell gets its earlier code again. */
-async function saveIf(scene: Scene, source: string, isRight: (picture: Shown) => boolean): Promise<void> {
+/** The inputs that a cell depends on, also through other cells. */
+function inputsOf({ session, cell }: Scene) {
+  const state = session.store.get();
+  return chainOf(state, cell).flatMap((id) => (Object.hasOwn(state.inputs, id) ? [state.inputs[id]!] : []));
+}
+
+/** Runs the cell with new code, and tells whether its picture is right. Otherwise it refuses the save and restores the code. */
+async function tryCode(scene: Scene, source: string, isRight: (picture: Shown) => boolean): Promise<boolean> {
   const { session, saver, cell, picture } = scene;
   const now = () => session.store.get().cells[cell]!;
   const before = now().source;
@@ -90,13 +102,17 @@ async function saveIf(scene: Scene, source: string, isRight: (picture: Shown) =>
   session.run(cell);
   await endOfRun(session.store, cell);
   const { run } = now();
-  if (now().source !== source) return saver.refuse(cell, "scene", words.changed);
+  if (now().source !== source) {
+    saver.refuse(cell, "scene", words.changed);
+    return false;
+  }
   const outputs = run.phase === "ended" && run.result.error === null ? run.result.outputs : [];
   const shown = outputs.flatMap((output) => (output.kind === "shown" ? [output.shown] : []))[picture];
-  if (shown !== undefined && isRight(shown)) return saver.save(cell, "scene");
+  if (shown !== undefined && isRight(shown)) return true;
   session.edit(cell, before);
   session.run(cell);
   saver.refuse(cell, "scene", words.otherRun);
+  return false;
 }
 
 function solutionsIn({ type, data }: Shown): StoredGoal["solution"][] {

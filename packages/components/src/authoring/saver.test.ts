@@ -123,6 +123,36 @@ test("an edit that the author gives up stays among the other versions", async ()
   expect([(await open()).saver.conflictOf("sum"), copies()]).toEqual([null, ["2;"]]);
 });
 
+test("a new edit hides a conflict, and saving it decides the conflict", async () => {
+  const { files, open, copies } = course();
+  await (await open()).type("2;");
+  files.cell = "3;";
+  const { saver, type, save } = await open();
+  await type("4;");
+  expect(saver.conflictOf("sum")).toBeNull();
+  await type("3;");
+  expect(saver.conflictOf("sum")).toMatchObject({ source: "2;", isShown: false });
+  await type("4;");
+  await save();
+  expect([files.cell, saver.conflictOf("sum"), copies()]).toEqual(["4;", null, ["2;"]]);
+  expect((await open()).saver.conflictOf("sum")).toBeNull();
+});
+
+test("a file keeps its final newline, and Undo adds none", async () => {
+  const { files, open } = course();
+  const { saver, done, type, save } = await open();
+  await type("const add = 2;\n", "add");
+  await save("add");
+  await done(saver.revert("add", saver.outcomeOf("add")!));
+  expect(files.start).toBe("const add = 0;");
+
+  files.start = "const add = 0;\n";
+  const page = await open();
+  await page.type("const add = 3;", "add");
+  expect(await page.save("add")).toBe("Saved to start.");
+  expect([files.start, page.saver.hasChange("add")]).toEqual(["const add = 3;\n", false]);
+});
+
 test("a copy that the file has got in another way is dropped", async () => {
   const { files, open, copies } = course();
   await (await open()).type("2;");

@@ -4,7 +4,7 @@ import { isEdited, setAside } from "../session/saved-work/cell-work.ts";
 import { databaseName } from "../session/saved-work/may-have-work.ts";
 import type { Texts } from "../session/saved-work/trust.ts";
 import { isLesson, type CourseSession } from "../session/session.ts";
-import { editOf, textOf, type Edit, type Part } from "./edit.ts";
+import { editOf, textOf, withFinalNewline, type Edit, type Part } from "./edit.ts";
 import { words } from "./words.ts";
 
 /** The part of a cell whose button the author has pressed. */
@@ -18,6 +18,8 @@ export type Outcome = {
   readonly source: string;
   /** The code that was replaced. */
   readonly earlier?: string;
+  /** What the author must check while this save is not undone. */
+  readonly warning?: string | undefined;
 };
 
 /** An edit that began with other code than its file has now. It is either on the screen, or set aside. */
@@ -101,13 +103,16 @@ export function createSaver(session: CourseSession, { ask, texts, outcomes, onCh
   }
 
   /** Writes a block whose cell shows `source`. The author may go on typing meanwhile. */
-  async function write(id: string, edit: Edit, trigger: Trigger, kind: "saved" | "undone") {
+  async function write(id: string, edit: Edit, about: Pick<Outcome, "kind" | "trigger" | "warning">) {
+    const { kind, trigger } = about;
     const { part, base, source: to } = edit;
     const { source: shown } = workOf(id);
     tell(id, { kind: "waiting", trigger, text: words.saving });
     const answer = await request(id, part, { from: base, to });
     if (answer.kind === "refused") return refuse(id, trigger, answer.reason);
     if (answer.kind === "conflict") return refuse(id, trigger, words.conflict(answer.place));
+    // Saving other code decides a conflict. The overtaken edit stays among the other versions.
+    if (overtakenEdit(id)?.part === part) texts.remove(overtakenKey(id));
     const now = shownEdit(id);
     if (now.source === shown) showFile(id, part, answer.source);
     else if (now.part === part && isEdited(workOf(id))) {
@@ -116,7 +121,7 @@ export function createSaver(session: CourseSession, { ask, texts, outcomes, onCh
       savedWork.save();
     }
     const text = kind === "saved" ? words.saved(answer.place) : words.restored(answer.place);
-    tell(id, { kind, trigger, text, earlier: base }, answer.source);
+    tell(id, { ...about, text, earlier: base }, answer.source);
   }
 
   /** Each request starts from the result of the one before it. */
@@ -157,7 +162,9 @@ export function createSaver(session: CourseSession, { ask, texts, outcomes, onCh
     },
 
     conflictOf(id: string): Conflict | null {
-      for (const [place, edit] of [shownEdit(id), overtakenEdit(id)].entries()) {
+      // An overtaken edit is offered only beside the file's code, and not beside a newer edit.
+      const overtaken = hasChange(id) ? undefined : overtakenEdit(id);
+      for (const [place, edit] of [shownEdit(id), overtaken].entries()) {
         const newest = edit && inFile(id, edit.part);
         if (edit !== undefined && newest !== undefined && newest !== edit.base && newest !== edit.source)
           return { ...edit, inFile: newest, isShown: place === 0 };
@@ -175,22 +182,22 @@ export function createSaver(session: CourseSession, { ask, texts, outcomes, onCh
     },
 
     /** Saves the code that a cell shows. Never rejects. */
-    save: (id: string, trigger: Trigger = "code") =>
+    save: (id: string, trigger: Trigger = "code", warning?: string) =>
       inTurn(async () => {
         if (!hasChange(id)) return;
         savedWork.save(); // a failure must leave the edit in the browser
         const objection = objectionTo(id);
         if (objection !== null) return refuse(id, trigger, objection);
-        await write(id, shownEdit(id), trigger, "saved");
+        await write(id, withFinalNewline(shownEdit(id)), { kind: "saved", trigger, warning });
       }),
 
     /** Writes the code back that this save has replaced. */
     revert: (id: string, outcome: Outcome) =>
       inTurn(async () => {
-        const { kind, trigger, source, earlier } = outcome;
+        const { kind, trigger, source, earlier, warning } = outcome;
         if (outcomes.get(id) !== outcome || earlier === undefined) return;
         const edit = { part: shownEdit(id).part, base: source, source: earlier };
-        await write(id, edit, trigger, kind === "saved" ? "undone" : "saved");
+        await write(id, edit, { kind: kind === "saved" ? "undone" : "saved", trigger, warning });
       }),
 
     /** Shows the solution of an exercise in place of its starter. An edit of the starter is set aside. */

@@ -1,4 +1,4 @@
-import { memo, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from "react";
+import { memo, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { AskPictureContext, ShownByContext, type AskPicture } from "../diagram/context.ts";
 import { addGames } from "../diagram/opponent/games.ts";
 import { SweepUnderWay } from "../diagram/shown/shown-view.tsx";
@@ -26,7 +26,8 @@ export function CellOutput({ id, recorded }: CellOutputProps) {
   const { session, project, about, state } = useNotebook(id);
   const { run } = state.cells[id]!;
   const isRunning = run.phase === "running";
-  const { outputs, error, isOld, isInterrupted } = shownOf(state, id, recorded);
+  const steady = useSteady(recorded);
+  const { outputs, error, isOld, isInterrupted } = shownOf(state, id, steady);
   const hasContent = outputs.length > 0 || (error !== null && !isInterrupted);
   const origin = hasContent && isLesson(session) ? originOf(state, id) : null;
   // An output that only waits for the reader's code stays readable, and its note says so.
@@ -111,6 +112,17 @@ type Content = Pick<CellResult, "outputs" | "error"> & {
   /** The error is that of a later run, which was cut short. */
   readonly isInterrupted: boolean;
 };
+
+/** Each refresh under `lightcone dev` brings a copy of the recording. Pictures begin again with new outputs, so equal ones are not new. */
+function useSteady(recorded: CellResult | null): CellResult | null {
+  const [held, hold] = useState({ given: recorded, steady: recorded });
+  if (held.given === recorded) return held.steady;
+  const { outputs } = held.steady ?? noResult;
+  const isEqual = recorded !== null && JSON.stringify(recorded.outputs) === JSON.stringify(outputs);
+  const steady = isEqual ? { ...recorded, outputs } : recorded;
+  hold({ given: recorded, steady });
+  return steady;
+}
 
 /** The previous outputs stay until a run produces something new. */
 function shownOf(state: LessonState, id: string, recorded: CellResult | null): Content {

@@ -6,6 +6,9 @@ import { PictureIndexContext, ShownByContext } from "../context.ts";
 /** The values of one cell's pictures, by their indexes. */
 type Pictures<Value> = { all: ReadonlyMap<number, Value>; readonly listeners: Set<() => void> };
 
+/** By the store of a notebook, and then by cell. */
+export type Notebooks<Value> = WeakMap<object, Map<string, Pictures<Value>>>;
+
 export type PerPicture<Value> = {
   readonly all: ReadonlyMap<number, Value>;
   readonly own: Value | undefined;
@@ -13,8 +16,7 @@ export type PerPicture<Value> = {
 };
 
 /** Creates a hook that keeps one value for each picture, for as long as its notebook is open. */
-export function perPicture<Value>(): () => PerPicture<Value> {
-  const notebooks = new WeakMap<object, Map<string, Pictures<Value>>>();
+export function perPicture<Value>(notebooks: Notebooks<Value> = new WeakMap()): () => PerPicture<Value> {
   return function usePerPicture() {
     const [alone] = useState({});
     const store = useContext(NotebookContext)?.session.store;
@@ -22,14 +24,24 @@ export function perPicture<Value>(): () => PerPicture<Value> {
     const picture = useContext(PictureIndexContext);
     const { get, set, subscribe } = useMemo(() => {
       const notebook = cell === undefined ? alone : (store ?? alone);
-      const cells = notebooks.get(notebook) ?? new Map<string, Pictures<Value>>();
-      const pictures = cells.get(cell ?? "") ?? { all: new Map(), listeners: new Set() };
-      notebooks.set(notebook, cells.set(cell ?? "", pictures));
-      return accessTo(pictures, picture);
+      return accessTo(picturesIn(notebooks, notebook, cell ?? ""), picture);
     }, [alone, store, cell, picture]);
     const all = useSyncExternalStore(subscribe, get, get);
     return { all, own: all.get(picture), set };
   };
+}
+
+/** Gives the pictures of a cell the values that they had in another notebook. */
+export function copyValues<Value>(notebooks: Notebooks<Value>, from: object, to: object, cell: string): void {
+  for (const [picture, value] of picturesIn(notebooks, from, cell).all)
+    accessTo(picturesIn(notebooks, to, cell), picture).set(value);
+}
+
+function picturesIn<Value>(notebooks: Notebooks<Value>, notebook: object, cell: string): Pictures<Value> {
+  const cells = notebooks.get(notebook) ?? new Map<string, Pictures<Value>>();
+  const pictures = cells.get(cell) ?? { all: new Map(), listeners: new Set() };
+  notebooks.set(notebook, cells.set(cell, pictures));
+  return pictures;
 }
 
 const accessTo = <Value>(pictures: Pictures<Value>, picture: number) => ({

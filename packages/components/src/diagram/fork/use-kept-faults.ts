@@ -1,7 +1,7 @@
 import type { PictureFaults } from "@lightcone/lessons/notebook";
 import { useContext } from "react";
 import { KeptFaultsContext, PictureIndexContext, ShownByContext } from "../context.ts";
-import { perPicture } from "./per-picture.ts";
+import { type Notebooks, perPicture } from "./per-picture.ts";
 
 export type Faults = Omit<PictureFaults, "cell" | "picture">;
 
@@ -18,7 +18,9 @@ export const shownEdits = new WeakSet<Faults["edits"]>();
 
 const isShown = (faults: Faults | null | undefined) => !!faults && shownEdits.has(faults.edits);
 
-const useRemembered = perPicture<Faults>();
+export const rememberedFaults: Notebooks<Faults> = new WeakMap();
+
+const useRemembered = perPicture(rememberedFaults);
 
 export function useKeptFaults(): KeptFaults {
   const page = useContext(KeptFaultsContext);
