@@ -56,6 +56,26 @@ describe.each(["md", "mdx"])("private notes in .%s", (ending) => {
     ]);
   });
 
+  test.each([
+    '<div class="notes">x</div>',
+    '<aside className="small notes">x</aside>',
+    '<div className={"speaker-notes"}>x</div>',
+    '<section data-notes="Say it">x</section>',
+    '<div data-type="notes">x</div>',
+  ])("%s stays public, with a warning", (text) => {
+    expect(lesson(`${text}\n\n<div data-slide="b"></div>`).warnings).toMatchObject([
+      { line: 6, severity: "warning", message: expect.stringContaining("readers will see") },
+      { line: 8 },
+    ]);
+    expect(lesson(text).warnings).toHaveLength(1);
+  });
+
+  test.each([
+    '<div class="note footnotes hidden">x</div>',
+    '<div data-side="left" data-size="hidden" id="notes" title="my notes here">x</div>',
+    '`<div data-silde="notes">` and `<div class="notes">`',
+  ])("%s is not taken for notes", (text) => expect(lesson(text).warnings ?? []).toEqual([]));
+
   test("a sentence may mention the attribute", () => {
     expect(lesson("Set data-slide=3, as the data-slides note says.").warnings ?? []).toEqual([]);
   });
@@ -70,6 +90,12 @@ describe.each(["md", "mdx"])("private notes in .%s", (ending) => {
     ['<div data-slide={\n"notes"}>\n\nx\n\n</div>', 6, "is not a mark"],
     ['<div data-slid="notes">\n\nx\n\n</div>', 6, "is not a mark"],
     ['<div data-slides="notes">\n\nx\n\n</div>', 6, "is not a mark"],
+    ['<div data-silde="notes">\n\nx\n\n</div>', 6, '`data-silde="notes"` is not a mark'],
+    ['<div dta-slide="private">\n\nx\n\n</div>', 6, "is not a mark"],
+    ['<div daat-sldie="notes">\n\nx\n\n</div>', 6, "is not a mark"],
+    ['<div slide="notes">\n\nx\n\n</div>', 6, "is not a mark"],
+    ["<div data-notes>\n\nx\n\n</div>", 6, "`data-notes` is not a mark"],
+    ["<div data-slide-notes>\n\nx\n\n</div>", 6, "is not a mark"],
     ["<div data-slide notes>\n\nx\n\n</div>", 6, "is not a mark"],
     ["<div data-slide=“notes”>\n\nx\n\n</div>", 6, "is not a mark"],
     ['<div data-slide="notes">\n\nx', 6, "never closed"],
