@@ -1,4 +1,4 @@
-import { isError, isIncluded, type CourseLesson } from "@lightcone/lessons";
+import { isError, isIncluded, type CourseLesson, type LessonIR } from "@lightcone/lessons";
 import { nameProblems } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
 import { isOwnCourse } from "../compare/own-course.ts";
@@ -6,6 +6,7 @@ import { isCheckedByRelease } from "../course/course-files.ts";
 import { driftOf } from "../drift.ts";
 import { drillDrift, writeDrills } from "../drills/drill-recording.ts";
 import { drawingProblems } from "./drawing-problems.ts";
+import { privateNoteProblems } from "./private-notes.ts";
 import { choiceDrift, writeChoices } from "./recorded-choices.ts";
 import { runLesson, type CheckContext } from "./run-lesson.ts";
 import { judgedDrift, readJudged, writeJudged } from "../exercises/exercise-recording.ts";
@@ -48,11 +49,13 @@ export async function checkLesson(context: CheckContext, entry: CourseLesson): P
   if (!course.ok) return course;
   if (!references.ok) return references;
   if (!loaded.ok) return loaded;
-  const named = [
-    ...(loaded.value.warnings ?? []),
-    ...nameProblems(loaded.value, course.value, references.value),
-    ...(await deadLinks(loaded.value, references.value)),
+  const problemsOf = async (text: LessonIR) => [
+    ...(text.warnings ?? []),
+    ...nameProblems(text, course.value, references.value),
+    ...(await deadLinks(text, references.value)),
   ];
+  const inPublic = await problemsOf(loaded.value);
+  const named = [...inPublic, ...(await privateNoteProblems(reader, entry, inPublic, problemsOf))];
   if (isIncluded(entry.path) && isCheckedByRelease(reader.folder, context) && !named.some(isError))
     return { ok: true, results: [], isSkipped: true, warnings: named };
   const run = await runLesson({ ...context, course: reader }, loaded.value, {
