@@ -82,9 +82,16 @@ export function listedSteps({ steps, decisive }: SharedStory): ListedStep[] {
   return told.map((step, place) => ({ ...step, number: from + place + 1 }));
 }
 
+/** A game's task appears once, with a label. After a caption, it would seem to describe that step. */
 export function captionList(story: SharedStory): Markup {
   const steps = listedSteps(story);
-  const items = steps.map((step) => html("li", {}, ...captionOf(step)));
+  const opening = story.steps[0]!.stress;
+  const task = opening?.tone === "plain" ? opening.text : null;
+  const items = steps.map((step, place) => {
+    const label = place === 0 && task !== null && html("b", "lc-sc-task", `Your task: ${task} `);
+    const caption = step.stress?.text === task ? [`${step.words()} `] : captionOf(step);
+    return html("li", {}, label, ...caption);
+  });
   return html("ol", { class: "lc-sc-captions", start: steps[0]!.number }, ...items);
 }
 

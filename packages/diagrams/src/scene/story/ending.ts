@@ -83,6 +83,13 @@ function statusWords({ text, moves, missed }: StoredGoal, { turns, isOutsideRule
 
 const MOST_FACTS = 3;
 
+/** The first facts, and the number of the others. */
+function factWords(facts: readonly string[], noun: string): string {
+  const others = facts.length - MOST_FACTS;
+  const rest = others > 0 ? [`And ${plainCount(others, `more ${noun}`)}.`] : [];
+  return [...facts.slice(0, MOST_FACTS), ...rest].join(" ");
+}
+
 /** The outcome of a play: what clients have heard since the last move, the faults that remain, and what has changed. */
 function playWords(staging: Staging, { turns }: Change): string {
   const { execution, layout, servers } = staging;
@@ -98,7 +105,7 @@ function playWords(staging: Staging, { turns }: Change): string {
     ...cuts.slice(-1).map(({ from, to }) => `${names(from)} cannot reach ${names(to)}.`),
     ...changeWords(staging, nodesAt(staging, since.event), after),
   ];
-  return facts.slice(0, MOST_FACTS).join(" ") || "The nodes show the same as before.";
+  return factWords(facts, "change") || "The nodes show the same as before.";
 }
 
 /** Only a standard request is known to expect an answer. */
@@ -143,5 +150,5 @@ function differenceWords(staging: Staging, original: Staging): string {
   ];
   return differences.length === 0
     ? "In the end, your change made no difference to what the nodes show."
-    : `The run ends differently. ${differences.slice(0, MOST_FACTS).join(" ")}`;
+    : `The run ends differently. ${factWords(differences, "node")}`;
 }

@@ -101,6 +101,30 @@ test("the outcome of a change ends a shared story, although another run takes lo
   expect(shared.steps.at(-1).micros).toBe(panels[1].story.steps.at(-1).micros);
 });
 
+test.each([
+  [4, "D: value none."],
+  [5, "D: value none. And 1 more node."],
+  [6, "D: value none. And 2 more nodes."],
+])("the outcome of a change among %i nodes counts those that it does not name", (nodes, end) => {
+  const writes = scripted([{ client: "Ann", atMs: 5, at: "A", operation: { f: "write", value: 7 } }]);
+  const { captions } = play(simulate(eager, { nodes, model, workload: writes }), "Cut A off");
+  expect(captions.at(-1)).toBe(`The run ends differently. B: value none. C: value none. ${end}`);
+});
+
+test("the outcome of a play counts the changes that it does not name", () => {
+  const moves = { write: { client: "Ann", at: "A", operation: { f: "write", value: 7 } } };
+  const { captions } = play(simulate(eager, { nodes: 5, model }).drawn({ moves }), "write");
+  expect(captions.at(-1)).toMatch(/B: value 7\. And 3 more changes\.$/);
+});
+
+test("a printed game states its task once, before its steps", () => {
+  const printed = renderHtml(
+    stillScene(executionOf(runWith().drawn({ goal: { text: "Stop B.", atEnd: () => false } }))),
+  );
+  expect(printed).toContain('<li><b class="lc-sc-task">Your task: Stop B. </b>');
+  expect(printed.split("Stop B.")).toHaveLength(2);
+});
+
 test("a still scene has no script, and a reader's text stays text", () => {
   const evil = "<script>alert(1)</script>";
   const page = renderHtml(
