@@ -1,10 +1,15 @@
 /** The slides of an instructor's notes. */
+import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
 import { serveCourse } from "@lightcone/site-builder";
 import { expect, test as base } from "./course.ts";
 import { eachSlide, projector } from "./slides.ts";
+
+const command = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
 
 const rules = Array.from({ length: 30 }, (_, n) => `Rule ${n}`);
 const lines = Array.from({ length: 50 }, (_, n) => `send(${n})`);
@@ -19,6 +24,21 @@ const notes = [
   `## Code\n\n\`\`\`ts\n${lines.join("\n")}\n\`\`\``,
   "## Quiz\n\n<details>\n<summary>How many?</summary>\n\n```ts cell id=answer\n6 * 7\n```\n\n</details>",
 ].join("\n\n");
+const related = [
+  "---\ntitle: Costs\nsummary: Week three\n---",
+  'export const Bar = ({ n }) => <svg role="img" aria-label={`${n} messages`} viewBox="0 0 300 20"><rect width={n} height="20" /></svg>;',
+  '## Messages\n\n<Slider name="size" label="Nodes" min={2} max={5} value={3} />',
+  "```ts cell id=all\nsize * size\n```",
+  '<Figure caption="All messages">\n\n<Bar n={cells.all} />\n\n</Figure>',
+  "```ts cell id=cost\nconst others = size - 1;\n2 * others\n```",
+  "```ts cell id=fixed\n6 * 7\n```",
+  '## Practice\n\n<Drill id="count" title="Count" />',
+].join("\n\n");
+const drill = `import { defineDrill, field } from "lightcone/checkers/drill";
+export default defineDrill((random) => {
+  const n = random.integer(3, 40);
+  return { question: \`Double \${n}.\`, fields: { m: field.number({ label: "Result", key: 2 * n }) }, worked: "Add." };
+});`;
 const lessons = ["md", "mdx"].map((slug) => ({ slug, path: `${slug}/lesson.${slug}` }));
 
 const test = base.extend<{ url: string }>({
@@ -27,13 +47,19 @@ const test = base.extend<{ url: string }>({
     const course = {
       title: "Notes",
       description: "Notes.",
-      parts: [{ title: "Time", summary: "All.", lessons }],
+      parts: [
+        { title: "Time", summary: "All.", lessons: [...lessons, { slug: "costs", path: "costs.mdx" }] },
+      ],
     };
     await writeFile(join(folder, "course.json"), JSON.stringify(course));
     for (const { slug, path } of lessons) {
       await mkdir(join(folder, slug));
       await writeFile(join(folder, path), notes);
     }
+    await writeFile(join(folder, "costs.mdx"), related);
+    await mkdir(join(folder, "drills"));
+    await writeFile(join(folder, "drills", "count.ts"), drill);
+    await promisify(execFile)(process.execPath, [command, "record", "--lesson", "costs"], { cwd: folder });
     const served = await serveCourse({ folder, shownAs: "", live: true });
     await use(served.url);
     await served.close();
@@ -73,4 +99,27 @@ test("notes in Markdown and MDX show every line once, and follow the author's ma
     expect(quiz).toContainEqual(["Quiz", "6 * 7"]);
     expect(slides.slice(8).flatMap((slide) => slide.slice(1))).toEqual([...rules, ...lines]);
   }
+});
+
+test("a slide borrows the inputs that it follows, and a short value keeps its code", async ({
+  page,
+  url,
+}) => {
+  const slider = page.getByRole("slider");
+  const cost = page.locator("#cell-cost");
+  await page.goto(`${url}lessons/costs/#slide=cell-cost`);
+  await expect(page.locator(".lc-slide-bar")).toBeVisible();
+  await expect(cost.locator(".lc-code")).toBeVisible();
+  await slider.press("ArrowRight");
+  await expect(cost.locator(".lc-output")).toHaveText("6");
+  await page.keyboard.press("PageUp");
+  await expect(slider).toBeHidden();
+  await page.keyboard.press("PageUp");
+  await slider.press("ArrowRight");
+  await expect(page.getByRole("img", { name: "25 messages" })).toBeInViewport();
+  await page.goto(`${url}lessons/costs/#slide=cell-fixed`);
+  await expect(page.locator("#cell-fixed .lc-output")).toBeVisible();
+  await expect(slider).toBeHidden();
+  await page.keyboard.press("PageDown");
+  await expect(page.locator(".lc-slide-title")).toHaveText(/^Practice\s*Count$/);
 });

@@ -1,4 +1,5 @@
 /** Gives the data of inputs and cells to an author's component, and tells the reader when it is not the current data. */
+import { inputId } from "@lightcone/notebook/inputs";
 import { type ReactNode, type RefObject, useContext, useRef, useSyncExternalStore } from "react";
 import { questionAnchor } from "../page/anchors.ts";
 import { NotebookContext } from "../page/context.ts";
@@ -38,8 +39,15 @@ export function OwnDrawing({ reads, recorded, isInline, draw }: OwnDrawingProps)
     .flatMap((id) => predictionOf(session.lesson, id) ?? [])
     .find((question) => givenIn(question, state?.answers[question.id]) === null);
   const Box = isInline ? "span" : "div";
+  const followed = reads.map(({ from, name }) => (from === "inputs" ? inputId(name) : name));
   return (
-    <Box className="lc-own" ref={box} data-old={lags.length > 0} data-waits={prediction !== undefined}>
+    <Box
+      className="lc-own"
+      ref={box}
+      data-old={lags.length > 0}
+      data-waits={prediction !== undefined}
+      data-follows={followed.join(" ")}
+    >
       {prediction && (
         <Box className="lc-own-cover" lang="en">
           <a href={`#${questionAnchor(prediction.id)}`}>

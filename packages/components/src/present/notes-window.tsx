@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import type { QuestionData } from "../session/lesson.ts";
+import type { Lesson } from "../session/lesson.ts";
 import { addressOf } from "./address.ts";
 import { commandOf } from "./keys.ts";
 import type { RemoteCommand, Report } from "./link.ts";
@@ -11,7 +11,7 @@ import { openScreen } from "./screen.ts";
 import { request, useReport } from "./use-report.ts";
 
 /** The presenter's window: the notes, the position and the next slide. Its keys go to the window with the slides. */
-export function NotesWindow({ questions }: { readonly questions: readonly QuestionData[] }) {
+export function NotesWindow({ data }: { readonly data: Lesson }) {
   const title = useRef<HTMLHeadingElement>(null);
   const notes = useRef<HTMLDivElement>(null);
   const next = useRef<HTMLDivElement>(null);
@@ -35,7 +35,7 @@ export function NotesWindow({ questions }: { readonly questions: readonly Questi
     press.stopPropagation();
     if (command !== "leave" && command !== "notes") run(command);
   });
-  const readSlides = useEffectEvent((lesson: Element) => outline(lesson, questions));
+  const readSlides = useEffectEvent((lesson: Element) => outline(lesson, data));
   useEffect(() => {
     const lesson = title.current!.closest("article")!;
     const places = { notes: notes.current!, next: next.current! };

@@ -24,5 +24,5 @@ export function Slides() {
   const { session } = useLesson(null);
   const loaded = useLoaded(useIsPresenting(), () => import("./presenter.tsx"));
   if (loaded === "failed") return <p role="alert">{words.notLoaded}</p>;
-  return loaded && <loaded.Presenter questions={session.lesson.questions ?? []} />;
+  return loaded && <loaded.Presenter data={session.lesson} />;
 }

@@ -1,6 +1,7 @@
 /** Chooses the slides of a lesson from its rendered page, so MDX, Markdown and authors' components need no second text. */
 import { cellAnchor, questionAnchor } from "../page/anchors.ts";
-import type { QuestionData } from "../session/lesson.ts";
+import type { Lesson } from "../session/lesson.ts";
+import { inputLender } from "./lent-inputs.ts";
 
 export type View = "title" | "heading" | "text" | "question" | "answer" | "code" | "output" | "edit";
 
@@ -14,9 +15,11 @@ export type Slide = {
   readonly opens?: { readonly id: string; readonly heading: Element };
   /** What the lecturer may say: the paragraphs that the slides leave out, and private notes. */
   readonly notes: readonly Element[];
+  /** The inputs of other cells that its output or its drawings follow. */
+  readonly inputs: readonly Element[];
 };
 
-type Draft = Omit<Slide, "notes">;
+type Draft = Omit<Slide, "notes" | "inputs">;
 
 const headings = "h1, h2, h3, h4";
 const questions = ".lc-quiz, .lc-drill, .lc-question, .lc-misconception";
@@ -28,9 +31,10 @@ const asides = "[data-slide=skip], [data-slide=notes]";
 const leftOut = `[hidden], [popover], script, style, link, :is(a, span, div, p):empty,
   .lc-sidenote, .lc-references, h2:has(+ .lc-references), [data-footnotes]`;
 
-export function outline(lesson: Element, asked: readonly QuestionData[]): Slide[] {
+export function outline(lesson: Element, data: Lesson): Slide[] {
   const text = blocksIn(lesson.querySelector(".prose")!);
-  for (const { id, cell } of asked) if (cell !== null) moveBefore(text, questionAnchor(id), cellAnchor(cell));
+  for (const { id, cell } of data.questions ?? [])
+    if (cell !== null) moveBefore(text, questionAnchor(id), cellAnchor(cell));
   const blocks = text.filter((block) => !block.matches(asides));
   const head = lesson.querySelector(".lesson-head")!;
   const drafts: Draft[] = [{ id: "title", view: "title", title: null, blocks: [head] }];
@@ -38,7 +42,12 @@ export function outline(lesson: Element, asked: readonly QuestionData[]): Slide[
     drafts.push(...slidesOfSection(section, head.querySelector("h1")));
   const slides = withoutBareHeadings(numbered(drafts), blocks);
   const notes = notesOf(slides, text);
-  return slides.map((slide) => ({ ...slide, notes: [...notes.get(slide)!] }));
+  const inputsFor = inputLender(blocks, data);
+  return slides.map((slide) => ({
+    ...slide,
+    notes: [...notes.get(slide)!],
+    inputs: slide.view === "output" || slide.view === "text" ? inputsFor(slide.blocks) : [],
+  }));
 }
 
 function numbered(slides: readonly Draft[]): Draft[] {
@@ -217,6 +226,14 @@ const buttons =
 
 export const isLeadIn = (block: Element): boolean =>
   block.matches("p") && block.textContent.trim().endsWith(":");
+
+/** A short value keeps its few lines of code above it. */
+export function keepsCode({ view, blocks }: Slide): boolean {
+  if (view !== "output" || !viewsOf(blocks[0]!).includes("code")) return false;
+  const lines = blocks[0]!.querySelectorAll(".lc-program .line").length;
+  const printed = blocks[0]!.querySelector(".lc-output")!.textContent.trim();
+  return lines > 0 && lines <= 5 && printed.length <= 160 && printed.split("\n").length <= 3;
+}
 
 function viewsOf(block: Element): View[] {
   if (block.matches(questions)) return ["question", "answer"];

@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useRef, useState, useSyncExternalStore } fro
 import { createPortal } from "react-dom";
 import { questionAnchor } from "../page/anchors.ts";
 import { onAddress } from "../presenting.ts";
-import type { QuestionData } from "../session/lesson.ts";
+import type { Lesson } from "../session/lesson.ts";
 import { type Command, commandOf } from "./keys.ts";
 import { isNotesWindow } from "./link.ts";
 import { NotesWindow } from "./notes-window.tsx";
@@ -17,18 +17,18 @@ import "../styles/slide-text.css";
 import "../styles/slide-cells.css";
 import "../styles/slide-notes.css";
 
-type Props = { readonly questions: readonly QuestionData[] };
+type Props = { readonly data: Lesson };
 
 /** Shows the lesson of this page as slides, or as their notes, for as long as it is mounted. */
-export function Presenter({ questions }: Props) {
+export function Presenter({ data }: Props) {
   const isForNotes = useSyncExternalStore(onAddress, isNotesWindow);
   return (
     <>
-      {questions.map((question) => {
+      {data.questions?.map((question) => {
         const place = document.getElementById(questionAnchor(question.id));
         return place && createPortal(<RoomQuestion question={question} />, place, question.id);
       })}
-      {isForNotes ? <NotesWindow questions={questions} /> : <Projector questions={questions} />}
+      {isForNotes ? <NotesWindow data={data} /> : <Projector data={data} />}
     </>
   );
 }
@@ -36,7 +36,7 @@ export function Presenter({ questions }: Props) {
 const blocked = "The browser has blocked the presenter's window. Allow pop-ups, and press P.";
 
 /** The window that the audience sees. */
-function Projector({ questions }: Props) {
+function Projector({ data }: Props) {
   const title = useRef<HTMLHeadingElement>(null);
   const show = useRef<Show>(null);
   const [at, setAt] = useState<Position | null>(null);
@@ -68,7 +68,7 @@ function Projector({ questions }: Props) {
       document.activeElement.closest<HTMLElement>(".prose")!.focus();
     else commands[command]();
   });
-  const readSlides = useEffectEvent((lesson: Element) => outline(lesson, questions));
+  const readSlides = useEffectEvent((lesson: Element) => outline(lesson, data));
   useEffect(() => {
     const lesson = title.current!.closest("article")!;
     const started = startShow(openScreen(lesson, title.current!), () => readSlides(lesson), setAt);

@@ -2,7 +2,7 @@
  * Puts one slide on the screen. The lesson's elements stay in place, so cells keep their state: attributes hide the
  * others, and a transform enlarges the rest, including the labels of pictures.
  */
-import type { Slide } from "./outline.ts";
+import { keepsCode, type Slide } from "./outline.ts";
 import { partsOf } from "./parts.ts";
 
 export type Size = { readonly width: number; readonly height: number };
@@ -22,11 +22,35 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
   const always = marks();
   const ofSlide = marks();
   const ofPart = marks();
+  const ofInputs = marks();
+  let shown: Slide | null = null;
   always.set(root, "data-presenting");
   always.set(lesson, "data-screen");
   // A hidden picture would never load, and so be missing on paper.
   for (const image of body.querySelectorAll("img")) image.loading = "eager";
   const shrinkTo = (share: number) => lesson.style.setProperty("--fit", share.toFixed(2));
+
+  function reveal(block: Element, { set }: ReturnType<typeof marks>): void {
+    set(block, "data-on-slide");
+    for (const outer of around(block, lesson).slice(1)) {
+      set(outer, "data-around-slide");
+      if (outer.matches("details") && !block.matches("summary")) set(outer, "open");
+    }
+  }
+  /** False if the content still overflows at the share `least`. */
+  function shrinkToFit(least: number): boolean {
+    const boxes = [
+      body,
+      ...body.querySelectorAll(
+        "[data-on-slide].lc-table, [data-on-slide] :is(.lc-table, pre[data-language], div:has(> svg[id^=mermaid]))",
+      ),
+    ];
+    for (let share = 1; share > least - 0.01; share -= 0.04) {
+      shrinkTo(share);
+      if (!boxes.some(overflows)) return true;
+    }
+    return false;
+  }
 
   return {
     lesson,
@@ -39,19 +63,14 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
       root.style.setProperty("--slide-height", `${height / scale}px`);
     },
     show(slide: Slide): void {
+      shown = slide;
+      ofInputs.clear();
       ofSlide.clear();
       ofSlide.set(lesson, "data-view", slide.view);
-      const section = slide.opens?.heading === slide.title ? null : slide.opens?.heading;
-      title.replaceChildren(
-        ...titleParts(section, "lc-slide-section"),
-        ...titleParts(slide.title, "lc-slide-name"),
-      );
+      if (keepsCode(slide)) ofSlide.set(lesson, "data-with-code");
+      title.replaceChildren(...titleOf(slide));
       for (const block of slide.blocks) {
-        ofSlide.set(block, "data-on-slide");
-        for (const outer of around(block, lesson).slice(1)) {
-          ofSlide.set(outer, "data-around-slide");
-          if (outer.matches("details") && !block.matches("summary")) ofSlide.set(outer, "open");
-        }
+        reveal(block, ofSlide);
         const folded = block.matches("details") ? block : block.querySelector(":scope > details");
         if (folded && (block.matches(".lc-finding") || slide.view === "answer" || slide.view === "edit"))
           ofSlide.set(folded, "open");
@@ -75,24 +94,37 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
         const outermost = around(piece, lesson).findLast((element) => !needed.has(element));
         if (outermost) ofPart.set(outermost, "data-other-part");
       }
-      const boxes = [
-        body,
-        ...body.querySelectorAll(
-          "[data-on-slide].lc-table, [data-on-slide] :is(.lc-table, pre[data-language], div:has(> svg[id^=mermaid]))",
-        ),
-      ];
-      const overflows = (box: Element) =>
-        box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1;
-      shrinkTo(1);
-      for (let share = 0.96; share > least - 0.01 && boxes.some(overflows); share -= 0.04) shrinkTo(share);
+      const { view, inputs } = shown!;
+      const lent = view === "edit" ? [] : inputs;
+      for (const group of lent) reveal(group, ofInputs);
+      // Borrowed inputs give way to a large output, unless they are in use.
+      if (lent.length > 0 && view === "output" && !lent.some((group) => group.matches(":focus-within"))) {
+        if (shrinkToFit(Math.max(least, leastUndivided.automatic))) return;
+        ofInputs.clear();
+      }
+      shrinkToFit(least);
     },
     close(): void {
-      for (const each of [ofPart, ofSlide, always]) each.clear();
+      for (const each of [ofInputs, ofPart, ofSlide, always]) each.clear();
     },
   };
 }
 
-function titleParts(source: Element | null | undefined, className: string): Element[] {
+const overflows = (box: Element) =>
+  box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1;
+
+/** The title follows the heading of the section that the slide opens, and does not repeat it. */
+function titleOf({ title, opens }: Slide): Element[] {
+  const wordsOf = (element: Element | null | undefined) =>
+    element?.textContent.trim().toLowerCase().replace(/s$/, "");
+  const name = titleParts(title, "lc-slide-name");
+  if (opens === undefined || wordsOf(opens.heading) === wordsOf(title)) return name;
+  const kind = name[0]?.querySelector(".lc-kind");
+  if (wordsOf(kind) === wordsOf(opens.heading)) kind?.remove();
+  return [...titleParts(opens.heading, "lc-slide-section"), ...name];
+}
+
+function titleParts(source: Element | null, className: string): Element[] {
   if (!source) return [];
   const part = Object.assign(document.createElement("span"), { className });
   part.append(...source.cloneNode(true).childNodes);
