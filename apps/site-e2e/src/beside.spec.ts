@@ -136,8 +136,11 @@ test("Monaco marks a step until the reader types", async ({ course, page }) => {
   await code.scene.button("Next").click();
   const label = code.locator.locator(".lc-ran-label");
   expect(await label.evaluate((each) => getComputedStyle(each, "::after").content)).toBe('"A ran this"');
-  const line = await code.locator.locator(".view-line", { hasText: "onTimer" }).boundingBox();
-  expect((await code.locator.locator(".lc-ran-edge").boundingBox())!.y).toBe(line!.y);
+  // Monaco replaces a line when it has colored it.
+  await expect(async () => {
+    const line = await code.locator.locator(".view-line", { hasText: "onTimer" }).boundingBox();
+    expect((await code.locator.locator(".lc-ran-edge").boundingBox())!.y).toBe(line!.y);
+  }).toPass();
   await code.edit();
   await page.keyboard.press("Enter");
   await expect(code.locator.locator(".lc-ran")).toHaveCount(0);
