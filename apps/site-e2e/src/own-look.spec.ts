@@ -90,7 +90,17 @@ test("no page of another course tells of this one", async ({ own }) => {
   const parts = (await (await fetch(`${own.url}pages.json`)).json()) as Record<"pages" | "files", string[]>;
   // The manual of the platform is the same in every course, and it names the platform.
   const isOwn = (path: string) => !path.startsWith("/docs/");
-  const pages = ["/", "/lessons/dial/", "/map/", "/notebook/", "/check/", "/licenses/", "/embed/notebook/"];
+  const pages = [
+    "/",
+    "/lessons/dial/",
+    "/map/",
+    "/review/",
+    "/review/key-points/",
+    "/notebook/",
+    "/check/",
+    "/licenses/",
+    "/embed/notebook/",
+  ];
   expect(parts.pages.filter((path) => isOwn(path) && !path.startsWith("/embed/dial/"))).toEqual(pages);
   for (const path of [...parts.pages, ...parts.files].filter(isOwn)) {
     const response = await fetch(new URL(path, own.url));
