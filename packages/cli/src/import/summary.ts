@@ -36,7 +36,10 @@ export function summaryOf(outcome: Outcome, notices: readonly Notice[]): string[
     `  Skipped:      ${skipped.size}${others.length > 0 ? `, and ${counted(others.length, "file")} that no note uses (${kindsOf(others)})` : ""}`,
     `  Needs a look: ${changed.size + outcome.orphans}${trimmed.size > 0 ? `. Hidden parts were left out of ${counted(trimmed.size, "note")}` : ""}`,
     ...(outcome.hasDoubts
-      ? ['To publish a draft, import again with `--publish FILE`, or remove "draft: true" from its copy.']
+      ? [
+          "A draft may show what its original hid, so read it first.",
+          'To publish a draft, import again with `--publish FILE`, or remove "draft: true" from its copy.',
+        ]
       : []),
     ...(hosts.length > 0
       ? [`To show the pictures of other hosts, add to course.json: "allowedHosts": ${JSON.stringify(hosts)}`]

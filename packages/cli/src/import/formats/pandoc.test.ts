@@ -39,6 +39,11 @@ test("without Pandoc, its formats are listed with advice", async () => {
 describe.each(hasPandoc() ? [...new Set(programs)] : [])("with %s", (program) => {
   beforeEach(() => void vi.stubEnv("PATH", dirname(program) + delimiter + path));
 
+  test("a document with two titles keeps the first", { tags: "deep" }, async () => {
+    const { copy } = await imported({ "a.tex": document("One.", tex`\ifx\long\undefined\title{Terms}\fi`) });
+    expect(copy("a.md")).toMatch(/title: "?Terms/);
+  });
+
   test("every lost drawing is reported", { tags: "deep" }, async () => {
     const drawing = tex`\begin{tikzpicture}\end{tikzpicture}`;
     const { printed } = await imported({ "a.tex": document(`One.\n${drawing}\nTwo.\n${drawing}`) });

@@ -109,7 +109,8 @@ function visiblePart(document: string, styles: string, restore: (text: string) =
   ];
   // Pandoc fails on much of the code in style files, and needs only these commands.
   const preamble = [
-    ...sourcesOf(definitions, "title|subtitle|graphicspath", "og"),
+    ...sourcesOf(definitions, "title", "og").slice(0, 1), // Pandoc makes a list of the titles in a condition
+    ...sourcesOf(definitions, "subtitle|graphicspath", "og"),
     ...sourcesOf(definitions, "DeclareMathOperator", "mm"),
     ...sourcesOf(definitions, "newtheorem|theoremstyle", "gogo"),
     // Pandoc drops a group at the start of an environment, such as its heading, unless a known command comes first.
