@@ -64,6 +64,7 @@ test("an author saves a cell and a winning play, and a newer file wins over an e
   await expect(cell.locator.getByText("Your unsaved edit is kept")).toBeVisible();
   await expect(cell.locator.locator(".lc-code")).toContainText("70");
   await expect(cell.locator.locator(".lc-diff ins")).toContainText("60");
+  await expect(cell.button("Earlier edit")).toBeVisible();
 
   const game = author.cell("loss");
   await game.scene.wake();
@@ -120,20 +121,56 @@ test("a won game outlasts changes of the prose and of other cells @quick", async
   await expect.poll(() => read(lesson)).toContain('["Lose “News” from A to B"]');
 });
 
-test("a saved figure names the inputs that its moves were made for", async ({ dev }) => {
+/** The lesson with a slider that its first game depends on. */
+const withLatency = (text: string) =>
+  text
+    .replace(
+      "The network may lose a message.",
+      '<Slider name="lossMs" label="Latency" min={10} max={20} step={10} value={10} />',
+    )
+    .replace("sent(10).drawn", "sent(lossMs).drawn");
+
+test("a saved figure is made for the default inputs, names them, and has no end time", async ({ dev }) => {
   const { author, read, write } = dev;
-  const slider = '<Slider name="lossMs" label="Latency" min={10} max={20} step={10} value={10} />';
-  const text = (await read(lesson)).replace("The network may lose a message.", slider);
-  await write(lesson, text.replace("sent(10).drawn", "sent(lossMs).drawn"));
+  await write(lesson, withLatency(await read(lesson)));
+  await author.open("lessons/opponent/");
+  const slider = author.page.getByRole("slider", { name: "Latency" });
+  const game = author.cell("loss");
+  async function playAndSave() {
+    await game.scene.wake();
+    await game.scene.button("Lose a message").click();
+    await game.button("Replace the game by a figure").click();
+  }
+  await slider.fill("20");
+  await playAndSave();
+  const refusal = game.locator.getByText("Reset that input, and play again.");
+  await expect(refusal).toBeVisible();
+  await slider.fill("10");
+  await expect(refusal).toBeHidden();
+
+  await playAndSave();
+  await expect(game.locator.getByText("made for the default value of “Latency”")).toBeVisible();
+  await expect(game.locator.getByText("also stops at")).toBeHidden();
+  expect(await read(lesson)).not.toContain("until:");
+  await expect.poll(() => read("lessons/opponent/recorded/loss.json")).not.toContain("Can you keep the news");
+  await expect(game.scene.button("Lose a message")).toBeHidden();
+});
+
+test("a saved figure names an end time that it needs", async ({ dev: { author, read, write } }) => {
+  const endless = withLatency(await read(lesson))
+    .replace("(state) => [state, ...", '(state) => [state, setTimer("tell", { afterMs: 30 }), ...')
+    .replace("nodes: 2,", "nodes: 2, until: { timeMs: 35 },");
+  await write(lesson, endless);
   await author.open("lessons/opponent/");
   await expect(author.page.getByRole("slider", { name: "Latency" })).toBeVisible();
   const game = author.cell("loss");
   await game.scene.wake();
   await game.scene.button("Lose a message").click();
   await game.button("Replace the game by a figure").click();
-  await expect(game.locator.getByText("made for the default value of “Latency”")).toBeVisible();
-  await expect.poll(() => read("lessons/opponent/recorded/loss.json")).not.toContain("Can you keep the news");
-  await expect(game.scene.button("Lose a message")).toBeHidden();
+  const warning = game.locator.getByText("also stops at");
+  await expect(warning).toBeVisible();
+  const [, timeMs] = /stops at (\d+) ms/.exec(await warning.innerText())!;
+  expect(await read(lesson)).toContain(`  until: { timeMs: ${timeMs} },\r\n`);
 });
 
 test("a lab on a phone shows the outcome of a save", async ({ page, dev: { author } }) => {

@@ -4,6 +4,7 @@ export const words = {
   menuOf: (cell: string) => `More actions for ${cell}`,
   reset: "Reset",
   undoReset: "Undo reset",
+  earlierEdit: "Earlier edit",
   download: "Download the lesson as a project",
   exportAll: "Export all saved work",
   close: "Close",

@@ -81,6 +81,18 @@ test("a double click writes once, and keys typed during a save are the next edit
   expect(files.cell).toBe("3; 4;");
 });
 
+test("a refusal ends for good when its reason does", async () => {
+  const page = await course().open();
+  await page.type("const add = 2;", "add");
+  page.saver.refuse("sum", "scene", "Why.", ({ cells }) => cells["add"]!.source.includes("2"));
+  await page.type("const add = 22;", "add");
+  expect(page.saver.outcomeOf("sum")?.text).toBe("Not saved. Why.");
+  await page.type("const add = 3;", "add");
+  expect(page.saver.outcomeOf("sum")).toBeUndefined();
+  await page.type("const add = 2;", "add");
+  expect(page.saver.outcomeOf("sum")).toBeUndefined();
+});
+
 test("a save can be undone and redone, but not over a newer file", async () => {
   const { files, open } = course();
   const { saver, done, type, save } = await open();

@@ -1,5 +1,6 @@
 /** Saves the code of a lesson or a lab to the course, and keeps the browser's copies from hiding newer files. */
 import type { BlockAnswer, BlockRequest } from "@lightcone/lessons/blocks";
+import type { LessonState } from "../session/lesson-state.ts";
 import { isEdited, setAside } from "../session/saved-work/cell-work.ts";
 import { databaseName } from "../session/saved-work/may-have-work.ts";
 import type { Texts } from "../session/saved-work/trust.ts";
@@ -20,6 +21,8 @@ export type Outcome = {
   readonly earlier?: string;
   /** What the author must check while this save is not undone. */
   readonly warning?: string | undefined;
+  /** Whether the reason for a refusal still holds. Once it does not, the outcome is dropped. */
+  readonly holds?: ((state: LessonState) => boolean) | undefined;
 };
 
 /** An edit that began with other code than its file has now. It is either on the screen, or set aside. */
@@ -76,8 +79,16 @@ export function createSaver(session: CourseSession, { ask, texts, outcomes, onCh
     onChange();
   }
 
-  const refuse = (id: string, trigger: Trigger, reason: string) =>
-    tell(id, { kind: "failed", trigger, text: words.notSaved(reason) });
+  const refuse = (id: string, trigger: Trigger, reason: string, holds?: Outcome["holds"]) =>
+    tell(id, { kind: "failed", trigger, text: words.notSaved(reason), holds });
+
+  const hasLapsed = (outcome: Outcome) => outcome.holds?.(store.get()) === false;
+
+  store.subscribe(() => {
+    const lapsed = [...outcomes].filter(([, outcome]) => hasLapsed(outcome));
+    for (const [id] of lapsed) outcomes.delete(id);
+    if (lapsed.length > 0) onChange();
+  });
 
   /** Shows code that its file has, and drops the browser's copy of the cell. */
   function showFile(id: string, part: Part, source: string) {
@@ -158,7 +169,7 @@ export function createSaver(session: CourseSession, { ask, texts, outcomes, onCh
 
     outcomeOf(id: string): Outcome | undefined {
       const outcome = outcomes.get(id);
-      return outcome?.source === workOf(id).source ? outcome : undefined;
+      return outcome?.source === workOf(id).source && !hasLapsed(outcome) ? outcome : undefined;
     },
 
     conflictOf(id: string): Conflict | null {

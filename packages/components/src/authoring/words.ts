@@ -30,11 +30,14 @@ export const words = {
   replaceGame: "Replace the game by a figure",
   savePlay: "Save as the solution",
   otherEdit: (cell: string) => `This run uses an unsaved edit of “${cell}”. Save or reset that code first.`,
-  otherInput: (label: string) => `This run depends on the value of “${label}”. Reset that input first.`,
+  otherInput: (label: string) =>
+    `This run depends on the value of “${label}”. Reset that input, and play again.`,
   tryInputs: (labels: readonly string[]) =>
     `These moves were made for the default ${labels.length === 1 ? "value" : "values"} of ` +
     `${new Intl.ListFormat("en").format(labels.map((label) => `“${label}”`))}. ` +
     "Try the other values: if the moves do not fit them, the cell fails for your readers.",
+  endsAt: (timeMs: number) =>
+    `The run also stops at ${timeMs} ms for every value. If that is too early, change “until” in the code.`,
   noCode: "The page cannot write these moves as code. Start again.",
   otherRun: "The new code did not give this run, so the cell keeps its earlier code.",
   changed: "The code was edited in the meantime. Play again.",

@@ -1,7 +1,8 @@
-import { useState, type ReactNode } from "react";
+import { useContext, useState, type ReactNode } from "react";
 import { lazily, useLive } from "../diagram/drawing-code.ts";
 import { MenuButton } from "../menu-button.tsx";
 import { isLocked } from "../session/accepted.ts";
+import { AuthoringContext } from "../page/authoring.ts";
 import { useCourseCode } from "../page/context.ts";
 import { useIsHydrated } from "../hydration.ts";
 import type { useDownloads } from "../saved-work/use-downloads.ts";
@@ -37,6 +38,8 @@ export function Bar(props: BarProps) {
   const cell = state.cells[id]!;
   const edited = isEdited(cell);
   const aside = setAside(cell);
+  // An author's edit is also set aside by a newer file, without any reset.
+  const backToEdit = useContext(AuthoringContext) === null ? words.undoReset : words.earlierEdit;
   const isStopped = cell.run.phase === "ended" && cell.run.kept !== undefined;
   const isAnswer = state.references[id] !== undefined;
   const Attack = useLoaded(
@@ -66,7 +69,7 @@ export function Bar(props: BarProps) {
             versions.reset === null ? session.savedWork.choose(id, aside[0]!) : versions.reset()
           }
         >
-          {edited ? words.reset : words.undoReset}
+          {edited ? words.reset : backToEdit}
         </button>
         <MenuButton text={words.menu} label={words.menuOf(name)} onNear={prefetchMenu}>
           {(menu) => <LoadedMenu {...props} menu={menu} onNote={setNote} />}
