@@ -44,10 +44,11 @@ test.describe("in the light editor", () => {
     const picture = workbench.locator("figure").first();
     const events = picture.locator("svg:visible [data-event]");
     await events.nth(3).hover();
-    await expect(picture).toContainText(/waitingFor/);
+    const inspector = workbench.locator(".lc-inspector");
+    await expect(inspector).toContainText(/waitingFor/);
     await events.first().press("ArrowRight");
     await expect(picture.locator("svg:visible [data-event]:focus")).toHaveCount(1);
-    await expect(picture).toContainText(/At \d/);
+    await expect(inspector).toContainText(/At \d/);
   });
 
   test("an edit changes the output and survives a reload, and Reset restores the original @quick", async ({

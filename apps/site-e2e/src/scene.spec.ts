@@ -359,15 +359,15 @@ test.describe("with motion", () => {
   });
 });
 
-/** The decisive moment and all captions take the place of the player. */
-async function expectPaper({ locator, drawings }: Scene): Promise<void> {
+/** A picture and all captions take the place of the player. */
+async function expectPaper({ locator, drawings }: Scene, picture = /Ann: /): Promise<void> {
   await expect(locator.locator("li:visible")).toContainText([
     "Ann asks A to write.",
     "hears from A first.",
     "A majority has the value",
   ]);
   await expect(drawings).toHaveCount(1);
-  await expect(drawings).toHaveAccessibleName(/Ann: /);
+  await expect(drawings).toHaveAccessibleName(picture);
   await expect(locator.getByRole("button")).toHaveCount(0);
 }
 
@@ -381,7 +381,7 @@ test("print has all captions, before and while the reader steps through them", a
   await scene.button("Next").click();
   await expect(scene.locator.locator("li:visible")).toHaveCount(0);
   await page.emulateMedia({ media: "print" });
-  await expectPaper(scene);
+  await expectPaper(scene, /^Space-time diagram .* 10 messages/);
 });
 
 test.describe("without scripts", () => {

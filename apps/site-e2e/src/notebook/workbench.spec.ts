@@ -31,9 +31,9 @@ test.describe("at 1280 × 800", () => {
     const line = (text: RegExp) => workbench.locator(".view-line", { hasText: text });
     await expect(workbench.getByRole("textbox", { name: "Code of run" })).toBeFocused();
     await page.keyboard.press("ControlOrMeta+Enter");
-    await workbench.locator('.lc-stage [data-event="50"]').press("Enter");
+    await workbench.locator('.lc-stage [data-event="30"]').press("Enter");
     for (const part of [
-      line(/Hop48\(/),
+      line(/Hop28\(/),
       workbench.locator(".lc-stage"),
       workbench.locator(".lc-moment-head"),
     ])
