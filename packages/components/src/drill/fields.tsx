@@ -1,3 +1,4 @@
+import { labelParts } from "@lightcone/base";
 import {
   type DrillAnswer,
   type DrillField,
@@ -79,12 +80,17 @@ const Sign = ({ mark }: { readonly mark: Mark }) =>
     </span>
   );
 
+const plainText = (label: string) =>
+  labelParts(label)
+    .map(({ value }) => value)
+    .join("");
+
 /** It takes text, because the number pads of phones lack commas, spaces or the minus sign. */
 const Blank = ({ field: { label, unit, kind }, entry, mark, isDisabled, onEnter }: FieldProps) => (
   <span className="lc-drill-blank" data-mark={mark} data-kind={kind}>
     <input
       type="text"
-      aria-label={label.replaceAll("`", "") + (unit === null ? "" : ` (${unit})`)}
+      aria-label={plainText(label) + (unit === null ? "" : ` (${unit})`)}
       aria-invalid={mark === "wrong" || mark === "unreadable"}
       value={typeof entry === "string" ? entry : ""}
       disabled={isDisabled}
