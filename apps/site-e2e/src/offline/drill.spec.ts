@@ -96,6 +96,47 @@ test("an address opens its variant, but none of an assignment", async ({ course,
   await expect(card).toContainText("The variant in your link does not exist");
 });
 
+test("a slide asks anew, judges the room's answer, prints without it, and keeps the saved one @quick", async ({
+  course,
+  page,
+}) => {
+  const { card, question, blank, feedback, another, clock } = drillOn(page);
+  async function answer(text: string) {
+    await blank.fill(text);
+    await card.getByRole("checkbox", { name: "a1" }).check();
+    await card.getByRole("checkbox", { name: "b2" }).check();
+    await card.getByLabel("None of these").check();
+    await blank.press("Enter");
+  }
+  await course.open(lesson);
+  const right = `${(await clock()) + 1}`;
+  await answer(right);
+  await expect(feedback).toHaveText("Right.");
+
+  await page.evaluate(() => (location.hash = "slide=drill-relay"));
+  await expect(card).toHaveAttribute("data-on-slide");
+  await expect(blank).toHaveValue("");
+  await expect(card.locator(":checked, [data-mark]")).toHaveCount(0);
+  await answer("500");
+  await expect(feedback).toContainText("1 of 3 is wrong.");
+
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  const sheet = page.locator(".lc-sheets [data-view=question] .lc-drill");
+  await expect(sheet.locator("input[type=text]")).toHaveValue("");
+  await expect(sheet.locator(":checked, [data-mark]")).toHaveCount(0);
+  await page.evaluate(() => dispatchEvent(new Event("afterprint")));
+  await expect(blank).toHaveValue("500");
+
+  await another.click();
+  await expect(question).toBeFocused();
+  await page.keyboard.press("Escape"); // leaves the drill
+  await page.keyboard.press("Escape");
+  await expect(blank).toHaveValue(right);
+  await expect(feedback).toHaveText("Right.");
+  await page.reload();
+  await expect(blank).toHaveValue(right);
+});
+
 test("the worked answer is not printed, and has a slide of its own", async ({ course, page }) => {
   const { card, question } = drillOn(page);
   const worked = card.getByText("Add one to");

@@ -3,6 +3,7 @@ import type { DrillAnswer, DrillVerdict } from "@lightcone/diagrams/drill";
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from "react";
 import { savesData } from "../cell/use-preparation.ts";
 import { useIsHydrated } from "../hydration.ts";
+import { useIsPrinting } from "../use-printing.ts";
 import { Fields } from "./fields.tsx";
 import { Feedback, Paragraphs, WorkedAnswer } from "./notes.tsx";
 import { type DrillOptions, isSame, useDrill } from "./use-drill.ts";
@@ -31,7 +32,11 @@ export function DrillCard(props: Props) {
 function Card({ isGraded = false, onDraft, anchor, head, children, ...options }: Props) {
   const card = useRef<HTMLElement>(null);
   const work = useDrill(options, card);
-  const { variant, answer, judged, failure, isCurrent } = work;
+  const { variant, failure, isCurrent } = work;
+  // A printed slide asks the question, whatever the room has answered.
+  const isBlank = useIsPrinting() && options.isOnSlide;
+  const answer = isBlank ? {} : work.answer;
+  const judged = isBlank ? undefined : work.judged;
   const isAlive = useIsHydrated();
   const verdict = judged && (isGraded ? withoutHelp(judged.verdict) : judged.verdict);
   const isOutdated = !isSame(judged?.answer, answer);

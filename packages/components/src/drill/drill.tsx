@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from "react";
 import { drillAnchor } from "../page/anchors.ts";
 import { useLesson } from "../page/context.ts";
 import { useTextLanguage } from "../page/language.tsx";
+import { isPresenting, useIsPresenting } from "../presenting.ts";
 import type { Urls } from "../session/lesson.ts";
 import { isPracticeSeed, linkedSeed, variantHash } from "./address.ts";
 import { DrillCard, type DrillData } from "./drill-card.tsx";
@@ -34,10 +35,13 @@ export function Drill({ drill, urls }: { readonly drill: DrillData; readonly url
   const [chosen, choose] = useState<number | null>(null);
   const [isBadLink, setBadLink] = useState(false);
   const seed = chosen ?? saved?.seed ?? 1;
+  const isOnSlide = useIsPresenting();
+  const [slideSeed, setSlideSeed] = useState<number | null>(null);
 
   const link = useRef<HTMLAnchorElement>(null);
   useEffect(() => {
     const follow = () => {
+      if (!isPresenting()) setSlideSeed(null);
       const linked = linkedSeed(id);
       setBadLink(linked !== null && !isPracticeSeed(linked));
       if (isPracticeSeed(linked)) choose(linked);
@@ -79,13 +83,13 @@ export function Drill({ drill, urls }: { readonly drill: DrillData; readonly url
       {isBadLink && <p className="lc-remark">The variant in your link does not exist, so here is another.</p>}
     </>
   );
+  const card = { drill, urls, anchor: drillAnchor(id), head, isOnSlide };
+  // The room's answers are not the reader's, so a slide neither shows nor changes the saved one.
+  if (isOnSlide) return <DrillCard {...card} seed={slideSeed ?? seed} onAnother={setSlideSeed} />;
   return (
     <DrillCard
-      drill={drill}
-      urls={urls}
+      {...card}
       seed={seed}
-      anchor={drillAnchor(id)}
-      head={head}
       initialAnswer={own.answer}
       checkedAnswer={own.checked ?? undefined}
       onDraft={(answer) => save({ answer })}

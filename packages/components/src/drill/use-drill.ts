@@ -29,6 +29,8 @@ export type DrillOptions = {
   readonly drill: DrillData;
   readonly urls: Urls;
   readonly seed: number;
+  /** When it changes, the card forgets its fields and its verdict, and any verdict that is still to come. */
+  readonly isOnSlide?: boolean;
   /** What the fields of this seed hold until the reader changes one. */
   readonly initialAnswer?: DrillAnswer | undefined;
   /** An answer to this seed from an earlier visit. Its feedback appears again, and `onAnswer` does not hear of it. */
@@ -53,10 +55,15 @@ export const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === 
 const mostDraws = 8;
 
 export function useDrill(options: DrillOptions, card: RefObject<HTMLElement | null>) {
-  const { drill, urls, seed, initialAnswer, checkedAnswer, onAnswer, onAnother } = options;
+  const { drill, urls, seed, isOnSlide, initialAnswer, checkedAnswer, onAnswer, onAnother } = options;
   const [{ variant, draft, judged }, setWork] = useState<Work>({
     variant: drill.recorded?.seed === seed ? drill.recorded : null,
   });
+  const [wasOnSlide, setWasOnSlide] = useState(isOnSlide);
+  if (wasOnSlide !== isOnSlide) {
+    setWasOnSlide(isOnSlide);
+    setWork({ variant: variant && { ...variant } }); // verdicts and reports belong to the old object
+  }
   const [failure, setFailure] = useState<string | null>(null);
   const [running, setRunning] = useState(0);
   const [loads, setLoads] = useState(0);
