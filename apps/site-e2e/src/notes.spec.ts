@@ -84,6 +84,24 @@ test("notes pass the check, and work under a base path", async ({ folder, page }
   }
 });
 
+test("a dark Mermaid diagram is light on paper", async ({ folder, page }) => {
+  await appendFile(
+    join(folder, "notes/exam.md"),
+    fence("mermaid", "flowchart LR\nClient -- asks --> Leader"),
+  );
+  const served = await serveCourse({ folder, live: true });
+  try {
+    await page.goto(`${served.url}lessons/exam/`);
+    const diagram = page.locator(".mermaid-diagram svg");
+    await expect(diagram).toHaveCSS("filter", "none");
+    await page.emulateMedia({ media: "print" });
+    await expect(diagram).toHaveCSS("filter", /^invert\(1\)/);
+  } finally {
+    await page.close();
+    await served.close();
+  }
+});
+
 test("a page follows a change that comes before React has started", async ({ folder, page }) => {
   const served = await serveCourse({ folder, live: true });
   await page.addInitScript(() => {

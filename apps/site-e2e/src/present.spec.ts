@@ -167,3 +167,18 @@ test("paper has the messages of a scene that was never on the screen @quick", as
   });
   expect(arrows).toBeGreaterThan(0);
 });
+
+test("a scene has the light colors on paper, in a lesson and on a slide @quick", async ({ course, page }) => {
+  const expectColor = (within: string, color: string) =>
+    expect(page.locator(`${within} .lc-diagram`).first()).toHaveCSS("--lc-node-1", color);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await course.open();
+  await expectColor("#cell-gst", "#f8d02f");
+  await page.emulateMedia({ media: "print" });
+  await expectColor("#cell-gst", "#946c00");
+  await page.emulateMedia({ media: "screen" });
+  await present(course, "cell-gst");
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
+  await expectColor(".lc-sheets", "#946c00");
+});

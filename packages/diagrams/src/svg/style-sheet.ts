@@ -20,14 +20,14 @@ const nodeRules = Array.from(
 
 /**
  * The style rules of a drawing, for pages and files. Colors are custom properties `--lc-...`. They follow the system's
- * theme unless an ancestor has `data-theme="light"` or `"dark"`. Their selectors have no specificity, so a page can
- * change one with `.lc-diagram { --lc-paper: ... }`.
+ * theme unless an ancestor has `data-theme="light"` or `"dark"`, and are light on paper. Their selectors have no
+ * specificity, so a page can change one with `.lc-diagram { --lc-paper: ... }`.
  */
 export const styleSheet = `
 :where(.lc-diagram) { ${properties(light)} --lc-font: "Inter", "Helvetica Neue", Arial, sans-serif; }
-@media (prefers-color-scheme: dark) { :where(.lc-diagram) { ${properties(dark)} } }
+@media screen and (prefers-color-scheme: dark) { :where(.lc-diagram) { ${properties(dark)} } }
 :where([data-theme="light"] .lc-diagram) { ${properties(light)} }
-:where([data-theme="dark"] .lc-diagram) { ${properties(dark)} }
+@media screen { :where([data-theme="dark"] .lc-diagram) { ${properties(dark)} } }
 ${nodeRules.join("\n")}
 .lc-diagram { font-family: var(--lc-font); color: var(--lc-ink); }
 .lc-diagram path, .lc-diagram line { fill: none; stroke-linecap: round; stroke-linejoin: round; }
