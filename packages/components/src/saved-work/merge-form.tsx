@@ -29,7 +29,9 @@ export function MergeForm({ base, mine, theirs, what, onMerged, onCancel }: Merg
       }}
     >
       <p>
-        {panelWords.mergeLead[what]} {number === 0 ? panelWords.noConflict : panelWords.conflicts(number)}
+        {number === 0
+          ? `${panelWords.mergeLead[what]} ${panelWords.noConflict}`
+          : panelWords.conflicts(number)}
       </p>
       {parts.map((part, place) =>
         part.kind === "settled" ? (

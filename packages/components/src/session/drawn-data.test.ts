@@ -105,7 +105,8 @@ test("a link's code stays foreign in one tab after another tab has replaced it",
   const browser = fakeBrowser();
   const first = await open(browser);
   await first.after(() => arrivals.link(first.session));
-  const [idle, busy] = [await open(browser), await open(browser)];
+  const idle = await open(browser);
+  const busy = await open(browser);
   const shown = idle.session.store.get().cells.base;
   await busy.reset("base");
   await busy.type("base", "const base = 20;");
