@@ -66,6 +66,7 @@ test("the report groups repeated messages, and ends with an account of all files
       Held back:    1, as drafts; the reasons are above
       Skipped:      1, and 1 file that no note uses (1 .py)
       Needs a look: 3
+    A draft may show what its original hid, so read it first.
     To publish a draft, import again with \`--publish FILE\`, or remove "draft: true" from its copy.
     The notes do not look English. Give course.json their language, such as "language": "de".
     Next, run \`lightcone check\`, and read the pages with \`lightcone dev\`.
