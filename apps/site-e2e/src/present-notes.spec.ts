@@ -101,7 +101,7 @@ test("notes in Markdown and MDX show every line once, and follow the author's ma
   }
 });
 
-test("a slide borrows the inputs that it follows, and a short value keeps its code", async ({
+test("a slide borrows the inputs that it follows, and a short value keeps its code @quick", async ({
   page,
   url,
 }) => {

@@ -191,7 +191,7 @@ test("a lab on a phone shows the outcome of a save", async ({ page, dev: { autho
   await expect(outcome).toBeInViewport({ ratio: 1 });
 });
 
-test("a played game becomes a figure, and Undo restores it", async ({ dev: { author, read } }) => {
+test("a played game becomes a figure, and Undo restores it @quick", async ({ dev: { author, read } }) => {
   const original = await read(lesson);
   await author.open("lessons/opponent/");
   const game = author.cell("loss");
