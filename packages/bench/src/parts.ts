@@ -17,6 +17,7 @@ const nowOnly =
 /** These parts run by default. */
 export const parts: Readonly<Record<string, Part>> = {
   waits: async (context) => (await import("./waits/waits.ts")).waits(context),
+  pages: async (context) => (await import("./pages/pages.ts")).pages(context),
   cells: async (context) => (await import("./course/cells.ts")).cells(context),
   labs: async (context) => (await import("./course/labs.ts")).labs(context),
   opponent: async (context) => (await import("./opponent/opponent.ts")).opponent(context),

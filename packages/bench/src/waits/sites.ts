@@ -10,8 +10,15 @@ import { workspace } from "../checkout.ts";
 import { inFreshCopy, plainEnvironment } from "../fresh-copy.ts";
 import type { Checkout } from "../part.ts";
 
+/** The folder or the address of each site. The working tree comes first, and is not built if `site` is given. */
+export async function sitesToCompare(site: string | undefined, earlier: Checkout | null) {
+  const sides = [{ name: "now", place: site ?? (await buildCurrentSite()) }];
+  if (earlier) sides.push({ name: earlier.name, place: await buildEarlierSite(earlier) });
+  return sides;
+}
+
 /** Returns the folder of the site. Nx skips the build if nothing has changed. */
-export async function buildCurrentSite(): Promise<string> {
+async function buildCurrentSite(): Promise<string> {
   console.log("Building the site. This can take many minutes; --site uses one that is already built.\n");
   const nx = createRequire(join(workspace, "package.json")).resolve("nx/bin/nx.js");
   await node([nx, "run", "@lightcone/site:build"], workspace);
@@ -19,7 +26,7 @@ export async function buildCurrentSite(): Promise<string> {
 }
 
 /** Returns the folder of the site, which is built once. */
-export async function buildEarlierSite({ name, root }: Checkout): Promise<string> {
+async function buildEarlierSite({ name, root }: Checkout): Promise<string> {
   const site = `${root}-site`;
   if (existsSync(site)) return site;
   console.log(`Building the site of ${name}. This takes a few minutes, once.\n`);

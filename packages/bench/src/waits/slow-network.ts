@@ -14,14 +14,16 @@ const pieceBytes = 4_000;
 export async function behindNetwork(url: string, { roundTripMs, kilobitsPerSecond }: Network) {
   const { hostname, port } = new URL(url);
   let freeAtMs = 0;
+  let bytes = 0;
 
   async function download(from: Socket, to: Socket) {
     for await (const chunk of from as AsyncIterable<Buffer>)
       for (let at = 0; at < chunk.length && !to.destroyed; at += pieceBytes) {
         const piece = chunk.subarray(at, at + pieceBytes);
         freeAtMs = Math.max(freeAtMs, performance.now()) + (8 * piece.length) / kilobitsPerSecond;
-        await sleep(freeAtMs - performance.now());
+        await sleep(Math.max(0, freeAtMs - performance.now()));
         to.write(piece);
+        bytes += piece.length;
       }
   }
 
@@ -33,5 +35,9 @@ export async function behindNetwork(url: string, { roundTripMs, kilobitsPerSecon
     download(host.on("error", end), browser).then(end, end);
   });
   await once(proxy.listen(0, "127.0.0.1"), "listening");
-  return { url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}/`, close: () => proxy.close() };
+  return {
+    url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}/`,
+    downloadedBytes: () => bytes,
+    close: () => proxy.close(),
+  };
 }
