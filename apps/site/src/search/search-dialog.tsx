@@ -161,7 +161,7 @@ function useIndex(base: string): Search | "loading" | "failed" {
 }
 
 function messageOf(search: Search | "loading" | "failed", words: string, count: number): string {
-  if (search === "failed") return "The search could not be loaded. Reload the page to try again.";
+  if (search === "failed") return "The search could not be loaded. Check your connection and open it again.";
   if (words.trim() === "") return "";
   if (search === "loading") return "Searching …";
   if (count === 0) return `No results for “${words}”. Try another word.`;
