@@ -1,7 +1,6 @@
 import type { ForkEdit } from "@lightcone/diagrams/executions";
 import {
   editsOf,
-  keepsModel,
   objectionTo,
   type Offer,
   positionOf,
@@ -77,7 +76,7 @@ export function useChanges(originals: readonly StagedRun[]) {
     await insist(forking, {
       edits: wanted,
       cuts: turns.at(-1)!.edits.some(({ edit }) => edit.kind === "partition"),
-      keepsModel: keepsModel(before),
+      before,
       objection: (other) => (kind === "move" ? objectionTo(before, now, other) : null),
     });
     setAwaited((latest) => (latest === granted ? null : latest));
