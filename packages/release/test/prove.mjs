@@ -26,7 +26,7 @@ import { findSources } from "./source-maps.mjs";
 import { withHost } from "./static-host.mjs";
 import { quoted, succeeded, terminalIn } from "./terminal.mjs";
 import { assertLocalSource, proveSeveral, proveTutorial } from "./tutorial.mjs";
-import { packEarlierRelease, proveUpgrade } from "./upgrade.mjs";
+import { packEarlierRelease, proveUpgrade, releases } from "./upgrade.mjs";
 
 const pnpm = "pnpm@12.30.1";
 
@@ -154,16 +154,12 @@ const parts = {
       await terminalIn(place).run(`git -C source.git fetch --depth=1 ${quoted(root)} HEAD:source`);
       await installFromGit("source");
     }),
-  async upgrade() {
-    const source = await tarball();
-    await step("a course of the earlier release is upgraded", async () =>
-      proveUpgrade(emptyFolder("upgrade"), await packEarlierRelease(emptyFolder("earlier")), source),
-    );
-  },
+  upgrade: () => upgradeFrom("1.0.0"),
+  "old-upgrade": () => upgradeFrom("0.1.0"),
 };
 
 /** These parts build Lightcone again, so they run only if they are named. */
-const slowParts = ["source", "upgrade"];
+const slowParts = ["source", "upgrade", "old-upgrade"];
 
 try {
   const names = Object.keys(parts);
@@ -186,6 +182,15 @@ try {
   process.exitCode = 1;
 } finally {
   await closeBrowser();
+}
+
+/** @param {keyof typeof releases} version */
+async function upgradeFrom(version) {
+  const source = await tarball();
+  await step(`a course of release ${version} is upgraded`, async () => {
+    const earlier = await packEarlierRelease(emptyFolder(`release-${version}`), releases[version]);
+    await proveUpgrade(emptyFolder(`upgrade-${version}`), earlier, source);
+  });
 }
 
 /** A terminal in a new project with the package. @param {string} name @param {string} install */

@@ -9,12 +9,17 @@ import { quoted } from "./terminal.mjs";
 
 /** @typedef {import("./terminal.mjs").Terminal} Terminal */
 
-/** The commit of release 0.1.0. */
-const earlierRelease = "adc264d5";
+/** The commits of the releases that had a package. The manual names the tarball of the last one. */
+export const releases = { "0.1.0": "adc264d5", "1.0.0": "aa3fb3c0" };
+const lastTarball = `lightcone-${Object.keys(releases).at(-1)}.tgz`;
 
-/** Builds the earlier release from the history, and returns the path of its tarball. @param {Terminal} terminal In an empty folder. */
-export async function packEarlierRelease(terminal) {
-  await terminal.run(`git init --quiet && git -C ${quoted(root)} archive ${earlierRelease} | tar -x`);
+/**
+ * Builds a release from the history, and returns the path of its tarball.
+ * @param {Terminal} terminal In an empty folder.
+ * @param {string} commit
+ */
+export async function packEarlierRelease(terminal, commit) {
+  await terminal.run(`git init --quiet && git -C ${quoted(root)} archive ${commit} | tar -x`);
   await terminal.run("npm ci && npm pack");
   return terminal.path(readdirSync(terminal.path()).find((name) => name.endsWith(".tgz")));
 }
@@ -33,7 +38,7 @@ export async function proveUpgrade(terminal, earlier, current) {
   assert.notEqual(installedVersion(terminal), versionIn(root));
 
   const commands = readFileSync(join(root, "docs/upgrading.md"), "utf8").match(/(?<=^\$ ).*/gm) ?? [];
-  for (const command of commands) await terminal.run(command);
+  for (const command of commands) await terminal.run(command.replace(lastTarball, basename(earlier)));
   assert.equal(installedVersion(terminal), versionIn(root));
   assert.deepEqual(readdirSync(terminal.path("vendor")), [basename(current)]);
   await terminal.serve("npx --no lightcone start", readCourse);
