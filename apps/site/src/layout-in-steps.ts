@@ -22,14 +22,18 @@ function layOutInSteps() {
 
   let text: Element | null = null;
   let near = 0;
+  let isFar = false;
   const parser = new MutationObserver(() => {
     text ??= document.querySelector("[class=prose], .home-contents");
     if (text === null) return;
     root.dataset["layout"] ??= "in-steps";
     const blocks = [...text.children] as HTMLElement[];
     for (const block of blocks.slice(near)) block.toggleAttribute("data-skipped", true);
-    while (near < blocks.length && blocks[near]!.offsetTop < 2.5 * innerHeight)
-      blocks[near++]!.removeAttribute("data-skipped");
+    // Each measurement forces a layout, so they end with the first far block.
+    while (!isFar && near < blocks.length) {
+      isFar = blocks[near]!.offsetTop >= 2.5 * innerHeight;
+      if (!isFar) blocks[near++]!.removeAttribute("data-skipped");
+    }
     parser.disconnect();
     parser.observe(text, { childList: true });
   });
