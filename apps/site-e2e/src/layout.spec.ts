@@ -31,9 +31,11 @@ test("neighboring folds are one, which opens for an address and for a saved edit
     "Code (2 cells): A bound · A longer delay",
   );
   await expect(cell.locator).toBeHidden();
+  await expect(cell.locator.locator(".lc-listing span")).toHaveCount(0);
 
   await page.evaluate(() => (location.hash = "cell-excess"));
   await expect(cell.locator).toBeInViewport();
+  await expect(cell.locator.locator(".lc-token-keyword").first()).toHaveText("const");
   await cell.write("const excessMs = 99;");
   await expect.poll(async () => (await savedEdits(page)).length).toBe(1);
   await page.locator(".lc-shared-fold summary").click();

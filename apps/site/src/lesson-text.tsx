@@ -1,8 +1,8 @@
 import * as grammar from "@lightcone/components";
 import { TextLanguage } from "@lightcone/components/language";
-import { ancestorsOf, publishedSolution, type FormerLesson, type LessonIR } from "@lightcone/lessons";
+import type { FormerLesson, LessonIR } from "@lightcone/lessons";
 import { cutCellsOf } from "@lightcone/lessons/successors";
-import { compileLesson } from "@lightcone/lessons/compile";
+import { compileLesson, foldedImports } from "@lightcone/lessons/compile";
 import { getMDXComponent } from "mdx-bundler/client/index.js";
 import type { TextElement } from "@lightcone/lessons/load";
 import type { ReactNode } from "react";
@@ -14,7 +14,7 @@ import { exerciseData, questionData } from "./exercise-data.ts";
 import { generated } from "./generated.ts";
 import { LessonObjectives } from "./lesson-head.tsx";
 import { LessonReferences } from "./lesson-references.tsx";
-import { listing } from "./listings.ts";
+import { orderOfCells } from "./order-of-cells.ts";
 import { ownElements } from "./own-components/own-elements.tsx";
 import { packageVersions } from "./package-versions.ts";
 import { choicesAsset } from "./recorded-choices.ts";
@@ -45,15 +45,14 @@ export async function LessonText({
   const isOpening = Lead !== undefined;
   const answers = lesson.exercises.map(({ id, start }) => ({ id, source: start.text }));
   const listed = [...lesson.cells, ...answers];
-  const [sandbox, entryPoints, results, highlighted, exercises, packages] = await Promise.all([
+  const [sandbox, entryPoints, results, exercises, packages] = await Promise.all([
     generated("sandbox/index.html"),
     generated("doors.json"),
     recorded(lesson),
-    Promise.all(listed.map(({ id, source }) => listing(lesson.slug, id, source))),
     Promise.all(lesson.exercises.map((exercise) => exerciseData(lesson, exercise))),
     packageVersions(),
   ]);
-  const html = new Map(listed.map(({ id }, place) => [id, highlighted[place]]));
+  const imports = new Map(listed.map(({ id, source }) => [id, foldedImports(source)]));
   // A scene keeps its height, so inputs below it do not move.
   const showsRun = (id: string) =>
     results
@@ -63,7 +62,7 @@ export async function LessonText({
     <grammar.Cell
       id={id}
       recorded={results.get(id) ?? null}
-      highlighted={html.get(id) ?? ""}
+      imports={imports.get(id)}
       {...(isOpening ? { isFolded: true } : {})}
       {...(isLead && { hasInputsBelow: showsRun(id) })}
     >
@@ -77,14 +76,14 @@ export async function LessonText({
           key={id}
           id={id}
           recorded={results.get(id) ?? null}
-          highlighted={html.get(id) ?? ""}
+          imports={imports.get(id)}
           isFolded={false}
         />
       ))}
     </grammar.SharedFold>
   );
   const BoundExercise = ({ id, children }: { id: string; children: ReactNode }) => (
-    <grammar.Exercise id={id} highlighted={html.get(id) ?? ""}>
+    <grammar.Exercise id={id} imports={imports.get(id)}>
       {children}
     </grammar.Exercise>
   );
@@ -112,7 +111,7 @@ export async function LessonText({
           slug: lesson.slug,
           cells: lesson.cells,
           inputs: lesson.inputs,
-          ancestors: ancestorsOf(lesson, publishedSolution),
+          ...orderOfCells(lesson),
           silentCells,
           exercises,
           questions: lesson.questions.map((question) => questionData(question, data, lesson)),

@@ -7,12 +7,11 @@ const cells = [cellOf("idea", "const size = 1;"), cellOf("slow", "size;"), cellO
 
 showPage("following", (slug) => (
   <Notebook lesson={{ slug, cells }} urls={{ sandbox: "/sandbox.html", entryPoints: "/doors.json" }}>
-    {cells.map(({ id, source }) => (
+    {cells.map(({ id }) => (
       <Cell
         key={id}
         id={id}
         recorded={{ ...resultOf(id, valueOf("1")), events: id === "slow" ? 50_001 : 50_000 }}
-        highlighted={`<pre><code>${source}</code></pre>`}
       />
     ))}
   </Notebook>

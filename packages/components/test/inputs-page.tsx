@@ -23,13 +23,8 @@ showPage("inputs", (slug) => (
       <Choice name="quorum" />
       <Toggle name="writeBack" />
       <SeedStepper name="seed" />
-      {cells.map(({ id, source }) => (
-        <Cell
-          key={id}
-          id={id}
-          recorded={null}
-          highlighted={`<pre tabindex="0"><code>${source.replaceAll("<", "&lt;")}</code></pre>`}
-        />
+      {cells.map(({ id }) => (
+        <Cell key={id} id={id} recorded={null} />
       ))}
     </Notebook>
   </main>

@@ -29,6 +29,4 @@ export function showPage(name: string, draw: (name: string) => ReactNode): void 
 
 /** The cells of a lesson, without recorded outputs. */
 export const Cells = ({ cells }: { readonly cells: readonly ReturnType<typeof cellOf>[] }) =>
-  cells.map(({ id, source }) => (
-    <Cell key={id} id={id} recorded={null} highlighted={`<pre tabindex="0"><code>${source}</code></pre>`} />
-  ));
+  cells.map(({ id }) => <Cell key={id} id={id} recorded={null} />);

@@ -15,7 +15,7 @@ export { labHtml, paragraphsOf } from "./labs/lab-text.ts";
 export { markdownHtml } from "./exercises/markdown-html.ts";
 export { keyPointsHtml, leadHtml, taskHtml } from "./text/extracts.ts";
 export { type Guide, type GuideBlock, readGuide } from "./text/guide.ts";
-export { highlight } from "./text/highlighter.ts";
+export { type FoldedImports, foldedImports } from "./text/folded-imports.ts";
 
 type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> &
   Partial<Pick<LessonIR, "inputs" | "file" | "targets" | "format" | "notation">>;
@@ -62,7 +62,7 @@ const codeOptions = {
   grid: false,
   bypassInlineCode: true,
   getHighlighter: loadHighlighter,
-  // Long lines wrap, as in cells; see `highlight`.
+  // Long lines wrap, as in cells.
   onVisitLine(line: LineElement) {
     const [first] = line.children;
     const text = first?.type === "element" && first.children[0];

@@ -1,5 +1,5 @@
 import { Cell, CutEdits, Notebook, Table } from "@lightcone/components";
-import { type GuideBlock, highlight } from "@lightcone/lessons/compile";
+import { foldedImports, type GuideBlock } from "@lightcone/lessons/compile";
 import { createElement, type ReactNode } from "react";
 import { generated } from "../generated.ts";
 import { exampleLimits } from "./examples.ts";
@@ -13,7 +13,7 @@ type Props = { readonly slug: string; readonly blocks: readonly GuideBlock[]; re
 export async function DocsText({ slug, blocks, isGuide }: Props) {
   const text = (
     <div className="prose" id={textId}>
-      {await Promise.all(blocks.map((block, place) => blockOf(block, place, slug)))}
+      {blocks.map((block, place) => blockOf(block, place, slug))}
       {isGuide && <CutEdits />}
     </div>
   );
@@ -45,9 +45,9 @@ export async function DocsText({ slug, blocks, isGuide }: Props) {
   );
 }
 
-async function blockOf(block: GuideBlock, key: number, slug: string): Promise<ReactNode> {
+function blockOf(block: GuideBlock, key: number, slug: string): ReactNode {
   if (block.kind === "cell")
-    return <Cell key={key} id={block.id} recorded={null} highlighted={await highlight(block.source)} />;
+    return <Cell key={key} id={block.id} recorded={null} imports={foldedImports(block.source)} />;
   if (block.kind === "element") {
     const { tag, id, start, html } = block;
     const content = { dangerouslySetInnerHTML: { __html: html.replaceAll("<code", '<code translate="no"') } };

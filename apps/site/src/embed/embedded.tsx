@@ -3,7 +3,7 @@ import { TextLanguage } from "@lightcone/components/language";
 import { EmbeddedCell, embedsOf, OpenInCourse, type EmbeddedLesson } from "@lightcone/components/embed";
 import { publishedSolution, type LessonIR, type LessonInput } from "@lightcone/lessons";
 import { cutCellsOf } from "@lightcone/lessons/successors";
-import { compileLesson } from "@lightcone/lessons/compile";
+import { compileLesson, foldedImports } from "@lightcone/lessons/compile";
 import { getMDXComponent } from "mdx-bundler/client/index.js";
 import type { ReactNode } from "react";
 import { address } from "../address.ts";
@@ -12,7 +12,6 @@ import { recorded, type ReadCourse, type ReferenceData } from "../content.ts";
 import { exerciseData } from "../exercise-data.ts";
 import { generated } from "../generated.ts";
 import { LessonReferences } from "../lesson-references.tsx";
-import { listing } from "../listings.ts";
 import { ownElements } from "../own-components/own-elements.tsx";
 import { packageVersions } from "../package-versions.ts";
 import { lessonPath } from "../pages.ts";
@@ -114,12 +113,7 @@ async function LessonCell({ lesson, id, children }: CellProps) {
   // Without its code, a cell that has no output would show nothing.
   const isFolded = cell.isFolded === true && (result?.outputs.length ?? 0) > 0;
   return (
-    <EmbeddedCell
-      id={id}
-      recorded={result}
-      highlighted={await listing(lesson.slug, id, cell.source)}
-      isFolded={isFolded}
-    >
+    <EmbeddedCell id={id} recorded={result} imports={foldedImports(cell.source)} isFolded={isFolded}>
       {children}
     </EmbeddedCell>
   );
@@ -141,7 +135,7 @@ async function LessonExercise({ lesson, exercise, controls, data }: ExerciseProp
   return (
     <>
       {own.style}
-      <Exercise id={exercise.id} highlighted={await listing(lesson.slug, exercise.id, exercise.start.text)}>
+      <Exercise id={exercise.id} imports={foldedImports(exercise.start.text)}>
         <Task components={{ ...textElements(data), ...own.elements, Cell }} />
         {controls.filter((input) => !contains(input)).map(controlOf)}
       </Exercise>

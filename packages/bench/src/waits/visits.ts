@@ -63,7 +63,7 @@ function run(path: string, part: RegExp, replacement: (move: number) => string):
     const { page } = reader;
     await open(reader, path);
     const cell = page.locator(".lc-cell").first();
-    const source = (await cell.locator("pre .line").allTextContents()).join("\n");
+    const source = (await cell.locator(".lc-listing code").allTextContents()).join("");
     if (!part.test(source)) throw new Error(`The first cell does not contain ${part}.`);
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     const editButton = cell.locator(".lc-bar button:text-is('Edit')");

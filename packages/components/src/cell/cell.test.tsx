@@ -2,17 +2,16 @@ import { renderToString } from "react-dom/server";
 import { describe, expect, test } from "vitest";
 import { greeting } from "@lightcone/notebook-files/test/greeting";
 import { cells, failure, resultOf, valueOf } from "../../test/examples/lesson.ts";
-import { Cell, Notebook } from "../index.ts";
+import { Cell, Notebook, SharedFold } from "../index.ts";
 import type { CellResult, Output } from "../result.ts";
 
 const urls = { sandbox: "/sandbox/", entryPoints: "/doors.json" };
-const highlighted = '<pre class="shiki"><code><span class="line">a + 1;</span></code></pre>';
 
 /** The served HTML without the comments that only React reads. */
 function served(recorded: CellResult | null, id = "sum"): string {
   const html = renderToString(
     <Notebook lesson={{ slug: "lesson", cells }} urls={urls}>
-      <Cell id={id} recorded={recorded} highlighted={highlighted} />
+      <Cell id={id} recorded={recorded} />
     </Notebook>,
   );
   return html.replaceAll("<!-- -->", "");
@@ -22,7 +21,7 @@ const withOutputs = (...outputs: readonly Output[]) => served(resultOf("sum", ..
 describe("the served page", () => {
   test("has the highlighted code and the recorded value", () => {
     const html = withOutputs(valueOf("{ answer: 42 }"));
-    expect(html).toContain(highlighted);
+    expect(html).toContain('<span class="line">a + <span class="lc-token-literal">1</span>;</span>');
     expect(html).toContain("{ answer: 42 }");
     expect(html).toContain(">recorded<");
   });
@@ -30,22 +29,46 @@ describe("the served page", () => {
   test("shows the output first if the code is folded", () => {
     const html = renderToString(
       <Notebook lesson={{ slug: "lesson", cells }} urls={urls} tellsOfWork={false}>
-        <Cell id="sum" recorded={resultOf("sum", valueOf("42"))} highlighted={highlighted} isFolded />
+        <Cell id="sum" recorded={resultOf("sum", valueOf("42"))} isFolded />
       </Notebook>,
     );
     expect(html).toMatch(/42.*<details class="lc-behind">.*a \+ 1;.*<\/details>/s);
     expect(html).not.toContain("Your work");
   });
 
+  test("has folded code as plain text, also in a shared fold, with its imports in a fold of their own", () => {
+    const source = 'import { a } from "a";\n\nif (a < 1)\n  a();';
+    const cell = (isFolded: boolean) => (
+      <Cell id="sum" recorded={null} imports={{ lines: 2, hasTypes: false }} isFolded={isFolded} />
+    );
+    const listingIn = (content) =>
+      renderToString(
+        <Notebook lesson={{ slug: "lesson", cells: [{ ...cells[0], id: "sum", source }] }} urls={urls}>
+          {content}
+        </Notebook>,
+      )
+        .replaceAll("<!-- -->", "")
+        .match(/<div class="lc-listing">.*?<\/div>/s)![0];
+    const plain = listingIn(cell(true));
+    expect(plain).toContain("<summary>Imports</summary>");
+    expect(plain).toContain("<code>import { a } from &quot;a&quot;;\n\n</code>");
+    expect(plain).toContain('style="--lines:2"><code>if (a &lt; 1)\n  a();</code>');
+    expect(listingIn(<SharedFold cells={["sum"]}>{cell(false)}</SharedFold>)).toBe(plain);
+
+    const colored = listingIn(cell(false));
+    expect(colored).toContain('<span class="line" style="--indent:2">');
+    expect(colored.replace(/<\/?span[^>]*>/g, "")).toBe(plain);
+  });
+
   test("has the inputs of a cell between its bar and its output", () => {
     const html = renderToString(
       <Notebook lesson={{ slug: "lesson", cells }} urls={urls}>
-        <Cell id="sum" recorded={resultOf("sum", valueOf("42"))} highlighted={highlighted}>
+        <Cell id="sum" recorded={resultOf("sum", valueOf("42"))}>
           <b>an input</b>
         </Cell>
       </Notebook>,
     );
-    expect(html).toMatch(/a \+ 1;.*>Run<.*role="group" aria-label="Inputs of sum".*an input.*42/s);
+    expect(html).toMatch(/a \+ .*>Run<.*role="group" aria-label="Inputs of sum".*an input.*42/s);
   });
 
   test("folds the code of a cell that only prepares others", () => {
@@ -56,8 +79,8 @@ describe("the served page", () => {
         urls={urls}
         tellsOfWork={false}
       >
-        <Cell id="numbers" recorded={null} highlighted={highlighted} />
-        <Cell id="sum" recorded={null} highlighted={highlighted} />
+        <Cell id="numbers" recorded={null} />
+        <Cell id="sum" recorded={null} />
       </Notebook>,
     );
     expect(html.match(/<details class="lc-behind">/g)).toHaveLength(1);
@@ -71,8 +94,8 @@ describe("the served page", () => {
     ];
     const html = renderToString(
       <Notebook lesson={{ slug: "lesson", cells: titled, silentCells: ["numbers", "sum"] }} urls={urls}>
-        <Cell id="numbers" recorded={resultOf("numbers")} highlighted={highlighted} />
-        <Cell id="sum" recorded={resultOf("sum")} highlighted={highlighted} />
+        <Cell id="numbers" recorded={resultOf("numbers")} />
+        <Cell id="sum" recorded={resultOf("sum")} />
       </Notebook>,
     ).replaceAll("<!-- -->", "");
     expect(html.match(/<p class="lc-title" hidden/g)).toHaveLength(2);
@@ -216,5 +239,5 @@ test("a cell that the lesson does not have throws", () => {
 });
 
 test("a cell outside a notebook throws", () => {
-  expect(() => renderToString(<Cell id="sum" recorded={null} highlighted="" />)).toThrow("wrap the lesson");
+  expect(() => renderToString(<Cell id="sum" recorded={null} />)).toThrow("wrap the lesson");
 });

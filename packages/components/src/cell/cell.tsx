@@ -1,5 +1,6 @@
 "use client";
-import { useContext, useMemo, useRef, useState, type ReactNode } from "react";
+import type { FoldedImports } from "@lightcone/lessons/compile";
+import { useContext, useMemo, useRef, type ReactNode } from "react";
 import { SceneHostContext } from "../diagram/scene/context.ts";
 import { prefetchDrawing } from "../diagram/drawing-code.ts";
 import { cellAnchor } from "../page/anchors.ts";
@@ -21,14 +22,15 @@ import { useGames } from "../diagram/opponent/games.ts";
 import { nearestFigure } from "../session/nearest-figure.ts";
 import { BorrowedResult, LendableResult } from "./borrowed-result.tsx";
 import { useBeside } from "./use-beside.ts";
+import { IsInClosedFoldContext, useFold } from "./use-fold.ts";
 import { Label } from "../grammar/label.tsx";
 
 export type CellProps = {
   readonly id: string;
   /** The output recorded with the lesson; null if there is none. */
   readonly recorded: CellResult | null;
-  /** The lesson's code as highlighted HTML. It comes from the repository, so it is trusted. */
-  readonly highlighted: string;
+  /** The first lines of the lesson's code, which are folded. */
+  readonly imports?: FoldedImports | undefined;
   /** Shows the output first and folds the code, for readers who do not program. By default, as the lesson says. */
   readonly isFolded?: boolean;
   /** The inputs that change the output. They stay above it and in view while the reader scrolls through it. */
@@ -40,7 +42,7 @@ export type CellProps = {
 };
 
 /** A cell of the lesson: its code, a bar with buttons, its inputs and its output. */
-export function Cell({ id, recorded, highlighted, isFolded, children, hasInputsBelow, onExpand }: CellProps) {
+export function Cell({ id, recorded, imports, isFolded, children, hasInputsBelow, onExpand }: CellProps) {
   const { session, state } = useLesson(id);
   const cell = state.cells[id];
   if (cell === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no cell “${id}”.`);
@@ -63,6 +65,7 @@ export function Cell({ id, recorded, highlighted, isFolded, children, hasInputsB
   const hasFold = isFolded ?? written?.isFolded ?? false;
   const fold = useFold(cell.editing || isEdited(cell));
   const { isOpen, setOpen } = fold;
+  const isHidden = useContext(IsInClosedFoldContext) || (hasFold && !isOpen);
   const code = useMemo(
     () => (hasFold ? { isOpen, toggle: () => setOpen(!isOpen) } : null),
     [hasFold, isOpen, setOpen],
@@ -93,7 +96,7 @@ export function Cell({ id, recorded, highlighted, isFolded, children, hasInputsB
   // The floating bar stays inside this element, so it never covers the moves of a scene.
   const program = (
     <div className="lc-program">
-      <Code id={id} name={name} highlighted={highlighted} onLeave={() => focus(".lc-run")} />
+      <Code id={id} name={name} imports={imports} isHidden={isHidden} onLeave={() => focus(".lc-run")} />
       <CellTools {...tools} recorded={recorded} actions={actions} />
       {workbench.hasFailed && <p role="alert">{words.notLoaded}</p>}
     </div>
@@ -146,11 +149,7 @@ export function Cell({ id, recorded, highlighted, isFolded, children, hasInputsB
         {hasFold ? (
           <>
             {outputInPage}
-            <details
-              className="lc-behind"
-              open={isOpen}
-              onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
-            >
+            <details className="lc-behind" {...fold.details}>
               <summary>{isSilent ? setUpLabel : words.folded}</summary>
               {program}
             </details>
@@ -177,15 +176,4 @@ export function Cell({ id, recorded, highlighted, isFolded, children, hasInputsB
       )}
     </>
   );
-}
-
-/** Whether the folded program is open. It opens by itself once the reader edits it, and stays open until the reader closes it. */
-function useFold(isNeeded: boolean) {
-  const [isOpen, setOpen] = useState(isNeeded);
-  const [wasNeeded, setWasNeeded] = useState(isNeeded);
-  if (isNeeded && !wasNeeded) {
-    setWasNeeded(true);
-    setOpen(true);
-  }
-  return { isOpen, setOpen };
 }

@@ -1,11 +1,12 @@
 "use client";
-import { Children, Fragment, type ReactNode, useEffect, useRef } from "react";
+import { Children, Fragment, type ReactNode, useEffect } from "react";
 import { cellAnchor } from "../page/anchors.ts";
 import { useLesson } from "../page/context.ts";
 import { useTextLanguage } from "../page/language.tsx";
 import { isEdited } from "../session/saved-work/cell-work.ts";
 import { words } from "../words.ts";
 import { Label } from "../grammar/label.tsx";
+import { IsInClosedFoldContext, useFold } from "./use-fold.ts";
 
 type Props = {
   readonly cells: readonly string[];
@@ -17,12 +18,9 @@ type Props = {
 export function SharedFold({ cells, children }: Props) {
   const { session, state } = useLesson(null);
   const language = useTextLanguage();
-  const fold = useRef<HTMLDetailsElement>(null);
-
   const isNeeded = cells.some((id) => state.cells[id]!.editing || isEdited(state.cells[id]!));
-  useEffect(() => {
-    if (isNeeded) fold.current!.open = true;
-  }, [isNeeded]);
+  const { isOpen, details } = useFold(isNeeded);
+  const fold = details.ref;
 
   // Only recent browsers open a fold for the target of a link.
   useEffect(() => {
@@ -35,7 +33,7 @@ export function SharedFold({ cells, children }: Props) {
     reveal();
     addEventListener("hashchange", reveal);
     return () => removeEventListener("hashchange", reveal);
-  }, [cells]);
+  }, [cells, fold]);
 
   // An open editor may have borrowed a figure, which must not disappear with the fold.
   const closeEditors = () => {
@@ -50,9 +48,11 @@ export function SharedFold({ cells, children }: Props) {
     <div className="lc-shared-fold" lang="en" dir="ltr">
       <details
         className="lc-behind"
-        ref={fold}
-        onToggle={({ currentTarget }) => currentTarget.open || closeEditors()}
-        suppressHydrationWarning
+        {...details}
+        onToggle={(event) => {
+          details.onToggle(event);
+          if (!event.currentTarget.open) closeEditors();
+        }}
       >
         <summary>
           {words.setUp} ({cells.length} cells):{" "}
@@ -65,7 +65,7 @@ export function SharedFold({ cells, children }: Props) {
             <p className="lc-title" {...language}>
               {titles[place]}
             </p>
-            {cell}
+            <IsInClosedFoldContext value={!isOpen}>{cell}</IsInClosedFoldContext>
           </Fragment>
         ))}
       </details>

@@ -49,10 +49,8 @@ async function solvedWith(answer: string, passedTest = "double(2) === 4") {
   const text = () =>
     renderToString(
       <NotebookContext value={{ ...parts, session: page.session }}>
-        <Exercise id="double" highlighted="">
-          Double a number.
-        </Exercise>
-        <Cell id="later" recorded={null} highlighted="" />
+        <Exercise id="double">Double a number.</Exercise>
+        <Cell id="later" recorded={null} />
       </NotebookContext>,
     ).replace(/<[^>]*>/g, "");
   return { ...page, savedWork, text };

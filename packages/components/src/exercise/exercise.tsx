@@ -1,7 +1,7 @@
 "use client";
 import { testId } from "@lightcone/notebook/exercises";
 import { useId, useRef, useState, type ReactNode } from "react";
-import { Cell } from "../cell/cell.tsx";
+import { Cell, type CellProps } from "../cell/cell.tsx";
 import { useBeside } from "../cell/use-beside.ts";
 import { passedAnswer } from "../session/accepted.ts";
 import { exerciseAnchor } from "../page/anchors.ts";
@@ -17,14 +17,14 @@ import { Label } from "../grammar/label.tsx";
 
 export type ExerciseProps = {
   readonly id: string;
-  /** The starter code as highlighted HTML. It comes from the repository, so it is trusted. */
-  readonly highlighted: string;
+  /** The first lines of the starter code, which are folded. */
+  readonly imports?: CellProps["imports"];
   /** The task. */
   readonly children: ReactNode;
 };
 
 /** An exercise: the task, the answer as an ordinary cell, hints, the solution and the verdict. */
-export function Exercise({ id, highlighted, children }: ExerciseProps) {
+export function Exercise({ id, imports, children }: ExerciseProps) {
   const { session, state } = useLesson(testId(id));
   const exercise = session.lesson.exercises?.find((one) => one.id === id);
   if (exercise === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no exercise “${id}”.`);
@@ -159,7 +159,7 @@ export function Exercise({ id, highlighted, children }: ExerciseProps) {
         {workbench.Dialog === null && task}
         <div className="lc-attempt" ref={attempt} data-beside={isBeside || undefined}>
           <div className="lc-program">
-            <Cell id={id} recorded={null} highlighted={highlighted} onExpand={workbench.open} />
+            <Cell id={id} recorded={null} imports={imports} onExpand={workbench.open} />
             {workbench.hasFailed && <p role="alert">{loadingWords.notLoaded}</p>}
             {workbench.Dialog === null && help}
           </div>

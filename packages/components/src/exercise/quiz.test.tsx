@@ -28,7 +28,7 @@ function page(question, answer) {
     <NotebookContext value={parts}>
       <AnswerViewsContext value={answerViews}>
         <Quiz id="asked" />
-        <Cell id="run" recorded={resultOf("run", valueOf("the-output"))} highlighted="the-code" />
+        <Cell id="run" recorded={resultOf("run", valueOf("the-output"))} />
       </AnswerViewsContext>
     </NotebookContext>,
   );
@@ -42,7 +42,7 @@ test("a prediction is explained below its output: the chosen option, the correct
   const { question, cell } = page(prediction, [2]);
   expect(question).not.toMatch(/orrect|because|the-moral|data-right/);
   expect(cell).toMatch(
-    /the-output.*Incorrect\..*because-blue.*because-green.*the-moral.*<details.*because-red.*<\/details>.*the-code/s,
+    /the-output.*Incorrect\..*because-blue.*because-green.*the-moral.*<details.*because-red.*<\/details>.*lc-listing/s,
   );
 });
 

@@ -85,7 +85,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
       >
         <p className="lc-title">{withFormulas(name)}</p>
         <div className="lc-program">
-          <Code id={id} name={name} highlighted="" onLeave={() => focus(".lc-run")} />
+          <Code id={id} name={name} onLeave={() => focus(".lc-run")} />
           <div className="lc-bar">
             <RunButton actions={actions} />
             {cell.editing && <AttackButton id={id} />}

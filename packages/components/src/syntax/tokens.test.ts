@@ -35,12 +35,43 @@ test("finds each kind of token", () => {
 test.each([
   ['"a // b"', "string"],
   ["'it\\'s'", "string"],
-  ["`two\nlines ${x}`", "string"],
+  ["`two\nlines $x`", "string"],
+  ['/[/"]+\\//g', "string"],
   ["/* two\nlines */", "comment"],
   ["/* never ends", "comment"],
   ["1_000.5", "literal"],
 ])("%j is one %s", (text, kind) => {
   expect(tokens(text)).toEqual([{ kind, text }]);
+});
+
+const coloredIn = (source: string) =>
+  tokens(source).flatMap(({ kind, text }) => (kind === "plain" ? [] : `${kind} ${text}`));
+
+test("the expressions in a template are code, also with braces and templates of their own", () => {
+  expect(coloredIn("`a ${f({ b: `c${1}` })} d` + 2")).toEqual([
+    "string `a ${",
+    "function f",
+    "string `c${",
+    "literal 1",
+    "string }`",
+    "string } d`",
+    "literal 2",
+  ]);
+});
+
+test("from, type and of are keywords only in their statements, and a division is no regular expression", () => {
+  expect(coloredIn("const { from, type, of } = a / b / c;")).toEqual(["keyword const"]);
+  expect(coloredIn('import { type A } from "a"; for (x of y as string[]);')).toEqual([
+    "keyword import",
+    "keyword type",
+    "type A",
+    "keyword from",
+    'string "a"',
+    "keyword for",
+    "keyword of",
+    "keyword as",
+    "type string",
+  ]);
 });
 
 test("parts of words, and members named like keywords, stay plain", () => {

@@ -20,7 +20,6 @@ export const page = (
     <Cell
       id="answer"
       recorded={{ cell: "answer", outputs: [{ kind: "value", text: "42" }], error: null, events: 0 }}
-      highlighted="<pre><code>6 * 7;</code></pre>"
     />
   </Notebook>
 );

@@ -1,27 +1,17 @@
 import { parseCell } from "@lightcone/notebook";
 
-/**
- * Folds the imports at the top of a cell, and the types that follow them without a blank line. `html` is its highlighted code, with
- * one line of HTML for each line of code. The variable `--lines` says how many lines are not folded, so that a browser knows the
- * size of code that it has not yet laid out.
- */
-export function withFoldedImports(html: string, source: string): string {
-  const importCount = importLines(source);
-  const typeCount = typeLines(source, importCount);
-  const count = importCount + typeCount;
-  const summary = typeCount > 0 ? "Imports and types" : "Imports";
-  const [, open, code, close] = /^(<pre[^>]*><code>)(.*)(<\/code><\/pre>)$/s.exec(html)!;
-  const lines = code!.split("\n");
-  const sized = open!.replace("<pre", `<pre style="--lines:${lines.length - count}"`);
-  if (count === 0) return `${sized}${code}${close}`;
-  const [imports, rest] = [lines.slice(0, count), lines.slice(count)].map((part) => part.join("\n"));
-  // The line break after the imports stays in the text, so that both parts together are the code of the cell.
-  const folded = `<details class="lc-imports"><summary>${summary}</summary>${open}${imports}\n${close}</details>`;
-  return `${folded}${sized}${rest}${close}`;
+/** The lines at the top of a cell that a page folds. */
+export type FoldedImports = { readonly lines: number; readonly hasTypes: boolean };
+
+/** The imports at the top of a cell, and the types that follow them without a blank line. */
+export function foldedImports(source: string): FoldedImports | undefined {
+  const imports = importLines(source);
+  const types = typeLines(source, imports);
+  return imports === 0 ? undefined : { lines: imports + types, hasTypes: types > 0 };
 }
 
 /** The number of lines at the top of a cell that only import something, with the blank lines after them. */
-export function importLines(source: string): number {
+function importLines(source: string): number {
   const parsed = parseCell(source);
   let end = 0;
   for (const statement of parsed.ok ? parsed.cell.imports : []) {
