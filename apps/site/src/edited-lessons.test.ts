@@ -1,13 +1,14 @@
 /** Edits every open cell of the course with all figures in view. */
 import { library } from "@lightcone/cell-library";
 import { openLesson } from "@lightcone/components/test/open-lesson";
-import { ancestorsOf, piecesOf } from "@lightcone/lessons";
+import { piecesOf } from "@lightcone/lessons";
 import { notebook, parseCell } from "@lightcone/notebook";
 import { moduleName } from "@lightcone/notebook/module-names";
 import { rootHomes, rootModule } from "@lightcone/notebook/root-module";
 import { executeChain } from "@lightcone/runtime";
 import { expect, test } from "vitest";
 import { realLesson, realSlugs } from "./fixtures/real-course.ts";
+import { orderOfCells } from "./order-of-cells.ts";
 
 /** Rewrites each statement that defines values for other cells, and puts a line in front. */
 function rewritten(source: string, firstLine: string, rewrite: (text: string, names: string[]) => string) {
@@ -56,7 +57,7 @@ async function pageAfterRun(lesson, id: string, source: string) {
     test: each.test.text,
     solution: each.solution.text,
   }));
-  const given = { ...lesson, exercises, ancestors: ancestorsOf(lesson) };
+  const given = { ...lesson, exercises, ...orderOfCells(lesson) };
   const page = openLesson(given, undefined, { sandbox: async () => sandbox });
   for (const cell of lesson.cells) page.session.watch(cell.id);
   await page.calm();

@@ -4,23 +4,29 @@ import { inputCell } from "@lightcone/notebook/inputs";
 import type { CellResult } from "../result.ts";
 import { isLocked } from "./accepted.ts";
 import { isExpected, outsideScenery, withFirstChange } from "./blame.ts";
-import { chainFor, chainShown, type Notebook } from "./chain.ts";
+import { chainFor, chainShown, type Notebook, type WrittenOrder } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy, withoutEdit } from "./environment.ts";
 import { missingAnswer } from "./graded.ts";
-import type { RunnableCell } from "./lesson.ts";
+import type { Lesson, RunnableCell } from "./lesson.ts";
 import { drawnRun } from "./lesson-state.ts";
 import { cannotRepeat, explain, failure, type Jobs, type RunnerParts } from "./runner.ts";
 import { runSetAside } from "./shown-output.ts";
 import type { Store } from "./store.ts";
+import { writtenOrderOf } from "./written-order.ts";
 
 /**
  * A notebook changes the list `cells`, so a cell may be gone when its turn comes. Every job loads the packages of all
  * cells, so that the worker waiting for the next run already has them.
  */
-export function cellJobs(cells: readonly RunnableCell[], store: Store, parts: RunnerParts): Jobs<Notebook> {
+export function cellJobs(
+  cells: readonly RunnableCell[],
+  store: Store,
+  parts: RunnerParts,
+  lesson: Pick<Lesson, "ancestors" | "fitsTogether"> = {},
+): Jobs<Notebook | WrittenOrder> {
   const cellOf = (id: string) => cells.find((cell) => cell.id === id);
   return {
-    tools: parts.notebook,
+    tools: async (sources) => writtenOrderOf(lesson, sources) ?? parts.notebook(),
     run(id) {
       const cell = cellOf(id);
       if (cell === undefined || isLocked(store.get(), id)) return null;
@@ -54,7 +60,7 @@ export function cellJobs(cells: readonly RunnableCell[], store: Store, parts: Ru
             ...(excusedChecks && { excusedChecks }),
             ...(sharesData && { sharesData }),
           });
-          return endWith(await explain(result, chain, sources, notebook));
+          return endWith(await explain(result, chain, sources));
         },
       };
     },

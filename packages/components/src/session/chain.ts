@@ -10,6 +10,9 @@ import { drawnOutput } from "./shown-output.ts";
 /** `@lightcone/notebook`, loaded at the first edit or run. */
 export type Notebook = typeof notebook;
 
+/** For each cell of a lesson as written, the ids that run before it. */
+export type WrittenOrder = { readonly ancestors: Readonly<Record<string, readonly string[]>> };
+
 export type Chain = {
   /** The sources to run for a cell, its own last. */
   readonly cells: readonly CellSource[];
@@ -23,7 +26,8 @@ export type Chain = {
  * What to run for a cell. The lesson's code takes the place of the edits that it does not use. Errors in how the cells fit
  * together, such as two definitions of one name, are reported first.
  */
-export function chainFor(notebook: Notebook, seen: readonly SeenSource[], id: string): Chain {
+export function chainFor(notebook: Notebook | WrittenOrder, seen: readonly SeenSource[], id: string): Chain {
+  if ("ancestors" in notebook) return writtenChain(notebook, seen, id);
   const exercise = exerciseOfTest(id);
   const edited = seen.filter(isChanged);
   const edits = exercise === null ? editsUsedBy(relate(notebook, seen), notebook, edited, id) : edited;
@@ -37,7 +41,13 @@ export function chainFor(notebook: Notebook, seen: readonly SeenSource[], id: st
   };
 }
 
-const isChanged = ({ source, original = source }: SeenSource) => source !== original;
+function writtenChain({ ancestors }: WrittenOrder, seen: readonly SeenSource[], id: string): Chain {
+  const sources = new Map(seen.map((cell) => [cell.id, cell.source]));
+  const cells = [...ancestors[id]!, id].map((each) => ({ id: each, source: sources.get(each)! }));
+  return { cells, error: null, edits: [] };
+}
+
+export const isChanged = ({ source, original = source }: SeenSource) => source !== original;
 
 function editsUsedBy(related: Related, { usedEdits }: Notebook, edited: readonly SeenSource[], id: string) {
   const used = usedEdits(related, new Map(edited.map((cell) => [cell.id, cell.original!])), id);
@@ -138,7 +148,7 @@ export function needsNow(
  * they cannot run.
  */
 export function chainShown(
-  notebook: Notebook,
+  notebook: Notebook | WrittenOrder,
   cells: readonly LessonCell[],
   state: LessonState,
   id: string,

@@ -1,5 +1,5 @@
+import { parseCell } from "@lightcone/notebook";
 import type { CellResult, CellSource } from "../result.ts";
-import type { Notebook } from "./chain.ts";
 import type { SeenSource } from "./environment.ts";
 import { atHandler } from "./handler-mistake.ts";
 
@@ -8,11 +8,10 @@ export const explained = (
   result: CellResult,
   chain: readonly CellSource[],
   all: readonly SeenSource[],
-  notebook: Notebook,
-): CellResult => withLostName(atHandler(result, chain), all, notebook);
+): CellResult => withLostName(atHandler(result, chain), all);
 
 /** Says that a name is missing because the reader has removed its definition from a cell of the lesson. */
-function withLostName(result: CellResult, all: readonly SeenSource[], { parseCell }: Notebook): CellResult {
+function withLostName(result: CellResult, all: readonly SeenSource[]): CellResult {
   const { error } = result;
   const name = error?.kind === "name" ? /^(\S+) is not defined\.$/.exec(error.message)?.[1] : undefined;
   if (error === null || name === undefined) return result;

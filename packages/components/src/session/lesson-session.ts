@@ -16,6 +16,7 @@ import { createRunner } from "./runner.ts";
 import { createSavedWork, storageTrouble } from "./saved-work.ts";
 import type { LessonSession, SessionParts } from "./session.ts";
 import { createStore } from "./store.ts";
+import { parseInSteps } from "./written-order.ts";
 
 /** Everything that a reader can do in a lesson, and the resulting state. */
 export function createLessonSession(given: Lesson, parts: SessionParts): LessonSession {
@@ -30,7 +31,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     onTrouble: (trouble) => store.dispatch({ type: "storage", trouble: storageTrouble(trouble) }),
   });
   const following = createFollowing(given, store, savedWork.trust, later);
-  const runner = createRunner(following.supervise(cellJobs(lesson.cells, store, parts)), store, parts);
+  const runner = createRunner(following.supervise(cellJobs(lesson.cells, store, parts, given)), store, parts);
   const relations = createRelations(lesson, store, { ...parts, later, onNews: () => autoRun.look() });
   let choices: readonly RecordedChoice[] | "loading" = parts.recordedChoices ? "loading" : [];
 
@@ -112,11 +113,15 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
         follow(); // after a reset, the lesson's code may need a run with the reader's inputs
       },
     },
-    open: (cell) => store.dispatch({ type: "opened", cell }),
-    prepare: () => runner.prepare(sourcesSeenBy(lesson.cells, store.get(), null)),
+    open(cell) {
+      store.dispatch({ type: "opened", cell });
+      // The first edit needs all cells parsed. If the parser does not arrive, a run tries again and says so.
+      parseInSteps(parts, sourcesSeenBy(lesson.cells, store.get(), cell)).catch(() => {});
+    },
+    prepare: () => runner.prepare(sourcesSeenBy(lesson.cells, store.get(), "")),
     rehearse: (cell) =>
-      runner.prepare(sourcesSeenBy(lesson.cells, store.get(), cell), async () =>
-        rehearsalOf(await parts.notebook(), lesson.cells, store, cell),
+      runner.prepare(sourcesSeenBy(lesson.cells, store.get(), cell), () =>
+        rehearsalOf(lesson, parts, store, cell),
       ),
     run(cell, onEffect) {
       asked += 1;

@@ -15,6 +15,8 @@ export type Lesson = {
    * outputs a change affects.
    */
   readonly ancestors?: Readonly<Record<string, readonly string[]>>;
+  /** Whether all cells as written parse and have no conflict of names. If so, `ancestors` is enough to run them. */
+  readonly fitsTogether?: boolean;
   /** The ids of the cells whose recording has no output: they only define names. */
   readonly silentCells?: readonly string[];
   /** The lessons that had parts of this one under another slug. Their saved work is found there. */

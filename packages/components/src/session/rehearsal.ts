@@ -2,26 +2,26 @@
 import { inputNameOf } from "@lightcone/notebook/inputs";
 import type { CellSource, RunRequest } from "../result.ts";
 import { isLocked } from "./accepted.ts";
-import { chainFor, type Notebook } from "./chain.ts";
+import { chainFor } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy } from "./environment.ts";
-import type { RunnableCell } from "./lesson.ts";
+import type { Lesson } from "./lesson.ts";
+import type { RunnerParts } from "./runner.ts";
 import type { Store } from "./store.ts";
+import { parseInSteps, writtenOrderOf } from "./written-order.ts";
 
 /**
  * Null unless all code in the cell's chain is the author's, so a saved edit or the code of a link never runs unasked. Inputs
  * have their current values, which are data.
  */
 export async function rehearsalOf(
-  notebook: Notebook,
-  cells: readonly RunnableCell[],
+  lesson: Lesson,
+  parts: RunnerParts,
   store: Store,
   id: string,
 ): Promise<RunRequest | null> {
-  // A chain needs all cells parsed. The parser remembers them, and one task for all would block the page.
-  for (const { source } of sourcesSeenBy(cells, store.get(), id)) {
-    await new Promise((resolve) => setTimeout(resolve));
-    notebook.parseCell(source);
-  }
+  const { cells } = lesson;
+  const seen = sourcesSeenBy(cells, store.get(), id);
+  const notebook = writtenOrderOf(lesson, seen) ?? (await parseInSteps(parts, seen));
   const state = store.get();
   if (isLocked(state, id)) return null;
   const written = new Map(sourcesAsWritten(cells, state).map((cell) => [cell.id, cell.source]));

@@ -52,7 +52,7 @@ export function createRelations(lesson: Lesson, store: Store, parts: RelationPar
   }
 
   async function relate(): Promise<void> {
-    if (notebook === null) await load();
+    if (notebook === null && (!lesson.fitsTogether || hasReadersCode(store.get()))) await load();
     relateNow();
   }
 

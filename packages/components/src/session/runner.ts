@@ -59,8 +59,8 @@ type QuestionJob<Tools> = Job<Tools, CellResult | string> & { readonly sharesWor
 
 /** The requests of one kind of page. The runner asks for a job at once, and performs it when its turn comes. */
 export type Jobs<Tools> = {
-  /** Loads the code that makes the requests. */
-  tools(): Promise<Tools>;
+  /** Loads the code that makes the requests for these sources. */
+  tools(sources: readonly CellSource[]): Promise<Tools>;
   /** The run with this id; null if there is nothing to run. */
   run(id: string, isAutomatic?: boolean): RunJob<Tools> | null;
   /** Repeats the run that a picture came from. A text says why that is impossible. */
@@ -114,7 +114,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     const own = (sandbox ??= parts.sandbox());
     try {
       const loaded = await Promise.all([
-        jobs.tools(),
+        jobs.tools(sources),
         own,
         parts.entryPoints([...sources, ...askedFor.values()]),
       ]);

@@ -26,7 +26,7 @@ export function createLabSession(lab: LabData, parts: SessionParts): LabSession 
 
   /** All stages of a check judge the same code, even if the reader goes on typing. */
   let checked = lab.start;
-  const jobs = stageJobs(lab, () => checked, store, parts);
+  const jobs = stageJobs(lab, () => checked, store);
   const runner = createRunner(jobs, store, parts);
 
   /** Counts checks and stops: a check ends when the reader asks for something else. */

@@ -1,16 +1,13 @@
 /** The jobs of a lab: the checks of a stage run with the answer. */
 import { labAnswer, type SeedChoice } from "@lightcone/notebook/exercises";
 import type { CellSource } from "../../result.ts";
-import type { Notebook } from "../chain.ts";
-import { cannotRepeat, explain, type Ask, type Jobs, type RunnerParts } from "../runner.ts";
+import { cannotRepeat, explain, type Ask, type Jobs } from "../runner.ts";
 import type { Store } from "../store.ts";
 import type * as judging from "./judge-stage.ts";
 import { runOf, testOf, type LabData } from "./lab.ts";
 
-type Tools = readonly [typeof judging, Notebook];
-
 /** `answer` returns the code that a new run judges. */
-export function stageJobs(lab: LabData, answer: () => string, store: Store, parts: RunnerParts): Jobs<Tools> {
+export function stageJobs(lab: LabData, answer: () => string, store: Store): Jobs<typeof judging> {
   const { tests, stages } = lab;
   const { reference } = stages.at(-1)!;
   const stageOf = (id: string) => stages.find((stage) => testOf(stage) === id)!;
@@ -19,16 +16,16 @@ export function stageJobs(lab: LabData, answer: () => string, store: Store, part
     ...[...Object.values(tests.files), "lightcone/checkers/judge"].map((source) => ({ id: "", source })),
   ];
   return {
-    tools: () => Promise.all([import("./judge-stage.ts"), parts.notebook()]),
+    tools: () => import("./judge-stage.ts"),
     run(id) {
       const check = { tests, checks: stageOf(id).checks, answer: answer(), reference };
       const chain = [{ id: labAnswer, source: check.answer }];
       return {
         sources: withFiles(chain),
         own: chain,
-        async perform(execute, [{ judgeStage }, notebook]) {
+        async perform(execute, { judgeStage }) {
           const result = { ...(await judgeStage(check, execute)), cell: id };
-          return { result: await explain(result, chain, chain, notebook), chain };
+          return { result: await explain(result, chain, chain), chain };
         },
       };
     },
@@ -38,7 +35,7 @@ export function stageJobs(lab: LabData, answer: () => string, store: Store, part
       const chain = last.phase === "ended" ? last.chain : [];
       return {
         sources: withFiles(chain),
-        async perform(execute, [{ judgeStage }]) {
+        async perform(execute, { judgeStage }) {
           const [judged] = chain;
           if (judged === undefined) return cannotRepeat;
           const seeds = seedsFor(ask);
