@@ -15,7 +15,7 @@ export { labHtml, paragraphsOf } from "./labs/lab-text.ts";
 export { markdownHtml } from "./exercises/markdown-html.ts";
 export { keyPointsHtml, leadHtml, taskHtml } from "./text/extracts.ts";
 export { type Guide, type GuideBlock, readGuide } from "./text/guide.ts";
-export { type FoldedImports, foldedImports } from "./text/folded-imports.ts";
+export { foldedImports } from "./text/folded-imports.ts";
 
 type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> &
   Partial<Pick<LessonIR, "inputs" | "file" | "targets" | "format" | "notation">>;

@@ -1,5 +1,4 @@
 "use client";
-import type { FoldedImports } from "@lightcone/lessons/compile";
 import { useContext, useMemo, useRef, type ReactNode } from "react";
 import { SceneHostContext } from "../diagram/scene/context.ts";
 import { prefetchDrawing } from "../diagram/drawing-code.ts";
@@ -15,6 +14,7 @@ import { onCellKey, onCellKeyCapture } from "./cell-keys.ts";
 import { CellOutput } from "./cell-output.tsx";
 import { CellTools, useCellTools } from "./cell-tools.tsx";
 import { Code } from "./code.tsx";
+import type { FoldedImports } from "./listing.tsx";
 import { Announcement } from "./status.tsx";
 import { usePreparation } from "./use-preparation.ts";
 import { useTextLanguage } from "../page/language.tsx";

@@ -1,4 +1,3 @@
-import type { FoldedImports } from "@lightcone/lessons/compile";
 import { useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { WantedPlace } from "../editor/editor.ts";
 import { useNotebook } from "../page/context.ts";
@@ -6,7 +5,7 @@ import { isEdited } from "../session/saved-work/cell-work.ts";
 import { useIsCovered } from "../page/covered.ts";
 import { CodeLines } from "./code-lines.tsx";
 import { EditorSlot } from "./editor-slot.tsx";
-import { Listing } from "./listing.tsx";
+import { type FoldedImports, Listing } from "./listing.tsx";
 import { marksOf } from "./marks.ts";
 import { showInListing, useLineLinks } from "../page/show-line.ts";
 import { useStepMark } from "../page/step-marks.ts";

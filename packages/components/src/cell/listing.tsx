@@ -1,7 +1,9 @@
-import type { FoldedImports } from "@lightcone/lessons/compile";
 import { memo, type ClipboardEvent, type CSSProperties } from "react";
 import { linesOf } from "../syntax/lines.ts";
 import { Lines } from "./code-lines.tsx";
+
+/** How many lines at the top of a cell are folded, and whether types are among them. */
+export type FoldedImports = { readonly lines: number; readonly hasTypes: boolean };
 
 export type ListingProps = {
   readonly source: string;

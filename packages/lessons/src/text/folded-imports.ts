@@ -1,10 +1,7 @@
 import { parseCell } from "@lightcone/notebook";
 
-/** The lines at the top of a cell that a page folds. */
-export type FoldedImports = { readonly lines: number; readonly hasTypes: boolean };
-
 /** The imports at the top of a cell, and the types that follow them without a blank line. */
-export function foldedImports(source: string): FoldedImports | undefined {
+export function foldedImports(source: string): { lines: number; hasTypes: boolean } | undefined {
   const imports = importLines(source);
   const types = typeLines(source, imports);
   return imports === 0 ? undefined : { lines: imports + types, hasTypes: types > 0 };
