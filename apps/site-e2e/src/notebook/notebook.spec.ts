@@ -50,15 +50,19 @@ test("a stranger's text stays text, and a cut link gets one message @quick", asy
     "[x](javascript:alert(1))",
     "{alert(1)}",
   ];
-  for (const text of [...texts, `![A picture](${canary.url}/picture)`]) {
+  const macro = String.raw`\def\a#1{#1#1}\a{\a{x}}`;
+  for (const text of [...texts, `![A picture](${canary.url}/picture)`, `$${macro}$ and $y$`]) {
     await button(page, "Add text").click();
     await page.keyboard.insertText(text);
     await page.keyboard.press("Escape");
   }
+  await expect(page.locator(".katex")).toHaveCount(2);
   await button(page, "Share").click();
   const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
   await page.goto(link);
   await expect(page.getByText("Somebody else wrote this notebook")).toBeVisible();
+  await expect(page.locator(".katex")).toHaveCount(1);
+  await expect(page.getByTitle("cannot define macros")).toHaveText(macro);
   await expect(page.locator(".lc-plain-text")).toHaveText(texts);
   await expect(page.locator("main :is(img, script, a[href^=javascript])")).toHaveCount(0);
   expect(canary.requests).toEqual([]);

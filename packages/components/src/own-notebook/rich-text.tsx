@@ -1,6 +1,7 @@
 import { textTree, type TextNode } from "@lightcone/lessons/notebook";
-import { createElement, memo, type ElementType, type ReactNode } from "react";
+import { createElement, memo, type ComponentProps, type ElementType, type ReactNode } from "react";
 import * as boxes from "../grammar/boxes.tsx";
+import { useOwnNotebook } from "./context.ts";
 import { pageAddress } from "./routes.ts";
 import { Formula, withFormulas } from "../page/formulas.tsx";
 
@@ -40,6 +41,11 @@ export function Problems({
   );
 }
 
+/** The reader's own formulas, and those of a lesson, may define macros. */
+function TextFormula(props: ComponentProps<typeof Formula>) {
+  return <Formula {...props} isLimited={useOwnNotebook().draft.isFromLink()} />;
+}
+
 const { Experiment, Figure, Finding, Misconception, Question, Sidenote, Table, Takeaways } = boxes;
 const components = new Map<string, ElementType>(
   Object.entries({
@@ -50,7 +56,7 @@ const components = new Map<string, ElementType>(
     Question,
     Sidenote,
     Takeaways,
-    Formula,
+    Formula: TextFormula,
     table: Table,
     h1: "h2" as const, // the title of the notebook is the first heading
   }),

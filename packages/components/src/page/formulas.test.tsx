@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { takeRoom } from "./formula-limits.ts";
+import { isBounded, takeRoom } from "./formula-limits.ts";
 import { withFormulas } from "./formulas.tsx";
 
 test("a computed caption with prices stays a string", () => {
@@ -36,4 +36,9 @@ test("the captions of a page share a limit, and a formula that leaves makes room
   expect(taken.indexOf(null)).toBe(40);
   for (const giveBack of taken) giveBack?.();
   expect(takeRoom("x")).not.toBeNull();
+});
+
+test("a stranger's formula may align its lines, but its length is limited", () => {
+  expect(isBounded(String.raw`\begin{aligned}a &= b \\ &= c\end{aligned}`)).toBe(true);
+  expect(isBounded("x".repeat(2_001))).toBe(false);
 });

@@ -24,7 +24,7 @@ export function withFormulas(text: string): ReactNode {
     if (!isBounded(value)) return written;
     return (
       <span key={place} className="lc-label-formula">
-        <Formula tex={value} isBlock={false} written={written} isInCaption />
+        <Formula tex={value} isBlock={false} written={written} isLimited />
       </span>
     );
   });
@@ -35,20 +35,26 @@ type FormulaProps = {
   readonly isBlock: boolean;
   /** The text that shows until KaTeX has loaded, and if the formula is broken. */
   readonly written?: string;
-  /** The formulas of all captions share a limit. */
-  readonly isInCaption?: boolean;
+  /** The formula may be a stranger's, so it stays text if it could hang the page. */
+  readonly isLimited?: boolean;
 };
+
+const beyondLimits =
+  "This formula stays TeX, because it could hang the page. Formulas from a link or a cell cannot define macros, and their length and number are limited.";
 
 /** Once KaTeX is here, a new caption is typeset before it is painted. */
 let katex: typeof Katex | undefined;
 
 /** KaTeX builds elements without parsing HTML. It trusts nothing by default, so a formula cannot link or load anything. */
-export function Formula({ tex, isBlock, written = tex, isInCaption = false }: FormulaProps) {
+export function Formula({ tex, isBlock, written = tex, isLimited = false }: FormulaProps) {
   const place = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
-    const giveBack = isInCaption ? takeRoom(tex) : undefined;
-    if (giveBack === null) return;
     const element = place.current!;
+    const giveBack = !isLimited ? undefined : isBounded(tex) ? takeRoom(tex) : null;
+    if (giveBack === null) {
+      element.title = beyondLimits;
+      return;
+    }
     let isGone = false;
     async function typeset() {
       katex ??= (await import("katex")).default;
@@ -63,7 +69,7 @@ export function Formula({ tex, isBlock, written = tex, isInCaption = false }: Fo
       isGone = true;
       giveBack?.();
     };
-  }, [tex, isBlock, written, isInCaption]);
+  }, [tex, isBlock, written, isLimited]);
   // KaTeX replaces the text, so React must make a new element when it changes.
   return (
     <span key={written} ref={place} className="lc-formula">
