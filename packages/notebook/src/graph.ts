@@ -6,33 +6,51 @@ export type Graph = ReadonlyMap<string, ReadonlySet<string>>;
  * needs, and otherwise in the order of `order`. A cycle stops where it closes.
  */
 export function chain(graph: Graph, order: readonly string[], id: string): string[] {
+  const reached = reachable(graph, id);
+  const needed = order.filter((other) => reached.has(other));
+  const places = new Map(needed.map((other, place) => [other, place]));
   const done: string[] = [];
   const seen = new Set([id]);
-  const visitAmong = (needed: ReadonlySet<string>) => {
-    for (const other of order) {
-      if (!needed.has(other) || seen.has(other)) continue;
-      seen.add(other);
-      visitAmong(graph.get(other) ?? new Set());
-      done.push(other);
-    }
+  const visit = (node: string) => {
+    if (seen.has(node)) return;
+    seen.add(node);
+    const waiting = [...(graph.get(node) ?? [])].filter((other) => !seen.has(other));
+    waiting.sort((a, b) => places.get(a)! - places.get(b)!).forEach(visit);
+    done.push(node);
   };
-  visitAmong(reachable(graph, id));
+  needed.forEach(visit);
   return [...done, id];
 }
 
 /** All other nodes that need this one, directly or indirectly, in the order of `order`. */
-export const dependents = (graph: Graph, order: readonly string[], id: string): string[] =>
-  order.filter((other) => other !== id && reachable(graph, other).has(id));
+export function dependents(graph: Graph, order: readonly string[], id: string): string[] {
+  const reached = reachable(reversed(graph), id);
+  return order.filter((other) => other !== id && reached.has(other));
+}
 
 /** The nodes of each cycle, in the order of `order`. Nodes that need one another belong to the same cycle. */
 export function cycles(graph: Graph, order: readonly string[]): string[][] {
-  const reach = new Map(order.map((id) => [id, reachable(graph, id)]));
+  const users = reversed(graph);
+  const earlier = new Set<string>();
   const found: string[][] = [];
   for (const id of order) {
-    if (!reach.get(id)?.has(id) || found.some((cycle) => cycle.includes(id))) continue;
-    found.push(order.filter((other) => reach.get(id)?.has(other) && reach.get(other)?.has(id)));
+    // The first node of a cycle needs itself or a later one.
+    const mayBeFirst = [...(graph.get(id) ?? [])].some((other) => !earlier.has(other));
+    earlier.add(id);
+    if (!mayBeFirst || found.some((cycle) => cycle.includes(id))) continue;
+    const needed = reachable(graph, id);
+    if (!needed.has(id)) continue;
+    const needing = reachable(users, id);
+    found.push(order.filter((other) => needed.has(other) && needing.has(other)));
   }
   return found;
+}
+
+/** The nodes that need each node. */
+function reversed(graph: Graph): Graph {
+  const users = new Map([...graph.keys()].map((node) => [node, new Set<string>()]));
+  for (const [node, needed] of graph) for (const other of needed) users.get(other)?.add(node);
+  return users;
 }
 
 /** The nodes that can be reached in one step or more. The node itself is included only if it is in a cycle. */

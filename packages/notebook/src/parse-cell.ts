@@ -28,7 +28,8 @@ export type ParsedCell =
 
 /** Recent results, because several callers parse the same cells again whenever one of them changes. */
 const remembered = new Map<string, ParsedCell>();
-const mostRemembered = 300;
+/** More than the cells of the longest notebook, which would otherwise all be parsed again. */
+const mostRemembered = 500;
 
 /** Parses a cell written in TypeScript. Never throws: a syntax error is returned with its position. */
 export function parseCell(source: string): ParsedCell {

@@ -21,7 +21,8 @@ export type TranspileResult =
 
 /** Recent results, because moving a slider runs the same cells again and again. */
 const remembered = new Map<string, TranspileResult>();
-const mostRemembered = 100;
+/** More than the cells of the longest chain, which would otherwise all be converted again. */
+const mostRemembered = 500;
 
 /** Converts a cell to JavaScript and keeps its lines. A syntax error is returned with its position. */
 export function transpile(cell: CellSource): TranspileResult {

@@ -66,10 +66,16 @@ export function openEntryPoints(url: string): EntryPoints {
   const at = (address: string) => new URL(address, base()).href;
   const index = () => json<Index>(base().href);
 
-  const mentioned = async (cells: readonly CellSource[]) =>
-    Object.entries((await index()).entryPoints).filter(([name]) =>
-      cells.some(({ source }) => mayImport(source, name)),
-    );
+  /** The entry points that each source of the latest call mentions. Every run asks about all cells. */
+  let mentions = new Map<string, readonly string[]>();
+  const mentioned = async (cells: readonly CellSource[]) => {
+    const { entryPoints } = await index();
+    const namesIn = (source: string) =>
+      mentions.get(source) ?? Object.keys(entryPoints).filter((name) => mayImport(source, name));
+    mentions = new Map(cells.map(({ source }) => [source, namesIn(source)]));
+    const names = new Set([...mentions.values()].flat());
+    return Object.entries(entryPoints).filter(([name]) => names.has(name));
+  };
   const sources = async (names: readonly string[]): Promise<Sources> => {
     const { entryPoints } = await index();
     const all = new Set(names);

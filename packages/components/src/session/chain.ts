@@ -34,8 +34,9 @@ export function chainFor(notebook: Notebook | WrittenOrder, seen: readonly SeenS
   const cells = seen.map((cell) => (edits.includes(cell) || cell.isGraded ? cell : withoutEdit(cell)));
   const related = relate(notebook, cells);
   const ids = exercise === null ? related.chainOf(id) : judgingOrder(related.chainOf, exercise);
+  const places = new Map(cells.map((cell, place) => [cell.id, place]));
   return {
-    cells: ids.flatMap((needed) => sourceIn(related, cells, needed)),
+    cells: ids.map((needed) => sourceAt(related, cells, places.get(needed)!)),
     error: firstError(related, ids),
     edits: edited.filter((cell) => edits.includes(cell) || (cell.isGraded && ids.includes(cell.id))),
   };
@@ -55,17 +56,16 @@ function editsUsedBy(related: Related, { usedEdits }: Notebook, edited: readonly
 }
 
 /** The source of a cell, with the names that it keeps to itself. */
-function sourceIn({ cells: all }: Related, cells: readonly SeenSource[], id: string): CellSource[] {
-  const privateNames = all.find((cell) => cell.id === id)?.privateNames ?? [];
-  return cells
-    .filter((cell) => cell.id === id)
-    .map(({ source, imports, forbids }) => ({
-      id,
-      source,
-      ...(imports && { imports }),
-      ...(forbids && { forbids }),
-      ...(privateNames.length > 0 && { privateNames }),
-    }));
+function sourceAt(related: Related, cells: readonly SeenSource[], place: number): CellSource {
+  const { id, source, imports, forbids } = cells[place]!;
+  const { privateNames } = related.cells[place]!;
+  return {
+    id,
+    source,
+    ...(imports && { imports }),
+    ...(forbids && { forbids }),
+    ...(privateNames.length > 0 && { privateNames }),
+  };
 }
 
 /** The first error in how these cells fit together with all others. */

@@ -142,5 +142,6 @@ function newlyNeeded(need: Need | undefined, before: readonly string[], barred: 
   const isSameCell = need.error?.cell === barred?.cell || barred?.column === null;
   const isSame = isSameCell && need.error?.message === barred?.message;
   const misfits = isSame ? [] : [need.error?.cell, barred?.cell].filter((cell) => cell !== undefined);
-  return [...need.chain.filter((other) => !before.includes(other)), ...misfits];
+  const known = new Set(before);
+  return [...need.chain.filter((other) => !known.has(other)), ...misfits];
 }

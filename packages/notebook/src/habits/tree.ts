@@ -52,7 +52,7 @@ export function treeOf(source: string, others: readonly string[] = []): Tree | n
 
 /** Recent results, because each cell of a chain is examined together with all the others. */
 const parsed = new Map<string, readonly Node[]>();
-const mostParsed = 100;
+const mostParsed = 500;
 
 /** All nodes of a source, the program first; none if it has a syntax error. */
 export function nodesOf(source: string): readonly Node[] {
