@@ -10,6 +10,7 @@ export const {
   deleteProperty,
   getOwnPropertyDescriptor: descriptorOf,
   getPrototypeOf: prototypeOf,
+  isExtensible,
   ownKeys,
   setPrototypeOf,
 } = Reflect;

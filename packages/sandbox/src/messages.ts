@@ -81,9 +81,11 @@ export type ToHelper = { readonly from: number; readonly count: number } | Round
 
 /**
  * From a worker, on its port. `done` ends its run and `pending` its attempt, both after its outputs. `part` is the
- * answer of a helper. `events` is the number of events that this worker has spent on its current task.
+ * answer of a helper. `events` is the number of events that this worker has spent on its current task. A resident
+ * worker answers `spoiled` instead of running, if an earlier run has changed its built-in objects for good.
  */
 export type FromWorker =
+  | { readonly type: "spoiled" }
   | { readonly type: "progress"; readonly events: number; readonly status?: string | undefined }
   | { readonly type: "loop"; readonly loop: LongLoop }
   | { readonly type: "output"; readonly output: Output }
@@ -219,6 +221,7 @@ const loopMessage = z.object({ type: z.literal("loop"), loop });
 const done = z.object({ type: z.literal("done"), error: z.nullable(error), events: count });
 
 export const fromWorker = z.discriminatedUnion("type", [
+  z.object({ type: z.literal("spoiled") }),
   z.object({ type: z.literal("progress"), events: count, status }),
   z.object({ type: z.literal("pending"), pending, events: count }),
   z.object({ type: z.literal("part"), part }),

@@ -88,6 +88,11 @@ describe("STAY-4 code that an earlier run left running", () => {
     ]);
   });
 
+  test("costs the next run a new worker if a change cannot be undone", async () => {
+    const spoil = 'if (n === 1) Object.defineProperty(Array.prototype, "left", { value: n }); typeof [].left';
+    expect(await follow([1, 2], spoil)).toEqual(['value: "number"', 'value: "undefined"']);
+  });
+
   test(
     "cannot reach the port, through the prototype of messages or through an event",
     { tags: "deep" },

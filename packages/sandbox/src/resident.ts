@@ -72,7 +72,7 @@ export function openResident(): Resident {
           sentOutputs += 1;
           send(message);
         } else {
-          isOver = true;
+          isOver = true; // the chain has reached long work, or the worker is spoiled
           leave();
           successor = startRun({ ...options, sentOutputs });
         }

@@ -127,7 +127,7 @@ function attempt(
 
 /**
  * Runs a chain, and then every further one. Before each, it undoes changes that a promise of an earlier one made to the
- * realm.
+ * realm. If that is impossible, it leaves the chain to a new worker.
  */
 function stay({ request }: ToResident, host: Host, post: Post, port: MessagePort): void {
   // The original getter, from before any cell runs; see `help`.
@@ -135,8 +135,8 @@ function stay({ request }: ToResident, host: Host, post: Post, port: MessagePort
   const { apply } = Reflect;
   const run = (request: RunRequest) => attempt({ request, answers: [], sentOutputs: 0 }, host, post);
   port.onmessage = (event) => {
-    host.warmRealm.prepared.restore();
-    run((apply(dataOf, event, []) as ToResident).request);
+    if (host.warmRealm.prepared.restore()) run((apply(dataOf, event, []) as ToResident).request);
+    else post({ type: "spoiled" });
   };
   run(request);
 }

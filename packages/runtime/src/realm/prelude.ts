@@ -13,8 +13,8 @@ export type Prelude = {
   readonly intrinsics: readonly object[];
   /** From now on, `Math.random` uses the random stream with this name and seed. The default seed is that of the realm. */
   seed(name: string, seed?: number): void;
-  /** Undoes the changes of a cell: new globals, replaced methods. */
-  restore(): void;
+  /** Undoes the changes of a cell: new globals, replaced methods. False if one cannot be undone, such as freezing. */
+  restore(): boolean;
   /** Freezes the built-in objects and these classes for good. */
   harden(classes: readonly object[]): void;
   /** Restores the realm completely, as it was before `prelude`. */

@@ -44,3 +44,19 @@ test.each(["value", "writable", "get", "set"])("restoring calls no getter `%s` o
   restore();
   expect({ calls, first: object.first, isLeft: field in {} }).toEqual({ calls: 0, first: 1, isLeft: false });
 });
+
+test.each<[string, (object: object) => unknown, boolean]>([
+  ["a new property", (object) => Object.assign(object, { left: 1 }), true],
+  [
+    "a property that cannot be deleted",
+    (object) => Object.defineProperty(object, "left", { value: 1 }),
+    false,
+  ],
+  ["a fixed property", (object) => Object.defineProperty(object, "first", { configurable: false }), false],
+  ["a ban on new properties", Object.preventExtensions, false],
+])("restoring says whether it has undone %s", (_, change, isComplete) => {
+  const object = sample();
+  const restore = remember([object, {}]);
+  change(object);
+  expect(restore()).toBe(isComplete);
+});

@@ -3,6 +3,7 @@ import {
   deleteProperty,
   descriptorOf,
   is,
+  isExtensible,
   ownKeys,
   ownProperty,
   prototypeOf,
@@ -12,6 +13,7 @@ import {
 type Memory = {
   readonly object: object;
   readonly prototype: object | null;
+  readonly wasExtensible: boolean;
   readonly keys: readonly PropertyKey[];
   /** In the order of the keys. */
   readonly properties: readonly Property[];
@@ -22,10 +24,10 @@ type Property = Readonly<Record<keyof PropertyDescriptor, unknown>> & { readonly
 
 /**
  * Remembers the current state of these objects, and returns a function that restores it: their prototypes and all
- * properties that were added, changed or removed. Objects that a cell froze stay frozen. The function uses no method
- * that a cell can have replaced.
+ * properties that were added, changed or removed. Objects that a cell froze stay frozen, and the function then returns
+ * false, as it does for any other change that cannot be undone. It uses no method that a cell can have replaced.
  */
-export function remember(objects: readonly object[]): () => void {
+export function remember(objects: readonly object[]): () => boolean {
   const read = reader();
   const memories = objects.map((object): Memory => {
     const keys = ownKeys(object);
@@ -34,10 +36,12 @@ export function remember(objects: readonly object[]): () => void {
       const { value, writable, get, set, enumerable, configurable } = descriptor;
       return { isData: "value" in descriptor, value, writable, get, set, enumerable, configurable };
     });
-    return { object, prototype: prototypeOf(object), keys, properties };
+    return { object, prototype: prototypeOf(object), wasExtensible: isExtensible(object), keys, properties };
   });
   return () => {
-    for (let at = 0; at < memories.length; at += 1) restore(memories[at]!, reader());
+    let isComplete = true;
+    for (let at = 0; at < memories.length; at += 1) if (!restore(memories[at]!, reader())) isComplete = false;
+    return isComplete;
   };
 }
 
@@ -54,9 +58,9 @@ function reader(): Read {
     : descriptorOf;
 }
 
-function restore({ object, prototype, keys, properties }: Memory, read: Read): void {
+function restore({ object, prototype, wasExtensible, keys, properties }: Memory, read: Read): boolean {
   if (prototypeOf(object) !== prototype) setPrototypeOf(object, prototype);
-  removeNewKeys(object, keys);
+  let isComplete = removeNewKeys(object, keys) && isExtensible(object) === wasExtensible;
   for (let at = 0; at < keys.length; at += 1) {
     const now = read(object, keys[at]!);
     const then = properties[at]!;
@@ -68,19 +72,23 @@ function restore({ object, prototype, keys, properties }: Memory, read: Read): v
       now.writable === then.writable &&
       now.enumerable === then.enumerable &&
       now.configurable === then.configurable;
-    if (!isSame) defineProperty(object, keys[at]!, descriptorFor(then));
+    if (!isSame && !defineProperty(object, keys[at]!, descriptorFor(then))) isComplete = false;
   }
+  return isComplete;
 }
 
-function removeNewKeys(object: object, keys: readonly PropertyKey[]): void {
+/** False if a new key stays. */
+function removeNewKeys(object: object, keys: readonly PropertyKey[]): boolean {
   const present = ownKeys(object);
   let same = 0;
   while (same < present.length && same < keys.length && present[same] === keys[same]) same += 1;
-  if (same === present.length) return;
+  if (same === present.length) return true;
   const known = { __proto__: null } as Record<PropertyKey, unknown>;
   for (let at = same; at < keys.length; at += 1) known[keys[at]!] = true;
+  let isComplete = true;
   for (let at = same; at < present.length; at += 1)
-    if (known[present[at]!] !== true) deleteProperty(object, present[at]!);
+    if (known[present[at]!] !== true && !deleteProperty(object, present[at]!)) isComplete = false;
+  return isComplete;
 }
 
 const descriptorFor = ({ isData, value, writable, get, set, enumerable, configurable }: Property) =>
