@@ -25,6 +25,8 @@ import type { Transpiled } from "./transpile.ts";
 type Context = {
   readonly realm: Realm;
   readonly seed: number;
+  /** Everything else in the request that cells can notice, as text. */
+  readonly setting: string;
   readonly entryPoints: Readonly<Record<string, Exports>>;
   readonly scripts: Readonly<Record<string, Script>>;
   /** The globals of services; null if the chain has none. */
@@ -96,7 +98,8 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
   const functionOf: typeof functionIn = (realm, ...code) =>
     warmRealm === null || marks !== null ? functionIn(realm, ...code) : warmRealm.body(...code);
   // The same cell has other values when it is compiled for services.
-  const memory = marks === null && bindings === null ? (warmRealm?.memory(cells, seed) ?? null) : null;
+  const memory =
+    marks === null && bindings === null ? (warmRealm?.memory(cells, seed, context.setting) ?? null) : null;
   const above = linesBefore(realm);
   const defined = new Map<string, unknown>();
   const share = ({ shares }: Prepared, names: Readonly<Record<string, unknown>>) => {

@@ -166,7 +166,7 @@ function askingOf({ ask, budget: limit }: RunRequest, { library, onProgress }: H
 class Suspension extends Error {}
 
 function run(
-  { chain, seed }: RunRequest,
+  { chain, seed, budget, failingSeeds, seedOffset, excusedChecks }: RunRequest,
   host: Host,
   openEntryPoints: () => ReturnType<Library["doors"]>,
   context: Pick<
@@ -187,6 +187,7 @@ function run(
     return evaluate(prepared.cells, {
       ...context,
       seed,
+      setting: JSON.stringify([budget, failingSeeds, seedOffset, excusedChecks]),
       realm,
       entryPoints,
       scripts,

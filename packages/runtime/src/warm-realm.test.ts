@@ -225,3 +225,27 @@ test("a host can use the earlier names `openStanding` and `standing`", () => {
   expect(outputs).toEqual([{ kind: "value", text: "42" }]);
   expect(doors).toHaveBeenCalledOnce();
 });
+
+describe("a new chain in a warm realm", () => {
+  const sources = Array.from(
+    { length: 20 },
+    (_, place) => `${work} const a${place} = work(${place}); a${place}`,
+  );
+  const growing = sources.map((_, place) => chainOf(1, ...sources.slice(0, place + 1)));
+
+  test("does not compute the cells again with which the latest chain began", () => {
+    const { library, calls } = counting();
+    const results = inWarmRealm(growing, library);
+    expect(calls()).toBe(2 * sources.length - 1);
+    expect(results).toEqual(growing.map((request) => executeChain(request, { library, realm: globalThis })));
+  });
+
+  test.each([{ seed: 2 }, { budget: 999 }, { failingSeeds: [3] }, chainOf(2, ...sources.slice(0, 3))])(
+    "computes them again if they could notice a difference (%#)",
+    (difference) => {
+      const { library, calls } = counting();
+      inWarmRealm([growing[1]!, { ...growing[2]!, ...difference }], library);
+      expect(calls()).toBe(2 + 3);
+    },
+  );
+});

@@ -19,8 +19,11 @@ export type WarmRealm = {
   doors(meter: Meter, divide: Divide): Modules;
   /** Like `functionIn`, but compiles the same code only once. */
   body(parameters: readonly string[], code: string, place: number): Body;
-  /** The values from the last run of a chain; null if its cells could change their values. */
-  memory(cells: readonly Prepared[], seed: number): Memory | null;
+  /**
+   * The values from the last run of a chain; null if its cells could change their values. A new chain gets those of the
+   * first cells that it shares with the latest one, if both have the same `setting`: all else that cells can notice.
+   */
+  memory(cells: readonly Prepared[], seed: number, setting?: string): Memory | null;
 };
 
 /** The result of a cell: the values of its names, and the events that it spent. */
@@ -40,7 +43,16 @@ export type Memory = {
 type Known = Kept & { readonly source: string; readonly needs: readonly (string | null)[] };
 type Remembered = ReadonlyMap<string, Known>;
 
-const mostBodies = 200;
+type LatestRun = {
+  readonly cells: readonly Prepared[];
+  readonly setting: string;
+  readonly values: Remembered;
+};
+
+const mostBodies = 500;
+
+/** Values may be large, and a notebook has up to 300 chains. */
+const mostChains = 16;
 
 /** With `keepsValues: false`, every cell of every chain runs, and only the realm, the modules and the code are kept. */
 export function openWarmRealm(library: Library, realm: Realm, { keepsValues = true } = {}): WarmRealm {
@@ -60,6 +72,7 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
   freezeDeeply([entryPoints], prepared.intrinsics);
   const bodies = new Map<string, Body>();
   const lastRuns = new Map<string, Remembered>();
+  let latest: LatestRun | null = null;
 
   return {
     prepared,
@@ -77,17 +90,34 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
       bodies.set(key, made);
       return made;
     },
-    memory(cells, seed) {
+    memory(cells, seed, setting) {
       if (!keepsValues) return null;
       if (cells.some(({ ownImports }) => ownImports.length > 0)) return null; // these modules may have a state
       if (!cells.every(({ transpiled }) => transpiled.cell.isStill)) return null;
       const chain = JSON.stringify([seed, cells.at(-1)!.transpiled.id]);
-      const before: Remembered = lastRuns.get(chain) ?? new Map();
       const now = new Map<string, Known>();
+      const run = setting === undefined ? null : { cells, setting: `${seed} ${setting}`, values: now };
+      const before = lastRuns.get(chain) ?? sharedStart(latest, run);
+      latest = run;
+      lastRuns.delete(chain);
       lastRuns.set(chain, now);
+      if (lastRuns.size > mostChains) lastRuns.delete(lastRuns.keys().next().value!);
       return memoryOf(cells, before, now);
     },
   };
+}
+
+/** The values of the cells with which both runs begin. Runs are deterministic, so they are equal up to there. */
+function sharedStart(earlier: LatestRun | null, run: LatestRun | null): Remembered {
+  const shared = new Map<string, Known>();
+  if (earlier === null || earlier.setting !== run?.setting) return shared;
+  for (const [place, { transpiled }] of run.cells.entries()) {
+    const other = earlier.cells[place]?.transpiled;
+    if (other?.id !== transpiled.id || other.source !== transpiled.source) break;
+    const known = earlier.values.get(other.id);
+    if (known !== undefined) shared.set(other.id, known);
+  }
+  return shared;
 }
 
 function memoryOf(cells: readonly Prepared[], before: Remembered, now: Map<string, Known>): Memory {
