@@ -10,7 +10,7 @@ import { WithLinks } from "../page/with-links.tsx";
 /** The error of a run: its place, the message, a hint, and links to the API reference. */
 export function Failure({ error, cell }: { readonly error: CellError; readonly cell: string }) {
   // A recorded error has no links, because a page loads nothing before the reader acts.
-  const isOwn = useNotebook().state.cells[cell]?.run.phase === "ended";
+  const isOwn = useNotebook(cell).state.cells[cell]?.run.phase === "ended";
   const Links = useLoaded(isOwn, async () => (await import("../reference/error-links.tsx")).ErrorLinks);
   const hasDetails = (error.callers ?? error.during) !== undefined;
   const Exception = useLoaded(isOwn && hasDetails, async () => (await import("./exception.tsx")).Exception);
@@ -44,7 +44,7 @@ export function Failure({ error, cell }: { readonly error: CellError; readonly c
 
 function Place({ error, cell }: { readonly error: CellError; readonly cell: string }) {
   const { line } = error;
-  const name = cellName(useNamedCells(), error.cell, cell);
+  const name = cellName(useNamedCells(cell), error.cell, cell);
   if (error.cell === cell && line === null) return null;
   const place = error.cell === cell ? `Line ${line}` : `In ${name}${line === null ? "" : `, line ${line}`}`;
   return (

@@ -19,7 +19,7 @@ type ProblemListProps = {
 
 /** Mistakes in the use of the language, each with a link to its line. */
 export function ProblemList({ title, problems, cell }: ProblemListProps) {
-  const cells = useNamedCells();
+  const cells = useNamedCells(cell);
   if (problems.length === 0) return null;
   return (
     <div className="lc-language-help" role="group" aria-label={title}>

@@ -20,7 +20,7 @@ const words = {
 
 /** Covers the output until the reader has predicted it, if the lesson asks for a prediction; never without scripts. */
 export function PredictFirst({ id, children }: { readonly id: string; readonly children: ReactNode }) {
-  const question = predictionOf(lessonIn(useNotebook(null).session), id);
+  const question = predictionOf(lessonIn(useNotebook(id).session), id);
   return question === undefined ? children : <Predicted question={question}>{children}</Predicted>;
 }
 

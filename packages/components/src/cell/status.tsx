@@ -26,7 +26,7 @@ export function Status({ id, recorded }: { readonly id: string; readonly recorde
 /** Tells screen readers how the run of a cell has ended. */
 export function Announcement({ id }: { readonly id: string }) {
   const { about, state } = useNotebook(id);
-  const parts = withCellNames(about.announcement(state, id), useNamedCells(), id);
+  const parts = withCellNames(about.announcement(state, id), useNamedCells(id), id);
   return (
     <p role="status" className="lc-unseen">
       {/* A screen reader repeats the same words only if they are a new node. */}

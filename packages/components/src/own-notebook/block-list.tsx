@@ -1,46 +1,69 @@
 import type { Block } from "@lightcone/lessons/notebook";
+import { memo } from "react";
 import { Menu, type MenuItem } from "../menu.tsx";
 import { CodeCell } from "./code-cell.tsx";
 import { newCode, newInput, type InputKind } from "../session/own-notebook/draft.ts";
 import { ProseBlock } from "./prose-block.tsx";
 import type { Structure } from "./use-structure.ts";
-import { useOwnNotebook } from "./context.ts";
+import { useDraft, useOwnNotebook } from "./context.ts";
 
 const emptyText: Block = { kind: "text", source: "" };
 
 /** The cells of the notebook, each with its menu. */
 export function BlockList({ structure }: { readonly structure: Structure }) {
-  const { draft, now } = useOwnNotebook();
-  const { add, move, remove, focus } = structure;
-  const lastCode = now.entries.findLastIndex(({ block }) => block.kind === "code");
-  const append = () => add(now.entries.length, newCode(draft.blocks()));
-  return now.entries.map(({ key, block }, at) => {
-    const menu = (items: readonly MenuItem[]) => (
-      <Menu
-        text="More"
-        label={`More about cell ${at + 1}`}
-        items={[
-          ...items,
-          { label: "Insert code below", onChoose: () => add(at + 1, newCode(draft.blocks())) },
-          { label: "Insert text below", onChoose: () => add(at + 1, emptyText) },
-          { label: "Move up", isDisabled: at === 0, onChoose: () => move(at, at - 1) },
-          { label: "Move down", isDisabled: at === now.entries.length - 1, onChoose: () => move(at, at + 1) },
-          { label: "Delete", onChoose: () => remove(at) },
-        ]}
-      />
-    );
-    const props = { entry: key, menu, focus };
-    return (
-      <div key={key} className="lc-block" data-entry={key}>
-        {block.kind === "code" ? (
-          <CodeCell block={block} append={at === lastCode ? append : null} {...props} />
-        ) : (
-          <ProseBlock block={block} {...props} />
-        )}
-      </div>
-    );
-  });
+  const { entries } = useDraft();
+  const lastCode = entries.findLastIndex(({ block }) => block.kind === "code");
+  return entries.map(({ key, block }, at) => (
+    <BlockRow
+      key={key}
+      entry={key}
+      block={block}
+      at={at}
+      isLast={at === entries.length - 1}
+      isLastCode={at === lastCode}
+      changes={structure.changes}
+    />
+  ));
 }
+
+type BlockRowProps = {
+  readonly entry: number;
+  readonly block: Block;
+  readonly at: number;
+  readonly isLast: boolean;
+  readonly isLastCode: boolean;
+  readonly changes: Structure["changes"];
+};
+
+const BlockRow = memo(function BlockRow({ entry, block, at, isLast, isLastCode, changes }: BlockRowProps) {
+  const { draft } = useOwnNotebook();
+  const { add, move, remove, focus } = changes;
+  const append = () => add(draft.get().entries.length, newCode(draft.blocks()));
+  const menu = (items: readonly MenuItem[]) => (
+    <Menu
+      text="More"
+      label={`More about cell ${at + 1}`}
+      items={[
+        ...items,
+        { label: "Insert code below", onChoose: () => add(at + 1, newCode(draft.blocks())) },
+        { label: "Insert text below", onChoose: () => add(at + 1, emptyText) },
+        { label: "Move up", isDisabled: at === 0, onChoose: () => move(at, at - 1) },
+        { label: "Move down", isDisabled: isLast, onChoose: () => move(at, at + 1) },
+        { label: "Delete", onChoose: () => remove(at) },
+      ]}
+    />
+  );
+  const props = { entry, menu, focus };
+  return (
+    <div className="lc-block" data-entry={entry}>
+      {block.kind === "code" ? (
+        <CodeCell block={block} append={isLastCode ? append : null} {...props} />
+      ) : (
+        <ProseBlock block={block} {...props} />
+      )}
+    </div>
+  );
+});
 
 const inputKinds: Readonly<Record<InputKind, string>> = {
   slider: "Slider",
@@ -51,9 +74,10 @@ const inputKinds: Readonly<Record<InputKind, string>> = {
 
 /** The buttons below the last cell, and the news about the last change. */
 export function AddBar({ structure }: { readonly structure: Structure }) {
-  const { draft, now } = useOwnNotebook();
+  const { draft } = useOwnNotebook();
+  const now = useDraft();
   const { news, canRestore, isNewsSeen, travel, dismiss } = structure;
-  const add = (block: Block) => structure.add(now.entries.length, block);
+  const add = (block: Block) => structure.changes.add(now.entries.length, block);
   return (
     <>
       <div className="lc-bar lc-add-bar">

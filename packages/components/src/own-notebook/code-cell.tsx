@@ -30,7 +30,7 @@ type CodeCellProps = BlockProps<CodeBlock> & {
 
 /** A code cell of a notebook. It has the parts of a lesson's cell, but no code of a lesson to go back to. */
 export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
-  const { session, project, sources, state } = useCells();
+  const { session, project, sources, state } = useCells(block.id);
   const { draft, shareCell } = useOwnNotebook();
   const { id, source, title } = block;
   const name = title ?? id;
@@ -134,7 +134,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
 
 /** The fingerprint of the output, and whether it is that of the shared run. */
 function Fingerprint({ id }: { readonly id: string }) {
-  const { state } = useCells();
+  const { state } = useCells(id);
   const { draft, shared, release, replayed } = useOwnNotebook();
   const result = currentResult(state, id);
   const hasOutput = result !== null && result.outputs.length > 0;

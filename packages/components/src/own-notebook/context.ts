@@ -17,8 +17,10 @@ export type OwnNotebook = {
 
 export const OwnNotebookContext = createContext<OwnNotebook | null>(null);
 
-export function useOwnNotebook(): OwnNotebook & { readonly now: Draft } {
-  const notebook = useContext(OwnNotebookContext)!;
-  const { subscribe, get } = notebook.draft;
-  return { ...notebook, now: useSyncExternalStore(subscribe, get, get) };
+export const useOwnNotebook = (): OwnNotebook => useContext(OwnNotebookContext)!;
+
+/** The notebook as it is now. The component is drawn again at every key, so a single cell must not use this. */
+export function useDraft(): Draft {
+  const { subscribe, get } = useOwnNotebook().draft;
+  return useSyncExternalStore(subscribe, get, get);
 }

@@ -12,7 +12,7 @@ import { toShare } from "./share.ts";
 import { RunAll } from "./toolbar.tsx";
 import { useStructure } from "./use-structure.ts";
 import { OwnNotebookProvider } from "./provider.tsx";
-import { useOwnNotebook } from "./context.ts";
+import { useDraft, useOwnNotebook } from "./context.ts";
 
 /** A notebook from the link after `#`, inside another website. Readers edit and run it, and it uses no storage. */
 export function EmbeddedNotebook(props: NotebookPageProps) {
@@ -46,9 +46,11 @@ function Running({ opened, ...props }: NotebookPageProps & { readonly opened: Op
 }
 
 function Cells() {
-  const { state } = useNotebook();
-  const { draft, now, release, replayed } = useOwnNotebook();
+  const { session } = useNotebook(null);
+  const { draft, release, replayed } = useOwnNotebook();
+  const now = useDraft();
   const openInCourse = () => {
+    const state = session.store.get();
     const shared = toShare({ content: draft.content(), state, release, replayed }, null);
     open(pageAddress(`notebook/#${encodeLink(shared)}`), "_blank", "noopener");
   };

@@ -19,7 +19,7 @@ import { Start } from "./start.tsx";
 import { Toolbar } from "./toolbar.tsx";
 import { useStructure } from "./use-structure.ts";
 import { OwnNotebookProvider } from "./provider.tsx";
-import { useOwnNotebook } from "./context.ts";
+import { useDraft, useOwnNotebook } from "./context.ts";
 
 export type NotebookEditorProps = {
   readonly urls: Urls;
@@ -71,8 +71,9 @@ type PartsProps = NotebookEditorProps & {
 function Parts(props: PartsProps) {
   const { shelf, opened, leftOut, trouble, isFirst, onImported, autosave, saved, sharing, setSharing } =
     props;
-  const { project, state } = useNotebook();
-  const { draft, now } = useOwnNotebook();
+  const { project, session } = useNotebook(null);
+  const { draft } = useOwnNotebook();
+  const now = useDraft();
   const structure = useStructure();
   const picker = useRef<HTMLInputElement>(null);
   const root = useRef<HTMLDivElement>(null);
@@ -91,7 +92,7 @@ function Parts(props: PartsProps) {
       const { notebook } = draft.content();
       const file = await exporter.exportNotebook(format, {
         notebook,
-        results: currentResults(state),
+        results: currentResults(session.store.get()),
         modules: project.entryPoints,
       });
       offerFile(file.name, file.data as BlobPart, file.type);

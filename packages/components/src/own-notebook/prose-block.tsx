@@ -102,7 +102,7 @@ const inputHint = "Cells read the value by its name. Escape applies your changes
 
 /** An input that changes an output is shown above that output, so that the reader sees both. */
 function InputInPlace({ input }: Pick<InputBlock, "input">) {
-  const { session, state } = useNotebook();
+  const { session, state } = useNotebook(null);
   const shown = state.inputs[inputId(input.name)];
   const cell = session.cells().find(({ id }) => id === shown?.cell);
   return (

@@ -7,7 +7,7 @@ import { Shortcuts } from "../shortcuts/shortcuts.tsx";
 import { untitled } from "../session/own-notebook/draft.ts";
 import { pageAddress } from "./routes.ts";
 import type { Structure } from "./use-structure.ts";
-import { useOwnNotebook } from "./context.ts";
+import { useDraft, useOwnNotebook } from "./context.ts";
 
 export type ToolbarProps = {
   readonly structure: Structure;
@@ -27,7 +27,8 @@ const formats: Readonly<Record<ExportFormat, string>> = {
 
 /** The name of the notebook, and the actions on all of it. */
 export function Toolbar({ structure, status, onShare, onExport, onImport }: ToolbarProps) {
-  const { draft, now } = useOwnNotebook();
+  const { draft } = useOwnNotebook();
+  const now = useDraft();
   const { session } = useCells(null);
   return (
     <header className="lc-notebook-head">
@@ -89,7 +90,7 @@ async function runAndPrint(session: CellSession): Promise<void> {
 }
 
 export function RunAll() {
-  const { session } = useCells();
+  const { session } = useCells(null);
   if (session.cells().length < 2) return null;
   return (
     <button type="button" className="lc-button" onClick={() => void session.runAll()}>

@@ -30,7 +30,8 @@ export function useNotebook(cell?: string | null): NotebookParts & { readonly st
   const { store } = context.session;
   const subscribe = useCallback(
     (update: () => void) =>
-      store.subscribe((only) => {
+      store.subscribe((only, concerned) => {
+        if (typeof cell === "string" && concerned?.has(cell) === false) return;
         if (only === undefined || cell === undefined || only === cell) update();
       }),
     [store, cell],

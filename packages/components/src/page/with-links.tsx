@@ -18,7 +18,7 @@ export const WithLinks = ({ text, ...where }: Props) =>
   );
 
 function CellLinks({ text: message, here }: Props) {
-  return withCellNames(message, useNamedCells(), here).map(({ text, cell }, place) =>
+  return withCellNames(message, useNamedCells(here), here).map(({ text, cell }, place) =>
     cell === undefined ? (
       text
     ) : (

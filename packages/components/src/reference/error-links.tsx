@@ -15,7 +15,7 @@ export const ErrorLinks = ({ error }: { readonly error: CellError }) => (
 
 /** Links to the functions and options that an error names. They only add to the message, so nothing appears if they cannot be loaded. */
 function ReferenceLinks({ error }: { readonly error: CellError }) {
-  const { project } = useNotebook();
+  const { project } = useNotebook(error.cell);
   const reference = useLoaded(true, async () => (await project.entryPoints.reference?.()) ?? null);
   if (reference === null || reference === "failed") return null;
   const sources = project.cells().map(({ source }) => source);

@@ -34,6 +34,8 @@ export type Action =
       readonly type: "restructured";
       readonly cells: readonly LessonCell[];
       readonly inputs: readonly LessonInput[];
+      /** A cell, if nothing but its source has changed. */
+      readonly typedIn?: string | undefined;
     }
   | { readonly type: "storage"; readonly trouble: string | null };
 

@@ -12,10 +12,20 @@ export type Store = {
   subscribe(listener: Listener): () => void;
 };
 
-/** `only` names a cell if nothing but its run has changed, and no other cell shows anything of that run. */
-type Listener = (only?: string) => void;
+/**
+ * `only` names a cell if nothing but its run has changed, and no other cell shows anything of that run. If `concerned` is
+ * given, all other cells look as before.
+ */
+type Listener = (only?: string, concerned?: ReadonlySet<string>) => void;
 
-export function createStore(initial: LessonState): Store {
+/** The cells that may look different after an action; undefined if all may. */
+export type Concerns = (
+  action: Action,
+  before: LessonState,
+  after: LessonState,
+) => ReadonlySet<string> | undefined;
+
+export function createStore(initial: LessonState, concerns?: Concerns): Store {
   let state = initial;
   const listeners = new Set<Listener>();
   return {
@@ -24,8 +34,9 @@ export function createStore(initial: LessonState): Store {
       const next = reduce(state, action);
       if (next === state) return;
       const only = soleCellOf(action, state, next);
+      const concerned = concerns?.(action, state, next);
       const tell = () => {
-        for (const listener of listeners) listener(only);
+        for (const listener of listeners) listener(only, concerned);
       };
       state = next;
       if (delayMs === undefined) tell();

@@ -1,6 +1,6 @@
 import { decodeLink, encodeLink } from "@lightcone/lessons/notebook";
 import * as notebook from "@lightcone/notebook";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { sandboxInNode } from "../../../test/sandbox-in-node.ts";
 import { statusOf } from "../words.ts";
 import { compare, currentResult } from "./comparison.ts";
@@ -121,4 +121,28 @@ test("a value that the opponent shows runs, but does not change the notebook", a
   expect(draft.content()).toEqual(own);
   await after(() => session.restoreInput("amount"));
   expect([valueOf("sum"), session.isInputShown("amount")]).toEqual(["4", false]);
+});
+
+const notebookOf = (...sources) =>
+  contentOf({ title: "Long", blocks: sources.map((source, place) => code(`c${place}`, source)) });
+
+test("a key or a run concerns only the cells that look different afterwards", async () => {
+  // The start of a run is told after a delay, which must not end in a later step.
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const { draft, session, after } = open(notebookOf("const a = 1;", "a", "2", "const b = null.b;", "b"));
+  await session.runAll();
+  const heard = new Set();
+  session.store.subscribe((_, concerned) => (concerned ?? ["all"]).forEach((id) => heard.add(id)));
+  const concernedBy = async (action) => {
+    heard.clear();
+    await after(action);
+    return [...heard].sort();
+  };
+  expect(await concernedBy(() => session.edit("c0", "const a = 12;"))).toEqual(["c0", "c1"]);
+  expect(await concernedBy(() => session.edit("c0", "const a = 123;"))).toEqual(["c0"]);
+  expect(await concernedBy(() => session.edit("c0", "const a = 1;"))).toEqual(["c0", "c1"]);
+  expect(await concernedBy(() => session.run("c4"))).toEqual(["c3", "c4"]);
+  expect(await concernedBy(() => draft.rename("Other"))).toEqual([]);
+  expect(await concernedBy(() => session.edit("c0", "const other = 1;"))).toContain("all");
 });

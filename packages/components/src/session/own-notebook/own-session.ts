@@ -13,6 +13,7 @@ import { createRunner, type RunnerParts } from "../runner.ts";
 import type { CellSession } from "../session.ts";
 import { createStore } from "../store.ts";
 import { afterPause, type Later } from "../saved-work/page-life.ts";
+import { concernedCells } from "./concerned-cells.ts";
 import type { DraftStore } from "./draft-store.ts";
 
 export type OwnSessionParts = RunnerParts & {
@@ -23,7 +24,7 @@ export type OwnSessionParts = RunnerParts & {
 
 export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): CellSession {
   const { save, later = afterPause } = parts;
-  const store = createStore(initialState([]));
+  const store = createStore(initialState([]), concernedCells);
   const cells: LessonCell[] = []; // the runner reads this list at each run
   const runner = createRunner(cellJobs(cells, store, parts), store, parts);
   /** The cell that shows each input, as of the last pause. */
@@ -32,6 +33,8 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Cel
   let mayRun = !draft.content().isFromLink;
   let movedInput: string | null = null;
   let asked = 0;
+  /** All that the store knows of the notebook, except the sources. */
+  let knownStructure = "";
 
   function follow() {
     const blocks = draft.blocks();
@@ -42,8 +45,14 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Cel
       return [{ ...block.input, position, ...(cell !== undefined && { cell }) }];
     });
     const code = blocks.flatMap((block) => (block.kind === "code" ? [{ ...block, position }] : []));
+    const structure = JSON.stringify([inputs, code.map((cell) => ({ ...cell, source: null }))]);
+    const isSameStructure = structure === knownStructure;
+    const edited = code.filter(({ source }, place) => source !== cells[place]?.source);
+    if (isSameStructure && edited.length === 0) return;
+    knownStructure = structure;
     cells.splice(0, cells.length, ...code);
-    store.dispatch({ type: "restructured", cells, inputs });
+    const typedIn = isSameStructure && edited.length === 1 ? edited[0]!.id : undefined;
+    store.dispatch({ type: "restructured", cells, inputs, typedIn });
   }
 
   /** Finds the dependencies. That parses all cells, so it waits for a pause or a run. */
@@ -51,7 +60,9 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Cel
     const { inputs } = lessonOf(draft.content().notebook);
     places = new Map(inputs.map(({ name, cell }) => [name, cell]));
     follow();
-    store.dispatch({ type: "related", needs: needsNow(notebook, cells, store.get()) });
+    const needs = needsNow(notebook, cells, store.get());
+    if (JSON.stringify(needs) !== JSON.stringify(store.get().needs))
+      store.dispatch({ type: "related", needs });
   }
 
   const autoRun = createAutoRun({
