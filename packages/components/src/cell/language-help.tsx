@@ -1,6 +1,7 @@
 import { languageHints } from "@lightcone/notebook/habits";
 import { useMemo } from "react";
 import { judgmentIn } from "../session/judgment.ts";
+import { blockingCell } from "../session/words.ts";
 import type { CellResult, CellSource } from "../result.ts";
 import { useNamedCells } from "../page/named-cells.ts";
 import { cellName } from "../session/cell-name.ts";
@@ -67,9 +68,11 @@ export function ChainHints({ cell, chain, edits = chain, result }: ChainHintsPro
 function hintsOnRun(own: readonly CellSource[], chain: readonly CellSource[], result: CellResult): Problem[] {
   const hasFailed =
     /syntax|name|runtime/.test(result.error?.kind ?? "") || judgmentIn(result)?.passes === false;
-  if (hasFailed || clean.size > mostClean) clean.clear();
+  // One mistake may block hundreds of cells, which need not all examine their whole chain again.
+  const blocking = result.error && blockingCell(result.error, result.cell);
+  if ((hasFailed && blocking === null) || clean.size > mostClean) clean.clear();
   return own.flatMap((each) => {
-    const hints = clean.has(each.source) ? [] : hintsFor(each, chain);
+    const hints = clean.has(each.source) && each.id !== blocking ? [] : hintsFor(each, chain);
     if (hints.length === 0) clean.add(each.source);
     return hints.filter(({ isCertain }) => isCertain || hasFailed);
   });

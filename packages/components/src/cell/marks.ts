@@ -16,8 +16,8 @@ export function marksOf(
   const marks = runs.flatMap((run): Mark[] => {
     if (run.phase !== "ended") return [];
     const { error } = run.result;
-    const ran = [...run.chain, ...(run.edits ?? [])].find((cell) => cell.id === id);
     if (error === null || error.line === null || error.cell !== id) return [];
+    const ran = [...run.chain, ...(run.edits ?? [])].find((cell) => cell.id === id);
     if (ran !== undefined && ran.source !== cells[id]?.source) return [];
     return [{ line: error.line, column: error.column, message: error.message }];
   });
