@@ -2,6 +2,7 @@ import type { ExportFormat } from "@lightcone/notebook-files/export";
 import { drawing, views } from "../diagram/drawing-code.ts";
 import { Menu } from "../menu.tsx";
 import { useCells } from "../page/context.ts";
+import { drawingPauseMs } from "../session/runner.ts";
 import type { CellSession } from "../session/session.ts";
 import { Shortcuts } from "../shortcuts/shortcuts.tsx";
 import { untitled } from "../session/own-notebook/draft.ts";
@@ -86,6 +87,7 @@ export function Toolbar({ structure, status, onShare, onExport, onImport }: Tool
 async function runAndPrint(session: CellSession): Promise<void> {
   await Promise.allSettled([drawing.load(), views.load()]);
   await session.runAll();
+  await new Promise((resolve) => setTimeout(resolve, drawingPauseMs));
   requestAnimationFrame(() => setTimeout(() => print())); // after the last output has been drawn
 }
 

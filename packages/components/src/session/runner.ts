@@ -76,9 +76,10 @@ export type Runner = {
   prepare(sources: readonly CellSource[], rehearsal?: () => Promise<RunRequest | null>): void;
   /**
    * Runs a cell after the reader's earlier runs and questions. It replaces an earlier run of the same cell, and an automatic
-   * run gives way to it. Never rejects: an error is the result.
+   * run gives way to it. Never rejects: an error is the result. With `isOneOfMany`, a cell that is not a check runs in the
+   * worker that is kept between runs, and the page draws it together with its neighbors.
    */
-  run(id: string): Promise<void>;
+  run(id: string, options?: { readonly isOneOfMany: boolean }): Promise<void>;
   /**
    * Answers a question about the picture that a cell shows now, after the jobs before it. Never rejects: the answer then says
    * what went wrong.
@@ -195,17 +196,24 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     store.dispatch({ type: "ended", cell: id, ...ending }, delayMs);
   }
 
-  async function run(id: string): Promise<void> {
+  async function run(id: string, { isOneOfMany = false } = {}): Promise<void> {
     const job = jobs.run(id); // the code as it is now, even if the reader goes on typing while the job waits
     if (job === null) return;
     queue.interrupt((other) => other.kind === "rerun" || isRunOf(id)(other), "replaced");
     const [ahead] = queue.pending();
     if (ahead !== undefined) store.dispatch({ type: "started", cell: id, waitsFor: ahead.id });
     // A check always shows its start, because nothing else may change if the verdict stays the same.
-    const delayMs = exerciseOfTest(id) === null ? shortRunMs : 0;
+    const isCheck = exerciseOfTest(id) !== null;
     return queue.add({ id, kind: "run" }, async (signal) => {
-      if (!signal.aborted) store.dispatch({ type: "started", cell: id }, delayMs);
-      end(id, await perform(id, job, "run", signal), signal);
+      const attempt = (way: "run" | "rerun") => {
+        const delayMs = way === "rerun" ? untilNextDrawing() : isCheck ? 0 : shortRunMs;
+        if (!signal.aborted) store.dispatch({ type: "started", cell: id }, delayMs);
+        return perform(id, job, way, signal);
+      };
+      const shared = isOneOfMany && !isCheck ? await attempt("rerun") : null;
+      // An earlier cell may have filled the memory of a shared worker, or kept it busy with promises.
+      if (shared === null || shared.result.error?.kind === "crashed") end(id, await attempt("run"), signal);
+      else end(id, shared, signal, signal.aborted ? 0 : untilNextDrawing());
     });
   }
 
@@ -325,6 +333,11 @@ const interrupted = "This was interrupted. Try again.";
  * page's thread, so drawing the start would delay the request and the result by more than a short run takes.
  */
 export const shortRunMs = 50;
+
+/** While many cells run in a row, the page is drawn once in this time, in milliseconds. A long page takes longer than a cell. */
+export const drawingPauseMs = 250;
+
+const untilNextDrawing = () => drawingPauseMs - (performance.now() % drawingPauseMs);
 
 /**
  * An automatic run is shown as running only after this time, in milliseconds: a bar that changes at every step would

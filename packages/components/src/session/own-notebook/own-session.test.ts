@@ -2,6 +2,7 @@ import { decodeLink, encodeLink } from "@lightcone/lessons/notebook";
 import * as notebook from "@lightcone/notebook";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { sandboxInNode } from "../../../test/sandbox-in-node.ts";
+import { drawingPauseMs } from "../runner.ts";
 import { statusOf } from "../words.ts";
 import { compare, currentResult } from "./comparison.ts";
 import { createDraftStore } from "./draft-store.ts";
@@ -40,6 +41,7 @@ function open(content = contentOf({ title: "Sums", blocks })) {
   };
   return {
     draft,
+    sandbox,
     session,
     state,
     after,
@@ -125,6 +127,39 @@ test("a value that the opponent shows runs, but does not change the notebook", a
 
 const notebookOf = (...sources) =>
   contentOf({ title: "Long", blocks: sources.map((source, place) => code(`c${place}`, source)) });
+const numbers = Array.from({ length: 20 }, (_, place) => String(place));
+
+test("Run all starts new workers only for its first and last cell, and shares one among the others", async () => {
+  const { sandbox, session, valueOf } = open(notebookOf(...numbers));
+  const run = vi.spyOn(sandbox, "run");
+  await session.runAll();
+  expect(run.mock.calls.map(([{ chain }]) => chain.at(-1).id)).toEqual(["c0", "c19"]);
+  expect(numbers.map((place) => valueOf(`c${place}`))).toEqual(numbers);
+});
+
+test("Run all lets the page draw its quick cells together", async () => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const { session } = open(notebookOf(...numbers));
+  const heard = new Set();
+  session.store.subscribe((only) => heard.add(only));
+  await session.runAll();
+  expect([...heard]).toEqual(["c0", "c19"]);
+  vi.advanceTimersByTime(drawingPauseMs);
+  expect(heard.size).toBe(numbers.length);
+});
+
+test("a cell is not blamed for a crash of the shared worker", async () => {
+  const { sandbox, session, valueOf } = open(notebookOf("0", "1", "2"));
+  const { rerun } = sandbox;
+  sandbox.rerun = (request) => {
+    const result = rerun(request);
+    sandbox.crash();
+    return result;
+  };
+  await session.runAll();
+  expect(valueOf("c1")).toBe("1");
+});
 
 test("a key or a run concerns only the cells that look different afterwards", async () => {
   // The start of a run is told after a delay, which must not end in a later step.

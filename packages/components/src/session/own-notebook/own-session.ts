@@ -121,7 +121,13 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Cel
     },
     async runAll() {
       const request = beforeRun();
-      for (const { id } of [...cells]) if (asked === request) await runner.run(id);
+      const ids = cells.map(({ id }) => id);
+      for (const [place, id] of ids.entries()) {
+        // A new worker costs far more than a small cell. The first and the last cell have their own, which ends the
+        // shared one, so it serves nothing before or after these cells.
+        const isOneOfMany = place > 0 && place < ids.length - 1;
+        if (asked === request) await runner.run(id, { isOneOfMany });
+      }
     },
     isInputShown: (name) => inputId(name) in store.get().answers,
     restoreInput: (name) => showInput(name, null),
