@@ -9,7 +9,7 @@ import { mayImport } from "@lightcone/notebook/module-names";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { type bundleDocument, bundleEntryPoint } from "@lightcone/sandbox/bundle";
 import { build } from "esbuild";
-import { launchChromium } from "../chromium.ts";
+import { cpuClock, launchChromium } from "../chromium.ts";
 
 /** `cpuMs` covers all processes of the browser, including the compiler's threads and the start of the next worker. */
 type Timed = { readonly result: CellResult; readonly wallMs: number; readonly cpuMs: number };
@@ -38,11 +38,7 @@ export async function openSandbox(root: string) {
   await page.goto("http://localhost/");
   await page.addScriptTag({ content: script });
   await page.evaluate(() => sandbox.run({ chain: [{ id: "start", source: "" }], seed: 1, budget: 1 }));
-  const session = await browser.newBrowserCDPSession();
-  const cpuMs = async () => {
-    const { processInfo } = await session.send("SystemInfo.getProcessInfo");
-    return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime * 1000, 0);
-  };
+  const cpuMs = await cpuClock(browser);
   return {
     /** Runs a request in a new worker. With `group`, it runs in a worker that is kept for all of these requests. */
     async time(request: RunRequest, group?: readonly RunRequest[]): Promise<Timed> {
