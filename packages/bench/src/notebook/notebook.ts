@@ -12,7 +12,8 @@ type Costs = Readonly<Record<string, number>>;
 
 /** A visit that takes longer is not repeated. */
 const longVisitMs = 60_000;
-const patience = { timeout: 1_800_000, polling: 250 };
+const stepLimitMs = 120_000;
+const runLimitMs = 1_800_000;
 /** Each step includes the work that follows it, such as drawing, saving and checking types. */
 const aftermathMs = 1_500;
 const editorStartMs = 8_000;
@@ -62,7 +63,7 @@ async function visitSite(place: string, sample: Sample): Promise<Costs> {
 async function visit(browser: Browser, address: string, cells: number): Promise<Costs> {
   // Storing the site for offline use is not work of the notebook.
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, serviceWorkers: "block" });
-  page.setDefaultTimeout(patience.timeout);
+  page.setDefaultTimeout(stepLimitMs);
   const cpuMs = await cpuClock(browser);
   const costOf = async (step: () => Promise<unknown>) => {
     const before = await cpuMs();
@@ -77,12 +78,12 @@ async function visit(browser: Browser, address: string, cells: number): Promise<
   });
   const running = await costOf(async () => {
     await page.locator(".lc-notebook-head button:text-is('Run all')").click();
-    await waitForCount(page, "[data-status=done], [data-status=failed]", cells);
+    await waitForCount(page, "[data-status=done], [data-status=failed]", cells, runLimitMs);
   });
   const failures = await page.locator(".lc-failure").allTextContents();
   if (failures.length > 0) throw new Error(`A cell of the notebook failed: ${failures[0]}`);
 
-  await page.locator(".lc-edit").first().click();
+  await page.locator("#cell-code-1 .lc-bar button:text-is('Edit')").click();
   await waitForCount(page, ".lc-editor[data-ready=true]", 1);
   await page.waitForTimeout(editorStartMs);
   const typing = await costOf(() => page.keyboard.type(typed, { delay: 100 }));
@@ -90,9 +91,9 @@ async function visit(browser: Browser, address: string, cells: number): Promise<
   return { opening, "Run all, each cell": running / cells, "typing, each key": typing / typed.length };
 }
 
-const waitForCount = (page: Page, selector: string, count: number) =>
+const waitForCount = (page: Page, selector: string, count: number, timeout = stepLimitMs) =>
   page.waitForFunction(
     (wanted) => document.querySelectorAll(wanted.selector).length >= wanted.count,
     { selector, count },
-    patience,
+    { timeout, polling: 250 },
   );
