@@ -3,9 +3,11 @@ import { expect } from "../course.ts";
 import { playOn } from "../hostile/play.ts";
 import {
   clearHttpCache,
+  clickAndStoreExtras,
   editAndRun,
   expectState,
   goOffline,
+  listedAddresses,
   onlyRead,
   storedAddresses,
   test,
@@ -46,8 +48,36 @@ test("a reader who has only read two lessons can read, edit and run them offline
   await expect(exercise.locator(".lc-verdict-line")).toHaveText("Correct: all checks pass.");
 });
 
-test("offline, a cell can import another module, and the search works", async ({ course, host, page }) => {
+test("a reader who has only read sees the solution of a game offline, and learns that the search and other modules need a connection @quick", async ({
+  course,
+  host,
+  page,
+}) => {
+  await onlyRead(course, "lessons/opponent/");
   await onlyRead(course);
+  expect((await storedAddresses(page)).join("\n")).not.toMatch(/protocols-raft|search\.json|names\.json/);
+  await goOffline(course, host);
+  await course.cell("timeouts").write('import { raft } from "lightcone/protocols/raft"; typeof raft;');
+  await course.cell("timeouts").run(/^failed/);
+  await expect(course.cell("timeouts").locator).toContainText("Check your connection");
+  await page.getByRole("button", { name: "Search" }).click();
+  await expect(page.getByRole("dialog")).toContainText("The search could not be loaded.");
+
+  await course.open("lessons/opponent/");
+  const { scene } = course.resultOf("loss");
+  await scene.wake();
+  await scene.button("Hint").click();
+  await scene.button("Show the solution").click();
+  await expect(scene.caption).toContainText("That reaches the goal.");
+});
+
+test("after one click online, a cell can import another module offline, and the search works", async ({
+  course,
+  host,
+  page,
+}) => {
+  await onlyRead(course);
+  await clickAndStoreExtras(page);
   await goOffline(course, host);
   await course.open("lessons/system-models");
   await course.cell("timeouts").write('import { raft } from "lightcone/protocols/raft"; typeof raft;');
@@ -64,11 +94,7 @@ test("Monaco is stored only after a reader has used it, and then works offline",
   page,
 }) => {
   await onlyRead(course);
-  const editor = await page.evaluate(async () => {
-    const { offline } = document.querySelector<HTMLElement>("script[data-offline]")!.dataset;
-    const manifest = (await (await fetch(`../../${offline}`)).json()) as { editor: string[] };
-    return manifest.editor.map((path) => new URL(`../../${path}`, location.href).href);
-  });
+  const editor = await listedAddresses(page, "editor");
   const stored = async () => (await storedAddresses(page)).filter((address) => editor.includes(address));
   expect(editor.length).toBeGreaterThan(0);
   expect(await stored()).toEqual([]);
@@ -105,6 +131,20 @@ test.describe("with a data saver", () => {
     await goOffline(course, host);
     await page.reload();
     await editAndRun(course);
+  });
+
+  test("the search is stored at its first use, and the data of a lesson is there offline", async ({
+    course,
+    host,
+    page,
+  }) => {
+    await onlyRead(course);
+    await page.getByRole("button", { name: "Search" }).click();
+    await expect.poll(async () => (await storedAddresses(page)).join()).toContain("docs/names.json");
+    await goOffline(course, host);
+    await page.reload();
+    for (const path of ["search.json", "docs/names.json", "lessons/system-models/notebook.json"])
+      expect(await page.evaluate(async (url) => (await fetch(url)).status, host.url + path)).toBe(200);
   });
 
   test("two courses on one origin keep their own lessons", async ({ course, host, page }) => {

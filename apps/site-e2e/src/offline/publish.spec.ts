@@ -9,6 +9,7 @@ import { savedEdits } from "../saved-work.ts";
 import { nextMark } from "./host.ts";
 import {
   clearHttpCache,
+  clickAndStoreExtras,
   editAndRun,
   expectState,
   goOffline,
@@ -33,6 +34,7 @@ test("an open page keeps its version, a reload shows the new one, and the old fi
   const other = new Course(await context.newPage(), host.url);
   await onlyRead(other, "lessons/first-run/");
   await onlyRead(course);
+  await clickAndStoreExtras(page);
   await host.publish(oldText, newText);
   await clearHttpCache(page);
 

@@ -28,6 +28,21 @@ export async function onlyRead(course: Course, path?: string): Promise<void> {
   await expectState(course.page, "stored");
 }
 
+/** The addresses in one list of the manifest of an open lesson. */
+export const listedAddresses = (page: Page, list: "extras" | "editor"): Promise<string[]> =>
+  page.evaluate(async (name) => {
+    const { offline } = document.querySelector<HTMLElement>("script[data-offline]")!.dataset;
+    const manifest = (await (await fetch(`../../${offline}`)).json()) as Record<typeof name, string[]>;
+    return manifest[name].map((path) => new URL(`../../${path}`, location.href).href);
+  }, list);
+
+/** Clicks on the title of an open lesson, and waits until the files that wait for a gesture are stored. */
+export async function clickAndStoreExtras(page: Page): Promise<void> {
+  const extras = await listedAddresses(page, "extras");
+  await page.locator("h1").click();
+  await expect.poll(() => storedAddresses(page)).toEqual(expect.arrayContaining(extras));
+}
+
 /** Empties the browser's own cache, so that only the host or the service worker can answer. */
 export async function clearHttpCache(page: Page): Promise<void> {
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { rootHomes } from "@lightcone/notebook/root-module";
 import { expect, onTestFinished, test } from "vitest";
 import { filesOf, type Manifest, manifestIn } from "../service-worker/manifest.ts";
 import { prepareOffline } from "./manifests.ts";
@@ -13,14 +14,21 @@ const entry = (name: string, more: object = {}) => ({
   needs: [],
   ...more,
 });
-const index = JSON.stringify({
-  exports: "doors/exports.json?e0",
-  entryPoints: {
-    "@lightcone/raft": entry("raft", { needs: ["@lightcone/log"] }),
-    "@lightcone/log": entry("log"),
-    "@lightcone/paxos": entry("paxos"),
-  },
-});
+const unnamed = [
+  "@lightcone/diagrams/opponent",
+  ...rootHomes.filter((home) => home !== "@lightcone/simulation"), // the sandbox has this one
+];
+const indexWith = (more: object) =>
+  JSON.stringify({
+    exports: "doors/exports.json?e0",
+    entryPoints: {
+      "@lightcone/raft": entry("raft", { needs: ["@lightcone/log"] }),
+      "@lightcone/log": entry("log"),
+      "@lightcone/paxos": entry("paxos"),
+      ...more,
+    },
+  });
+const index = indexWith({});
 const compiled = {
   "_next/static/chunks/page.js":
     'load(["static/chunks/run.js"]); load(["static/chunks/monaco.js","static/chunks/shared.js"])',
@@ -57,10 +65,10 @@ const files = new Map(
 );
 
 /** Exports one page with this body under /course. */
-async function exported(path: string, body: string) {
+async function exported(path: string, body: string, changed: Record<string, string> = {}) {
   const out = await mkdtemp(join(tmpdir(), "offline-"));
   onTestFinished(() => rm(out, { recursive: true }));
-  for (const [file, text] of Object.entries(compiled)) {
+  for (const [file, text] of Object.entries({ ...compiled, ...changed })) {
     await mkdir(dirname(join(out, file)), { recursive: true });
     await writeFile(join(out, file), text);
   }
@@ -98,6 +106,14 @@ test("a lesson needs its lazy scripts, its pictures, the sandbox and its modules
     editor: ["_next/static/chunks/monaco.js", "_next/static/media/typescript-worker.1.js"],
     onUse: ["generated/doors/paxos.5005.json", "_next/static/media/KaTeX_Main.woff2"],
   });
+});
+
+test("a lesson needs the opponent and the modules behind `lightcone`, which no cell names", async () => {
+  const modules = unnamed.map((name, place) => [name, { code: `${place}.js`, sources: "", needs: [] }]);
+  const { manifest } = await exported("/lessons/raft/", lesson, {
+    "generated/doors.json": indexWith(Object.fromEntries(modules)),
+  });
+  expect(manifest.needed).toEqual(expect.arrayContaining(unnamed.map((_, place) => `generated/${place}.js`)));
 });
 
 test("the index of the modules names the renamed files, and the worker is at the top of the site", async () => {

@@ -25,6 +25,9 @@ const folder = "_next/static/offline";
 /** The search loads these files. Editors and error messages also load the second one. */
 const searched = ["/search.json", "/docs/names.json"];
 
+/** A page may load these modules although no cell names them: for hints and attacks, for shrinking, and for imports from `lightcone`. */
+const unnamedModules = ["@lightcone/diagrams/opponent", "@lightcone/checkers", "@lightcone/checkers/judge"];
+
 /**
  * Prepares an export that has its scripts and generated files. The result writes the manifest of a page, and returns the page
  * with its script.
@@ -90,7 +93,9 @@ function cellFiles(html: string, { sandbox, index, exports, entryPoints: modules
   if (!html.includes(sandbox)) return { needed: [], extras: [], onUse: [] };
   const all = Object.keys(modules);
   // The page loads a module if a cell contains its name, with or without the "@".
-  const mentioned = all.filter((name) => html.includes(name.replace(/^@/, "")));
+  const mentioned = all.filter(
+    (name) => unnamedModules.includes(name) || html.includes(name.replace(/^@/, "")),
+  );
   const following = (link: "imports" | "needs") => {
     const found = new Set(mentioned);
     for (const name of found) modules[name]?.[link]?.forEach((next) => found.add(next));

@@ -23,15 +23,29 @@ export async function answerFixedFile(event: FetchEvent, path: string): Promise<
   return event.request.destination === "worker" ? copyOf(response) : response;
 }
 
-/** Answers for a picture or the search, whose name stays when its content changes: from the host if possible. */
+/** Answers for a picture or another file whose name stays when its content changes: from the host if possible. */
 export async function answerChangingFile({ request, clientId }: FetchEvent, path: string): Promise<Response> {
   const response = await fetch(request).catch(() => Response.error());
   if (response.ok) return response;
-  const name = path.split("/").map(decodeURIComponent).map(encodeURIComponent).join("/");
-  const manifest = await manifestOf(tabs, clientId);
-  const listed = manifest && filesOf(manifest).find((file) => file.startsWith(`${name}?`));
-  return (listed ? await files.get(listed) : undefined) ?? (await files.get(name, true)) ?? response;
+  const listed = await listedAs(clientId, path);
+  return (listed ? await files.get(listed) : undefined) ?? (await files.get(encoded(path), true)) ?? response;
 }
+
+/** Answers for a changing file with data, such as the search. One download serves both the page and the cache. */
+export async function answerData(event: FetchEvent, path: string): Promise<Response> {
+  const listed = await listedAs(event.clientId, path);
+  const loaded = listed === undefined ? null : await download(listed, "auto").catch(() => null);
+  return loaded?.response ?? answerChangingFile(event, path);
+}
+
+/** The path of a file in the manifest of a tab, with the hash in its query. */
+async function listedAs(tab: string, path: string): Promise<string | undefined> {
+  const manifest = await manifestOf(tabs, tab);
+  const start = `${encoded(path)}?`;
+  return manifest ? filesOf(manifest).find((file) => file.startsWith(start)) : undefined;
+}
+
+const encoded = (path: string) => path.split("/").map(decodeURIComponent).map(encodeURIComponent).join("/");
 
 /**
  * Answers for the sandbox document. A frame with the attribute `sandbox` never asks a service worker, so the page leaves it

@@ -3,7 +3,7 @@ import { runInNewContext } from "node:vm";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
 import type * as Keep from "./keep.ts";
-import type { Manifest } from "./manifest.ts";
+import type { Manifest, Visit } from "./manifest.ts";
 import type { Tab } from "./worker.ts";
 
 const home = "https://course.example/";
@@ -19,25 +19,26 @@ const { outputFiles } = await build({
 const manifestPath = (page: string, version: string) => `${page}${version}.json`;
 const neededBy = (page: string, version: string) => [`shared-${version}.js`, `${page}${version}.js`];
 
-/** The files of a host with the pages `a/` and `b/`. */
+/** The files of a host with the pages `a/`, `b/` and `notebook/`. */
 const exportOf = (version: string) =>
   new Map(
-    ["a/", "b/"].flatMap((page): [string, string][] => {
+    ["a/", "b/", "notebook/"].flatMap((page): [string, string][] => {
       const needed = neededBy(page, version);
+      const extras = [`search-${version}.extra`, `${page}${version}.extra`];
       const manifest: Manifest = {
         version,
         needed,
         lesson: null,
         movedTo: null,
         offlinePage: "",
-        extras: [],
+        extras,
         editor: [],
         onUse: [],
       };
       return [
         [page, `<script data-offline="${manifestPath(page, version)}">`],
         [manifestPath(page, version), JSON.stringify(manifest)],
-        ...needed.map((path): [string, string] => [path, "code"]),
+        ...[...needed, ...extras].map((path): [string, string] => [path, "code"]),
       ];
     }),
   );
@@ -91,12 +92,20 @@ function openBrowser() {
     state,
     stores,
     /** Opens a page in the only tab, and returns whether the worker reports it as stored. */
-    visit(page: string, version: string) {
+    visit(page: string, version: string, more: Partial<Visit> = {}) {
       const tab = { id: `tab-${page}${version}`, url: home + page, frameType: "top-level" };
       state.tabs = [tab];
       const manifest = manifestPath(page, version);
-      return keepVisit(tab, { manifest, loaded: [], savesData: false, isControlled: true });
+      return keepVisit(tab, {
+        manifest,
+        loaded: [],
+        savesData: false,
+        hasGesture: false,
+        isControlled: true,
+        ...more,
+      });
     },
+    storedExtras: () => [...stores.files.keys()].filter((path) => path.endsWith(".extra")).sort(),
     /** The files that a stored page needs and the cache does not have. */
     missingFiles: () =>
       [...stores.pages].flatMap(([page, { text }]) => {
@@ -125,6 +134,24 @@ test("a visit after a new version updates both pages and removes the old files",
     "b/2.json",
     "shared-2.js",
   ]);
+});
+
+test("the extras of all stored pages wait for a gesture, and a new version replaces them without one", async () => {
+  const { state, visit, storedExtras } = await withBothPages();
+  expect(storedExtras()).toEqual([]);
+  await visit("b/", "1", { hasGesture: true, savesData: true });
+  expect(storedExtras()).toEqual([]);
+  await visit("b/", "1", { hasGesture: true });
+  expect(storedExtras()).toEqual(["a/1.extra", "b/1.extra", "search-1.extra"]);
+  state.host = exportOf("2");
+  await visit("b/", "2");
+  expect(storedExtras()).toEqual(["a/2.extra", "b/2.extra", "search-2.extra"]);
+});
+
+test("the notebook gets its extras without a gesture", async () => {
+  const { visit, storedExtras } = openBrowser();
+  await visit("notebook/", "1");
+  expect(storedExtras()).toEqual(["notebook/1.extra", "search-1.extra"]);
 });
 
 test.each([

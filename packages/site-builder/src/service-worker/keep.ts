@@ -27,12 +27,13 @@ async function isComplete(page: string): Promise<boolean> {
   return manifest !== null && (await missingOf(manifest.needed)).length === 0;
 }
 
-async function keep(tab: Tab, page: string, { manifest: own, loaded, savesData }: Visit) {
+async function keep(tab: Tab, page: string, { manifest: own, loaded, savesData, hasGesture = true }: Visit) {
   // The open page comes first. It may be older than the page that the host has now.
   await storeAll([own]);
   const open = await manifestOf(tabs, tab.id);
   if (open !== null) await storeAll(open.needed);
-  const current = await keepPage(page, savesData);
+  const hadExtras = await hasExtras();
+  const current = await keepPage(page);
   if (open !== null) {
     const used = new Set(loaded.map(pathOf));
     await storeAll(filesOf(open).filter((path) => used.has(path)));
@@ -41,11 +42,28 @@ async function keep(tab: Tab, page: string, { manifest: own, loaded, savesData }
   if (current === null || savesData) return;
   // A page of an earlier version would keep all files of that version in the cache.
   for (const other of await pages.paths())
-    if ((await manifestOf(pages, other))?.version !== current.version) await keepPage(other, savesData);
+    if ((await manifestOf(pages, other))?.version !== current.version) await keepPage(other);
+  // The reader's notebook may import any module. A new version must not take the extras away from a reader who had them.
+  if (hasGesture || page === "notebook/" || hadExtras)
+    await storeAll([...new Set((await extrasByPage()).flat())]);
+}
+
+/** The extras of each stored page. */
+async function extrasByPage(): Promise<(readonly string[])[]> {
+  const manifests = await Promise.all((await pages.paths()).map((page) => manifestOf(pages, page)));
+  return manifests.map((manifest) => manifest?.extras ?? []);
+}
+
+/** Whether any stored page has all its extras. */
+async function hasExtras(): Promise<boolean> {
+  const stored = new Set(await files.paths());
+  return (await extrasByPage()).some(
+    (extras) => extras.length > 0 && extras.every((path) => stored.has(path)),
+  );
 }
 
 /** Stores the host's current version of a page, and returns its manifest. If a needed file is missing, the old version stays. */
-async function keepPage(page: string, savesData: boolean): Promise<Manifest | null> {
+async function keepPage(page: string): Promise<Manifest | null> {
   const response = await fetch(home + page, { cache: "no-cache", priority: "low" });
   if (response.status === 404) await pages.remove(page);
   const html = await response.text();
@@ -53,11 +71,10 @@ async function keepPage(page: string, savesData: boolean): Promise<Manifest | nu
   if (path === null || !(await storeAll([path]))) return null;
   const manifest = (await (await files.get(path))!.json()) as Manifest;
   if (!(await storeAll(manifest.needed))) return null;
-  if (manifest.movedTo !== null && (await keepPage(manifest.movedTo, savesData)) === null) return null;
+  if (manifest.movedTo !== null && (await keepPage(manifest.movedTo)) === null) return null;
   const headers = headersOf(response);
   headers.set(manifestHeader, path);
   await pages.put(page, new Response(html, { headers }));
-  if (!savesData) await storeAll(manifest.extras);
   return manifest;
 }
 

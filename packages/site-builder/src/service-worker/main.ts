@@ -2,7 +2,7 @@
  * The service worker of an exported course; `docs/saved-work.md` describes it. It knows no version of the course: each page
  * names its own files. Therefore a new worker can replace an old one at once, even while old pages are open.
  */
-import { answerChangingFile, answerFixedFile, answerSandbox } from "./answer-file.ts";
+import { answerChangingFile, answerData, answerFixedFile, answerSandbox } from "./answer-file.ts";
 import { answerPage } from "./answer-page.ts";
 import { keepVisit } from "./keep.ts";
 import type { Visit } from "./manifest.ts";
@@ -34,5 +34,6 @@ function answerTo(event: FetchEvent): Promise<Response> | null {
   if (mode === "navigate" && path.startsWith("embed/")) return null; // embeds are never stored
   if (mode === "navigate") return answerPage(event, pagePathOf(url) ?? path);
   if (/^(?:_next\/static|generated|assets)\//.test(path)) return answerFixedFile(event, path);
-  return destination === "image" || path === "search.json" ? answerChangingFile(event, path) : null;
+  if (/^(?:search|docs\/names|lessons\/[^/]+\/notebook)\.json$/.test(path)) return answerData(event, path);
+  return destination === "image" ? answerChangingFile(event, path) : null;
 }

@@ -13,7 +13,10 @@ export type Manifest = {
   readonly offlinePage: string;
   /** A reader cannot read, edit and run the page without these files. */
   readonly needed: readonly string[];
-  /** The other modules for cells, the sources of the imported ones, and the search. Readers who save data do not get them. */
+  /**
+   * The other modules for cells, the sources of the imported ones, and the search. They are stored after the reader's first
+   * gesture. Readers who save data get each one when they use it.
+   */
   readonly extras: readonly string[];
   /** Monaco. These files are stored together, when the page asks for one of them. */
   readonly editor: readonly string[];
@@ -28,6 +31,8 @@ export type Visit = {
   /** The addresses of the files that the page has loaded so far. */
   readonly loaded: readonly string[];
   readonly savesData: boolean;
+  /** Whether the reader has clicked, tapped or pressed a key. Pages of earlier releases do not send it. */
+  readonly hasGesture?: boolean;
   /** Whether the page's requests already pass through a service worker. */
   readonly isControlled: boolean;
 };
