@@ -38,6 +38,7 @@ export const parts: Readonly<Record<string, Part>> = {
 /** These parts run only if they are named. */
 export const extraParts: Readonly<Record<string, Part>> = {
   start: async (context) => (await import("./start.ts")).start(context),
+  preview: async (context) => (await import("./preview/preview.ts")).preview(context),
   reductions: nowOnly(workload("reductions")),
   transactions: nowOnly(workload("transactions")),
 };

@@ -46,7 +46,7 @@ export async function hostOf(site: string): Promise<{ readonly url: string; clos
   return serve({ dir: site, port: 0 });
 }
 
-async function node(args: readonly string[], cwd: string): Promise<void> {
+export async function node(args: readonly string[], cwd: string): Promise<void> {
   await promisify(execFile)(process.execPath, args, {
     cwd,
     env: plainEnvironment(),
