@@ -43,6 +43,7 @@ export type ReferenceData = {
 /** Next loads this module once for pages and once for other routes, so they share the course through a global. */
 const shared = globalThis as {
   lightconeCourse?: Promise<ReadCourse>;
+  lightconeParsed?: ReturnType<typeof memory<LessonReading>>;
   /** In a build, these texts replace all files in `recorded/`, which may be outdated. */
   lightconeRecordings?: Readonly<Record<string, string>>;
 };
@@ -64,7 +65,9 @@ export async function courseFor(page: string): Promise<ReadCourse> {
 
 const readAgain = cache(read);
 
-const parsed = memory<LessonReading>();
+/** With Next's development server, a changed parser must not find the results of the earlier one. */
+const parsed =
+  process.env.NODE_ENV === "development" ? memory<LessonReading>() : (shared.lightconeParsed ??= memory());
 
 /** Only the author's own server shows drafts and private notes. */
 const isPreview = () => process.env.NODE_ENV === "development" || "LIGHTCONE_PREVIEW" in process.env;

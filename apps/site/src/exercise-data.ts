@@ -11,7 +11,16 @@ import {
 import { markdownHtml } from "@lightcone/lessons/compile";
 import { address } from "./address.ts";
 import { course, recordedVerdicts } from "./content.ts";
+import { memory } from "./memory.ts";
 import { assignmentPath } from "./pages.ts";
+
+const converted = memory<string>();
+
+/** The HTML of a hint, an option or another text in this file of a lesson. Most of them stay the same while the lesson is edited. */
+const htmlOf = (text: string, file: string, { targets, notation, format }: LessonIR) =>
+  converted(`${file} ${text}`, JSON.stringify([targets, notation, format]), () =>
+    markdownHtml(text, { file, ...(targets && { targets }), notation, format, address }),
+  );
 
 /** These texts are data, so that pages without graded exercises do not load them. */
 const gradedNote = ({ finalTest }: LessonExercise, isAssigned: boolean) =>
@@ -28,7 +37,7 @@ const gradedNote = ({ finalTest }: LessonExercise, isAssigned: boolean) =>
 /** Everything that the site publishes of an exercise's files. */
 export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): Promise<ExerciseData> {
   const { id, title, seed, budget, usedBy, position, start, test, hints, wrong } = exercise;
-  const html = (text: string) => markdownHtml(text, { ...lesson, file: start.file, address });
+  const html = (text: string) => htmlOf(text, start.file, lesson);
   const recorded = await recordedVerdicts(lesson, id);
   const assignments = ((await course()).assignments ?? [])
     .filter(({ exercises }) => `${lesson.slug}/${id}` in exercises)
@@ -60,7 +69,7 @@ export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): 
 
 export function questionData(question: LessonQuestion, mentioned: Mentioned, lesson: LessonIR): QuestionData {
   const { id, kind, cell, ask, options, why, range, shuffledOrder } = question;
-  const html = (text: string) => markdownHtml(mentionsAsText(text, mentioned), { ...lesson, address });
+  const html = (text: string) => htmlOf(mentionsAsText(text, mentioned), lesson.file, lesson);
   return {
     id,
     kind,

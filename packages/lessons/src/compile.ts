@@ -5,6 +5,7 @@ import { withTargets } from "./files/written-addresses.ts";
 import { emptyHeaders } from "./text/empty-headers.ts";
 import { loadHighlighter } from "./text/highlighter.ts";
 import type { LessonIR } from "./text/ir.ts";
+import { withKnownListings } from "./text/known-listings.ts";
 import { lessonPlugin } from "./text/lesson-plugin.ts";
 import { type PageLayout, pageLayout } from "./text/page-layout.ts";
 import { themes } from "./theme/code-colors.ts";
@@ -20,6 +21,9 @@ export { foldedImports } from "./text/folded-imports.ts";
 type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> &
   Partial<Pick<LessonIR, "inputs" | "file" | "targets" | "format" | "notation">>;
 
+/** The last code of each tree. A preview renders a lesson several times between two saves. */
+const compiled = new WeakMap<Tree, { readonly settings: string; readonly code: string }>();
+
 /**
  * Compiles a lesson to code for `getMDXComponent` of mdx-bundler. The component needs `components` with `Cell`, which gets the `id`
  * of a cell and its inputs as children, and with every other element that the lesson uses. Without `inputs`, the elements of inputs
@@ -30,6 +34,9 @@ export async function compileLesson(
   { tree, formerAnchors, inputs = [], file, targets, format, notation }: Compiled,
   layout: PageLayout = {},
 ): Promise<string> {
+  const settings = JSON.stringify([formerAnchors, inputs, file, targets, format, notation, layout]);
+  const known = compiled.get(tree as Tree);
+  if (known?.settings === settings) return known.code;
   const { code } = await bundleMDX({
     source: "\n", // not read, because the lesson is already parsed
     cwd: process.cwd(),
@@ -48,6 +55,7 @@ export async function compileLesson(
       ],
     }),
   });
+  compiled.set(tree as Tree, { settings, code });
   return code;
 }
 
@@ -61,7 +69,7 @@ const codeOptions = {
   keepBackground: false,
   grid: false,
   bypassInlineCode: true,
-  getHighlighter: loadHighlighter,
+  getHighlighter: async () => withKnownListings(await loadHighlighter()),
   // Long lines wrap, as in cells.
   onVisitLine(line: LineElement) {
     const [first] = line.children;

@@ -28,6 +28,7 @@ import { missingLesson } from "./diagnostics/missing-lesson.ts";
 import { parseLesson, type LessonReading } from "./text/parse-lesson.ts";
 import { placeNeeds } from "./course/order.ts";
 import { isError, type Loaded } from "./diagnostics/problem.ts";
+import { onceForEachText } from "./course/read-once.ts";
 import { readReferences, type References } from "./course/references.ts";
 import { loadSharedParts } from "./shared-parts/load-parts.ts";
 import type { SharedParts } from "./shared-parts/types.ts";
@@ -126,6 +127,8 @@ export function openCourse(
   );
 }
 
+const courseIn = onceForEachText(readCourse);
+
 /** `complete` adds to the table of contents what only the built-in course knows. */
 function openReader(
   folder: CourseFolder,
@@ -143,7 +146,7 @@ function openReader(
     if (!json.ok) return json;
     if (json.value === null)
       return refused(table, "there is no such file", "Write it: it is the table of contents.");
-    const reading = readCourse(json.value, table);
+    const reading = courseIn(json.value, table);
     const course = reading.ok ? await complete(reading.course) : reading;
     return course.ok ? { ok: true, value: await followMovedExercises(course.value, folder) } : course;
   }

@@ -8,6 +8,7 @@ import type { Reading } from "../diagnostics/document.ts";
 import { readJson } from "../diagnostics/json.ts";
 import { remember } from "../diagnostics/positions.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
+import { onceForEachText } from "./read-once.ts";
 import { readClaims, type RecordedClaim } from "./recorded-claims.ts";
 
 /** Everything that a lesson can refer to by an id. */
@@ -40,6 +41,10 @@ function readFurtherReading(json: string, file: string): Reading<string[]> {
   return { ok: true, value: reading.value.works, locate: (path) => reading.locate(["works", ...path]) };
 }
 
+const worksIn = onceForEachText(readBibliography);
+const wordsIn = onceForEachText(readGlossary);
+const claimsIn = onceForEachText(readClaims);
+
 /** Reads the files of references in a course. A file that does not exist counts as an empty one. */
 export async function readReferences(folder: CourseFolder): Promise<Loaded<References>> {
   const texts = await Promise.all(
@@ -50,9 +55,9 @@ export async function readReferences(folder: CourseFolder): Promise<Loaded<Refer
   const unread = texts.flatMap((text) => (text.ok ? [] : text.problems));
   if (unread.length > 0) return { ok: false, problems: unread };
   const [bibliography, glossary, recorded, list] = texts.map((text) => (text.ok ? text.value : null));
-  const works = readBibliography(bibliography ?? "{}", folder.nameOf("bibliography.json"));
-  const words = readGlossary(glossary ?? "{}", folder.nameOf("glossary.json"));
-  const claims = readClaims(recorded ?? "[]", folder.nameOf("claims.json"));
+  const works = worksIn(bibliography ?? "{}", folder.nameOf("bibliography.json"));
+  const words = wordsIn(glossary ?? "{}", folder.nameOf("glossary.json"));
+  const claims = claimsIn(recorded ?? "[]", folder.nameOf("claims.json"));
   const further = readFurtherReading(list ?? "[]", folder.nameOf("further-reading.json"));
   const collection = await readCollection(folder, works.ok ? works.works : []);
   if (!works.ok || !collection.ok || !words.ok || !claims.ok || !further.ok) {
