@@ -12,6 +12,6 @@ export const optimizeLater = {
 
 /** Sets the flag for this process if the command runs lessons or labs. Other commands gain nothing, and their threads would start more slowly. */
 export function tuneEngineFor({ name }: { readonly name: string }) {
-  if (optimizeLater !== undefined && ["check", "record", "lab"].includes(name))
+  if (optimizeLater !== undefined && ["check", "record", "lab", "dev"].includes(name))
     setFlagsFromString(optimizeLater);
 }

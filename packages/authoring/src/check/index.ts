@@ -6,6 +6,6 @@ export { concernsModules } from "../modules/module-files.ts";
 export type { SiteModules } from "../modules/site-modules.ts";
 export { libraryHashOf } from "../publish/checksum.ts";
 export { recordingsForSite } from "../publish/site-recordings.ts";
-export { createTypeCheck, provided, type TypeCheck } from "../types/type-check.ts";
+export { createTypeCheck, followTypes, provided, type TypeCheck } from "../types/type-check.ts";
 export { checkLesson, type Outcome, recordLesson, recordWithLibrary } from "./lesson.ts";
 export type { CheckContext } from "./run-lesson.ts";

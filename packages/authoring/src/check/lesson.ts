@@ -8,7 +8,7 @@ import { drillDrift, writeDrills } from "../drills/drill-recording.ts";
 import { drawingProblems } from "./drawing-problems.ts";
 import { privateNoteProblems } from "./private-notes.ts";
 import { choiceDrift, writeChoices } from "./recorded-choices.ts";
-import { runLesson, type CheckContext } from "./run-lesson.ts";
+import { runLesson, type CheckContext, type Outputs } from "./run-lesson.ts";
 import { judgedDrift, readJudged, writeJudged } from "../exercises/exercise-recording.ts";
 import type { MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { checkGames } from "../games/check-games.ts";
@@ -94,11 +94,15 @@ export async function recordLesson(context: CheckContext, entry: CourseLesson): 
   return recordWithLibrary(context, entry, libraryHashOf(courseOf(context)));
 }
 
-/** The same for a caller that loaded the course's library earlier, when it had this hash. */
+/**
+ * The same for a caller that loaded the course's library earlier, when it had this hash. With `preview`, the outputs are written before
+ * the exercises are judged. Only a lesson without any problem gets its checksum, so a build does not trust the outputs of others.
+ */
 export async function recordWithLibrary(
   context: CheckContext,
   entry: CourseLesson,
   libraryHash: string | null,
+  preview?: { onWritten(): void; readonly signal: AbortSignal },
 ): Promise<Outcome> {
   const course = courseOf(context);
   const loaded = await course.lesson(entry);
@@ -106,11 +110,19 @@ export async function recordWithLibrary(
   if (isIncluded(entry.path)) return { ok: true, results: [], isSkipped: true };
   const newer = await brokenRecordings(course, loaded.value, { onlyNewer: true });
   if (newer.length > 0) return { ok: false, problems: newer };
-  const run = await runLesson({ ...context, course }, loaded.value);
+  let isWritten = false;
+  const write = async ({ results, choices = [], drills }: Outputs) => {
+    if (isWritten) return;
+    await writeRecordings(course, loaded.value, results);
+    await writeChoices(course, loaded.value, choices);
+    await writeDrills(course, loaded.value, drills);
+    isWritten = true;
+    preview?.onWritten();
+  };
+  const early = preview && { onOutputs: write, signal: preview.signal };
+  const run = await runLesson({ ...context, course }, loaded.value, undefined, early);
   if (!run.ok) return run;
-  await writeRecordings(course, run.lesson, run.results);
-  await writeChoices(course, run.lesson, run.choices ?? []);
-  await writeDrills(course, run.lesson, run.drills);
+  await write(run);
   await writeJudged(course, run.lesson, run.judged);
   await writeChecksum({ course, libraryHash }, run.lesson);
   return run;

@@ -54,6 +54,19 @@ export type CheckContext = {
 /** A context with an open course. */
 export type OpenContext = CheckContext & { readonly course: CourseReader };
 
+/** For a preview, which shows the outputs of cells before the exercises are judged. */
+type Preview = {
+  onOutputs(outputs: Outputs): Promise<void>;
+  /** Ends the judging of exercises. The run then rejects with its reason. */
+  readonly signal: AbortSignal;
+};
+
+export type Outputs = {
+  readonly results: readonly CellResult[];
+  readonly choices?: readonly ChoiceResult[];
+  readonly drills?: ReadonlyMap<string, CellResult>;
+};
+
 /** What `check` needs of the recordings before it compares them. */
 type Recorded = {
   readonly judged: readonly JudgedExercise[];
@@ -84,6 +97,7 @@ export async function runLesson(
   context: OpenContext,
   lesson: LessonIR,
   recorded?: Recorded,
+  preview?: Preview,
 ): Promise<LessonRun> {
   const { course } = context;
   const sources = piecesOf(lesson);
@@ -117,7 +131,9 @@ export async function runLesson(
     if (recorded !== undefined)
       for (const drill of lesson.drills?.filter(({ id }) => drills.has(`drills/${id}`)) ?? [])
         inDrills.push(...(await surveyProblems(drill, options, context.quick === true && !context.again)));
-    const { judged, problems } = await judgeExercises(course, lesson, options, {
+    if (inDrills.length === 0) await preview?.onOutputs({ results, choices, drills });
+    const judging = { ...options, signal: preview?.signal };
+    const { judged, problems } = await judgeExercises(course, lesson, judging, {
       recorded: recorded?.judged ?? [],
       quick: context.quick && !context.again,
     });

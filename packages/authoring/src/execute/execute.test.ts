@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { compileModule } from "../built/compile-module.ts";
 import { passTimeWhenHanging } from "../../test/pass-time.ts";
-import { type Division, execute, type ExecuteOptions } from "./execute.ts";
+import { type Division, execute, type ExecuteOptions, type Runner } from "./execute.ts";
 
 const libraryAt = (path: string): ExecuteOptions => ({
   library: compileModule(join(import.meta.dirname, path)),
@@ -114,4 +114,24 @@ describe("cells whose work is divided among threads", () => {
     expect(await execute(cells, { ...course, division })).toEqual(expected);
     covered({ seeds: 600 });
   });
+});
+
+test("after an abort, no more chains begin, and the thread serves the next call", async () => {
+  const stop = new AbortController();
+  const stored: unknown[] = [];
+  const set = (key: unknown) => {
+    stored.push(key);
+    stop.abort(new Error("a newer save"));
+  };
+  const cache = { source: { folder: "", build: "" }, get: () => undefined, set };
+  const runners: Runner[] = [];
+  onTestFinished(async () => void (await Promise.all(runners.map((runner) => runner.end()))));
+  const options = { ...toy, division: alone, runners };
+  const cells = requests({ one: "1", two: "2" });
+  await expect(execute(cells, { ...options, cache, signal: stop.signal })).rejects.toThrow("a newer save");
+  expect(stored).toHaveLength(1);
+  expect(await execute(cells, options)).toMatchObject([
+    { outputs: [{ text: "1" }] },
+    { outputs: [{ text: "2" }] },
+  ]);
 });

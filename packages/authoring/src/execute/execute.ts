@@ -28,6 +28,8 @@ export type ExecuteOptions = {
   readonly division?: Partial<Division>;
   /** Keeps the threads for later calls with the same options. The caller ends them. */
   readonly runners?: Runner[] | undefined;
+  /** Once it is aborted, no more chains begin, and the call rejects with its reason if any were left. */
+  readonly signal?: AbortSignal | undefined;
 };
 
 export type Division = Pick<DividedOptions, "eventsPerPart"> & {
@@ -78,7 +80,8 @@ export async function execute(asked: readonly RunRequest[], options: ExecuteOpti
       }
       const helpers: Promise<void>[] = [];
       const work = async (runner: Runner): Promise<void> => {
-        for (let request = waiting.shift(); request; request = waiting.shift()) {
+        while (waiting.length > 0 && !options.signal?.aborted) {
+          const request = waiting.shift()!;
           const result = await runner.run(request, helpers.length === 0);
           keep(request, result);
           // Whether a chain stalls or crashes depends on the machine, so that is not cached.
@@ -91,6 +94,7 @@ export async function execute(asked: readonly RunRequest[], options: ExecuteOpti
       };
       await work(runners[0]!);
       await Promise.all(helpers);
+      if (waiting.length > 0) options.signal?.throwIfAborted();
     }
   } finally {
     if (options.runners === undefined) await Promise.all(runners.map((runner) => runner.end()));

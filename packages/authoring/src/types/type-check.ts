@@ -5,6 +5,7 @@ import { declareGlobals, moduleText, type Notebook } from "@lightcone/notebook";
 import { publicName } from "@lightcone/notebook/module-names";
 import { findCourse } from "../course/course-files.ts";
 import { adviceFor } from "../check/cell-problems.ts";
+import { followPrograms, type SemanticErrors } from "./changed-types.ts";
 import { loadCompiler } from "./load-compiler.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 import { cachedTypes } from "../cache/cached-types.ts";
@@ -46,7 +47,17 @@ declare const console: Readonly<Record<"log" | "debug" | "info" | "warn" | "erro
 ${webGlobalTypes}`;
 
 /** A compiler that parses each file once, even if it checks many lessons. With a cache, it starts only if cells or their imports have changed. */
-export function createTypeCheck(cache?: ResultCache): TypeCheck {
+export const createTypeCheck = (cache?: ResultCache): TypeCheck => typeCheckWith(cache, allErrorsIn);
+
+/** The same for a lesson that is being edited. It keeps the last program, and checks only what may have changed since then. */
+export const followTypes = (cache?: ResultCache): TypeCheck => typeCheckWith(cache, followPrograms());
+
+const allErrorsIn =
+  (program: ts.Program): SemanticErrors =>
+  (file) =>
+    program.getSemanticDiagnostics(file);
+
+function typeCheckWith(cache: ResultCache | undefined, errorsIn: typeof allErrorsIn): TypeCheck {
   const cached = cachedTypes<readonly TypeProblem[]>(cache);
 
   return (notebook, relative, asides = []) => {
@@ -66,7 +77,11 @@ export function createTypeCheck(cache?: ResultCache): TypeCheck {
 
     const compiled = openProgram({ roots: [...files.keys()], files, modules: own });
     const { program } = compiled;
-    const found = [...problemsOf(loadCompiler(), program, modules), ...clashes(program, notebook, folder)];
+    const errorsOf = errorsIn(program);
+    const found = [
+      ...problemsOf(loadCompiler(), program, modules, errorsOf),
+      ...clashes(program, notebook, folder, errorsOf),
+    ];
     cached.set(key, found, compiled);
     return found;
   };
@@ -86,10 +101,11 @@ export const problemsOf = (
   { flattenDiagnosticMessageText }: typeof ts,
   program: ts.Program,
   modules: readonly Module[],
+  errorsOf = allErrorsIn(program),
 ): TypeProblem[] =>
   modules.flatMap(({ id, source, path }) => {
     const file = program.getSourceFile(path)!;
-    const found = [...program.getSyntacticDiagnostics(file), ...program.getSemanticDiagnostics(file)];
+    const found = [...program.getSyntacticDiagnostics(file), ...errorsOf(file)];
     return found.map(({ start, code, messageText }) => {
       // An error after the end of the source concerns the whole cell.
       const at = start !== undefined && start < source.length ? start : 0;
@@ -125,11 +141,15 @@ function adviceOnRoot(program: ts.Program, message: string): string | null {
 const nameIsTaken = 2440;
 
 /** The names that cells define but that other cells cannot use, because they are built in. */
-function clashes(program: ts.Program, notebook: Notebook, folder: string): TypeProblem[] {
+function clashes(
+  program: ts.Program,
+  notebook: Notebook,
+  folder: string,
+  errorsOf: SemanticErrors,
+): TypeProblem[] {
   const globals = program.getSourceFile(globalsPath(folder))!;
   const taken = new Set(
-    program
-      .getSemanticDiagnostics(globals)
+    errorsOf(globals)
       .filter(({ code }) => code === nameIsTaken)
       .map(
         ({ start = 0, length = 0 }) => /import (\S+) =/.exec(globals.text.slice(start, start + length))?.[1],

@@ -12,7 +12,7 @@ import { plainEnvironment } from "../fresh-copy.ts";
 import { cpuMsOf, cpuMsWhenIdle } from "./cpu-time.ts";
 
 /** The page shows `word` in capitals once it has followed the edit. The code of a cell has it only in small letters. */
-export type Edit = { readonly title: string; readonly old: string; replacement(word: string): string };
+type Edit = { readonly title: string; readonly old: string; replacement(word: string): string };
 
 export const edits: readonly Edit[] = [
   {

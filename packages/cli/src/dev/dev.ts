@@ -1,11 +1,13 @@
+import { readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { Worker } from "node:worker_threads";
-import { builtFile } from "@lightcone/authoring/built";
+import { builtFile, optimizeLater } from "@lightcone/authoring/built";
 import { libraryFile } from "@lightcone/authoring/course";
 import type { CourseContext } from "../context.ts";
 import { openBlocks } from "./blocks.ts";
 import type { FromRecorder, RecorderData, ToRecorder, Unrecorded } from "./messages.ts";
 import { serverOfParent } from "./parent-server.ts";
+import { openUpdates, writtenAmong } from "./updates.ts";
 
 /**
  * Serves the course while its author writes it. After a change, open pages show the new text at once, and the new outputs as soon as the
@@ -22,6 +24,7 @@ export async function dev({ port }: { readonly port: number }, context: CourseCo
       port,
       shownAs,
       live: true,
+      engineFlags: optimizeLater === undefined ? [] : [optimizeLater],
       answerBlock: openBlocks({ course, shownAs, builtIn: installation.course }),
     }));
   print(
@@ -41,9 +44,10 @@ export async function dev({ port }: { readonly port: number }, context: CourseCo
   let problems: Unrecorded = [];
   recorder.on("message", (message: FromRecorder) => {
     if ("warnings" in message) return message.warnings.forEach((text) => print(`${text}\n\n`));
+    if ("hasRun" in message) return updates.onRun();
     if ("modules" in message) {
       served.setModules?.(message.modules);
-      return void update();
+      return void updates.update();
     }
     const found = message.problems;
     const before = new Map(problems);
@@ -57,23 +61,31 @@ export async function dev({ port }: { readonly port: number }, context: CourseCo
 
   /** The mistake that prevents pages from being rendered. */
   let mistake: string | null = null;
-  let updated = Promise.resolve();
-  const update = () =>
-    (updated = updated.then(async () => {
-      const found = await served.update();
-      if (found !== mistake) print(found === null ? "✓ The pages are shown again.\n" : `✗ ${found}\n\n`);
-      mistake = found;
-    }));
+  const render = async () => {
+    const found = await served.update();
+    if (found !== mistake) print(found === null ? "✓ The pages are shown again.\n" : `✗ ${found}\n\n`);
+    mistake = found;
+  };
+  const updates = openUpdates(render, (path) => textAt(join(course, path)));
   const stop = onChanges(course, (changed) => {
-    void update();
-    const written = changed.filter((path) => !/(?:^|\/)recorded(?:\/|$)/.test(path));
+    updates.onChanges(changed);
+    const written = writtenAmong(changed);
     if (written.length > 0) record(written);
   });
-  await update();
+  await updates.update();
   record(null);
 
   await interrupted();
   stop();
+  updates.close();
   await Promise.all([recorder.terminate(), served.close()]);
   return 0;
+}
+
+function textAt(path: string): string | null {
+  try {
+    return readFileSync(path, "utf8");
+  } catch {
+    return null; // it was removed, or is a folder
+  }
 }

@@ -19,8 +19,12 @@ export type ToRecorder = readonly string[] | null;
 /** The slug and the problems of each lesson that could not be recorded. */
 export type Unrecorded = readonly (readonly [slug: string, problems: string])[];
 
-/** The current problems, the warnings of a saved lesson, or a new version of the course's own modules. */
+/**
+ * The current problems, the warnings of a saved lesson, a new version of the course's own modules, or the news that the outputs of a
+ * lesson are written or will not be.
+ */
 export type FromRecorder =
   | { readonly problems: Unrecorded }
+  | { readonly hasRun: true }
   | { readonly warnings: readonly string[] }
   | { readonly modules: SiteModules | null };

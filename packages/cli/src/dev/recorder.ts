@@ -13,9 +13,11 @@ import {
   checkModules,
   concernsModules,
   createTypeCheck,
+  followTypes,
   libraryHashOf,
   piecesOf,
   recordWithLibrary,
+  type CheckContext,
 } from "@lightcone/authoring/check";
 import { openCourseAt } from "@lightcone/authoring/load";
 import { formatProblem, openCache } from "@lightcone/authoring/course";
@@ -27,7 +29,11 @@ const { course: root, cwd, library, stallSeconds, cache: source } = workerData a
 const cache = source === null ? undefined : openCache(source.folder, source.build);
 /** The library is compiled only once, so the outputs do not belong to later versions of its file. */
 const libraryHash = libraryHashOf({ folder: root });
-let typeCheck = createTypeCheck(cache);
+let typeCheck = followTypes(cache);
+/** The threads stay, because starting one takes longer than most cells. */
+const runners: NonNullable<CheckContext["runners"]> = [];
+/** After this time without a save, only the first thread stays. */
+const idleMs = 60_000;
 
 async function isRecorded(reader: CourseReader, entry: CourseLesson): Promise<boolean> {
   const lesson = await reader.lesson(entry);
@@ -46,6 +52,7 @@ async function isRecorded(reader: CourseReader, entry: CourseLesson): Promise<bo
 const problems = new Map<string, string>();
 const post = (message: FromRecorder) => parentPort!.postMessage(message);
 const tell = () => post({ problems: [...problems] });
+const tellRun = () => post({ hasRun: true });
 
 /** The changes that wait until the modules are correct again; null while they are. */
 let postponed: readonly ToRecorder[] | null = null;
@@ -65,7 +72,7 @@ async function follow(changed: ToRecorder): Promise<void> {
   if (postponed !== null) tell();
   hasModules = modules.value !== null;
   postponed = null;
-  typeCheck = createTypeCheck(cache); // it reads each file only once
+  typeCheck = followTypes(cache); // it reads each file only once
   if (changed !== null)
     await record(
       reader,
@@ -98,13 +105,24 @@ async function record(reader: CourseReader, changed: ToRecorder, hasNewModules =
     const lesson = await reader.lesson(entry);
     if (!lesson.ok) continue; // the page reports its problems
     if (changed?.includes(entry.path)) post({ warnings: (lesson.value.warnings ?? []).map(formatProblem) });
-    const bench = { root, typeCheck, stallSeconds, locate: () => library, cache, course: reader };
-    const outcome = await recordWithLibrary(bench, entry, libraryHash);
+    await recordOne(reader, entry);
+  }
+  if (changed === null) await prepare(reader, textsOf(course.value));
+}
+
+/** A newer save does not wait for the exercises. Its turn then judges those that are left. */
+async function recordOne(course: CourseReader, entry: CourseLesson): Promise<void> {
+  const context = { root, typeCheck, stallSeconds, locate: () => library, cache, course, runners };
+  const { signal } = newerSave;
+  try {
+    const outcome = await recordWithLibrary(context, entry, libraryHash, { onWritten: tellRun, signal });
     if (outcome.ok) problems.delete(entry.slug);
     else problems.set(entry.slug, outcome.problems.map(formatProblem).join("\n\n"));
     tell();
+  } catch (error) {
+    if (!signal.aborted || error !== signal.reason) throw error;
+    waiting.push(entry.path);
   }
-  if (changed === null) await prepare(reader, textsOf(course.value));
 }
 
 /** Checks the types of a lesson only in order to parse the declarations that its cells import. The next check needs them, too. */
@@ -120,14 +138,25 @@ async function prepare(reader: CourseReader, entries: readonly CourseLesson[]): 
 
 /** The files that have changed since the last recording began. */
 const waiting: string[] = [];
+let newerSave = new AbortController();
+let idle: NodeJS.Timeout | undefined;
 let last = Promise.resolve();
 parentPort!.on("message", (changed: ToRecorder) => {
   waiting.push(...(changed ?? []));
+  newerSave.abort();
+  clearTimeout(idle);
+  idle = setTimeout(() => (last = last.then(endHelpers)), idleMs);
   last = last.then(async () => {
     const all = changed === null ? null : waiting.splice(0);
     if (all?.length === 0) return;
+    newerSave = new AbortController();
     await follow(all);
+    if (waiting.length === 0) tellRun();
     const warning = await refreshGenerated({ course: root, cwd, cache }, all ?? undefined);
     if (warning !== null) post({ warnings: [warning] });
   });
 });
+
+async function endHelpers(): Promise<void> {
+  await Promise.all(runners.slice(1).map((runner) => runner.end()));
+}

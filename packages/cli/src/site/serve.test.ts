@@ -89,6 +89,7 @@ test(
       change(["a/lesson.mdx"]);
       await noted(3);
       expect(await output()).toEqual([{ kind: "value", text: "3" }]);
+      await vi.waitFor(() => expect(update).toHaveBeenCalledTimes(3), { timeout: 300_000 });
       change(["a/recorded/sum.json"]); // only the pages need it
     });
     expect(notes).toEqual([null, expect.stringMatching(/^a\/lesson\.mdx:8:7 {2}TS2322/), null]);
@@ -97,6 +98,38 @@ test(
     expect(printed).toContain("✗ a\n\na/lesson.mdx:8:7  TS2322");
   },
 );
+
+test("dev ends with the outputs of the last save and of the newest module", { tags: "deep" }, async () => {
+  let change: (paths: readonly string[]) => void = () => {};
+  const site: Partial<Site> = {
+    serveCourse: async () => served,
+    onChanges: (_, listen) => {
+      change = listen;
+      return () => {};
+    },
+  };
+  const shows = (text: string) =>
+    vi.waitFor(
+      async () => {
+        const { outputs } = JSON.parse(await readFile(join(course, "a/recorded/sum.json"), "utf8"));
+        expect(outputs).toEqual([{ kind: "value", text }]);
+      },
+      { timeout: 300_000, interval: 20 },
+    );
+  await mkdir(join(course, "modules"));
+  await writeFile(join(course, "modules/ten.ts"), "export const ten = 10;");
+  await lightcone(["dev"], site, async () => {
+    await shows("2");
+    for (const code of ["1 + 2;", "1 + ;", "throw 1;", 'import { ten } from "course/ten";\nten + 1;']) {
+      await write(code);
+      change(["a/lesson.mdx"]);
+    }
+    await shows("11");
+    await writeFile(join(course, "modules/ten.ts"), "export const ten = 20;");
+    change(["modules/ten.ts"]);
+    await shows("21");
+  });
+});
 
 test("build writes the site for a host, and reports mistakes in the course", async () => {
   const exportCourse = vi.fn(async ({ out }) => void (await mkdir(out)));

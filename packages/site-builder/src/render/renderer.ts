@@ -27,6 +27,8 @@ export type Course = {
   readonly stays?: boolean;
   /** Drafts are shown, and a broken lesson breaks only its own page. */
   readonly showsDrafts?: boolean;
+  /** More flags for the V8 that renders. */
+  readonly engineFlags?: readonly string[];
 };
 
 type Rendered = {
@@ -65,6 +67,7 @@ export async function startRenderer({
   isExport = false,
   stays = false,
   showsDrafts = false,
+  engineFlags = [],
 }: Course = {}): Promise<Renderer> {
   requireCompiledSite();
   const env: NodeJS.ProcessEnv = {
@@ -87,7 +90,7 @@ export async function startRenderer({
   };
   const program = join(dirname(fileURLToPath(import.meta.url)), "server.mjs");
   // Rendering creates many small objects. With more memory for new objects, garbage collection takes far less time.
-  const execArgv = ["--max-semi-space-size=64"];
+  const execArgv = ["--max-semi-space-size=64", ...engineFlags];
   const child = fork(program, [], {
     cwd: compiled.server,
     env,
