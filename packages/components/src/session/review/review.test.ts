@@ -40,6 +40,13 @@ test("a session takes the most urgent items and two drills, and waiting ones onl
   expect(chooseItems(waiting, "a")).toHaveLength(8);
 });
 
+test.each(["a", "b", "c"])("a session begins with the missed items, with seed %s", (seed) => {
+  const states = ["new", "due", "due", "due", "missed", "missed", "due"] as const;
+  const items = states.map((state) => ({ state, kind: "question" as const, dueAt: 0, isShaky: false }));
+  const [first, second] = chooseItems(items, seed);
+  expect([first?.state, second?.state]).toEqual(["missed", "missed"]);
+});
+
 const options = [false, true].map((isRight) => ({ label: "", isRight }));
 const raft: ReviewLesson = {
   slug: "raft",

@@ -46,7 +46,7 @@ export function standingOf(history: readonly Pick<Attempt, "isRight" | "at">[], 
 
 const urgency = { missed: 0, due: 1, new: 2, waiting: 3 };
 
-/** The most urgent items, mixed. Those that are still waiting are asked only if no others are left. */
+/** The most urgent items: the missed ones, and then the others, mixed. Waiting ones are asked only if no others are left. */
 export function chooseItems<Item extends Standing & { readonly kind: "question" | "drill" }>(
   items: readonly Item[],
   seed: string,
@@ -56,5 +56,6 @@ export function chooseItems<Item extends Standing & { readonly kind: "question" 
   if (ready.length === 0) return mixed(items).slice(0, sessionLength);
   const ranked = mixed(ready).sort((a, b) => urgency[a.state] - urgency[b.state] || a.dueAt - b.dueAt);
   const drills = ranked.filter(({ kind }) => kind === "drill").slice(0, drillPlaces);
-  return mixed([...new Set([...drills, ...ranked])].slice(0, sessionLength));
+  const chosen = mixed([...new Set([...drills, ...ranked])].slice(0, sessionLength));
+  return chosen.sort((a, b) => Number(b.state === "missed") - Number(a.state === "missed"));
 }
