@@ -46,6 +46,16 @@ describe("ABD in doubt", () => {
     covered({ seeds: Math.max(...found.map(Number)) });
   });
 
+  it.each([
+    ["Label", '"Label"'],
+    [undefined, "nothing"],
+    [["label"], "a value that is not a string"],
+  ])("lists the possible actions if the rule returns %j", (action, given) => {
+    expect(() => runOf(() => action as InDoubt, 1)).toThrow(
+      `the rule returned ${given}. It must return "wait", "refuse", "guess" or "label".`,
+    );
+  });
+
   it("answers after the partition if it waits", () => {
     const ended = runOf(() => "wait", 1).history.filter(({ kind }) => kind !== "invoke");
     expect(ended).toHaveLength(24);

@@ -2,7 +2,7 @@
  * ABD for clients that cannot wait forever: a node answers even if no majority has answered it in time, as during a
  * partition. A labeled answer promises nothing. The unlabeled answers must still be linearizable.
  */
-import { defineProtocol, effects, type HistoryEvent } from "@lightcone/simulation";
+import { defineProtocol, effects, type HistoryEvent, Mistake } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
 import { abd, type Message, type Pending, type State, type Value } from "./abd.ts";
 
@@ -17,6 +17,18 @@ export type InDoubt = "wait" | "refuse" | "guess" | "label";
 export type Unconfirmed = { readonly unconfirmed: Value };
 
 const { reply, refuse, setTimer } = effects<Message, "patience">();
+
+function unknownAction(action: unknown, { f, phase }: Pending): Mistake {
+  const given =
+    typeof action === "string"
+      ? `"${action}"`
+      : action === undefined
+        ? "nothing"
+        : "a value that is not a string";
+  return new Mistake(
+    `For a ${f} in the phase "${phase}", the rule returned ${given}. It must return "wait", "refuse", "guess" or "label".`,
+  );
+}
 
 /**
  * ABD in which `inDoubt` decides about each operation that is unfinished after `patienceMs`.
@@ -50,7 +62,8 @@ export function abdInDoubt(
         const { [id]: pending, ...others } = state.pending;
         if (!pending) return [state];
         const value = pending.f === "read" ? state.value : pending.value;
-        switch (inDoubt(pending)) {
+        const action = inDoubt(pending);
+        switch (action) {
           case "wait":
             return [state];
           case "refuse":
@@ -59,6 +72,8 @@ export function abdInDoubt(
             return [state, reply(id, pending.f === "read" ? value : null)];
           case "label":
             return [state, reply(id, { unconfirmed: value })];
+          default:
+            throw unknownAction(action, pending);
         }
       },
     },
