@@ -100,6 +100,7 @@ describe("an exception in a handler", () => {
     });
     expect(error).not.toHaveProperty("failedCell");
     expect(outputs).toMatchObject([{ isOfError: true, shown: { type: "execution", data: { total: 5 } } }]);
+    expect(outputs).toMatchObject([{ caption: "The run ends with the error" }]);
   });
 
   it("keeps the other results of its sweep", () => {

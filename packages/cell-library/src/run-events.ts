@@ -50,11 +50,15 @@ export const runEvents = {
     if (during === undefined) return null;
     const run = runOf(error);
     const pictures: { value: unknown; caption: string }[] = [];
-    if (run !== null) pictures.push({ value: run, caption: `Seed ${during.seed}, up to the exception` });
-    if (failedSweep !== null && failedSweep.error === error) {
-      const summary = failedSweep.repeat();
+    const ownSweep = failedSweep?.error === error ? failedSweep : null;
+    if (run !== null) {
+      const caption = ownSweep ? `Seed ${during.seed}, up to the exception` : "The run ends with the error";
+      pictures.push({ value: run, caption });
+    }
+    if (ownSweep !== null) {
+      const summary = ownSweep.repeat();
       const caption =
-        summary.runs < failedSweep.count ? "The first seeds of the sweep" : "All seeds of the sweep";
+        summary.runs < ownSweep.count ? "The first seeds of the sweep" : "All seeds of the sweep";
       if (summary.runs > 0) pictures.push({ value: summary, caption });
     }
     return { during: eventOf(during, describer), pictures };

@@ -27,15 +27,17 @@ export function isSettled({ execution, layout }: Staging): boolean {
 export const throwingEvent = ({ violations }: Execution): number | undefined =>
   violations.find(({ property }) => property === noExceptions)?.event;
 
+export const exceptionWords = (execution: Execution, event: number): string =>
+  `The code failed at ${nodeName(execution, execution.events[event]!.node)}.`;
+
 export function exceptionStep({ execution, layout }: Staging, { thrown }: Change): Step | null {
   const event = throwingEvent(execution);
   if (event === undefined) return null;
-  const node = nodeName(execution, execution.events[event]!.node);
   return {
     ...instantAfter(layout, event),
     subject: event,
     isClosing: true,
-    words: () => `The code failed at ${node}.`,
+    words: () => exceptionWords(execution, event),
     stress: { text: brief(thrown?.replace(/^Mistake: /, "") ?? "Inspect shows where.", 400), tone: "bad" },
   };
 }

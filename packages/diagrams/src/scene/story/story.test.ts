@@ -54,6 +54,14 @@ test("a guided run opens at its start, and no step gives away a later violation"
   );
 });
 
+test("a run that ends with an exception says where the code failed", () => {
+  const protocol = { ...eager, onRequest: () => JSON.parse("{") };
+  const run = simulate(protocol, { nodes: 3, model, workload, onException: "stop" });
+  expect(captionsOf(storyOf(staged(run), { title: "The end" })).at(-1)).toBe(
+    "The end. The code failed at A.",
+  );
+});
+
 test("a narrator's captions are kept along with those of faults", () => {
   const narrate = ({ kind, message, node }) =>
     kind === "start" ? "All are empty." : message?.type === "Copy" && `${node} has a copy.`;

@@ -1,12 +1,13 @@
 /** The steps of a scene: the moments at which it stops, each with a caption. */
 import { listed } from "@lightcone/base";
 import { causesOf } from "@lightcone/checkers/causes";
+import { noExceptions } from "@lightcone/simulation";
 import { type Instant, instantAt, spanOf } from "../../cluster/clock.ts";
 import { nodeName } from "../../words/message.ts";
 import { brief } from "../../words/visible.ts";
 import type { Staging } from "../staging.ts";
 import { type Change, firstChange } from "./change.ts";
-import { closingStep, exceptionStep, horizonWords } from "./ending.ts";
+import { closingStep, exceptionStep, exceptionWords, horizonWords } from "./ending.ts";
 import {
   completed,
   despairSteps,
@@ -213,9 +214,13 @@ function withVerdicts(staging: Staging, given: readonly Step[], isWanted: boolea
   );
   const steps = isTold ? given : inOrder(staging, [...given, own]);
   const first = steps.findIndex((step, place) => place > 0 && compare(staging, step, own) >= 0);
+  const wordsFor = (step: Step) =>
+    failure.property === noExceptions
+      ? exceptionWords(staging.execution, failure.event)
+      : verdictWords(failure.property, step);
   return steps.map((step, place) =>
     first !== -1 && (place === first || (place > first && !step.isWritten))
-      ? { ...step, stress: { text: verdictWords(failure.property, step), tone: "bad" } }
+      ? { ...step, stress: { text: wordsFor(step), tone: "bad" } }
       : step,
   );
 }
