@@ -52,6 +52,11 @@ test("a hint, the solution, a win, two defeats and a repair @quick", async ({ co
   await attack(code, "number = 1", "number = 2");
   await expect(rowOf(game)).toContainText("Your code lost in two moves.");
   await expect(game.caption).toContainText("The opponent wins.");
+  // The caption stays in view after the top of the scene has left it.
+  await game.locator.locator(".lc-sc-picture").evaluate((picture) => {
+    scrollBy({ top: picture.getBoundingClientRect().top, behavior: "instant" });
+  });
+  await expect(game.caption).toBeInViewport({ ratio: 0.9 });
   await attack(code, "number = 2", "number = 0");
   await expect(rowOf(game)).toContainText("Without faults, B must hear the news.");
   await attack(code, "number = 0", "number = 3");
@@ -90,6 +95,7 @@ test("the opponent sets inputs without saving them, and a theorem outlasts its s
   await attack(course.cell("late"), "= 45", "= 55");
   await expect(rowOf(game)).toContainText("Your code lost with “Delay” at 50 ms.");
   await expect(game.caption).toContainText("The opponent wins.");
+  await expect(markOf(game)).toHaveCount(0);
   await expect(rowOf(game).getByRole("link")).toHaveAttribute("href", "#no-deadline-holds");
   expect(await barriersInBothPalettes(page)).toEqual([]);
   await attack(course.cell("late"), "= 55", "= 99");

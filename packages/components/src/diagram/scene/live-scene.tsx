@@ -150,6 +150,8 @@ function Player({
   const session = useContext(NotebookContext)?.session;
   const prepare = isGame(panels) && session && runsCells(session) ? session.prepare : undefined;
   const isLast = place.step === story.steps.length - 1;
+  // The mark of an earlier win would contradict the opponent's.
+  const isAttacked = isShowing && search.result?.purpose === "attack";
   const refusal = refusalWords(forking);
   const weakening = forking.fork && weakeningWords(forking.fork.weakening);
   const authoring = useContext(AuthoringContext);
@@ -162,6 +164,7 @@ function Player({
         className="lc-scene-player"
         data-stops={stopsOf(story, isPlayed && changed === null)}
         data-step={playhead.destination}
+        data-shown={isShowing || undefined}
         data-moving={playhead.isMoving || undefined}
         aria-busy={moves.isBusy}
         onPointerEnter={prepare}
@@ -218,7 +221,7 @@ function Player({
           tools={
             <>
               {tools}
-              {game && <Achieved game={game} />}
+              {game && !isAttacked && <Achieved game={game} />}
             </>
           }
           canGoOn={
