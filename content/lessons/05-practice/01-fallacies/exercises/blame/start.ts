@@ -1,6 +1,8 @@
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
-const blame: Record<keyof typeof incidents, Fallacy> = {
+type _Name = Fallacy | Capitalize<Fallacy>;
+
+const blame: Record<keyof typeof incidents, _Name> = {
   A: "the network is reliable",
   B: "the network is reliable",
   C: "the network is reliable",

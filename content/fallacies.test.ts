@@ -1,0 +1,30 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, expect, test, vi } from "vitest";
+
+const exercise = "./lessons/05-practice/01-fallacies/exercises/blame";
+
+type Checks = Record<string, () => unknown>;
+const { judge } = vi.hoisted(() => ({ judge: vi.fn<(checks: Checks) => void>() }));
+vi.mock("@lightcone/checkers/judge", () => ({ judge, fails: (text: string) => text }));
+await import(`${exercise}/test.ts`);
+const [checkOfA] = Object.values(judge.mock.calls[0]![0]);
+
+afterEach(() => vi.unstubAllGlobals());
+
+test.each([
+  ["The network is secure", true],
+  ["Latency is zero", "“Latency is zero” does not explain this complaint."],
+  ["latency", "“latency” is not the full name of a fallacy. Did you mean “latency is zero”?"],
+  ["network", "“network” is not the full name of a fallacy. Copy one from the headings above."],
+  [undefined, "Give A the name of a fallacy, in quotes."],
+])("the answer %j to the first complaint gets the verdict %j", (answer, verdict) => {
+  vi.stubGlobal("blame", { A: answer });
+  expect(checkOfA!()).toBe(verdict);
+});
+
+test("answers that passed when only lower case was accepted stay passed", () => {
+  const path = join(import.meta.dirname, exercise, "../../recorded/exercises/blame.json");
+  const recorded = JSON.parse(readFileSync(path, "utf8")) as { test: { wordings: string[] } };
+  expect(recorded.test.wordings).toEqual(expect.arrayContaining(["451-23e2e467", "458-7ddb29fe"]));
+});
