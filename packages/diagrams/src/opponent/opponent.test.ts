@@ -1,9 +1,10 @@
-import { effects, simulate } from "@lightcone/simulation";
+import { effects, partiallySynchronous, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { game, model, play } from "../../test/scenes.ts";
+import { pausesAt } from "../game.ts";
 import { attack, follow, survey, tableFor } from "../opponent.ts";
 
-const { reply } = effects();
+const { reply, send } = effects();
 const { goal } = game.protocol.picture;
 const duty = {
   text: "A write is answered.",
@@ -62,6 +63,31 @@ test("a play that throws, or that the goal cannot judge, is no survival", () => 
     "threw",
   );
   expect(attack(edited({}, { when: ({ call }) => call?.result.length })).kind).toBe("unjudged");
+});
+
+test("a move that pushes an earlier delay beyond the model's bound is refused, and the code is not blamed", () => {
+  const echo = {
+    name: "echo",
+    init: ({ self }) => (self === "A" ? [0, send("B", { type: "Ping" })] : [0]),
+    onMessage: { Ping: (state) => [state, send("A", { type: "Pong" })], Pong: (state) => [state] },
+    onTimer: {},
+  };
+  const timing = partiallySynchronous({ gstMs: 100, deltaMs: 50 });
+  const run = simulate(echo, { nodes: 2, model: steady({ latencyMs: 20, timing }) }).drawn({
+    moves: { slow: { delay: "Pong", forMs: 100 } },
+    goal: { text: "Win.", moves: 2, faults: { delay: true }, when: () => false },
+  });
+  expect(survey(run).refused).toMatchObject([{ refusal: expect.stringContaining("at the latest") }]);
+  expect(attack(run).kind).toBe("survived");
+});
+
+test("a button that pauses a node belongs to the menu of that node alone", () => {
+  const { start } = tableFor(
+    game.drawn({ moves: { freeze: { pause: "B", forMs: 50 }, kill: { crash: "B" } } }),
+  );
+  const namesAt = (node) =>
+    pausesAt(start, start.story.steps[0], { kind: "node", node }).map(({ name }) => name);
+  expect([namesAt(0), namesAt(1)]).toEqual([[], ["freeze"]]);
 });
 
 test("a script with an unknown move is told the possible ones", () =>

@@ -15,6 +15,7 @@ import {
   partiallySynchronous,
   partition,
   pause,
+  runOf,
   simulate,
   type SimulateOptions,
   synchronous,
@@ -258,6 +259,21 @@ describe("mistakes", () => {
     expect(make).toThrowError(Mistake);
     expect(make).toThrowError(new Mistake(sentence));
   });
+
+  it.each(["throw", "stop"])(
+    "with onException %s, no handler is blamed for an illegal delay",
+    (onException) => {
+      const mistake = thrownBy(() =>
+        run({
+          model: systemModel({ timing: partiallySynchronous({ gstMs: 100, deltaMs: 50 }) }),
+          faults: [delay("A", "B", { nth: 1, forMs: 151 })],
+          onException,
+        }),
+      );
+      expect(mistake).toBeInstanceOf(Mistake);
+      expect(runOf(mistake)).toBeNull();
+    },
+  );
 
   it("P1 a handler that changes its arguments causes an error at that line, which says to return a copy", () => {
     const mutating = defineProtocol<{ seen: number }, Note, "tick">({
