@@ -38,6 +38,16 @@ export function menuAt(position: Position, now: Instant, ...things: readonly Thi
     .map((item) => offerOf(position, now, { ...item, attempt: likeButton(item.attempt, buttons) }));
 }
 
+/** The author's buttons that pause a node. Runs side by side have no buttons, so the node's menu offers these. */
+export function pausesAt(position: Position, now: Instant, thing: Thing): Offer[] {
+  if (thing.kind !== "node") return [];
+  const node = position.execution.nodes[thing.node];
+  return buttonsAt(position, now).filter(
+    ({ edits }) =>
+      edits.length === 1 && edits.every(({ edit }) => edit.kind === "pause" && edit.node === node),
+  );
+}
+
 export const keepRunning = "Keep running";
 
 /** The offer to let the run go on beyond its end, which costs no move; null if nothing more can happen. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { addGames, gamesOf } from "./games.ts";
+import { addGames, gamesOf, sharedGoal } from "./games.ts";
 
 const sceneWith = (goal) => ({ kind: "shown", shown: { type: "execution", data: { appearance: { goal } } } });
 
@@ -12,4 +12,11 @@ test("a scene can be attacked only if it has a goal that does not decline attack
   ];
   addGames(page, "game", goals.map(sceneWith));
   expect(gamesOf(page).known).toEqual([{ cell: "game", picture: 2, repairCell: "rule" }]);
+});
+
+test("runs side by side have the solution and the second round of any of them", () => {
+  const text = "Break it.";
+  const repair = { text: "Repair it.", proof: "why" };
+  const goals = [undefined, { text }, { text, solution: ["Cut"] }, { text, repair }];
+  expect(sharedGoal(goals)).toEqual({ text, solution: ["Cut"], repair });
 });

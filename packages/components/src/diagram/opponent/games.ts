@@ -61,7 +61,17 @@ export function addGames(store: Store, cell: string, outputs: readonly Output[])
 function goalIn({ type, data }: Shown): StoredGoal | undefined {
   if (type === "execution") return Object(data).appearance?.goal;
   if (type !== "runs" || !Array.isArray(data)) return undefined;
-  return data.map((run) => goalIn({ type: "execution", data: run?.execution })).find(Boolean);
+  return sharedGoal(data.map((run) => goalIn({ type: "execution", data: run?.execution })));
+}
+
+/** The goal of runs side by side. The first run may be one that cannot be won, so any run can supply what a win needs. */
+export function sharedGoal(ofRuns: readonly (StoredGoal | undefined)[]): StoredGoal | undefined {
+  const goals = ofRuns.filter((goal) => !!goal);
+  const [first] = goals;
+  if (first === undefined || goals.length === 1) return first;
+  const solution = goals.find((goal) => goal.solution)?.solution;
+  const repair = goals.find((goal) => goal.repair)?.repair;
+  return { ...first, ...(solution && { solution }), ...(repair && { repair }) };
 }
 
 export const endRequest = (store: Store): void => update(store, { request: null });

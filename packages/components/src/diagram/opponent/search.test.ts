@@ -70,6 +70,8 @@ test.each([
   [{ tried: covered(0, 2) }, goal, "No move was possible"],
   [{ isFinished: false }, {}, "A longer search"],
   [{}, { repair: { proof: "why" } }, "the theorem still holds"],
+  [{}, { repair: { proof: "why" } }, "may need more than two moves, or longer delays"],
+  [{}, {}, "did not try the original code"],
 ])("surviving with %j and the goal %j is not a repair", async (fields, rules, why) =>
   expect(doubtAbout((await search(() => ({ ...survived, ...fields }))).finding, rules)).toContain(why),
 );

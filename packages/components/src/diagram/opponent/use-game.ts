@@ -12,7 +12,7 @@ import { type Achievement, achievementId } from "../../session/saved-work/game-p
 import { type CellSession, isLesson, runsCells } from "../../session/session.ts";
 import { drawnOutput, editsSeenBy } from "../../session/shown-output.ts";
 import { IsInnerRunContext, IsOfErrorContext, PictureIndexContext, ShownByContext } from "../context.ts";
-import type { GameAddress } from "./games.ts";
+import { type GameAddress, sharedGoal } from "./games.ts";
 
 export type Game = ReturnType<typeof gameIn> & {
   /** The places of the runs that have a goal. */
@@ -26,7 +26,7 @@ export function useGame(positions: readonly Position[], isOfFailure: boolean): G
   const picture = useContext(PictureIndexContext);
   const isInner = useContext(IsInnerRunContext);
   const isOfError = useContext(IsOfErrorContext);
-  const goal = positions.map(goalOf).find((one) => one !== undefined);
+  const goal = sharedGoal(positions.map(goalOf));
   const isPlayed = goal !== undefined && !isInner && !isOfError && !isOfFailure;
   const session = isPlayed && page && runsCells(page) ? page : undefined;
   const store = session?.store;

@@ -62,13 +62,23 @@ const playsIn = ({ searches }: Survived, reach: "buttons" | "everything") =>
 
 /** Why surviving this search is not a repair; null if it is one. */
 export function doubtAbout(survived: Survived, { repair, solution }: StoredGoal): string | null {
-  if (repair?.proof !== undefined) return "The search is limited, and the theorem still holds.";
+  if (repair?.proof !== undefined) return limitWords(survived);
   if (playsIn(survived, "buttons") + playsIn(survived, "everything") === 0 && survived.settings === 1)
     return "No move was possible, so this says nothing about your code.";
   if (!survived.searches.every(({ hasDuty }) => hasDuty))
     return "This game does not check that your code still does its job.";
   if (!isFinished(survived)) return "A longer search might find one.";
-  return (repair ?? solution) ? null : "The original code may resist these moves too.";
+  return (repair ?? solution)
+    ? null
+    : "The search did not try the original code, so it cannot say whether your edit has repaired anything.";
+}
+
+/** If no repair can exist, code survives only because of what the game leaves out. */
+function limitWords(survived: Survived): string {
+  const limit = "The search is limited, and the theorem still holds.";
+  if (playsIn(survived, "buttons") + playsIn(survived, "everything") === 0) return limit;
+  const moves = Math.max(...survived.searches.map((search) => search.moves));
+  return `${limit} An attack on your code may need more than ${movesWords(moves)}, or longer delays or runs than this game offers.`;
 }
 
 function survivalOf(survived: Survived, goal: StoredGoal): Verdict {

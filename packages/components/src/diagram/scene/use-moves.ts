@@ -4,6 +4,7 @@ import {
   firstOpenStep,
   menuAt,
   type Offer,
+  pausesAt,
   type Thing,
   waitingIn,
 } from "@lightcone/diagrams/game";
@@ -46,11 +47,15 @@ export function useMoves(story: SharedStory, playhead: Playhead, changes: Change
     const first = position.story.steps[firstOpenStep(position)]!;
     return playhead.isAftermath && seen.micros < first.micros ? first : seen;
   };
-  const menuOf = (panel: number, thing: Thing) => menuAt(positions[panel]!, instantFor(panel, thing), thing);
+  const isAlone = positions.length === 1;
+  const menuOf = (panel: number, thing: Thing) => {
+    const now = instantFor(panel, thing);
+    const items = menuAt(positions[panel]!, now, thing);
+    return isAlone ? items : [...items, ...pausesAt(positions[panel]!, now, thing)];
+  };
 
   const position = positions[touched]!;
   const { micros, event } = cursorOf(touched);
-  const isAlone = positions.length === 1;
   const buttons = useMemo(
     () => (isAlone ? buttonsAt(position, { micros, event }) : []),
     [isAlone, position, micros, event],
