@@ -5,10 +5,18 @@ import {
   crashStop,
   delay,
   type Fault,
+  Mistake,
   simulate,
   synchronous,
   systemModel,
 } from "@lightcone/simulation";
+
+for (const name of ["periodMs", "timeoutMs"] as const) {
+  const ms: unknown = settings[name];
+  if (typeof ms === "number" && Number.isFinite(ms) && ms > 0) continue;
+  const given = typeof ms === "string" ? `the text "${ms}"` : String(ms);
+  throw new Mistake(`settings.${name} is ${given}: give a number of milliseconds above 0.`);
+}
 
 const _model = systemModel({ timing: synchronous({ deltaMs: 40 }), failures: crashStop({ f: 1 }) });
 const _options = { nodes: 3, model: _model, until: { timeMs: 2000 } };
