@@ -39,6 +39,7 @@ export const parts: Readonly<Record<string, Part>> = {
 export const extraParts: Readonly<Record<string, Part>> = {
   start: async (context) => (await import("./start.ts")).start(context),
   preview: async (context) => (await import("./preview/preview.ts")).preview(context),
+  notebook: async (context) => (await import("./notebook/notebook.ts")).notebook(context),
   reductions: nowOnly(workload("reductions")),
   transactions: nowOnly(workload("transactions")),
 };
