@@ -2,13 +2,13 @@
 import { library } from "@lightcone/cell-library";
 import { openLesson } from "@lightcone/components/test/open-lesson";
 import { piecesOf } from "@lightcone/lessons";
+import { orderOfCells } from "@lightcone/lessons/compile";
 import { notebook, parseCell } from "@lightcone/notebook";
 import { moduleName } from "@lightcone/notebook/module-names";
 import { rootHomes, rootModule } from "@lightcone/notebook/root-module";
 import { executeChain } from "@lightcone/runtime";
 import { expect, test } from "vitest";
 import { realLesson, realSlugs } from "./fixtures/real-course.ts";
-import { orderOfCells } from "./order-of-cells.ts";
 
 /** Rewrites each statement that defines values for other cells, and puts a line in front. */
 function rewritten(source: string, firstLine: string, rewrite: (text: string, names: string[]) => string) {

@@ -13,6 +13,7 @@ import type { Tree } from "./text/tree.ts";
 import { typeset } from "./text/typeset.ts";
 
 export { labHtml, paragraphsOf } from "./labs/lab-text.ts";
+export { orderOfCells } from "./exercises/lesson-code.ts";
 export { markdownHtml } from "./exercises/markdown-html.ts";
 export { keyPointsHtml, leadHtml, taskHtml } from "./text/extracts.ts";
 export { type Guide, type GuideBlock, readGuide } from "./text/guide.ts";

@@ -29,7 +29,7 @@ export type ExecuteOptions = {
   /** Keeps the threads for later calls with the same options. The caller ends them. */
   readonly runners?: Runner[] | undefined;
   /** Once it is aborted, no more chains begin, and the call rejects with its reason if any were left. */
-  readonly signal?: AbortSignal | undefined;
+  readonly signal?: { readonly aborted: boolean; throwIfAborted(): void } | undefined;
 };
 
 export type Division = Pick<DividedOptions, "eventsPerPart"> & {

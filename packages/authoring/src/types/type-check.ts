@@ -47,7 +47,9 @@ declare const console: Readonly<Record<"log" | "debug" | "info" | "warn" | "erro
 ${webGlobalTypes}`;
 
 /** A compiler that parses each file once, even if it checks many lessons. With a cache, it starts only if cells or their imports have changed. */
-export const createTypeCheck = (cache?: ResultCache): TypeCheck => typeCheckWith(cache, allErrorsIn);
+export function createTypeCheck(cache?: ResultCache): TypeCheck {
+  return typeCheckWith(cache, allErrorsIn);
+}
 
 /** The same for a lesson that is being edited. It keeps the last program, and checks only what may have changed since then. */
 export const followTypes = (cache?: ResultCache): TypeCheck => typeCheckWith(cache, followPrograms());

@@ -33,7 +33,8 @@ async function play(fitsTogether: boolean) {
 }
 
 test("a rehearsal, a move, an input and Run need no parser, and send what they would send with it", async () => {
-  const [without, parsed] = [await play(true), await play(false)];
+  const without = await play(true);
+  const parsed = await play(false);
   expect(without.loads).toBe(0);
   expect(parsed.loads).toBeGreaterThan(0);
   expect(without.sent.length).toBeGreaterThan(3);

@@ -26,6 +26,12 @@ export function ancestorsOf(
   return Object.fromEntries(ids.map((id) => [id, chainOf(id).filter((other) => other !== id)]));
 }
 
+/** What a page needs to run the author's cells without a parser. */
+export const orderOfCells = (lesson: LessonIR) => ({
+  ancestors: ancestorsOf(lesson, publishedSolution),
+  fitsTogether: notebook(piecesOf(lesson, publishedSolution)).problems.length === 0,
+});
+
 export const publishedCode = (lesson: LessonIR): PublishedCode => ({
   pieces: piecesOf(lesson, publishedSolution),
   graded: lesson.exercises.filter(({ isGraded }) => isGraded).map(exerciseTest),
