@@ -52,17 +52,26 @@ test("a hint, the solution, a win, two defeats and a repair @quick", async ({ co
   await attack(code, "number = 1", "number = 2");
   await expect(rowOf(game)).toContainText("Your code lost in two moves.");
   await expect(game.caption).toContainText("The opponent wins.");
-  // The caption stays in view after the top of the scene has left it.
-  await game.locator.locator(".lc-sc-picture").evaluate((picture) => {
-    scrollBy({ top: picture.getBoundingClientRect().top, behavior: "instant" });
-  });
-  await expect(game.caption).toBeInViewport({ ratio: 0.9 });
   await attack(code, "number = 2", "number = 0");
   await expect(rowOf(game)).toContainText("Without faults, B must hear the news.");
   await attack(code, "number = 0", "number = 3");
   await expect(rowOf(game)).toContainText(/Your repair held.*all of up to two moves.*The search finished/);
   await open(course, "loss");
   await expect(markOf(game)).toHaveText("✓ Repaired");
+});
+
+test("on a phone, the caption of an attack stays in view after the top of the scene has left it", async ({
+  course,
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const game = await open(course, "loss");
+  await attack(course.cell("courier"), "number = 1", "number = 2");
+  await expect(game.caption).toContainText("The opponent wins.");
+  await game.locator.locator(".lc-sc-picture").evaluate((picture) => {
+    scrollBy({ top: picture.getBoundingClientRect().top, behavior: "instant" });
+  });
+  await expect(game.caption).toBeInViewport({ ratio: 0.9 });
 });
 
 test("the opponent sets inputs without saving them, and a theorem outlasts its search", async ({
