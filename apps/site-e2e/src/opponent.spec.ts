@@ -72,6 +72,13 @@ test("on a phone, the caption of an attack stays in view after the top of the sc
     scrollBy({ top: picture.getBoundingClientRect().top, behavior: "instant" });
   });
   await expect(game.caption).toBeInViewport({ ratio: 0.9 });
+
+  const scrolled = await page.evaluate(() => scrollY);
+  await game.button("Back").click();
+  await expect(game.caption).not.toContainText("The opponent wins.");
+  await game.button("Next").click();
+  await expect(game.caption).toContainText("The opponent wins.");
+  expect(await page.evaluate(() => scrollY)).toBe(scrolled);
 });
 
 test("the opponent sets inputs without saving them, and a theorem outlasts its search", async ({

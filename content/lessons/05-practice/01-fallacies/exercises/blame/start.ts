@@ -1,6 +1,6 @@
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
-type _Name = Fallacy | Capitalize<Fallacy>;
+type _Name = Fallacy | (string & {}); // the editor suggests the names
 
 const blame: Record<keyof typeof incidents, _Name> = {
   A: "the network is reliable",
