@@ -115,6 +115,10 @@ test("a receipt cannot import the files next to it", { tags: "deep" }, async () 
   expect((await lab("check shards receipt.json")).text).toContain("an answer is one file");
 });
 
+/** The line of the starter that these tests replace. */
+const changedLineIn = (starter: string) =>
+  starter.split("\n").findIndex((line) => line.includes("return [state];")) + 1;
+
 test("grade names the line of a syntax error and of an endless loop", { tags: "deep" }, async () => {
   const common = {
     format: "lightcone-receipt",
@@ -139,9 +143,10 @@ test("grade names the line of a syntax error and of an endless loop", { tags: "d
   }
   let text = "";
   await main(["grade", "in"], { cwd, stallSeconds: 5, print: (part) => void (text += part) });
-  expect(text).toMatch(/A,1-.*Line 25: A `]` is missing/);
-  expect(text).toMatch(/B,1-.*Line 25: A loop in onRequest at node A/);
-  expect(text).toMatch(/C,1-.*ine 25.*in onRequest at node A/);
+  const line = changedLineIn(read("a.ts"));
+  expect(text).toMatch(new RegExp(`A,1-.*Line ${line}: A \`]\` is missing`));
+  expect(text).toMatch(new RegExp(`B,1-.*Line ${line}: A loop in onRequest at node A`));
+  expect(text).toMatch(new RegExp(`C,1-.*ine ${line}.*in onRequest at node A`));
 });
 
 test("--html does not replace a further file", { tags: "deep" }, async () => {
@@ -170,8 +175,9 @@ test.each([
 ])("an endless loop names its handler: %s", { tags: "deep" }, async (loop, stallSeconds, words) => {
   const { lab, read, write } = folderWith();
   await lab("new raft a.ts");
+  const line = changedLineIn(read("a.ts"));
   write("a.ts", read("a.ts").replace("return [state];", loop));
   const { text } = await lab("check raft a.ts --stage 1", { stallSeconds });
-  expect(text).toContain("a.ts:25  ");
+  expect(text).toContain(`a.ts:${line}  `);
   expect(text).toContain(words);
 });
