@@ -21,13 +21,8 @@ export const edits: readonly Edit[] = [
     replacement: (word) => `${word.toUpperCase()}: There are two nodes so that`,
   },
   {
-    title: "a cell that no other needs",
+    title: "a cell",
     old: '"C is cut off for 300 ms"',
-    replacement: (word) => `"${word}".toUpperCase()`,
-  },
-  {
-    title: "a cell that an exercise needs",
-    old: '"C is cut off, and each node will answer only after it has heard from a majority"',
     replacement: (word) => `"${word}".toUpperCase()`,
   },
 ];
