@@ -19,6 +19,8 @@ test("a game follows the reader's code after a reload, and the lesson's version 
 }) => {
   await course.open(lesson);
   await runEdit(course.cell("courier"), "number = 1", "number = 2");
+  // Code is not trusted after a reload in the middle of its automatic run.
+  await expect(noteOf(course.resultOf("loss"))).toContainText("This shows your code");
   await course.open(lesson);
   const game = course.resultOf("loss");
   await game.locator.scrollIntoViewIfNeeded();
@@ -57,6 +59,7 @@ test("a figure that an edit breaks shows the lesson's version, and leads to the 
 test("a move during an automatic update is made in the new run", async ({ course, page }) => {
   await course.open(lesson);
   await runEdit(course.cell("courier"), "number = 1", "number = 2 - 1");
+  await expect(noteOf(course.resultOf("loss"))).toContainText("This shows your code");
   let arrive = () => {};
   const arrived = new Promise<void>((resolve) => (arrive = resolve));
   await page.route("**/generated/doors/**", (route) => arrived.then(() => route.continue()));
