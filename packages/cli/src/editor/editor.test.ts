@@ -30,7 +30,11 @@ async function lightcone(line: string, status = 0) {
 function tsc(...args: string[]): string[] {
   const manifest = createRequire(import.meta.url).resolve("typescript-native/package.json");
   const compiler = join(manifest, "../bin/tsc");
-  const { stdout, stderr } = spawnSync(process.execPath, [compiler, ...args], { cwd, encoding: "utf8" });
+  const plain = ["--pretty", "false"]; // Nx forces colors, which change the form of the errors
+  const { stdout, stderr } = spawnSync(process.execPath, [compiler, ...plain, ...args], {
+    cwd,
+    encoding: "utf8",
+  });
   expect(stderr).toBe("");
   return stdout.match(/^\S.*/gm)?.map((line) => line.replace(/\(\d.*? (TS\d+):.*/, " $1")) ?? [];
 }
