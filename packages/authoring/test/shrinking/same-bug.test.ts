@@ -1,26 +1,21 @@
 // @module-tag deep
 /** A shrunk failure must still show the answer's bug, so the reference solution must pass the smaller scenario. */
-import { stageRequest } from "@lightcone/notebook/labs";
 import { beforeAll, expect, test } from "vitest";
 import { variantsOf } from "../../src/exercises/answer-problem.ts";
 import { judgeRequest } from "../../src/exercises/judge-request.ts";
 import { course as folder } from "../../src/folders.ts";
-import { trialsOf } from "../../src/labs/verify-lab.ts";
 import { openCourseAt } from "../../src/course/load.ts";
 import { compare } from "./compare.ts";
+import { expectSameBugs, named } from "./expect-same-bugs.ts";
 import { loadLibrary, observe } from "./observe.ts";
 
 const reader = openCourseAt(folder);
-let course;
 let lessons;
 
 beforeAll(async () => {
-  course = (await reader.course()).value;
-  lessons = course.parts.flatMap((part) => part.lessons);
+  lessons = (await reader.course()).value.parts.flatMap((part) => part.lessons);
   await loadLibrary();
 });
-
-const named = (name, comparisons) => comparisons.map((comparison) => ({ name, ...comparison }));
 
 function ofExercise(lesson, exercise) {
   const reference = observe(judgeRequest(lesson, exercise, exercise.solution.text));
@@ -37,28 +32,6 @@ function ofExercise(lesson, exercise) {
 async function ofLesson(entry, isWanted = () => true) {
   const lesson = (await reader.lesson(entry)).value;
   return lesson.exercises.filter(isWanted).flatMap((exercise) => ofExercise(lesson, exercise));
-}
-
-async function ofLab(labFolder) {
-  const lab = (await reader.lab(labFolder)).value;
-  const wrong = trialsOf(lab).trials.filter(({ name, group }) => group === "bugs" || name === "start");
-  return lab.stages.flatMap((stage) => {
-    const requestOf = (text, seeds) => stageRequest(lab.tests, stage.checks, text, seeds);
-    const reference = observe(requestOf(lab.solutions[0].text, { seed: 1 }));
-    return wrong
-      .filter(({ fails, text }) => fails === stage && !("error" in requestOf(text)))
-      .flatMap(({ name, text }) => {
-        const sample = observe(requestOf(text, { seedFactor: 0.05 }));
-        const isFound = sample.findings.some(({ passes }) => !passes);
-        return named(`${labFolder}/${name}`, compare(isFound ? sample : observe(requestOf(text)), reference));
-      });
-  });
-}
-
-function expectSameBugs(comparisons, least) {
-  const lost = comparisons.filter(({ problem }) => problem !== null);
-  expect(lost.map(({ name, finding, problem }) => `${name}, “${finding.check}”: ${problem}`)).toEqual([]);
-  expect(comparisons.length, "the number of compared failures").toBeGreaterThanOrEqual(least);
 }
 
 const ofOne = (slug, exercise) =>
@@ -83,10 +56,4 @@ test("the failures of all starters and wrong answers keep their bugs", async () 
   const comparisons = [];
   for (const entry of lessons) comparisons.push(...(await ofLesson(entry)));
   expectSameBugs(comparisons, 135);
-});
-
-test("the failures of all planted bugs keep their bugs", async () => {
-  const comparisons = [];
-  for (const lab of course.labs) comparisons.push(...(await ofLab(lab)));
-  expectSameBugs(comparisons, 130);
 });
