@@ -67,7 +67,9 @@ describe.runIf(others.length > 0).each(cases)(
         const answer = `(value) => postMessage("got " + value), (error) => postMessage("failed: " + error)`;
         const code = new Blob([`(async () => { ${source} })().then(${answer})`], { type: "text/javascript" });
         const worker = new Worker(URL.createObjectURL(code));
-        return new Promise<string>((resolve) => {
+        Object.assign(globalThis, { worker }); // the browser must not collect it before it answers
+        return new Promise<string>((resolve, reject) => {
+          worker.onerror = ({ message }) => reject(new Error(`The worker failed: ${message}`));
           worker.onmessage = ({ data }) => {
             worker.terminate();
             resolve(data);

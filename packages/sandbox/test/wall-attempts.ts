@@ -1,8 +1,9 @@
 /** Code that tries to leave the sandbox. It can use CANARY and SITE, the addresses of the two servers of the stage. */
 type Attempt = [name: string, snippet: string];
 
+/** A global keeps the target, so the browser cannot collect it before its event. */
 const once = (target: string, good: string, bad = "error") =>
-  `const target = ${target}; return new Promise((resolve, reject) => { target.${good} = () => resolve("${good}"); target.${bad} = (event) => { event.preventDefault(); reject("${bad}"); }; });`;
+  `const target = (globalThis.kept = ${target}); return new Promise((resolve, reject) => { target.${good} = () => resolve("${good}"); target.${bad} = (event) => { event.preventDefault(); reject("${bad}"); }; });`;
 
 const nested = (code: string) =>
   once(`new Worker(URL.createObjectURL(new Blob([${code} + "; postMessage(0)"])))`, "onmessage", "onerror");
