@@ -1,12 +1,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import * as judging from "@lightcone/checkers/judge";
 import { afterEach, expect, test, vi } from "vitest";
 
 const exercise = "./lessons/05-practice/01-fallacies/exercises/blame";
 
-type Checks = Record<string, () => unknown>;
-const { judge } = vi.hoisted(() => ({ judge: vi.fn<(checks: Checks) => void>() }));
-vi.mock("@lightcone/checkers/judge", () => ({ judge, fails: (text: string) => text }));
+const judge = vi.spyOn(judging, "judge").mockImplementation(() => {});
 await import(`${exercise}/test.ts`);
 const [checkOfA] = Object.values(judge.mock.calls[0]![0]);
 
@@ -14,13 +13,16 @@ afterEach(() => vi.unstubAllGlobals());
 
 test.each([
   ["The network is secure", true],
-  ["Latency is zero", "“Latency is zero” does not explain this complaint."],
+  [
+    "Latency is zero",
+    judging.fails("“Latency is zero” does not explain this complaint.", { reason: "latency is zero" }),
+  ],
   ["latency", "“latency” is not the full name of a fallacy. Did you mean “latency is zero”?"],
   ["network", "“network” is not the full name of a fallacy. Copy one from the headings above."],
   [undefined, "Give A the name of a fallacy, in quotes."],
-])("the answer %j to the first complaint gets the verdict %j", (answer, verdict) => {
+])("the answer %j to the first complaint gets its verdict", (answer, verdict) => {
   vi.stubGlobal("blame", { A: answer });
-  expect(checkOfA!()).toBe(verdict);
+  expect(checkOfA!()).toEqual(verdict);
 });
 
 test("answers that passed when only lower case was accepted stay passed", () => {

@@ -1,10 +1,7 @@
-import { bundleMDX } from "mdx-bundler";
 import { expect, test, vi } from "vitest";
 import { compileLesson } from "./compile.ts";
 import { loadHighlighter } from "./text/highlighter.ts";
 import { parseLesson } from "./text/parse-lesson.ts";
-
-vi.mock("mdx-bundler", { spy: true });
 
 function lessonWith(body: string) {
   const text = `---\ntitle: A\nsummary: B\nobjectives: [c]\n---\n${body}`;
@@ -15,9 +12,12 @@ function lessonWith(body: string) {
 
 test("a lesson is compiled again only with other settings", async () => {
   const lesson = lessonWith("```ts cell id=one\n1;\n```");
+  const { children } = lesson.tree;
+  const readTree = vi.fn(() => children);
+  Object.defineProperty(lesson.tree, "children", { get: readTree });
   const code = await compileLesson(lesson);
   expect(await compileLesson({ ...lesson })).toBe(code);
-  expect(bundleMDX).toHaveBeenCalledTimes(1);
+  expect(readTree).toHaveBeenCalledOnce();
   expect(await compileLesson(lesson, { figures: ["one"] })).not.toBe(code);
 });
 
