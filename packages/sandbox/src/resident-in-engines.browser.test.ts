@@ -19,6 +19,7 @@ test.each(installedEngines())(
         (source) => globalThis.sandbox.rerun({ chain: [{ id: "cell", source }], seed: 1, budget: 100 }),
         `import { me } from "toy"; ${change} me()`,
       );
+      expect(result.error).toBeNull();
       workers.push(formatResult(result));
     }
     expect(workers.map((worker) => worker === workers[0])).toEqual([true, true, true, false]);

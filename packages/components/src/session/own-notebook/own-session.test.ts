@@ -152,12 +152,15 @@ test("Run all lets the page draw its quick cells together", async () => {
 test("a cell is not blamed for a crash of the shared worker", async () => {
   const { sandbox, session, valueOf } = open(notebookOf("0", "1", "2"));
   const { rerun } = sandbox;
-  sandbox.rerun = (request) => {
+  const crashing = vi.spyOn(sandbox, "rerun").mockImplementation((request) => {
     const result = rerun(request);
     sandbox.crash();
     return result;
-  };
+  });
   await session.runAll();
+  expect(crashing).toHaveResolvedWith(
+    expect.objectContaining({ cell: "c1", error: expect.objectContaining({ kind: "crashed" }) }),
+  );
   expect(valueOf("c1")).toBe("1");
 });
 
