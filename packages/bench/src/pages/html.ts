@@ -10,6 +10,7 @@ export async function htmlSizes({ page, site }: Tab): Promise<Record<string, num
     return response.text();
   };
   const paths = new Set((await read("lessons/cap/")).match(/(?<=href="\/)lessons\/[\w-]+\/(?=")/g));
+  if (paths.size === 0) throw new Error("The lesson cap links to no lesson.");
   const plain: number[] = [];
   const gzipped: number[] = [];
   const elements: number[] = [];

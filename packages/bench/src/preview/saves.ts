@@ -49,14 +49,21 @@ export async function measureSaves(command: string, chosen: readonly Edit[]): Pr
       stdio: ["ignore", "pipe", "inherit"],
     });
     const closed = once(server, "close");
+    let printed = "";
+    server.stdout.setEncoding("utf8").on("data", (text) => (printed += text));
     try {
+      const address = await addressOf(server);
       const page = await browser.newPage();
       page.setDefaultTimeout(patienceMs);
-      await page.goto(`${await addressOf(server)}lessons/cap/`);
+      await page.goto(`${address}lessons/cap/`);
       await page.locator("next-route-announcer").waitFor({ state: "attached" }); // React has started
       const costs: Cost[] = [];
-      for (const edit of chosen)
+      for (const edit of chosen) {
         costs.push(...(await repeat(edit, join(cwd, "lessons/cap/lesson.mdx"), page, server.pid!)));
+        // The page follows a save even if the work after that fails.
+        if (printed.lastIndexOf("✗") > printed.lastIndexOf("✓"))
+          throw new Error(`\`dev\` reports a problem after saving ${edit.title}:\n${printed}`);
+      }
       return costs;
     } finally {
       server.kill();
