@@ -8,6 +8,7 @@ const exercise = "./lessons/05-practice/01-fallacies/exercises/blame";
 const judge = vi.spyOn(judging, "judge").mockImplementation(() => {});
 await import(`${exercise}/test.ts`);
 const [checkOfA] = Object.values(judge.mock.calls[0]![0]);
+judge.mockRestore();
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -39,6 +39,7 @@ export const listedAddresses = (page: Page, list: "extras" | "editor"): Promise<
 /** Clicks on the title of an open lesson, and waits until the files that wait for a gesture are stored. */
 export async function clickAndStoreExtras(page: Page): Promise<void> {
   const extras = await listedAddresses(page, "extras");
+  expect(extras).not.toEqual([]);
   await page.locator("h1").click();
   await expect.poll(() => storedAddresses(page)).toEqual(expect.arrayContaining(extras));
 }
