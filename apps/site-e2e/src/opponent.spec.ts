@@ -81,6 +81,27 @@ test("on a phone, the caption of an attack stays in view after the top of the sc
   expect(await page.evaluate(() => scrollY)).toBe(scrolled);
 });
 
+test("on a small screen, an attack leads to the top of its play, or to the error that prevents it @quick", async ({
+  course,
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 480 });
+  const game = await open(course, "late");
+  const cell = course.cell("late");
+  await attack(cell, "= 45", "= 55");
+  await expect(game.caption).toContainText("The opponent wins.");
+  expect((await game.locator.boundingBox())!.height).toBeGreaterThan(480);
+  await expect.poll(async () => (await game.locator.boundingBox())!.y).toBeGreaterThanOrEqual(0);
+
+  await attack(cell, "= 55", "= ;");
+  await expect(cell.failure.first()).toBeInViewport({ ratio: 0.9 });
+  await game.button("Attack my code").click();
+  await expect(cell.failure.first()).toBeInViewport({ ratio: 0.9 });
+  await attack(cell, "= ;", "= 99");
+  await expect(rowOf(game)).toContainText("the theorem still holds");
+  await expect(rowOf(game)).toBeInViewport();
+});
+
 test("the opponent sets inputs without saving them, and a theorem outlasts its search", async ({
   course,
   page,

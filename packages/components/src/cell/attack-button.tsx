@@ -1,6 +1,6 @@
 import { type GameAddress, requestSearch, useGames } from "../diagram/opponent/games.ts";
+import { showFailure, showSearch } from "../diagram/opponent/in-view.ts";
 import { useCells } from "../page/context.ts";
-import { scrollIntoView } from "../page/scroll.ts";
 import { isLocked } from "../session/accepted.ts";
 import { isLesson } from "../session/session.ts";
 import { chainOf, runSetAside, shownOutput } from "../session/shown-output.ts";
@@ -28,14 +28,12 @@ export function AttackButton({ id, onGame }: AttackButtonProps) {
     onGame?.(game.cell);
     const focused = document.activeElement;
     // A workbench does not have the recorded outputs of other cells.
-    await requestSearch(session, game, "attack", { hasRecording: onGame === undefined });
+    const { hasFailed } = await requestSearch(session, game, "attack", {
+      hasRecording: onGame === undefined,
+    });
     if (document.activeElement !== focused || !button.isConnected) return; // the reader is busy elsewhere
-    const output = (button.closest("dialog") ?? document).querySelector(
-      `[data-output-of="${CSS.escape(game.cell)}"]`,
-    );
-    const row = output?.querySelector<HTMLElement>(".lc-opponent");
-    row?.focus({ preventScroll: true });
-    scrollIntoView(output?.closest("[data-beside], dialog") ? row : (row?.closest(".lc-scene") ?? output));
+    if (hasFailed) showFailure(id, game.cell);
+    else showSearch(game.cell);
   };
   return (
     <button

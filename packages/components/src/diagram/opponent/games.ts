@@ -98,6 +98,8 @@ export async function requestSearch(
     session.run(game.cell);
     await endOfRun(store, game.cell);
   }
-  if (gamesOf(store).request === request)
-    update(store, { request: isReady() ? { ...request, isReady: true } : null });
+  if (gamesOf(store).request !== request) return { hasFailed: false };
+  const hasFailed = !isReady();
+  update(store, { request: hasFailed ? null : { ...request, isReady: true } });
+  return { hasFailed };
 }

@@ -5,6 +5,7 @@ import { useEffect, useEffectEvent, useState } from "react";
 import { isLesson } from "../../session/session.ts";
 import { perPicture } from "../fork/per-picture.ts";
 import { endRequest, isSameGame, type Purpose, requestSearch, useGames } from "./games.ts";
+import { showFailure } from "./in-view.ts";
 import { type Finding, type FoundPlay, isSameSetting, searchGame } from "./search.ts";
 import type { Game } from "./use-game.ts";
 import { doubtAbout, type Verdict, verdictOn } from "./verdict.ts";
@@ -89,7 +90,10 @@ export function useSearch(game: Game | null) {
       stop();
       if (wanted === "hint" && goal.hint !== undefined && edits === "" && !isEdited)
         setResult(writtenHint(game));
-      else void requestSearch(session, address, wanted);
+      else
+        void requestSearch(session, address, wanted).then(
+          ({ hasFailed }) => hasFailed && showFailure(address.cell),
+        );
     },
   };
 }

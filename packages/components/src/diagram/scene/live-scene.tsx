@@ -9,6 +9,7 @@ import { runsCells } from "../../session/session.ts";
 import { words } from "../../words.ts";
 import { ErrorBoundary } from "../error-boundary.tsx";
 import { nodeOf } from "../nodes.tsx";
+import { usePlayInView } from "../opponent/in-view.ts";
 import { Achieved, OpponentRow } from "../opponent/opponent-row.tsx";
 import { ShownMoves } from "../opponent/shown-moves.tsx";
 import { useOpponent } from "../opponent/use-opponent.ts";
@@ -93,6 +94,7 @@ function Player({
 
   const [hasMenu, setHasMenu] = useState(false);
   const isSeen = useIsSeen(figure);
+  usePlayInView(figure, play, isSeen);
   const runsOn = plays(panels);
   const playhead = usePlayhead(story, {
     stagings,
