@@ -31,7 +31,9 @@ export function sharedStory(panels: readonly Panel[], title: string | null): Sha
   const closing = named
     .filter(({ isClosing }) => isClosing)
     .map((step) => ({ ...step, micros: named.at(-1)!.micros }));
-  const all = [first, ...named.filter(({ isClosing }) => !isClosing), ...closing];
+  // After the captions of other runs, a repeated one would read as news.
+  const told = [first, ...named.filter(({ isClosing, isRepeat }) => !isClosing && !isRepeat)];
+  const all = [...told, ...(closing.length > 0 ? closing : leadToEnd(told.at(-1)!, named.at(-1)))];
   const won = all.findIndex(({ panel, stress }) => panels[panel]!.story.isWon && stress?.tone === "good");
   const steps = (won === -1 ? all : all.slice(0, won + 1)).map((step, place, { length }) =>
     place === 0 || place === length - 1 ? step : withoutReminder(step),
@@ -41,6 +43,14 @@ export function sharedStory(panels: readonly Panel[], title: string | null): Sha
   if (!opensAtStart && title !== null && closing.length === 0)
     steps[last] = { ...steps[last]!, words: () => title };
   return { steps, opening: opensAtStart ? 0 : last, decisive: last, isWon: won !== -1 };
+}
+
+/** The step that leads on to the end of the longest run, if no caption does. */
+function leadToEnd({ words, stress }: SharedStep, end: SharedStep | undefined): SharedStep[] {
+  if (!end?.isRepeat) return [];
+  const { stress: own, ...place } = end;
+  const kept = own?.tone === "plain" ? own : stress;
+  return [{ ...place, words, ...(kept && { stress: kept }) }];
 }
 
 /** Each run ends by repeating the goal, but their story needs that only once. */

@@ -20,6 +20,8 @@ export type Step = Instant & {
   readonly isWritten?: boolean;
   /** Whether the step says what has followed from the reader's changes. */
   readonly isClosing?: boolean;
+  /** Whether the step keeps the caption before it, and only leads on to the end of the run. */
+  readonly isRepeat?: boolean;
   /** An emphasized sentence after the caption. */
   readonly stress?: { readonly text: string; readonly tone: "bad" | "good" | "plain" };
 };

@@ -190,6 +190,15 @@ test("of runs side by side, none shows an event before its caption", () => {
   expect(wordsAt(shared, panels[1].staging, 2, 1)).toContain("B: value: 7");
 });
 
+test("of runs side by side, none repeats its caption after that of another", () => {
+  const narrate = ({ node, message }) => node === "B" && message?.type === "Copy" && "B has it.";
+  const goal = { text: "Stop B.", atEnd: () => false };
+  const panels = ["One", "Two"].map((name) => panelOf(name, runWith().drawn({ narrate, goal })));
+  const shared = sharedStory(panels, null);
+  expect(captionsOf(shared).slice(1)).toEqual(["One: B has it.", "Two: B has it.", "Two: B has it. Stop B."]);
+  expect(shared.steps.at(-1).micros).toBe(panels[0].story.steps.at(-1).micros);
+});
+
 test("a message that is lost at the very end is drawn as lost", () => {
   const greeting = {
     ...eager,

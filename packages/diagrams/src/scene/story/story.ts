@@ -98,7 +98,7 @@ function settled(staging: Staging, given: readonly Step[], { title, opensAtStart
       ...steps.at(-1)!,
       ...end,
       subject: null,
-      ...(!isTold && { words: () => "The run ends here." }),
+      ...(isTold ? { isRepeat: true } : { words: () => "The run ends here." }),
     });
   if (goal !== undefined && steps.at(-1)!.stress === undefined)
     steps.push({ ...steps.pop()!, stress: { text: brief(goal.text, 200), tone: "plain" } });
