@@ -179,6 +179,7 @@ describe("code that a cell cannot contain", () => {
   test.each([
     ['const a = "x', 1, 11, "Unterminated string constant.", /End the string/],
     ["const a = “x”", 1, 11, "Unexpected character '“'.", /straight quotes/],
+    ["const a = { G: 'it doesn't' }", 1, 26, "Unexpected `t`.", /apostrophe ends the string/],
     ["f(1,\n", 2, 1, "A `)` is missing at the end.", /closes the `\(` on line 1/],
     ["const a = [1, {\nb: `${a", 2, 8, "A `}` is missing at the end.", /closes the `\$\{` on line 2/],
     ["show(x;", 1, 7, "A `)` is missing before `;`.", /closes the `\(` on line 1/],

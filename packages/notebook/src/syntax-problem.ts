@@ -31,6 +31,12 @@ export function problemOfError(error: unknown, source: string): CellProblem {
   if (template !== null) return { ...template, message: unclosedTemplate, hint: hintFor(unclosedTemplate) };
   const message = messageOf(error, source.slice(pos));
   if (/^(Unexpected|The cell ends)/.test(message)) {
+    if (followsApostrophe(source, pos))
+      return {
+        ...place,
+        message,
+        hint: 'The apostrophe ends the string. Put the text in double quotes: "…".',
+      };
     if (lacksComma(source, pos)) return { ...place, message, hint: "A comma is probably missing before it." };
     const missing = missingBracket(source, pos);
     // Each later `}` closes the wrong block, so only the indentation tells which one is missing.
@@ -48,6 +54,10 @@ export function problemOfError(error: unknown, source: string): CellProblem {
 const unclosedTemplate = "Unterminated template.";
 
 const hintFor = (message: string) => hints.find(([pattern]) => pattern.test(message))?.[1] ?? null;
+
+/** As in `'it doesn't'`. */
+const followsApostrophe = (source: string, pos: number) =>
+  /^\p{L}'\p{L}$/u.test(source.slice(Math.max(0, pos - 2), pos + 1));
 
 /** Whether a comma would make the code valid. The spread limits this to arrays, objects and arguments. */
 function lacksComma(source: string, pos: number): boolean {
