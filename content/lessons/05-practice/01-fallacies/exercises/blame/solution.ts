@@ -1,6 +1,8 @@
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
-const blame: Record<keyof typeof incidents, Fallacy> = {
+type _Name = Fallacy | (string & {}); // the editor suggests the names
+
+const blame: Record<keyof typeof incidents, _Name> = {
   A: "the network is secure",
   B: "latency is zero",
   C: "there is one administrator",
