@@ -3,7 +3,7 @@ import { withoutMemoryFigure } from "./memory-figure.ts";
 import { cells, focusRun, type Outputs, readOutputs } from "./read-outputs.ts";
 import { shortcutKey, type Tab } from "./tab.ts";
 
-/** Runs every cell of the open lesson. Each must show the text and the pictures that the server drew from its recording. */
+/** Runs every cell of the open lesson. Each must show the same text and pictures as with its recording. */
 export async function expectRecordedOutputs(tab: Tab): Promise<void> {
   const { driver } = tab;
   const outputs = () => readOutputs((read) => driver.evaluate(read, cells));

@@ -16,7 +16,7 @@ export async function readOutputs(
 
 /**
  * Runs in the page, and returns null while a scene is not drawn. A picture is the list of its elements with their sorted
- * attributes. A run moves a scene to another step, so a scene counts as it is printed: its decisive moment and its captions.
+ * attributes. A run moves a scene to another step, so a scene counts as it is printed: its messages and its captions.
  */
 function outputsOf(cells: string): Outputs | null {
   const ignored = "button, details, .lc-time-bar, .lc-scene-player";
@@ -27,10 +27,12 @@ function outputsOf(cells: string): Outputs | null {
   const counts = (part: Element) =>
     part.closest(ignored) === null && (part.closest(".lc-scene") ?? part).getClientRects().length > 0;
 
+  // A served scene prints another picture than a live one, whose code waits for a gesture.
+  document.body.dispatchEvent(new PointerEvent("pointermove", { bubbles: true }));
   dispatchEvent(new Event("beforeprint"));
   const isDrawn = [...document.querySelectorAll(`${cells} .lc-scene`)]
     .filter(counts)
-    .every((scene) => scene.querySelector(".lc-scene-paper") !== null);
+    .every((scene) => scene.querySelector(".lc-scene-paper:not(.lc-scene-still *)") !== null);
   const outputs = [...document.querySelectorAll(cells)].map((cell) => {
     const output = cell.querySelector(".lc-output")!;
     const pictures = [...output.querySelectorAll("svg")]
