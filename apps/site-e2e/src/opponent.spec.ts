@@ -88,10 +88,18 @@ test("on a small screen, an attack leads to the top of its play, or to the error
   await page.setViewportSize({ width: 360, height: 480 });
   const game = await open(course, "late");
   const cell = course.cell("late");
+  const top = async () => (await game.locator.boundingBox())!.y;
+  await game.button("Hint").click();
+  await game.button("Show the solution").focus();
+  expect(await top()).toBeLessThan(0);
+  await game.button("Show the solution").click();
+  await expect(game.caption).toContainText("That reaches the goal.");
+  await expect.poll(top).toBeGreaterThanOrEqual(0);
+  await game.button("Play it yourself").click();
+
   await attack(cell, "= 45", "= 55");
   await expect(game.caption).toContainText("The opponent wins.");
-  expect((await game.locator.boundingBox())!.height).toBeGreaterThan(480);
-  await expect.poll(async () => (await game.locator.boundingBox())!.y).toBeGreaterThanOrEqual(0);
+  await expect.poll(top).toBeGreaterThanOrEqual(0);
 
   await attack(cell, "= 55", "= ;");
   await expect(cell.failure.first()).toBeInViewport({ ratio: 0.9 });

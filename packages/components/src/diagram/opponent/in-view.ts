@@ -37,7 +37,8 @@ export function usePlayInView(
     if (play === undefined || play === shown.current || !isSeen) return;
     shown.current = play;
     const scene = figure.current!;
-    if (scene.contains(document.activeElement) && scene.getBoundingClientRect().top < 0)
-      scrollIntoView(scene, "start");
+    // The button that began the search may have disappeared with the focus.
+    const isElsewhere = document.activeElement !== document.body && !scene.contains(document.activeElement);
+    if (!isElsewhere && scene.getBoundingClientRect().top < 0) scrollIntoView(scene, "start");
   }, [figure, play, isSeen]);
 }
