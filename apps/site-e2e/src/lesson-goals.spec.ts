@@ -116,3 +116,28 @@ for (const [name, screen] of Object.entries(screens))
       });
     }
   });
+
+if (lessons.some(({ slug }) => slug === "system-models"))
+  test("a move stays with its run, although the run beside it has the same fingerprint", async ({
+    course,
+  }) => {
+    await course.open("lessons/system-models/");
+    const { scene, locator } = course.cell("three-networks");
+    await scene.wake();
+    await scene
+      .button(/^Message Ping/)
+      .nth(1)
+      .click();
+    await scene.item("Delay it").click();
+    await expect(scene.caption).toContainText(/^Any delay: .*You win/);
+
+    const workbench = await scene.inspect();
+    await expect(workbench.getByRole("region", { name: "Your changed run" })).toHaveCount(1);
+    await expect(workbench.locator(".lc-inspected")).toContainText(
+      /Any delay.*only in your run.*Delays up to 50 ms/s,
+    );
+    await expect(workbench).not.toContainText("cannot be applied");
+    await workbench.getByRole("button", { name: "Close the workbench" }).click();
+    await expect(scene.caption).toContainText(/^Any delay: .*You win/);
+    await expect(locator).not.toContainText("cannot be applied");
+  });

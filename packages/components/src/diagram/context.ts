@@ -40,5 +40,8 @@ export const KeptFaultsContext = createContext<{
 /** Whether the picture shows a run that the cell's code does not name, such as one seed of a sweep. */
 export const IsInnerRunContext = createContext(false);
 
+/** The place of a run among those that its scene shows side by side. */
+export const PanelContext = createContext(0);
+
 /** Whether the picture explains the exception that ended its cell. */
 export const IsOfErrorContext = createContext(false);

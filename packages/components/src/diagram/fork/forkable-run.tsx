@@ -1,6 +1,6 @@
 import { type Execution, noDifferences, type Orientation } from "@lightcone/diagrams/executions";
 import { useContext, useEffect, useRef, useState } from "react";
-import { AskRunContext } from "../context.ts";
+import { AskRunContext, PanelContext } from "../context.ts";
 import { DiagramGuide } from "../guide/diagram-guide.tsx";
 import { FaultControls } from "./fault-controls.tsx";
 import { ForkNotes } from "./fork-notes.tsx";
@@ -24,7 +24,7 @@ export type ForkableRunProps = {
  */
 export function ForkableRun({ execution, orientation, focused, hovered, clicked }: ForkableRunProps) {
   const ask = useContext(AskRunContext);
-  const forking = useFork(ask, execution.fingerprint);
+  const forking = useFork(ask, execution.fingerprint, useContext(PanelContext));
   const { fork, pending, change } = forking;
   const intoCode = useIntoCode(forking, execution.fingerprint);
   const notes = useRef<HTMLDivElement>(null);
@@ -38,8 +38,6 @@ export function ForkableRun({ execution, orientation, focused, hovered, clicked 
     if (isSuccessor && document.activeElement === document.body)
       notes.current?.focus({ preventScroll: true });
   }, [isSuccessor]);
-  // A reader who has changed the run in its scene comes to inspect that run.
-  const [isForkFirst] = useState(fork !== null);
   const forked = fork !== null && (
     <ForkedRun
       original={execution}
@@ -50,12 +48,6 @@ export function ForkableRun({ execution, orientation, focused, hovered, clicked 
   );
   return (
     <>
-      {isForkFirst && forked}
-      {isForkFirst && forked && (
-        <p>
-          <b>The original run</b>
-        </p>
-      )}
       <SearchingViewer
         changes={noChanges}
         captions={<DiagramGuide />}
@@ -81,7 +73,7 @@ export function ForkableRun({ execution, orientation, focused, hovered, clicked 
         }
       />
       {ask !== null && <ForkNotes ref={notes} {...{ forking, intoCode, leaving }} />}
-      {!isForkFirst && forked}
+      {forked}
       <OverlayWithPictures execution={execution} orientation={orientation} />
     </>
   );

@@ -9,7 +9,7 @@ import {
 } from "@lightcone/diagrams/executions";
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import type { AskRun } from "../context.ts";
-import { type Faults, useKeptFaults } from "./use-kept-faults.ts";
+import { areOfRun, type Faults, panelsOfEdits, useKeptFaults } from "./use-kept-faults.ts";
 
 /** The reader's changes to a run, and the resulting run. */
 export type Forking = Changes & {
@@ -70,7 +70,7 @@ const unchanged: State = {
  * Manages the forks of a run. Every change sends a new question to the run, and the latest answer is shown. `of` is
  * the run's fingerprint: a different run starts without changes, and the same run keeps them when it runs again.
  */
-export function useFork(ask: AskRun | null, of: string): Forking {
+export function useFork(ask: AskRun | null, of: string, panel: number): Forking {
   const { faults, keep, isSaved } = useKeptFaults();
   const [held, hold] = useState({ of, state: unchanged });
   const state = held.of === of ? held.state : unchanged;
@@ -119,6 +119,7 @@ export function useFork(ask: AskRun | null, of: string): Forking {
     const told =
       origin === "another run" ? edits.map((one) => ({ ...one, words: describeFault(one.edit) })) : edits;
     setState({ edits: told, without, fork: answer, isReplayed, pending: null, refused: null });
+    panelsOfEdits.set(told, panel);
     keep({ edits: told, without, of, fingerprint: answer.execution.fingerprint });
     return answer;
   };
@@ -128,7 +129,7 @@ export function useFork(ask: AskRun | null, of: string): Forking {
   // The sandbox checks the edits, and nothing reads them before it has accepted them.
   const applyKept = (origin: Origin) => faults && void attempt(faults as Faults & Changes, origin);
   const replay = useEffectEvent(() => applyKept("this run"));
-  const isDue = ask !== null && isUntouched && faults?.of === of && faults.edits.length > 0;
+  const isDue = ask !== null && isUntouched && areOfRun(faults, of, panel) && faults!.edits.length > 0;
   useEffect(() => {
     if (isDue) replay();
   }, [isDue, of]);

@@ -16,6 +16,13 @@ export type KeptFaults = {
 /** The edits of the opponent's plays. No page saves them, because a later visit would take them for the reader's. */
 export const shownEdits = new WeakSet<Faults["edits"]>();
 
+/** The panel in which edits were made. Runs side by side may have the same fingerprint, and still allow different faults. */
+export const panelsOfEdits = new WeakMap<Faults["edits"], number>();
+
+/** Whether the faults were added to this run. Those from an earlier visit have only a fingerprint. */
+export const areOfRun = (faults: Faults | undefined, fingerprint: string, panel: number): boolean =>
+  faults?.of === fingerprint && (panelsOfEdits.get(faults.edits) ?? panel) === panel;
+
 const isShown = (faults: Faults | null | undefined) => !!faults && shownEdits.has(faults.edits);
 
 export const rememberedFaults: Notebooks<Faults> = new WeakMap();

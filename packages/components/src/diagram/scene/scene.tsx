@@ -5,11 +5,12 @@ import { memo, useContext, useMemo, useRef, useState, type ReactNode } from "rea
 import { useWasServed } from "../../hydration.ts";
 import { useIsPrinting } from "../../use-printing.ts";
 import { words } from "../../words.ts";
-import { IsInnerRunContext } from "../context.ts";
+import { IsInnerRunContext, PanelContext } from "../context.ts";
 import { OpeningContext } from "../debug/debug-context.ts";
 import { InnerRun } from "../debug/inner-run.tsx";
 import { scenes, useLive } from "../drawing-code.ts";
 import { perPicture } from "../fork/per-picture.ts";
+import { panelsOfEdits, useKeptFaults } from "../fork/use-kept-faults.ts";
 import { useIsAttacked } from "../opponent/use-is-attacked.ts";
 import { WantedEventContext } from "../selection.ts";
 import { SpaceTime } from "../space-time.tsx";
@@ -142,9 +143,15 @@ function Diagrams({
   readonly runs: readonly NamedRun[];
   readonly caption: string | undefined;
 }) {
-  return runs.map(({ name, execution }, run) => (
+  const { faults } = useKeptFaults();
+  // A reader who has changed a run in the scene comes to inspect that one.
+  const [changed] = useState(faults && panelsOfEdits.get(faults.edits));
+  const ordered = [...runs.entries()].sort(([a], [b]) => Number(b === changed) - Number(a === changed));
+  return ordered.map(([run, { name, execution }]) => (
     <InnerRun key={run} of={name === "" ? null : { run }}>
-      <SpaceTime execution={Object(execution) as object} caption={name || caption} />
+      <PanelContext value={run}>
+        <SpaceTime execution={Object(execution) as object} caption={name || caption} />
+      </PanelContext>
     </InnerRun>
   ));
 }

@@ -13,7 +13,7 @@ import type { Instant } from "@lightcone/diagrams/scene";
 import { useContext, useEffect, useEffectEvent, useMemo, useState } from "react";
 import { type AskRun, AskRunContext } from "../context.ts";
 import { useFork } from "../fork/use-fork.ts";
-import { shownEdits, useKeptFaults } from "../fork/use-kept-faults.ts";
+import { areOfRun, shownEdits, useKeptFaults } from "../fork/use-kept-faults.ts";
 import { insist } from "./insist.ts";
 import type { StagedRun } from "./read-runs.ts";
 
@@ -42,7 +42,9 @@ export function useChanges(originals: readonly StagedRun[]) {
   const { faults } = useKeptFaults();
   const [wish, setWish] = useState<Wish | null>(null);
   const [awaited, setAwaited] = useState<Wish | null>(null);
-  const kept = originals.findIndex(({ staging }) => staging.execution.fingerprint === faults?.of);
+  const kept = originals.findIndex(({ staging }, place) =>
+    areOfRun(faults, staging.execution.fingerprint, place),
+  );
   const panel = Math.min(wish?.panel ?? Math.max(0, kept), originals.length - 1);
   const { name, staging: original } = originals[panel]!;
   const { skipped, fingerprint, appearance } = original.execution;
@@ -50,7 +52,7 @@ export function useChanges(originals: readonly StagedRun[]) {
     askRun &&
     ((question) =>
       askRun({ ...question, ...(skipped && { skipped }), ...(name !== "" && { of: { run: panel } }) }));
-  const forking = useFork(ask, fingerprint);
+  const forking = useFork(ask, fingerprint, panel);
   const { fork, edits, without } = forking;
 
   // Edited code can give the same run and still react differently to a fault. A game begins again, and other faults are repeated.
