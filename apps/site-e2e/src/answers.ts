@@ -36,7 +36,7 @@ const letters = (text: string) => text.replace(/[$[<][^]*/, "").replace(/[^\p{L}
 /** Gives a wrong answer, which must get its feedback, and a right one, which must pass. */
 export async function expectVerdicts(course: Course, { id, answers }: Exercise): Promise<void> {
   const wrong = answers.find(isTold);
-  const right = answers.find(({ name }) => name.startsWith("right-")) ?? answers.at(-1)!;
+  const right = answers.find(({ name }) => !name.startsWith("wrong-"))!; // the solution, if no other is right
   const exercise = course.page.locator(`#exercise-${id}`);
   const verdict = exercise.locator(".lc-verdict-line");
   const check = async ({ source }: Answer) => {
