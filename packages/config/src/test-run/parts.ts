@@ -87,14 +87,14 @@ export const full: Suite = {
     {
       name: "platform",
       covers: "all tests of notebooks, the sandbox, components, grading and the commands",
-      seconds: 1260,
+      seconds: 1600,
       projects: ["lightcone"],
       targets: ["test-platform"],
     },
     {
       name: "course",
       covers: "every answer, planted bug and claim, and the pages",
-      seconds: 850,
+      seconds: 760,
       projects: ["lightcone"],
       targets: ["again", "site"],
     },
