@@ -40,6 +40,10 @@ test("a hint, the solution, a win, two defeats and a repair @quick", async ({ co
   await expect(game.caption).toHaveText("B never hears the news. That reaches the goal.");
   expect(addresses.join()).toContain("diagrams-opponent");
   await expect(markOf(game)).toHaveCount(0);
+  const workbench = await game.inspect();
+  await expect(workbench.getByRole("region", { name: "The changed run" })).toContainText("is lost");
+  await expect(workbench).not.toContainText(/your run/i);
+  await workbench.getByRole("button", { name: "Close the workbench" }).click();
 
   await game.button("Play it yourself").click();
   await game.button("Lose a message").click();

@@ -304,6 +304,29 @@ test("runs side by side share one clock, and a touch changes only one of them", 
   await expect(slow).toHaveAccessibleName(/C: knows: no/);
 });
 
+test("a move stays with its run, although the run beside it has the same fingerprint @quick", async ({
+  course,
+}) => {
+  const scene = await open(course, "networks");
+  const cell = course.cell("networks");
+  await cell.edit();
+  await cell.locator.locator(".lc-light-input").fill("({ runs: { One: relayed(10), Twin: relayed(10) } });");
+  await cell.run();
+  await expect(scene.locator).toContainText("Twin");
+  await scene
+    .button(/^Node C/)
+    .last()
+    .click();
+  await scene.item("Crash C").click();
+  await expect(scene.caption).toContainText(/^Twin: .*C is down/);
+
+  const workbench = await scene.inspect();
+  await expect(workbench.locator(".lc-inspected")).toContainText(/Twin.*only in your run.*One/s);
+  await expect(workbench.getByRole("region", { name: "Your changed run" })).toHaveCount(1);
+  await workbench.getByRole("button", { name: "Close the workbench" }).click();
+  await expect(scene.caption).toContainText(/^Twin: .*C is down/);
+});
+
 test("a press before the scene's code has arrived is carried out", async ({ course, page }) => {
   await course.open("lessons/scenes/");
   await expect(page.locator(".lc-run").first()).toBeEnabled();

@@ -11,6 +11,7 @@ import { FaultControls } from "./fault-controls.tsx";
 import { OverlayButton } from "./overlay-button.tsx";
 import { SearchingViewer } from "./point-of-no-return.tsx";
 import type { Forking } from "./use-fork.ts";
+import { shownEdits } from "./use-kept-faults.ts";
 
 export type ForkedRunProps = {
   readonly original: Execution;
@@ -22,18 +23,25 @@ export type ForkedRunProps = {
   readonly leaving: (action: () => void) => () => void;
 };
 
+/** The opponent's play is not the reader's run, until the reader changes it. */
+const namesOf = ({ edits }: Forking) =>
+  shownEdits.has(edits)
+    ? { label: "The changed run", heading: "The changed run", name: "the changed run" }
+    : { label: "Your changed run", heading: "Your run", name: "your run" };
+
 /** The changed run beside the original: the changes, the differences, and its own picture. */
 export function ForkedRun({ original, fork, forking, orientation, onIntoCode, leaving }: ForkedRunProps) {
   const { isReplayed, pending, change } = forking;
   const [isTableOpen, setTableOpen] = useState(false);
   const { execution, inFork } = fork;
   const head = useRef<HTMLDivElement>(null);
+  const { label, name } = namesOf(forking);
   useEffect(() => {
     // On a phone, it opens far below the picture.
     if (!isReplayed) head.current!.scrollIntoView({ block: "nearest" });
   }, [fork, isReplayed]);
   return (
-    <section className="lc-fork" aria-label="Your changed run">
+    <section className="lc-fork" aria-label={label}>
       <ForkHead ref={head} {...{ fork, forking, onIntoCode, leaving }} />
       <p role="status">
         {forkSentence(original, fork)}{" "}
@@ -42,13 +50,13 @@ export function ForkedRun({ original, fork, forking, orientation, onIntoCode, le
         ))}
       </p>
       <ul className="lc-fork-key" aria-hidden="true">
-        <li className="lc-key-added">only in your run</li>
+        <li className="lc-key-added">only in {name}</li>
         <li className="lc-key-changed">different</li>
         <li className="lc-key-gone">only in the original run</li>
       </ul>
       <SearchingViewer
         changes={forking}
-        momentName="Selected moment of your run"
+        momentName={`Selected moment of ${name}`}
         execution={execution}
         orientation={orientation}
         focused={null}
@@ -68,11 +76,11 @@ export function ForkedRun({ original, fork, forking, orientation, onIntoCode, le
       <OverlayButton
         text="Overlay both runs"
         run={{ name: "the original run", execution: original }}
-        others={[{ name: "your run", execution }]}
+        others={[{ name, execution }]}
         orientation={orientation}
       />
       <details className="lc-as-table" onToggle={({ currentTarget }) => setTableOpen(currentTarget.open)}>
-        <summary>Show your run as table</summary>
+        <summary>Show {name} as table</summary>
         {isTableOpen && <EventTable execution={execution} isLive />}
       </details>
     </section>
@@ -86,6 +94,7 @@ type ForkHeadProps = Pick<ForkedRunProps, "fork" | "forking" | "onIntoCode" | "l
 /** The reader's changes, and what can be done with them. */
 function ForkHead({ fork, forking, onIntoCode, leaving, ref }: ForkHeadProps) {
   const { edits, pending, undo, discard } = forking;
+  const { heading, name } = namesOf(forking);
   const { failures, loss, duplication } = fork.weakening;
   const givenUp = [
     failures && "nodes fail only as the model says",
@@ -95,7 +104,7 @@ function ForkHead({ fork, forking, onIntoCode, leaving, ref }: ForkHeadProps) {
   return (
     <div className="lc-fork-head" ref={ref}>
       <p>
-        <b>Your run:</b> {edits.map(({ words }) => words).join("; ")}.
+        <b>{heading}:</b> {edits.map(({ words }) => words).join("; ")}.
         {givenUp.length > 0 && ` It no longer assumes that ${givenUp.join(", or that ")}.`}
       </p>
       <span>
@@ -113,7 +122,7 @@ function ForkHead({ fork, forking, onIntoCode, leaving, ref }: ForkHeadProps) {
           </button>
         )}
         <button type="button" className="lc-button" onClick={leaving(discard)}>
-          Discard your run
+          Discard {name}
         </button>
       </span>
     </div>
