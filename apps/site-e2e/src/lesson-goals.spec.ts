@@ -141,3 +141,12 @@ if (lessons.some(({ slug }) => slug === "system-models"))
     await expect(scene.caption).toContainText(/^Any delay: .*You win/);
     await expect(locator).not.toContainText("cannot be applied");
   });
+
+if (lessons.some(({ slug }) => slug === "system-models"))
+  test("a health check that does not wait is told which setting to change", async ({ course }) => {
+    await course.open("lessons/system-models/");
+    const cell = course.cell("three-networks");
+    await cell.write("healthCheck({} as never, { kind: 'asynchronous' } as never, 0)");
+    await cell.run(/^failed/);
+    await expect(cell.failure.first()).toContainText("Set waitMs to a number above 0.");
+  });

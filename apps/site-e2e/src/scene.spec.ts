@@ -314,14 +314,24 @@ test("a move stays with its run, although the run beside it has the same fingerp
   await cell.run();
   await expect(scene.locator).toContainText("Twin");
   await scene
+    .button(/^Node B/)
+    .first()
+    .click();
+  await scene.item("Crash B").click();
+  await expect(scene.caption).toContainText(/^One: .*B is down/);
+  await scene
     .button(/^Node C/)
     .last()
     .click();
   await scene.item("Crash C").click();
   await expect(scene.caption).toContainText(/^Twin: .*C is down/);
+  await expect(scene.locator).toContainText("your moves in the other run were undone");
 
   const workbench = await scene.inspect();
-  await expect(workbench.locator(".lc-inspected")).toContainText(/Twin.*only in your run.*One/s);
+  await expect(workbench.locator(".lc-inspected")).toContainText(
+    /Twin.*Your run: .*C crashes.*The original run,.*One/s,
+  );
+  await expect(workbench.locator(".lc-pane-state")).toContainText("crashed");
   await expect(workbench.getByRole("region", { name: "Your changed run" })).toHaveCount(1);
   await workbench.getByRole("button", { name: "Close the workbench" }).click();
   await expect(scene.caption).toContainText(/^Twin: .*C is down/);

@@ -40,8 +40,8 @@ export const KeptFaultsContext = createContext<{
 /** Whether the picture shows a run that the cell's code does not name, such as one seed of a sweep. */
 export const IsInnerRunContext = createContext(false);
 
-/** The place of a run among those that its scene shows side by side. */
-export const PanelContext = createContext(0);
+/** The place of a run among those that its scene shows side by side, and whether it was changed there. */
+export const PanelContext = createContext({ panel: 0, wasChanged: false });
 
 /** Whether the picture explains the exception that ended its cell. */
 export const IsOfErrorContext = createContext(false);

@@ -12,20 +12,22 @@ export const StatePaneContext = createContext<{
 type StatePaneProps = {
   /** The selected event of the picture; null if there is none. */
   readonly selection: number | null;
+  /** Whether the picture takes the pane when it appears. */
+  readonly takesPane?: boolean;
   /** Controls that only the pane needs: on a phone, the picture is in another tab. */
   readonly controls?: ReactNode;
   readonly children: ReactNode;
 };
 
 /** Moves the state of a picture into the workbench's pane. Outside a workbench, the state stays where it is. */
-export function StatePane({ selection, controls, children }: StatePaneProps) {
+export function StatePane({ selection, takesPane = false, controls, children }: StatePaneProps) {
   const pane = useContext(StatePaneContext);
   const id = useId();
   const setPictures = pane?.setPictures;
   useLayoutEffect(() => {
-    setPictures?.((all) => [...all, id]);
+    setPictures?.((all) => (takesPane ? [id, ...all] : [...all, id]));
     return () => setPictures?.((all) => without(all, id));
-  }, [setPictures, id]);
+  }, [setPictures, id, takesPane]);
   useLayoutEffect(() => {
     if (selection !== null) setPictures?.((all) => (all[0] === id ? all : [id, ...without(all, id)]));
   }, [setPictures, id, selection]);

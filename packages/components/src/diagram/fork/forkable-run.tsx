@@ -20,11 +20,13 @@ export type ForkableRunProps = {
 
 /**
  * A run that the reader can change: at any event, its messages can be lost, delayed or delivered twice, and its node
- * can crash. The changed run appears under the original, and both mark the differences.
+ * can crash. The changed run appears under the original, and both mark the differences. If the changes come from a
+ * scene, the changed run is the one that the reader has just watched, so it comes first.
  */
 export function ForkableRun({ execution, orientation, focused, hovered, clicked }: ForkableRunProps) {
   const ask = useContext(AskRunContext);
-  const forking = useFork(ask, execution.fingerprint, useContext(PanelContext));
+  const { panel, wasChanged: isForkFirst } = useContext(PanelContext);
+  const forking = useFork(ask, execution.fingerprint, panel);
   const { fork, pending, change } = forking;
   const intoCode = useIntoCode(forking, execution.fingerprint);
   const notes = useRef<HTMLDivElement>(null);
@@ -38,16 +40,28 @@ export function ForkableRun({ execution, orientation, focused, hovered, clicked 
     if (isSuccessor && document.activeElement === document.body)
       notes.current?.focus({ preventScroll: true });
   }, [isSuccessor]);
-  const forked = fork !== null && (
-    <ForkedRun
-      original={execution}
-      fork={fork}
-      onIntoCode={intoCode.turn}
-      {...{ forking, orientation, leaving }}
-    />
+  const changes = (
+    <>
+      {ask !== null && <ForkNotes ref={notes} {...{ forking, intoCode, leaving }} />}
+      {fork !== null && (
+        <ForkedRun
+          original={execution}
+          fork={fork}
+          isFirst={isForkFirst}
+          onIntoCode={intoCode.turn}
+          {...{ forking, orientation, leaving }}
+        />
+      )}
+    </>
   );
   return (
     <>
+      {isForkFirst && changes}
+      {isForkFirst && fork !== null && (
+        <p className="lc-fork-original">
+          <b>The original run,</b> without these changes:
+        </p>
+      )}
       <SearchingViewer
         changes={noChanges}
         captions={<DiagramGuide />}
@@ -72,8 +86,7 @@ export function ForkableRun({ execution, orientation, focused, hovered, clicked 
               )
         }
       />
-      {ask !== null && <ForkNotes ref={notes} {...{ forking, intoCode, leaving }} />}
-      {forked}
+      {!isForkFirst && changes}
       <OverlayWithPictures execution={execution} orientation={orientation} />
     </>
   );

@@ -18,6 +18,8 @@ export type ForkedRunProps = {
   readonly fork: Fork;
   readonly forking: Forking;
   readonly orientation: Orientation;
+  /** Whether it stands above the original. */
+  readonly isFirst: boolean;
   readonly onIntoCode: () => void;
   /** Returns an action that first moves the focus out of the changed run, which then disappears. */
   readonly leaving: (action: () => void) => () => void;
@@ -30,7 +32,15 @@ const namesOf = ({ edits }: Forking) =>
     : { label: "Your changed run", heading: "Your run", name: "your run" };
 
 /** The changed run beside the original: the changes, the differences, and its own picture. */
-export function ForkedRun({ original, fork, forking, orientation, onIntoCode, leaving }: ForkedRunProps) {
+export function ForkedRun({
+  original,
+  fork,
+  forking,
+  orientation,
+  isFirst,
+  onIntoCode,
+  leaving,
+}: ForkedRunProps) {
   const { isReplayed, pending, change } = forking;
   const [isTableOpen, setTableOpen] = useState(false);
   const { execution, inFork } = fork;
@@ -57,6 +67,7 @@ export function ForkedRun({ original, fork, forking, orientation, onIntoCode, le
       <SearchingViewer
         changes={forking}
         momentName={`Selected moment of ${name}`}
+        takesPane={isFirst}
         execution={execution}
         orientation={orientation}
         focused={null}

@@ -149,7 +149,7 @@ function Diagrams({
   const ordered = [...runs.entries()].sort(([a], [b]) => Number(b === changed) - Number(a === changed));
   return ordered.map(([run, { name, execution }]) => (
     <InnerRun key={run} of={name === "" ? null : { run }}>
-      <PanelContext value={run}>
+      <PanelContext value={{ panel: run, wasChanged: run === changed }}>
         <SpaceTime execution={Object(execution) as object} caption={name || caption} />
       </PanelContext>
     </InnerRun>

@@ -24,6 +24,7 @@ export type Press =
 const isMove = (press: Press) => typeof press === "object" || press === "go on" || press.startsWith("move");
 
 const rewound = "The scene went back for your move. To move later, first choose a step with Pause or Next.";
+const switched = "You can change one run at a time, so your moves in the other run were undone.";
 
 export function useMoves(story: SharedStory, playhead: Playhead, changes: Changes, isGame: boolean) {
   const { positions, changed, forking } = changes;
@@ -65,7 +66,8 @@ export function useMoves(story: SharedStory, playhead: Playhead, changes: Change
   const take = (panel: number, offer: Offer | null | undefined) => {
     if (!offer || !changes.canChange) return setNotice("That move is no longer possible.");
     if (offer.reason !== null) return setNotice(`${offer.label}: ${offer.reason}`);
-    if (offer.edits.length > 0 && offer.now.micros < instantOf(panel, playhead.place.step).micros)
+    if (changed !== null && changed.panel !== panel && !changed.isShown) setNotice(switched);
+    else if (offer.edits.length > 0 && offer.now.micros < instantOf(panel, playhead.place.step).micros)
       setNotice(rewound);
     return changes.move(panel, offer);
   };

@@ -70,6 +70,8 @@ export type ViewerProps = {
   readonly landmark?: Landmark | null;
   /** The accessible name of the panel at the time cursor. */
   readonly momentName?: string;
+  /** Whether a workbench shows this run's state before any event is selected. */
+  readonly takesPane?: boolean;
   /** Appears above the picture. Like all parts of a viewer, it can call `useViewer`. */
   readonly captions?: ReactNode;
   /** More buttons in the time bar. */
@@ -93,6 +95,7 @@ export function Viewer({
   faultControls,
   landmark = null,
   momentName = "Selected moment",
+  takesPane = false,
   captions,
   tools,
   children,
@@ -210,6 +213,7 @@ export function Viewer({
         </div>
         <StatePane
           selection={moment?.event ?? null}
+          takesPane={takesPane}
           controls={
             <>
               <StepButtons />
