@@ -333,6 +333,15 @@ test("a move stays with its run, although the run beside it has the same fingerp
   );
   await expect(workbench.locator(".lc-pane-state")).toContainText("crashed");
   await expect(workbench.getByRole("region", { name: "Your changed run" })).toHaveCount(1);
+
+  // The links of the original run repeat no message.
+  await workbench.locator("figure.lc-space-time > .lc-viewer [data-event='4']:visible").first().click();
+  await expect(workbench.locator(".lc-inspector[data-selected]")).toHaveCSS("visibility", "hidden");
+  await workbench
+    .getByRole("button", { name: /^Deliver .*twice/ })
+    .first()
+    .click();
+  await expect(workbench.locator(".lc-refused")).toBeInViewport({ ratio: 0.9 });
   await workbench.getByRole("button", { name: "Close the workbench" }).click();
   await expect(scene.caption).toContainText(/^Twin: .*C is down/);
 });

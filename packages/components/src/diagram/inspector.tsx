@@ -12,13 +12,15 @@ export type InspectorProps = {
   readonly execution: Execution;
   readonly event: number;
   readonly orientation: Orientation;
+  /** Whether the time cursor is at the event. */
+  readonly isSelected: boolean;
 };
 
 /**
  * A card with the event at the pointer or the focus, and its node's state before and after. It lies over the page and
  * moves nothing.
  */
-export function Inspector({ execution, event, orientation }: InspectorProps) {
+export function Inspector({ execution, event, orientation, isSelected }: InspectorProps) {
   const card = useRef<HTMLDivElement>(null);
   const isTall = orientation === "vertical";
   useLayoutEffect(() => {
@@ -32,6 +34,7 @@ export function Inspector({ execution, event, orientation }: InspectorProps) {
     // A click in the card must not take the focus: the card would disappear.
     <div
       className={`lc-inspector lc-inspector-${orientation}`}
+      data-selected={isSelected || undefined}
       translate="no"
       ref={card}
       onMouseDown={(press) => press.preventDefault()}

@@ -76,7 +76,7 @@ export const onNode = {
 
 /** Describes an edit without the events and messages of a particular run. */
 export function describeFault(fault: ForkEdit["edit"]): string {
-  if (fault.kind === "until") return `the run goes on until ${duration(fault.timeMs * 1_000)}`;
+  if (fault.kind === "until") return `the run may go on until ${duration(fault.timeMs * 1_000)}`;
   if (fault.kind === "request") {
     const { client, at, atMs, operation } = fault.line;
     return `${client} sends ${inspect(operation as Value, 60)} to ${at} at ${duration(atMs * 1_000)}`;

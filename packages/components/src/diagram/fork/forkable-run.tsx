@@ -27,7 +27,7 @@ export function ForkableRun({ execution, orientation, focused, hovered, clicked 
   const ask = useContext(AskRunContext);
   const { panel, wasChanged: isForkFirst } = useContext(PanelContext);
   const forking = useFork(ask, execution.fingerprint, panel);
-  const { fork, pending, change } = forking;
+  const { fork, pending, refused, change } = forking;
   const intoCode = useIntoCode(forking, execution.fingerprint);
   const notes = useRef<HTMLDivElement>(null);
   const leaving = (action: () => void) => () => {
@@ -40,6 +40,10 @@ export function ForkableRun({ execution, orientation, focused, hovered, clicked 
     if (isSuccessor && document.activeElement === document.body)
       notes.current?.focus({ preventScroll: true });
   }, [isSuccessor]);
+  // A whole diagram may lie between the reader's change and its refusal.
+  useEffect(() => {
+    if (refused !== null && !refused.isKept) notes.current?.scrollIntoView({ block: "nearest" });
+  }, [refused]);
   const changes = (
     <>
       {ask !== null && <ForkNotes ref={notes} {...{ forking, intoCode, leaving }} />}

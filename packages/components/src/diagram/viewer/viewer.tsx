@@ -183,7 +183,12 @@ export function Viewer({
             </div>
             {pointing.chosen !== null &&
               (pointing.chosen !== moment?.event || orientation === "vertical") && (
-                <Inspector execution={execution} event={pointing.chosen} orientation={orientation} />
+                <Inspector
+                  execution={execution}
+                  event={pointing.chosen}
+                  orientation={orientation}
+                  isSelected={pointing.chosen === moment?.event}
+                />
               )}
           </div>
           {nodeOf(legendOf(execution))}
