@@ -329,7 +329,7 @@ test("a move stays with its run, although the run beside it has the same fingerp
 
   const workbench = await scene.inspect();
   await expect(workbench.locator(".lc-inspected")).toContainText(
-    /Twin.*Your run: .*C crashes.*The original run,.*One/s,
+    /Twin.*Your run: the run may go on until .*C crashes.*The original run,.*One/s,
   );
   await expect(workbench.locator(".lc-pane-state")).toContainText("crashed");
   await expect(workbench.getByRole("region", { name: "Your changed run" })).toHaveCount(1);

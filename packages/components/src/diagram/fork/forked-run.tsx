@@ -18,7 +18,7 @@ export type ForkedRunProps = {
   readonly fork: Fork;
   readonly forking: Forking;
   readonly orientation: Orientation;
-  /** Whether it stands above the original. */
+  /** Whether it appears above the original. */
   readonly isFirst: boolean;
   readonly onIntoCode: () => void;
   /** Returns an action that first moves the focus out of the changed run, which then disappears. */
