@@ -27,7 +27,7 @@ export default {
   },
   env: { LIGHTCONE_REPOSITORY: repository.replace(/(?:\.git|\/)$/, "") },
   trailingSlash: true,
-  // Only `npm run dev` sets this variable. A compiled site gets its base path when its pages are rendered.
+  // Only `npm run dev:site` sets this variable. A compiled site gets its base path when its pages are rendered.
   basePath: process.env.LIGHTCONE_BASE_PATH ?? "",
   compress: false,
   // No preloads in headers: exported files have none, so the page itself must have them. In development, React warns about 0.

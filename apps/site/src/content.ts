@@ -17,7 +17,7 @@ import { defaultLinks } from "./this-repository.ts";
 import { withLanguages } from "./course-languages.ts";
 
 /**
- * `tasks/dev.ts` rewrites this file after each change of the course or of the code in the sandbox. Next then sees a changed
+ * `tasks/dev-site.ts` rewrites this file after each change of the course or of the code in the sandbox. Next then sees a changed
  * module and renders the open pages again. A compiled site has no such file.
  */
 const changes = import.meta.glob("../public/generated/changes.json");

@@ -1,13 +1,13 @@
 /** Runs `lightcone build` with the settings in the environment. The arguments are `[OUT] [OPTIONS]`, with OUT from `apps/site`. */
 import { resolve } from "node:path";
 import { site } from "@lightcone/site-builder/folders";
-import { chosenCourse, startLightcone, statusOf } from "./workspace.ts";
+import { startLightcone, statusOf, workingFolder } from "./workspace.ts";
 
 const options = process.argv.slice(2);
 const out = options[0]?.startsWith("-") === false ? options.shift()! : "out";
 const base = process.env["LIGHTCONE_BASE_PATH"] ?? "";
 process.exitCode = await statusOf(
   startLightcone(["build", `--out=${resolve(site, out)}`, `--base=${base}`, ...options], {
-    cwd: chosenCourse(),
+    cwd: workingFolder(),
   }),
 );

@@ -21,11 +21,20 @@ export function chosenCourse(): string {
   process.exit(1);
 }
 
+/** Where `lightcone` finds the chosen course. It finds ours from the root, so paths in options and messages begin there. */
+export const workingFolder = (): string => (process.env["LIGHTCONE_COURSE"] ? chosenCourse() : root);
+
 export const startLightcone = (args: readonly string[], options: SpawnOptions): ChildProcess =>
   spawn(process.execPath, [join(root, "packages/cli/bin/lightcone.mjs"), ...args], {
     stdio: "inherit",
     ...options,
   });
+
+/** Compiles all that the command needs for a site, if it has changed. A failure ends this process. */
+export async function compilePlatform(): Promise<void> {
+  console.log("Compiling the site. The first time, this takes a minute or two ...");
+  if (!(await runQuietly("@lightcone/site:platform"))) process.exit(1);
+}
 
 /** Runs a target of Nx, and returns whether it succeeded. Its output appears only if it fails. */
 export async function runQuietly(target: string): Promise<boolean> {

@@ -1,5 +1,5 @@
 /**
- * The server of the process that started this one, if it has one. `npm run dev` serves the pages with Next's development server, and
+ * The server of the process that started this one, if it has one. `npm run dev:site` serves the pages with Next's development server, and
  * lets `lightcone dev` watch and record the course. Next shows the mistakes of a page by itself.
  */
 export function serverOfParent() {
