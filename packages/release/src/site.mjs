@@ -58,13 +58,11 @@ async function forgetBuilder(file) {
 /** Copies this course without its tests and tools. Its library is the standard one. */
 export async function copyCourse() {
   const content = join(root, "content");
-  const skipped = /^(\..*|node_modules|out|README\.md|library\.ts|(package|tsconfig)\..*|.*\.config\..*)$/;
+  const skipped =
+    /^(\..*|node_modules|out|test|README\.md|library\.ts|(package|tsconfig)\..*|.*\.config\..*)$/;
   for (const name of readdirSync(content).filter((file) => !skipped.test(file)))
-    await cp(join(content, name), join(made.course, name), { recursive: true, filter: isContent });
+    await cp(join(content, name), join(made.course, name), { recursive: true });
 }
 
 /** Copies the files of new courses, lessons and exercises. */
 export const copyTemplate = () => cp(join(root, "packages/cli/template"), made.template, { recursive: true });
-
-/** Tests of lessons stay in the repository. @param {string} path */
-const isContent = (path) => !path.split(sep).at(-1)?.includes(".test.");

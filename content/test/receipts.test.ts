@@ -3,7 +3,7 @@ import { promisify } from "node:util";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
-const root = fileURLToPath(new URL("..", import.meta.url));
+const root = fileURLToPath(new URL("../..", import.meta.url));
 const receipt = "packages/authoring/test/fixtures/released/receipts/receipt-system-models-vote-once.json";
 
 test("a receipt from the first release passes in the current lessons", async () => {

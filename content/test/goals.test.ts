@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-const lessons = join(import.meta.dirname, "lessons");
+const lessons = join(import.meta.dirname, "../lessons");
 
 /** A scene repeats its task at the last step, where Next is disabled. */
 test("no task of a game offers only Next", () => {

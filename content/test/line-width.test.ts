@@ -7,10 +7,10 @@ const editorWidth = 72;
 
 function filesNamed(name: string) {
   return ["lessons", "labs"].flatMap((folder) =>
-    readdirSync(join(import.meta.dirname, folder), { recursive: true })
+    readdirSync(join(import.meta.dirname, "..", folder), { recursive: true })
       .map((path) => join(folder, String(path)))
       .filter((path) => basename(path) === name)
-      .map((path) => ({ path, text: readFileSync(join(import.meta.dirname, path), "utf8") })),
+      .map((path) => ({ path, text: readFileSync(join(import.meta.dirname, "..", path), "utf8") })),
   );
 }
 
