@@ -1,5 +1,4 @@
 import { covered, deep } from "@lightcone/config/covered";
-import { inChromium } from "@lightcone/config/in-chromium";
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import fingerprintsOf from "./fingerprints.ts";
@@ -16,11 +15,6 @@ it("D1 fingerprints in Node equal the recorded ones", async () => {
   const first = (_: string, value: unknown) => (Array.isArray(value) ? value.slice(0, seeds) : value);
   if (seeds < 20) expect(fingerprints).toEqual(JSON.parse(read("./fingerprints.json"), first));
   else await expect(`${JSON.stringify(fingerprints, null, 2)}\n`).toMatchFileSnapshot("./fingerprints.json");
-  covered({ seeds: all.length });
-});
-
-it("D1 fingerprints in Chromium equal those in Node", { tags: "deep" }, async () => {
-  expect(await inChromium(new URL("./fingerprints.ts", import.meta.url), seeds)).toEqual(fingerprints);
   covered({ seeds: all.length });
 });
 

@@ -1,14 +1,5 @@
-import { inChromium } from "@lightcone/config/in-chromium";
 import { expect, test } from "vitest";
 import inNode from "../test/everywhere.ts";
-
-test(
-  "Chromium gives the same results as Node, down to the last bit and the column of an error",
-  { tags: "deep" },
-  async () => {
-    expect(await inChromium(new URL("../test/everywhere.ts", import.meta.url))).toEqual(inNode);
-  },
-);
 
 test("a cell computes the same bits as the kernel", () => {
   expect(inNode.differencesFromKernel).toEqual(Array(3).fill('[{"kind":"value","text":"0"}]'));

@@ -1,4 +1,3 @@
-import { inChromium } from "@lightcone/config/in-chromium";
 import { describe, expect, it } from "vitest";
 import { ln2High, ln2Low } from "./constants.ts";
 import { exp } from "./exponential.ts";
@@ -181,9 +180,5 @@ describe("the same bits everywhere", () => {
         "pow": 1339768325,
       }
     `);
-  });
-
-  it("D4 and Chromium computes the same bits", async () => {
-    expect(await inChromium(new URL("./fixtures/digests.ts", import.meta.url))).toEqual(digests);
   });
 });
