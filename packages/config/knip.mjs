@@ -37,7 +37,7 @@ const notImported = {
   },
   components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
   config: {
-    entry: ["src/*.setup.ts", "src/covered-reporter.ts", "src/*/print-*.ts"],
+    entry: ["lint/plugin.mjs", "src/*.setup.ts", "src/covered-reporter.ts", "src/*/print-*.ts"],
     ignoreDependencies: ["@nx/js", "@oxc-node/core", "typescript-native"],
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix", "@lightcone/services"] },
@@ -69,9 +69,9 @@ export default {
   ignoreFiles: ["**/{fixtures,template}/**", "{content,apps/site-e2e/course}/**/{drills,exercises,labs}/**"],
   // All projects get their tools through this package.
   ignoreDependencies: ["fast-check", "tsx", "vitest"],
-  ignoreBinaries: ["gcc", "lint", "oxfmt", "pandoc", "spin", "typecheck", "vitest"],
+  ignoreBinaries: ["gcc", "oxfmt", "oxlint", "pandoc", "spin", "typecheck", "vitest"],
   workspaces: {
-    ".": { entry: ["{eslint,vitest}.config.*"], ignoreDependencies: ["@lightcone/config"] },
+    ".": { entry: ["vitest.config.*"], ignoreDependencies: ["@lightcone/config"] },
     ...Object.fromEntries(
       Object.entries(layers).map(([name, { folder }]) => [
         folder,

@@ -1,6 +1,6 @@
 /**
  * The layers of the workspace: the platform of each, and the layers that it may import.
- * ESLint enforces this table, the tidy tests compare every package with it, and the README shows the imports.
+ * Lint enforces this table, the tidy tests compare every package with it, and the README shows the imports.
  *
  * @typedef {"pure" | "browser" | "node"} Platform
  * `pure` runs anywhere: no DOM, no Node, no clock, no randomness.
@@ -147,40 +147,17 @@ export const layers = {
 };
 
 /**
- * The tags that each platform may import, besides `platform:pure`. The main entry point of `lessons` runs anywhere; a
- * separate lint rule keeps browser packages from importing `./compile`, which needs Node.
+ * The layers that a layer may import.
  *
- * @type {Readonly<Record<Platform, readonly string[]>>}
+ * @param {string} name
+ * @param {{ development: boolean }} options Whether the importer is a test, a benchmark or a configuration file.
  */
-const alsoReachable = {
-  pure: [],
-  browser: ["platform:browser", "layer:lessons", "layer:site-builder"], // the tasks of the site run in Node
-  node: ["platform:node", "layer:site", "layer:sandbox"], // they have entry points for Node
-};
-
-/**
- * The table as options for the rule `@nx/enforce-module-boundaries`.
- *
- * @param {{ development: boolean }} options Tests, benches and configuration files may also import `config`.
- */
-export function constraints({ development }) {
-  const always = development ? ["layer:config"] : [];
-  return [
-    { sourceTag: "layer:workspace", onlyDependOnLibsWithTags: always }, // the configuration at the top level
-    ...Object.entries(layers).map(([name, layer]) => ({
-      sourceTag: `layer:${name}`,
-      onlyDependOnLibsWithTags: [
-        ...["base", ...layer.imports, ...(development ? (layer.development ?? []) : [])].map(
-          (to) => `layer:${to}`,
-        ),
-        ...always,
-      ],
-    })),
-    ...Object.entries(alsoReachable).map(([platform, reachable]) => ({
-      sourceTag: `platform:${platform}`,
-      onlyDependOnLibsWithTags: ["platform:pure", ...reachable, ...always],
-    })),
-  ];
+export function importableLayers(name, { development }) {
+  const layer = layers[name];
+  // The tests of `base` import `config`, so even `base` would close a cycle.
+  if (!layer || name === "config") return [];
+  const extra = development ? [...(layer.development ?? []), "config"] : [];
+  return [...new Set(["base", ...layer.imports, ...extra])].filter((other) => other !== name);
 }
 
 /**

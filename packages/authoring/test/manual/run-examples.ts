@@ -19,9 +19,9 @@ import * as simulation from "@lightcone/simulation";
 import * as draft from "@lightcone/simulation/draft";
 import { transform } from "esbuild";
 import { expect, vi } from "vitest";
-// eslint-disable-next-line @nx/enforce-module-boundaries -- the guides use the public entry point, which a higher layer assembles
+// eslint-disable-next-line lightcone/boundaries -- the guides use the public entry point, which a higher layer assembles
 import * as authoring from "../../../cli/src/authoring.ts";
-// eslint-disable-next-line @nx/enforce-module-boundaries -- as above
+// eslint-disable-next-line lightcone/boundaries -- as above
 import * as root from "../../../cli/src/root.ts";
 import type { Example } from "./examples.ts";
 

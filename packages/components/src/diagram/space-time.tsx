@@ -1,5 +1,4 @@
 "use client";
-// eslint-disable-next-line @nx/enforce-module-boundaries -- the server and the browser have a file each, see package.json
 import { StillPictures, StillTable } from "#still";
 import type { Execution, Orientation } from "@lightcone/diagrams/executions";
 import {

@@ -1,96 +1,111 @@
 import { describe, expect, test } from "vitest";
-import { layerOf, layers } from "../../layers.mjs";
-import { lintText } from "./lint-text.ts";
+import { importableLayers, layerOf, layers } from "../../layers.mjs";
+import { testLint } from "./lint-cases.ts";
 
-const boundary = "@nx/enforce-module-boundaries";
+const forbidden = "may not import";
+const byPath = "must be relative and stay in its package";
+const undeclared = "is not a dependency";
 
-describe("lint rejects an import that the layers forbid", () => {
-  test.each([
-    ["packages/notebook/src/broken.ts", "@lightcone/simulation", 'tagged with "layer:notebook"'],
-    ["packages/simulation/src/broken.ts", "@lightcone/diagrams", 'tagged with "layer:simulation"'],
-    ["packages/diagrams/src/broken.ts", "@lightcone/components", 'tagged with "layer:diagrams"'],
-    ["packages/runtime/src/broken.ts", "@lightcone/sandbox", 'tagged with "layer:runtime"'],
-    ["packages/sandbox/src/broken.ts", "@lightcone/simulation", 'tagged with "layer:sandbox"'],
-    ["packages/components/src/broken.tsx", "@lightcone/protocols/ping", 'tagged with "layer:components"'],
-    ["content/broken.ts", "@lightcone/notebook", 'tagged with "layer:content"'],
-  ])("%s imports %s", async (path, target, tag) => {
-    const problems = await lintText(path, `import * as it from "${target}";\nexport { it };\n`);
-    expect(problems).toHaveLength(1);
-    expect(problems[0]).toMatch(new RegExp(`^${boundary}: (A project ${tag}|Circular dependency)`));
-  });
+testLint([
+  ["packages/notebook/src/*.ts", 'import "@lightcone/simulation";', forbidden],
+  ["packages/simulation/src/*.ts", 'import "@lightcone/diagrams";', forbidden],
+  ["packages/simulation/src/*.test.ts", 'import "@lightcone/diagrams";', forbidden],
+  ["packages/diagrams/src/*.ts", 'import "@lightcone/components";', forbidden],
+  ["packages/runtime/src/*.ts", 'import "@lightcone/sandbox";', forbidden],
+  ["packages/sandbox/src/*.ts", 'import "@lightcone/simulation";', forbidden],
+  ["packages/components/src/*.tsx", 'import "@lightcone/protocols/ping";', forbidden],
+  ["packages/config/src/*.ts", 'import "@lightcone/base";', forbidden],
+  ["content/*.ts", 'import "@lightcone/notebook";', forbidden],
+  ["*.config.ts", 'import "@lightcone/simulation";', forbidden],
+  ["packages/diagrams/src/*.ts", 'import "@lightcone/simulation";'],
 
-  test("also an import of types", async () => {
-    const text = 'export type { Execution } from "@lightcone/simulation";\n';
-    expect(await lintText("packages/notebook/src/broken.ts", text)).toHaveLength(1);
-  });
+  // Every way to import counts.
+  ["packages/notebook/src/*.ts", 'export type { Execution } from "@lightcone/simulation";', forbidden],
+  ["packages/notebook/src/*.ts", 'export * from "@lightcone/simulation";', forbidden],
+  ["packages/notebook/src/*.ts", 'await import("@lightcone/simulation");', forbidden],
+  ["packages/notebook/src/*.mjs", 'require("@lightcone/simulation");', forbidden],
+  ["packages/notebook/src/*.mjs", 'require.resolve("@lightcone/simulation");', forbidden],
 
-  test("but not an import that they allow", async () => {
-    const text = 'export type { Execution } from "@lightcone/simulation";\n';
-    expect(await lintText("packages/diagrams/src/fine.ts", text)).toEqual([]);
-  });
+  // Paths are for the own package, and names for the others.
+  ["packages/diagrams/src/*.ts", 'import "../../simulation/src/index.ts";', byPath],
+  ["packages/diagrams/src/*.test.ts", 'await import("../../simulation");', byPath],
+  ["packages/diagrams/src/*.ts", 'import "packages/simulation/src/index.ts";', byPath],
+  ["packages/diagrams/src/*.ts", 'import "/elsewhere/index.ts";', byPath],
+  ["packages/diagrams/src/*.ts", 'import "../../../node_modules/immer/dist/immer.mjs";', byPath],
+  ["packages/diagrams/src/*.ts", 'import "@lightcone/diagrams";', "by a relative path"],
+  ["packages/diagrams/test/*.ts", 'import "../src/index.ts";'],
+  ["packages/bench/src/workloads/*.ts", 'import "../../../checkers/src/fixtures/a.ts";'],
+  ["packages/bench/src/workloads/*.ts", 'import "../../../cli/src/root.ts";', byPath],
+
+  // Sources declare their dependencies.
+  ["packages/simulation/src/*.ts", 'import "vitest";', undeclared],
+  ["apps/site/app/*.tsx", 'await import("@oxlint/plugins");', undeclared],
+  ["packages/simulation/src/*.ts", 'import "immer";'],
+  ["packages/simulation/src/*.test.ts", 'import "vitest";'],
+  ["packages/cli/src/*.ts", 'import "node:fs";'],
+
+  // Tests, evidence, benchmarks and configuration may import more layers.
+  ["packages/simulation/src/*.ts", 'import "@lightcone/config/covered";', "allows: base."],
+  ["packages/simulation/src/*.test.ts", 'import "@lightcone/config/covered";'],
+  ["packages/simulation/bench/*.bench.ts", 'import "@lightcone/config/covered";'],
+  ["packages/simulation/test/*.ts", 'import "@lightcone/config/covered";'],
+  ["*.config.ts", 'import "@lightcone/config/vitest";'],
+  ["packages/protocols/src/*.ts", 'import "@lightcone/checkers";', forbidden],
+  ["packages/protocols/evidence/*.ts", 'import "@lightcone/checkers";'],
+
+  // Only courses use the public names.
+  ["content/lessons/a/exercises/*/start.ts", 'import "lightcone/simulation";'],
+  ["packages/cli/template/*.ts", 'import "lightcone/simulation";'],
+  ["packages/notebook/src/*.test.ts", 'import "lightcone/simulation";', "Only courses"],
+
+  // Some layers may import only some entry points.
+  ["packages/runtime/src/*.ts", 'import "@lightcone/simulation/arithmetic";'],
+  ["packages/runtime/src/*.ts", 'export * from "@lightcone/simulation";', "works with any library"],
+  ["packages/runtime/src/*.ts", 'import "@lightcone/simulation/parts";', "works with any library"],
+  ["packages/components/src/*.ts", 'export * from "@lightcone/lessons/compile";', "It needs Node"],
+  ["packages/notebook-files/src/*.ts", 'import "@lightcone/lessons/load";', "It needs Node"],
+  ["packages/sandbox/src/*.ts", 'import "node:fs/promises";', "It needs Node"],
+  ["packages/sandbox/src/*.test.ts", 'import "node:fs";'],
+]);
+
+describe("started in the folder of a project", () => {
+  testLint(
+    [
+      ["packages/notebook/src/*.ts", 'import "@lightcone/simulation";', forbidden],
+      ["packages/notebook/src/*.ts", "Date.now();", "virtual time"],
+    ],
+    "packages/notebook",
+  );
 });
-
-test("the runtime may import only the arithmetic of the simulation", async () => {
-  const importOf = (entryPoint: string) => `export * from "@lightcone/simulation${entryPoint}";\n`;
-  expect(await lintText("packages/runtime/src/fine.ts", importOf("/arithmetic"))).toEqual([]);
-  for (const entryPoint of ["", "/parts"])
-    expect(await lintText("packages/runtime/src/broken.ts", importOf(entryPoint))).toEqual([
-      expect.stringMatching(/The runtime works with any library/),
-    ]);
-});
-
-test("lint rejects a relative import from another package", async () => {
-  const text = 'export type { Execution } from "../../simulation/src/index.ts";\n';
-  const problems = await lintText("packages/diagrams/src/broken.ts", text);
-  expect(problems).toEqual([expect.stringMatching(/cannot be imported by a relative or absolute path/)]);
-});
-
-test("a test, but not a source file, may import packages that its package.json does not declare", async () => {
-  const text = 'import { test } from "vitest";\nexport { test };\n';
-  const problems = await lintText("packages/simulation/src/broken.ts", text);
-  expect(problems).toEqual([
-    expect.stringMatching(/Only packages defined in the "package.json" can be imported/),
-  ]);
-  expect(await lintText("packages/simulation/src/fine.test.ts", text)).toEqual([]);
-});
-
-test("only tests, benchmarks and configuration files may import config", async () => {
-  const text = 'export { deep } from "@lightcone/config/covered";\n';
-  const problems = await lintText("packages/simulation/src/broken.ts", text);
-  expect(problems).toEqual([
-    expect.stringMatching(/"layer:simulation" can only depend on libs tagged with "layer:base"$/),
-  ]);
-  for (const path of ["src/fine.test.ts", "bench/fine.bench.ts", "test/stage.ts", "vitest.config.ts"]) {
-    expect(await lintText(`packages/simulation/${path}`, text)).toEqual([]);
-  }
-});
-
-test.each(["node:fs", "@lightcone/lessons/compile"])(
-  "a browser package may not import %s",
-  async (target) => {
-    const problems = await lintText("packages/components/src/broken.ts", `export * from "${target}";\n`);
-    expect(problems).toEqual([expect.stringMatching(/no-restricted-imports: .*It needs Node/)]);
-  },
-);
 
 describe("the table of layers", () => {
-  test("has no cycle", () => {
+  const importsOf = (name: string) => importableLayers(name, { development: true });
+
+  test("has no cycle, even through tests", () => {
     const reach = (name: string, path: readonly string[]): void => {
-      expect(path, `a cycle through ${name}`).not.toContain(name);
-      for (const next of layers[name]?.imports ?? []) reach(next, [...path, name]);
+      if (path.includes(name)) expect.fail(`a cycle: ${[...path, name].join(", ")}`);
+      for (const next of importsOf(name)) reach(next, [...path, name]);
     };
     Object.keys(layers).forEach((name) => reach(name, []));
   });
 
   test("names only layers that exist", () => {
-    const named = Object.values(layers).flatMap(({ imports }) => imports);
+    const named = Object.keys(layers).flatMap(importsOf);
     expect(named.filter((name) => !(name in layers))).toEqual([]);
   });
 
-  test("lets pure layers import only pure layers", () => {
-    const pure = Object.values(layers).filter(({ platform }) => platform === "pure");
-    const reached = pure.flatMap(({ imports }) => imports.map((name) => layers[name]?.platform));
-    expect(new Set(reached)).toEqual(new Set(["pure"]));
+  test.each([
+    ["pure", []],
+    // The main entry point of `lessons` runs anywhere, and the tasks of the site run in Node.
+    ["browser", ["lessons", "site-builder"]],
+    // These have entry points for Node.
+    ["node", ["sandbox", "site"]],
+  ])("lets %s layers import only their own platform, pure layers and %j", (platform, exceptions) => {
+    const foreign = Object.values(layers)
+      .filter((layer) => layer.platform === platform)
+      .flatMap(({ imports, development = [] }) => [...imports, ...development])
+      .filter((name) => !["pure", platform].includes(layers[name].platform));
+    expect(new Set(foreign)).toEqual(new Set(exceptions));
   });
 
   test("finds the layer of a file by its folder", () => {
@@ -98,9 +113,4 @@ describe("the table of layers", () => {
     expect(layerOf("apps/site/app/page.tsx")?.name).toBe("site");
     expect(layerOf("tsconfig.base.json")).toBe(null);
   });
-});
-
-test("an exercise may import modules by their public names", async () => {
-  const text = 'import { simulate } from "lightcone/simulation";';
-  expect(await lintText("content/lessons/a/exercises/b/start.ts", text)).toEqual([]);
 });

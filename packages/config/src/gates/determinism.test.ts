@@ -1,34 +1,45 @@
-import { describe, expect, test } from "vitest";
-import { lintText } from "./lint-text.ts";
+import { layers } from "../../layers.mjs";
+import { testLint, type LintCase } from "./lint-cases.ts";
 
-const pure = "packages/simulation/src/broken.ts";
+const randomness = "Let the kernel choose";
+const time = "Use the virtual time";
+const locale = "Compare code units";
+const rounding = "differ between engines";
 
-describe("lint rejects code in a pure package that would make a replay differ", () => {
-  test.each([
-    ["Math.random", "export const x = Math.random();", /Let the kernel choose/],
-    ["a renamed random", "export const { random } = Math;", /Let the kernel choose/],
-    ["new Date", "export const x = new Date();", /Use the virtual time/],
-    ["Date.now", "export const x = Date.now();", /Use the virtual time/],
-    ["globalThis.Date", "export const x = globalThis.Date;", /Use the virtual time/],
-    ["Intl", 'export const x = new Intl.NumberFormat("en");', /Compare code units/],
-    ["localeCompare", 'export const x = "a".localeCompare("b");', /Compare code units/],
-    ["Math.log", "export const x = Math.log(2);", /Its last bit differs between engines/],
-  ])("%s", async (_, text, message) => {
-    const problems = await lintText(pure, `${text}\n`);
-    expect(problems).toEqual([expect.stringMatching(message)]);
-  });
+const kernel = "packages/simulation/src/*.ts";
+const diagram = "packages/diagrams/src/*.ts";
+const serviceExercise = "content/lessons/a/exercises/pay-for-order/*.ts";
 
-  test("also in content, which contains the library for learners", async () => {
-    expect(await lintText("content/broken.ts", "export const x = Math.random();\n")).toHaveLength(1);
-  });
+const inexact =
+  "acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp expm1 hypot log log10 log1p log2 pow sin sinh tan tanh";
 
-  test("a diagram may use Math.sin, because no fingerprint depends on it", async () => {
-    expect(await lintText("packages/diagrams/src/fine.ts", "export const x = Math.sin(1);\n")).toEqual([]);
-  });
+testLint([
+  // Exactly the pure layers have the rules, and their tests do not.
+  ...Object.values(layers).map(({ folder, platform }): LintCase => [
+    `${folder}/src/*.ts`,
+    "Date.now();",
+    platform === "pure" ? time : undefined,
+  ]),
+  ["packages/simulation/src/*.test.ts", "Math.log(Math.random() + Date.now());"],
 
-  test("tests and packages that are not pure may use random numbers and the clock", async () => {
-    const text = "export const x = Math.random() + Date.now();\n";
-    expect(await lintText("packages/simulation/src/fine.test.ts", text)).toEqual([]);
-    expect(await lintText("packages/sandbox/src/fine.ts", text)).toEqual([]);
-  });
-});
+  ...[kernel, diagram, "content/lessons/a/exercises/b/*.ts"].flatMap((path): LintCase[] => [
+    [path, "Math.random();", randomness],
+    [path, "export const { random } = Math;", randomness],
+    [path, "new Date();", time],
+  ]),
+  [serviceExercise, "export const deadline = Date.now() + Math.random();"],
+
+  ...[kernel, diagram, serviceExercise].flatMap((path): LintCase[] => [
+    [path, "globalThis.Date.now();", time],
+    [path, 'new Intl.NumberFormat("en");', locale],
+    [path, '"a".localeCompare("b");', locale],
+    [path, "(1).toLocaleString();", locale],
+  ]),
+
+  // Rounding matters only where a fingerprint depends on it.
+  ...inexact.split(" ").map((name): LintCase => [kernel, `Math.${name}(2);`, rounding]),
+  ["packages/protocols/src/*.ts", "Math.log(2);", rounding],
+  ["packages/protocols/evidence/*.ts", "Math.log(2);", rounding],
+  [kernel, "Math.floor(Math.sqrt(2));"],
+  [diagram, "Math.sin(1);"],
+]);

@@ -1,17 +1,15 @@
-import { expect, test } from "vitest";
-import { lintText } from "./lint-text.ts";
+import { testLint } from "./lint-cases.ts";
 
-const lint = (text: string) => lintText("packages/simulation/src/broken.ts", `${text}\n`);
+const source = "packages/simulation/src/*.ts";
+const joined = "export const [a, b] = [1, 2];";
 
-test.each([
-  ["export const [a, b] = [1, 2];", /one declaration for each variable/],
-  ["export const x = { ...{ a: 1 } };", /List the fields/],
-  ["export const f = (g: () => void) => (g(), 2);", /two statements/],
-])("lint rejects %s", async (text, message) => {
-  expect(await lint(text)).toEqual([expect.stringMatching(message)]);
-});
-
-test("lint accepts the first item of a collection, and two counters of a loop", async () => {
-  const text = "export const [a] = [...new Set([1])];\nfor (let i = 0, j = 9; i < j; i++, j--) continue;";
-  expect(await lint(text)).toEqual([]);
-});
+testLint([
+  [source, joined, "one declaration for each variable"],
+  [source, "export const x = { ...{ a: 1 } };", "List the fields"],
+  [source, "export const f = (g: () => void) => (g(), 2);", "two statements"],
+  [source, "export const [a] = [...new Set([1])];"],
+  [source, "for (let i = 0, j = 9; i < j; i++, j--) continue;"],
+  ["packages/cli/build/*.mjs", joined, "one declaration for each variable"],
+  ["content/lessons/a/exercises/*/solution.ts", joined],
+  ["content/labs/a/stages/*/reference.ts", joined],
+]);

@@ -12,7 +12,7 @@ test("reports a version other than the pinned one, with the reason for the pin",
     json("packages/a/package.json", { dependencies: { typescript: "^7.0.0", "@nx/js": "23.3.0" } }),
   ];
   expect(pinProblems(files)).toEqual([
-    "packages/a/package.json: typescript ^7.0.0, but ^6\\.0\\.\\d+$ is pinned: 7 has no JavaScript API, which Nx and typescript-eslint need",
+    "packages/a/package.json: typescript ^7.0.0, but ^6\\.0\\.\\d+$ is pinned: 7 has no JavaScript API, which Nx and the editors need",
     "packages/a/package.json: @nx/js 23.3.0, but ^23\\.2\\.1$ is pinned: Nx and its plugins must have the same version",
   ]);
 });

@@ -7,7 +7,7 @@ export const pins: readonly { readonly name: RegExp; readonly version: RegExp; r
   {
     name: /^typescript$/,
     version: /^6\.0\.\d+$/,
-    why: "7 has no JavaScript API, which Nx and typescript-eslint need",
+    why: "7 has no JavaScript API, which Nx and the editors need",
   },
   { name: /^(nx|@nx\/.*)$/, version: /^23\.2\.1$/, why: "Nx and its plugins must have the same version" },
   { name: /^next$/, version: /^16\.5\.3$/, why: "tested with this React" },
@@ -16,7 +16,7 @@ export const pins: readonly { readonly name: RegExp; readonly version: RegExp; r
   { name: /^vitest$/, version: /^4\.1\.\d+$/, why: "5 needs Node 22" },
   { name: /^puppeteer-core$/, version: /^24\./, why: "25 needs Node 22" },
   { name: /^zod$/, version: /^4\./, why: "the schemas are written for 4" },
-  { name: /^eslint$/, version: /^9\./, why: "tested with this Nx plugin" },
+  { name: /^oxlint$/, version: /^1\.100\.0$/, why: "its API for plugins may change in any version" },
   { name: /^@types\/node$/, version: /^\^20\./, why: "the types must match the oldest supported Node" },
 ];
 

@@ -14,16 +14,15 @@ const json = (path: string, value: Json): File => ({ path, text: JSON.stringify(
 
 /** A correct workspace with `changes` to some files, by path; null removes a file. */
 function workspace(changes: Record<string, Json | string | null> = {}): File[] {
-  const files = Object.entries(layers).flatMap(([name, { folder, platform, imports }]) => [
+  const files = Object.entries(layers).flatMap(([name, { folder, imports }]) => [
     json(`${folder}/package.json`, {
       name: `@lightcone/${name}`,
       private: true,
       type: "module",
       license: name === "content" ? "CC-BY-4.0" : "MIT",
       exports: { ".": "./src/index.ts" },
-      scripts: { lint: "lint", typecheck: "typecheck", test: "vitest run" },
+      scripts: { lint: "oxlint", typecheck: "typecheck", test: "vitest run" },
       dependencies: Object.fromEntries(imports.map((layer) => [`@lightcone/${layer}`, "*"])),
-      nx: { tags: [`layer:${name}`, `platform:${platform}`] },
     }),
     json(`${folder}/tsconfig.json`, {
       extends: `${folder === "content" ? "../packages" : ".."}/config/tsconfig/pure.json`,
@@ -49,15 +48,15 @@ test("accepts a correct workspace", () => {
 });
 
 describe("projects and layers", () => {
-  test("reports a wrong platform and a dependency that the layers forbid", () => {
+  test("reports a wrong name and a dependency that the layers forbid", () => {
     const files = workspace({
       "packages/notebook/package.json": {
-        nx: { tags: ["layer:notebook", "platform:node"] },
+        name: "notebook",
         dependencies: { "@lightcone/simulation": "*", acorn: "8.0.0" },
       },
     });
     expect(layerProblems(files)).toEqual([
-      'packages/notebook/package.json: nx.tags: "layer:notebook platform:node" should be "layer:notebook platform:pure"',
+      'packages/notebook/package.json: name: "notebook" should be "@lightcone/notebook"',
       'packages/notebook/package.json: forbidden dependencies: "@lightcone/simulation" should be ""',
     ]);
   });
@@ -95,13 +94,13 @@ test("reports a project that does not use the shared configuration", () => {
   });
   files.push(
     { path: "vitest.config.ts", text: "" },
-    { path: "packages/notebook/eslint.config.mjs", text: "" },
+    { path: "packages/notebook/.oxlintrc.json", text: "" },
     { path: "packages/notebook/vitest.config.ts", text: "" },
   );
   expect(presetProblems(files)).toEqual([
-    "packages/notebook/eslint.config.mjs: remove it; the settings at the root serve all projects",
+    "packages/notebook/.oxlintrc.json: remove it; the settings at the root serve all projects",
     "packages/notebook/vitest.config.ts: remove it; the settings at the root serve all projects",
-    'packages/notebook/package.json: the script "lint" must be "lint"',
+    'packages/notebook/package.json: the script "lint" must be "oxlint"',
     'packages/notebook/package.json: no script "typecheck"',
   ]);
 });

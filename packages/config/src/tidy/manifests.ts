@@ -16,7 +16,6 @@ export type Manifest = {
   readonly devDependencies?: Record<string, string>;
   readonly peerDependencies?: Record<string, string>;
   readonly nx?: {
-    readonly tags?: readonly string[];
     readonly targets?: Readonly<Record<string, unknown>>;
   };
 };
@@ -57,7 +56,7 @@ export function layerProblems(files: readonly File[]): string[] {
   ];
 }
 
-function declared(manifest: Manifest, name: string, { folder, platform, imports }: Layer): string[] {
+function declared(manifest: Manifest, name: string, { folder, imports }: Layer): string[] {
   const allowed = ["base", "config", ...imports].map((layer) => `@lightcone/${layer}`);
   const needed = Object.keys(manifest.dependencies ?? {}).filter((dependency) =>
     dependency.startsWith("@lightcone/"),
@@ -67,7 +66,6 @@ function declared(manifest: Manifest, name: string, { folder, platform, imports 
     ["private", manifest.private, true],
     ["type", manifest.type, "module"],
     ["license", manifest.license, name === "content" ? "CC-BY-4.0" : "MIT"],
-    ["nx.tags", manifest.nx?.tags?.join(" "), `layer:${name} platform:${platform}`],
     ["forbidden dependencies", needed.filter((other) => !allowed.includes(other)).join(" "), ""],
   ];
   return expected
@@ -104,12 +102,13 @@ export function entryPointProblems(files: readonly File[]): string[] {
 /** Each project has the scripts of the gates, and no settings of its own, which would hide those of the root. */
 export function presetProblems(files: readonly File[]): string[] {
   const ownSettings = files.filter(
-    ({ path }) => /\/(eslint|vite|vitest)\.config\.\w+$/.test(path) && !path.includes("/fixtures/"),
+    ({ path }) =>
+      /\/(\.oxlintrc|(oxlint|vite|vitest)\.config)\.\w+$/.test(path) && !path.includes("/fixtures/"),
   );
   const scriptProblems = [...manifests(files)].flatMap(([folder, { scripts = {} }]) => {
     if (folder === "" || folder === "packages/config") return [];
     return [
-      ...(scripts["lint"] === "lint" ? [] : [`${folder}/package.json: the script "lint" must be "lint"`]),
+      ...(scripts["lint"] === "oxlint" ? [] : [`${folder}/package.json: the script "lint" must be "oxlint"`]),
       ...(scripts["typecheck"] ? [] : [`${folder}/package.json: no script "typecheck"`]),
     ];
   });

@@ -19,8 +19,8 @@ test("reports a focused test, and a skipped test without a reason", () => {
   ]);
 });
 
-test("reports a lint rule that is disabled without a reason", () => {
-  const off = `// ${"eslint-disable"}-next-line no-restricted-globals`;
+test.each(["eslint", "oxlint"])("reports %s-disable without a reason", (linter) => {
+  const off = `// ${linter}-disable-next-line no-restricted-globals`;
   expect(disabledProblems(file("packages/a/src/a.ts", off, `${off} -- the prelude replaces it`))).toEqual([
     'packages/a/src/a.ts:1: a lint rule is disabled without a reason; add " -- why"',
   ]);

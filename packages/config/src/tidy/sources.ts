@@ -24,9 +24,9 @@ export function skippedProblems(files: readonly File[]): string[] {
 
 /** Each disabled lint rule has a reason. */
 export function disabledProblems(files: readonly File[]): string[] {
-  const suspects = files.filter(({ text }) => text.includes("eslint-disable"));
+  const suspects = files.filter(({ text }) => text.includes("lint-disable"));
   return lines(suspects, /\.(ts|tsx|mjs)$/).flatMap(({ where, line }) =>
-    /\/[/*]\s*eslint-disable/.test(line) && !/ -- \S/.test(line)
+    /\/[/*]\s*(es|ox)lint-disable/.test(line) && !/ -- \S/.test(line)
       ? [`${where}: a lint rule is disabled without a reason; add " -- why"`]
       : [],
   );

@@ -1,5 +1,4 @@
 "use client";
-// eslint-disable-next-line @nx/enforce-module-boundaries -- the server and the browser have a file each, see package.json
 import { StillScene } from "#still";
 import { memo, useContext, useMemo, useRef, useState, type ReactNode } from "react";
 import { useWasServed } from "../../hydration.ts";

@@ -21,6 +21,7 @@ export function writeSuccessor(
   if (added.length === 0) {
     // Most steps add nothing, and V8 compiles these plain loops much better than the nested ones below.
     let i = start + participantCount;
+    // eslint-disable-next-line no-unused-vars -- oxlint misses that the condition uses the value of the assignment
     for (let item = 0; i < end && (item = (item + words[i]!) | 0) !== removed; i++)
       target[written++] = words[i]!;
     if (i + 1 < end) target[written++] = words[i]! + words[i + 1]!;

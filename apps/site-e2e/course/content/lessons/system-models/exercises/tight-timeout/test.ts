@@ -1,4 +1,4 @@
-/* eslint-disable @nx/enforce-module-boundaries -- it imports as an exercise of the real course does, and only cells run it */
+/* eslint-disable lightcone/boundaries -- it imports as an exercise of the real course does, and only cells run it */
 // nx-ignore-next-line
 import { judge, overSeeds } from "@lightcone/checkers/judge";
 // nx-ignore-next-line
