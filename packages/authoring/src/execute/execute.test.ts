@@ -44,6 +44,13 @@ test("chains in one thread do not see what earlier ones have done", async () => 
   expect([afterCell, afterPromise, afterImport]).toEqual([first, first, first]);
 });
 
+test("a cell can use a global that Node loads at its first use", async () => {
+  const cells = requests({ lazy: "new Response().status" });
+  expect(await execute(cells, { ...toy, division: alone })).toMatchObject([
+    { error: null, outputs: [{ text: "200" }] },
+  ]);
+});
+
 describe("cells whose work is divided among threads", () => {
   test(
     "have the same results as in one thread, and exceed their budget at the same event",

@@ -4,6 +4,7 @@ import { reachWork, type Answer, type Library } from "@lightcone/runtime";
 import { summaryToJson, type Summary } from "@lightcone/simulation";
 import type { FullRequest } from "../modules/with-modules.ts";
 import type { FromHelper, ToHelper } from "./messages.ts";
+import { loadLazyGlobals } from "./lazy-globals.ts";
 import { loadEntryPoints } from "./load-entry-points.ts";
 import { loopListenerOf, throttled } from "./progress.ts";
 
@@ -18,8 +19,13 @@ export type Help = {
 /** Rejected promises of the cells must not end the helper. The thread that runs the whole chain reports them. */
 process.on("unhandledRejection", () => {});
 
+/** A thread that only sweeps runs no cell, and starts sooner without them. */
+let hasLoadedGlobals = false;
+
 /** Runs a chain up to its divided work, then computes parts of that work on request, until a message ends it. */
 export async function help({ library: path, request, answers, port }: Help): Promise<void> {
+  if (!hasLoadedGlobals) loadLazyGlobals();
+  hasLoadedGlobals = true;
   const loaded = (await import(pathToFileURL(path).href)) as { library: Library };
   const library = await loadEntryPoints(loaded.library, request);
   const post = (message: FromHelper) => port.postMessage(message);

@@ -2,6 +2,7 @@ import { setImmediate } from "node:timers";
 import { pathToFileURL } from "node:url";
 import { parentPort, workerData } from "node:worker_threads";
 import { attemptChain, inspect, type CellResult, type Library } from "@lightcone/runtime";
+import { loadLazyGlobals } from "./lazy-globals.ts";
 import type { FromThread, ToThread } from "./messages.ts";
 import { openHost } from "./open-host.ts";
 import { loopListenerOf, throttled } from "./progress.ts";
@@ -37,6 +38,7 @@ function withRejection(result: CellResult): CellResult {
   return { ...result, error };
 }
 
+loadLazyGlobals();
 const { library } = (await import(pathToFileURL(workerData as string).href)) as { library?: Library };
 if (library === undefined) throw new Error("it does not export `library`");
 const hostFor = openHost(library);
