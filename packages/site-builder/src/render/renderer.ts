@@ -5,6 +5,7 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { LessonIR } from "@lightcone/lessons";
 import { compiled } from "../folders.ts";
+import { requestPage } from "./request-page.ts";
 
 export type Course = {
   /** Holds `course.json`; this repository's `content` if it is left out. */
@@ -120,13 +121,8 @@ export async function startRenderer({
   const { port } = await answer();
   return {
     async render(path, headers = {}) {
-      // Next needs the name of a browser.
-      const request = fetch(`http://127.0.0.1:${port}${path}`, {
-        headers: { ...headers, "User-Agent": "lightcone" },
-        redirect: "manual",
-      });
-      const response = await Promise.race([ended, request]);
-      const body = Buffer.from(await response.arrayBuffer());
+      const request = requestPage(`http://127.0.0.1:${port}${path}`, headers);
+      const { response, body } = await Promise.race([ended, request]);
       child.send({});
       await answer();
       const { pathname } = new URL(path, "http://host");
