@@ -10,6 +10,7 @@ const introduction = "Writes, checks and publishes courses whose code runs in th
 const helpUsage: readonly Row[] = [
   ["lightcone help", "lists all commands"],
   ["lightcone COMMAND --help", "explains one command"],
+  ["lightcone --version", "prints the version"],
 ];
 const courseOption: Row = ["--course NAME", "only this course of a site with several courses"];
 export const usualStatuses =

@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { dataTypes as namedModels } from "./commands/check-history.ts";
 import { helpFor } from "./help.ts";
 import { levelNames as namedLevels, workloadNames as namedWorkloads } from "./histories/workload-options.ts";
+import manifest from "../package.json" with { type: "json" };
 import { courseIn } from "../test/built.ts";
 import { checkLesson, createTypeCheck } from "@lightcone/authoring/check";
 import { formatProblem } from "@lightcone/authoring/course";
@@ -26,6 +27,10 @@ describe("the command", () => {
       status: 0,
       printed: lines(helpFor("reproduce")),
     });
+  });
+
+  test("prints its version, also outside a course", async () => {
+    expect(await courseIn(tmpdir(), ["--version"])).toEqual({ status: 0, printed: [manifest.version] });
   });
 
   test("lists all models and levels of histories in its help", () => {

@@ -13,6 +13,10 @@ Run \`yarn config set nodeLinker node-modules\` and \`yarn install\`, and try ag
  */
 export async function main(args: readonly string[], given: Partial<MainOptions> = {}): Promise<number> {
   const { cwd = process.cwd(), print = (text: string) => void process.stdout.write(text) } = given;
+  if (args[0] === "--version") {
+    print(`${installation.version}\n`);
+    return 0;
+  }
   const read = readCommand(args);
   if ("text" in read) {
     print(read.text);
