@@ -29,8 +29,7 @@ export default defineConfig<object, EngineOptions>({
   workers: 2,
   fullyParallel: true,
   forbidOnly: true,
-  // The summary of `npm test` reads the report.
-  reporter: target ? [["dot"], ["json", { outputFile: `test-results/${target}.json` }]] : "list",
+  reporter: "list",
   outputDir: `test-results/${target ?? "files"}`,
   projects: [
     // The site with the test course in `course/`.

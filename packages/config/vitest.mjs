@@ -2,7 +2,9 @@ import { createRequire } from "node:module";
 import { dirname, join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defineConfig, mergeConfig } from "vitest/config";
+import { hasGit } from "./bin/git.mjs";
 import { corePackages } from "./layers.mjs";
+import { testFiles, testProjects } from "./test-projects.mjs";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
 const { resolve } = createRequire(here("../simulation/package.json"));
@@ -10,14 +12,12 @@ const isDeep = Boolean(process.env["LIGHTCONE_DEEP"]);
 /** Set if Nx runs the tests. */
 const target = process.env["NX_TASK_TARGET_TARGET"];
 
-/** Any folder, because a test file that the pattern missed would never run. */
-const testFiles = "**/*.test.{ts,tsx}";
-
-/** The options of a whole run. Under Nx, it prints only failures, and writes a report for the summary of `npm test`. */
+/** The options of a whole run. */
 const ofRun = {
-  reporters: [...(target ? ["minimal", "json"] : ["default"]), here("./src/covered-reporter.ts")],
+  reporters: ["default", here("./src/covered-reporter.ts")],
+  slowTestThreshold: 10_000, // the reporter gives every slower test a line
   ...(target && {
-    outputFile: `test-results/${target}.json`,
+    silent: /** @type {const} */ ("passed-only"),
     maxWorkers: "100%", // the default leaves one of two cores idle
   }),
 };
@@ -32,6 +32,7 @@ const shared = defineConfig({
     exclude: ["**/{node_modules,fixtures,out,dist,.next}/**"],
     tags: [
       { name: "deep", description: "Runs only in the full test.", ...(!isDeep && { skip: true }) },
+      { name: "git", description: "Starts Git, but needs no clone.", ...(!hasGit() && { skip: true }) },
       {
         name: "posix",
         description: "Needs what Windows lacks, such as signals or symbolic links.",
@@ -65,18 +66,14 @@ const computing =
       })
     : shared;
 
-const core = `packages/{${corePackages.join()}}`;
-
 /** All tests of the workspace. A project for each package would compile and load the simulator twenty times. */
 const workspace = defineConfig({
   test: {
     ...ofRun,
-    projects: [
-      { ...computing, test: { ...computing.test, name: "core", include: [`${core}/${testFiles}`] } },
-      mergeConfig(shared, {
-        test: { name: "platform", exclude: [`${core}/**`] },
-      }),
-    ],
+    projects: testProjects.map(({ name, include, exclude }) => {
+      const settings = mergeConfig(name === "core" ? computing : shared, { test: { name, exclude } });
+      return { ...settings, test: { ...settings["test"], include } };
+    }),
   },
 });
 

@@ -71,7 +71,7 @@ test("work that changes between rounds fails, and so does an exception", { tags:
   await expect(measure("broken")).rejects.toThrow(/"broken" \(now\) failed.*SyntaxError/s);
 });
 
-test("a missing commit and a missing git are explained", () => {
+test("a missing commit and a missing git are explained", { tags: "git" }, () => {
   const repository = repositoryWith("");
   expect(checkOut("v9", repository)).toContain('does not find the commit "v9"');
   vi.stubEnv("PATH", repository);

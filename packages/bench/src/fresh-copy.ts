@@ -1,4 +1,5 @@
 /** A copy of a checkout that looks like a fresh clone after the installation. */
+import { requireGit } from "@lightcone/config/git";
 import { execFileSync } from "node:child_process";
 import { constants, existsSync } from "node:fs";
 import { copyFile, cp, link, mkdir, mkdtemp, readdir, readlink, rm, symlink } from "node:fs/promises";
@@ -29,6 +30,7 @@ export const plainEnvironment = (): NodeJS.ProcessEnv =>
 
 /** The files of the working tree that git does not ignore. */
 function sourceFiles(): string[] {
+  requireGit("This benchmark");
   const args = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
   const paths = execFileSync("git", args, { cwd: workspace, encoding: "utf8", maxBuffer: Infinity }).split(
     "\0",

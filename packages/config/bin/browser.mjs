@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Runs before `npm test`: finds or installs Chromium, or prints how to install it.
+// Runs before the browser tests: finds or installs Chromium, or prints how to install it.
 import { spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
@@ -37,7 +37,7 @@ try {
         "The browser tests need Chromium, which was not found and could not be installed. Use one of these:",
         "  Debian, Ubuntu     sudo apt-get install -y --no-install-recommends chromium-headless-shell",
         "  macOS, Windows     npx playwright install chromium",
-        "  anywhere           CHROMIUM_PATH=/path/to/chrome npm test",
+        "  anywhere           CHROMIUM_PATH=/path/to/chrome npm run test:e2e",
       ].join("\n"),
     );
 } catch (error) {

@@ -3,6 +3,7 @@
  * Packs the package, installs it in empty folders outside of this repository, and uses it there. The README lists the parts and options.
  * `dist` must be up to date: `npx nx run @lightcone/release:prove` does both.
  */
+import { requireGit } from "@lightcone/config/git";
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -37,6 +38,7 @@ const { values, positionals } = parseArgs({
   options: { nginx: { type: "string" }, keep: { type: "boolean" } },
   allowPositionals: true,
 });
+requireGit("The proof of the package");
 const place = realpathSync(mkdtempSync(join(tmpdir(), "lightcone-")));
 process.once("exit", () => {
   if (values.keep) console.log(`The files are in ${place}.`);
@@ -130,7 +132,7 @@ const parts = {
     await step("this course is built like any other", async () => {
       cpSync(made.course, terminal.path("own"), { recursive: true });
       await terminal.run("cd own");
-      await terminal.run("npx --no lightcone check --lesson system-models"); // `npm test` checks all lessons
+      await terminal.run("npx --no lightcone check --lesson system-models"); // `npm run test:course` checks all lessons
       await terminal.run("npx --no lightcone build");
       await withHost({ ...cloudflare, folder: terminal.path("out") }, (origin) => read(`${origin}/`));
       rmSync(terminal.path(), { recursive: true });

@@ -54,13 +54,16 @@ test("the sheets get different answers, and a drill that fails its check gets a 
   expect(text).toMatch(/have mistakes.*\n {2}sums\/double/);
 });
 
-test("neither Git nor a link in a lesson publishes an exam", async () => {
+test("Git ignores an exam", { tags: "git" }, async () => {
   await lightcone("exam 1.1=1 --out final");
   const git = (...args) =>
     execFileSync("git", args, { cwd: folder, encoding: "utf8", env: { PATH: process.env.PATH } });
   git("init", "--quiet");
   expect(git("status", "--short", "--ignored", "final")).toBe("!! final/\n");
+});
 
+test("a link in a lesson does not publish an exam", async () => {
+  await lightcone("exam 1.1=1 --out final");
   const lesson = read("sums/lesson.mdx");
   onTestFinished(() => write("sums/lesson.mdx", lesson));
   write("sums/lesson.mdx", `${lesson}\n[Key](../final/key.html) and [seed](../final/exam-seed.txt)\n`);

@@ -11,10 +11,10 @@ export type Figure = {
   readonly shown: { readonly type: ViewKind | "execution" | "runs" | "sketch"; readonly data: unknown };
 };
 
-const content = join(import.meta.dirname, "../../../../content");
+const courseFile = join(import.meta.dirname, "../../../../content/course.json");
 const read = (file: string) => JSON.parse(readFileSync(file, "utf8"));
 
-const { opening, parts } = read(join(content, "course.json"));
+const { opening, parts } = read(courseFile);
 const lessons: { slug: string; path: string }[] = [opening, ...parts.flatMap((part) => part.lessons)];
 
 export const slugs = lessons.map(({ slug }) => slug);
@@ -22,7 +22,7 @@ export const slugs = lessons.map(({ slug }) => slug);
 export function figuresOf(slug: string): Figure[] {
   const lesson = lessons.find((one) => one.slug === slug);
   if (lesson === undefined) throw new Error(`The course has no lesson "${slug}".`);
-  const folder = join(content, dirname(lesson.path), "recorded");
+  const folder = join(dirname(courseFile), dirname(lesson.path), "recorded");
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) =>
     file.endsWith(".json"),
   );

@@ -2,8 +2,10 @@
 import { execFileSync } from "node:child_process";
 import { join, posix } from "node:path";
 import { expect, test } from "vitest";
-import { corePackages, layerOf } from "../../layers.mjs";
+import { layerOf } from "../../layers.mjs";
+import { testProjects } from "../../test-projects.mjs";
 import { root } from "../root.ts";
+import { full, quick } from "../test-run/parts.ts";
 import { traceModules } from "./used-files.ts";
 
 type Task = { id: string; command: string; folder: string; files: string[]; runtime: string[] };
@@ -29,9 +31,17 @@ const matching = (pattern: RegExp) =>
 const sources = (pattern: RegExp) => matching(pattern).filter((path) => !/\.test(-d)?\./.test(path));
 const testsIn = (folder: string) => matching(new RegExp(`^${folder}/.*\\.(test|spec)\\.tsx?$`));
 
+const isAmong = (path: string, patterns: string[]) =>
+  patterns.some((pattern) => posix.matchesGlob(path, pattern));
+const testsOfProjects = testProjects.map(({ name, include, exclude }) => [
+  `lightcone:test-${name}`,
+  matching(/\.test\./).filter((path) => isAmong(path, include) && !isAmong(path, exclude)),
+]);
+
 /** The modules that a task gives to a tool, which neither its command nor an import shows. */
 const givenToTools: Record<string, string[]> = {
-  "lightcone:test-core": corePackages.flatMap((name) => testsIn(`packages/${name}`)),
+  ...Object.fromEntries(testsOfProjects),
+  "lightcone:lint": ["packages/config/lint/plugin.mjs"],
   "@lightcone/site:build": [lightcone],
   "@lightcone/site:build-under-course": [lightcone],
   "@lightcone/site-e2e:sites": [lightcone],
@@ -104,3 +114,26 @@ test("a changed protocol or lesson compiles no page", () => {
   const { files: hashed } = taskNamed("@lightcone/site:compile");
   expect(hashed.filter((path) => /^(content|packages\/protocols\/src)\//.test(path))).toEqual([]);
 });
+
+test.each([
+  ["docs/grading.md", ["format", "site", "test-manual", "test-repository"]],
+  [
+    "content/lessons/06-consistency/01-cap/lesson.mdx",
+    ["claims", "format", "lessons", "main-lessons", "site", "test-content", "test-repository"],
+  ],
+])("a corrected word in %s reruns only what reads it", (path, readers) => {
+  const targets = new Set(quick.parts.flatMap((part) => part.targets));
+  const rerun = cached.filter((task) => task.files.includes(path)).map(({ id }) => id.split(":")[1]);
+  expect(rerun.filter((target) => targets.has(target)).sort()).toEqual(readers);
+});
+
+// A mistyped name is no error for Nx, but it would test nothing.
+test.each([...quick.parts, ...full.parts])(
+  "the part $name names only existing tasks",
+  ({ projects, targets }) => {
+    const exists = (project, target) =>
+      taskNamed(`${project}:${target}`) ?? taskNamed(`@lightcone/${project}:${target}`);
+    expect(targets.filter((target) => !projects.some((project) => exists(project, target)))).toEqual([]);
+    expect(projects.filter((project) => !targets.some((target) => exists(project, target)))).toEqual([]);
+  },
+);

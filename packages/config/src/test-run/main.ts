@@ -1,40 +1,61 @@
-/** `npm test` and, with `--full`, `npm run test:full`. Other arguments name the parts to run. */
+/** Runs the parts that the arguments name, or the default ones. With `--full`, they are those of `npm run test:full`. */
+import { spawnSync } from "node:child_process";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { requireGit } from "../../bin/git.mjs";
 import { root } from "../root.ts";
-import { full, quick, type Part } from "./parts.ts";
-import { runPart, type PartResult } from "./run-part.ts";
-import { announcement, duration, estimate, summary, usage } from "./summary.ts";
+import { full, quick, type Part, type Suite } from "./parts.ts";
 
 const args = process.argv.slice(2);
 const suite = args.includes("--full") ? full : quick;
-const names = args.filter((arg) => arg !== "--full");
+const named = args.filter((arg) => arg !== "--full");
+const names = named.length > 0 ? named : suite.defaults;
 const unknown = names.find((name) => !suite.parts.some((part) => part.name === name));
 
 if (unknown === "--help" || unknown === "-h") console.log(usage(suite));
 else if (unknown !== undefined) {
   console.error(`There is no part "${unknown}". ${usage(suite)}`);
   process.exitCode = 2;
-} else await run(suite.parts.filter(({ name }) => names.length === 0 || names.includes(name)));
+} else runParts(suite.parts.filter(({ name }) => names.includes(name)));
 
-async function run(parts: readonly Part[]): Promise<void> {
+function runParts(parts: readonly Part[]): void {
   if (suite.isDeep) process.env["LIGHTCONE_DEEP"] = "1";
   else delete process.env["LIGHTCONE_DEEP"];
-  console.log(announcement(parts));
-  const results: PartResult[] = [];
-  for (const [place, part] of parts.entries()) {
-    console.log(`\n[${place + 1}/${parts.length}] ${part.name}: ${part.covers} (${estimate(part.seconds)})`);
-    const timer = showTime(part);
-    results.push(await runPart(root, part, console.log).finally(() => clearInterval(timer)));
+
+  const withGit = parts.find(({ needsGit }) => needsGit);
+  if (withGit) requireGit(`The check "${withGit.name}"`);
+  const needsBrowser = parts.some((part) => part.needsBrowser);
+  if (needsBrowser && !runNode([join(root, "packages/config/bin/browser.mjs")])) process.exit(1);
+
+  const summary: string[] = [];
+  for (const [index, part] of parts.entries()) {
+    console.log(`\n[${index + 1}/${parts.length}] ${part.name}: ${part.covers}`);
+    const startMs = performance.now();
+    const hasPassed = runTargets(part);
+    const result = `${part.name} (${Math.round((performance.now() - startMs) / 1000)} s)`;
+    summary.push(hasPassed ? `✓ ${result}` : `✗ ${result}. To repeat it: ${suite.command} -- ${part.name}`);
+    if (!hasPassed) process.exitCode = 1;
   }
-  console.log(`\n${summary(suite, results)}`);
-  if (results.some(({ failed }) => failed.length > 0)) process.exitCode = 1;
+  console.log(summary.join("\n"));
 }
 
-/** A long task prints nothing until it ends, so this shows that the part still runs. */
-function showTime({ name }: Part): NodeJS.Timeout {
-  const everySeconds = suite.isDeep ? 60 : 30;
-  let seconds = 0;
-  return setInterval(() => {
-    seconds += everySeconds;
-    console.log(`…  ${name} has run for ${duration(seconds)}`);
-  }, everySeconds * 1000);
+function runTargets({ projects, targets, isSerial }: Part): boolean {
+  const nx = createRequire(import.meta.url).resolve("nx/bin/nx.js");
+  const options = ["--output-style=stream-without-prefixes", ...(isSerial ? ["--parallel=1"] : [])];
+  return runNode([nx, "run-many", "-p", ...projects, "-t", ...targets, ...options]);
+}
+
+function runNode(nodeArgs: readonly string[]): boolean {
+  const { status, signal } = spawnSync(process.execPath, nodeArgs, { cwd: root, stdio: "inherit" });
+  // In a terminal, Nx may read Ctrl+C as a key, so that this process gets no signal.
+  if (signal === "SIGINT" || status === 130) process.exit(130);
+  return status === 0;
+}
+
+function usage({ command, parts, defaults }: Suite): string {
+  return [
+    `\`${command}\` runs the parts with a star, and \`${command} -- PART...\` those that you name:`,
+    ...parts.map(({ name, covers }) => `${defaults.includes(name) ? "*" : " "} ${name.padEnd(11)}${covers}`),
+    "To run the tests of one package or file, write `npx vitest run PATH`.",
+  ].join("\n");
 }

@@ -44,25 +44,29 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const changedLines = (change: string | null) => change?.split("\n").filter((line) => /^[-+][^-+]/.test(line));
 
-test("the gate shows a removed export, an added one, a lost value and a field that only a signature reaches", () => {
-  const broken = report({
-    "ring.d.ts": `${sources["ring.d.ts"]}\nexport declare const most: 9;`,
-    "options.d.ts": sources["options.d.ts"].replace("delayMs: number", "delayMs?: string"),
-    "star.d.ts": `export type { Ring } from "./ring.js";`,
-  });
-  const change = changeOf(checkedIn, broken);
-  expect(changedLines(change)).toEqual([
-    "+export const ring.most: 9;",
-    "-    delayMs: number;",
-    "+    delayMs?: string;",
-    "-export star.Ring = ring.Ring;",
-    "-export type star.State = {",
-    "-    hub: ring.State;",
-    "-};",
-    "+export (only as a type) star.Ring = ring.Ring;",
-  ]);
-  expect(change).toContain("npm run api");
-});
+test(
+  "the gate shows a removed export, an added one, a lost value and a field that only a signature reaches",
+  { tags: "git" },
+  () => {
+    const broken = report({
+      "ring.d.ts": `${sources["ring.d.ts"]}\nexport declare const most: 9;`,
+      "options.d.ts": sources["options.d.ts"].replace("delayMs: number", "delayMs?: string"),
+      "star.d.ts": `export type { Ring } from "./ring.js";`,
+    });
+    const change = changeOf(checkedIn, broken);
+    expect(changedLines(change)).toEqual([
+      "+export const ring.most: 9;",
+      "-    delayMs: number;",
+      "+    delayMs?: string;",
+      "-export star.Ring = ring.Ring;",
+      "-export type star.State = {",
+      "-    hub: ring.State;",
+      "-};",
+      "+export (only as a type) star.Ring = ring.Ring;",
+    ]);
+    expect(change).toContain("npm run api");
+  },
+);
 
 test("moves, comments and the order of exports do not change the report", { tags: "deep" }, () => {
   const moved = report({
