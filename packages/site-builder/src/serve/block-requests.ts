@@ -1,6 +1,7 @@
 /** Receives the requests with which an author's page reads and saves code. Nobody else may send them. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { BlockAnswer } from "@lightcone/lessons/blocks";
+import { isFromOwnMachine } from "./own-machine.ts";
 
 /** Gets the JSON of a request, which may be anything. */
 export type AnswerBlock = (request: unknown) => Promise<BlockAnswer>;
@@ -34,26 +35,12 @@ export async function receiveBlockRequest(
   send(statuses[answered.kind], answered);
 }
 
-/**
- * The peer and the forwarding headers exclude other machines, also through a tunnel. The host excludes a site whose name leads to
- * this machine. The origin excludes all other sites, other ports, and the sandbox, whose origin is "null".
- */
-function isFromOwnPage({ headers, socket }: IncomingMessage): boolean {
-  const { host, origin, referer, "sec-fetch-site": site = "same-origin" } = headers;
-  const ownHosts = ["localhost", "127.0.0.1"].map(
-    (name) => new URL(`http://${name}:${socket.localPort}`).host,
-  );
-  const isForwarded = Object.keys(headers).some((name) => /^(?:forwarded|via|x-forwarded-.*)$/.test(name));
+/** The origin excludes all other sites, other ports, and the sandbox, whose origin is "null". */
+function isFromOwnPage(request: IncomingMessage): boolean {
+  const { host, origin, referer, "sec-fetch-site": site = "same-origin" } = request.headers;
   // A browser may be set to send no referrer.
   const isFromLesson = referer === undefined || (URL.canParse(referer) && maySave(new URL(referer).pathname));
-  return (
-    socket.remoteAddress === "127.0.0.1" &&
-    !isForwarded &&
-    ownHosts.some((own) => own === host) &&
-    origin === `http://${host}` &&
-    site === "same-origin" &&
-    isFromLesson
-  );
+  return isFromOwnMachine(request) && origin === `http://${host}` && site === "same-origin" && isFromLesson;
 }
 
 /** Null if the body is incomplete, or is not JSON. */

@@ -2,6 +2,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { CourseList } from "@lightcone/lessons/load";
 import { frontPage } from "../html/front-page.ts";
 import { startServer, type Served } from "./local-server.ts";
+import { isFromOwnMachine } from "./own-machine.ts";
 
 type Options = {
   readonly port: number;
@@ -13,14 +14,18 @@ type Options = {
 
 /** Serves the front page of several courses while their author writes. Each course has a server of its own, to which its address leads. */
 export function serveFront({ port, read, open }: Options): Promise<Served> {
-  async function answer({ url = "/" }: IncomingMessage, response: ServerResponse) {
-    const { pathname, search } = new URL(url, "http://host");
+  async function answer(request: IncomingMessage, response: ServerResponse) {
+    const { pathname, search } = new URL(request.url ?? "/", "http://host");
     const [, first = "", ...rest] = pathname.split("/");
     const list = await read();
     if (list.courses.some(({ name }) => name === first))
       return response.writeHead(307, { Location: (await open(first)) + rest.join("/") + search }).end();
+    // Without this header, the course's server would take a guest for the author.
+    const headers = isFromOwnMachine(request) ? {} : { Via: "1.1 lightcone" };
     // The first course also has the styles and fonts of the front page.
-    const found = await fetch((await open(list.courses[0]?.name ?? "")) + pathname.slice(1) + search);
+    const found = await fetch((await open(list.courses[0]?.name ?? "")) + pathname.slice(1) + search, {
+      headers,
+    });
     const body = Buffer.from(await found.arrayBuffer());
     if (pathname !== "/")
       return response
