@@ -17,6 +17,8 @@ const common = [
   '```ts cell id=drift title="A day"\n6 * 7\n```',
   "That is a lot.\n\n![A dial](dial.svg)",
   '## Nothing\n\n<div data-slide="skip">\n\nBring a pencil.\n\n</div>',
+  '<aside class="notes">\n\n### A hush-hush heading\n\n![A clock](hush-hush.svg)\n\n</aside>',
+  '<div data-slide="Notizen">\n\nSee the hush-hush <Cite id="hush-hush" />.\n\n</div>',
   "## End\n\nGoodbye.\n\n[^a]: A hush-hush footnote.",
 ];
 const inMdx = [
@@ -35,7 +37,7 @@ const files = {
   "bibliography.json": JSON.stringify({
     "hush-hush": { authors: ["The lecturer"], title: "A hush-hush draft", venue: "Unpublished", year: 2020 },
   }),
-  "lesson.md": common.join("\n\n"),
+  "lesson.md": [...common, "<Notes>A hush-hush joke.</Notes>"].join("\n\n"),
   "lesson.mdx": [...common, ...inMdx].join("\n\n"),
   "first.mdx": `A shared part.\n\n${notes("A hush-hush aside.")}`,
   "second.md": `Another one.\n\n${notes("A hush-hush remark.")}`,

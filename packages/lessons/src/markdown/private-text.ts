@@ -31,7 +31,7 @@ export function without(text: string, ranges: Replacement[], replace = lineBreak
 }
 
 /** A split comment begins in one block of Markdown and ends in another, for example after a blank line in `<details>`. */
-const commentsIn = (tree: Tree, text: string) =>
+export const commentsIn = (tree: Tree, text: string) =>
   rangesOf(tree, ({ type }) => type === "html").flatMap((block) =>
     [...text.slice(block.start, block.end).matchAll(comments)].map(({ 0: comment, index }) => {
       const start = block.start + index;

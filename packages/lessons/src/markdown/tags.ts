@@ -91,3 +91,15 @@ export function escapeUnknownTags(tree: Tree, text: string, warn: Warn): void {
 
 /** Replaces a text without moving the lines after it. */
 export const lineBreaksOf = (text: string): string => text.replace(/[^\n]/g, "");
+
+export function beginsLine(text: string, at: number): boolean {
+  const blanks = /(?<=^[ \t]*)/my;
+  blanks.lastIndex = at;
+  return blanks.test(text);
+}
+
+export function endsLine(text: string, at: number): boolean {
+  const blanks = /[ \t]*$/my;
+  blanks.lastIndex = at;
+  return blanks.test(text);
+}

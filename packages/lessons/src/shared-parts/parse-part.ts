@@ -36,7 +36,7 @@ export function parsePart(
   const published = withoutPrivateNotes(normal, file);
   if (!published.ok) return refuse(...published.problems);
   problems.push(...published.value.warnings.map(asError));
-  const { rest, isDraft } = readNoteHead(keepsPrivateNotes ? normal : published.value.text);
+  const { rest, isDraft } = readNoteHead(keepsPrivateNotes ? published.value.preview : published.value.text);
   if (isDraft) return refuse({ file, line: 1, column: 1, ...draft });
   try {
     const part = /\.mdx$/i.test(file)

@@ -13,14 +13,17 @@ const attributes = /\s([\w-]+)(?:\s*=\s*("[^"]*"|'[^']*'|\{[^{}]*\}|\S*))?/g;
 
 export function* attributesIn(text: string): Generator<Attribute> {
   for (const { 0: whole, 1: tag = "", index: start } of text.matchAll(tags))
-    for (const { 0: written, 1: name = "", 2: value, index } of whole.matchAll(attributes))
-      yield {
-        at: start + index + 1,
-        tag: tag.toLowerCase(),
-        name,
-        value: value === undefined ? null : unquoted(value),
-        written: written.slice(1),
-      };
+    for (const attribute of attributesOf(whole))
+      yield { ...attribute, at: start + attribute.at, tag: tag.toLowerCase() };
 }
+
+/** The attributes of one tag, without its closing bracket. */
+export const attributesOf = (tag: string): Omit<Attribute, "tag">[] =>
+  [...tag.matchAll(attributes)].map(({ 0: written, 1: name = "", 2: value, index }) => ({
+    at: index + 1,
+    name,
+    value: value === undefined ? null : unquoted(value),
+    written: written.slice(1),
+  }));
 
 export const unquoted = (value: string): string => value.replace(/^[{"'`]+|[}"'`]{1,2}$/g, "");

@@ -64,8 +64,12 @@ export function parseLesson(text: string, source: LessonSource): LessonReading {
   const normal = text.replace(/^\uFEFF+/, "").replace(/\r\n?/g, "\n");
   const published = withoutPrivateNotes(normal, source.file);
   if (!published.ok) return published;
-  const reading = parseEitherFormat(source.keepsPrivateNotes ? normal : published.value.text, source);
-  if (!reading.ok) return reading;
+  const reading = parseEitherFormat(
+    source.keepsPrivateNotes ? published.value.preview : published.value.text,
+    source,
+  );
+  // Omitted text may be the cause of an error, such as a link to one of its headings.
+  if (!reading.ok) return { ok: false, problems: [...reading.problems, ...published.value.warnings] };
   const lesson = withLabels(reading.lesson);
   const warnings = inFileOrder([...published.value.warnings, ...(lesson.warnings ?? [])]);
   return { ok: true, lesson: warnings.length > 0 ? { ...lesson, warnings } : lesson };

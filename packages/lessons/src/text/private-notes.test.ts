@@ -45,20 +45,20 @@ describe.each(["md", "mdx"])("private notes in .%s", (ending) => {
     expect(lesson(text).body).toMatch(/Shared[^]*Example/);
   });
 
-  test.each(["wide", "none", "2", "notation"])("the value %s is only a warning", (value) => {
+  test.each(["wide", "none", "2", "notation"])("the value %s omits its text, with a warning", (value) => {
     const { body, warnings } = lesson(
-      `<div data-slide="${value}">\n\nShown\n\n</div>\n\n<div data-slide="b"></div>`,
+      `<div data-slide="${value}">\n\nDoubtful\n\n</div>\n\n<div data-slide="b"></div>`,
     );
-    expect(body).toContain("Shown");
+    expect(body).not.toContain("Doubtful");
     expect(warnings).toMatchObject([
-      { line: 6, column: 6, severity: "warning", message: expect.stringContaining(value) },
-      { line: 12, column: 6 },
+      { line: 6, column: 1, severity: "warning", message: expect.stringContaining(value) },
+      { line: 12, column: 1 },
     ]);
   });
 
   test.each([
     '<div class="notes">x</div>',
-    '<aside className="small notes">x</aside>',
+    '<section className="small notes">x</section>',
     '<div className={"speaker-notes"}>x</div>',
     '<section data-notes="Say it">x</section>',
     '<div data-type="notes">x</div>',

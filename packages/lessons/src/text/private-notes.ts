@@ -6,13 +6,21 @@ import { visit } from "unist-util-visit";
 import { asWarning, type Loaded } from "../diagnostics/problem.ts";
 import { sizeProblem, tooDeep } from "../markdown/limits.ts";
 import { readNoteHead } from "../markdown/note-head.ts";
-import { type Range, rangeOf, rangesOf, without } from "../markdown/private-text.ts";
+import { commentsIn, type Range, rangeOf, rangesOf, without } from "../markdown/private-text.ts";
 import { parseGitHubMarkdown } from "../markdown/syntax.ts";
+import { beginsLine, endsLine } from "../markdown/tags.ts";
+import { findDoubtfulNotes, mayHaveDoubtfulNotes } from "./doubtful-notes.ts";
 import type { LessonProblem } from "./ir.ts";
 import { mayHaveMarks, type Mistake, readSlideMarks } from "./slide-marks.ts";
 import { parseTree, type Tree, type TreeNode } from "./tree.ts";
+import { elementsInHtml, elementsInMdx } from "./written-elements.ts";
 
-type Published = { readonly text: string; readonly warnings: readonly LessonProblem[] };
+type Published = {
+  readonly text: string;
+  /** The text for the author, which lacks only the doubtful notes. */
+  readonly preview: string;
+  readonly warnings: readonly LessonProblem[];
+};
 
 /** Notes can cite and draw. Everything else has code or saved work, which the build would lack. */
 const allowed = ["Cite", "Term", "Claim", "Figure"];
@@ -22,7 +30,8 @@ const ownLines =
 
 /** The text of a file without its private notes. The other lines keep their numbers. */
 export function withoutPrivateNotes(text: string, file: string): Loaded<Published> {
-  if (!mayHaveMarks(text)) return { ok: true, value: { text, warnings: [] } };
+  if (!mayHaveMarks(text) && !mayHaveDoubtfulNotes(text))
+    return { ok: true, value: { text, preview: text, warnings: [] } };
   const tooLarge = sizeProblem(text);
   if (tooLarge !== null) return { ok: false, problems: [{ file, ...tooLarge }] };
   try {
@@ -42,12 +51,17 @@ function removeNotes(text: string, file: string): Loaded<Published> {
   const prose = without(
     rest,
     rangesOf(tree, (node) => isQuoted(node, rest)),
-    (part) => part.replace(/./g, " "),
+    blank,
   );
   const { openings, mistakes, warnings } = readSlideMarks(prose, isMdx);
   const notes = findNotes(prose, openings, isMdx, mistakes);
   const isPrivate = within(notes);
-  const definitions = privateDefinitions(tree, isPrivate, mistakes);
+  const elements = isMdx
+    ? elementsInMdx(tree, prose)
+    : elementsInHtml(without(prose, commentsIn(tree, rest), blank));
+  const doubtful = findDoubtfulNotes(elements, { prose, isMdx, isPrivate });
+  const isOmitted = within(doubtful.omitted);
+  const definitions = privateDefinitions(tree, (at) => isPrivate(at) || isOmitted(at), mistakes);
   visit(tree, "code", (node) => {
     const at = rangeOf(node).start;
     if (isPrivate(at) && /(?:^|\s)cell\b/.test(`${node.lang} ${node.meta}`))
@@ -58,35 +72,43 @@ function removeNotes(text: string, file: string): Loaded<Published> {
     )
       mistakes.push({ at, message: "this mark is indented, so it is shown as code", hint: ownLines });
   });
-  if (mistakes.length > 0) {
-    const first = mistakes.reduce((earliest, each) => (each.at < earliest.at ? each : earliest));
-    return { ok: false, problems: placed([first], rest, file) };
-  }
+  const [first] = placed(mistakes.length > 0 ? mistakes : doubtful.mistakes, rest, file);
+  if (first !== undefined) return { ok: false, problems: [first] };
   // Without the notes, the parser would no longer see a mistake in them.
   if (problem !== null && notes.length > 0) return { ok: false, problems: [problem] };
   const shift = text.length - rest.length;
-  const ranges = [...notes, ...definitions].map(({ start, end }) => ({
-    start: start + shift,
-    end: end + shift,
-  }));
+  const textWithout = (ranges: readonly Range[]) =>
+    without(
+      text,
+      ranges.map((range) => ({ ...range, start: range.start + shift, end: range.end + shift })),
+    );
+  const allWarnings = [...warnings.filter(({ at }) => !isOmitted(at)), ...doubtful.warnings];
   return {
     ok: true,
-    value: { text: without(text, ranges), warnings: placed(warnings, rest, file).map(asWarning) },
+    value: {
+      text: textWithout([...notes, ...doubtful.omitted, ...definitions]),
+      preview: textWithout(doubtful.omitted),
+      warnings: placed(allWarnings, rest, file).map(asWarning),
+    },
   };
 }
 
-/** The mistakes must be in the order of the text. */
+const blank = (text: string): string => text.replace(/./g, " ");
+
+/** The mistakes with their lines and columns, in the order of the text. */
 function placed(mistakes: readonly Mistake[], text: string, file: string): LessonProblem[] {
   const lines = text.split("\n");
   let line = 1;
   let lineStart = 0;
-  return mistakes.map(({ at, ...words }) => {
-    while (lineStart + lines[line - 1]!.length < at) {
-      lineStart += lines[line - 1]!.length + 1;
-      line++;
-    }
-    return { file, line, column: at - lineStart + 1, ...words };
-  });
+  return mistakes
+    .toSorted((a, b) => a.at - b.at)
+    .map(({ at, ...words }) => {
+      while (lineStart + lines[line - 1]!.length < at) {
+        lineStart += lines[line - 1]!.length + 1;
+        line++;
+      }
+      return { file, line, column: at - lineStart + 1, ...words };
+    });
 }
 
 /** Code and comments may mention a mark. */
@@ -132,18 +154,6 @@ function findNotes(prose: string, openings: Set<number>, isMdx: boolean, mistake
   return notes;
 }
 
-function beginsLine(text: string, at: number): boolean {
-  const blanks = /(?<=^[ \t]*)/my;
-  blanks.lastIndex = at;
-  return blanks.test(text);
-}
-
-function endsLine(text: string, at: number): boolean {
-  const blanks = /[ \t]*$/my;
-  blanks.lastIndex = at;
-  return blanks.test(text);
-}
-
 /** A test for offsets, in constant time. */
 function within(ranges: readonly Range[]): (offset: number) => boolean {
   const covered = new Uint8Array(ranges.at(-1)?.end ?? 0);
@@ -172,17 +182,19 @@ function privateDefinitions(
   visit(tree, (node) => {
     if (isDefinition(node) && !definitions.has(labelOf(node))) definitions.set(labelOf(node), node);
   });
-  const usedBy = (references: readonly TreeNode[]) => {
-    const used = new Set(references.map((reference) => definitions.get(labelOf(reference))!));
-    for (const definition of used)
-      for (const reference of referencesIn(definition)) used.add(definitions.get(labelOf(reference))!);
+  const usedBy = (counts: (reference: TreeNode) => boolean) => {
+    const definitionsFor = (outer: TreeNode) =>
+      referencesIn(outer)
+        .filter(counts)
+        .map((reference) => definitions.get(labelOf(reference))!);
+    const used = new Set(definitionsFor(tree));
+    for (const definition of used) for (const inner of definitionsFor(definition)) used.add(inner);
     return used;
   };
-  const all = referencesIn(tree);
-  const inPublic = usedBy(all.filter((reference) => !isPrivate(rangeOf(reference).start)));
+  const inPublic = usedBy((reference) => !isPrivate(rangeOf(reference).start));
   for (const { start } of [...inPublic].map(rangeOf))
     if (isPrivate(start)) mistakes.push(neededOutside(start));
-  return [...usedBy(all)].filter((definition) => !inPublic.has(definition)).map(rangeOf);
+  return [...usedBy(() => true)].filter((definition) => !inPublic.has(definition)).map(rangeOf);
 }
 
 const notAlone = (at: number): Mistake => ({

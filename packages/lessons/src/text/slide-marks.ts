@@ -15,6 +15,10 @@ const otherWords = ["none", "node", "nodes", "vote", "votes", "side", "wide"];
 /** The names that other tools give to notes. The singular is usually a public box. */
 const notesName = /^(?:notes|private|(?:speaker|presenter|lecturer|private|slide)[-_]?notes?)$/i;
 
+/** In Markdown, "prev" and "next" belong to a carousel in an imported page. */
+export const isPublicValue = (value: string, isMdx: boolean): boolean =>
+  publicValues.includes(value) || (!isMdx && (value === "prev" || value === "next"));
+
 export const mayHaveMarks = (text: string): boolean =>
   text.search(marks) >= 0 || [...attributesIn(text)].some((attribute) => doubtAbout(attribute) !== null);
 
@@ -30,8 +34,7 @@ export function readSlideMarks(prose: string, isMdx: boolean) {
   for (const { 1: name, 2: written = "", 3: loose, index: at } of prose.matchAll(marks)) {
     const value = loose ?? unquoted(written);
     const shown = `${name}${loose ? ` ${loose}` : `=${written.slice(0, 40).replace(/\s+/g, " ")}`}`;
-    if (publicValues.includes(value) || (loose !== undefined && !inTags[at])) continue;
-    if (!isMdx && (value === "prev" || value === "next")) continue; // a carousel in an imported page
+    if (isPublicValue(value, isMdx) || (loose !== undefined && !inTags[at])) continue;
     if (name === "data-slide" && value === "notes" && loose === undefined) openings.add(at);
     else if (soundsPrivate(value)) mistakes.push(unknown(at, shown));
     else if (name === "data-slide" && inTags[at] && /\s/.test(prose[at - 1]!))
@@ -43,7 +46,7 @@ export function readSlideMarks(prose: string, isMdx: boolean) {
     if (doubt === "error") mistakes.push(unknown(attribute.at, shown));
     if (doubt === "warning") warnings.push(published(attribute.at, shown));
   }
-  return { openings, mistakes, warnings: warnings.sort((a, b) => a.at - b.at) };
+  return { openings, mistakes, warnings };
 }
 
 /** Whether another attribute was meant to mark private notes. It is only a warning if public text could have it too. */
@@ -74,7 +77,7 @@ function soundsPrivate(value: string): boolean {
   );
 }
 
-const published = (at: number, written: string): Mistake => ({
+export const published = (at: number, written: string): Mistake => ({
   at,
   message: `\`${written}\` does not make notes private, so readers will see this text`,
   hint: 'Write `<div data-slide="notes">` for private notes. If the text is for readers, choose another name.',
