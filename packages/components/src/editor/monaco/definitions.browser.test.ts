@@ -34,6 +34,18 @@ async function pressUntil(key: string, isThere: () => Promise<boolean>) {
     .toBe(true);
 }
 
+/** The last press may arrive after the jump. The cell must not get it, or its cursor would jump again while the test types. */
+async function goToDefinitionIn(id: string) {
+  const guard = await cell(id).root.evaluateHandle((root) => {
+    const controller = new AbortController();
+    const ignoreF12 = (event) => event.key === "F12" && event.stopPropagation();
+    root.addEventListener("keydown", ignoreF12, { capture: true, signal: controller.signal });
+    return controller;
+  });
+  await pressUntil("F12", async () => (await editedCell(page)) === id);
+  await guard.evaluate((controller) => controller.abort());
+}
+
 // This test must be the first: loaded sources stay loaded.
 test("the sources of a package load only when a cell mentions it", { tags: "deep" }, async () => {
   const sources = () =>
@@ -51,7 +63,7 @@ describe("Go to definition", () => {
   test("opens the editor of another cell with the cursor at the definition", async () => {
     await cell("use").open();
     await cell("use").goTo(1, 15); // share
-    await pressUntil("F12", async () => (await editedCell(page)) === "share");
+    await goToDefinitionIn("share");
     await page.keyboard.type("our_");
     await expect.poll(() => cell("share").text()).toContain("const our_share = ");
   });
@@ -61,7 +73,7 @@ describe("Go to definition", () => {
     await cell("free").open();
     await cell("free").write("last;");
     await cell("free").goTo(1, 2);
-    await pressUntil("F12", async () => (await editedCell(page)) === "long");
+    await goToDefinitionIn("long");
     const isVisible = () =>
       page.evaluate(() => {
         const cursor = document.querySelector("#cell-long .cursor")!.getBoundingClientRect();
@@ -80,7 +92,7 @@ describe("Go to definition", () => {
     await cell("share").write("const before = 1;\nconst share = (n: number) => n;");
     await cell("use").open();
     await cell("use").goTo(1, 15);
-    await pressUntil("F12", async () => (await editedCell(page)) === "share");
+    await goToDefinitionIn("share");
     await page.keyboard.type("my_");
     await expect
       .poll(() => cell("share").text())
@@ -90,7 +102,7 @@ describe("Go to definition", () => {
   test("keeps the types of the other cell up to date", { tags: "deep" }, async () => {
     await cell("use").open();
     await cell("use").goTo(1, 15);
-    await pressUntil("F12", async () => (await editedCell(page)) === "share");
+    await goToDefinitionIn("share");
     await cell("share").write('const share = (n: number) => "text" + n;');
     await cell("use").button("Edit").click();
     await cell("use").write("const part: number = share(8);");
