@@ -18,6 +18,7 @@ export { markdownHtml } from "./exercises/markdown-html.ts";
 export { keyPointsHtml, leadHtml, taskHtml } from "./text/extracts.ts";
 export { type Guide, type GuideBlock, readGuide } from "./text/guide.ts";
 export { foldedImports } from "./text/folded-imports.ts";
+export { highlight } from "./text/highlight.ts";
 
 type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> &
   Partial<Pick<LessonIR, "inputs" | "file" | "targets" | "format" | "notation">>;

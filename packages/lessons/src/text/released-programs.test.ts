@@ -1,5 +1,6 @@
 /** Programs that were written for earlier releases. */
 import { expect, test } from "vitest";
+import { highlight } from "../compile.ts";
 import { parseLesson } from "../index.ts";
 import { loadWhole, openCourse } from "../load.ts";
 
@@ -48,4 +49,15 @@ test("a course opens from an object without `locate`, whose files are not on the
     ok: true,
     value: { texts: [{ published: [{ path: "rings/ring.png" }] }] },
   });
+});
+
+test("highlight gives the code of a cell as HTML, with its imports folded", async () => {
+  const html = await highlight('import "a";\n\nif (a)\n  "<b>";');
+  expect(html.replace(/<[^>]*>/g, "")).toBe('Importsimport "a";\n\nif (a)\n  "&#x3C;b>";');
+  expect(html).toContain(
+    '</details><pre style="--lines:2" class="shiki shiki-themes lightcone-light lightcone-dark" tabindex="-1"><code>',
+  );
+  expect(html).toMatch(
+    /<span class="line" style="--indent:2"><span style="--shiki-light:#\w+;--shiki-dark:#\w+">/,
+  );
 });
