@@ -37,7 +37,9 @@ const gradedNote = ({ finalTest }: LessonExercise, isAssigned: boolean) =>
 /** Everything that the site publishes of an exercise's files. */
 export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): Promise<ExerciseData> {
   const { id, title, seed, budget, usedBy, position, start, test, hints, wrong } = exercise;
-  const html = (text: string) => htmlOf(text, start.file, lesson);
+  // Hints and feedback have their own files, which may use escaped parentheses differently.
+  const notation = lesson.notation && { ...lesson.notation, parentheses: undefined };
+  const html = (text: string) => htmlOf(text, start.file, { ...lesson, ...(notation && { notation }) });
   const recorded = await recordedVerdicts(lesson, id);
   const assignments = ((await course()).assignments ?? [])
     .filter(({ exercises }) => `${lesson.slug}/${id}` in exercises)

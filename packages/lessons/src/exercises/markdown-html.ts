@@ -18,7 +18,7 @@ export const markdown = unified().use(remarkParse).use(remarkGfm).use(remarkMath
 
 /** Parses a text beside a lesson. It can use the lesson's macros, and refer to its equations and theorems. */
 export function parseAside(text: string, { notation }: Typesetting = {}): Tree {
-  const tree = markdown.parse(text);
+  const tree = markdown.parse({ value: text, data: { parentheses: notation?.parentheses } });
   markDisplayed(tree, text);
   for (const formula of formulasIn(tree)) adaptFormula(formula, notation?.labels);
   nameReferences(tree, notation?.theorems);

@@ -111,3 +111,11 @@ test("a question leaves out its comments", () => {
   expect(lesson.questions).toMatchObject([{ ask: "Why?", why: "So." }]);
   expect(JSON.stringify([lesson.questions, notebookOfLesson(lesson, nothing)])).not.toContain("secret");
 });
+
+test("questions and notebooks read escaped parentheses as the whole lesson does", () => {
+  const exported = lessonOf("So \\(see below\\).\n\n```ts cell id=a\n1;\n```\n\nCase \\(i\\).");
+  expect(markdownHtml("Case \\(i\\).", exported)).toBe("<p>Case (i).</p>");
+  expect(notebookOfLesson(exported, nothing).blocks.at(-1)).toMatchObject({ source: "Case \\(i\\)." });
+  const question = "After \\(GST\\), do \\(n\\) agree?";
+  expect(markdownHtml(question, lessonOf(`Wait \\(\\Delta\\). ${question}`))).toContain(">n</annotation>");
+});

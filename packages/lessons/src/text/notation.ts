@@ -1,6 +1,7 @@
 /** Macros and numbered equations hold for a whole lesson, as with GitHub's MathJax. This module adapts them to KaTeX. */
 import katex, { type KatexOptions } from "katex";
 import { visit } from "unist-util-visit";
+import { parenthesesOf } from "./escaped-parentheses.ts";
 import type { Notation } from "./ir.ts";
 import { forKatex, labelsIn } from "./tex.ts";
 import type { Tree, TreeNode } from "./tree.ts";
@@ -26,10 +27,11 @@ export function optionsWith(macros: Notation["macros"] = [], format?: "markdown"
 const strictness = (code: string) => (code === "newLineInDisplayMode" ? "ignore" : "error");
 
 /** The field for a lesson, which is missing if the lesson defines nothing. */
-export const notationField = (notation: Notation) =>
-  [notation.macros, notation.labels, Object.keys(notation.theorems)].some(({ length }) => length > 0) && {
-    notation,
-  };
+export function notationField(notation: Notation) {
+  const { macros, labels, theorems, parentheses } = notation;
+  const hasNames = [macros, labels, Object.keys(theorems)].some(({ length }) => length > 0);
+  return (hasNames || parentheses !== undefined) && { notation };
+}
 
 export function formulasIn(tree: Tree): Formula[] {
   const formulas: Formula[] = [];
@@ -77,7 +79,7 @@ export function prepareFormulas(
   tree: Tree,
   fail: (node: Formula, error: unknown) => void,
   format?: "markdown",
-): Pick<Notation, "macros" | "labels"> {
+): Omit<Notation, "theorems"> {
   const formulas = formulasIn(tree);
   const labels = formulas.flatMap(({ value }) => labelsIn(value));
   const options = optionsWith([], format);
@@ -95,7 +97,8 @@ export function prepareFormulas(
       fail(node, error);
     }
   }
-  return { macros, labels };
+  const parentheses = parenthesesOf(tree);
+  return { macros, labels, ...(parentheses && { parentheses }) };
 }
 
 /** A block with only definitions would leave a gap in the page, or be an empty slide. */

@@ -1,5 +1,12 @@
 /** LaTeX's `\(...\)` and `\[...\]`. Markdown also escapes brackets in this way, so only content that looks like a formula counts. */
 import type { Data, Processor } from "unified";
+import {
+  hasTexCommand,
+  meaningOf,
+  parenthesesOf,
+  type Pair,
+  type Parentheses,
+} from "./escaped-parentheses.ts";
 
 type Extension = NonNullable<Data["micromarkExtensions"]>[number];
 export type Construct = Exclude<NonNullable<Extension["text"]>[string], undefined | unknown[]>;
@@ -17,12 +24,36 @@ const backslash = "\\".charCodeAt(0);
 const characterOf = (code: Code) =>
   code === null ? "" : code < -2 ? "\n" : code < 0 ? " " : String.fromCharCode(code);
 
-/** A plugin that adds both forms. They produce the tokens of remark-math, which makes the nodes. */
+/** The state of the parser while it reads one text. */
+type Reading = { parentheses: Parentheses; pairs: Pair[] };
+
+/**
+ * A plugin that adds both forms. They produce the tokens of remark-math, which makes the nodes. If the parentheses turn out to be
+ * text, it parses again. For a piece of a file, give the file's decision as `data.parentheses`.
+ */
 export function texDelimiters(this: Processor): void {
+  const reading: Reading = { parentheses: undefined, pairs: [] };
+  const inline: Construct = {
+    tokenize(...given) {
+      return inText(reading, characterOf(this.previous), ...given);
+    },
+  };
   (this.data().micromarkExtensions ??= []).push({
-    text: { [backslash]: { tokenize: inText } },
+    text: { [backslash]: inline },
     flow: { [backslash]: { tokenize: onOwnLines, concrete: true } },
   });
+
+  const parse = this.parser!;
+  this.parser = (text, file) => {
+    reading.parentheses = parenthesesOf(file);
+    reading.pairs = [];
+    const first = parse(text, file);
+    if (reading.parentheses !== undefined) return first;
+    reading.parentheses = meaningOf(reading.pairs);
+    if (reading.parentheses === undefined) return first;
+    const tree = reading.parentheses === "text" ? parse(text, file) : first;
+    return { ...tree, data: { parentheses: reading.parentheses } };
+  };
 }
 
 /** A formula would publish a comment. */
@@ -35,7 +66,7 @@ const foreign = /(?<!\\)[%#&]|[_^]{2}|<\/|\/>|^\*.*\*$|[^\s -~\p{Script=Greek}\p
 function looksLikeFormula(tex: string, opening: string, before: string, after: string): boolean {
   if (tex.trim() === "" || before === "]") return false; // an escaped link
   if (hasComment(tex) || (/(?<!\\)\$/.test(tex) && !/\\(?:text|mbox|tag)/.test(tex))) return false;
-  if (/(?<!\\|^[A-Z]:)(?:\\[a-zA-Z]|[_^]\{)/.test(tex)) return true;
+  if (hasTexCommand(tex)) return true;
   if (foreign.test(tex) || !/[\p{L}\d\p{Sm}]/u.test(tex)) return false;
   const beginsLine = /^\n?$/.test(before);
   const hasOperator = /[^\\][=<>+_^]/.test(tex) && !/\p{L}{4}/u.test(tex);
@@ -45,8 +76,7 @@ function looksLikeFormula(tex: string, opening: string, before: string, after: s
   return hasOperator || !(isProse || isItemNumber || /\p{L}/u.test(before)); // as in node(s)
 }
 
-function inText(this: ThisParameterType<Tokenizer>, ...[effects, ok, nok]: Parameters<Tokenizer>): State {
-  const before = characterOf(this.previous);
+function inText(reading: Reading, before: string, ...[effects, ok, nok]: Parameters<Tokenizer>): State {
   let opening = "";
   let tex = "";
 
@@ -59,6 +89,7 @@ function inText(this: ThisParameterType<Tokenizer>, ...[effects, ok, nok]: Param
   const bracket: State = (code) => {
     opening = characterOf(code);
     if (opening !== "(" && opening !== "[") return nok(code);
+    if (opening === "(" && reading.parentheses === "text") return nok(code);
     effects.consume(code);
     effects.exit(token("mathTextSequence"));
     return content;
@@ -77,6 +108,7 @@ function inText(this: ThisParameterType<Tokenizer>, ...[effects, ok, nok]: Param
     return take(code, content);
   };
   const end: State = (code) => {
+    if (opening === "(") reading.pairs.push({ content: tex, before });
     if (!looksLikeFormula(tex, opening, before, characterOf(code))) return nok(code);
     effects.exit(token("mathText"));
     return ok(code);

@@ -4,6 +4,7 @@ import remarkMdx from "remark-mdx";
 import remarkParse from "remark-parse";
 import { unified } from "unified";
 import { visit } from "unist-util-visit";
+import type { Parentheses } from "./escaped-parentheses.ts";
 import { formulaSyntax } from "./formula-syntax.ts";
 import type { LessonProblem } from "./ir.ts";
 import { mdxProblem, type Failure } from "../diagnostics/syntax-problem.ts";
@@ -28,8 +29,8 @@ export type Code = Extract<TreeNode, { type: "code" }>;
 type Dialect = "lesson" | "notebook";
 
 /** Parses a text as plain Markdown, in which tags and braces are text. */
-export const parseMarkdown = (text: string, of: Dialect = "notebook"): Tree =>
-  (of === "lesson" ? lessonMarkdown : markdown).parse(text);
+export const parseMarkdown = (text: string, of: Dialect = "notebook", parentheses?: Parentheses): Tree =>
+  (of === "lesson" ? lessonMarkdown : markdown).parse({ value: text, data: { parentheses } });
 
 /** The id of a heading or a cell. The functions that read these store it in the node, where the compiler expects attributes. */
 export const idOf = ({ data }: TreeNode): string | undefined =>
@@ -53,11 +54,13 @@ export function parseTree(
   text: string,
   file: string,
   of: Dialect = "lesson",
+  parentheses?: Parentheses,
 ): { tree: Tree; problem: LessonProblem | null } {
   try {
-    return { tree: (of === "lesson" ? lessonMdx : mdx).parse(text), problem: null };
+    const tree = (of === "lesson" ? lessonMdx : mdx).parse({ value: text, data: { parentheses } });
+    return { tree, problem: null };
   } catch (error) {
     const problem = mdxProblem(text, error as Failure, file);
-    return { tree: parseMarkdown(text, of), problem };
+    return { tree: parseMarkdown(text, of, parentheses), problem };
   }
 }
