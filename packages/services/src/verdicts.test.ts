@@ -52,6 +52,14 @@ test("a pass says if a route was only refused after the faults", () => {
   expect(judged(shop(""), scenario).text).not.toContain("mayRefuse");
 });
 
+test("a test of progress alone can pass or fail, and a pass says that no answer was checked", () => {
+  const scenario = { faults: reboot("A") };
+  const stuck = shop("if (performance.now() > 400) await new Promise(() => {})");
+  expect(judged(shop(""), scenario, {})).toEqual(passes("no answer was checked"));
+  expect(judged(stuck, scenario, {})).toEqual(fails("No progress"));
+  expect(judged(shop(""), { wrongHistory: () => null }, {}).text).not.toContain("no answer was checked");
+});
+
 test("each route must succeed", () => {
   const mix = [{ operation: order }, { operation: { ...order, path: "/api/carts" }, weight: 4 }];
   const code = shop(`if (request.url.endsWith("orders")) return new Response("", { status: 404 })`);
@@ -126,6 +134,12 @@ describe("a fact", () => {
     expect(gapsOfSweep(part(1, 3))).toEqual([expect.stringContaining("“starts”")]);
   });
 
+  function runWith(statements, holds) {
+    const code = `return { A({ report }) { ${statements} } }`;
+    const { protocol, nodes } = servicesIn(code, { always: { holds: ([a]) => holds(a.state) } });
+    return simulate(protocol, { nodes, model });
+  }
+
   test.each([
     "NaN",
     "-Infinity",
@@ -134,12 +148,50 @@ describe("a fact", () => {
     "new Date(NaN)",
     "{ toJSON: () => NaN }",
     "() => 1",
-    "1n",
     "/a/",
     "new Error()",
-  ])("cannot contain %s", (value) =>
-    expect(() => runOf(`return { A: ({ report }) => report({ a: { b: [${value}] } }) }`)).toThrow("a.b[0]"),
-  );
+  ])("may contain %s, unless a property reads that value", (value) => {
+    const code = `report({ a: { b: [${value}, ${value}], count: 2 } })`;
+    expect(runWith(code, ({ a }) => a.b.length === a.count).violations).toEqual([]);
+    expect(() => runWith(code, ({ a }) => a.b[1] !== 1)).toThrow("a.b[1]");
+    expect(() => runWith(code, (state) => structuredClone(state).a.b[0] !== 1)).toThrow("a.b[0]");
+  });
+
+  test.each(["1n", "new Set()", "loop", "Object.assign(new Error(), { loop })"])("cannot be %s", (value) => {
+    const code = `const loop = []; loop.push(loop); report({ a: ${value} })`;
+    expect(() => runWith(code, () => true)).toThrow("facts are copied as JSON");
+  });
+
+  test("with a lost value is shown as JSON has it, and can be replaced but not used", () => {
+    const start = "report({ best: Infinity, error: new Error(), f() {} });";
+    const isSmall = ({ best }) => best < 9;
+    expect(
+      lastState(
+        runWith(start, () => true),
+        "A",
+      ),
+    ).toMatchObject({ best: null, error: {}, f: null });
+    expect(runWith(`${start} report(() => ({ best: 3 }))`, isSmall).violations).toEqual([]);
+    expect(() => runWith(`${start} report(({ best }) => ({ best: best + 1 }))`, isSmall)).toThrow(
+      "best from Infinity",
+    );
+  });
+
+  test("with a lost value is refused after a restart only if it is lasting", () => {
+    const service = (lasting) => `return { A({ report }) {
+      report(performance.now() < 400 ? { best: NaN } : { isBack: true }, { lasting: ${lasting} });
+      return () => new Response("");
+    } }`;
+    const invariants = {
+      small:
+        () =>
+        ({ after }) =>
+          !after.isBack || !(after.best > 9),
+    };
+    const scenario = { faults: reboot("A"), invariants };
+    expect(judged(service(false), scenario)).toEqual(passes("a crash erased"));
+    expect(judged(service(true), scenario)).toEqual(fails("best from NaN"));
+  });
 
   test("can be a date or a URL, which becomes its text", () => {
     const run = runOf(`return { A: ({ report }) => report({ a: [new Date(0), new URL("http://b")] }) }`);
@@ -185,7 +237,7 @@ describe("an eventually property", () => {
 
   test("or another one must be decided", () => {
     expect(judged(sending(false), { untilMs: 900 }, within(3_000))).toEqual(fails("No property was decided"));
-    expect(judged(sending(false), {}, {})).toEqual(fails("No property was decided"));
+    expect(judged(sending(false), { progress: false }, {})).toEqual(fails("No property was decided"));
   });
 });
 

@@ -94,16 +94,15 @@ export class ScenarioCoverage {
       ([kind, runs]) =>
         `In ${plainCount(runs, "run")}, no ${kind} succeeded after the faults: mayRefuse allows that, even if the service is stuck.`,
     );
-    return { ...tested, says: [tested.says, ...excuses].join(" ") };
+    const limits = this.testsOnlyProgress ? ["Only progress was tested: no answer was checked."] : [];
+    return { ...tested, says: [tested.says, ...excuses, ...limits].join(" ") };
   }
 
   /** One sentence for each reason why the properties have decided nothing. */
   get propertyGaps(): string[] {
-    const { specification, wrongHistory, wrong, sometimes } = this.scenario;
-    const { decided, services } = this.coverage;
-    const hasOtherJudges = Boolean((this.hasClients && specification) || wrongHistory || wrong || sometimes);
-    if (hasOtherJudges || this.watchesNodes || Object.values(decided).some((runs) => runs > 0))
-      return factGapsIn(services, { hasOtherJudges });
+    const hasOtherJudges = this.judgesRuns || this.testsOnlyProgress;
+    if (hasOtherJudges || this.hasDecidedProperty)
+      return factGapsIn(this.coverage.services, { hasOtherJudges });
     return Object.keys(this.protocol.eventually ?? {}).length > 0
       ? [
           "No property was decided. An eventually property needs a run that reaches its deadline (untilMs), keeps the protocol's assumptions, and demands progress.",
@@ -122,6 +121,21 @@ export class ScenarioCoverage {
       ...this.situations.map(([sentence]) => `In no run: “${sentence}”.`),
     ];
     return gaps.length > 0 || !this.hasClients || !expectsReplies ? gaps : this.operationGaps();
+  }
+
+  private get judgesRuns(): boolean {
+    const { specification, wrongHistory, wrong, sometimes } = this.scenario;
+    return Boolean((this.hasClients && specification) || wrongHistory || wrong || sometimes);
+  }
+
+  private get hasDecidedProperty(): boolean {
+    return this.watchesNodes || Object.values(this.coverage.decided).some((runs) => runs > 0);
+  }
+
+  /** Progress counts as a property if there is no other. It does not excuse one that has decided nothing. */
+  private get testsOnlyProgress(): boolean {
+    const hasProperty = this.hasDecidedProperty || Object.keys(this.protocol.eventually ?? {}).length > 0;
+    return this.hasClients && this.scenario.progress !== false && !this.judgesRuns && !hasProperty;
   }
 
   /** If nothing judges the history and clients may wait forever, the service need not answer at all. */

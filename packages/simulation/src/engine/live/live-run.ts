@@ -6,9 +6,14 @@ import { type Incident, type ServiceCoverage, mergeServiceCoverage } from "../..
 import { runningWorld } from "../printing.ts";
 import type { World } from "../world.ts";
 import { Connections } from "./connections.ts";
+import { type LostValue, withGuards } from "./lost-values.ts";
 
 /** The facts of one node, which the run keeps for its next life. */
-export type NodeReports = { facts: Readonly<Record<string, unknown>>; readonly lasting: Set<string> };
+export type NodeReports = {
+  facts: Readonly<Record<string, unknown>>;
+  readonly lasting: Set<string>;
+  lost?: readonly LostValue[];
+};
 
 /** Every state has the first two, and JSON asks for the third. */
 const notFacts = ["waitsFor", "resumedAt", "toJSON"];
@@ -31,7 +36,7 @@ export class LiveRun {
   readonly #erased = new Set<string>();
   readonly #incidents = { errors: new Map<string, Incident>(), statuses: new Map<string, Incident>() };
   /** The latest state of each node, and the same state as properties see it. */
-  readonly #watched: { readonly state: unknown; readonly proxy: object }[] = [];
+  readonly #watched: { readonly state: unknown; readonly seen: object }[] = [];
   readonly #watcher: ProxyHandler<object> = {
     get: (state, name) => Reflect.get(state, this.#noteRead(name)),
     has: (state, name) => Reflect.has(state, this.#noteRead(name)),
@@ -49,10 +54,10 @@ export class LiveRun {
 
   /** Begins a life of a node. Only its lasting facts remain. */
   begin(node: NodeId): NodeReports {
-    const { facts = {}, lasting = new Set<string>() } = this.#reports.get(node) ?? {};
+    const { facts = {}, lasting = new Set<string>(), lost = [] } = this.#reports.get(node) ?? {};
     for (const name of Object.keys(facts)) if (!lasting.has(name)) this.#erased.add(name);
     const kept = Object.entries(facts).filter(([name]) => lasting.has(name));
-    const reports = { facts: Object.fromEntries(kept), lasting };
+    const reports = { facts: Object.fromEntries(kept), lasting, lost };
     this.#reports.set(node, reports);
     return reports;
   }
@@ -88,12 +93,15 @@ export class LiveRun {
     trace?.deeds.set(step.event, (trace.deeds.get(step.event) ?? new Set<string>()).add(deed));
   }
 
-  /** A node's state for properties. It notes the facts that they read. */
+  /** A node's state for properties. It notes the facts that they read, and refuses values that JSON has lost. */
   watched(place: number, state: unknown): unknown {
-    if (!this.#world.notesReads || resumedAtIn(state) === undefined) return state;
-    if (this.#watched[place]?.state !== state)
-      this.#watched[place] = { state, proxy: new Proxy(state as object, this.#watcher) };
-    return this.#watched[place]!.proxy;
+    if (resumedAtIn(state) === undefined) return state;
+    if (this.#watched[place]?.state !== state) {
+      const { notesReads, options } = this.#world;
+      const guarded = withGuards(state as object, this.#reports.get(options.nodes[place]!)?.lost);
+      this.#watched[place] = { state, seen: notesReads ? new Proxy(guarded, this.#watcher) : guarded };
+    }
+    return this.#watched[place]!.seen;
   }
 
   /** Null if there is nothing to say. */
