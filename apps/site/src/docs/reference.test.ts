@@ -17,7 +17,9 @@ import {
 
 /** To read the types of every protocol takes TypeScript seconds. */
 const names = deep(
-  allNames.filter((name) => /\/(simulation|checkers|ping|protocols\/raft|reliable-broadcast)$/.test(name)),
+  allNames.filter((name) =>
+    /\/(simulation|checkers|ping|protocols\/raft|reliable-broadcast|stable-storage)$/.test(name),
+  ),
   allNames,
 );
 const program = programOf(names);
@@ -76,6 +78,11 @@ describe("the reference", () => {
       /^the nodes that the monitor believes/,
     );
     expect(find("protocols/raft", "raftsRules").aliasOf).toBe("standardRules");
+  });
+
+  test("lists the rules that a function takes apart, so links such as #bank.pay lead to them", () => {
+    const { members } = find("protocols/stable-storage", "bank");
+    expect(members.map(({ name }) => name)).toEqual(["pay", "recover", "payments", "retryMs"]);
   });
 
   test("describes every entry point, and every name of the simulator", () => {

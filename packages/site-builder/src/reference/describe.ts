@@ -142,15 +142,23 @@ function optionsOf(checker: Checker, call: Signature) {
   });
 }
 
-/** The pattern of `const { periodMs = 200 } = checkedOptions("ping", options, …)`, which has the defaults of that parameter. */
+/**
+ * The pattern with which a function takes a parameter apart after checking it. It has the defaults, as in
+ * `const { periodMs = 200 } = checkedOptions("ping", options, …)`. Rules are checked by a statement of their own.
+ */
 function patternInBody({ name, parent }: ReturnType<Signature["getDeclaration"]>["parameters"][number]) {
   const body = "body" in parent ? parent.body : undefined;
   if (body === undefined || !ts.isBlock(body)) return undefined;
-  const isChecked = (value: Node | undefined) =>
+  const isCheck = (check: string, value: Node | undefined) =>
     value !== undefined &&
     ts.isCallExpression(value) &&
-    value.expression.getText() === "checkedOptions" &&
+    value.expression.getText() === check &&
     value.arguments[1]?.getText() === name.getText();
+  const areRules = body.statements
+    .filter(ts.isExpressionStatement)
+    .some(({ expression }) => isCheck("checkRules", expression));
+  const isChecked = (value: Node | undefined) =>
+    isCheck("checkedOptions", value) || (areRules && value?.getText() === name.getText());
   return body.statements
     .filter(ts.isVariableStatement)
     .flatMap(({ declarationList }) => declarationList.declarations)
