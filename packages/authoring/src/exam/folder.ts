@@ -1,5 +1,4 @@
 /** The private folder of an exam. */
-import { randomBytes } from "node:crypto";
 import { existsSync, realpathSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
@@ -9,11 +8,13 @@ import type { CommandContext, ExamCommand } from "../commands.ts";
 import { Refusal } from "../grade/refusal.ts";
 import { loaded } from "../grade/subjects.ts";
 import { modulesFolder } from "../modules/module-files.ts";
+import { randomSeed } from "./codes.ts";
+import { contentOf } from "./content.ts";
 
 const isPage = (name: string) => /^(?:key|sheet-[A-Z])\.html$/.test(name);
 
 /**
- * Finds the seed. Nothing is written until `save`.
+ * Finds the seed and the earlier pages. Nothing is written until `save`.
  * @throws {Refusal} if the folder is not private, or has another use.
  */
 export async function openExamFolder(
@@ -30,16 +31,19 @@ export async function openExamFolder(
   const present = existsSync(folder) ? await readdir(folder).catch(() => null) : [];
   if (present === null || (present.some((name) => name !== ".DS_Store") && !present.includes(examSeedFile)))
     throw new Refusal(`${out} exists, and is not the folder of an exam. ${chooseAnother}`);
-  const earlier = present.filter(isPage);
+  const earlier = new Map<string, string>();
+  for (const name of present.filter(isPage)) earlier.set(name, await readFile(join(folder, name), "utf8"));
   const stored = present.includes(examSeedFile) ? await readSeed(folder) : null;
-  const seed = (seeds ?? stored ?? randomBytes(16).toString("hex")).trim().normalize();
+  const seed = (seeds ?? stored ?? randomSeed()).trim().normalize();
   if (seed === "")
     throw new Refusal(`${join(out, examSeedFile)} has no readable seed. Restore it, or add --seeds SECRET.`);
 
-  async function save(pages: ReadonlyMap<string, string>) {
-    const texts = await Promise.all(earlier.map((name) => readFile(join(folder, name), "utf8")));
+  /** Returns the files that differ only in their layout. They stay, because the author may have adjusted them. */
+  async function save(pages: ReadonlyMap<string, string>): Promise<string[]> {
+    const changed = [...earlier].filter(([name, html]) => html !== pages.get(name));
     const differs =
-      (stored || seed) !== seed || earlier.some((name, place) => texts[place] !== pages.get(name));
+      (stored || seed) !== seed ||
+      changed.some(([name, html]) => contentOf(html) !== contentOf(pages.get(name) ?? ""));
     if (differs && !replace)
       throw new Refusal(
         `${out} has a different exam. Choose a new folder with --out, or add --replace if you no longer need its sheets and key.`,
@@ -47,10 +51,12 @@ export async function openExamFolder(
     await mkdir(folder, { recursive: true, mode: 0o700 });
     await writeFile(join(folder, examSeedFile), `${seed}\n`);
     await writeFile(join(folder, ".gitignore"), "*\n");
-    for (const name of earlier) await rm(join(folder, name));
-    for (const [name, html] of pages) await writeFile(join(folder, name), html);
+    const kept = replace ? [] : changed.map(([name]) => name);
+    for (const name of earlier.keys()) if (!kept.includes(name)) await rm(join(folder, name));
+    for (const [name, html] of pages) if (!kept.includes(name)) await writeFile(join(folder, name), html);
+    return kept;
   }
-  return { seed, save };
+  return { seed, earlier, save };
 }
 
 async function readSeed(folder: string): Promise<string> {

@@ -3,24 +3,44 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { escapeHtml } from "@lightcone/base";
 import type { Course } from "@lightcone/lessons";
-import { hashOf, sumOfPoints } from "@lightcone/notebook/exercises";
+import { sumOfPoints } from "@lightcone/notebook/exercises";
 import { builtFile } from "../built/built.ts";
 import type { ExamCommand } from "../commands.ts";
 import { counted } from "../grade/sentence.ts";
 import { blankHtml, type Printed } from "./answer-space.ts";
+import { codeOf, codesToKeep } from "./codes.ts";
 import { styleSheet } from "./style-sheet.ts";
 
-/** The HTML by the name of its file. */
+type Variants = readonly (readonly Printed[])[];
+
+const letterOf = (index: number) => String.fromCharCode("A".charCodeAt(0) + index);
+const sheetFile = (index: number) => `sheet-${letterOf(index)}.html`;
+
+/** The HTML by the name of its file. A variant that is already in the folder keeps its code. */
 export function examPages(
   command: ExamCommand,
   course: Course,
-  variants: readonly (readonly Printed[])[],
+  variants: Variants,
+  folder: { readonly seed: string; readonly earlier: ReadonlyMap<string, string> },
+): Map<string, string> {
+  const computed = variants.map((printed) => codeOf(printed, folder.seed));
+  const drafts = pagesWith(computed, command, course, variants);
+  const keptIn = (file: string) => codesToKeep(folder.earlier.get(file), drafts.get(file)!);
+  const inKey = keptIn("key.html");
+  const codes = computed.map((code, index) => keptIn(sheetFile(index))[0] ?? inKey[index] ?? code);
+  return pagesWith(codes, command, course, variants);
+}
+
+function pagesWith(
+  codes: readonly string[],
+  command: ExamCommand,
+  course: Course,
+  variants: Variants,
 ): Map<string, string> {
   const { title, instructions = "", questions } = command;
   const all = variants.map((printed, index) => {
-    const letter = String.fromCharCode("A".charCodeAt(0) + index);
-    // The code shows whether a sheet and a key belong together.
-    const code = hashOf(printed.map(({ sheet }) => sheet).join()).slice(-5);
+    const letter = letterOf(index);
+    const code = codes[index]!;
     const head = (heading: string) =>
       `<h1><span>${escapeHtml(heading)}</span> <span>Variant ${letter}</span></h1>
 <p>${escapeHtml(course.title)} · ${sizeOf(command)} · code ${code}</p>`;
@@ -36,7 +56,7 @@ export function examPages(
     const sheet = `${head(title)}${student}<p>${escapeHtml(instructions)}</p>${sections("sheet")}`;
     const footer = `Variant ${letter} · code ${code} · Name: ${"_".repeat(30)}`;
     return {
-      file: `sheet-${letter}.html`,
+      file: sheetFile(index),
       html: page(`${title}, variant ${letter}`, footer, sheet, course),
       key: `<article>${head(`Key: ${title}`)}${sections("key")}</article>`,
     };

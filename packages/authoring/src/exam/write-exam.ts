@@ -60,11 +60,16 @@ async function write(command: ExamCommand, reader: CourseReader, context: Comman
     await draws.close();
   }
 
-  const pages = examPages(command, loaded(await reader.course()), variants);
-  await folder.save(pages);
+  const pages = examPages(command, loaded(await reader.course()), variants, folder);
+  const kept = await folder.save(pages);
   return [
     `✓ ${out} has ${listed([...pages.keys()])}: ${sizeOf(command)}. Print them from a browser.`,
     `  Git ignores the folder, so back it up yourself. With its ${examSeedFile}, this command writes the same sheets again.`,
+    ...(kept.length > 0
+      ? [
+          `  The earlier layout of ${listed(kept)} was kept. Add --replace for the current one, with the same codes.`,
+        ]
+      : []),
     ...warnings(entries, draws.repeated, draws.flawed),
   ];
 }

@@ -1,0 +1,23 @@
+/** A code shows whether a sheet and a key belong together. Printed sheets have it, so no upgrade may change it. */
+import { randomBytes } from "node:crypto";
+import { hashOf } from "@lightcone/notebook/exercises";
+import type { Printed } from "./answer-space.ts";
+import { contentOf } from "./content.ts";
+
+/** The prefix says how codes are computed, because an author may keep nothing but the seed. */
+export const randomSeed = (): string => `v2-${randomBytes(16).toString("hex")}`;
+
+/** Any other seed may have been used with release 1.1.0, which hashed the markup. */
+export function codeOf(questions: readonly Printed[], seed: string): string {
+  const html = questions.map(({ sheet }) => sheet).join();
+  return hashOf(/^v2-[\da-f]{32}$/.test(seed) ? contentOf(html) : html).slice(-5);
+}
+
+const codes = /(?<=· code )[\da-f]{5}\b/g;
+
+/** The codes on an earlier page, if the new one says the same apart from its codes. Otherwise the list is empty. */
+export function codesToKeep(earlier: string | undefined, html: string): string[] {
+  const content = contentOf(earlier ?? "");
+  const isSame = content.replace(codes, "") === contentOf(html).replace(codes, "");
+  return isSame ? (content.match(codes) ?? []) : [];
+}

@@ -1,0 +1,30 @@
+/** What the HTML of an exam says, whatever its styles and tags. It must work for the pages of all releases. */
+const tags = /(<[a-z/!](?:"[^"]*"|[^">])*>)/i;
+const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', nbsp: " " };
+
+/** The words and signs, with a space between them. A formula counts as its TeX, and a picture as its file or its texts. */
+export function contentOf(html: string): string {
+  const pieces = html.replace(/<style\b[^]*?<\/style>/g, "").split(tags);
+  const texts: string[] = [];
+  let spansInFormula = 0;
+  for (let place = 0; place < pieces.length; place += 2) {
+    const tag = pieces[place - 1] ?? "";
+    if (spansInFormula > 0 && tag === "</span>") spansInFormula--;
+    else if (tag.startsWith("<span") && (spansInFormula > 0 || tag.includes('class="katex"')))
+      spansInFormula++;
+    if (spansInFormula === 0 || tag.startsWith("<annotation")) texts.push(pictureIn(tag), pieces[place]!);
+  }
+  return (decoded(texts.join(" ")).match(/[\p{L}\p{N}]+|\S/gu) ?? []).join(" ");
+}
+
+function pictureIn(tag: string): string {
+  const attribute = tag.includes('role="img"') ? / aria-label="([^"]*)/ : / src="([^"]*)/;
+  return attribute.exec(tag)?.[1] ?? "";
+}
+
+const decoded = (text: string): string =>
+  text.replace(
+    /&(?:#(\d{1,6}|x[\da-f]{1,5})|(amp|lt|gt|quot|nbsp));/gi,
+    (whole, number?: string, name?: string) =>
+      number ? String.fromCodePoint(Number(`0${number}`)) : (entities[name!] ?? whole),
+  );
