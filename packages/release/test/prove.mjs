@@ -156,8 +156,11 @@ const parts = {
       await terminalIn(place).run(`git -C source.git fetch --depth=1 ${quoted(root)} HEAD:source`);
       await installFromGit("source");
     }),
-  upgrade: () => upgradeFrom("1.0.0"),
-  "old-upgrade": () => upgradeFrom("0.1.0"),
+  upgrade: () => upgradeFrom("1.1.0"),
+  "old-upgrade": async () => {
+    await upgradeFrom("1.0.0");
+    await upgradeFrom("0.1.0");
+  },
 };
 
 /** These parts build Lightcone again, so they run only if they are named. */

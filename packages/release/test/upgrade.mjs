@@ -1,6 +1,7 @@
 // @ts-check
 /** Makes a course with an earlier release, and upgrades it with the commands in the manual. */
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { cpSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { root } from "../src/places.mjs";
@@ -9,9 +10,8 @@ import { quoted } from "./terminal.mjs";
 
 /** @typedef {import("./terminal.mjs").Terminal} Terminal */
 
-/** The commits of the releases that had a package. The manual names the tarball of the last one. */
-export const releases = { "0.1.0": "adc264d5", "1.0.0": "aa3fb3c0" };
-const lastTarball = `lightcone-${Object.keys(releases).at(-1)}.tgz`;
+/** The commits of the releases that had a package. */
+export const releases = { "0.1.0": "adc264d5", "1.0.0": "aa3fb3c0", "1.1.0": "5c29e7f09" };
 
 /**
  * Builds a release from the history, and returns the path of its tarball.
@@ -35,20 +35,31 @@ export async function proveUpgrade(terminal, earlier, current) {
   await terminal.run("cd my-course");
   await terminal.run("npm install");
   await terminal.run("npx --no lightcone check"); // it also fills the cache with the earlier results
-  assert.notEqual(installedVersion(terminal), versionIn(root));
+  assertInstalled(terminal, earlier);
 
   const commands = readFileSync(join(root, "docs/upgrading.md"), "utf8").match(/(?<=^\$ ).*/gm) ?? [];
-  for (const command of commands) await terminal.run(command.replace(lastTarball, basename(earlier)));
-  assert.equal(installedVersion(terminal), versionIn(root));
+  for (const command of commands) {
+    if (!command.startsWith("rm ")) await terminal.run(command);
+    // Until the version is raised, the new tarball overwrites that of the last release.
+    else if (basename(earlier) !== basename(current))
+      await terminal.run(command.replace(/lightcone-\S+\.tgz/, basename(earlier)));
+  }
+  assertInstalled(terminal, current);
   assert.deepEqual(readdirSync(terminal.path("vendor")), [basename(current)]);
   await terminal.serve("npx --no lightcone start", readCourse);
 
   await terminal.run("npm ci"); // as on a host, which has only the committed files
-  assert.equal(installedVersion(terminal), versionIn(root));
+  assertInstalled(terminal, current);
 }
 
-/** @param {string} folder @returns {string} */
-const versionIn = (folder) => JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).version;
-
-/** @param {Terminal} terminal */
-const installedVersion = (terminal) => versionIn(terminal.path("node_modules/lightcone"));
+/**
+ * Two builds may have the same version, so this compares the command, which names its chunks by their hashes.
+ * @param {Terminal} terminal
+ * @param {string} tarball
+ */
+function assertInstalled(terminal, tarball) {
+  const file = "dist/lib/lightcone.mjs";
+  const packed = execFileSync("tar", ["-xzOf", tarball, `package/${file}`], { maxBuffer: Infinity });
+  const installed = readFileSync(terminal.path(`node_modules/lightcone/${file}`));
+  assert(installed.equals(packed), `The course does not use ${tarball}.`);
+}

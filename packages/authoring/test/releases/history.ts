@@ -9,7 +9,7 @@ import { formatProblem } from "../../src/course/problem.ts";
 import { course } from "../../src/folders.ts";
 
 /** The released commits, the oldest first. */
-export const releases = ["e2b1c9e", "03b44aab", "adc264d5", "aa3fb3c0"];
+export const releases = ["e2b1c9e", "03b44aab", "adc264d5", "aa3fb3c0", "5c29e7f09"];
 
 export function valueOf<Value>(loaded: Loaded<Value>): Value {
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
