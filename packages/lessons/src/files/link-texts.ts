@@ -97,7 +97,7 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
       const { targets, published, problems } = await link(texts.flatMap(addressesOf), {
         page: `/labs/${lab.name}/`,
       });
-      return { ...lab, targets, published, warnings: problems };
+      return { ...lab, targets, published, warnings: [...(lab.warnings ?? []), ...problems] };
     },
   };
 }

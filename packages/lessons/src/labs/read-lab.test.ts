@@ -62,3 +62,17 @@ test("private notes in a lab are refused, because they would be published", () =
   const { problems } = read({ "stages/1-a/stage.md": '# Title\n\n<div data-slide="notes">\n\nA.\n\n</div>' });
   expect(problems).toMatchObject([{ file: "stages/1-a/stage.md", line: 3 }]);
 });
+
+test.each(["<Notes>secret</Notes>", '<aside class="notes">secret</aside>'])(
+  "a lab omits %s with a warning",
+  (notes) => {
+    const { value } = read({
+      "stages/1-a/stage.md": `# Title\n\n${notes}\n\nShown`,
+    });
+    expect(JSON.stringify(value)).not.toContain("secret");
+    expect(value.stages[0]).toMatchObject({
+      task: { text: expect.stringContaining("Shown") },
+    });
+    expect(value.warnings).toMatchObject([{ file: "stages/1-a/stage.md", line: 3 }]);
+  },
+);

@@ -7,7 +7,8 @@ import type { LessonProblem } from "../text/ir.ts";
 import { withoutComments } from "../markdown/private-text.ts";
 import { isKebabCase } from "../course/names.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
-import type { Loaded } from "../diagnostics/problem.ts";
+import { withoutPrivateNotes } from "../text/private-notes.ts";
+import { asWarning, type Loaded } from "../diagnostics/problem.ts";
 import { labName } from "./names.ts";
 import { readOverview } from "./overview.ts";
 import { referenceVersions } from "./reference-versions.ts";
@@ -31,9 +32,13 @@ const isAnswer = (path: string) => /^(start|solution|right-[^/]+|stages\/[^/]+\/
 
 export function readLab(name: string, folder: string, files: Files): Loaded<Lab> {
   const sourceOf = (path: string) => ({ file: folder + path, text: files[path] ?? "" });
+  const warnings: LessonProblem[] = [];
   const shown = (path: string) => {
-    const { file, text } = sourceOf(path);
-    return { file, text: /<!--|%%/.test(text) ? withoutComments(markdown.parse(text), text) : text };
+    const { file, text: written } = sourceOf(path);
+    const text = /<!--|%%/.test(written) ? withoutComments(markdown.parse(written), written) : written;
+    const published = withoutPrivateNotes(text, file);
+    warnings.push(...(published.ok ? published.value.warnings : published.problems).map(asLabWarning));
+    return { file, text: published.ok ? published.value.text : text };
   };
   const stages = stageFolders(files);
   const problems = layoutProblems(files, stages).map((each) => ({ ...each, file: folder + each.file }));
@@ -75,8 +80,13 @@ export function readLab(name: string, folder: string, files: Files): Loaded<Lab>
       };
     }),
   };
-  return { ok: true, value: lab };
+  return { ok: true, value: warnings.length > 0 ? { ...lab, warnings } : lab };
 }
+
+const notesAdvice = "Remove it, or make it a comment: `<!-- ... -->`.";
+
+/** A lab has no slides, so the advice for lessons would be wrong. */
+const asLabWarning = (problem: LessonProblem) => asWarning({ ...problem, hint: notesAdvice });
 
 type StageFolder = { readonly path: string; readonly order: number; readonly id: string };
 
@@ -123,14 +133,7 @@ function layoutProblems(files: Files, stages: readonly StageFolder[]): LessonPro
     const line =
       (files[file] ?? "").split("\n").findIndex((text) => /<div\b[^<>]*\bdata-slide\b/i.test(text)) + 1;
     const message = "a lab has no slides or private notes, so students would see this text";
-    if (line > 0)
-      problems.push({
-        file,
-        line,
-        column: 1,
-        message,
-        hint: "Remove it, or make it a comment: `<!-- ... -->`.",
-      });
+    if (line > 0) problems.push({ file, line, column: 1, message, hint: notesAdvice });
   }
   const texts = ["stage.md", "hints.md", "bugs.md"];
   for (const file of Object.keys(files)) {

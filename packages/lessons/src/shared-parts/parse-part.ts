@@ -35,7 +35,9 @@ export function parsePart(
   if (tooLarge !== null) return refuse({ file, ...tooLarge });
   const published = withoutPrivateNotes(normal, file);
   if (!published.ok) return refuse(...published.problems);
-  problems.push(...published.value.warnings.map(asError));
+  const { warnings, hasDoubtfulAttribute } = published.value;
+  // A part with `<Notes>` must still build, as it does in all releases.
+  problems.push(...(hasDoubtfulAttribute ? warnings.map(asError) : warnings));
   const { rest, isDraft } = readNoteHead(keepsPrivateNotes ? published.value.preview : published.value.text);
   if (isDraft) return refuse({ file, line: 1, column: 1, ...draft });
   try {

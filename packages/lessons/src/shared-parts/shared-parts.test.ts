@@ -119,3 +119,11 @@ test("no built-in lesson imports a part, which `copy` and `from` would not bring
   for (const path of lessons)
     expect(await loadSharedParts(folder, path, await readFile(join(folder.path, path), "utf8"))).toEqual({});
 });
+
+test("a part in Markdown omits <Notes> with a warning", async () => {
+  const inner = "Shown\n\n<Notes>secret</Notes>\n";
+  const lesson = await lessonWith(withPart(importing("./inner.md"), undefined, { "shared/inner.md": inner }));
+  expect(lesson.body).toContain("Shown");
+  expect(lesson.body).not.toContain("secret");
+  expect(lesson.warnings).toMatchObject([{ file: "shared/inner.md", line: 3 }]);
+});

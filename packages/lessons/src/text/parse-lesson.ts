@@ -21,7 +21,7 @@ import { readNoteHead } from "../markdown/note-head.ts";
 import { parseNote } from "../markdown/parse-note.ts";
 import { withoutCode, withoutMdxComments } from "../markdown/private-text.ts";
 import { readMentions } from "./mentions.ts";
-import { asWarning, inFileOrder } from "../diagnostics/problem.ts";
+import { asWarning, inFileOrder, isError } from "../diagnostics/problem.ts";
 import { notationField } from "./notation.ts";
 import { finishTree, prepareFile, readNotation } from "./prepare-mdx.ts";
 import { withoutPrivateNotes } from "./private-notes.ts";
@@ -129,7 +129,7 @@ function parseMdx(normal: string, source: LessonSource): LessonReading {
       ...inComponents,
       ...inNotation,
       ...inText,
-      ...shared.problems,
+      ...shared.problems.filter(isError),
     );
     if (elements !== null) problems.push(...addressProblems(tree, anchorsOf(parts), file));
   }
@@ -156,6 +156,7 @@ function parseMdx(normal: string, source: LessonSource): LessonReading {
     ...(anchors.length > 0 && { anchors }),
     ...notationField(notation),
     ...(shared.files.length > 0 && { sharedParts: shared.files }),
+    ...(shared.problems.length > 0 && { warnings: shared.problems }),
     body: shared.body.slice(rest.length - body.length),
     tree,
   };

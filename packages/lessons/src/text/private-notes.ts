@@ -20,6 +20,8 @@ type Published = {
   /** The text for the author, which lacks only the doubtful notes. */
   readonly preview: string;
   readonly warnings: readonly LessonProblem[];
+  /** Whether an attribute resembles the mark of private notes. */
+  readonly hasDoubtfulAttribute: boolean;
 };
 
 /** Notes can cite and draw. Everything else has code or saved work, which the build would lack. */
@@ -31,7 +33,7 @@ const ownLines =
 /** The text of a file without its private notes. The other lines keep their numbers. */
 export function withoutPrivateNotes(text: string, file: string): Loaded<Published> {
   if (!mayHaveMarks(text) && !mayHaveDoubtfulNotes(text))
-    return { ok: true, value: { text, preview: text, warnings: [] } };
+    return { ok: true, value: { text, preview: text, warnings: [], hasDoubtfulAttribute: false } };
   const tooLarge = sizeProblem(text);
   if (tooLarge !== null) return { ok: false, problems: [{ file, ...tooLarge }] };
   try {
@@ -89,6 +91,7 @@ function removeNotes(text: string, file: string): Loaded<Published> {
       text: textWithout([...notes, ...doubtful.omitted, ...definitions]),
       preview: textWithout(doubtful.omitted),
       warnings: placed(allWarnings, rest, file).map(asWarning),
+      hasDoubtfulAttribute: warnings.length > 0,
     },
   };
 }
