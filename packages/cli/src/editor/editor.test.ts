@@ -52,7 +52,6 @@ test("everything that `new` and `copy` write passes tsc, and each exercise has t
     "new lab Set",
   ];
   for (const line of [...lines, "copy remote-calls"]) await lightcone(line);
-  expect(tsc("--skipLibCheck", "false")).toEqual([]);
 
   await write("modules/nodes.ts", "export const nodes = 3;\n");
   const cell =
@@ -70,7 +69,8 @@ test("everything that `new` and `copy` write passes tsc, and each exercise has t
     join(cwd, "labs/set/setting.ts"),
     'import { nodes } from "course/nodes";\nnodes.length;\n',
   );
-  expect(tsc()).toEqual([
+  // The planted mistakes are the only ones.
+  expect(tsc("--skipLibCheck", "false")).toEqual([
     "labs/set/setting.ts TS2339",
     `${double}/solution.ts TS2304`,
     `${double}/test.ts TS2345`,
@@ -114,9 +114,15 @@ async function writeCourse(folder: string) {
   await write(`${folder}/a.mdx`, "---\ntitle: A\nsummary: B.\n---\n");
 }
 
+/** Its test needs a name of the lesson, but not the library, whose sources take the compiler seconds. */
+async function addExercise() {
+  await lightcone("new exercise a Double");
+  await writeFile(join(cwd, "exercises/double/test.ts"), "show(doubleAnswer(2));\n");
+}
+
 test("an existing course gets the files only on request, and keeps its own settings", async () => {
   await writeCourse(".");
-  await lightcone("new exercise a Double");
+  await addExercise();
   expect(existsSync(join(cwd, ".lightcone"))).toBe(false);
 
   const own = {
@@ -138,7 +144,7 @@ test("an existing course gets the files only on request, and keeps its own setti
 
 test("a lesson keeps its names while it has a mistake, and loses them when it is removed", async () => {
   await writeCourse(".");
-  await lightcone("new exercise a Double");
+  await addExercise();
   await lightcone("editor");
   await appendFile(join(cwd, "a.mdx"), "\n<Quiz\n");
   expect(await lightcone("editor", 1)).toMatch(/^✗ Some types are missing[^]*a\.mdx:\d/);
