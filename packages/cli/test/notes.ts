@@ -2,8 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, wr
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { onTestFinished } from "vitest";
-import "../src/import/import-notes.ts"; // compiled before the first test begins
-import { main } from "../src/main.ts";
+import { built } from "./built.ts";
 
 type Contents = Record<string, string | Buffer>;
 type Part = { title: string; lessons: { slug: string }[] };
@@ -28,9 +27,8 @@ export function notesWith(files: Contents) {
   }
   async function lightcone(...args: string[]) {
     let printed = "";
-    const status = await main(args, {
+    const status = await built.main(args, {
       cwd: pathOf("../course"),
-      cache: null,
       print: (text) => void (printed += text),
     });
     return { status, printed };

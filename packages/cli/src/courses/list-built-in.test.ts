@@ -2,8 +2,8 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { built } from "../../test/built.ts";
 import { installation } from "../installation.ts";
-import { main } from "../main.ts";
 
 /** Runs `list` in a folder without a course. The built-in course has one of the real lessons, and one of the labs. */
 async function list(slug: string, args: readonly string[] = []) {
@@ -20,7 +20,11 @@ async function list(slug: string, args: readonly string[] = []) {
   );
   let printed = "";
   const print = (text: string) => void (printed += text);
-  const status = await main(["list", ...args], { cwd, print, installation: { ...installation, course } });
+  const status = await built.main(["list", ...args], {
+    cwd,
+    print,
+    installation: { ...installation, course },
+  });
   return { status, printed };
 }
 

@@ -3,8 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { installation } from "../installation.ts";
-import { main } from "../main.ts";
+import { built } from "../../test/built.ts";
 
 let top: string;
 beforeEach(async () => {
@@ -17,8 +16,7 @@ afterEach(() => rm(top, { recursive: true }));
 /** The exit status, and the output. */
 async function lightcone(command: string, folder = ".") {
   let printed = "";
-  const status = await main(command.split(" "), {
-    installation,
+  const status = await built.main(command.split(" "), {
     cwd: join(top, folder),
     print: (text) => void (printed += text),
   });

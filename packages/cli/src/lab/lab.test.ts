@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { main } from "../main.ts";
+import { built } from "../../test/built.ts";
 
 const outside = mkdtempSync(join(tmpdir(), "my labs "));
 const course = join(outside, "course");
@@ -13,7 +13,7 @@ const solution = () => read("labs/set/solution.ts");
 
 async function lightcone(line: string, cwd = course) {
   let printed = "";
-  const status = await main(line.split(" "), { cwd, print: (text) => void (printed += text) });
+  const status = await built.main(line.split(" "), { cwd, print: (text) => void (printed += text) });
   return [status, printed] as const;
 }
 const saying = (status: number, text: string | RegExp) => [status, expect.stringMatching(text)];
@@ -130,7 +130,7 @@ test("--watch follows a file that an editor replaces", async () => {
     renameSync(join(course, "saved.tmp"), join(course, "watched.ts"));
   }
   const interrupted = () => new Promise((resolve) => (interrupt = resolve));
-  await main("lab check set watched.ts --stage 1 --watch --json".split(" "), {
+  await built.main("lab check set watched.ts --stage 1 --watch --json".split(" "), {
     cwd: course,
     print,
     interrupted,

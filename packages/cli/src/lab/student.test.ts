@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { main } from "../main.ts";
+import { built } from "../../test/built.ts";
 
 const outside = mkdtempSync(join(tmpdir(), "student-"));
 afterAll(() => rmSync(outside, { recursive: true }));
@@ -17,7 +17,7 @@ function folderWith(files: Record<string, string> = {}) {
   }
   async function lab(line: string, more = {}) {
     let text = "";
-    const status = await main(`lab ${line}`.split(" "), {
+    const status = await built.main(`lab ${line}`.split(" "), {
       cwd,
       print: (part) => void (text += part),
       ...more,
@@ -142,7 +142,7 @@ test("grade names the line of a syntax error and of an endless loop", { tags: "d
     write(`in/receipt-${student}.json`, JSON.stringify(receipt));
   }
   let text = "";
-  await main(["grade", "in"], { cwd, stallSeconds: 5, print: (part) => void (text += part) });
+  await built.main(["grade", "in"], { cwd, stallSeconds: 5, print: (part) => void (text += part) });
   const line = changedLineIn(read("a.ts"));
   expect(text).toMatch(new RegExp(`A,1-.*Line ${line}: A \`]\` is missing`));
   expect(text).toMatch(new RegExp(`B,1-.*Line ${line}: A loop in onRequest at node A`));

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { loadLesson } from "@lightcone/authoring/load";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { main } from "../main.ts";
+import { built } from "../../test/built.ts";
 
 const table = `{
   "title": "Ours", "description": "A test.",
@@ -27,7 +27,7 @@ afterEach(() => rm(cwd, { recursive: true }));
 
 async function lightcone(line: string) {
   let printed = "";
-  const status = await main(line.split(" "), { cwd, print: (text) => void (printed += text) });
+  const status = await built.main(line.split(" "), { cwd, print: (text) => void (printed += text) });
   return `${status} ${printed}`;
 }
 async function lesson(slug: string) {

@@ -4,8 +4,8 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, afterEach, expect, test } from "vitest";
+import { built } from "../../test/built.ts";
 import { installation } from "../installation.ts";
-import { main } from "../main.ts";
 import { withLesson } from "./new-lesson.ts";
 
 let folder: string;
@@ -14,7 +14,7 @@ afterEach(() => rm(folder, { recursive: true }));
 
 async function lightcone(cwd: string, ...args: readonly string[]) {
   let printed = "";
-  const status = await main(args, { installation, cwd, print: (text) => void (printed += text) });
+  const status = await built.main(args, { installation, cwd, print: (text) => void (printed += text) });
   return { status, printed };
 }
 const read = (...path: readonly string[]) => readFile(join(folder, ...path), "utf8");

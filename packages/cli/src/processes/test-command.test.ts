@@ -4,13 +4,14 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { builtFile } from "@lightcone/authoring/built";
 import { afterAll, expect, test } from "vitest";
 import { requestOf } from "../../test/request.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "real processes ü "));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
-const bin = join(import.meta.dirname, "../../bin/lightcone.mjs");
+const bin = builtFile("lightcone");
 const program = (name: string) => [
   "--",
   process.execPath,
