@@ -7,9 +7,11 @@ import { expect, test } from "vitest";
 import { builtFile } from "../built/built.ts";
 import { findExercise } from "../exercises/find-exercise.ts";
 import { judgeRequest } from "../exercises/judge-request.ts";
+import { openBundles } from "./bundle.ts";
 import { runContained } from "./run-contained.ts";
 
-const options = { library: builtFile("library"), stallSeconds: 600 };
+const options = { library: builtFile("library"), stallSeconds: 600, division: { sideBySide: deep(1, 2) } };
+const bundles = openBundles(options.library);
 const imports = `import { fails, judge, overSeeds, privateSeed, serviceChecks } from "lightcone/checkers/judge";
 import { asynchronous, simulate, systemModel } from "lightcone/simulation";
 import { ping } from "lightcone/protocols/ping";`;
@@ -26,7 +28,7 @@ const requestFor = (body) => ({
 });
 
 const outcomes = async (requests) =>
-  (await runContained(requests, options)).map(
+  (await runContained(requests, options, bundles)).map(
     ({ error, findings }) => error ?? findings.find(({ passes }) => !passes)?.says ?? "passes",
   );
 
@@ -86,12 +88,10 @@ test("private seeds replace the public ones, unless a test names its seeds", asy
     import { abd } from "lightcone/protocols/abd";
     judge(serviceChecks(abd(), { specification: register, seeds: 0, scenarios: { calm: {} }, ${wrong} }));`;
   requests.push({ ...requests[0], chain: [{ id: "task/test", source: service }] });
-  const seeds = async (seedOffset) =>
-    (await outcomes(requests.map((each) => ({ ...each, seedOffset })))).map(
-      (text) => /seed (\d+)/i.exec(text)?.[1] ?? text,
-    );
-  expect(await seeds(undefined)).toEqual(["2", "1", "7", "1"]);
-  expect(await seeds(500)).toEqual(["502", "501", "7", "501"]);
+  const texts = await outcomes([...requests, ...requests.map((each) => ({ ...each, seedOffset: 500 }))]);
+  const seeds = texts.map((text) => /seed (\d+)/i.exec(text)?.[1] ?? text);
+  expect(seeds.slice(0, requests.length)).toEqual(["2", "1", "7", "1"]);
+  expect(seeds.slice(requests.length)).toEqual(["502", "501", "7", "501"]);
 });
 
 const course = openCourse(join(import.meta.dirname, "../../../../content"));

@@ -5,10 +5,12 @@ import { join } from "node:path";
 import { testId } from "@lightcone/notebook/exercises";
 import { afterAll, expect, test } from "vitest";
 import { compileModule } from "../built/compile-module.ts";
+import { openBundles } from "./bundle.ts";
 import { startJudgingProcess } from "./judging-process.ts";
 import { runContained } from "./run-contained.ts";
 
 const library = compileModule(join(import.meta.dirname, "../../test/fixtures/arithmetic/content/library.ts"));
+const bundles = openBundles(library);
 const folder = mkdtempSync(join(tmpdir(), "contained-"));
 const file = join(folder, "written");
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -19,7 +21,8 @@ async function outcomes(bodies: readonly string[], stallSeconds = 120) {
     const source = `import { judge } from "lightcone/checkers/judge";\njudge({ it: () => { ${body} } });`;
     return { chain: [{ id: "answer", source }], seed: 1, budget: 100 };
   });
-  const results = await runContained(requests, { library, stallSeconds, division: { sideBySide: 1 } });
+  const options = { library, stallSeconds, division: { sideBySide: 1 } };
+  const results = await runContained(requests, options, bundles);
   return results.map((one) => ("error" in one ? one.error : one.passes ? "passes" : one.findings[0]!.says));
 }
 
