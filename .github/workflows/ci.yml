@@ -34,7 +34,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: npm test # the runners have Chrome
-      # The proof runs the commands of the manual in a POSIX shell.
+      - run: npm run check # the runners have Chrome
+      # The proof runs the commands of the manual in a POSIX shell. Its part `tour` needs none.
       - if: runner.os == 'Linux'
         run: npx nx run @lightcone/release:prove
+      - if: runner.os != 'Linux'
+        run: npx nx run "@lightcone/release:prove" --args=tour

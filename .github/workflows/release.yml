@@ -42,8 +42,7 @@ jobs:
         with:
           node-version: "24"
           cache: npm
-      - run: npm ci
-      - run: npm test
+      - run: npm run check
       - run: npx nx run @lightcone/release:prove
       # The new commit continues the branch, so that installed versions stay available.
       - run: git fetch --depth=1 origin release:release || echo "This is the first release."

@@ -1,7 +1,7 @@
 // @ts-check
 /** Checks a history with the installed command, which needs its thread and the code of the page beside it. */
 import assert from "node:assert/strict";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 
 const history = `{:process 0, :type :invoke, :f :txn, :value [[:append 1 5] [:r 1 nil]]}
 {:process 0, :type :ok, :f :txn, :value [[:append 1 5] [:r 1 [5]]]}
@@ -9,9 +9,8 @@ const history = `{:process 0, :type :invoke, :f :txn, :value [[:append 1 5] [:r 
 
 /** @param {import("./terminal.mjs").Terminal} terminal */
 export async function proveCheckHistory({ path, run }) {
-  writeFileSync(path("history.edn"), history);
-  const printed = await run("npx --no lightcone check-history - --json --html report.html < history.edn");
+  const printed = await run("npx --no lightcone check-history - --json --html report.html", history);
   assert.match(printed, /"model": "list-append"/);
   assert.match(readFileSync(path("report.html"), "utf8"), /strict serializable/);
-  for (const file of ["history.edn", "report.html"]) rmSync(path(file));
+  rmSync(path("report.html"));
 }

@@ -1,7 +1,7 @@
 // @ts-check
-/** Runs the commands that the tutorial does not use. */
+/** Runs the commands that the tutorial and the tour do not use. */
 import assert from "node:assert/strict";
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../src/places.mjs";
 
@@ -14,18 +14,12 @@ export async function proveCommands({ path, run }) {
   assert.match(await lightcone("reproduce double-spend --q 0.2 --z 6"), /double-spend/);
   assert.match(await lightcone("check --claim wars"), /✓ claims/);
 
-  const receipts = join(root, "packages/authoring/test/fixtures/released/receipts");
-  cpSync(join(receipts, "receipt-system-models-vote-once.json"), path("class/receipt.json"));
-  assert.match(await lightcone("receipt class/receipt.json"), /passes, with the same verdict/);
-  assert.match(await lightcone("grade class"), /vote-once,passes/);
   assert.match(await lightcone("gradescope week-1"), /autograder.zip grades "week-1"/);
   writeFileSync(path("proof.md"), "Why is $2q > n$ needed?\n\n## Answer\n\nQuorums must overlap.\n");
   await lightcone("exam time-and-order/logical-clocks=4 proof.md=2");
   assert.match(readFileSync(path("exam/sheet-B.html"), "utf8"), /data:font\/woff2[^]*<svg/);
 
-  await lightcone("lab new store store.ts --stage 2");
   assert.match(await lightcone("lab task store --stage 2"), /^# Stage 2: /m);
-  assert.match(await lightcone("lab check store store.ts --stage 1"), /Stage 1 passes/);
   await lightcone("new with-lab");
   await run("cd with-lab && npx --no lightcone new drill first-lesson Quorums");
   assert.match(await run("cd with-lab && npx --no lightcone record --lesson first-lesson"), /2 drills/);

@@ -15,8 +15,6 @@ import { made, root } from "../src/places.mjs";
 import { writeBranch } from "../src/write-branch.mjs";
 import { closeBrowser, readCourse, runCell, visit } from "./browser.mjs";
 import { checkManifest, checkTypes, compileProgram, runProgram } from "./entry-points.mjs";
-import { proveCheckHistory } from "./check-history.mjs";
-import { proveRealProcesses } from "./real-processes.mjs";
 import { proveCommands } from "./commands.mjs";
 import { untriedCommands } from "./help.mjs";
 import { proveExtras } from "./extras.mjs";
@@ -26,6 +24,7 @@ import { proveServices } from "./services.mjs";
 import { findSources } from "./source-maps.mjs";
 import { withHost } from "./static-host.mjs";
 import { quoted, succeeded, terminalIn } from "./terminal.mjs";
+import { proveTour } from "./tour.mjs";
 import { assertLocalSource, proveSeveral, proveTutorial } from "./tutorial.mjs";
 import { packEarlierRelease, proveUpgrade, releases } from "./upgrade.mjs";
 
@@ -39,23 +38,27 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 requireGit("The proof of the package");
-const place = realpathSync(mkdtempSync(join(tmpdir(), "lightcone-")));
+const place = realpathSync.native(mkdtempSync(join(tmpdir(), "lightcone-")));
 process.once("exit", () => {
   if (values.keep) console.log(`The files are in ${place}.`);
   else rmSync(place, { recursive: true, force: true, maxRetries: 3 });
 });
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
 
-/** A terminal in an empty folder with a space in its name. Each proof would leave 150 MB in npm's usual cache. @param {string} name */
-const emptyFolder = (name) =>
-  terminalIn(mkdtempSync(join(place, `${name} `)), { npm_config_cache: join(place, "cache") });
+/**
+ * A terminal in an empty folder with a space in its name. Each proof would leave 150 MB in npm's usual cache.
+ * @param {string} name
+ * @param {{ hasShell?: boolean }} [options]
+ */
+const emptyFolder = (name, options) =>
+  terminalIn(mkdtempSync(join(place, `${name} `)), { npm_config_cache: join(place, "cache") }, options);
 
 const tarball = once(async () => {
-  const destination = `--pack-destination ${quoted(place)}`;
-  await step("npm packs the package", () =>
-    // With its scripts, `npm pack` would build `dist` again.
-    terminalIn(root).run(`npm pack --ignore-scripts ${destination} && npm run postpack ${destination}`),
-  );
+  await step("npm packs the package", async () => {
+    const terminal = terminalIn(root, { npm_config_pack_destination: place }, { hasShell: false });
+    await terminal.run("npm pack --ignore-scripts"); // with its scripts, it would build `dist` again
+    await terminal.run("npm run postpack");
+  });
   const file = join(place, readdirSync(place).find((name) => name.endsWith(".tgz")) ?? "");
   const { size } = statSync(file);
   await step(`the tarball has ${size} bytes, and credits its files`, async () => {
@@ -75,6 +78,12 @@ const tutorial = once(async () => {
 
 /** @type {Record<string, () => Promise<unknown>>} */
 const parts = {
+  async tour() {
+    const source = await tarball();
+    await step("the main commands work without a shell, in a folder with accents", () =>
+      proveTour(emptyFolder("tour été", { hasShell: false }), source),
+    );
+  },
   tutorial,
   async hosts() {
     const terminal = await tutorial();
@@ -127,8 +136,6 @@ const parts = {
     const read = (/** @type {string} */ url) =>
       visit(`${url}lessons/system-models/`, (page) => runCell(page, "three-networks"));
     await step("`npx --no lightcone` shows this course", () => terminal.serve("npx --no lightcone", read));
-    await step("`npx --no lightcone check-history` checks a file", () => proveCheckHistory(terminal));
-    await step("`npx --no lightcone test` tests real processes", () => proveRealProcesses(terminal));
     await step("this course is built like any other", async () => {
       cpSync(made.course, terminal.path("own"), { recursive: true });
       await terminal.run("cd own");

@@ -1,8 +1,10 @@
 // @ts-check
 /** Runs commands as a user types them. */
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { delimiter, resolve } from "node:path";
+import { delimiter, dirname, join, resolve } from "node:path";
+
+const isWindows = process.platform === "win32";
 
 /** The variables that npm and Nx set for a task would lead commands back into this repository. */
 const ofTask =
@@ -12,7 +14,7 @@ const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !ofTask.test(name))),
   PATH: process.env["PATH"]
     ?.split(delimiter)
-    .filter((path) => !path.endsWith("node_modules/.bin"))
+    .filter((path) => !path.endsWith(join("node_modules", ".bin")))
     .join(delimiter),
   PORT: "0",
   npm_config_yes: "false", // npx must never download another package of this name
@@ -38,21 +40,25 @@ export const succeeded = [];
 
 /** @typedef {ReturnType<typeof terminalIn>} Terminal */
 
-/** @param {string} folder @param {Readonly<Record<string, string>>} [variables] */
-export function terminalIn(folder, variables = {}) {
-  /** @param {string} command */
-  function start(command) {
-    // In a group of its own, the command ends together with its children, as after Ctrl+C.
-    const child = spawn("sh", ["-c", command], {
+/**
+ * @param {string} folder
+ * @param {Readonly<Record<string, string>>} [variables]
+ * @param {{ hasShell?: boolean }} [options] Without a shell, a command is only split at its spaces, and works on every system.
+ */
+export function terminalIn(folder, variables = {}, { hasShell = true } = {}) {
+  /** @param {string} command @param {string} [input] */
+  function start(command, input) {
+    const [program = "", ...args] = hasShell ? ["sh", "-c", command] : wordsOf(command);
+    const child = spawn(program, args, {
       cwd: folder,
       env: { ...env, ...variables },
-      detached: true,
+      detached: !isWindows, // in a process group of its own
     });
-    child.stdin.end();
+    child.stdin.end(input);
     let output = "";
     for (const stream of [child.stdout, child.stderr])
       stream.setEncoding("utf8").on("data", (text) => (output += text));
-    const stop = () => void (running.has(stop) && child.pid && process.kill(-child.pid, "SIGINT"));
+    const stop = () => void (running.has(stop) && child.pid && interrupt(child.pid));
     running.add(stop);
     child.once("exit", () => running.delete(stop));
     const failure = () =>
@@ -63,13 +69,13 @@ export function terminalIn(folder, variables = {}) {
   return {
     /** The path of a file, from the current folder. */
     path: (file = ".") => resolve(folder, file),
-    /** Runs a command that must succeed, and returns its output. @param {string} command */
-    async run(command) {
+    /** Runs a command that must succeed, and returns its output. @param {string} command @param {string} [input] */
+    async run(command, input) {
       if (/^cd \S+$/.test(command)) {
         folder = resolve(folder, command.slice(3));
         return "";
       }
-      const { closed, failure, output } = start(command);
+      const { closed, failure, output } = start(command, input);
       if ((await closed)[0] !== 0) throw failure();
       succeeded.push(command);
       return output();
@@ -94,4 +100,18 @@ export function terminalIn(folder, variables = {}) {
       }
     },
   };
+}
+
+/** On Windows, npm and npx are batch files, which only a shell can start. So Node runs their scripts. @param {string} command */
+function wordsOf(command) {
+  const words = command.split(" ");
+  if (!isWindows || !/^np[mx] /.test(command)) return words;
+  const script = join(dirname(process.execPath), `node_modules/npm/bin/${words[0]}-cli.js`);
+  return [process.execPath, script, ...words.slice(1)];
+}
+
+/** Ends a command together with its children, as Ctrl+C does. @param {number} pid */
+function interrupt(pid) {
+  if (isWindows) spawnSync("taskkill", ["/pid", String(pid), "/t", "/f"]);
+  else process.kill(-pid, "SIGINT");
 }
