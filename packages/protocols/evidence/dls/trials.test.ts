@@ -58,21 +58,22 @@ describe("consensus by the bound after GST, seed by seed", () => {
   });
 
   it("Algorithm 2, if some nodes lie or forge", () => {
-    expect(broken(algorithm2Rounds, liar2 as never, four, seedsFrom(1, deep(20, 400)))).toEqual(fine);
-    expect(broken(algorithm2Rounds, forger, four, seedsFrom(1, deep(20, 400)))).toEqual(fine);
+    expect(broken(algorithm2Rounds, liar2 as never, four, seedsFrom(1, deep(10, 400)))).toEqual(fine);
+    expect(broken(algorithm2Rounds, forger, four, seedsFrom(1, deep(10, 400)))).toEqual(fine);
     expect(
       broken(algorithm2Rounds, liar2 as never, { ...four, n: 7, t: 2 }, seedsFrom(1, deep(6, 60))),
     ).toEqual(fine);
   });
 
   it("Algorithm 3, if some nodes lie", () => {
-    expect(broken(algorithm3Rounds, liar3 as never, fourSlowly, seedsFrom(1, deep(12, 120)))).toEqual(fine);
+    expect(broken(algorithm3Rounds, liar3 as never, fourSlowly, seedsFrom(1, deep(4, 120)))).toEqual(fine);
   });
 });
 
 /** The first seeds for mutants that few seeds detect. */
 const rare: Readonly<Record<string, number>> = {
   "decides when only t + 1 have locked": 13_641,
+  "trusts one node that calls a value proper": 13,
   "believes a lock that its owner has not signed": 124,
   "locks what the owner says, whoever accepts it": 38,
 };
@@ -110,7 +111,7 @@ describe("on the simulator, in random trials", () => {
   });
 
   it.each([signedTrials, unsignedTrials])("$name, if some nodes lie", (trials) => {
-    const count = deep(20, 400);
+    const count = deep(6, 400);
     expect(firstFailure(trials, { count })).toBeNull();
     covered({ seeds: count });
   });

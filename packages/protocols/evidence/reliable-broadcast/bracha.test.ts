@@ -93,8 +93,8 @@ describe("random traitors", () => {
   });
   it.each(Object.entries(brachaMutants(options)))("catch a node that %s", (_, { protocol, killedBy }) => {
     let tried = 0;
-    const isKilled = [asSender, asListener].some((vary) =>
-      Array.from({ length: 200 }, (_, i) => i + 1).some((seed) => {
+    const isKilled = Array.from({ length: 200 }, (_, i) => i + 1).some((seed) =>
+      [asSender, asListener].some((vary) => {
         tried++;
         const run = simulate(protocol, { nodes: 4, model, until: day, seed, trace: false, ...vary(seed) });
         return run.violations.some(({ property }) => property === killedBy);

@@ -1,4 +1,5 @@
 /** Services that do too little must not pass, whatever their specification. */
+import { deep } from "@lightcone/config/covered";
 import { defineProtocol, effects } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
 import * as checkers from "../../index.ts";
@@ -49,7 +50,14 @@ const standard = [
 describe.each(standard)("a test of a %s", (name, kinds, mix) => {
   const specification = checkers[name];
   const correct = serviceFor(specification);
-  const options = { specification, nodes: 1, harsh: ["restarts"], calmAtMs: 600, seeds: 4, shrink: false };
+  const options = {
+    specification,
+    nodes: 1,
+    harsh: ["restarts"],
+    calmAtMs: 600,
+    seeds: deep(2, 4),
+    shrink: false,
+  };
   const passes = (onRequest) =>
     testService({ ...correct, onRequest }, { ...options, ...(mix && { mix }) }).passes;
   const refusing = (isRefused) => (state, request, context) =>

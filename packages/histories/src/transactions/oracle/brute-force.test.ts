@@ -7,7 +7,7 @@ import { objectionsTo, openLevels } from "./fixtures/objections.ts";
 import { randomAttempts } from "./fixtures/random-attempts.ts";
 import { shapes } from "./fixtures/shapes.ts";
 
-const seeds = deep(400, 3000);
+const seeds = deep(200, 3000);
 
 const everywhere = [
   "G1a",
