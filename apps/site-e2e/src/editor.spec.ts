@@ -1,5 +1,6 @@
 /** The full editor: types of the library, errors, and the keyboard. The tests share one tab. */
 import type { Page } from "@playwright/test";
+import { accessibleValue } from "./accessible-value.ts";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { expect, test } from "./course.ts";
 
@@ -7,6 +8,16 @@ import { expect, test } from "./course.ts";
 test.describe.configure({ mode: "default" });
 
 const sources = (page: Page) => page.getByRole("dialog", { name: "Source code (read only)" });
+
+/** Runs in the page. Like an extension with shortcuts, it takes all keys that do not go to a text field. */
+function takeKeysOutsideFields(): AbortController {
+  const listening = new AbortController();
+  const take = (event: KeyboardEvent) => {
+    if (!(event.target as Element).matches("input, textarea, [contenteditable]")) event.preventDefault();
+  };
+  addEventListener("keydown", take, { capture: true, signal: listening.signal });
+  return listening;
+}
 
 test("the editor shows a type error, and the error of a run has its line @quick", async ({ sharedTab }) => {
   const cell = sharedTab.cell("gst");
@@ -18,6 +29,52 @@ test("the editor shows a type error, and the error of a run has its line @quick"
   );
   await expect(cell.locator.locator(".lc-output")).toContainText("Line 1");
 });
+
+test("screen readers get the code, and keyboard extensions leave its keys alone @quick", async ({
+  sharedTab,
+}) => {
+  const { page } = sharedTab;
+  const cell = sharedTab.cell("gst");
+  const comment = `// ${"word ".repeat(120)}`; // by default, Monaco exposes only 500 characters before the cursor
+  await cell.write(comment);
+  const extension = await page.evaluateHandle(takeKeysOutsideFields);
+  await page.keyboard.type("red");
+  await extension.evaluate((listening) => listening.abort());
+  const input = await page.context().newCDPSession(page);
+  await input.send("Input.imeSetComposition", { text: "に", selectionStart: 1, selectionEnd: 1 });
+  await input.send("Input.insertText", { text: "日本" });
+  await expect(cell.locator.locator(".view-lines")).toContainText(/word\sred日本$/);
+  await expect.poll(() => accessibleValue(page, "#cell-gst .lc-editor")).toBe(`${comment}red日本`);
+});
+
+for (const isLight of [true, false])
+  test.describe(isLight ? "the light editor" : "Monaco", () => {
+    test.use({ isLight });
+
+    test("gives screen readers the code of a lab, a notebook, an exercise and the workbench", async ({
+      course,
+      page,
+    }) => {
+      async function expectCode(within: string, code: string) {
+        await expect(page.locator(`${within} .lc-editor[data-ready=true]`)).toBeVisible();
+        await expect.poll(() => accessibleValue(page, `${within} .lc-editor`)).toContain(code);
+      }
+      await course.open("labs/set/");
+      await expectCode("main", "defineProtocol");
+
+      await course.arrive("notebook/");
+      await page.getByRole("button", { name: "Add code" }).click();
+      await course.cell("code-1").write("6 * 7;");
+      await expectCode("main", "6 * 7;");
+
+      await course.open();
+      const answer = course.cell("tight-timeout");
+      await answer.edit();
+      await expectCode("#cell-tight-timeout", "const settings");
+      await answer.button("Open in the workbench").click();
+      await expectCode("dialog", "const settings");
+    });
+  });
 
 test("the editor knows the types of the simulation, F12 opens the source, and Escape returns", async ({
   sharedTab,

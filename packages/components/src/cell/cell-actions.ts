@@ -38,7 +38,7 @@ export function runActions(
     next: () => goToCell(1, root.current),
     edit() {
       if (!editing) return session.open(id);
-      root.current?.querySelector<HTMLElement>(".lc-editor textarea, .lc-editor [role=textbox]")?.focus();
+      root.current?.querySelector<HTMLElement>(".lc-editor textarea")?.focus();
     },
   };
 }

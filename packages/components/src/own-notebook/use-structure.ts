@@ -49,7 +49,7 @@ export function useStructure() {
         const [added] = draft.splice(at, 0, [block]);
         if (block.kind === "code") session.open(block.id);
         setNews({ text: "" });
-        focus(added!.key, block.kind === "code" ? ".lc-editor :is(textarea, [role=textbox])" : undefined);
+        focus(added!.key, block.kind === "code" ? ".lc-editor textarea" : undefined);
       },
       move(from: number, to: number) {
         draft.move(from, to);

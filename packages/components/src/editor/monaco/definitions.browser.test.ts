@@ -150,6 +150,7 @@ test("after a paste of long lines, the start of the code is visible", { tags: "d
   await cell("free").write(`const short = 1;\nconst long = "${"long ".repeat(60)}";`);
   await page.keyboard.press("ControlOrMeta+A");
   await page.keyboard.press("ControlOrMeta+X");
+  await expect.poll(() => cell("free").text()).toBe(""); // Monaco cuts in a later task
   await page.keyboard.press("ControlOrMeta+V");
   await expect.poll(() => cell("free").text()).toMatch(/long ";$/);
   const left = () =>

@@ -88,8 +88,12 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
       ...(fillsPane && forLongCode),
       model,
       ariaLabel: label,
+      // A page cannot detect a screen reader, so Monaco must always expose its text.
+      accessibilitySupport: "on",
+      // Keyboard extensions such as Vimium leave the keys to a text area, but not to a `div` with an edit context.
+      editContext: false,
     });
-    const field = editor.getDomNode()?.querySelector("[role=textbox], textarea");
+    const field = editor.getDomNode()?.querySelector("textarea");
     field?.setAttribute("aria-describedby", describedBy);
     const marks = editor.createDecorationsCollection();
     const revealed = editor.createDecorationsCollection();
@@ -216,7 +220,6 @@ function appearance(element: HTMLElement): monaco.editor.IStandaloneEditorConstr
 /** In the workbench, the editor helps the reader to find the way through hundreds of lines. */
 const forLongCode: monaco.editor.IEditorOptions = {
   wordWrap: "on",
-  wrappingIndent: "deepIndent",
   folding: true,
   lineDecorationsWidth: 0,
   stickyScroll: { enabled: true, maxLineCount: 3, defaultModel: "indentationModel" },
