@@ -31,15 +31,19 @@ test("a reader adds, moves, deletes and restores cells, and finds the notebook a
 
   await page.reload();
   await expect(page.locator(".lc-block strong")).toHaveText("bold");
+  await page.locator(".skip").press("Enter");
+  await page.keyboard.press("Tab");
+  await expect(page.getByRole("textbox", { name: "Name of the notebook" })).toBeFocused();
   await cell.run();
   await expect(cell.value).toHaveText("8");
   await choose(button(page, "File"), "New, or open another");
   await page.getByRole("searchbox", { name: "Search your notebooks" }).fill("amount");
   await page.getByRole("link", { name: "Sums", exact: true }).click();
   await expect(cell.locator).toBeVisible();
+  await expect(page.locator("h1")).toBeFocused();
 });
 
-test("a stranger's text stays text, and a cut link gets one message @quick", async ({
+test("a stranger's text stays text in a link and in a file, and a cut link gets one message @quick", async ({
   course,
   page,
   canary,
@@ -70,6 +74,13 @@ test("a stranger's text stays text, and a cut link gets one message @quick", asy
   await page.goto(link.slice(0, -20));
   await expect(page.locator("main").getByRole("alert")).toContainText("link");
   await expect(page.locator(".lc-block")).toHaveCount(0);
+
+  const file = { name: "macros.md", mimeType: "text/plain", buffer: Buffer.from(`$${macro}$ and $y$`) };
+  await page.locator("input[type=file]").setInputFiles(file);
+  await expect(page.getByTitle("cannot define macros")).toHaveText(macro);
+  await page.reload();
+  await expect(page.getByTitle("cannot define macros")).toHaveText(macro);
+  await expect(page.locator(".katex")).toHaveCount(1);
 });
 
 test("a cell and a lesson open in a notebook with the reader's edits", async ({ course, page }) => {

@@ -9,6 +9,8 @@ export type OwnNotebook = {
   readonly release: string;
   /** What the link contained; null if the notebook did not come from a link in this visit. */
   readonly shared: SharedNotebook | null;
+  /** The notebook may come from a link or a file, so its formulas are limited. */
+  readonly isForeign: boolean;
   /** The faults that pictures have shown in this visit, with today's fingerprints. */
   readonly replayed: readonly PictureFaults[];
   /** Opens the link for one cell with its dependencies. Null in an embed, where readers only edit and run. */

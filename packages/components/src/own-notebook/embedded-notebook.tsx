@@ -39,7 +39,14 @@ export function EmbeddedNotebook(props: NotebookPageProps) {
 function Running({ opened, ...props }: NotebookPageProps & { readonly opened: Opened }) {
   const [draft] = useState(() => createDraftStore(opened.content));
   return (
-    <OwnNotebookProvider {...props} save={() => {}} draft={draft} shared={opened.shared} shareCell={null}>
+    <OwnNotebookProvider
+      {...props}
+      save={() => {}}
+      draft={draft}
+      shared={opened.shared}
+      isForeign
+      shareCell={null}
+    >
       <Cells />
     </OwnNotebookProvider>
   );

@@ -53,6 +53,7 @@ export function NotebookEditor(props: NotebookEditorProps) {
     <OwnNotebookProvider
       {...{ draft, urls, release }}
       shared={opened.shared}
+      isForeign={opened.isForeign}
       shareCell={setSharing}
       save={autosave.save}
     >
@@ -78,7 +79,9 @@ function Parts(props: PartsProps) {
   const picker = useRef<HTMLInputElement>(null);
   const root = useRef<HTMLDivElement>(null);
   const [failure, setFailure] = useState<string | null>(null);
-  useEffect(() => void (isFirst || root.current!.focus({ preventScroll: true })), [isFirst]);
+  useEffect(() => {
+    if (!isFirst) root.current!.querySelector("h1")!.focus({ preventScroll: true });
+  }, [isFirst]);
   useEffect(
     () => void (document.title = document.title.replace(/^.*(?= · )/s, () => now.title)),
     [now.title],
@@ -104,15 +107,16 @@ function Parts(props: PartsProps) {
     const read = await importFile(file);
     if (!read.ok) return setFailure(read.message);
     const id = await shelf.add(read.content);
+    shelf.noteImported(id);
     const stored = await openRoute({ kind: "saved", id }, shelf);
     history.pushState(history.state, "", savedHash(id));
     // If the browser refuses to store, the notebook still opens.
-    onImported({ ...stored, content: read.content, refusal: null }, read.leftOut);
+    onImported({ ...stored, content: read.content, isForeign: true, refusal: null }, read.leftOut);
   }
 
   const isBlank = now.entries.length === 0 && now.undos.length === 0;
   return (
-    <div className="lc-own-notebook" ref={root} tabIndex={-1}>
+    <div className="lc-own-notebook" ref={root}>
       <Toolbar
         structure={structure}
         status={saved.id !== null && trouble === null ? "saved" : "not saved"}

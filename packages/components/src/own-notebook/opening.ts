@@ -11,11 +11,19 @@ export type Opened = {
   /** Its stored versions; none if it has not been saved. */
   readonly versions: readonly Version[];
   readonly shared: SharedNotebook | null;
+  /** The notebook may come from a link or a file. */
+  readonly isForeign: boolean;
   /** Why the page shows an empty notebook instead of the requested one. */
   readonly refusal: string | null;
 };
 
-const fresh = (content: Content): Opened => ({ content, versions: [], shared: null, refusal: null });
+const fresh = (content: Content): Opened => ({
+  content,
+  versions: [],
+  shared: null,
+  isForeign: content.isFromLink,
+  refusal: null,
+});
 
 const empty = (refusal: string | null): Opened => ({
   ...fresh(contentOf({ title: untitled, blocks: [] })),
@@ -60,5 +68,6 @@ async function openSaved(id: string, shelf: Shelf): Promise<Opened> {
     return empty(
       "This page cannot read this notebook. A newer version of the course may have saved it: reload the page.",
     );
-  return { ...fresh(found.content), versions: found.versions };
+  const isForeign = found.content.isFromLink || shelf.mayBeImported(id);
+  return { ...fresh(found.content), versions: found.versions, isForeign };
 }

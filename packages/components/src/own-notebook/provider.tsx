@@ -17,7 +17,7 @@ export type OwnNotebookProviderProps = Omit<OwnNotebook, "replayed"> &
 
 /** Runs one notebook. Another notebook needs another `key`. */
 export function OwnNotebookProvider(props: OwnNotebookProviderProps) {
-  const { draft, urls, save, release, shared, shareCell, children } = props;
+  const { draft, urls, save, release, shared, isForeign, shareCell, children } = props;
   const [parts] = useState((): NotebookParts => {
     const entryPoints = openEntryPoints(urls.entryPoints);
     const sources = createSourceView();
@@ -29,8 +29,8 @@ export function OwnNotebookProvider(props: OwnNotebookProviderProps) {
   const [replayed, setReplayed] = useState<readonly PictureFaults[]>([]);
   const [keptFaults] = useState(() => faultsOf(draft, setReplayed));
   const notebook = useMemo(
-    () => ({ draft, release, shared, replayed, shareCell }),
-    [draft, release, shared, replayed, shareCell],
+    () => ({ draft, release, shared, isForeign, replayed, shareCell }),
+    [draft, release, shared, isForeign, replayed, shareCell],
   );
   return (
     <NotebookContext value={parts}>
@@ -81,7 +81,8 @@ function scrollToAnchors(): () => void {
     if (place === null || event.defaultPrevented) return;
     event.preventDefault();
     place.scrollIntoView();
-    (place.matches(".lc-cell") ? place.querySelector("button") : place)?.focus({ preventScroll: true });
+    const start = place.querySelector(place.matches(".lc-cell") ? "button" : "h1") ?? place;
+    start.focus({ preventScroll: true });
   };
   document.addEventListener("click", follow);
   return () => document.removeEventListener("click", follow);

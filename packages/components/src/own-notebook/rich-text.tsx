@@ -43,7 +43,7 @@ export function Problems({
 
 /** The reader's own formulas, and those of a lesson, may define macros. */
 function TextFormula(props: ComponentProps<typeof Formula>) {
-  return <Formula {...props} isLimited={useOwnNotebook().draft.isFromLink()} />;
+  return <Formula {...props} isLimited={useOwnNotebook().isForeign} />;
 }
 
 const { Experiment, Figure, Finding, Misconception, Question, Sidenote, Table, Takeaways } = boxes;

@@ -33,7 +33,9 @@ export function Toolbar({ structure, status, onShare, onExport, onImport }: Tool
   const { session } = useCells(null);
   return (
     <header className="lc-notebook-head">
-      <h1 className="lc-unseen">Notebook: {now.title}</h1>
+      <h1 className="lc-unseen" tabIndex={-1}>
+        Notebook: {now.title}
+      </h1>
       <input
         className="lc-notebook-title"
         aria-label="Name of the notebook"

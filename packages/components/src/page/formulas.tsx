@@ -40,7 +40,7 @@ type FormulaProps = {
 };
 
 const beyondLimits =
-  "This formula stays TeX, because it could hang the page. Formulas from a link or a cell cannot define macros, and their length and number are limited.";
+  "This formula stays TeX, because it could hang the page. Formulas from a link, a file or a cell cannot define macros, and their length and number are limited.";
 
 /** Once KaTeX is here, a new caption is typeset before it is painted. */
 let katex: typeof Katex | undefined;

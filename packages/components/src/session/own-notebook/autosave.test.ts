@@ -2,7 +2,8 @@ import { encodeLink } from "@lightcone/lessons/notebook";
 import { expect, test } from "vitest";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { importChanges, planImport } from "../saved-work/import-work.ts";
-import { newId } from "../saved-work/versions.ts";
+import { createTrust } from "../saved-work/trust.ts";
+import { newId, put } from "../saved-work/versions.ts";
 import { readWorkFile, writeWorkFile } from "../saved-work/work-file.ts";
 import { noWork } from "../saved-work/work.ts";
 import { createAutosave } from "./autosave.ts";
@@ -11,11 +12,18 @@ import { contentOf, newCode } from "./draft.ts";
 import { openRoute } from "../../own-notebook/opening.ts";
 import { routeOf } from "../../own-notebook/routes.ts";
 import { matching, openShelf, readStored } from "./shelf.ts";
+import { storedText, versionOf } from "./stored.ts";
 
 /** A browser whose tabs answer all requests, and hear all messages, whenever the test waits. */
 function openBrowser() {
   const browser = fakeBrowser();
   const tabs = [];
+  const stored = new Map();
+  const texts = {
+    get: (key) => stored.get(key) ?? null,
+    set: (key, text) => stored.set(key, text),
+    remove: (key) => stored.delete(key),
+  };
   async function settle(promise = undefined) {
     for (let turn = 0; turn < 12; turn += 1) {
       for (const tab of tabs) while (tab.serve() || tab.hear());
@@ -27,7 +35,10 @@ function openBrowser() {
     const tab = browser.openTab();
     tabs.push(tab);
     const page = { saved: null, trouble: null };
-    const shelf = openShelf({ ...tab, store: async () => tab.store }, (cause) => (page.trouble = cause));
+    const shelf = openShelf(
+      { ...tab, texts, store: async () => tab.store },
+      (cause) => (page.trouble = cause),
+    );
     await settle(shelf.recover());
     const opened = await settle(openRoute(routeOf(hash), shelf));
     const draft = createDraftStore(opened.content);
@@ -55,7 +66,7 @@ function openBrowser() {
       leave: autosave.attach(),
     });
   }
-  return { browser, settle, visit };
+  return { browser, texts, settle, visit };
 }
 
 test("a notebook is saved from its first change on, and opens again at its address", async () => {
@@ -104,6 +115,33 @@ test("a tab follows another tab, and both versions survive if both tabs write", 
   expect([first.saved.others, second.saved.others]).toEqual([1, 1]);
   await settle(first.autosave.separate());
   expect(await first.titles()).toEqual(["Mine", "Theirs (other version)"]);
+});
+
+test("a version from imported work is foreign, also as a separate notebook", async () => {
+  const { texts, settle, visit } = openBrowser();
+  const own = await visit();
+  own.rename("Mine");
+  const address = `#my/${own.saved.id}`;
+  expect((await visit(address)).opened.isForeign).toBe(false);
+
+  const source = storedText(contentOf({ title: "Theirs", blocks: [] }));
+  const changes = [put(versionOf(own.saved.id, source, true))];
+  createTrust("any-lesson", [], texts).noteImport(changes);
+  await settle(own.shelf.keep(changes));
+  const both = await visit(address);
+  expect(both.opened.isForeign).toBe(true);
+
+  await settle(both.autosave.separate());
+  const copy = (await settle(both.shelf.list())).find(({ id }) => id !== own.saved.id);
+  expect((await visit(`#my/${copy.id}`)).opened.isForeign).toBe(true);
+});
+
+test("if the browser stores no marks, every saved notebook may be foreign", async () => {
+  const { texts, visit } = openBrowser();
+  texts.set = () => false;
+  const page = await visit();
+  page.rename("Mine");
+  expect((await visit(`#my/${page.saved.id}`)).opened.isForeign).toBe(true);
 });
 
 test("typing is not lost while a tab reads the change of another tab", async () => {

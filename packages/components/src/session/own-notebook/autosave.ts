@@ -84,8 +84,9 @@ export function createAutosave(draft: DraftStore, parts: AutosaveParts): Autosav
     async separate() {
       const { others } = work;
       work = { ...work, others: [] };
-      const copies = others.map(({ source }) => put(versionOf(newId(), asOtherVersion(source))));
-      await shelf.keep([...others.map(remove), ...copies]);
+      const copies = others.map(({ source }) => versionOf(newId(), asOtherVersion(source)));
+      if (shelf.mayBeImported(id)) for (const copy of copies) shelf.noteImported(copy.cell);
+      await shelf.keep([...others.map(remove), ...copies.map(put)]);
       tell();
     },
     attach() {

@@ -14,7 +14,6 @@ export type DraftStore = {
   get(): Draft;
   subscribe(listener: () => void): () => void;
   blocks(): readonly Block[];
-  isFromLink(): boolean;
   /** The notebook as it is saved. Faults of deleted cells are left out. */
   content(): Content;
   /** Replaces `count` blocks from the index `at`, and returns the new entries. The reader can undo it. */
@@ -70,7 +69,6 @@ export function createDraftStore(first: Content): DraftStore {
       return () => listeners.delete(listener);
     },
     blocks,
-    isFromLink: () => base.isFromLink,
     content() {
       const cells = new Set(codeIn(blocks()).map(({ id }) => id));
       const notebook = { ...base.notebook, title: draft.title.trim() || untitled, blocks: blocks() };

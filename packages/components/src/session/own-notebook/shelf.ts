@@ -3,6 +3,7 @@ import { isNotebook } from "@lightcone/lessons/notebook";
 import { createKeeper, type Keeper } from "../saved-work/keeper.ts";
 import type { Place } from "../saved-work/places.ts";
 import { shelfSlug } from "../saved-work/shelf-slug.ts";
+import { createTrust } from "../saved-work/trust.ts";
 import { isLive, newId, put, remove } from "../saved-work/versions.ts";
 import type { Version } from "../saved-work/work.ts";
 import type { Content } from "./draft.ts";
@@ -22,6 +23,9 @@ export type Shelf = Keeper & {
   list(): Promise<readonly Shelved[]>;
   /** Saves a new notebook and returns its id. */
   add(content: Content): Promise<string>;
+  /** Marks a notebook as coming from a file. An import of saved work sets the same mark. */
+  noteImported(id: string): void;
+  mayBeImported(id: string): boolean;
   /** A deleted notebook is only set aside, and the reader can restore it. */
   setDeleted(notebook: Shelved, isDeleted: boolean): Promise<void>;
   erase(notebook: Shelved): Promise<void>;
@@ -30,6 +34,7 @@ export type Shelf = Keeper & {
 /** `onOutcome` gets the error if the browser refuses to store, and null if it stores again. */
 export function openShelf(place: Place, onOutcome: (cause: unknown) => void): Shelf {
   const keeper = createKeeper({ ...place, onOutcome });
+  const trust = createTrust(shelfSlug, [], place.texts);
   return {
     ...keeper,
     async list() {
@@ -44,6 +49,8 @@ export function openShelf(place: Place, onOutcome: (cause: unknown) => void): Sh
       await keeper.keep([put(versionOf(id, storedText(content)))]);
       return id;
     },
+    noteImported: trust.noteLink,
+    mayBeImported: trust.mayBeForeign,
     setDeleted({ id, versions }, isDeleted) {
       const changed = isDeleted ? versions.filter(isLive) : versions.slice(0, 1);
       const again = changed.map(({ source }) => put(versionOf(id, source, isDeleted)));

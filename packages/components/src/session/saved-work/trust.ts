@@ -73,6 +73,8 @@ export function createTrust(lesson: string, formerSlugs: readonly string[], text
     },
     /** False if the code that a cell shows may come from a link or a file. Running it changes nothing. */
     isOwn: (cell: string) => foreignIn(cell) !== "shown",
+    /** Whether any version of a cell may come from a link or a file. */
+    mayBeForeign: (cell: string) => !(storesMarks ??= canStoreMarks()) || Boolean(foreignIn(cell)),
     suspend,
     revoke(codes: readonly CellSource[]) {
       suspend(codes);
