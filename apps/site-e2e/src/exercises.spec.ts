@@ -54,6 +54,9 @@ test("a reader fails, sees feedback and a hint, passes, and the command accepts 
 
   await exercise.button("Show the solution").click();
   await expect(exercise.locator.locator(".lc-solution")).toContainText("+ const settings = { periodMs: 200");
+  expect(await exercise.locator.locator(".lc-solution").ariaSnapshot()).toContain(
+    "periodMs: 200, timeoutMs: 40",
+  );
 
   await exercise.cell.write("const settings = { periodMs: 205, timeoutMs: 81 };");
   await exercise.button("Check").click();
@@ -139,7 +142,9 @@ for (const viewport of [
     ]);
   });
 
-test("a prediction by keyboard shows the output, and is saved @quick", async ({ course }) => {
+test("a prediction by keyboard shows the output and is saved, and a quiz can be answered again @quick", async ({
+  course,
+}) => {
   await course.open();
   const { page } = course;
   const cell = course.cell("three-networks");
@@ -148,7 +153,11 @@ test("a prediction by keyboard shows the output, and is saved @quick", async ({ 
   await expect(picture).toBeHidden();
   const asked = question(page, "who-errs");
   await expect(asked.getByRole("radio").first()).toBeEnabled();
-  await asked.getByRole("radio").first().focus();
+  // A screen reader moves the caret as it reads, and Tab must go on from there.
+  await asked.getByText(/\?/).first().click();
+  await expect(page.locator(":focus")).toHaveCount(0);
+  await page.keyboard.press("Tab");
+  await expect(asked.getByRole("radio").first()).toBeFocused();
   for (let step = 0; step < 3; step++) await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
@@ -165,6 +174,16 @@ test("a prediction by keyboard shows the output, and is saved @quick", async ({ 
   await page.reload();
   await expect(picture).toBeVisible();
   await expect(asked.getByRole("radio").nth(3)).toBeChecked();
+
+  const quiz = question(page, "safety");
+  const button = (name: string) => quiz.getByRole("button", { name });
+  await quiz.getByRole("checkbox", { name: "Some node leads in the end." }).check();
+  await button("Check my answer").click();
+  await expect(quiz.locator(".lc-quiz-verdict")).toContainText("Incorrect.");
+  await button("Answer again").click();
+  await quiz.getByRole("checkbox", { name: "At most one node leads." }).check();
+  await button("Check my answer").click();
+  await expect(quiz.locator(".lc-quiz-verdict")).toContainText("Correct.");
 });
 
 test("buttons put options in order, and the focus moves with the option", async ({ course }) => {
@@ -183,18 +202,5 @@ test("buttons put options in order, and the focus moves with the option", async 
     }
   }
   await asked.getByRole("button", { name: "Check my answer" }).click();
-  await expect(asked.locator(".lc-quiz-verdict")).toContainText("Correct.");
-});
-
-test("a quiz can be answered again, and shows the new verdict @quick", async ({ course }) => {
-  await course.open();
-  const asked = question(course.page, "safety");
-  const button = (name: string) => asked.getByRole("button", { name });
-  await asked.getByRole("checkbox", { name: "Some node leads in the end." }).check();
-  await button("Check my answer").click();
-  await expect(asked.locator(".lc-quiz-verdict")).toContainText("Incorrect.");
-  await button("Answer again").click();
-  await asked.getByRole("checkbox", { name: "At most one node leads." }).check();
-  await button("Check my answer").click();
   await expect(asked.locator(".lc-quiz-verdict")).toContainText("Correct.");
 });

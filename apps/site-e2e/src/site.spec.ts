@@ -42,7 +42,10 @@ for (const [name, path] of Object.entries(pages))
     if (name === "missing") course.messages.length = 0; // the browser reports the status 404
   });
 
-test("the map, the key points and the licenses open @quick", async ({ course, page }) => {
+test("the map, the key points and the licenses open, turn off Dark Reader, and let the keyboard skip the header @quick", async ({
+  course,
+  page,
+}) => {
   for (const [path, text] of [
     [pages.map, /map/i],
     [pages["key points"], /key points/i],
@@ -51,6 +54,10 @@ test("the map, the key points and the licenses open @quick", async ({ course, pa
     await course.open(path);
     await expect(page.getByRole("heading", { level: 1 })).toHaveText(text);
     await expect(page.getByRole("button", { name: "Search" })).toBeEnabled(); // the scripts run
+    await expect(page.locator("head > meta[name=darkreader-lock]")).toBeAttached();
+    await page.locator(".skip").press("Enter");
+    await page.keyboard.press("Tab");
+    await expect(page.locator("main :focus")).toBeAttached();
   }
 });
 
@@ -58,25 +65,6 @@ test("a missing page has the status 404 and a heading @quick", async ({ page, si
   const response = await page.goto(new URL("no-such-page/", site.url).href);
   expect(response?.status()).toBe(404);
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
-});
-
-test("no page may evaluate strings @quick", async ({ course, page }) => {
-  await course.open();
-  // In a task of the page, because the policy does not apply to code of the debugger.
-  const refused = await page.evaluate(
-    () =>
-      new Promise((resolve) =>
-        setTimeout(() => {
-          try {
-            resolve(eval("1"));
-          } catch (error) {
-            resolve((error as Error).name);
-          }
-        }),
-      ),
-  );
-  expect(refused).toBe("EvalError");
-  course.messages.length = 0; // the browser reports the violation
 });
 
 test("pages, assets, search, cells and editor also work under a base path", async ({

@@ -85,6 +85,8 @@ export default async function Layout({ children }: { children: ReactNode }) {
       <head>
         <script dangerouslySetInnerHTML={{ __html: themeScript }} />
         <script dangerouslySetInnerHTML={{ __html: earlyClicksScript }} />
+        {/* The site has its own dark palette. Dark Reader would make the text in pictures unreadable. */}
+        <meta name="darkreader-lock" />
         {/* The site builder adds these to the policy of the page. */}
         {allowedHosts && <meta name="allowed-hosts" content={allowedHosts.join(" ")} />}
         {style !== "" && <style dangerouslySetInnerHTML={{ __html: style }} />}

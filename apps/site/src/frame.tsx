@@ -71,9 +71,8 @@ export async function Frame({
         </nav>
         <ThemeChoice />
       </header>
-      <main id="main" tabIndex={-1}>
-        {children}
-      </main>
+      {/* With a `tabIndex`, this would take the focus from a screen reader's cursor, and Tab would start at the top. */}
+      <main id="main">{children}</main>
       <footer className="site-footer">
         <p>
           Cells run in your browser, and nothing that you type leaves it. There is no account and no tracking.
