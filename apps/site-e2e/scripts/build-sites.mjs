@@ -1,12 +1,18 @@
 // @ts-check
 /** Builds the test course twice: to `out/root` for the root of a host, and to `out/course` for the folder /course of a host. */
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { join } from "node:path";
 
 const project = join(import.meta.dirname, "..");
 const lightcone = join(project, "../../packages/cli/bin/lightcone.mjs");
 
-for (const [folder, base] of Object.entries({ root: "", course: "/course" })) {
+/** A site has only the pages of `/docs/` that its tests open. The guides among them must be inputs of the target `sites`. */
+const sites = [
+  { folder: "root", base: "", docs: "write-a-protocol,debugging,scenes,simulation,protocols/hash-ring" },
+  { folder: "course", base: "/course", docs: "debugging,scenes" },
+];
+
+for (const { folder, base, docs } of sites) {
   // Compression would double the time. `one-build.spec.ts` tests it.
   const args = [
     "build",
@@ -15,13 +21,12 @@ for (const [folder, base] of Object.entries({ root: "", course: "/course" })) {
     "--origin=https://example.org",
     "--no-compress",
   ];
-  const { status } = spawnSync(process.execPath, [lightcone, ...args], {
+  const build = spawn(process.execPath, [lightcone, ...args], {
     cwd: join(project, "course"),
     stdio: "inherit",
-    env: {
-      ...process.env,
-      LIGHTCONE_DOCS: "write-a-protocol,debugging,scenes,globals,simulation,checkers,protocols/hash-ring",
-    },
+    env: { ...process.env, LIGHTCONE_DOCS: docs },
   });
-  if (status !== 0) process.exit(1);
+  build.on("exit", (status) => {
+    if (status !== 0) process.exitCode = 1;
+  });
 }

@@ -22,7 +22,7 @@ async function changeCode(cell: Cell, copies = 2): Promise<void> {
 test.describe("with the light editor", () => {
   test.use({ isLight: true });
 
-  test("a protocol marks the step of another cell's scene, and is edited beside it @quick", async ({
+  test("a protocol marks the step of another cell's game, and is edited beside it @quick", async ({
     course,
     page,
   }) => {
@@ -52,6 +52,19 @@ test.describe("with the light editor", () => {
     await code.button("Done").click();
     await expect(code.button("Edit")).toBeFocused();
     await expect(scene.drawings).toBeVisible();
+
+    await test.step("the game follows the edit after a reload, and the lesson's version can still be won", async () => {
+      const game = course.resultOf("loss");
+      const note = game.locator.locator(".lc-origin");
+      // Code is not trusted after a reload in the middle of its automatic run.
+      await expect(note).toContainText("This shows your code");
+      await course.open(lesson);
+      await game.locator.scrollIntoViewIfNeeded();
+      await expect(note).toContainText("This shows your code from “One messenger”.");
+      await game.button("Show the lesson’s version").click();
+      await game.scene.button("Lose a message").click();
+      await expect(game.scene.caption).toContainText("You win.");
+    });
   });
 
   test("a mark outlasts a new comment, and the focus follows a figure back to its place", async ({

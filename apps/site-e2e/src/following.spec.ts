@@ -14,22 +14,6 @@ async function runEdit(cell: Cell, before: string, after: string, status?: RegEx
   await cell.run(status);
 }
 
-test("a game follows the reader's code after a reload, and the lesson's version can still be won @quick", async ({
-  course,
-}) => {
-  await course.open(lesson);
-  await runEdit(course.cell("courier"), "number = 1", "number = 2");
-  // Code is not trusted after a reload in the middle of its automatic run.
-  await expect(noteOf(course.resultOf("loss"))).toContainText("This shows your code");
-  await course.open(lesson);
-  const game = course.resultOf("loss");
-  await game.locator.scrollIntoViewIfNeeded();
-  await expect(noteOf(game)).toContainText("This shows your code from “One messenger”.");
-  await game.button("Show the lesson’s version").click();
-  await game.scene.button("Lose a message").click();
-  await expect(game.scene.caption).toContainText("You win.");
-});
-
 test("a figure that an edit breaks shows the lesson's version, and leads to the mistake", async ({
   course,
   page,

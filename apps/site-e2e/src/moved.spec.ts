@@ -2,6 +2,7 @@
  * A lesson that was renamed or split. In the test course, "first-run" was once "beginning", and one part of it belonged to
  * "system-models", which still exists.
  */
+import { deep } from "@lightcone/config/covered";
 import type { Page } from "@playwright/test";
 import { expect, test } from "./course.ts";
 import { saveEdit } from "./saved-work.ts";
@@ -19,11 +20,8 @@ test("old addresses lead to the lesson that has the part today, also under a bas
   site,
   basePathSite,
 }) => {
-  for (const [{ url }, folder] of [
-    [site, ""],
-    [basePathSite, "/course"],
-  ] as const) {
-    const today = `${folder}/lessons/first-run/`;
+  for (const { url } of deep([basePathSite], [site, basePathSite])) {
+    const today = `${new URL(url).pathname}lessons/first-run/`;
     expect(await follow(page, url, "lessons/system-models/#cell-rounds")).toBe(`${today}#cell-rounds`);
     expect(await follow(page, url, "lessons/beginning/")).toBe(today);
     expect(await follow(page, url, "lessons/beginning/#cell-rounds")).toBe(`${today}#cell-rounds`);

@@ -154,8 +154,15 @@ test("one press of a clicker passes a game that nobody has played", async ({ cou
   await expect(page.locator("#cell-game")).toBeHidden();
 });
 
-test("paper has the messages of a scene that was never on the screen @quick", async ({ course, page }) => {
+test("paper has the messages of a scene that was never on the screen, and the light colors, also on a slide @quick", async ({
+  course,
+  page,
+}) => {
+  const expectColor = (within: string, color: string) =>
+    expect(page.locator(`${within} .lc-diagram`).first()).toHaveCSS("--lc-node-1", color);
+  await page.emulateMedia({ colorScheme: "dark" });
   await course.open();
+  await expectColor("#cell-gst", "#f8d02f");
   await course.cell("gst").scene.button("Next").click();
   await expect(page.locator("#cell-gst .lc-scene-player")).toHaveAttribute("data-step");
   await expect(page.locator("#cell-three-networks .lc-scene-still").first()).toBeAttached();
@@ -166,17 +173,11 @@ test("paper has the messages of a scene that was never on the screen @quick", as
     return document.querySelectorAll("#cell-three-networks svg:has(.lc-sc-numbers) .lc-arrow").length;
   });
   expect(arrows).toBeGreaterThan(0);
-});
-
-test("a scene has the light colors on paper, in a lesson and on a slide @quick", async ({ course, page }) => {
-  const expectColor = (within: string, color: string) =>
-    expect(page.locator(`${within} .lc-diagram`).first()).toHaveCSS("--lc-node-1", color);
-  await page.emulateMedia({ colorScheme: "dark" });
-  await course.open();
-  await expectColor("#cell-gst", "#f8d02f");
   await page.emulateMedia({ media: "print" });
   await expectColor("#cell-gst", "#946c00");
   await page.emulateMedia({ media: "screen" });
+  await page.evaluate(() => dispatchEvent(new Event("afterprint")));
+
   await present(course, "cell-gst");
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });

@@ -25,7 +25,8 @@ const test = base.extend<{ dev: Dev }>({
     const write = (file: string, text: string) => writeFile(join(folder, file), text);
     await write(lesson, (await read(lesson)).replaceAll("\n", "\r\n"));
 
-    const server = spawn(process.execPath, [lightcone, "dev", "--port=0"], { cwd: folder });
+    const env = { ...process.env, LIGHTCONE_DOCS: "globals" };
+    const server = spawn(process.execPath, [lightcone, "dev", "--port=0"], { cwd: folder, env });
     const ended = once(server, "exit");
     const stop = () => {
       server.kill("SIGINT");
@@ -40,85 +41,90 @@ const test = base.extend<{ dev: Dev }>({
   },
 });
 
-test("an author saves a cell and a winning play, and a newer file wins over an edit @quick", async ({
-  page,
-  dev,
-}) => {
+// One journey, because the server takes longer to start than any of these steps.
+test("an author changes a lesson in its file and in its page @quick", async ({ page, dev }) => {
   const { author, read, write } = dev;
-  const original = await read(lesson);
-  await author.open("lessons/opponent/");
-  const cell = author.cell("bound");
-  await page.locator("summary", { hasText: "A bound" }).first().click();
-  await cell.write("const boundMs: number = 50;");
-  await page.keyboard.press("ControlOrMeta+S");
-  await expect(cell.locator.getByText(`Saved to ${lesson}:`)).toBeVisible();
-  const saved = original.replace("boundMs: number = 45", "boundMs: number = 50");
-  expect(await read(lesson)).toBe(saved);
-  // The saved lesson arrives, and the editor has the focus again.
-  await expect(cell.button("Reset")).toBeHidden();
-  await expect(cell.locator.locator(".lc-editor:focus-within")).toBeVisible();
-
-  await cell.write("const boundMs: number = 60;");
-  const newer = saved.replace("boundMs: number = 50", "boundMs: number = 70");
-  await write(lesson, newer);
-  await expect(cell.locator.getByText("Your unsaved edit is kept")).toBeVisible();
-  await expect(cell.locator.locator(".lc-code")).toContainText("70");
-  await expect(cell.locator.locator(".lc-diff ins")).toContainText("60");
-  await expect(cell.button("Earlier edit")).toBeVisible();
-
   const game = author.cell("loss");
-  await game.scene.wake();
-  await game.scene.button("Next").click();
-  await game.scene.touch(/News/, "Lose it");
-  await game.button("Save as the solution").dblclick();
-  await expect(game.locator.getByText(`Saved to ${lesson}:`)).toBeVisible();
-  expect(await read(lesson)).toBe(newer.replace('["Lose a message"]', '["Lose “News” from A to B"]'));
-  expect(author.messages).toEqual([]);
-});
-
-test("a changed file keeps the slide, and does not reopen closed slides @quick", async ({ page, dev }) => {
-  const { author, read, write } = dev;
-  const original = await read(lesson);
-  async function change(word: string) {
-    await write(lesson, original.replace("must tell B", `must ${word} B`));
-    await expect(page.getByText(`A must ${word} B`).first()).toBeAttached();
-  }
-  await author.open("lessons/opponent/#slide=title");
-  const bar = page.locator(".lc-slide-bar");
-  await expect(bar).toBeVisible();
-  await page.keyboard.press("End");
-  await expect(page).not.toHaveURL(/#slide=title/);
-  const address = page.url();
-  await change("bring");
-  expect(page.url()).toBe(address);
-
-  await page.keyboard.press("Escape");
-  await expect(bar).toBeHidden();
-  await change("send");
-  expect(page.url()).not.toContain("#");
-  await expect(bar).toBeHidden();
-});
-
-test("a won game outlasts changes of the prose and of other cells @quick", async ({ page, dev }) => {
-  const { author, read, write } = dev;
-  await author.open("lessons/opponent/");
-  const game = author.cell("loss");
-  await game.scene.wake();
-  await game.scene.button("Next").click();
-  await game.scene.touch(/News/, "Lose it");
-  const save = game.button("Save as the solution");
-  await expect(save).toBeVisible();
-  for (const [before, after] of [
-    ["must tell B", "must bring B"],
-    ["The network may lose", "A new paragraph.\r\n\r\nThe network may lose"],
-    ["boundMs + 1", "boundMs + 2"],
-  ] as const) {
+  async function change(before: string, after: string) {
     await write(lesson, (await read(lesson)).replace(before, after));
     await expect(page.locator("main")).toContainText(after.split("\r")[0]!);
-    await expect(save).toBeVisible();
   }
-  await save.click();
-  await expect.poll(() => read(lesson)).toContain('["Lose “News” from A to B"]');
+
+  await test.step("a changed file keeps the slide, and does not reopen closed slides", async () => {
+    await author.open("lessons/opponent/#slide=title");
+    const bar = page.locator(".lc-slide-bar");
+    await expect(bar).toBeVisible();
+    await page.keyboard.press("End");
+    await expect(page).not.toHaveURL(/#slide=title/);
+    const address = page.url();
+    await change("must tell B", "must bring B");
+    expect(page.url()).toBe(address);
+
+    await page.keyboard.press("Escape");
+    await expect(bar).toBeHidden();
+    await change("must bring B", "must send B");
+    expect(page.url()).not.toContain("#");
+    await expect(bar).toBeHidden();
+  });
+
+  await test.step("a won game outlasts changes of the prose and of other cells, and becomes the solution", async () => {
+    await game.scene.wake();
+    await game.scene.button("Next").click();
+    await game.scene.touch(/News/, "Lose it");
+    const save = game.button("Save as the solution");
+    await expect(save).toBeVisible();
+    for (const [before, after] of [
+      ["must send B", "must tell B"],
+      ["The network may lose", "A new paragraph.\r\n\r\nThe network may lose"],
+      ["boundMs + 1", "boundMs + 2"],
+    ] as const) {
+      await change(before, after);
+      await expect(save).toBeVisible();
+    }
+    const original = await read(lesson);
+    await save.dblclick();
+    await expect(game.locator.getByText(`Saved to ${lesson}:`)).toBeVisible();
+    const solution = '["Lose “News” from A to B"]';
+    expect(await read(lesson)).toBe(original.replace('["Lose a message"]', solution));
+    await expect(game.locator.locator(".lc-code")).toContainText(solution);
+  });
+
+  await test.step("a cell is saved, and a newer file wins over an edit", async () => {
+    const original = await read(lesson);
+    const cell = author.cell("bound");
+    await page.locator("summary", { hasText: "A bound" }).first().click();
+    await cell.write("const boundMs: number = 50;");
+    await page.keyboard.press("ControlOrMeta+S");
+    await expect(cell.locator.getByText(`Saved to ${lesson}:`)).toBeVisible();
+    const saved = original.replace("boundMs: number = 45", "boundMs: number = 50");
+    expect(await read(lesson)).toBe(saved);
+    // The saved lesson arrives, and the editor has the focus again.
+    await expect(cell.button("Reset")).toBeHidden();
+    await expect(cell.locator.locator(".lc-editor:focus-within")).toBeVisible();
+
+    await cell.write("const boundMs: number = 60;");
+    await write(lesson, saved.replace("boundMs: number = 50", "boundMs: number = 70"));
+    await expect(cell.locator.getByText("Your unsaved edit is kept")).toBeVisible();
+    await expect(cell.locator.locator(".lc-code")).toContainText("70");
+    await expect(cell.locator.locator(".lc-diff ins")).toContainText("60");
+    await expect(cell.button("Earlier edit")).toBeVisible();
+  });
+
+  await test.step("a played game becomes a figure, and Undo restores it", async () => {
+    const original = await read(lesson);
+    await game.scene.wake();
+    await game.scene.button("Lose a message").click();
+    await game.button("Replace the game by a figure").click();
+    await expect.poll(() => read(lesson)).toContain('drop("A", "B", { nth: 1 }),\r\n');
+    await expect(game.locator.getByText(`Saved to ${lesson}:`)).toBeVisible();
+    await expect
+      .poll(() => read("lessons/opponent/recorded/loss.json"))
+      .not.toContain("Can you keep the news");
+    await expect(game.locator.locator("[data-save-outcome]")).toBeFocused();
+    await game.button("Undo").click();
+    await expect.poll(() => read(lesson)).toBe(original);
+  });
+  expect(author.messages).toEqual([]);
 });
 
 /** The lesson with a slider that its first game depends on. */
@@ -189,21 +195,6 @@ test("a lab on a phone shows the outcome of a save", async ({ page, dev: { autho
   const outcome = page.locator("[data-save-outcome=saved]");
   await expect(outcome).toBeFocused();
   await expect(outcome).toBeInViewport({ ratio: 1 });
-});
-
-test("a played game becomes a figure, and Undo restores it @quick", async ({ dev: { author, read } }) => {
-  const original = await read(lesson);
-  await author.open("lessons/opponent/");
-  const game = author.cell("loss");
-  await game.scene.wake();
-  await game.scene.button("Lose a message").click();
-  await game.button("Replace the game by a figure").click();
-  await expect(game.locator.getByText(`Saved to ${lesson}:`)).toBeVisible();
-  expect(await read(lesson)).toContain('drop("A", "B", { nth: 1 }),\r\n');
-  await expect.poll(() => read("lessons/opponent/recorded/loss.json")).not.toContain("Can you keep the news");
-  await expect(game.locator.locator("[data-save-outcome]")).toBeFocused();
-  await game.button("Undo").click();
-  await expect.poll(() => read(lesson)).toBe(original);
 });
 
 test("a win with an input becomes the solution", async ({ page, dev: { author, read } }) => {

@@ -13,18 +13,20 @@ import {
   test,
 } from "./reader.ts";
 
-test("a reader who has only read two lessons can read, edit and run them offline @quick", async ({
+test("a reader who has only read three lessons can read, edit, run and play them offline @quick", async ({
   course,
   host,
   page,
 }) => {
   await onlyRead(course);
   await onlyRead(course, "lessons/first-run/");
+  await onlyRead(course, "lessons/opponent/");
+  expect((await storedAddresses(page)).join("\n")).not.toMatch(/protocols-raft|search\.json|names\.json/);
   await goOffline(course, host);
 
   await course.open("glossary/");
   await expect(page.getByRole("heading")).toHaveText("You are offline");
-  await expect(page.getByRole("listitem")).toHaveText(["A first run", /^System models/]);
+  await expect(page.getByRole("listitem")).toHaveText(["A first run", /^System models/, "The opponent"]);
 
   await page.getByRole("link", { name: "A first run" }).click();
   const picture = page.getByRole("img", { name: "Two majorities" });
@@ -46,29 +48,23 @@ test("a reader who has only read two lessons can read, edit and run them offline
   await course.cell("tight-timeout").write("const settings = { periodMs: 205, timeoutMs: 81 };");
   await exercise.getByRole("button", { name: "Check" }).click();
   await expect(exercise.locator(".lc-verdict-line")).toHaveText("Correct: all checks pass.");
-});
 
-test("a reader who has only read sees the solution of a game offline, and learns that the search and other modules need a connection @quick", async ({
-  course,
-  host,
-  page,
-}) => {
-  await onlyRead(course, "lessons/opponent/");
-  await onlyRead(course);
-  expect((await storedAddresses(page)).join("\n")).not.toMatch(/protocols-raft|search\.json|names\.json/);
-  await goOffline(course, host);
-  await course.cell("timeouts").write('import { raft } from "lightcone/protocols/raft"; typeof raft;');
-  await course.cell("timeouts").run(/^failed/);
-  await expect(course.cell("timeouts").locator).toContainText("Check your connection");
-  await page.getByRole("button", { name: "Search" }).click();
-  await expect(page.getByRole("dialog")).toContainText("The search could not be loaded.");
+  await test.step("the search and other modules need a connection", async () => {
+    await course.cell("timeouts").write('import { raft } from "lightcone/protocols/raft"; typeof raft;');
+    await course.cell("timeouts").run(/^failed/);
+    await expect(course.cell("timeouts").locator).toContainText("Check your connection");
+    await page.getByRole("button", { name: "Search" }).click();
+    await expect(page.getByRole("dialog")).toContainText("The search could not be loaded.");
+  });
 
-  await course.open("lessons/opponent/");
-  const { scene } = course.resultOf("loss");
-  await scene.wake();
-  await scene.button("Hint").click();
-  await scene.button("Show the solution").click();
-  await expect(scene.caption).toContainText("That reaches the goal.");
+  await test.step("a game shows its solution", async () => {
+    await course.open("lessons/opponent/");
+    const { scene } = course.resultOf("loss");
+    await scene.wake();
+    await scene.button("Hint").click();
+    await scene.button("Show the solution").click();
+    await expect(scene.caption).toContainText("That reaches the goal.");
+  });
 });
 
 test("after one click online, a cell can import another module offline, and the search works", async ({
