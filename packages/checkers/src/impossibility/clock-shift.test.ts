@@ -1,4 +1,4 @@
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import { executionOf, replay } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
 import { averaging, clever, dropping } from "./fixtures/clocks.ts";
@@ -6,7 +6,7 @@ import { clockShift, synchrony } from "./index.ts";
 
 describe("I6 shifted clocks", () => {
   it.each(Object.entries(clever))("refutes: %s", (_, attempt) => {
-    for (const nodes of [2, 3, 5]) {
+    for (const nodes of deep([2, 3], [2, 3, 5])) {
       const answer = clockShift(attempt, { nodes });
       expect(answer.kind).toBe("refuted");
       if (answer.kind !== "refuted") return;

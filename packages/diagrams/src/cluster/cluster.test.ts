@@ -59,7 +59,7 @@ test("one link of a partition heals, and its waiting messages arrive", () => {
   expect(run.worldAt(run.trace.length - 1).nodes.map(({ state }) => state)).toEqual([4, 8, 4]);
 });
 
-test.each(Array.from({ length: deep(4, 57) }, (_, seed) => seed))(
+test.each(Array.from({ length: deep(2, 57) }, (_, seed) => seed))(
   "actions keep the past, and their code gives the same run: seed %i",
   (seed) => {
     const nodes = 2 + (seed % 19);

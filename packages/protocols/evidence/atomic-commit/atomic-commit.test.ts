@@ -107,7 +107,7 @@ describe("in every order of events", () => {
   });
 
   it("Paxos Commit is consistent with two resource managers, in the part that was explored", () => {
-    const states = deep(20_000, 500_000);
+    const states = deep(5_000, 500_000);
     const { verdict, distinct } = explore(paxosCommit({ votes }) as unknown as Either, {
       ...options(["rm1", "rm2", ...acceptors], 3, 1),
       limits: { states },

@@ -4,7 +4,7 @@ import { firstFailure } from "../trials/first-failure.ts";
 import { trials } from "./trials.ts";
 
 it("Cassandra keeps its promises in random trials", () => {
-  const count = deep(15, 3_000);
+  const count = deep(8, 3_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

@@ -69,7 +69,7 @@ describe("Chandra-Toueg consensus", () => {
   });
 
   it("decides nothing, and violates nothing, if no majority is left", () => {
-    const count = deep(30, 300);
+    const count = deep(6, 300);
     for (let seed = 1; seed <= count; seed++) {
       const run = simulate(chandraToueg({ inputs: [1, 2, 3, 4] }), {
         nodes: 4,

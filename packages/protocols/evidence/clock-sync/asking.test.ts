@@ -34,7 +34,7 @@ const suite = <State, Message extends Tagged, Timer extends string>(
   sound: Protocol<State, Message, Timer>,
   mutants: Readonly<Record<string, Mutant<Protocol<State, Message, Timer>>>>,
 ) => {
-  const count = deep(100, 1_000);
+  const count = deep(40, 1_000);
   const options = { nodes: 3, model, until: { timeMs: 5_000 } };
 
   it("keeps its properties", () => {
@@ -82,7 +82,7 @@ describe("Cristian's clock synchronization", () => {
 
 describe("network time", () => {
   it("is off by exactly half of the difference between the two delays", () => {
-    const count = deep(50, 500);
+    const count = deep(15, 500);
     const slow = { ...model, links: links({ latency: exponential({ meanMs: 30 }) }) };
     for (let seed = 1; seed <= count; seed++) {
       const run = simulate(networkTime({ everyMs: 100_000, workMs: [1, 40] }), {

@@ -50,7 +50,7 @@ const workload = closedLoop({
   ],
   timeoutMs: 500,
 });
-const count = deep(30, 300);
+const count = deep(8, 300);
 const faults = (seed: number) => [...randomFaults({ seed, nodes, model, count: 6, withinMs: 600 })];
 /** Long enough for the slowest link. */
 const options = { nodes, model, workload, until: { timeMs: 60_000 } };

@@ -101,7 +101,7 @@ function violatedIn(count: number, rules: Rules = standardRules, wanted?: string
 
 describe("etcd under random faults", () => {
   it("is linearizable, its watches report every change, its leases last, and every property holds", () => {
-    expect([...violatedIn(deep(8, 150))]).toEqual([]);
+    expect([...violatedIn(deep(2, 150))]).toEqual([]);
   });
 
   it.each(Object.entries(mutants))("catches the mutant: %s", (_, { rules, killedBy }) => {

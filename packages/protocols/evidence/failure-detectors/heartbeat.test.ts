@@ -81,7 +81,7 @@ describe("heartbeat", () => {
   });
 
   it("is eventually perfect under partial synchrony", () => {
-    const count = deep(50, 500); // `trials.test.ts` has many more
+    const count = deep(12, 500); // `trials.test.ts` has many more
     const byMs = 4_000;
     const { failed, reached, measures } = sweep(
       heartbeat(),

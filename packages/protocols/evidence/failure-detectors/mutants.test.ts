@@ -51,7 +51,7 @@ const suite = <State extends Output, Message extends Tagged, Timer extends strin
   mutants: Readonly<Record<string, Mutant<Protocol<State, Message, Timer>>>>,
 ) =>
   describe(name, () => {
-    const seeds = Array.from({ length: deep(15, 150) }, (_, i) => i + 1);
+    const seeds = Array.from({ length: deep(6, 150) }, (_, i) => i + 1);
 
     it("passes", () => {
       expect(seeds.flatMap((seed) => failures(correct, seed))).toEqual([]);

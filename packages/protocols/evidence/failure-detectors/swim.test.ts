@@ -47,7 +47,7 @@ describe("SWIM", () => {
   });
 
   it("is perfect in a synchronous system without message loss", () => {
-    const count = deep(15, 150);
+    const count = deep(5, 150);
     const { failed, reached, measures } = sweep(
       swim(),
       {
@@ -96,7 +96,7 @@ describe("SWIM", () => {
     const measured = [0, 3].map((helpers) => {
       let declared = 0;
       let detectedMs = 0;
-      const count = deep(8, 80);
+      const count = deep(3, 80);
       for (let seed = 1; seed <= count; seed++) {
         const run = simulate(swim({ helpers }), {
           nodes: 6,

@@ -28,13 +28,13 @@ import { type Output, suspicionsOf } from "../../src/failure-detectors/suspicion
 import { swim } from "../../src/failure-detectors/swim.ts";
 
 it("heartbeats are eventually perfect in random trials", () => {
-  const count = deep(25, 10_000);
+  const count = deep(10, 10_000);
   expect(firstFailure(heartbeatTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("SWIM suspects no running member in random trials", () => {
-  const count = deep(25, 10_000);
+  const count = deep(10, 10_000);
   expect(firstFailure(swimTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
@@ -46,13 +46,13 @@ it("SWIM notices every crash in random trials with lost and late messages", () =
 });
 
 it("phi accrual notices every crash in random trials", () => {
-  const count = deep(25, 10_000);
+  const count = deep(10, 10_000);
   expect(firstFailure(phiTrials, { count })).toBeNull();
   covered({ seeds: count });
 });
 
 it("NFD-S notices every crash in random trials", () => {
-  const count = deep(25, 10_000);
+  const count = deep(10, 10_000);
   expect(firstFailure(nfdTrials, { count })).toBeNull();
   covered({ seeds: count });
 });

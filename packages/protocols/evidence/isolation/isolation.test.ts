@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { levels, type RandomOptions, runRandom } from "../../src/isolation/index.ts";
 import { mutants } from "./mutants.ts";
 
-const count = deep(12, 150);
+const count = deep(6, 150);
 const seeds = Array.from({ length: count }, (_, i) => i + 1);
 const verdictOf = (options: RandomOptions, seed: number) =>
   checkTransactions(runRandom({ transactions: 60, ...options, seed }).history);

@@ -10,7 +10,7 @@ const model = systemModel({ timing: synchronous({ deltaMs: 10 }), failures: cras
 const atEnd = (run: ReturnType<typeof growth>) => run.worldAt(run.metrics.events - 1).nodes;
 
 it("a network that grew by joins finds every value, keeps at most k contacts in a bucket, and falls silent", () => {
-  const seeds = deep(10, 300);
+  const seeds = deep(3, 300);
   for (let seed = 1; seed <= seeds; seed++) {
     const run = growth(seed);
     expect(run.metrics.events).toBeLessThan(2_000);

@@ -9,7 +9,7 @@ const correct = "the output equals that of a sequential run";
 const finishes = "the job finishes";
 
 function problemsOf(protocol: ReturnType<typeof mapReduce>) {
-  const seeds = deep(40, 1_000);
+  const seeds = deep(15, 1_000);
   const runs = Array.from({ length: seeds }, (_, i) => withCrashes(protocol, i + 1));
   covered({ seeds });
   return [

@@ -153,7 +153,7 @@ describe("under random faults, while the members change repeatedly", () => {
   }
 
   it("replicas agree, every client is answered, and clients see one register", () => {
-    const count = deep(10, 100);
+    const count = deep(3, 100);
     for (let seed = 1; seed <= count; seed++)
       expect({ seed, ...outcomeOf(seed) }).toEqual({ seed, broken: [], answered: 24 });
     covered({ seeds: count });

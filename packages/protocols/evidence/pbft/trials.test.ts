@@ -18,7 +18,7 @@ import { pbft } from "../../src/pbft/pbft.ts";
 import { diskTrials, trials } from "./trials.ts";
 
 it("PBFT satisfies its properties in random trials", () => {
-  const count = deep(25, 3_000);
+  const count = deep(10, 3_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

@@ -15,7 +15,7 @@ import { messageFlow } from "../message-flow.ts";
 import { ping, pingMutants, type State } from "../../src/ping/index.ts";
 
 const accuracy = "strong accuracy: no node is suspected before it crashes";
-const count = deep(300, 3_000);
+const count = deep(60, 3_000);
 const seeds = Array.from({ length: count }, (_, i) => i + 1);
 
 describe("ping", () => {

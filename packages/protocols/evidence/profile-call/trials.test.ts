@@ -22,7 +22,7 @@ import { firstFailure } from "../trials/first-failure.ts";
 import { trials } from "./trials.ts";
 
 it("the profile call satisfies its properties in random trials", () => {
-  const count = deep(25, 10_000);
+  const count = deep(10, 10_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

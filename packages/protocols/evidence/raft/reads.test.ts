@@ -1,5 +1,5 @@
 import { casRegister, checkLinearizability } from "@lightcone/checkers";
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import {
   closedLoop,
   constant,
@@ -39,7 +39,10 @@ const clockFallsBack = skew("A", { atMs: 399, byMs: -250, outsideModel: true });
 /** The seeds with a stale read. In some of them A leads and is cut off, but c1 still asks it. */
 function staleIn(options: Partial<Options>, faults = [cutOff], rules?: Rules): readonly number[] {
   const protocol = raft({ checkQuorum: true, electionMs: [150, 170], ...options }, rules);
-  const seeds = Array.from({ length: 12 }, (_, i) => i + 1);
+  const seeds = deep(
+    [5, 6, 7],
+    Array.from({ length: 12 }, (_, i) => i + 1),
+  );
   covered({ seeds: seeds.length });
   return seeds.filter((seed) => {
     const options = { nodes: 3, model, workload, faults, seed, until: { timeMs: 800 }, trace: false };

@@ -4,7 +4,7 @@ import { firstFailure } from "../trials/first-failure.ts";
 import { trials } from "./trials.ts";
 
 it("Raft keeps its properties in random trials", () => {
-  const count = deep(25, 3_000);
+  const count = deep(12, 3_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

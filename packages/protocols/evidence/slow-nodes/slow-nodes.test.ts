@@ -51,11 +51,11 @@ describe("consensus among slow nodes", () => {
   });
 
   it.each([2, 3, 5])("any number of %i nodes may crash", (nodes) => {
-    holds(deep(60, 600), (seed) => trial({ seed, nodes }));
+    holds(deep(20, 600), (seed) => trial({ seed, nodes }));
   });
 
   it.each(attacks)("one of three, or two of five, may lie: %s", (attack) => {
-    holds(deep(24, 240), (seed) =>
+    holds(deep(8, 240), (seed) =>
       trial({ seed, attack, ...(seed % 4 === 0 ? { nodes: 5, t: 2 } : { nodes: 3, t: 1 }) }),
     );
   });

@@ -15,7 +15,7 @@ import {
 const timing = asynchronous({ medianMs: 20 });
 const fifo = systemModel({ timing, links: links({ fifo: true }) });
 const until = { timeMs: 7_200_000 }; // longer than any delay that the model's fairness allows
-const count = deep(80, 800);
+const count = deep(20, 800);
 const seeds = Array.from({ length: count }, (_, i) => i + 1);
 
 describe("Chandy-Lamport snapshot", () => {

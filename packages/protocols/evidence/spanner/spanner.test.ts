@@ -106,10 +106,11 @@ describe("leader leases (§4.1.1)", () => {
 describe("Spanner's assumption and rules", () => {
   it.each([-50, 50])("a clock that is off by %i ms breaks external consistency", (byMs) => {
     const faults = [skew("a1", { atMs: 50, byMs, outsideModel: true })];
-    const broken = seedsUpTo(6).flatMap((seed) => brokenBy(fast(seed, { faults })));
+    const count = deep(2, 6);
+    const broken = seedsUpTo(count).flatMap((seed) => brokenBy(fast(seed, { faults })));
     expect(broken).toContain(trueTimeIsRight);
     expect(broken).toContain(externalConsistency);
-    covered({ seeds: 6 });
+    covered({ seeds: count });
   });
 
   it.each(Object.entries(mutants).filter(([, { killedBy }]) => killedBy !== disjointLeases))(

@@ -7,7 +7,7 @@ import { spanner } from "../../src/spanner/spanner.ts";
 import { trials } from "./trials.ts";
 
 it("Spanner keeps its properties in random trials", () => {
-  const count = deep(25, 3_000);
+  const count = deep(10, 3_000);
   expect(firstFailure(trials, { count })).toBeNull();
   covered({ seeds: count });
 });

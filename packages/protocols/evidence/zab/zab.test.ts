@@ -161,7 +161,7 @@ describe("in every order of events", () => {
     const { protocol, options } = stage({ leaders: oneAfterTheOther("A", "B"), clients: 1, crashes: 1 });
     const { verdict, distinct } = explore(protocol, {
       ...options,
-      limits: { states: deep(20_000, 400_000) },
+      limits: { states: deep(5_000, 400_000) },
     });
     expect(verdict.kind).toBe("unknown"); // no violation up to the limit
     covered({ states: distinct });

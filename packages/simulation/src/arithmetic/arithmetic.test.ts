@@ -44,7 +44,7 @@ const unary = [
 const binary = ["atan2", "hypot", "pow"] as const;
 
 const isZeroAlike = (a: number, b: number) => a !== 0 || b !== 0 || Object.is(a, b);
-const numRuns = deep(1_000, 3_000);
+const numRuns = deep(300, 3_000);
 
 /**
  * Checks that a result is close to this engine's and has the same sign. Builds the message only for a failure, because

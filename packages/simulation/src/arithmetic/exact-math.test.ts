@@ -1,3 +1,4 @@
+import { deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
 import { ln2High, ln2Low } from "./constants.ts";
 import { exp } from "./exponential.ts";
@@ -8,6 +9,7 @@ import { log } from "./logarithm.ts";
 import { normalQuantile } from "./normal.ts";
 import { pow } from "./power.ts";
 
+const samples = deep(300, 2_000);
 const narrow = wide(256);
 const worst = (errors: readonly number[]) => Math.max(...errors.map(Math.abs));
 
@@ -40,8 +42,8 @@ describe("the constants", () => {
 
 describe("log", () => {
   it("is within 0.9 ulp of the logarithm, for every size and near 1", () => {
-    expect(worst(range(2_000).map((i) => errorOfLog(anySize(i))))).toBeLessThan(0.9);
-    expect(worst(range(2_000).map((i) => errorOfLog(0.5 + uniform(i) * 1.5)))).toBeLessThan(0.9);
+    expect(worst(range(samples).map((i) => errorOfLog(anySize(i))))).toBeLessThan(0.9);
+    expect(worst(range(samples).map((i) => errorOfLog(0.5 + uniform(i) * 1.5)))).toBeLessThan(0.9);
     expect(
       worst(range(50).flatMap((i) => [errorOfLog(1 + 2 ** -i), errorOfLog(1 - 2 ** -i / 2)])),
     ).toBeLessThan(0.9);
@@ -52,7 +54,7 @@ describe("log", () => {
   });
 
   it("differs from Math.log by at most one unit in the last place", () => {
-    for (const i of range(20_000)) {
+    for (const i of range(10 * samples)) {
       const x = anySize(i);
       expect(Math.abs(log(x) - Math.log(x))).toBeLessThanOrEqual(Math.abs(log(x)) * 2 ** -52);
     }
@@ -61,8 +63,8 @@ describe("log", () => {
 
 describe("exp", () => {
   it("is within 0.9 ulp of the exponential if the result is a normal number", () => {
-    expect(worst(range(2_000).map((i) => errorOfExp(uniform(i) * 1_417 - 708)))).toBeLessThan(0.9);
-    expect(worst(range(2_000).map((i) => errorOfExp(uniform(i) * 4 - 2)))).toBeLessThan(0.9);
+    expect(worst(range(samples).map((i) => errorOfExp(uniform(i) * 1_417 - 708)))).toBeLessThan(0.9);
+    expect(worst(range(samples).map((i) => errorOfExp(uniform(i) * 4 - 2)))).toBeLessThan(0.9);
   });
 
   it("is within one unit of the smallest double if the result is subnormal", () => {
@@ -79,7 +81,7 @@ describe("exp", () => {
   });
 
   it("is the inverse of log, up to the rounding error of the logarithm", () => {
-    for (const i of range(2_000)) {
+    for (const i of range(samples)) {
       const x = anySize(i);
       expect(Math.abs(exp(log(x)) / x - 1)).toBeLessThan(2 ** -52 * (2 + Math.abs(log(x))));
     }
@@ -88,7 +90,7 @@ describe("exp", () => {
 
 describe("pow", () => {
   it("is within 0.9 ulp of the power, for bases and results of any size", () => {
-    const errors = range(3_000).map((i) => {
+    const errors = range(deep(500, 3_000)).map((i) => {
       const base = i % 2 === 0 ? anySize(i) : 0.5 + uniform(i);
       return errorOfPow(base, ((uniform(i + 2e6) - 0.5) * 1_400) / Math.log(base));
     });
@@ -96,7 +98,7 @@ describe("pow", () => {
   });
 
   it("is exact if the result is a double", () => {
-    for (const i of range(1_000)) {
+    for (const i of range(samples / 2)) {
       const x = anySize(i);
       expect(pow(x, 1)).toBe(x);
       const small = Math.floor(uniform(i) * 2 ** 17);
@@ -143,7 +145,7 @@ describe("normalQuantile", () => {
     const middle = range(400).map((i) => uniform(i));
     const nearMiddle = range(100).map((i) => 0.5 + (uniform(i) - 0.5) * 2 ** -(i % 50));
     expect(worst([...middle, ...nearMiddle].map((p) => errorOfQuantile(p, narrow)))).toBeLessThan(4);
-    const tails = range(32).map((i) => (1 + uniform(i)) * 2 ** -(2 + 33 * i));
+    const tails = deep([0, 1, 4, 12, 31], range(32)).map((i) => (1 + uniform(i)) * 2 ** -(2 + 33 * i));
     expect(worst(tails.map((p) => errorOfQuantile(p, broad)))).toBeLessThan(4);
   });
 
@@ -156,9 +158,9 @@ describe("normalQuantile", () => {
   });
 
   it("is odd about one half and never decreases, even between two parts of its table", () => {
-    for (const i of range(1_000))
+    for (const i of range(samples / 2))
       expect(normalQuantile(1 - uniform(i))).toBe(-normalQuantile(1 - (1 - uniform(i))));
-    for (const i of range(1_000)) {
+    for (const i of range(samples / 2)) {
       const edge = (0.25 + Math.floor(uniform(i) * 64) / 256) * 2 ** -Math.floor(uniform(i + 1e6) * 30);
       const around = [1 - 2 ** -44, 1 - 2 ** -53, 1, 1 + 2 ** -44].map((factor) =>
         normalQuantile(edge * factor),

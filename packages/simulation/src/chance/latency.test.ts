@@ -1,3 +1,4 @@
+import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -16,6 +17,7 @@ import {
 import { draw, stream } from "./random.ts";
 
 const range = (count: number) => Array.from({ length: count }, (_, i) => i);
+const draws = deep(50_000, 200_000);
 const source = stream(1, "latency");
 /** Latencies in milliseconds. They come from the same draws in every run. */
 const samples = (latency: Latency, count: number) => {
@@ -58,12 +60,12 @@ describe("the mean and the standard deviation", () => {
       { mean: mean(measured), deviation: sqrt(mean(measured.map((ms) => (ms - mean(measured)) ** 2))) },
     ],
   ])("%s: match the formula", (name, expected) => {
-    const values = samples(examples[name], 200_000);
+    const values = samples(examples[name], draws);
     const average = mean(values);
     const deviation = sqrt(mean(values.map((value) => (value - average) ** 2)));
     // Five standard errors, and half a microsecond for rounding.
     expect(Math.abs(average - expected.mean)).toBeLessThanOrEqual(
-      (5 * expected.deviation) / sqrt(200_000) + 0.0005,
+      (5 * expected.deviation) / sqrt(draws) + 0.0005,
     );
     expect(Math.abs(deviation - expected.deviation)).toBeLessThanOrEqual(0.03 * expected.deviation);
   });
@@ -92,10 +94,10 @@ describe("quantiles", () => {
   });
 
   it("log-normal: has the given median, and each standard deviation is a factor of e^sigma", () => {
-    const values = samples(examples["log-normal"], 200_000);
+    const values = samples(examples["log-normal"], draws);
     const below = (bound: number, probability: number) =>
       expect(Math.abs(share(values, (ms) => ms <= bound) - probability)).toBeLessThan(
-        fiveSigma(probability, 200_000),
+        fiveSigma(probability, draws),
       );
     below(30, 0.5);
     below(30 * Math.exp(0.8), 0.841345);
@@ -111,7 +113,7 @@ describe("quantiles", () => {
 
   it("Pareto with alpha 1: is exactly scale / (1 - u) for every draw u", () => {
     const sample = sampler(pareto({ scaleMs: 2, alpha: 1 }));
-    for (const i of range(10_000)) {
+    for (const i of range(deep(1_000, 10_000))) {
       const u = draw(source, i);
       expect(sample(u, 0)).toBe(Math.round(2_000 / (1 - u)));
     }

@@ -58,7 +58,7 @@ const timings: Timing[] = [
   asynchronous({ medianMs: 4 }),
   partiallySynchronous({ gstMs: 50, deltaMs: 8 }),
 ];
-const numRuns = deep(50, 500);
+const numRuns = deep(15, 500);
 
 describe("simulate", () => {
   it("gives a readable story", () => {

@@ -70,7 +70,7 @@ const run = (
     until: { timeMs: 9 },
   });
 
-const seeds = Array.from({ length: deep(200, 2_000) }, (_, i) => i);
+const seeds = Array.from({ length: deep(80, 2_000) }, (_, i) => i);
 const violated = (order: "early" | "late" | "never", storage: Storage) => {
   covered({ seeds: seeds.length });
   return new Set(

@@ -60,7 +60,7 @@ function readings(clocks: Clocks, seed: number, faults: Parameters<typeof skew>[
     });
 }
 
-const numRuns = deep(20, 200);
+const numRuns = deep(8, 200);
 const forSeeds = (check: (seed: number) => void) => {
   fc.assert(
     fc.property(fc.nat(), (seed) => {

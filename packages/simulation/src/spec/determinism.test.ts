@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { constant, executionOf, fork, identities, links, replay, type Run, systemModel } from "../index.ts";
 import { models, type RandomWorld, runOf, worlds } from "./fixtures/random-worlds.ts";
 
-const numRuns = deep(80, 800);
+const numRuns = deep(30, 800);
 const range = (count: number) => Array.from({ length: count }, (_, i) => i);
 
 /** Everything that happened to some nodes, with times and states. */

@@ -5,7 +5,7 @@ import { type Execution, executionOf, type Links, Mistake, type Run } from "../i
 import { systemModel, type SystemModel } from "../index.ts";
 import { models, type RandomWorld, runOf, worlds } from "./fixtures/random-worlds.ts";
 
-const numRuns = deep(120, 1_200);
+const numRuns = deep(50, 1_200);
 
 /** Checks the runs of random worlds. `assertion` returns how many items it checked, so that an empty check fails. */
 function inRandomWorlds(

@@ -5,7 +5,7 @@ import { crash, executionOf, Mistake, type SimulateOptions, simulate, type Syste
 import { canonicalText } from "../values/canonical.ts";
 import { runOf, worlds } from "./fixtures/random-worlds.ts";
 
-const numRuns = deep(200, 2_000);
+const numRuns = deep(50, 2_000);
 
 function isFrozen(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return true;

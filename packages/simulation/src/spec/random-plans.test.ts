@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { type Fault, randomFaults, simulate, type SystemModel } from "../index.ts";
 import { models, worlds } from "./fixtures/random-worlds.ts";
 
-const numRuns = deep(300, 3_000);
+const numRuns = deep(100, 3_000);
 const nodes = ["A", "B", "C", "D", "E"];
 
 /** The faults that a random plan may contain under a model, by kind. It may contain no other kinds. */

@@ -1,4 +1,4 @@
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -65,9 +65,9 @@ describe("sweep", () => {
           .map((end, i) => sweep(ring, options, { from: 100 + edges[i]!, count: end - edges[i]!, measure }));
         expect(parts.reduce(merge)).toEqual(whole);
       }),
-      { numRuns: 10 },
+      { numRuns: deep(3, 10) },
     );
-    covered({ seeds: 60 * 11 });
+    covered({ seeds: 60 * deep(4, 11) });
   });
 
   it("W2 reports the failed properties with the number of runs and the first seed, and the unreached ones", () => {

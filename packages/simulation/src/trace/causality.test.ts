@@ -52,7 +52,7 @@ const executionsAndEvents = executions.chain((execution) =>
 );
 /** The first events of random runs. */
 const begun = worlds().map((world) => executionOf(runOf(world), { limit: 50 }));
-const numRuns = deep(60, 600);
+const numRuns = deep(25, 600);
 
 /** Calls `assertion` for every pair of events of many runs. */
 function inAllPairs(assertion: (execution: Execution, a: number, b: number) => void): void {

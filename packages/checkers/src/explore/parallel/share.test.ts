@@ -113,7 +113,7 @@ describe("EP1 several workers have the result of one", () => {
         expect(findings(result)).toEqual(findings(explore(system, { limits })));
         kinds.add(result.verdict.kind);
       }),
-      { numRuns: deep(50, 2_000) },
+      { numRuns: deep(20, 2_000) },
     );
     expect([...kinds].sort()).toEqual(["illegal", "ok", "unknown"]);
   });

@@ -43,7 +43,7 @@ const graphs = fc.record({
   cut: fc.nat({ max: 3 * size }),
 });
 
-const numRuns = deep(150, 1_500);
+const numRuns = deep(40, 1_500);
 
 describe("E2 exploration finds the same as a naive search", () => {
   it("the same states, counts, depth and verdict on random systems", () => {

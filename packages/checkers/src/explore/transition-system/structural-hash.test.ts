@@ -9,7 +9,7 @@ const plain = fc
   .jsonValue({ noUnicodeString: false } as never)
   .filter((value) => !JSON.stringify(value).includes("__proto__"));
 
-const numRuns = deep(300, 3_000);
+const numRuns = deep(80, 3_000);
 
 const identity = (hash: StructuralHash, value: unknown): string => {
   if (!hash.take(value)) throw new Error(`The hash refuses ${JSON.stringify(value)}`);

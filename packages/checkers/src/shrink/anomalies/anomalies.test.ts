@@ -230,7 +230,7 @@ const shapes: readonly Shape[] = [
   },
   { ...small, specification: mutex, operations: [{ f: "acquire" }, { f: "release" }], lies: [null] },
 ];
-const numRuns = deep(500, 5_000);
+const numRuns = deep(200, 5_000);
 
 it("A6 a history with an anomaly is not linearizable", () => {
   const seen = new Map<AnomalyName, number>();

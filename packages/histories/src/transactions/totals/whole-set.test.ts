@@ -111,7 +111,7 @@ describe("a set that is read whole", () => {
   });
 
   it("TW2 agrees with the brute force on every level, and finds every anomaly sometimes", () => {
-    const seeds = deep(1200, 15_000);
+    const seeds = deep(400, 15_000);
     const found = new Set<string>();
     for (let seed = 0; seed < seeds; seed++) {
       const all = randomAttempts({ keys: { s: "add" }, mostSteps: 1, repeats: seed % 4 === 0 }, seed);

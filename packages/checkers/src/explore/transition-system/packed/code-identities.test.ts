@@ -1,4 +1,4 @@
-import { covered } from "@lightcone/config/covered";
+import { covered, deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Exploration, strategies } from "../../exploration.ts";
@@ -58,6 +58,7 @@ describe("E28 states with codes", () => {
         expect(withoutCosts(explore({ ...system, ...asCodes }, options))).toEqual(expected);
         states += expected.distinct;
       }),
+      { numRuns: deep(15, 400) },
     );
     covered({ states });
   });
