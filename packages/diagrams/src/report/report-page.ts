@@ -58,6 +58,7 @@ export function standalonePage(heading: string, content: string, writer: string,
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="darkreader-lock">
 <link rel="icon" href="data:,">
 <title>${title}</title>
 <style>${pageStyleSheet}${styleSheet}${historyStyleSheet}${reportStyleSheet}${moreStyle}</style>
