@@ -1,5 +1,6 @@
 /** Compares the files that Nx hashes for each cached task with the files that the task uses. */
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { expect, test } from "vitest";
 import { layerOf } from "../../layers.mjs";
@@ -53,10 +54,14 @@ const givenToTools: Record<string, string[]> = {
 
 function firstModules({ id, command, folder }: Task): string[] {
   const cwd = posix.join(folder, /^cd (\S+)/.exec(command)?.[1] ?? "");
+  const tag = /--grep (\S+)/.exec(command)?.[1] ?? "";
+  const hasTag = (path: string) => readFileSync(join(root, path), "utf8").includes(tag);
   return [
     ...(command.match(/\S+\.(ts|mjs)\b/g) ?? []).map((path) => posix.join(cwd, path)),
     ...(command.startsWith("vitest") ? ["vitest.config.ts", ...testsIn(folder)] : []),
-    ...(command.startsWith("playwright") ? [`${folder}/playwright.config.ts`, ...testsIn(folder)] : []),
+    ...(command.startsWith("playwright")
+      ? [`${folder}/playwright.config.ts`, ...testsIn(folder).filter(hasTag)]
+      : []),
     ...(givenToTools[id] ?? []),
   ].filter((path) => files.includes(path));
 }
