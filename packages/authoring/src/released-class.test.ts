@@ -1,5 +1,5 @@
 /** The drills, the receipt and the exam of a class that used release 5c29e7f09. */
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
@@ -9,6 +9,8 @@ let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "released-class-"));
   cpSync(join(import.meta.dirname, "../test/fixtures/upgrades/5c29e7f09-class"), folder, { recursive: true });
+  for (const sheet of ["exam/sheet-A.html", "exam/sheet-B.html"])
+    renameSync(join(folder, sheet.toLowerCase()), join(folder, sheet));
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
