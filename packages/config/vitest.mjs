@@ -27,7 +27,6 @@ const shared = defineConfig({
   // As in the command: Immer's default build reads `process.env`, and cells have no `process`.
   resolve: { alias: { immer: join(dirname(resolve("immer/package.json")), "dist/immer.production.mjs") } },
   test: {
-    ...ofRun,
     include: [testFiles],
     exclude: ["**/{node_modules,fixtures,out,dist,.next}/**"],
     tags: [
@@ -81,7 +80,7 @@ const workspace = defineConfig({
 function settingsIn(/** @type {string} */ folder) {
   const [top, name = ""] = relative(here("../.."), folder).split(sep);
   if (top === "") return workspace;
-  return corePackages.includes(name) ? computing : shared;
+  return mergeConfig(corePackages.includes(name) ? computing : shared, { test: ofRun });
 }
 
 export default settingsIn(process.cwd());
