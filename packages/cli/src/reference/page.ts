@@ -9,7 +9,7 @@ export const referenceFile = join(root, "docs/commands.md");
 const introduction = [
   "<!-- From `npm run generate`. -->",
   "# Commands",
-  "`lightcone help` also lists these commands, and `lightcone --version` prints the version. `--course NAME` chooses among several courses.",
+  "`lightcone help` also lists these commands, and `npx --no -- lightcone --version` prints the version. `--course NAME` chooses among several courses.",
   `${usualStatuses} Exceptions are noted.`,
 ];
 
