@@ -1,4 +1,4 @@
-/** Who gets private notes from the author's server. A stand-in replaces the compiled site. */
+/** The author's server shows private notes only to the author. A stand-in replaces the compiled site. */
 import { once } from "node:events";
 import { get, type IncomingMessage, type OutgoingHttpHeaders } from "node:http";
 import { text } from "node:stream/consumers";
