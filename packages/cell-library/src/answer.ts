@@ -85,17 +85,19 @@ function afterChanges(found: FoundRun, question: Question, meter: Meter, describ
       : { type: "seeds", data: failingSeeds(end, question, meter) };
   } catch (cause) {
     if (!(cause instanceof Mistake)) throw cause;
-    return refusal(cause.message, assumptionAgainst(question.edits.at(-1)?.edit, question.without));
+    const { message, detail } = cause;
+    const assumption = assumptionAgainst(question.edits.at(-1)?.edit, question.without);
+    return {
+      type: "refused",
+      data: { message, assumption, ...(detail?.code === "illegal-fault" && detail) },
+    };
   }
 }
 
 const noRun =
   "This picture shows an execution that cannot run again. Show the result of simulate to change it or to try other seeds.";
 
-const refusal = (message: string, assumption: Assumption | null = null): Answer => ({
-  type: "refused",
-  data: { message, assumption },
-});
+const refusal = (message: string): Answer => ({ type: "refused", data: { message, assumption: null } });
 
 function differences(
   { run, origin }: FoundRun,

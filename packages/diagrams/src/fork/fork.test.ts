@@ -187,3 +187,11 @@ describe("a fork", () => {
     );
   });
 });
+
+it("a refusal keeps its code and fields only if they are valid", () => {
+  const read = (fields) => readForkAnswer({ type: "refused", data: { message: "No. Do this.", ...fields } });
+  const illegal = { code: "illegal-fault", reason: "No." };
+  expect(read(illegal)).toMatchObject(illegal);
+  for (const fields of [{ code: "other" }, { ...illegal, reason: {} }, { assumption: 7 }])
+    expect(read(fields)).toEqual(readForkAnswer({ type: "nonsense", data: null }));
+});

@@ -7,7 +7,7 @@ import { type ForkOutput, readForkOutput } from "./fork-output.ts";
 export type ForkQuestion = {
   readonly kind: "fork";
   readonly edits: readonly Pick<ForkEdit, "at" | "edit">[];
-  /** Assumptions of the model to drop, in the words in which a refusal names them. */
+  /** Assumptions of the model to drop, by their ids. */
   readonly without: readonly string[];
 };
 
@@ -49,6 +49,8 @@ export type Weakening = {
   readonly duplication: boolean;
 };
 
+const refusalCodes = ["interrupted", "stalled", "illegal-fault"] as const;
+
 /**
  * Why a run could not be changed. `assumption` is the model assumption that forbids the change, if it can be dropped.
  */
@@ -56,6 +58,10 @@ export type Refusal = {
   readonly kind: "refused";
   readonly message: string;
   readonly assumption: string | null;
+  /** Another run has interrupted the question, the cell has made no progress, or the model forbids a fault. */
+  readonly code?: (typeof refusalCodes)[number];
+  /** The message about an illegal fault, without its advice on the code. */
+  readonly reason?: string;
 };
 
 const events = listOf(isInteger);
@@ -76,7 +82,9 @@ const isForked = record({
 });
 const isRefusal = record({
   message: isText,
-  assumption: (value) => value === undefined || orNull(isText)(value),
+  assumption: orAbsent(orNull(isText)),
+  code: orAbsent((value) => refusalCodes.some((known) => known === value)),
+  reason: orAbsent(isText),
 });
 
 /** Reads the answer of a run. An invalid answer becomes a refusal with an error message. */
@@ -88,8 +96,14 @@ export function readForkAnswer({
   readonly data: unknown;
 }): Fork | Refusal {
   if (type === "refused" && isRefusal(data)) {
-    const { message, assumption } = data as { message: string; assumption?: string | null };
-    return { kind: "refused", message, assumption: assumption ?? null };
+    const { message, assumption, code, reason } = data as Omit<Refusal, "kind">;
+    return {
+      kind: "refused",
+      message,
+      assumption: assumption ?? null,
+      ...(code && { code }),
+      ...(reason && { reason }),
+    };
   }
   const execution = type === "fork" && isForked(data) ? readExecution((data as Raw).execution) : null;
   if (execution === null) return { kind: "refused", message: noAnswer, assumption: null };

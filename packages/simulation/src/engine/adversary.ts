@@ -5,7 +5,6 @@ import type { SystemModel } from "../model/system-model.ts";
 import { microseconds } from "../protocol/delay.ts";
 import type { NodeView } from "../protocol/property-types.ts";
 import type { NodeId } from "../protocol/protocol.ts";
-import { Mistake } from "../values/mistake.ts";
 
 type Views = readonly NodeView<never>[];
 
@@ -72,6 +71,6 @@ export class Adversary {
     this.faulty.add(node);
     const faulty = failures.kind === "crashRecovery" ? [...new Set([...down, node])] : [...this.faulty];
     if (faulty.length > failures.f)
-      throw new Mistake(`${nameOf(fault)} is one too many. ${tooMany(failures.f, faulty.sort())}`);
+      throw tooMany(failures.f, faulty.sort(), `${nameOf(fault)} is one too many. `);
   }
 }

@@ -4,7 +4,7 @@ import type { SystemModel } from "../model/system-model.ts";
 import { delaysMessages } from "../model/timing.ts";
 import type { NodeId } from "../protocol/protocol.ts";
 import { isRecord } from "../values/is-record.ts";
-import { Mistake, requireNumber } from "../values/mistake.ts";
+import { Mistake, requireNumber, withDetail } from "../values/mistake.ts";
 import { refuse } from "../values/shape.ts";
 import { type Cut, type Fault, isMessageFault, isWorldFault, type Target, type WorldFault } from "./fault.ts";
 
@@ -35,10 +35,14 @@ export function checkFaults(
     )
       throw new Mistake('crash has no "forMs": add restart(node, { atMs }) to bring the node back.');
     const refusal = assumptionAgainst(fault, model);
-    if (refusal !== null) throw new Mistake(refusal);
+    if (refusal !== null) throw refusal;
   }
   checkBound(faults, model, nodes, byzantine);
 }
+
+/** The error for a fault that the model forbids. */
+const forbidden = (reason: string, advice: string): Mistake =>
+  withDetail(new Mistake(`${reason} ${advice}`), { code: "illegal-fault", reason });
 
 export const nameOf = (fault: Fault): string => {
   if (isMessageFault(fault))
@@ -47,19 +51,25 @@ export const nameOf = (fault: Fault): string => {
   return `the ${fault.kind === "cutShort" ? "crash" : fault.kind}${target}`;
 };
 
-/** The error message if the model forbids the fault, or null. */
-function assumptionAgainst(fault: Fault, model: SystemModel): string | null {
+/** The error if the model forbids the fault, or null. */
+function assumptionAgainst(fault: Fault, model: SystemModel): Mistake | null {
   const { failures, links, timing } = model;
   switch (fault.kind) {
     case "crash":
     case "cutShort":
       return failures.kind !== "none"
         ? null
-        : `The model assumes that no node fails, so ${nameOf(fault)} is illegal. Choose failures: crashStop({ f: 1 }).`;
+        : forbidden(
+            `The model assumes that no node fails, so ${nameOf(fault)} is illegal.`,
+            "Choose failures: crashStop({ f: 1 }).",
+          );
     case "restart":
       return failures.kind === "crashRecovery"
         ? null
-        : `In this model a crashed node never comes back, so ${nameOf(fault)} is illegal. Choose failures: crashRecovery({ f: 1 }).`;
+        : forbidden(
+            `In this model a crashed node never comes back, so ${nameOf(fault)} is illegal.`,
+            "Choose failures: crashRecovery({ f: 1 }).",
+          );
     case "omit":
       return againstOmission(fault, model);
     case "pause":
@@ -68,53 +78,83 @@ function assumptionAgainst(fault: Fault, model: SystemModel): string | null {
       const slack = model.clocks.kind === "stepping" ? model.clocks.errorMs : 0;
       return fault.outsideModel || Math.abs(fault.byMs) <= slack
         ? null
-        : `The model bounds the error of each clock, so ${nameOf(fault)} by ${fault.byMs} ms is illegal. To see why the bound matters, add outsideModel: true.`;
+        : forbidden(
+            `The model bounds the error of each clock, so ${nameOf(fault)} by ${fault.byMs} ms is illegal.`,
+            "To see why the bound matters, add outsideModel: true.",
+          );
     }
     case "corruptDisk":
       return fault.outsideModel || corruptibleFields(model.storage).includes(fault.field)
         ? null
-        : `In this model disks never damage "${fault.field}", so ${nameOf(fault)} is illegal. Choose storage: durable({ corruptible: ["${fault.field}"] }), or, to see why the assumption matters, add outsideModel: true.`;
+        : forbidden(
+            `In this model disks never damage "${fault.field}", so ${nameOf(fault)} is illegal.`,
+            `Choose storage: durable({ corruptible: ["${fault.field}"] }), or, to see why the assumption matters, add outsideModel: true.`,
+          );
     case "lieAboutSync":
       return againstLies(fault, model);
     case "partition":
       return links.loss !== null || delaysMessages(timing)
         ? null
-        : `The model's links deliver every message in time, so ${nameOf(fault)} is illegal. Choose links: lossy({ probability: 0 }), or a timing without a bound.`;
+        : forbidden(
+            `The model's links deliver every message in time, so ${nameOf(fault)} is illegal.`,
+            "Choose links: lossy({ probability: 0 }), or a timing without a bound.",
+          );
     case "heal":
       return null;
     case "drop":
       return links.loss !== null
         ? null
-        : `The model's links are reliable: they lose no message, so ${nameOf(fault)} is illegal. Choose links: lossy({ probability: 0 }) to lose chosen messages only.`;
+        : forbidden(
+            `The model's links are reliable: they lose no message, so ${nameOf(fault)} is illegal.`,
+            "Choose links: lossy({ probability: 0 }) to lose chosen messages only.",
+          );
     case "duplicate":
       return links.duplication !== null
         ? null
-        : `The model's links deliver each message once, so ${nameOf(fault)} is illegal. Choose links: links({ duplication: 0 }) to duplicate chosen messages only.`;
+        : forbidden(
+            `The model's links deliver each message once, so ${nameOf(fault)} is illegal.`,
+            "Choose links: links({ duplication: 0 }) to duplicate chosen messages only.",
+          );
     case "corrupt":
       return links.corruption !== null
         ? null
-        : `The model's links never change a message, so ${nameOf(fault)} is illegal. Choose links: links({ corruption: 0 }) to corrupt chosen messages only.`;
+        : forbidden(
+            `The model's links never change a message, so ${nameOf(fault)} is illegal.`,
+            "Choose links: links({ corruption: 0 }) to corrupt chosen messages only.",
+          );
     case "delay":
       return delaysMessages(timing) || timing.kind === "unknownBounds" || fault.forMs <= timing.deltaMs
         ? null
-        : `In this model every message arrives within delta = ${timing.deltaMs} ms, so ${nameOf(fault)} cannot be ${fault.forMs} ms. Choose a weaker timing, such as asynchronous().`;
+        : forbidden(
+            `In this model every message arrives within delta = ${timing.deltaMs} ms, so ${nameOf(fault)} cannot be ${fault.forMs} ms.`,
+            "Choose a weaker timing, such as asynchronous().",
+          );
   }
 }
 
 function againstOmission(
   fault: Extract<WorldFault, { kind: "omit" }>,
   { failures }: SystemModel,
-): string | null {
+): Mistake | null {
   if (failures.kind === "byzantine" || failures.kind === "authenticatedByzantine") return null;
   if (failures.kind !== "omission")
-    return `In this model a running node sends and receives every message, so ${nameOf(fault)} is illegal. Choose failures: omission({ f: 1 }).`;
+    return forbidden(
+      `In this model a running node sends and receives every message, so ${nameOf(fault)} is illegal.`,
+      "Choose failures: omission({ f: 1 }).",
+    );
   const allowed = failures.of === "both" || failures.of === fault.of;
   return allowed
     ? null
-    : `The model allows omission of ${failures.of} only, so ${nameOf(fault)} of ${fault.of} is illegal. Choose omission({ f: ${failures.f}, of: "both" }).`;
+    : forbidden(
+        `The model allows omission of ${failures.of} only, so ${nameOf(fault)} of ${fault.of} is illegal.`,
+        `Choose omission({ f: ${failures.f}, of: "both" }).`,
+      );
 }
 
-function againstPause(fault: Extract<WorldFault, { kind: "pause" }>, { timing }: SystemModel): string | null {
+function againstPause(
+  fault: Extract<WorldFault, { kind: "pause" }>,
+  { timing }: SystemModel,
+): Mistake | null {
   if (timing.kind === "asynchronous" || fault.forMs <= timing.phiMs) return null;
   const endMs = "atMs" in fault.on ? fault.on.atMs + fault.forMs : Infinity;
   const isSlowAtFirst = timing.kind === "partiallySynchronous" && timing.of !== "messages";
@@ -122,18 +162,27 @@ function againstPause(fault: Extract<WorldFault, { kind: "pause" }>, { timing }:
   const instead = isSlowAtFirst
     ? "asynchronous(), or end the pause before GST"
     : "or a timing in which nodes may be slow";
-  return `The model bounds how long a step takes (phi = ${timing.phiMs} ms), so ${nameOf(fault)} for ${fault.forMs} ms is illegal. Choose a larger phiMs, ${instead}.`;
+  return forbidden(
+    `The model bounds how long a step takes (phi = ${timing.phiMs} ms), so ${nameOf(fault)} for ${fault.forMs} ms is illegal.`,
+    `Choose a larger phiMs, ${instead}.`,
+  );
 }
 
 function againstLies(
   fault: Extract<WorldFault, { kind: "lieAboutSync" }>,
   { storage }: SystemModel,
-): string | null {
+): Mistake | null {
   if (storage.kind === "amnesic")
-    return `In this model a crash leaves nothing on a disk, so ${nameOf(fault)} would change nothing. Choose storage: durable().`;
+    return forbidden(
+      `In this model a crash leaves nothing on a disk, so ${nameOf(fault)} would change nothing.`,
+      "Choose storage: durable().",
+    );
   return fault.outsideModel
     ? null
-    : `In this model a write is durable once it is synced, so ${nameOf(fault)} is illegal. To see why the assumption matters, add outsideModel: true.`;
+    : forbidden(
+        `In this model a write is durable once it is synced, so ${nameOf(fault)} is illegal.`,
+        "To see why the assumption matters, add outsideModel: true.",
+      );
 }
 
 /** Checks the bound f as far as possible before the run. */
@@ -153,14 +202,17 @@ function checkBound(
     makesFaulty(fault) && "node" in fault && typeof fault.node === "string" ? [fault.node] : [],
   );
   const faulty = [...new Set([...struck, ...byzantine])].sort();
-  if (failures.kind !== "none" && faulty.length > failures.f) throw new Mistake(tooMany(failures.f, faulty));
+  if (failures.kind !== "none" && faulty.length > failures.f) throw tooMany(failures.f, faulty);
 }
 
 export const makesFaulty = (fault: Fault): boolean =>
   fault.kind === "crash" || fault.kind === "cutShort" || fault.kind === "omit";
 
-export const tooMany = (f: number, faulty: readonly NodeId[]): string =>
-  `The model assumes at most f = ${plainCount(f, "faulty node")}, but ${faulty.length} would be: ${faulty.join(", ")}. Raise f, or let fewer nodes fail.`;
+export const tooMany = (f: number, faulty: readonly NodeId[], opening = ""): Mistake =>
+  forbidden(
+    `${opening}The model assumes at most f = ${plainCount(f, "faulty node")}, but ${faulty.length} would be: ${faulty.join(", ")}.`,
+    "Raise f, or let fewer nodes fail.",
+  );
 
 function checkShape(fault: Fault, nodes: readonly NodeId[], clients: readonly NodeId[]): void {
   const isKnown = (node: Target, among = nodes): void => {

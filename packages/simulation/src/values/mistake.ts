@@ -1,11 +1,22 @@
 import { didYouMean, isRecord } from "@lightcone/base";
 
+/** What a program may need to know about a mistake. Its message is only for people. */
+export type MistakeDetail =
+  /** The model forbids a fault. `reason` is the message without its advice on the code. */
+  { readonly code: "illegal-fault"; readonly reason: string };
+
 /**
  * A mistake in a learner's input: a bad option, or a handler that returned something impossible. The message is one
  * sentence that says what is wrong, where, and what to do.
  */
 export class Mistake extends Error {
   override readonly name = "Mistake";
+  declare readonly detail?: MistakeDetail;
+}
+
+/** Adds the detail as a hidden property, like the message, so that a printed mistake does not show it. */
+export function withDetail(mistake: Mistake, detail: MistakeDetail): Mistake {
+  return Object.defineProperty(mistake, "detail", { value: detail, configurable: true });
 }
 
 /** Refuses a value in place of an object of options. `false`, as from `isWanted && options`, counts as no options. */
