@@ -243,7 +243,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     ask: Ask,
     { inputs, onStatus, signal: unwanted }: AskOptions = {},
   ): Promise<Shown> {
-    if (unwanted?.aborted) return Promise.resolve(unanswered(interrupted));
+    if (unwanted?.aborted) return Promise.resolve(interrupted);
     const job = jobs.repeat(id, ask, inputs);
     const usedSeeds = seeds.forQuestion(id);
     const own: QueuedJob = { id, kind: "question" };
@@ -251,7 +251,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     const onProgress = (_: number, status?: string) => status !== undefined && onStatus?.(status);
     return queue.add(own, async (signal) => {
       const loaded = await loadUnless(signal, [...job.sources, ...importsFor(ask)]);
-      if (signal.aborted) return unanswered(interrupted);
+      if (signal.aborted) return interrupted;
       if (loaded === null)
         return unanswered(`${notLoaded} Check your connection and try again, or reload the page.`);
       for (const source of importsFor(ask)) askedFor.set(source.id, source);
@@ -283,7 +283,8 @@ function answerIn(result: CellResult | string): Shown {
   if (typeof result === "string") return unanswered(result);
   const [output] = result.outputs;
   if (output?.kind === "shown") return output.shown;
-  if (result.error?.kind === "stopped") return unanswered(interrupted);
+  if (result.error?.kind === "stopped") return interrupted;
+  if (result.error?.kind === "timeout") return unanswered(result.error.message, "stalled");
   return unanswered(result.error?.message ?? "The cell no longer shows this picture. Run the cell again.");
 }
 
@@ -321,12 +322,12 @@ function importsFor({ question }: Ask): CellSource[] {
 }
 
 /** The answer to show if the question could not be answered. */
-export const unanswered = (message: string): Shown => ({
+export const unanswered = (message: string, code?: "interrupted" | "stalled"): Shown => ({
   type: "refused",
-  data: { message, assumption: null },
+  data: { message, assumption: null, ...(code && { code }) },
 });
 
-const interrupted = "This was interrupted. Try again.";
+const interrupted = unanswered("This was interrupted. Try again.", "interrupted");
 
 /**
  * The page shows a reader's run as running only after this time, in milliseconds. The sandbox's frame often shares the

@@ -38,9 +38,7 @@ export type Forking = Changes & {
   readonly restore: (faults: Faults) => void;
 };
 
-export type Refused = {
-  readonly message: string;
-  readonly assumption: string | null;
+export type Refused = Omit<Refusal, "kind"> & {
   /** Whether the refused changes are kept faults. */
   readonly isKept: boolean;
 };
@@ -106,7 +104,7 @@ export function useFork(ask: AskRun | null, of: string, panel: number): Forking 
     let answer = await answered();
     // While all cells run, each of them interrupts the question.
     for (let tries = 0; isReplayed && tries < mostTries && request === latest.current; tries++)
-      if (answer.kind === "refused" && answer.message.includes("interrupted")) answer = await answered();
+      if (answer.kind === "refused" && answer.code === "interrupted") answer = await answered();
     if (request !== latest.current) return undefined;
     const reason = answer.kind === "fork" && objection?.(answer.execution);
     if (reason) answer = { kind: "refused", message: reason, assumption: null };

@@ -5,8 +5,8 @@ import type { Forking } from "../fork/use-fork.ts";
 /** The reason of a refusal, without the simulator's advice on how to change the code. */
 export function refusalWords({ refused }: Forking): string | null {
   if (refused === null) return null;
-  const reason = refused.message.replace(/(?<=\.) (?:Choose|Raise|To see why) .*$/s, "");
-  if (!refused.isKept && reason.endsWith("made no progress."))
+  const reason = refused.reason ?? refused.message;
+  if (!refused.isKept && refused.code === "stalled")
     return `${reason} Look for an endless loop in the code that this move runs.`;
   return `${refused.isKept ? "The saved faults cannot be applied." : "That is not possible."} ${reason}`;
 }
