@@ -77,9 +77,10 @@ describe("a run that the reader edits", () => {
     [delay("A", "B", { nth: 1, forMs: 9 }), null, /within delta = 5 ms/],
     [drop("A", "nobody", { nth: 1 }), "messages arrive", /which does not exist/],
   ] as const)("rejects %o with the assumption that forbids it", (edit, assumption, why) => {
+    const illegal = { code: "illegal-fault", reason: expect.stringMatching(/^[^.]+\.$/) };
     expect(ask([{ at: first, edit }])).toEqual({
       type: "refused",
-      data: { message: expect.stringMatching(why), assumption },
+      data: { message: expect.stringMatching(why), assumption, ...(edit.to !== "nobody" && illegal) },
     });
   });
 

@@ -17,7 +17,13 @@ export type Thing =
   | { readonly kind: "message"; readonly envelope: number };
 
 /** `name` says the same as `label` to someone who does not see whose menu it is. */
-export type Item = { readonly label: string; readonly name: string; readonly attempt: Attempt };
+export type Item = {
+  readonly label: string;
+  readonly name: string;
+  readonly attempt: Attempt;
+  /** The message that the item loses or delays. */
+  readonly envelope?: number | undefined;
+};
 
 const item = (label: string, attempt: Attempt, name = label): Item => ({ label, name, attempt });
 
@@ -39,18 +45,31 @@ export function counts(
   return typeof named === "boolean" ? named : targets.some((target) => named.includes(target));
 }
 
-function messageItems(staging: Staging, hand: Hand, envelope: number, shortName?: string): Item[] {
+export const messageVerbs = { lose: "Lose", delay: "Delay" } as const;
+
+/** Such as `“Copy” from A to B`. */
+export function messageName(staging: Staging, envelope: number): string {
   const { execution } = staging;
   const { from, to, message } = execution.envelopes[envelope]!;
+  return `${messageWords(staging, message)} from ${nodeName(execution, from)} to ${nodeName(execution, to)}`;
+}
+
+function messageItems(staging: Staging, hand: Hand, envelope: number, pronoun?: string): Item[] {
+  const { execution } = staging;
+  const { message } = execution.envelopes[envelope]!;
   const type = messageType(execution.messages[message]!);
   const words = messageWords(staging, message);
-  const route = `from ${nodeName(execution, from)} to ${nodeName(execution, to)}`;
-  const named = (verb: string, attempt: Attempt) =>
-    item(`${verb} ${shortName ?? words}`, attempt, `${verb} ${words} ${route}`);
+  const named = (verb: string, attempt: Attempt) => ({
+    label: `${verb} ${pronoun ?? words}`,
+    name: `${verb} ${messageName(staging, envelope)}`,
+    attempt,
+    envelope,
+  });
   const items: Item[] = [];
-  if (hand.allowed.lose && counts(staging, "lose", type)) items.push(named("Lose", hand.lose(envelope)));
+  if (hand.allowed.lose && counts(staging, "lose", type))
+    items.push(named(messageVerbs.lose, hand.lose(envelope)));
   if (counts(staging, "delay", type))
-    items.push(named("Delay", hand.delay(envelope, lateMs(staging, envelope))));
+    items.push(named(messageVerbs.delay, hand.delay(envelope, lateMs(staging, envelope))));
   return items;
 }
 

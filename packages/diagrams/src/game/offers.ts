@@ -12,7 +12,7 @@ import { goalOf, movesLeft, outcomeOf, type Position } from "./position.ts";
 import { turnsBefore } from "./timing.ts";
 
 /** A button, or an item of a menu. */
-export type Offer = Pick<Item, "label" | "name"> & {
+export type Offer = Pick<Item, "label" | "name" | "envelope"> & {
   readonly now: Instant;
   readonly edits: readonly ForkEdit[];
   /** Why it cannot be chosen; null if it can. */
@@ -92,12 +92,12 @@ function likeButton(attempt: Attempt, buttons: readonly Offer[]): Attempt {
   return buttons.find(({ edits }) => faultsOf(edits) === faultsOf(attempt))?.edits ?? attempt;
 }
 
-function offerOf(position: Position, { micros, event }: Instant, { label, name, attempt }: Item): Offer {
+function offerOf(position: Position, { micros, event }: Instant, { attempt, ...item }: Item): Offer {
   const now = { micros, event };
   const result = reasonAgainstMoves(position, now) ?? attempt;
   return typeof result === "string"
-    ? { label, name, now, edits: [], reason: result }
-    : { label, name, now, edits: result, reason: null };
+    ? { ...item, now, edits: [], reason: result }
+    : { ...item, now, edits: result, reason: null };
 }
 
 /** Why no move at all is possible. A scene without a goal has no such rules. */

@@ -1,9 +1,15 @@
+import { once } from "../once.ts";
 import type { Thing } from "./menus.ts";
 import { buttonsAt, menuAt, type Offer } from "./offers.ts";
 import type { Position } from "./position.ts";
 
+const knownOffers = once((_: Position): (readonly Offer[])[] => []);
+
 /** Everything that a reader can choose at a step. That includes the messages that are sent on the way to the next step. */
-export function offersAt(position: Position, step: number): Offer[] {
+export const offersAt = (position: Position, step: number): readonly Offer[] =>
+  (knownOffers(position)[step] ??= listOffers(position, step));
+
+function listOffers(position: Position, step: number): Offer[] {
   const { staging, story, execution } = position;
   const now = story.steps[step]!;
   const next = story.steps[step + 1]?.micros ?? now.micros;

@@ -6,6 +6,7 @@ import { horizonOf } from "../game/timing.ts";
 import { movesIn, type Turn } from "../scene/story/change.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
 import { costOf, playsOf, type Reach } from "./plays.ts";
+import { describeMoves, type Script } from "./script-moves.ts";
 import { follow, type Play } from "./script.ts";
 import { type Table, tableFor } from "./table.ts";
 
@@ -22,14 +23,14 @@ export type Attack =
   | {
       readonly kind: "won" | "threw" | "unjudged";
       readonly turns: readonly Turn[];
-      readonly script: readonly string[];
+      readonly script: Script;
     }
   /** No play wins, but after this one the code has not done its job, which `duty` names. */
   | {
       readonly kind: "idle";
       readonly duty: string;
       readonly turns: readonly Turn[];
-      readonly script: readonly string[];
+      readonly script: Script;
     }
   | {
       readonly kind: "survived";
@@ -103,8 +104,7 @@ export function attack(
 /** The number of moves up to which a game is searched. */
 export function depthOf(start: Position): number {
   const { moves, solution = [] } = goalOf(start) ?? {};
-  const pressed = solution.filter((step) => typeof step === "string" && step !== "Next" && step !== "Back");
-  return moves ?? Math.max(USUAL_MOVES, pressed.length);
+  return moves ?? Math.max(USUAL_MOVES, describeMoves(solution).length);
 }
 
 type Ending = Exclude<Outcome, "open" | "out of moves">;

@@ -2,13 +2,14 @@
 import type { Goal, Meter, Run } from "@lightcone/simulation";
 import { outcomeOf } from "../game/position.ts";
 import type { Turn } from "../scene/story/change.ts";
+import type { Script } from "./script-moves.ts";
 import { follow } from "./script.ts";
 import { tableFor } from "./table.ts";
 
 export type Neglect = {
   readonly duty: string;
   readonly turns: readonly Turn[];
-  readonly script: readonly string[];
+  readonly script: Script;
 };
 
 export function dutyOf({ protocol }: Run): Goal<unknown>["duty"] {

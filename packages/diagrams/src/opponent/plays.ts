@@ -4,21 +4,22 @@ import { outcomeOf, type Position } from "../game/position.ts";
 import { offersAt } from "../game/step-offers.ts";
 import { firstOpenStep, restingStep } from "../game/timing.ts";
 import type { Turn } from "../scene/story/change.ts";
-import { type Play, pressesFor } from "./script.ts";
+import { nameMove } from "./name-move.ts";
+import type { Script } from "./script-moves.ts";
+import type { Play } from "./script.ts";
 import type { Table } from "./table.ts";
 
 /** "buttons" presses each button after the previous move is over. "everything" also uses menus, and moves at every step. */
 export type Reach = "buttons" | "everything";
 
 /** A move that the rules offered and the simulator refused. */
-export type RefusedPlay = { readonly script: readonly string[]; readonly refusal: string };
+export type RefusedPlay = { readonly script: Script; readonly refusal: string };
 
 /** Each play of up to this many moves, once. The caller decides when to stop. */
 export function* playsOf(table: Table, reach: Reach, moves: number): Generator<Play | RefusedPlay> {
   const seen = new Set<string>();
   // The queue keeps turns and not runs, so that a search needs little memory.
-  const queue: { turns: readonly Turn[]; script: readonly string[] }[] =
-    moves > 0 ? [{ turns: [], script: [] }] : [];
+  const queue: { turns: readonly Turn[]; script: Script }[] = moves > 0 ? [{ turns: [], script: [] }] : [];
   for (const { turns, script: before } of queue) {
     const position = table.after(turns);
     const earlier = turns.flatMap(({ edits }) => edits);
@@ -26,7 +27,7 @@ export function* playsOf(table: Table, reach: Reach, moves: number): Generator<P
       const key = JSON.stringify([...earlier, ...offer.edits].map(({ edit }) => edit));
       if (offer.reason !== null || seen.has(key)) continue;
       seen.add(key);
-      const script = [...before, ...pressesFor(position, step, offer)];
+      const script = [...before, ...nameMove(position, { step, offer })];
       const next = table.move(position, offer);
       if (typeof next === "string") {
         yield { script, refusal: next };

@@ -13,10 +13,13 @@ test("a win becomes the script that repeats it", async () => {
   expect(await scriptOf(play(game, ...script).position, simulated)).toEqual(script);
 });
 
-test("a move at another step, or from a menu, gets its presses of Next and Back", async () => {
+test("a move at another step, or from a menu, gets its moment", async () => {
   const stepped = [];
   for (const found of playsOf(table, "everything", 3)) {
-    if (found.position?.execution.appearance.goal.reached && found.script.includes("Back"))
+    if (
+      found.position?.execution.appearance.goal.reached &&
+      found.script.some((move) => typeof move !== "string")
+    )
       stepped.push(found);
     if (stepped.length === 3) break;
   }

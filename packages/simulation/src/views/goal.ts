@@ -1,5 +1,7 @@
 /** The goal of a game: what an author writes, and the plain data that an execution keeps of it. */
 import type { Tagged } from "../protocol/protocol.ts";
+import { isRecord } from "../values/is-record.ts";
+import { Mistake } from "../values/mistake.ts";
 import {
   check,
   count,
@@ -20,11 +22,25 @@ export type GoalFaults = Readonly<
   Partial<Record<"crash" | "restart" | "cut" | "lose" | "delay", boolean | readonly string[]>>
 >;
 
-/**
- * One thing that a reader does: the text of a button, such as "Next", "Back" or a move; an item of a menu, such as "Crash A" or
- * "Lose Copy from A to B"; or new values for inputs.
- */
-export type PlayStep = string | { readonly set: Readonly<Record<string, string | number | boolean>> };
+/** One thing that a reader does: a move, or new values for inputs. */
+export type PlayStep = ScriptMove | InputValues;
+
+type InputValues = { readonly set: Readonly<Record<string, string | number | boolean>> };
+
+/** The text of a button or of a menu's item, such as "Crash A" or "Lose Copy from A to B", optionally with its moment. */
+type ScriptMove = string | TimedMove;
+
+type TimedMove = {
+  readonly move: string;
+  /** The move comes at the first step at which this message has been sent, such as "Copy" or "Copy from A to B". */
+  readonly sent?: string;
+  /** The move comes at the first step at which this message has been received. */
+  readonly received?: string;
+  /** The move comes at the first step that is not before this time. */
+  readonly atMs?: number;
+  /** Which of the run's messages with the name in `sent`, `received` or else `move` is meant, from 1. */
+  readonly nth?: number;
+};
 
 /** The second round of a game, which follows a win. */
 export type SecondRound = {
@@ -76,7 +92,7 @@ export type Goal<State, Message = Tagged, Operation = Fields> = GoalRules & {
     /** A sentence, such as "Without faults, the phone must hear that its photo is saved." */
     readonly text: string;
     /** The moves after which `atEnd` must hold. Default: none. */
-    readonly play?: readonly string[];
+    readonly play?: readonly ScriptMove[];
     atEnd(end: SceneEvent<State, Message, Operation>): boolean | undefined;
   };
 };
@@ -104,15 +120,31 @@ const inputValue = check<string | number | boolean>(
   (value) => ["string", "number", "boolean"].includes(typeof value),
   "a text, a number, true or false",
 );
-const setting = record<Exclude<PlayStep, string>>({ set: dictionaryOf(inputValue) });
+const fromOne = check<number>((value) => Number.isInteger(value) && (value as number) > 0, "a number from 1");
+
+const timedMove = record<TimedMove>({
+  move: text,
+  sent: orAbsent(text),
+  received: orAbsent(text),
+  atMs: orAbsent(check<number>((value) => Number.isFinite(value) && (value as number) >= 0, "a time from 0")),
+  nth: orAbsent(fromOne),
+});
+
+const scriptMove: Shape<ScriptMove> = (value, where) => {
+  if (typeof value === "string") return value;
+  const move = timedMove(value, where);
+  if ([move.sent, move.received, move.atMs].filter((moment) => moment !== undefined).length > 1)
+    throw new Mistake(`${where} has several moments: give only one of sent, received and atMs.`);
+  return move;
+};
+
+const setting = record<InputValues>({ set: dictionaryOf(inputValue) });
 const playStep: Shape<PlayStep> = (value, where) =>
-  typeof value === "string" ? value : setting(value, where);
+  isRecord(value) && !("move" in value) ? setting(value, where) : scriptMove(value, where);
 
 const rules = {
   text,
-  moves: orAbsent(
-    check<number>((value) => Number.isInteger(value) && (value as number) > 0, "a number from 1"),
-  ),
+  moves: orAbsent(fromOne),
   faults: orAbsent(
     record<GoalFaults>({ crash: targets, restart: targets, cut: targets, lose: targets, delay: targets }),
   ),
@@ -135,7 +167,7 @@ const readGoal = record<Goal<Fields>>({
   won: orAbsent(aFunction),
   missed: orAbsent(aFunction),
   duty: orAbsent(
-    record<NonNullable<Goal<Fields>["duty"]>>({ text, play: orAbsent(listOf(text)), atEnd: aFunction }),
+    record<NonNullable<Goal<Fields>["duty"]>>({ text, play: orAbsent(listOf(scriptMove)), atEnd: aFunction }),
   ),
 });
 

@@ -1,0 +1,119 @@
+/** Finds the step and the offer that a script names. */
+import { plainCount } from "@lightcone/base";
+import { messageName, messageVerbs } from "../game/menus.ts";
+import { keepRunning, type Offer, waitingIn } from "../game/offers.ts";
+import type { Position } from "../game/position.ts";
+import { offersAt } from "../game/step-offers.ts";
+import { firstOpenStep, restingStep } from "../game/timing.ts";
+import { once } from "../once.ts";
+import { withoutNodes } from "../released-text.ts";
+import type { ScriptMove, TimedMove } from "./script-moves.ts";
+
+export type Choice = { readonly step: number; readonly offer: Offer };
+
+const MOST_LISTED = 12;
+
+/**
+ * Returns the reason if the position has no such move.
+ * @param chosen the step to which "Next" and "Back" have led
+ */
+export function findMove(position: Position, entry: ScriptMove, chosen?: number): Choice | string {
+  const timed = typeof entry === "string" ? { move: entry } : entry;
+  const moment = findStep(position, timed) ?? chosen;
+  if (typeof moment === "string") return moment;
+  const step = moment ?? restingStep(position);
+  if (timed.move === keepRunning) {
+    const offer = waitingIn(position);
+    return offer === null ? "The run has settled." : { step, offer };
+  }
+  const nth = (timed.sent ?? timed.received) === undefined ? timed.nth : undefined;
+  const offers = offersAt(position, step);
+  const [offer] = nth === undefined ? allCalled(offers, timed.move) : [];
+  if (offer !== undefined) return { step, offer };
+  return (
+    findMessageMove(position, timed.move, nth, moment ?? firstOpenStep(position)) ??
+    `Step ${step + 1} offers ${namesOf(offers) || "no move"}.`
+  );
+}
+
+/** The first offer, from a step on, to lose or delay the named message. Undefined if the text names no message. */
+function findMessageMove(
+  position: Position,
+  text: string,
+  nth: number | undefined,
+  first: number,
+): Choice | string | undefined {
+  const named = allCalled(messageMovesIn(position), text);
+  if (named.length === 0)
+    return nth === undefined
+      ? undefined
+      : "`nth` counts messages, but the move names no message of this run.";
+  if (nth !== undefined && nth > named.length) return tooFew(named.length);
+  const wanted = nth === undefined ? named : [named[nth - 1]!];
+  const names = new Map(wanted.map(({ envelope, name }) => [envelope, name]));
+  let disabled: Choice | undefined;
+  for (let step = first; step < position.story.steps.length; step++)
+    for (const offer of offersAt(position, step)) {
+      if (names.get(offer.envelope ?? -1) !== offer.name) continue;
+      if (offer.reason === null) return { step, offer };
+      disabled ??= { step, offer };
+    }
+  return disabled ?? `No menu offers that from step ${first + 1} on.`;
+}
+
+/** The step of a move's moment, or the reason why there is none. Undefined if the move names no moment. */
+function findStep(
+  position: Position,
+  { sent, received, atMs, nth = 1 }: TimedMove,
+): number | string | undefined {
+  if (atMs !== undefined) {
+    const step = position.story.steps.findIndex(
+      ({ micros }) => Math.floor(micros) >= Math.round(atMs * 1_000),
+    );
+    return step === -1 ? `The scene ends before ${atMs} ms.` : step;
+  }
+  const name = sent ?? received;
+  if (name === undefined) return undefined;
+  const messages = messagesIn(position);
+  const named = allCalled(messages, name);
+  if (named.length === 0) return `The run has no such message. It has ${namesOf(messages) || "none at all"}.`;
+  if (nth > named.length) return tooFew(named.length);
+  const { sentBy, deliveredBy } = position.execution.envelopes[named[nth - 1]!.envelope]!;
+  const event = sent === undefined ? deliveredBy : sentBy;
+  const step = position.story.steps.findIndex((_, index) => hasHappened(position, event, index));
+  return step === -1 ? "The scene ends before that happens." : step;
+}
+
+export function hasHappened({ staging, story }: Position, event: number | null, step: number): boolean {
+  const { ranks } = staging.layout.timetable;
+  return event !== null && step >= 0 && ranks[event]! <= ranks[story.steps[step]!.event]!;
+}
+
+/** The messages of a run with their names, without the copies that the network has made. */
+export const messagesIn = once(({ execution, staging }: Position) =>
+  execution.envelopes.flatMap(({ isCopy }, envelope) =>
+    isCopy ? [] : { envelope, name: messageName(staging, envelope) },
+  ),
+);
+
+const messageMovesIn = once((position: Position) =>
+  messagesIn(position).flatMap(({ envelope, name }) =>
+    Object.values(messageVerbs).map((verb) => ({ envelope, name: `${verb} ${name}` })),
+  ),
+);
+
+type Named = { readonly name: string };
+
+const withoutQuotes = (text: string) => text.replaceAll(/["“”]/g, "");
+
+/** A script may leave out quotation marks, and the nodes at the end of a name. */
+function allCalled<Item extends Named>(items: readonly Item[], text: string): Item[] {
+  const wanted = withoutQuotes(text);
+  const exact = items.filter(({ name }) => withoutQuotes(name) === wanted);
+  return exact.length > 0 ? exact : items.filter(({ name }) => withoutNodes(withoutQuotes(name)) === wanted);
+}
+
+const namesOf = (items: readonly Named[]) =>
+  [...new Set(items.map(({ name }) => withoutQuotes(name)))].slice(0, MOST_LISTED).join("; ");
+
+const tooFew = (count: number) => `The run has only ${plainCount(count, "such message")}.`;

@@ -1,0 +1,57 @@
+/** Writes a move for a script. Its name does not depend on the number of captions. */
+import type { Offer } from "../game/offers.ts";
+import type { Position } from "../game/position.ts";
+import { restingStep } from "../game/timing.ts";
+import { type Choice, findMove, hasHappened, messagesIn } from "./find-move.ts";
+import type { Script, ScriptMove } from "./script-moves.ts";
+
+/** The simplest entry by which `findMove` finds this choice again. */
+export function nameMove(position: Position, choice: Choice): Script {
+  const { step, offer } = choice;
+  const distance = step - restingStep(position);
+  if (distance === 0 && offer.envelope === undefined) return [offer.name];
+  for (const entry of candidatesFor(position, choice)) {
+    const found = findMove(position, entry);
+    if (typeof found !== "string" && isSameMove(found.offer, offer)) return [entry];
+  }
+  // Only their order distinguishes steps that have the same time and no messages.
+  return [...Array<string>(Math.abs(distance)).fill(distance > 0 ? "Next" : "Back"), offer.name];
+}
+
+function* candidatesFor(position: Position, { step, offer }: Choice): Generator<ScriptMove> {
+  const move = offer.name;
+  const atMs = Math.floor(position.story.steps[step]!.micros) / 1_000;
+  if (offer.envelope !== undefined) {
+    const { nth } = identify(position, offer.envelope);
+    if (nth === 1) yield move;
+    yield { move, nth };
+    yield { move, atMs, nth };
+    return;
+  }
+  if (step === 0) yield { move, atMs };
+  const isNew = (event: number | null) =>
+    hasHappened(position, event, step) && !hasHappened(position, event, step - 1);
+  // The latest event is the one that the reader sees at this step.
+  const [latest] = position.execution.envelopes
+    .flatMap(({ isCopy, sentBy, deliveredBy }, envelope) => [
+      ...(!isCopy && isNew(sentBy) ? [{ envelope, event: sentBy, key: "sent" }] : []),
+      ...(!isCopy && isNew(deliveredBy) ? [{ envelope, event: deliveredBy!, key: "received" }] : []),
+    ])
+    .sort((a, b) => b.event - a.event);
+  if (latest !== undefined) {
+    const { name, nth } = identify(position, latest.envelope);
+    yield { move, [latest.key]: name, ...(nth > 1 && { nth }) };
+  }
+  yield { move, atMs };
+}
+
+function identify(position: Position, envelope: number): { name: string; nth: number } {
+  const messages = messagesIn(position).filter((message) => message.envelope <= envelope);
+  const { name } = messages.at(-1)!;
+  return { name, nth: messages.filter((message) => message.name === name).length };
+}
+
+export const effectsOf = ({ edits }: Pick<Offer, "edits">): string =>
+  JSON.stringify(edits.map(({ edit }) => edit));
+
+const isSameMove = (a: Offer, b: Offer) => a.now.micros === b.now.micros && effectsOf(a) === effectsOf(b);

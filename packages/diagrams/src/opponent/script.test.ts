@@ -1,0 +1,82 @@
+import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
+import { expect, test } from "vitest";
+import { play } from "../../test/scenes.ts";
+import { describeMoves, readAttack, scriptOf } from "../game.ts";
+import { effectsOf } from "./name-move.ts";
+import { playsOf } from "./plays.ts";
+import { follow } from "./script.ts";
+import { tableFor } from "./table.ts";
+
+const { send } = effects();
+const ask = (node) => send(node, { type: "Ask" });
+const asking = defineProtocol({
+  name: "asking",
+  init: ({ self }) => [{ heard: 0 }, ...(self === "A" ? [ask("B"), ask("B"), ask("C")] : [])],
+  onMessage: {
+    Ask: ({ heard }) => [{ heard: heard + 1 }, send("A", { type: "Vote" })],
+    Vote: ({ heard }) => [{ heard: heard + 1 }],
+  },
+});
+const model = { ...steady({ latencyMs: 10, loss: 0 }), failures: { kind: "crashStop", f: 1 } };
+const goal = { text: "Leave A one vote.", moves: 2, atEnd: ({ states }) => states.A?.heard === 1 };
+const game = simulate(asking, { nodes: 3, model }).drawn({ goal });
+const table = tableFor(game);
+const faultsAfter = (run, ...script) => play(run, ...script).position.turns.map(({ edits }) => edits[0].edit);
+
+test("a move finds the step of its message, however many captions there are", () => {
+  for (const run of [
+    game,
+    game.drawn({ narrate: () => "Something happens." }),
+    game.drawn({ narrate: () => "" }),
+  ])
+    expect(faultsAfter(run, { move: "Lose Ask from A to B", nth: 2 }, "Lose Vote from C to A")).toMatchObject(
+      [
+        { from: "A", to: "B", nth: 2 },
+        { from: "C", to: "A", nth: 1 },
+      ],
+    );
+});
+
+test.each([
+  [[{ move: "Crash B", sent: "Vote from C to A" }], "Crash B, just after Vote from C to A is sent"],
+  [[{ move: "Crash B", received: "Ask", nth: 3 }], "Crash B, just after Ask (number 3) arrives"],
+  [[{ move: "Crash B", atMs: 5 }], "Crash B, at 5 ms"],
+  [["Next", "Next", "Back", "Crash B"], "Next, then Crash B"],
+  [["Next", "Next", "Crash B"], "Next ×2, then Crash B"],
+])("%j crashes B when it has been asked", (script, words) => {
+  expect(faultsAfter(game, ...script)[0].on.atMs).toBeCloseTo(10, 1);
+  expect(describeMoves([{ set: { size: 1 } }, ...script])).toEqual([words]);
+});
+
+test("two faults at one moment are saved as two names", async () => {
+  const script = ["Lose “Ask” from A to B", "Lose “Ask” from A to C"];
+  expect(await scriptOf(play(game, ...script).position, async (turns) => table.after(turns))).toEqual(script);
+});
+
+test("the script of each searched play repeats it, and counts no presses", () => {
+  const plays = [];
+  for (const found of playsOf(table, "everything", 2)) if (found.position && plays.push(found) === 120) break;
+  expect(plays).toHaveLength(120);
+  for (const { script, position } of plays) {
+    expect(script).toHaveLength(position.turns.length);
+    expect(follow(table, script).position.turns.map(effectsOf)).toEqual(position.turns.map(effectsOf));
+  }
+});
+
+test.each([
+  [{ move: "Crash B", sent: "Veto" }, "no such message. It has Ask from A to B;"],
+  [{ move: "Crash B", atMs: 900 }, "ends before 900 ms"],
+  [{ move: "Crash B", nth: 2 }, "names no message"],
+  [{ move: "Lose Ask", nth: 4 }, "only 3 such messages"],
+  [{ move: "Lose Ask", received: "Vote" }, "No menu offers that"],
+])("%j is refused with a reason", (move, reason) => {
+  expect(follow(table, [move]).problem).toContain(reason);
+});
+
+test("a malformed move is refused, from an author and from the sandbox", () => {
+  const solution = [{ move: "Crash B", sent: "Ask", atMs: 1 }];
+  expect(() => game.drawn({ goal: { ...goal, solution } })).toThrow("several moments");
+  const read = (move) => readAttack({ type: "attack", data: { kind: "won", turns: [], script: [move] } });
+  expect(read({ move: "Crash B", sent: "Ask" }).kind).toBe("won");
+  expect(read({ move: "Crash B", sent: {} })).toContain("no answer");
+});
