@@ -281,10 +281,7 @@ describe("a question about a picture", () => {
   const ask = { shown: 0, question: "why?" };
   const answer = { type: "fork", data: 7 };
   const shown = resultOf("sum", { kind: "shown", caption: null, shown: answer });
-  const refused = (message: string, code?: string) => ({
-    type: "refused",
-    data: { message, assumption: null, code },
-  });
+  const refused = (message: string) => ({ type: "refused", data: { message, assumption: null } });
 
   test("uses the chain that made the picture; for a recording, the lesson's own", async () => {
     const { runner, store, requests, finish } = setUp();

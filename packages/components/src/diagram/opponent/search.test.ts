@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { searchGame } from "./search.ts";
-import { doubtAbout, pressesIn, verdictOn } from "./verdict.ts";
+import { doubtAbout, verdictOn } from "./verdict.ts";
 
 const delay = { name: "ms", label: "Delay", kind: "slider", value: 1, min: 1, max: 3, step: 1, unit: "ms" };
 const goal = { text: "Break it.", solution: [{ set: { ms: 3 } }] };
@@ -85,10 +85,3 @@ test.each([null, { kind: "toString" }, { ...won(1), turns: [{}] }, { ...survived
   "the answer %j is a failure",
   async (data) => expect((await search(() => data)).headline).toBe("The search failed."),
 );
-
-test("each listed move has the steps that lead to it", () =>
-  expect(pressesIn(["Next", "Next", "Crash A", "Read", "Back", "Cut"])).toEqual([
-    "Next ×2, then Crash A",
-    "Read",
-    "Back, then Cut",
-  ]));

@@ -1,5 +1,5 @@
+import { describeMoves } from "@lightcone/diagrams/game";
 import type { FoundPlay } from "./search.ts";
-import { pressesIn } from "./verdict.ts";
 import { withFormulas } from "../../page/formulas.tsx";
 
 type ShownMovesProps = {
@@ -14,7 +14,7 @@ export function ShownMoves({ play: { script, turns }, micros }: ShownMovesProps)
   return (
     turns.length > 0 && (
       <ol className="lc-shown-moves" aria-label="The moves of this play">
-        {pressesIn(script).map((press, place) => (
+        {describeMoves(script).map((press, place) => (
           <li key={place} aria-current={place === current ? "step" : undefined}>
             {withFormulas(press)}
           </li>

@@ -1,5 +1,6 @@
 /** Runs the searches of a game, and keeps the last result for as long as it is about the scene's code. */
 import type { Execution } from "@lightcone/diagrams/executions";
+import { describeMoves } from "@lightcone/diagrams/game";
 import type { Setting } from "@lightcone/notebook/input-values";
 import { useEffect, useEffectEvent, useState } from "react";
 import { isLesson } from "../../session/session.ts";
@@ -131,7 +132,8 @@ function conclude(game: Game, purpose: Purpose, finding: Finding): Result {
   if (purpose === "hint" && finding.kind === "won") {
     // Other inputs, or the edits in a notebook, leave the author's idea intact if its solution still wins.
     const isAuthors =
-      finding.script.join() === goal.solution?.filter((step) => typeof step === "string").join();
+      goal.solution !== undefined &&
+      describeMoves(finding.script).join() === describeMoves(goal.solution).join();
     const isHintTrue = isAuthors && goal.hint !== undefined && !(isLesson(session) && game.isEdited);
     return isHintTrue ? writtenHint(game) : { ...result, kind: "hint" };
   }

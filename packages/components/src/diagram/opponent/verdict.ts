@@ -1,7 +1,7 @@
 /** What the page concludes from a search, and how it says that. All functions are pure. */
 import { counted, listed } from "@lightcone/base";
 import { duration } from "@lightcone/diagrams/executions";
-import { movesIn, type StoredGoal } from "@lightcone/diagrams/game";
+import { describeMoves, movesIn, type StoredGoal } from "@lightcone/diagrams/game";
 import type { LessonInput } from "@lightcone/lessons";
 import type { Setting } from "@lightcone/notebook/input-values";
 import { valueText } from "../../session/inputs.ts";
@@ -49,7 +49,7 @@ export function verdictOn(finding: Finding, purpose: Purpose, rules: Rules): Ver
 function hintFrom(play: FoundPlay, rules: Rules): string {
   const input = rules.inputs.find(({ name, value }) => play.setting[name] !== value);
   if (input !== undefined) return `Try another value of “${input.label}”.`;
-  const [first] = pressesIn(play.script);
+  const [first] = describeMoves(play.script);
   if (first !== undefined) return `From the start, one winning play begins with: ${first}.`;
   return `The run reaches the goal without a move${rules.inputs.length > 0 ? " if the inputs keep their first values" : ""}.`;
 }
@@ -126,19 +126,3 @@ const movesWords = (moves: number) =>
 
 const valuesIn = (setting: Setting, { inputs }: Rules) =>
   inputs.map((input) => ({ label: input.label, value: valueText(input, setting[input.name]!) }));
-
-/** One text for each move of a script, with the steps that lead to it: "Next ×2, then Crash A". */
-export function pressesIn(script: readonly string[]): string[] {
-  const presses: string[] = [];
-  let steps = 0;
-  for (const text of script) {
-    if (text === "Next" || text === "Back") {
-      steps += text === "Next" ? 1 : -1;
-      continue;
-    }
-    const times = Math.abs(steps) > 1 ? ` ×${Math.abs(steps)}` : "";
-    presses.push(steps === 0 ? text : `${steps > 0 ? "Next" : "Back"}${times}, then ${text}`);
-    steps = 0;
-  }
-  return presses;
-}
