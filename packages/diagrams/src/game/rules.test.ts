@@ -304,3 +304,11 @@ test("a narrator sees calls, the protocol's own messages and the past", () => {
   ]);
   expect(written.end.nodes.map(({ state }) => state)).toEqual([7, 7]);
 });
+
+test.each([
+  [true, "Vorbei. Undo, or start again."],
+  [false, "Vorbei. 2 moves left."],
+])("a dead end needs no English caption: %s", (isDeadEnd, caption) => {
+  const goal = { text: "Gewinne.", moves: 3, missed: () => ({ text: "Vorbei.", isDeadEnd }) };
+  expect(ending(game.drawn({ goal }), "cut")).toBe(caption);
+});

@@ -74,6 +74,8 @@ type GoalRules = {
   readonly attack?: boolean;
 };
 
+type Missed = { readonly text: string; readonly isDeadEnd: boolean };
+
 /** A task for the reader of a scene. */
 export type Goal<State, Message = Tagged, Operation = Fields> = GoalRules & {
   /** Whether an event reaches the goal. Without `when` and `atEnd`, a violation or a wrong answer does. */
@@ -84,9 +86,9 @@ export type Goal<State, Message = Tagged, Operation = Fields> = GoalRules & {
   won?(event: SceneEvent<State, Message, Operation>): string;
   /**
    * The last caption of a play that has not won: what has happened, and why that is not enough. By default it is generated.
-   * End it with "Start again." at a dead end, so that the scene does not ask for another move.
+   * If no move can help, return `{ text, isDeadEnd: true }`, so that the scene does not ask for another move.
    */
-  missed?(end: SceneEvent<State, Message, Operation>): string | undefined | false;
+  missed?(end: SceneEvent<State, Message, Operation>): string | Missed | undefined | false;
   /** What a repair must still achieve, so that doing nothing does not count. */
   readonly duty?: {
     /** A sentence, such as "Without faults, the phone must hear that its photo is saved." */
@@ -104,6 +106,8 @@ export type StoredGoal = GoalRules & {
   /** Whether the end of the run has decided, for or against the goal. */
   readonly isJudgedAtEnd?: boolean;
   readonly missed?: string;
+  /** Whether no further move can win. Missing if the author has given only a text. */
+  readonly isDeadEnd?: boolean;
 };
 
 const aFunction = check<never>((value) => typeof value === "function", "a function");
@@ -174,9 +178,18 @@ const readGoal = record<Goal<Fields>>({
 export const checkGoal: Shape<string | Goal<Fields>> = (value, where) =>
   typeof value === "string" ? value : readGoal(value, where);
 
+/** The stored form of the result of a goal's `missed`. */
+export function readMissed(result: unknown): Pick<StoredGoal, "missed" | "isDeadEnd"> {
+  const where = "The result of missed";
+  if (!isRecord(result)) return result ? { missed: text(result, where) } : {};
+  const { text: missed, isDeadEnd } = record<Missed>({ text, isDeadEnd: flag })(result, where);
+  return { ...(missed !== "" && { missed }), isDeadEnd };
+}
+
 export const readStoredGoal = record<StoredGoal>({
   ...rules,
   reached: orAbsent(record<Told>({ event: count, text })),
   isJudgedAtEnd: orAbsent(flag),
   missed: orAbsent(text),
+  isDeadEnd: orAbsent(flag),
 });

@@ -4,6 +4,7 @@ import { type Execution, noExceptions } from "@lightcone/simulation";
 import { guestPatienceMs, type StoredGoal } from "@lightcone/simulation/parts";
 import { instantAfter, instantAt, spanOf } from "../../cluster/clock.ts";
 import { countdownsAt } from "../../cluster/countdowns.ts";
+import { withDeadEnd } from "../../released-text.ts";
 import { latestBy } from "../../space-time/moment.ts";
 import { viewAt } from "../../state/view-at.ts";
 import { duration } from "../../words/duration.ts";
@@ -51,19 +52,17 @@ export function horizonWords(staging: Staging, change: Change | null): string {
   return ` (Judged ${duration(1_000 * Math.floor((end - last.now.micros) / 1_000))} after the last move.)`;
 }
 
-/** The last sentence of `missed` after a play that no further move can save. */
-const DEAD_END = / Start again\.$/;
-
 /** Says what has followed from the reader's changes, and what a goal still lacks. */
 export function closingStep(staging: Staging, steps: readonly Step[], change: Change): Step {
   const { appearance: { goal, moves } = {}, violations } = staging.execution;
   const verdict = steps.findLast(({ stress }) => stress?.tone === "bad")?.stress;
   const end = { ...instantAt(staging.layout, Infinity), subject: null, isClosing: true };
   if (goal !== undefined) {
-    const missed = change.isOutsideRules ? undefined : goal.missed?.replace(DEAD_END, "");
+    const judged = withDeadEnd(goal);
+    const missed = change.isOutsideRules ? undefined : judged.missed;
     const outcome = () => (missed === undefined ? playWords(staging, change) : brief(missed, 400));
     const words = () => outcome() + horizonWords(staging, change);
-    return { ...end, words, stress: { text: statusWords(goal, change), tone: "plain" } };
+    return { ...end, words, stress: { text: statusWords(judged, change), tone: "plain" } };
   }
   if (moves !== undefined)
     return { ...end, words: () => playWords(staging, change), ...(verdict && { stress: verdict }) };
@@ -72,9 +71,12 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
   return { ...end, words: () => differenceWords(staging, change.original), ...(stress && { stress }) };
 }
 
-function statusWords({ text, moves, missed }: StoredGoal, { turns, isOutsideRules }: Change): string {
+function statusWords(
+  { text, moves, missed, isDeadEnd }: StoredGoal,
+  { turns, isOutsideRules }: Change,
+): string {
   if (isOutsideRules) return "The game does not allow these faults. Start again to play it.";
-  if (DEAD_END.test(missed ?? "")) return "Undo, or start again.";
+  if (isDeadEnd) return "Undo, or start again.";
   const task = brief(text, 200);
   if (moves === undefined) return missed === undefined ? `Not yet: ${task}` : task;
   const left = moves - movesIn(turns).length;
