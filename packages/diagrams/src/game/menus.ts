@@ -1,6 +1,7 @@
 /** The menus of nodes, links and messages. They have the faults that both the model and the goal allow. */
 import type { GoalFaults, Value } from "@lightcone/simulation";
 import { guest } from "../cluster/actions.ts";
+import { isLinkDrawn } from "../scene/drawn.ts";
 import type { Moment } from "../scene/moment.ts";
 import { operationWords } from "../scene/part-words.ts";
 import { isOfClient } from "../scene/speech.ts";
@@ -73,19 +74,31 @@ function messageItems(staging: Staging, hand: Hand, envelope: number, pronoun?: 
   return items;
 }
 
-function linkItems(staging: Staging, hand: Hand, a: number, b: number): Item[] {
+function cutItems(staging: Staging, hand: Hand, a: number, b: number): Item[] {
   const { execution, servers } = staging;
   const mayCut = counts(staging, "cut", execution.nodes[a]!, execution.nodes[b]!);
   const between = `between ${nodeName(execution, a)} and ${nodeName(execution, b)}`;
   const named = (label: string, kind: "cut" | "heal") =>
     item(label, hand.act({ kind, a, b }), `${label} ${between}`);
   if (hand.isCut(a, b)) return mayCut ? [named("Repair the link", "heal")] : [];
-  const items: Item[] = [];
-  if (mayCut && hand.allowed.lose && servers.includes(a) && servers.includes(b))
-    items.push(named("Cut the link", "cut"));
-  const next = hand.nextMessage(({ from, to }) => [from, to].includes(a) && [from, to].includes(b));
-  if (next !== null) items.push(...messageItems(staging, hand, next));
-  return items;
+  const canCut = mayCut && hand.allowed.lose && servers.includes(a) && servers.includes(b);
+  return canCut ? [named("Cut the link", "cut")] : [];
+}
+
+function linkItems(staging: Staging, hand: Hand, a: number, b: number): Item[] {
+  const next = hand.isCut(a, b)
+    ? null
+    : hand.nextMessage(({ from, to }) => [from, to].includes(a) && [from, to].includes(b));
+  return [...cutItems(staging, hand, a, b), ...(next === null ? [] : messageItems(staging, hand, next))];
+}
+
+/** In a game, a link that the picture leaves out is cut from the menus of its nodes. */
+function undrawnLinkItems(staging: Staging, hand: Hand, node: number): Item[] {
+  if (staging.execution.appearance?.goal === undefined) return [];
+  return staging.pairs
+    .filter((pair) => (pair.a === node || pair.b === node) && !isLinkDrawn(staging, pair))
+    .flatMap(({ a, b }) => cutItems(staging, hand, a, b))
+    .map(({ name, attempt }) => item(name, attempt));
 }
 
 function nodeItems(staging: Staging, { members }: Moment, hand: Hand, node: number): Item[] {
@@ -105,6 +118,7 @@ function nodeItems(staging: Staging, { members }: Moment, hand: Hand, node: numb
     const repairs = cut.flatMap((b) => hand.act({ kind: "heal", a: node, b }));
     items.push(item(`Reconnect ${name}`, repairs));
   }
+  items.push(...undrawnLinkItems(staging, hand, node));
   for (const operation of isUp ? usualOperations(staging) : [])
     items.push(item(`Ask ${name}: ${operationWords(operation)}`, hand.request(guest, node, operation)));
   return items;

@@ -1,4 +1,5 @@
 import { once } from "../once.ts";
+import { drawnServers, isLinkDrawn } from "../scene/drawn.ts";
 import type { Thing } from "./menus.ts";
 import { buttonsAt, menuAt, type Offer } from "./offers.ts";
 import type { Position } from "./position.ts";
@@ -13,12 +14,18 @@ function listOffers(position: Position, step: number): Offer[] {
   const { staging, story, execution } = position;
   const now = story.steps[step]!;
   const next = story.steps[step + 1]?.micros ?? now.micros;
+  const servers = drawnServers(staging);
+  const omitted = staging.servers.slice(servers.length);
   const things: Thing[] = [
-    ...execution.envelopes.flatMap(({ sentAt, sentBy }, envelope) =>
-      sentAt < next || sentBy <= now.event ? [{ kind: "message", envelope } as const] : [],
+    ...execution.envelopes.flatMap(({ sentAt, sentBy, from, to }, envelope) =>
+      (sentAt < next || sentBy <= now.event) && !omitted.includes(from) && !omitted.includes(to)
+        ? [{ kind: "message", envelope } as const]
+        : [],
     ),
-    ...staging.servers.map((node) => ({ kind: "node", node }) as const),
-    ...staging.pairs.map((pair) => ({ kind: "link", ...pair }) as const),
+    ...servers.map((node) => ({ kind: "node", node }) as const),
+    ...staging.pairs
+      .filter((pair) => isLinkDrawn(staging, pair))
+      .map((pair) => ({ kind: "link", ...pair }) as const),
   ];
   return [...buttonsAt(position, now), ...menuAt(position, now, ...things)];
 }

@@ -2,6 +2,7 @@
 import { cos, sin } from "@lightcone/simulation/arithmetic";
 import { once } from "../../once.ts";
 import type { Point } from "../../space-time/drawing.ts";
+import { drawnServers } from "../drawn.ts";
 import type { Moment } from "../moment.ts";
 import type { Pair, Staging } from "../staging.ts";
 import { drawCard, HEAD, headIn } from "./card.ts";
@@ -13,15 +14,13 @@ import { withDisputes } from "./parts/disputes.ts";
 import { crosses, waysBetween } from "./route.ts";
 import type { Seating } from "./seating.ts";
 
-export const MOST_NODES = 64;
-
 /** Whether the first node is at the left or at the top, and whether the ellipse is squared off into two files. */
 type Arrangement = { readonly liesFlat: boolean; readonly isSquared: boolean };
 
 const sizesWithFields = once((staging: Staging) => cardSizes(staging, staging.fields));
 
 export function cardSeating(staging: Staging, room: Box, sizes = sizesWithFields(staging)): Seating {
-  const servers = staging.servers.slice(0, MOST_NODES);
+  const servers = drawnServers(staging);
   const count = servers.length;
   const isWide = room.width > 1.15 * room.height;
   const arrangements: Arrangement[] = [

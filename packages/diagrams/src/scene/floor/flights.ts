@@ -61,12 +61,14 @@ type Traveler = {
   readonly dot: Point;
 };
 
+const isLoop = ({ from, to }: Flight) => from === to;
+
 export function placeFlights(staging: Staging, flights: readonly Flight[], network: Network): PlacedFlight[] {
   const important = new Set(staging.execution.appearance?.mustLabel);
   const rank = ({ envelope, isLost }: Flight) => Number(important.has(envelope)) + Number(isLost) / 2;
   const travelers = flights
     .slice(0, MOST.flights)
-    .sort((a, b) => rank(b) - rank(a) || a.envelope - b.envelope)
+    .sort((a, b) => rank(b) - rank(a) || Number(isLoop(a)) - Number(isLoop(b)) || a.envelope - b.envelope)
     .flatMap((flight) => travelerOf(staging, flight, network) ?? []);
   const marks = network.links.filter(({ isCut }) => isCut).map(({ at }) => boxAround(at, TEAR, TEAR));
   const around = { ...network, marks };
@@ -80,10 +82,13 @@ export function placeFlights(staging: Staging, flights: readonly Flight[], netwo
     for (const traveler of wanted) {
       const { flight, route, share } = traveler;
       // One label can stand for a whole broadcast.
-      const isTold = broadcasts.has(broadcastOf(flight)) && (isLastChance || flights.length > 4);
+      const isTold =
+        broadcasts.has(broadcastOf(flight)) && ((isLastChance && !isLoop(flight)) || flights.length > 4);
       if (isTold || labels.has(flight) || broadcasts.size >= MOST.labels) continue;
       const text = wordsOf(staging, traveler, network.frame);
-      const box = isLastChance ? undefined : labelOn(route, share, labelWidth(text), around);
+      // A label would hide the whole loop of a node's message to itself.
+      const box =
+        isLastChance || isLoop(flight) ? undefined : labelOn(route, share, labelWidth(text), around);
       const mayLeave = isLastChance || rank(flight) > 0;
       const label = box ? { flight, box, text, dot: null } : mayLeave && tiedLabel(traveler, text, around);
       if (!label) continue;
@@ -134,6 +139,7 @@ function wordsOf(
   const { from, to, label, isLost } = flight;
   const name = fitted(label, Math.min(200, 0.6 * frame.width), "small");
   if (isLost) return `✗ ${name}, lost`;
+  if (isLoop(flight)) return `${name} to itself`;
   // Between several rows, a direction would not say who gets a message.
   const isAmongRows =
     stateView === "logs" && servers.length > 2 && servers.includes(from) && servers.includes(to);

@@ -1,5 +1,6 @@
 /** The drawing of a scene, in two layers: what changes with an event, and what moves all the time. */
 import { cos, sin } from "@lightcone/simulation/arithmetic";
+import { once } from "../../once.ts";
 import type { SvgElement } from "../../svg/element.ts";
 import { nodeClass } from "../../svg/style-sheet.ts";
 import type { Moment } from "../moment.ts";
@@ -11,6 +12,7 @@ import { clockStrip } from "./clock-strip.ts";
 import { drawFlights, placeFlights } from "./flights.ts";
 import { drawLink, linkAlong } from "./links.ts";
 import { logStrip } from "./log-strip.ts";
+import { loopAt } from "./loop.ts";
 import { type Box, boxAround, circle, contains, group, grown, path, pointIn, textsIn } from "./marks.ts";
 import { omittedNote } from "./omitted.ts";
 import { ringSeating } from "./ring.ts";
@@ -68,21 +70,17 @@ export function stateFloor(staging: Staging, size: Size): Floor {
     const solids = [...seating.obstacles, ...people.flatMap(({ covered }) => covered)];
     const boxOf = (node: number) => seats.get(node) ?? people.find((person) => person.node === node)?.body;
     const ownWay = waysBetween((node) => boxOf(node)!, solids, frame);
-    const way = (from: number, to: number) => {
-      if (from === to || !boxOf(from) || !boxOf(to)) return null;
-      return seats.has(from) && seats.has(to) ? seating.way(from, to) : ownWay(from, to);
-    };
     const lines = people.flatMap(({ node, near, body }) => {
       const b = members[node ?? -1]?.speech?.server ?? near;
       if (!seats.has(b)) return [];
       const route = node === null ? routeBetween(body, seats.get(b)!, solids, frame) : ownWay(node, b);
       return linkAlong({ a: node ?? -1, b }, route, false);
     });
-    return { people, solids, way, lines };
+    return { people, solids, boxOf, ownWay, lines };
   }
 
   function stillAt(moment: Moment) {
-    const { people, solids, way, lines } = clientsAt(moment);
+    const { people, solids, boxOf, ownWay, lines } = clientsAt(moment);
     const links = seating.links(moment);
     const drawing = group("", [
       ...[...lines, ...links].map(drawLink),
@@ -95,12 +93,15 @@ export function stateFloor(staging: Staging, size: Size): Floor {
       ...note,
     ]);
     const texts = textsIn(drawing).filter((text) => !solids.some((solid) => contains(solid, text)));
-    return {
-      drawing,
-      way,
-      links: [...lines, ...links],
-      obstacles: [...solids, ...texts.map((text) => grown(text, 1))],
+    const obstacles = [...solids, ...texts.map((text) => grown(text, 1))];
+    const routes = [...lines, ...links].map(({ route }) => route);
+    const loopOf = once((box: Box) => loopAt(box, obstacles, routes, frame));
+    const way = (from: number, to: number) => {
+      if (!boxOf(from) || !boxOf(to)) return null;
+      if (from === to) return loopOf(boxOf(from)!);
+      return seats.has(from) && seats.has(to) ? seating.way(from, to) : ownWay(from, to);
     };
+    return { drawing, way, links: [...lines, ...links], obstacles };
   }
 
   let known: { readonly key: string; readonly still: ReturnType<typeof stillAt> } | undefined;
@@ -112,7 +113,12 @@ export function stateFloor(staging: Staging, size: Size): Floor {
       const key = JSON.stringify([moment.now.event, moment.links.filter(({ isCut }) => isCut)]);
       if (known?.key !== key) known = { key, still: stillAt(moment) };
       const { way, links, obstacles } = known.still;
-      const passing = seating.passingLinks?.(moment) ?? [];
+      const looping = new Set(moment.flights.flatMap(({ from, to }) => (from === to ? from : [])));
+      const loops = [...looping].flatMap((node) => {
+        const route = way(node, node);
+        return route === null ? [] : linkAlong({ a: node, b: node }, route, false);
+      });
+      const passing = [...(seating.passingLinks?.(moment) ?? []), ...loops];
       const flights = placeFlights(staging, moment.flights, {
         way,
         links: [...links, ...passing],

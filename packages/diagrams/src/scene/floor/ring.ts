@@ -7,10 +7,10 @@ import { classes, partIn } from "../../state/rows.ts";
 import type { SvgElement } from "../../svg/element.ts";
 import { nodeClass } from "../../svg/style-sheet.ts";
 import { brief } from "../../words/visible.ts";
+import { drawnServers } from "../drawn.ts";
 import type { Moment } from "../moment.ts";
 import { partWords } from "../part-words.ts";
 import type { Staging } from "../staging.ts";
-import { MOST_NODES } from "./cards.ts";
 import { arrow, curveBetween, pointOn } from "./curve.ts";
 import { linkAlong } from "./links.ts";
 import {
@@ -53,11 +53,11 @@ export function ringSeating(staging: Staging, room: Box): Seating | null {
     return [...new Map(all)].map(([turn, owner]) => ({ turn, owner })).sort((a, b) => a.turn - b.turn);
   };
   const tokens = tokensIn(samples);
-  const homes = staging.servers.slice(0, MOST_NODES).flatMap((node) => {
+  const homes = drawnServers(staging).flatMap((node) => {
     const token = tokens.find(({ owner }) => owner === execution.nodes[node]);
     return token === undefined ? [] : [{ node, turn: token.turn }];
   });
-  if (homes.length < Math.min(staging.servers.length, MOST_NODES)) return null;
+  if (homes.length < drawnServers(staging).length) return null;
 
   const middle = middleOf(room);
   const size = homes.length <= 12 ? 20 : homes.length <= 28 ? 12 : 5;

@@ -2,6 +2,7 @@
 import { listed } from "@lightcone/base";
 import type { SvgElement } from "../../svg/element.ts";
 import { nodeName } from "../../words/message.ts";
+import { drawnServers, FEW_ROWS } from "../drawn.ts";
 import type { Moment, Present } from "../moment.ts";
 import type { Pair, Staging } from "../staging.ts";
 import { joins, linkAlong } from "./links.ts";
@@ -22,17 +23,14 @@ export type Strip = {
 /** Prepares a figure of this width for the rows of one moment. */
 export type StripOf = (staging: Staging, members: readonly Present[], width: number) => Strip;
 
-const MOST_ROWS = 12;
 const SCALE = 20;
 /** The gap between two rows in which the label of a message fits. */
 const GAP = 28;
 /** On a phone, a long log lies below the head of its row. */
 const STACKED = { head: 40, strip: 50 };
-/** With more rows, the links beside them appear only with their messages. */
-const FEW_ROWS = 3;
 
 export function rowSeating(staging: Staging, room: Box, stripOf: StripOf): Seating {
-  const servers = staging.servers.slice(0, MOST_ROWS);
+  const servers = drawnServers(staging);
   const count = servers.length;
   const { rows, gap, gutter, head, isStacked, loss } = rowsFor(staging, count, room);
   const { x, y: top, width, height } = rows[0]!;

@@ -1,0 +1,41 @@
+import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
+import { expect, test } from "vitest";
+import { menuAt } from "../game.ts";
+import { tableFor } from "../opponent/table.ts";
+import { floorOf, momentAt, sizeOf } from "../scene.ts";
+import { contains } from "../scene/floor/marks.ts";
+import { offersAt } from "./step-offers.ts";
+
+const { broadcast } = effects();
+const voting = defineProtocol({
+  name: "voting",
+  init: ({ self, cluster }) => [0, ...broadcast(self === "A" ? cluster : [], { type: "Vote" })],
+  onMessage: { Vote: (votes) => [votes + 1] },
+});
+const views = {
+  cards: (votes) => ({ votes }),
+  logs: (votes) => ({ log: { entries: [{ text: votes }] } }),
+  clock: (votes) => ({ lease: { interval: [votes, 9] } }),
+  ring: (_, { cluster }) => ({ ring: { ring: cluster.map((owner, at) => ({ at: at / 16, owner })) } }),
+  tree: () => ({ tree: { tree: [{ id: 0, parent: null }] } }),
+};
+const cases = Object.keys(views).flatMap((view) => [1, 2, 5, 14].map((nodes) => [view, nodes]));
+
+test.each(cases)("the opponent has only moves that a reader can touch: %s with %i nodes", (view, nodes) => {
+  const run = simulate(voting, { nodes, model: steady({ latencyMs: 10, loss: 0 }) });
+  const { start } = tableFor(run.drawn({ view: views[view], goal: "Win." }));
+  const { staging } = start;
+  const [now] = start.story.steps;
+  expect(staging.view).toBe(view);
+  const offered = offersAt(start, 0).map(({ name }) => name);
+  expect(offered).toContain("Lose “Vote” from A to A");
+  if (nodes === 5) expect(offered).toContain("Cut the link between A and D");
+  for (const width of [326, 820]) {
+    const size = sizeOf([staging], width);
+    const { targets } = floorOf(staging, size).front(momentAt(staging, now, { since: null, subject: null }));
+    const touchable = menuAt(start, now, ...targets.map(({ thing }) => thing)).map(({ name }) => name);
+    expect(offered.filter((name) => !touchable.includes(name))).toEqual([]);
+    const own = targets.find(({ thing }) => thing.envelope === 0);
+    expect(contains({ x: 0, y: 0, ...size }, own.box)).toBe(true);
+  }
+});

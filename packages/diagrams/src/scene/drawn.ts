@@ -1,0 +1,19 @@
+/** The servers and links that a scene draws at every size. Only these have menus, so the rules of games ask too. */
+import type { Pair, Staging } from "./staging.ts";
+
+const MOST_NODES = 64;
+const MOST_ROWS = 12;
+/** With more rows, only neighbors have a lasting link. */
+export const FEW_ROWS = 3;
+
+const hasRows = ({ stateView }: Staging) => stateView === "logs" || stateView === "clock";
+
+export const drawnServers = (staging: Staging): readonly number[] =>
+  staging.servers.slice(0, hasRows(staging) ? MOST_ROWS : MOST_NODES);
+
+/** Whether the link of one of the staging's pairs is drawn even without a message or a cut. */
+export function isLinkDrawn(staging: Staging, { a, b }: Pair): boolean {
+  const { servers, stateView } = staging;
+  if (!hasRows(staging)) return stateView !== "ring";
+  return servers.length <= FEW_ROWS || servers.indexOf(b) - servers.indexOf(a) === 1;
+}
