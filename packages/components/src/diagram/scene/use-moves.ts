@@ -4,7 +4,7 @@ import {
   firstOpenStep,
   menuAt,
   type Offer,
-  pausesAt,
+  menuButtonsAt,
   type Thing,
   waitingIn,
 } from "@lightcone/diagrams/game";
@@ -52,7 +52,7 @@ export function useMoves(story: SharedStory, playhead: Playhead, changes: Change
   const menuOf = (panel: number, thing: Thing) => {
     const now = instantFor(panel, thing);
     const items = menuAt(positions[panel]!, now, thing);
-    return isAlone ? items : [...items, ...pausesAt(positions[panel]!, now, thing)];
+    return isAlone ? items : [...items, ...menuButtonsAt(positions[panel]!, now, thing)];
   };
 
   const position = positions[touched]!;
