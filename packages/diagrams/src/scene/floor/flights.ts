@@ -71,6 +71,7 @@ export function placeFlights(staging: Staging, flights: readonly Flight[], netwo
     .sort((a, b) => rank(b) - rank(a) || Number(isLoop(a)) - Number(isLoop(b)) || a.envelope - b.envelope)
     .flatMap((flight) => travelerOf(staging, flight, network) ?? []);
   const marks = network.links.filter(({ isCut }) => isCut).map(({ at }) => boxAround(at, TEAR, TEAR));
+  marks.push(...travelers.filter(({ flight }) => isLoop(flight)).map(({ dot }) => boxAround(dot, DOT, DOT)));
   const around = { ...network, marks };
   const labels = new Map<Flight, PlacedFlight>();
   const broadcasts = new Set<string>();
@@ -139,7 +140,7 @@ function wordsOf(
   const { from, to, label, isLost } = flight;
   const name = fitted(label, Math.min(200, 0.6 * frame.width), "small");
   if (isLost) return `✗ ${name}, lost`;
-  if (isLoop(flight)) return `${name} to itself`;
+  if (isLoop(flight)) return `↻ ${name}`;
   // Between several rows, a direction would not say who gets a message.
   const isAmongRows =
     stateView === "logs" && servers.length > 2 && servers.includes(from) && servers.includes(to);

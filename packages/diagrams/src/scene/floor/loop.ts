@@ -16,6 +16,8 @@ const REACHES = [30, 18, 6];
 const HALF_WIDTH = 14;
 /** The room that the dot of a message needs at the tip. */
 const TIP = 11;
+/** The room around the tip that links should leave, because labels travel on them. */
+const CLEAR = 64;
 const SEGMENTS = 8;
 
 /** An arc out of a box and back, on a side that has room and, if possible, no link. */
@@ -26,7 +28,7 @@ export function loopAt(box: Box, obstacles: readonly Box[], links: readonly Rout
     const dot = boxAround(tip, TIP, TIP);
     if (!contains(frame, dot)) return 3;
     if (obstacles.some((other) => overlaps(other, dot))) return 2;
-    return Number(links.some((link) => crosses(link, boxAround(tip, 3 * TIP, 3 * TIP))));
+    return Number(links.some((link) => crosses(link, boxAround(tip, CLEAR, CLEAR))));
   });
   return loops[costs.indexOf(Math.min(...costs))]!;
 }
