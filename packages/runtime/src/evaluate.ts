@@ -2,7 +2,7 @@ import { helperName } from "@lightcone/services/compile";
 import { callersOf, positionOf } from "./callers.ts";
 import { functionIn, linesBefore } from "./compile.ts";
 import { consoleOf, printTo, showOf } from "./console.ts";
-import { failureOf, isOverflow, overBudget, type Failure } from "./failure.ts";
+import { type Failure, failureOf, isOverflow, messageAbout, overBudget } from "./failure.ts";
 import { freezeDeeply, isObject } from "./freeze.ts";
 import { inspect } from "./inspect/inspect.ts";
 import type { Exports, Script } from "./library.ts";
@@ -81,8 +81,10 @@ function evaluateIn(prepared: Prelude, cells: readonly Prepared[], context: Cont
       if (isSuspended()) return null;
       if (budget.exhaustion() !== null) return { ...overBudget(budget), cell: id, line, column };
       if (!("thrown" in outcome)) continue;
-      const message = `The module "${module}" fails while it loads: ${failureOf(outcome.thrown).message}`;
-      return { kind: "runtime", message, hint: null, cell: id, line, column };
+      const failure = failureOf(outcome.thrown);
+      const detail = { code: "module-failed", cause: messageAbout("It", failure) } as const;
+      const message = `The module "${module}" fails while it loads: ${failure.message}`;
+      return { kind: "runtime", message, hint: null, detail, cell: id, line, column };
     }
     const linked = link(id, cell.ownImports, modules);
     if (!linked.ok) return linked.error;

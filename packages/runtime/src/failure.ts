@@ -2,10 +2,11 @@ import { errorText, isError } from "./inspect/class-name.ts";
 import { inspect } from "./inspect/inspect.ts";
 import { cut, grouped } from "./inspect/text.ts";
 import type { Budget } from "./meter.ts";
+import { descriptorOf } from "./pristine.ts";
 import type { CellError } from "./result.ts";
 
 /** A thrown value as a message, without its position. */
-export type Failure = Pick<CellError, "kind" | "message" | "hint">;
+export type Failure = Pick<CellError, "kind" | "message" | "hint" | "detail">;
 
 const longest = 1000;
 
@@ -14,7 +15,7 @@ export function failureOf(thrown: unknown): Failure {
   try {
     return failureOfValue(thrown);
   } catch {
-    return { kind: "runtime", message: "The cell threw a value that cannot be looked at.", hint: throwError };
+    return { kind: "runtime", ...cellFailed("threw a value that cannot be looked at."), hint: throwError };
   }
 }
 
@@ -24,7 +25,7 @@ function failureOfValue(thrown: unknown): Failure {
   if (!isError(thrown))
     return {
       kind: "runtime",
-      message: `The cell threw ${cut(inspect(thrown), longest).kept}.`,
+      ...cellFailed(`threw ${cut(inspect(thrown), longest).kept}.`),
       hint: throwError,
     };
   const text = cut(errorText(thrown), longest).kept;
@@ -33,13 +34,42 @@ function failureOfValue(thrown: unknown): Failure {
     ?.slice(1)
     .find((name) => name !== undefined);
   if (unknown !== undefined)
-    return { kind: "name", message: `${unknown} is not defined.`, hint: hintFor(unknown) };
+    return {
+      kind: "name",
+      message: `${unknown} is not defined.`,
+      hint: hintFor(unknown),
+      detail: { code: "undefined-name", name: unknown },
+    };
   return {
     kind: "runtime",
     message: text,
     hint: hints.find(({ pattern }) => pattern.test(text))?.hint ?? null,
+    ...badHandlerIn(thrown),
   };
 }
+
+/** Copies the detail of the simulator's mistake. A cell can throw an error with any `detail`. */
+function badHandlerIn(thrown: object): Pick<Failure, "detail"> {
+  const { code, handler, protocol } = Object(descriptorOf(thrown, "detail")?.value) as Record<
+    string,
+    unknown
+  >;
+  if (code !== "bad-handler" || !isName(handler)) return {};
+  return { detail: { code, handler, ...(isName(protocol) && { protocol }) } };
+}
+
+const isName = (value: unknown): value is string => typeof value === "string" && value.length <= longest;
+
+type Described = Pick<Failure, "message" | "detail">;
+
+export const cellFailed = (deed: string): Described => ({
+  message: `The cell ${deed}`,
+  detail: { code: "code-failed", deed },
+});
+
+/** The message of an error in code that its author does not know as a cell, such as the file of a lab. */
+export const messageAbout = (subject: string, { message, detail }: Described): string =>
+  detail?.code === "code-failed" ? `${subject} ${detail.deed}` : message;
 
 /** V8 and Firefox `ReferenceError: x is not defined`, WebKit `ReferenceError: Can't find variable: x`. */
 const unknownName = /^ReferenceError: (?:(\S+) is not defined|Can't find variable: (\S+))$/;

@@ -75,6 +75,7 @@ const unknownModule = (
     kind: "name",
     ...place,
     message: `There is no module "${module}" for cells.`,
+    detail: { code: "unknown-module", module },
     hint:
       names.length === 0
         ? "There are no modules that a cell can import here."

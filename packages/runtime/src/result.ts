@@ -80,6 +80,17 @@ export type FailedEvent = {
   readonly message: string | null;
 };
 
+/** What a program may need to know about an error. Its message is only for people. */
+type ErrorDetail =
+  /** The page adds `removedFrom` if the reader has removed the definition from that cell. */
+  | { readonly code: "undefined-name"; readonly name: string; readonly removedFrom?: string }
+  | { readonly code: "unknown-module"; readonly module: string }
+  | { readonly code: "module-failed"; readonly cause: string }
+  /** The simulator rejects a handler, so the error has the line that started the run. */
+  | { readonly code: "bad-handler"; readonly handler: string; readonly protocol?: string | undefined }
+  /** The code as a whole has failed. `deed` is the message without its subject, such as "threw 3." */
+  | { readonly code: "code-failed"; readonly deed: string };
+
 /** An error and its position: line and column count from 1, in the source of the named cell. */
 export type CellError = {
   readonly kind: "syntax" | "name" | "runtime" | "budget" | "stopped" | "timeout" | "crashed";
@@ -90,11 +101,14 @@ export type CellError = {
   readonly message: string;
   /** What the learner can do about it, or null. */
   readonly hint: string | null;
+  readonly detail?: ErrorDetail | undefined;
   /** The line of the error and its callers, innermost first. Missing if there is only one line. */
   readonly callers?: readonly Caller[] | undefined;
   readonly during?: FailedEvent | undefined;
   /** The earlier cell of the chain that failed while it ran. The last cell has then not run. */
   readonly failedCell?: string | undefined;
+  /** Set by the page if `line` is only the first line that the reader has changed. */
+  readonly isLineGuessed?: boolean;
 };
 
 /** A loop that has run for a long time, as the fields that the host adds to its error if it must end the run. */

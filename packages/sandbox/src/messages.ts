@@ -154,6 +154,14 @@ const output = z.discriminatedUnion("kind", [
   }),
 ]) satisfies z.ZodMiniType<Output>;
 
+const errorDetail = z.discriminatedUnion("code", [
+  z.object({ code: z.literal("undefined-name"), name: z.string() }),
+  z.object({ code: z.literal("unknown-module"), module: z.string() }),
+  z.object({ code: z.literal("module-failed"), cause: z.string() }),
+  z.object({ code: z.literal("bad-handler"), handler: z.string(), protocol: z.optional(z.string()) }),
+  z.object({ code: z.literal("code-failed"), deed: z.string() }),
+]);
+
 const error = z.object({
   kind: z.enum(["syntax", "name", "runtime", "budget", "stopped", "timeout", "crashed"]),
   cell: z.string(),
@@ -161,6 +169,7 @@ const error = z.object({
   column: place,
   message: z.string(),
   hint: z.nullable(z.string()),
+  detail: z.optional(errorDetail),
   callers: z.optional(z.readonly(z.array(z.object({ cell: z.string(), line: count, code: z.string() })))),
   during: z.optional(
     z.extend(z.partial(event, { event: true, timeMs: true }), {

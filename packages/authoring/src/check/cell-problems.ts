@@ -148,7 +148,7 @@ function ownFailure(lesson: LessonIR, cell: LessonCell, error: CellError): Probl
     const message = `the fence declares that the cell throws "${cell.expectThrows}", but it threw: ${error.message}`;
     return inCell(lesson, cell, place, { message, hint: "Correct the cell, or correct `expect-throws`." });
   }
-  const unknown = /^There is no module "(.*)" for cells/.exec(error.message)?.[1];
+  const unknown = error.detail?.code === "unknown-module" ? error.detail.module : undefined;
   const advice = unknown === undefined || isOurs(unknown) ? error.hint : adviceOnImport(unknown);
   const hint = [advice ?? "Correct the cell.", ...(forAuthors[error.kind] ?? [])].join(" ");
   return inCell(lesson, cell, place, { message: error.message, hint });

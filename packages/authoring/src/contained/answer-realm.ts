@@ -1,6 +1,6 @@
 /** The code that runs beside an answer, in a realm without Node. `bundle.ts` joins it with the library of the cells. */
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import { type CellError, executeChain, type Host, type Library } from "@lightcone/runtime";
+import { type CellError, executeChain, type Host, type Library, messageAbout } from "@lightcone/runtime";
 import { judgmentIn } from "../exercises/judgment.ts";
 import "./newer-methods.ts";
 import { webGlobals } from "./web-globals.ts";
@@ -35,8 +35,12 @@ function shielded<Value>(call: () => Value): Value | null {
 }
 
 /** The message of an error, with its line if it is in the answer. */
-const errorText = ({ cell, line, message }: CellError, test: string) =>
-  line !== null && cell === exerciseOfTest(test) ? `Line ${line}: ${message}` : message;
+function errorText(error: CellError, test: string): string {
+  const message = messageAbout("The code", error);
+  return error.line !== null && error.cell === exerciseOfTest(test)
+    ? `Line ${error.line}: ${message}`
+    : message;
+}
 
 /** @param json The request. */
 function judge(standard: Library, json: string, outside: Outside) {

@@ -89,13 +89,13 @@ function openLane(stallSeconds: number, limits: ProcessLimits) {
     } catch (error) {
       if (!(error instanceof Stall)) throw error;
       end();
-      const stalled = `The cell ran for ${stallSeconds} s without a simulated event and was stopped.`;
+      const stalled = `The code ran for ${stallSeconds} s without a simulated event and was stopped.`;
       return { error: typeof error.cause === "string" ? `${stalled} ${error.cause}` : stalled };
     }
     end();
     // An earlier answer may be the cause, so only a failure in a new process counts.
     return isFirst
-      ? { error: "It ended without a result. It may have used too much memory or time." }
+      ? { error: "The code ended without a result. It may have used too much memory or time." }
       : run(bundle, request);
   }
   return { run, end };

@@ -1,12 +1,13 @@
 import { availableParallelism } from "node:os";
 import {
-  executeDivided,
   type CellError,
+  cellFailed,
   type CellResult,
-  type LongLoop,
-  type WorkerPool,
   type DividedOptions,
+  executeDivided,
+  type LongLoop,
   type RunRequest,
+  type WorkerPool,
 } from "@lightcone/runtime";
 import type { ResultCache } from "../cache/result-cache.ts";
 import type { CourseModules } from "../modules/course-modules.ts";
@@ -184,7 +185,7 @@ async function run(
   }
 }
 
-type Words = Pick<CellError, "message" | "hint">;
+type Words = Pick<CellError, "message" | "hint" | "detail">;
 
 function failed(
   { chain }: RunRequest,
@@ -196,11 +197,11 @@ function failed(
 }
 
 const stalled = (seconds: number): Words => ({
-  message: `The cell ran for ${seconds} s without a simulated event and was stopped.`,
+  ...cellFailed(`ran for ${seconds} s without a simulated event and was stopped.`),
   hint: "Look for a loop that does not end.",
 });
 
 const crashed = ({ message }: Error): Words => ({
-  message: `The cell crashed its thread: ${message}.`,
+  ...cellFailed(`crashed its thread: ${message}.`),
   hint: "It may have run out of memory: store less data.",
 });

@@ -43,7 +43,7 @@ export function publicParts(judged: Judged, task: GradedTask | undefined): Part[
 }
 
 function partsOf(result: TestResult): Part[] {
-  if ("error" in result) return [plain(`✗ ${result.error.replace(/^The cell|^It\b/, "The code")}`)];
+  if ("error" in result) return [plain(`✗ ${result.error}`)];
   const failuresFirst = result.findings.toSorted((a, b) => Number(a.passes) - Number(b.passes));
   return failuresFirst.map(({ check, passes, skipped, untested, says, evidence = "" }) => {
     if (skipped) return plain(`- ${check} (not run)`);

@@ -38,8 +38,8 @@ const fileOf = (cell: string, { file }: Report) =>
 /** The error of a run, with a file in place of its cell. An error in no file belongs to the answer. */
 function errorOf({ error }: StageResult, report: Report) {
   if (error === null) return null;
-  const { cell, line, column, hint, during } = error;
-  const message = error.message.replace(/^The cell/, "The code");
+  const { cell, line, column, hint, during, detail } = error;
+  const message = detail?.code === "code-failed" ? `The code ${detail.deed}` : error.message;
   const place =
     exerciseOfTest(cell) === null
       ? { file: fileOf(cell, report), line, column }

@@ -53,8 +53,12 @@ export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps
           </details>
         )}
       </div>
-      {judgment && <ImportOffer cell={id} message={typeErrors.map(({ message }) => message).join(" ")} />}
+      {judgment && <ImportOffer cell={id} name={missingNameIn(typeErrors)} />}
       {judgment && <Feedback judgment={judgment} wrong={wrong} hasHints={hints.length > 0} />}
     </>
   );
 }
+
+/** TypeScript gives the name only in its message. */
+const missingNameIn = (typeErrors: readonly { readonly message: string }[]) =>
+  typeErrors.map(({ message }) => /Cannot find name '([\w$]+)/.exec(message)?.[1]).find(Boolean);

@@ -8,7 +8,10 @@ import { linksInError } from "../entry-points/reference-names.ts";
 /** Help with the names in an error: a missing import, and links to the reference. */
 export const ErrorLinks = ({ error }: { readonly error: CellError }) => (
   <>
-    <ImportOffer cell={error.cell} message={error.message} />
+    <ImportOffer
+      cell={error.cell}
+      name={error.detail?.code === "undefined-name" ? error.detail.name : undefined}
+    />
     <ReferenceLinks error={error} />
   </>
 );

@@ -10,12 +10,9 @@ const mostOffers = 3;
  * Offers to import the name that an error calls undefined, along with the other missing names of its module. It works
  * without an editor, and so on phones too.
  */
-export function ImportOffer({ cell, message }: { readonly cell: string; readonly message: string }) {
+export function ImportOffer({ cell, name }: { readonly cell: string; readonly name: string | undefined }) {
   const { project } = useNotebook(null);
   const [fixed, setFixed] = useState<readonly string[]>([]);
-  const name = /[\w$]+(?=\W? is not defined)|(?<=Can't find variable: |Cannot find name ')[\w$]+/.exec(
-    message.slice(0, 2_000),
-  )?.[0];
   const exported = useLoaded(name !== undefined, () => project.entryPoints.exports());
   const finder = useLoaded(name !== undefined, () => import("../editor/missing-imports.ts"));
   const cells = project.cells();

@@ -13,10 +13,10 @@ export const isExpected = ({ message }: CellError, { expectThrows }: LessonCell)
 /** The place in the reader's code that is closest to an error. There must be at least one edit. */
 export function mistakeIn(state: LessonState, edits: readonly CellSource[], error: CellError): Mistake {
   const own = [error, ...(error.callers ?? [])].find(({ cell }) => edits.some(({ id }) => id === cell));
-  if (own !== undefined)
-    return { cell: own.cell, line: own.line, isCertain: !error.hint?.endsWith(onlyFirstChange) };
+  if (own !== undefined) return { cell: own.cell, line: own.line, isCertain: !error.isLineGuessed };
+  const removedFrom = error.detail?.code === "undefined-name" ? error.detail.removedFrom : undefined;
   const { id, source } =
-    edits.find((edit) => error.hint?.includes(`“${edit.id}”`)) ??
+    edits.find((edit) => edit.id === removedFrom) ??
     edits.findLast((edit) => state.references[edit.id] === undefined) ?? // an answer has passed its checks
     edits.at(-1)!;
   return { cell: id, line: firstChangedLine(state, { id, source }), isCertain: false };
@@ -72,7 +72,7 @@ export function outsideScenery(
   if (!isScenery(error.cell)) return cleaned;
   const { cell, line, isCertain } = mistakeIn(state, edits, error);
   const hint = `${error.hint ?? keepShapes} ${isCertain ? calledFromHere : onlyFirstChange}`;
-  return { ...cleaned, cell, line, column: null, hint };
+  return { ...cleaned, cell, line, column: null, hint, ...(!isCertain && { isLineGuessed: true }) };
 }
 
 const calledFromHere = "The error came from the lesson’s code, which this line calls.";

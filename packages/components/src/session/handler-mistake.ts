@@ -2,22 +2,11 @@
 import { placeOfHandler } from "../syntax/handler-place.ts";
 import type { CellResult, CellSource } from "../result.ts";
 
-/** `Buy of "night train" at node A returned undefined`, `The protocol "night train" has no onMessage.Buy` */
-const named = [
-  /^Mistake: .*?(?<handler>[\w$.-]+) of "(?<protocol>[^"]*)" at node /,
-  /^Mistake: The protocol "(?<protocol>[^"]*)" has no (?<handler>\w+)\./,
-  /^Mistake: (?<handler>[\w$.-]+) sent a message to "/,
-];
-
-/** An error in a handler keeps its own line if the run reported one there. */
-const hasOwnLine = /changed what it was given/;
-
 /** The result, with the place of its error in the code of the handler. */
 export function atHandler(result: CellResult, chain: readonly CellSource[]): CellResult {
   const { error } = result;
-  if (error?.kind !== "runtime" || hasOwnLine.test(error.message)) return result;
-  const { handler, protocol } = named.map((form) => form.exec(error.message)?.groups).find(Boolean) ?? {};
-  if (handler === undefined) return result;
+  if (error?.detail?.code !== "bad-handler") return result;
+  const { handler, protocol } = error.detail;
   for (const { id, source } of chain.toReversed()) {
     const own = protocol === undefined ? source : protocolIn(source, protocol);
     if (own === null) continue;

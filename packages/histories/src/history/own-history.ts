@@ -1,4 +1,5 @@
 import { type HistoryEvent, historyFromJson, Mistake } from "@lightcone/simulation";
+import { withDetail } from "@lightcone/simulation/parts";
 import { isFields, isList, type Row } from "./record.ts";
 import { areSteps, changeOfSteps } from "./steps.ts";
 import { Unreadable } from "./unreadable.ts";
@@ -20,22 +21,20 @@ export function readOwnHistory(text: string): readonly HistoryEvent[] {
     return events;
   } catch (mistake) {
     if (!(mistake instanceof Mistake)) throw mistake;
-    throw new Unreadable(lineOf(text, mistake.message), mistake.message);
+    throw new Unreadable(lineOf(text, mistake), mistake.message);
   }
 }
 
 function requireSameSteps({ operation, result }: HistoryEvent, place: number): void {
   const planned = isFields(operation) && operation["f"] === "txn" ? operation["value"] : null;
   const change = areSteps(planned) && isList(result) ? changeOfSteps(planned, result) : null;
-  if (change !== null)
-    throw new Mistake(
-      `history.events[${place}].result ${change}: record the same steps as in its operation.`,
-    );
+  if (change === null) return;
+  const message = `history.events[${place}].result ${change}: record the same steps as in its operation.`;
+  throw withDetail(new Mistake(message), { code: "bad-event", index: place });
 }
 
-function lineOf(text: string, message: string): number {
-  const event = /^history\.events\[(\d+)\]/.exec(message)?.[1];
-  const place = event === undefined ? brokenAt(text) : placeOfEvent(text, Number(event));
+function lineOf(text: string, { detail }: Mistake): number {
+  const place = detail?.code === "bad-event" ? placeOfEvent(text, detail.index) : brokenAt(text);
   return text.slice(0, place).split("\n").length;
 }
 

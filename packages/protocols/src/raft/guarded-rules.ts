@@ -12,7 +12,7 @@ export function guardedRules(rules: Rules): Rules {
   return {
     ...rules,
     merge(log, after, entries) {
-      freezeValue(log, () => "The log of a server", frozen);
+      freezeValue(log, () => ({ noun: "log", origin: "of a server" }), frozen);
       frozen = log;
       return rules.merge(log, after, entries);
     },

@@ -7,7 +7,7 @@ import { Mistake } from "../values/mistake.ts";
 import { FiringContext } from "./contexts.ts";
 import type { Entity, TimerSlot } from "./entity.ts";
 import { kinds } from "./event-queue.ts";
-import { noEffect, describeHandler, requireChoice, requireTimer, unknownNode } from "./handler-mistakes.ts";
+import { callAt, noEffect, requireChoice, requireTimer, unknownNode } from "./handler-mistakes.ts";
 import { send } from "./send.ts";
 import type { World } from "./world.ts";
 
@@ -77,9 +77,9 @@ function perform(
     case "complete":
       return addToHistory(world, entity, effect.outcome, effect.id, effect.result);
     case "choose": // already resolved, unless the protocol has no onChoice
-      return requireChoice(effect, entity.record, describeHandler(entity.record, handler, entity.name));
+      return requireChoice(effect, callAt(entity, handler));
     default:
-      noEffect(effect, describeHandler(entity.record, handler, entity.name));
+      noEffect(effect, callAt(entity, handler));
   }
 }
 
@@ -96,7 +96,7 @@ function setTimer(
   const mapKey = timerKey(name, key);
   let timer = entity.timers.get(mapKey);
   if (!timer) {
-    requireTimer(name, entity.record, describeHandler(entity.record, handler, entity.name));
+    requireTimer(name, callAt(entity, handler));
     entity.timers.set(mapKey, (timer = newTimer(world, entity, name, key)));
   }
   timer.inForce = timer.set++;

@@ -3,7 +3,7 @@ import { carryOut } from "./carry-out.ts";
 import { draw, stream } from "../chance/random.ts";
 import type { Effect } from "../protocol/effects.ts";
 import type { Entity } from "./entity.ts";
-import { checkStep, describeHandler, handlerMissing, requireChoice } from "./handler-mistakes.ts";
+import { checkStep, handlerMissing, requireChoice } from "./handler-mistakes.ts";
 import { halt } from "./strike.ts";
 import type { World } from "./world.ts";
 
@@ -75,7 +75,7 @@ type Choice = Extract<Effect, { type: "choose" }>;
 /** Draws the value of a choice that `handler` asked for, and returns the step that the protocol takes with it. */
 function answerChoice(entity: Entity, effect: Choice, handler: string, seed: number): readonly unknown[] {
   const { record, name, state, context } = entity;
-  requireChoice(effect, record, describeHandler(record, handler, name));
+  requireChoice(effect, { protocol: record, handler, node: name });
   const { choice, values, weights } = effect;
   const u = draw(stream(seed, "choice", name, choice), entity.choices++);
   const answer = record.onChoice?.[choice] ?? handlerMissing(record, "onChoice", choice);

@@ -3,7 +3,7 @@ import { checkDelay } from "../protocol/delay.ts";
 import type { Effect } from "../protocol/effects.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { freezeValue } from "../values/canonical.ts";
-import { Mistake } from "../values/mistake.ts";
+import { Mistake, withDetail } from "../values/mistake.ts";
 
 /**
  * Checks and freezes everything that a handler returned: `[state, ...effects]`, all of it canonical plain data. This is
@@ -17,37 +17,65 @@ export function checkStep(
   node: NodeId,
   checkedState: unknown = null,
 ): void {
-  const where = describeHandler(protocol, handler, node);
-  if (!Array.isArray(result) || result.length === 0) noStep(result, protocol, handler, node);
-  freezeValue(result[0], () => `The state that ${where} returned`, checkedState);
-  for (let i = 1; i < result.length; i++) checkEffect(result[i], protocol, where);
+  const call = { protocol, handler, node };
+  if (!Array.isArray(result) || result.length === 0) noStep(result, call);
+  try {
+    freezeValue(
+      result[0],
+      () => ({ noun: "state", origin: `that ${describeHandler(call)} returned` }),
+      checkedState,
+    );
+    for (let i = 1; i < result.length; i++) checkEffect(result[i], call);
+  } catch (error) {
+    throw inHandler(error, call);
+  }
 }
 
-function noStep(result: unknown, protocol: AnyProtocol, handler: string, node: NodeId): never {
-  const where = describeHandler(protocol, handler, node);
-  if (typeof (result as Partial<Promise<unknown>> | null | undefined)?.then === "function")
-    throw new Mistake(
-      `${where} returned a promise: a handler cannot be async or wait. Remove async, and return [state, setTimer(...)] to continue later.`,
-    );
-  const got = Array.isArray(result) ? "an empty array" : typeof result;
-  throw new Mistake(`${where} returned ${got}: a handler returns [state, ...effects].`);
-}
+type HandlerCall = { readonly protocol: AnyProtocol; readonly handler: string; readonly node: NodeId };
+
+export const callAt = (
+  { record, name }: { record: AnyProtocol; name: NodeId },
+  handler: string,
+): HandlerCall => ({ protocol: record, handler, node: name });
 
 /** The beginning of an error message: the handler, its protocol and the node. */
-export const describeHandler = (protocol: AnyProtocol, handler: string, node: NodeId): string =>
+export const describeHandler = ({ protocol, handler, node }: HandlerCall): string =>
   `${handler} of "${protocol.name}" at node ${node}`;
 
-function checkEffect(effect: Effect | null | undefined, protocol: AnyProtocol, where: string): void {
+const inHandler = (error: unknown, { protocol, handler }: Omit<HandlerCall, "node">) =>
+  withDetail(error, { code: "bad-handler", handler, protocol: protocol.name });
+
+function refuseCall(call: HandlerCall, problem: string): never {
+  throw inHandler(new Mistake(`${describeHandler(call)} ${problem}`), call);
+}
+
+function noStep(result: unknown, call: HandlerCall): never {
+  if (typeof (result as Partial<Promise<unknown>> | null | undefined)?.then === "function")
+    refuseCall(
+      call,
+      "returned a promise: a handler cannot be async or wait. Remove async, and return [state, setTimer(...)] to continue later.",
+    );
+  const got = Array.isArray(result) ? "an empty array" : typeof result;
+  refuseCall(call, `returned ${got}: a handler returns [state, ...effects].`);
+}
+
+function checkEffect(effect: Effect | null | undefined, call: HandlerCall): void {
   switch (effect?.type) {
     case "send":
-      return freezeValue(effect.message, () => `The message that ${where} sent`);
+      return freezeValue(effect.message, () => ({
+        noun: "message",
+        origin: `that ${describeHandler(call)} sent`,
+      }));
     case "setTimer":
-      requireTimer(effect.timer, protocol, where);
-      return checkDelay(effect.delay, `setTimer("${effect.timer}") in ${where}`);
+      requireTimer(effect.timer, call);
+      return checkDelay(effect.delay, `setTimer("${effect.timer}") in ${describeHandler(call)}`);
     case "choose":
-      return requireChoice(effect, protocol, where);
+      return requireChoice(effect, call);
     case "reply":
-      return freezeValue(effect.result, () => `The result that ${where} replied`);
+      return freezeValue(effect.result, () => ({
+        noun: "result",
+        origin: `that ${describeHandler(call)} replied`,
+      }));
     case "cancelTimer":
     case "sync":
     case "refuse":
@@ -55,43 +83,34 @@ function checkEffect(effect: Effect | null | undefined, protocol: AnyProtocol, w
     case "complete":
       return;
     default:
-      noEffect(effect, where);
+      noEffect(effect, call);
   }
 }
 
-export function noEffect(effect: unknown, where: string): never {
-  throw new Mistake(
-    `${where} returned ${JSON.stringify(effect)} among its effects: build each effect with send, broadcast, setTimer, cancelTimer, choose, sync, reply or refuse, and spread the list that broadcast returns: ...broadcast(...).`,
+export function noEffect(effect: unknown, call: HandlerCall): never {
+  refuseCall(
+    call,
+    `returned ${JSON.stringify(effect)} among its effects: build each effect with send, broadcast, setTimer, cancelTimer, choose, sync, reply or refuse, and spread the list that broadcast returns: ...broadcast(...).`,
   );
 }
 
-export function requireTimer(name: string, protocol: AnyProtocol, where: string): void {
-  if (!(name in protocol.onTimer))
-    throw new Mistake(unhandled("set the timer", name, "onTimer", protocol, where));
+export function requireTimer(name: string, call: HandlerCall): void {
+  if (!(name in call.protocol.onTimer)) unhandled("set the timer", name, "onTimer", call);
 }
 
 export function requireChoice(
   { choice, values }: Extract<Effect, { type: "choose" }>,
-  protocol: AnyProtocol,
-  where: string,
+  call: HandlerCall,
 ): void {
-  if (!(choice in (protocol.onChoice ?? {})))
-    throw new Mistake(unhandled("asked for the choice", choice, "onChoice", protocol, where));
+  if (!(choice in (call.protocol.onChoice ?? {})))
+    unhandled("asked for the choice", choice, "onChoice", call);
   if (values.length === 0)
-    throw new Mistake(
-      `${where} asked for the choice "${choice}" with an empty list of values: give at least one.`,
-    );
+    refuseCall(call, `asked for the choice "${choice}" with an empty list of values: give at least one.`);
 }
 
-function unhandled(
-  asked: string,
-  name: string,
-  part: "onTimer" | "onChoice",
-  protocol: AnyProtocol,
-  where: string,
-): string {
-  const advice = didYouMean(name, Object.keys(protocol[part] ?? {})) ?? "add one.";
-  return `${where} ${asked} "${name}", but ${part} has no handler for it: ${advice}`;
+function unhandled(asked: string, name: string, part: "onTimer" | "onChoice", call: HandlerCall): never {
+  const advice = didYouMean(name, Object.keys(call.protocol[part] ?? {})) ?? "add one.";
+  refuseCall(call, `${asked} "${name}", but ${part} has no handler for it: ${advice}`);
 }
 
 export function handlerMissing(
@@ -102,13 +121,15 @@ export function handlerMissing(
   const known = Object.keys(protocol[part] ?? {});
   const advice =
     didYouMean(name, known) ?? `add it${known.length > 0 ? `, or use one of ${known.join(", ")}` : ""}.`;
-  throw new Mistake(`The protocol "${protocol.name}" has no ${part}.${name}: ${advice}`);
+  const mistake = new Mistake(`The protocol "${protocol.name}" has no ${part}.${name}: ${advice}`);
+  throw inHandler(mistake, { protocol, handler: part });
 }
 
 export function unknownNode(node: NodeId, handler: string, nodes: readonly NodeId[]): never {
-  throw new Mistake(
+  const mistake = new Mistake(
     `${handler} sent a message to "${node}", which is not a node of this run: the nodes are ${nodes.join(", ")}.`,
   );
+  throw withDetail(mistake, { code: "bad-handler", handler });
 }
 
 /** Whether the error means that code tried to change a frozen value. V8, Firefox and WebKit word it differently. */
@@ -131,5 +152,5 @@ export function impure(error: TypeError, where: string, advice = ""): Mistake {
     ? stack.slice(stack.indexOf(message) + message.length)
     : `\n${stack}`;
   mistake.stack = `Mistake: ${mistake.message}${frames}`;
-  return mistake;
+  return withDetail(mistake, { code: "changed-input" });
 }

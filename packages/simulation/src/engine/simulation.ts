@@ -9,7 +9,14 @@ import { deliver } from "./deliver.ts";
 import type { Entity, TimerSlot } from "./entity.ts";
 import { kinds, type PendingEvent } from "./event-queue.ts";
 import { culpritOf, recordException, type RunException } from "./exception.ts";
-import { changesItsInput, draftAdvice, handlerMissing, impure, describeHandler } from "./handler-mistakes.ts";
+import {
+  callAt,
+  changesItsInput,
+  describeHandler,
+  draftAdvice,
+  handlerMissing,
+  impure,
+} from "./handler-mistakes.ts";
 import { microseconds } from "../protocol/delay.ts";
 import type { ReadOptions } from "./options.ts";
 import { setRunning } from "./printing.ts";
@@ -82,9 +89,7 @@ export class Simulation {
     const { entity } = step;
     return impure(
       error,
-      entity
-        ? describeHandler(entity.record, culpritOf(step), entity.name)
-        : `A handler of "${this.protocol.name}"`,
+      entity ? describeHandler(callAt(entity, culpritOf(step))) : `A handler of "${this.protocol.name}"`,
       draftAdvice,
     );
   }

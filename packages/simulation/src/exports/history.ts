@@ -1,5 +1,5 @@
 import type { HistoryEvent } from "../trace/history.ts";
-import { Mistake } from "../values/mistake.ts";
+import { Mistake, withDetail } from "../values/mistake.ts";
 import { anything, integer, listOf, oneOf, parsed, record, text } from "../values/shape.ts";
 import { withoutVersion } from "../values/versioned.ts";
 
@@ -12,18 +12,24 @@ export function historyToJson(history: readonly HistoryEvent[]): string {
   return `{"format":"${format}","version":${version},"events":[\n${lines.join(",\n")}\n]}\n`;
 }
 
-const readHistory = record<{ readonly events: readonly HistoryEvent[] }>({
-  events: listOf(
-    record<HistoryEvent>({
-      kind: oneOf("invoke", "ok", "fail", "info"),
-      client: text,
-      id: text,
-      operation: anything(),
-      result: anything(),
-      at: integer,
-    }),
-  ),
+const readHistory = record<{ readonly events: readonly unknown[] }>({ events: listOf(anything()) });
+
+const historyEvent = record<HistoryEvent>({
+  kind: oneOf("invoke", "ok", "fail", "info"),
+  client: text,
+  id: text,
+  operation: anything(),
+  result: anything(),
+  at: integer,
 });
+
+function readEvent(event: unknown, index: number): HistoryEvent {
+  try {
+    return historyEvent(event, `history.events[${index}]`);
+  } catch (error) {
+    throw withDetail(error, { code: "bad-event", index });
+  }
+}
 
 /**
  * Reads the output of `historyToJson`. Throws a `Mistake` that names the event, what is wrong and what to do, also if
@@ -31,7 +37,8 @@ const readHistory = record<{ readonly events: readonly HistoryEvent[] }>({
  */
 export function historyFromJson(json: string): readonly HistoryEvent[] {
   const data = parsed(json, "The history", "write it again with historyToJson.");
-  const { events } = readHistory(withoutVersion(data, format, version, "The history"), "history");
+  const history = readHistory(withoutVersion(data, format, version, "The history"), "history");
+  const events = history.events.map(readEvent);
   checkHistory(events);
   return events;
 }
@@ -45,7 +52,10 @@ export function checkHistory(history: readonly HistoryEvent[]): void {
   let now = -Infinity;
   history.forEach(({ kind, client, id, at }, index) => {
     const refuse = (why: string): never => {
-      throw new Mistake(`history.events[${index}], the ${kind} of operation "${id}" of ${client}, ${why}`);
+      const mistake = new Mistake(
+        `history.events[${index}], the ${kind} of operation "${id}" of ${client}, ${why}`,
+      );
+      throw withDetail(mistake, { code: "bad-event", index });
     };
     if (at < now) refuse(`is at ${at}, before the event that precedes it: sort the events by time.`);
     now = at;

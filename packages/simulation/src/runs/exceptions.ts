@@ -1,5 +1,6 @@
 import { culpritOf, type RunException, textOfError } from "../engine/exception.ts";
 import { type FailedStep, failedStep, rememberStoppedRun, stoppedRun } from "../engine/stopped-runs.ts";
+import { Mistake } from "../values/mistake.ts";
 import { capturePrints } from "./prints.ts";
 import { replay } from "./replay.ts";
 import type { Run } from "./run.ts";
@@ -38,12 +39,12 @@ export function isSameException(a: Run, b: Run): boolean {
 
 /** An exception as a sentence, with its seed, time, node and handler. */
 export function describeException(exception: RunException): string {
-  const { seed, timeMs, node, text } = exception;
-  return `With seed ${seed}, at ${timeMs} ms, ${culpritOf(exception)} at node ${node} throws ${text}${/[.?]$/.test(text) ? "" : "."}${isFrozen.test(text) ? frozenAdvice : ""}`;
+  const { seed, timeMs, node, text, error } = exception;
+  const isFrozen = error instanceof Mistake && error.detail?.code === "changed-input";
+  return `With seed ${seed}, at ${timeMs} ms, ${culpritOf(exception)} at node ${node} throws ${text}${/[.?]$/.test(text) ? "" : "."}${isFrozen ? frozenAdvice : ""}`;
 }
 
 /** The engine's error does not say whether the frozen value was an argument or a variable of the program. */
-const isFrozen = /changed what it was given/;
 const frozenAdvice = " Values outside the state must not change either: real nodes share no memory.";
 
 /** An error as plain data. Its text and its stack depend on the JavaScript engine. */

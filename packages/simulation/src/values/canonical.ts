@@ -16,19 +16,23 @@ const worthRemembering = 24;
 /** The deepest nesting that is allowed. No readable state is deeper; a value that contains itself is. */
 const deepest = 200;
 
+/** The name of a value, or the parts of a phrase such as "the state that init returned". */
+type Subject = string | { readonly noun: string; readonly origin: string };
+
 /**
  * Checks a value and freezes it, so that no handler can change it later. Parts that were checked before are skipped.
  * Throws a `Mistake` that begins with `what()` and the path to the part that is not plain data.
  *
  * `earlier` must be a checked value, such as the previous state. Parts that it has in the same place are skipped too.
  */
-export function freezeValue(value: unknown, what: () => string, earlier: unknown = null): void {
+export function freezeValue(value: unknown, what: () => Subject, earlier: unknown = null): void {
   if (freezePlain(value, earlier)) return;
   const subject = what();
   const rest = explain(value, "");
-  // A path can follow a name, but not a phrase such as "The state that init returned".
-  const noun = /^[.[]/.test(rest) ? /^The (\w+) /.exec(subject)?.[1] : undefined;
-  throw new Mistake(noun === undefined ? subject + rest : `In t${subject.slice(1)}, ${noun}${rest}`);
+  if (typeof subject === "string") throw new Mistake(subject + rest);
+  const { noun, origin } = subject;
+  const hasPath = /^[.[]/.test(rest);
+  throw new Mistake(hasPath ? `In the ${noun} ${origin}, ${noun}${rest}` : `The ${noun} ${origin}${rest}`);
 }
 
 /**

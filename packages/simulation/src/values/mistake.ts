@@ -1,9 +1,15 @@
 import { didYouMean, isRecord } from "@lightcone/base";
 
 /** What a program may need to know about a mistake. Its message is only for people. */
-export type MistakeDetail =
+type MistakeDetail =
   /** The model forbids a fault. `reason` is the message without its advice on the code. */
-  { readonly code: "illegal-fault"; readonly reason: string };
+  | { readonly code: "illegal-fault"; readonly reason: string }
+  /** A handler, such as "init" or "onMessage.Vote", is missing or has returned something wrong. The stack has none of its lines. */
+  | { readonly code: "bad-handler"; readonly handler: string; readonly protocol?: string }
+  /** A function has changed a frozen value. */
+  | { readonly code: "changed-input" }
+  /** The event of a history with this index is invalid. */
+  | { readonly code: "bad-event"; readonly index: number };
 
 /**
  * A mistake in a learner's input: a bad option, or a handler that returned something impossible. The message is one
@@ -14,9 +20,11 @@ export class Mistake extends Error {
   declare readonly detail?: MistakeDetail;
 }
 
-/** Adds the detail as a hidden property, like the message, so that a printed mistake does not show it. */
-export function withDetail(mistake: Mistake, detail: MistakeDetail): Mistake {
-  return Object.defineProperty(mistake, "detail", { value: detail, configurable: true });
+/** Gives a mistake its detail, and leaves other errors alone. The property is not enumerable, so prints do not show it. */
+export function withDetail<Thrown>(error: Thrown, detail: MistakeDetail | undefined): Thrown {
+  if (error instanceof Mistake)
+    Reflect.defineProperty(error, "detail", { value: detail, configurable: true });
+  return error;
 }
 
 /** Refuses a value in place of an object of options. `false`, as from `isWanted && options`, counts as no options. */

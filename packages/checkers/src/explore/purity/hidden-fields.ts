@@ -1,4 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
+import { withDetail } from "@lightcone/simulation/parts";
 import { deepest } from "./alike.ts";
 
 /** A monitor may remember a node as it was given, with the getters of `watchOthers`. */
@@ -27,10 +28,18 @@ export function hiddenFieldIn(value: unknown, earlier: unknown = null, depth = 0
 }
 
 /** Throws a `Mistake` that begins with `what()` if the value has a hidden field. */
-export function refuseHiddenFields(value: unknown, what: () => string, earlier: unknown = null): void {
+export function refuseHiddenFields(
+  value: unknown,
+  what: () => string,
+  earlier: unknown = null,
+  detail?: Mistake["detail"],
+): void {
   const field = hiddenFieldIn(value, earlier);
   if (field !== null)
-    throw new Mistake(
-      `${what()}${field}: the search compares only plain data, so it would take different values for one. Use an ordinary field with a string as its key.`,
+    throw withDetail(
+      new Mistake(
+        `${what()}${field}: the search compares only plain data, so it would take different values for one. Use an ordinary field with a string as its key.`,
+      ),
+      detail,
     );
 }

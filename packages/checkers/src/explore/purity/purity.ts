@@ -1,5 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
-import { capturePrints, changesItsInput, impure } from "@lightcone/simulation/parts";
+import { capturePrints, changesItsInput, impure, withDetail } from "@lightcone/simulation/parts";
 import { areAlike } from "./alike.ts";
 import { atTime, hasDrawnSince, useCount } from "./outside.ts";
 
@@ -11,7 +11,15 @@ export const isInSample = (number: number, first = sample.first): boolean =>
   number <= first || number % sample.thenOneIn === 0;
 
 /** A call of one of the model's functions. `where` names the function, as the subject of a sentence. */
-type Call = { readonly where: () => string; readonly result: unknown; readonly repeat: () => unknown };
+type Call = {
+  readonly where: () => string;
+  readonly result: unknown;
+  readonly repeat: () => unknown;
+  readonly detail?: Mistake["detail"];
+};
+
+const mistakeIn = ({ where, detail }: Call, problem: string) =>
+  withDetail(new Mistake(`${where()} ${problem}`), detail);
 
 const callsPerBatch = 1_000;
 
@@ -42,10 +50,10 @@ export class Purity {
   private mistake: Mistake | null = null;
 
   /** Makes a call that will be repeated. */
-  call<Result>(where: () => string, repeat: () => Result): Result {
+  call<Result>(where: () => string, repeat: () => Result, detail?: Call["detail"]): Result {
     const uses = useCount();
     const result = repeat();
-    this.note({ where, result, repeat }, uses);
+    this.note({ where, result, repeat, detail }, uses);
     return result;
   }
 
@@ -94,8 +102,9 @@ export class Purity {
     if (!this.isActive) return;
     // If a reduction ignores this error, the event may be impossible. If it happens, the call is made again.
     if (hasDrawnSince(uses))
-      throw new Mistake(
-        `${call.where()} called Math.random: the search would see only one of its results. Let the search try them all: a handler returns choose(name, values), next returns one transition for each, and other functions draw nothing.`,
+      throw mistakeIn(
+        call,
+        "called Math.random: the search would see only one of its results. Let the search try them all: a handler returns choose(name, values), next returns one transition for each, and other functions draw nothing.",
       );
     if (useCount() !== uses) this.tryOtherTimes(call);
     const isKept = ++this.noted <= kept.first || this.noted % kept.thenOneIn === 0;
@@ -114,8 +123,9 @@ export class Purity {
   private repeat(calls: readonly Call[]): void {
     const call = capturePrints(() => calls.findLast(differs)).value;
     if (call)
-      throw (this.mistake ??= new Mistake(
-        `${call.where()} returned different results for the same arguments, so the search would miss states. It must not use chance, the time, or a variable that changes outside the state: keep in the state whatever it must remember.`,
+      throw (this.mistake ??= mistakeIn(
+        call,
+        "returned different results for the same arguments, so the search would miss states. It must not use chance, the time, or a variable that changes outside the state: keep in the state whatever it must remember.",
       ));
   }
 
@@ -125,8 +135,9 @@ export class Purity {
     const length = this.clockReaders++ < firstCalls ? many : few;
     const timesMs = Array.from({ length }, (_, i) => i * trialStepMs);
     if (capturePrints(() => timesMs.some((timeMs) => atTime(timeMs, () => differs(call)))).value)
-      throw (this.mistake ??= new Mistake(
-        `${call.where()} depends on the machine's clock: the search would see only one of its results. In a handler, use a timer or the clock of the context. In a transition system, keep the time in the state.`,
+      throw (this.mistake ??= mistakeIn(
+        call,
+        "depends on the machine's clock: the search would see only one of its results. In a handler, use a timer or the clock of the context. In a transition system, keep the time in the state.",
       ));
   }
 }

@@ -8,6 +8,9 @@ import type { Plan } from "../plan/plan.ts";
 const describeHandler = ({ record, name }: Participant, handler: string): string =>
   `${handler} of "${record.name}" at node ${name}`;
 
+const detailOf = ({ record }: Participant, handler: string) =>
+  ({ code: "bad-handler", handler, protocol: record.name }) as const;
+
 /** Calls a handler, such as `onMessage.Vote`. Throws a `Mistake`, now or later, if the handler is not pure. */
 export function callHandler<Result>(
   { purity }: Plan,
@@ -16,7 +19,7 @@ export function callHandler<Result>(
   call: () => Result,
 ): Result {
   try {
-    return purity.call(() => describeHandler(participant, handler), call);
+    return purity.call(() => describeHandler(participant, handler), call, detailOf(participant, handler));
   } catch (error) {
     throw changesItsInput(error) ? impure(error, describeHandler(participant, handler), draftAdvice) : error;
   }
@@ -32,11 +35,12 @@ export function refuseHiddenData(
 ): void {
   if (!purity.isActive) return;
   const place = () => `In the result of ${describeHandler(participant, handler)},`;
-  refuseHiddenFields(result[0], () => `${place()} state`, before);
+  const detail = detailOf(participant, handler);
+  refuseHiddenFields(result[0], () => `${place()} state`, before, detail);
   let previous: unknown = null; // a broadcast repeats one message
   for (let i = 1; i < result.length; i++) {
     const [name, data] = dataOf(result[i] as Effect);
-    refuseHiddenFields(data, () => `${place()} ${name}`, previous);
+    refuseHiddenFields(data, () => `${place()} ${name}`, previous, detail);
     previous = frozen(data);
   }
 }
@@ -52,10 +56,11 @@ function dataOf(effect: Effect): readonly [name: string, data: unknown] {
 export function snapshotOf(plan: Plan, participant: Participant, state: unknown): unknown {
   const { purity } = plan;
   const place = () => describeHandler(participant, "durable");
+  const detail = detailOf(participant, "durable");
   try {
-    const snapshot: unknown = purity.call(place, () => participant.record.durable!(state as never));
+    const snapshot: unknown = purity.call(place, () => participant.record.durable!(state as never), detail);
     if (!purity.isActive) return snapshot;
-    refuseHiddenFields(snapshot, () => `In the result of ${place()}, snapshot`, state);
+    refuseHiddenFields(snapshot, () => `In the result of ${place()}, snapshot`, state, detail);
     return frozen(snapshot);
   } catch (error) {
     throw changesItsInput(error) ? impure(error, place()) : error;

@@ -107,7 +107,7 @@ export class Monitors {
 
   private number(memories: readonly unknown[], before: readonly unknown[]): number {
     memories.forEach((remembered, i) =>
-      freezeValue(remembered, () => `The memory of the monitor "${this.monitors[i]![0]}"`),
+      freezeValue(remembered, () => ({ noun: "memory", origin: `of the monitor "${this.monitors[i]![0]}"` })),
     );
     if (this.purity.isActive && isInSample(++this.changes))
       memories.forEach((remembered, i) =>

@@ -1,0 +1,47 @@
+import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
+import { expect, test } from "vitest";
+import { failureOf, messageAbout } from "./failure.ts";
+
+const { send, setTimer } = effects();
+
+function detailWith(Ask) {
+  const init = () => [{}, send("A", { type: "Ask" })];
+  const protocol = defineProtocol({
+    name: 'the "new" one',
+    init,
+    onMessage: { Ask },
+    onTimer: { tick: Ask },
+  });
+  try {
+    return simulate(protocol, { nodes: 1, model: steady({ latencyMs: 1 }) });
+  } catch (error) {
+    return failureOf(error).detail;
+  }
+}
+
+const inAsk = { code: "bad-handler", handler: "Ask", protocol: 'the "new" one' };
+
+test.each([
+  ["returns no step", () => 1, inAsk],
+  ["returns a Set", () => [{ votes: new Set() }], inAsk],
+  ["sets an impossible timer", () => [{}, setTimer("tick", { betweenMs: [3, 2] })], inAsk],
+  ["sets an unknown timer", () => [{}, setTimer("tock", { afterMs: 1 })], inAsk],
+  ["sends an unknown message", () => [{}, send("A", { type: "Other" })], { ...inAsk, handler: "onMessage" }],
+  ["sends to nobody", () => [{}, send("Z", { type: "Ask" })], { code: "bad-handler", handler: "Ask" }],
+  ["changes its state, at a line of its own", (state) => [(state.votes = 1)], undefined],
+])("the detail for a handler that %s", (_, Ask, detail) => expect(detailWith(Ask)).toEqual(detail));
+
+test.each([null, "text", { code: "other" }, { code: "bad-handler", handler: {} }])(
+  "the detail %j of a cell's own error is dropped",
+  (detail) => expect(failureOf(Object.assign(new Error("No."), { detail }))).not.toHaveProperty("detail"),
+);
+
+test("an undefined name is a field", () => {
+  const { detail } = failureOf(new ReferenceError("Can't find variable: leader"));
+  expect(detail).toEqual({ code: "undefined-name", name: "leader" });
+});
+
+test("a failure of the whole code can have another subject", () => {
+  expect(failureOf(3).message).toBe("The cell threw 3.");
+  expect(messageAbout("The code", failureOf(3))).toBe("The code threw 3.");
+});
