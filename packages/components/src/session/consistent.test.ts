@@ -129,6 +129,7 @@ test("a name that the reader has removed is explained where it is missing", asyn
   await page.run("first");
   expect(page.resultOf("first")?.error).toMatchObject({
     message: "one is not defined.",
+    detail: { code: "undefined-name", name: "one" },
     hint: "The lesson defines it in cell “program”, but your code there does not. Define it there, or reset that cell.",
   });
   page.close();

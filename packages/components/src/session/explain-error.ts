@@ -13,8 +13,8 @@ export const explained = (
 /** Says that a name is missing because the reader has removed its definition from a cell of the lesson. */
 function withLostName(result: CellResult, all: readonly SeenSource[]): CellResult {
   const { error } = result;
-  const name = error?.kind === "name" ? /^(\S+) is not defined\.$/.exec(error.message)?.[1] : undefined;
-  if (error === null || name === undefined) return result;
+  if (error?.detail?.code !== "undefined-name") return result;
+  const { name } = error.detail;
   const defines = (source: string) => {
     const parsed = parseCell(source);
     return parsed.ok && parsed.cell.declares.some((each) => each.name === name && each.kind !== "type");
@@ -22,5 +22,5 @@ function withLostName(result: CellResult, all: readonly SeenSource[]): CellResul
   const owner = all.find(({ source, original = source }) => defines(original) && !defines(source));
   if (owner === undefined) return result;
   const hint = `The lesson defines it in cell “${owner.id}”, but your code there does not. Define it there, or reset that cell.`;
-  return { ...result, error: { ...error, hint } };
+  return { ...result, error: { ...error, hint, detail: { ...error.detail, removedFrom: owner.id } } };
 }

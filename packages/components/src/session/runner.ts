@@ -308,7 +308,7 @@ export async function explain(...about: Parameters<typeof explained>): Promise<C
 
 /** Whether the result can say more about its error. Others, such as a stopped run, must not wait for more code. */
 const isExplained = ({ error }: CellResult) =>
-  error?.kind === "name" || error?.message.startsWith("Mistake:") === true;
+  error?.detail?.code === "undefined-name" || error?.detail?.code === "bad-handler";
 
 export const cannotRepeat = "The cells that produced this picture cannot run any more.";
 

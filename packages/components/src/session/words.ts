@@ -67,9 +67,9 @@ export const runningText = ({
 };
 
 /** The earlier cell whose error kept this one from running; null if it ran. */
-export function blockingCell({ failedCell, kind, cell, message }: CellError, id: string): string | null {
+export function blockingCell({ failedCell, kind, cell, detail }: CellError, id: string): string | null {
   // An undefined name is found only when its line runs. Other mistakes in names and syntax are found before any cell runs.
-  const isBeforeRun = kind === "syntax" || (kind === "name" && !message.endsWith(" is not defined."));
+  const isBeforeRun = kind === "syntax" || (kind === "name" && detail?.code !== "undefined-name");
   return failedCell ?? (isBeforeRun && cell !== id ? cell : null);
 }
 
