@@ -39,6 +39,9 @@ const shapes = [
   ["levels", "anomalies"],
   ["read-committed", "strict-serializable"],
   ["runs", "failed", "reached"],
+  ["requests", "succeeded", "checks"],
+  ["kind", "format", "failMeans"],
+  ["words", "at", "event", "envelope"],
 ];
 
 /** Whether a result is the recorded one in everything but the memory figures, which depend on the engine. */

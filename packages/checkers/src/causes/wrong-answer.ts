@@ -9,11 +9,13 @@ import { leadingName, participantName } from "./participant-name.ts";
 type Contradiction = { readonly witness: Call; readonly sentence: string };
 
 /** One sentence about the answer that no order of the operations explains. */
-export function wrongAnswerSentence(history: readonly HistoryEvent[], { blocking, why }: Evidence): string {
+export function wrongAnswerSentence(
+  history: readonly HistoryEvent[],
+  { blocking, allowed }: Evidence,
+): string {
   const { wrong, found } = wrongCallIn(history, blocking);
   if (found) return found.sentence;
   const { client, operation, result } = blocking;
-  const allowed = /so the operation would have returned (.*)\.$/.exec(why)?.[1];
   const told =
     result === null && allowed === undefined && !(wrong && isRead(wrong))
       ? `was told that ${operationWords(operation)} succeeded`

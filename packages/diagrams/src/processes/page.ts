@@ -12,7 +12,7 @@ import { draw } from "../space-time/space-time.ts";
 import { headerSvg } from "../svg/header.ts";
 import { svg } from "../svg/svg.ts";
 import { messageText } from "../words/message.ts";
-import { brief } from "../words/visible.ts";
+import { brief, visible } from "../words/visible.ts";
 import { type Excerpt, executionOfMessages, fittingMessages, stepMicros } from "./excerpt.ts";
 import type { ProcessTrace, TracedMessage, TracedOperation } from "./trace.ts";
 import { violationScene } from "./violation-scene.ts";
@@ -100,7 +100,12 @@ function verdictView(
   if (focus === null) return [whole];
   const [reason = reportGist(report)] = wordsOf(report).details;
   return [
-    violationScene(trace, focus, origin, reason.replace(/^✗ [\w -]+: /, "")),
+    violationScene(
+      trace,
+      focus,
+      origin,
+      report.kind === "checked" && report.workload ? visible(report.why ?? reason) : reason,
+    ),
     folded({ name: "lc-file", isOpen: false }, ["The checker's report"], whole),
   ];
 }

@@ -9,7 +9,7 @@ import { checkKey, type KeyVerdict, type Key } from "./check-key.ts";
 import { some } from "./phrases.ts";
 import type { KeyResults } from "./report.ts";
 import { byKey, type Findings, isKeyed, isRecord, noFindings, type Question, type Task } from "./task.ts";
-import { hasTypeHint, unwrittenRead } from "./unwritten-reads.ts";
+import { unwrittenRead } from "./unwritten-reads.ts";
 import { leftInQueue, weakerResult, weakerTestOf } from "./weaker-checks.ts";
 
 const defaultLimit = 5_000_000;
@@ -19,7 +19,11 @@ const firstLimit = 20_000;
 const growth = 16;
 
 /** The verdict on a key. `breach` is a violation that needs no search. It decides if the search cannot. */
-type Result = KeyVerdict & { readonly own: Key; readonly breach: string | null };
+type Result = KeyVerdict & {
+  readonly own: Key;
+  readonly breach: string | null;
+  readonly hasTypeHint?: boolean;
+};
 
 type KeyOutcome = "valid" | "invalid" | "unknown" | "unclear";
 
@@ -78,11 +82,9 @@ export function checkObject(model: ModelName, task: Task): Findings | Question {
 function resultOf(model: ModelName, own: Key, found: KeyVerdict): Result {
   if (found.verdict.kind === "ok") return { ...found, own, breach: null };
   const test = weakerTestOf(model, own.operations);
-  return {
-    ...found,
-    own,
-    breach: test === null ? unwrittenRead(model, own, found.state) : test.breach(own.operations, found.state),
-  };
+  if (test !== null) return { ...found, own, breach: test.breach(own.operations, found.state) };
+  const { text = null, hasTypeHint = false } = unwrittenRead(model, own, found.state) ?? {};
+  return { ...found, own, breach: text, hasTypeHint };
 }
 
 /** The independent keys of a history, each with its initial state from the options. */
@@ -129,7 +131,7 @@ function findingsOf(model: ModelName, { events, options }: Task, results: readon
   const test = weakerTestOf(model, worst.own.operations);
   const firstBreach = breach ?? results.find((result) => result.breach !== null)?.breach ?? null;
   const found = test === null ? known : { ...known, weaker: weakerResult(test, firstBreach) };
-  const notes = breach !== null && hasTypeHint(breach) ? [breach] : found.notes;
+  const notes = breach !== null && worst.hasTypeHint ? [breach] : found.notes;
   if (verdict.kind !== "unknown") return { ...found, notes, outcome: "invalid", linearizability: verdict };
   if (breach !== null) return { ...found, outcome: "invalid", why: breach };
   const why =

@@ -88,7 +88,7 @@ const reworded = <Part extends { readonly why: string }>(part: Part): Part => ({
   ...part,
   why: part.why
     .replace(/the option (total|accounts)\b/, "the option --$1")
-    .replace("raise limit.steps", "raise --limit")
+    .replace("limit.steps", "--limit")
     .replace("set allowsNegativeBalances to false", "add --overdrafts no"),
 });
 

@@ -52,6 +52,8 @@ export type WorkloadResults = {
   readonly succeeded: number;
   /** The last line of the file that the deciding check cites; null if it cites none. */
   readonly line: number | null;
+  /** All lines that it cites, in order, if there are several. */
+  readonly lines?: readonly number[];
   readonly checks: readonly WorkloadCheck[];
   /** For a broadcast or a set that converged: the time from the moment a value is known until every read returns it. */
   readonly stableLatencyMs?: { readonly median: number; readonly max: number };

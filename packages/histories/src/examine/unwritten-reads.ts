@@ -7,8 +7,15 @@ import { brief } from "../specifications/specification.ts";
 import type { Key } from "./check-key.ts";
 import { byKey, fieldOf, isReadStep, nameOf, stepsIn } from "./task.ts";
 
-/** A sentence about the first such read; null if there is none. `state` is the state from which the search began. */
-export function unwrittenRead(model: ModelName, { operations, initial }: Key, state: Value): string | null {
+/** With a hint about types, the text says more than the evidence of a search does. */
+type UnwrittenRead = { readonly text: string; readonly hasTypeHint: boolean };
+
+/** The first such read; null if there is none. `state` is the state from which the search began. */
+export function unwrittenRead(
+  model: ModelName,
+  { operations, initial }: Key,
+  state: Value,
+): UnwrittenRead | null {
   if (["register", "cas-register", "key-value"].includes(model))
     return inRegister(model, operations, initial);
   if (["stack", "log", "set"].includes(model)) return inCollection(operations, state as readonly Value[]);
@@ -24,7 +31,7 @@ const stepsAsOperations = (whole: Operation): Operation[] =>
     return f === "read" && value === null ? [] : { ...whole, operation: { f, key, value }, result: value };
   });
 
-function inCollection(operations: readonly Operation[], initial: readonly Value[]): string | null {
+function inCollection(operations: readonly Operation[], initial: readonly Value[]): UnwrittenRead | null {
   const values = operations.map((operation) => fieldOf(operation, "value") ?? null);
   const written = new Set([null, ...initial, ...values].map(canonicalText));
   for (const operation of operations) {
@@ -33,7 +40,7 @@ function inCollection(operations: readonly Operation[], initial: readonly Value[
     const seen = (nameOf(operation) === "pop" ? [result] : items).find(
       (item) => !written.has(canonicalText(item)),
     );
-    if (seen !== undefined) return sentence(client, seen, written);
+    if (seen !== undefined) return describeRead(client, seen, written);
   }
   return null;
 }
@@ -43,7 +50,7 @@ function inRegister(
   model: ModelName,
   operations: readonly Operation[],
   initial: Value | undefined,
-): string | null {
+): UnwrittenRead | null {
   if (operations.some((operation) => nameOf(operation) === "append")) return null;
   const textOf = (value: Value) => canonicalText(model === "key-value" ? (value ?? "") : value);
   const written = new Set<string>();
@@ -66,13 +73,18 @@ function inRegister(
         : undefined;
     if (returned === null || seen === undefined || written.has(textOf(seen))) continue;
     if (invoked < overwritten && (initial === undefined || textOf(initial) === textOf(seen))) continue;
-    return sentence(client, seen, written);
+    return describeRead(client, seen, written);
   }
   return null;
 }
 
-const sentence = (client: string, seen: Value, written: ReadonlySet<string>) =>
-  `Client ${client} found ${brief(seen)}, which no client writes and which cannot be left from the initial state.${typeHint(seen, written)}`;
+function describeRead(client: string, seen: Value, written: ReadonlySet<string>): UnwrittenRead {
+  const hint = typeHint(seen, written);
+  return {
+    text: `Client ${client} found ${brief(seen)}, which no client writes and which cannot be left from the initial state.${hint}`,
+    hasTypeHint: hint !== "",
+  };
+}
 
 const isRead = (operation: Operation) => ["read", "get"].includes(nameOf(operation));
 
@@ -83,6 +95,3 @@ function typeHint(seen: Value, written: ReadonlySet<string>): string {
     ? ` A client wrote ${brief(other)}, but a number and a text differ: record both with the same type.`
     : "";
 }
-
-/** Whether a sentence of `unwrittenRead` says more than the evidence of a search does. */
-export const hasTypeHint = (text: string): boolean => text.includes("same type");

@@ -43,6 +43,8 @@ export type ReadingNote = {
   readonly text: string;
   /** The option that changes the assumption, if there is one. */
   readonly option?: ReadOption;
+  /** Present if the end of the run may be missing. */
+  readonly code?: "cut-off";
 };
 
 /** The result of reading a file: a history, or the first line that cannot be read and why. */

@@ -47,7 +47,10 @@ export function evidenceOf(
   const obstacle = search.state === "illegal" ? search.obstacle() : null;
   if (obstacle?.operation.index === blocking.index) {
     const { states } = obstacle;
-    return evidence(search.linearization(), states, whyBlocked(specification, blocking, states));
+    const { why, allowed } = whyBlocked(specification, blocking, states);
+    return Object.defineProperty(evidence(search.linearization(), states, why), "allowed", {
+      value: allowed,
+    });
   }
   if ("blocking" in known)
     return evidence(known.linearization, [], whyInConflict(specification, blocking, known.between));

@@ -27,7 +27,7 @@ export function whyBlocked(
   specification: AnySpecification,
   blocking: Operation,
   states: readonly unknown[],
-): string {
+): { why: string; allowed: string | undefined } {
   const possible = choice(states.map((state) => brief(state as Value)));
   const where = `every order that explains the earlier responses leaves the state ${possible}`;
   const answers = new Set(
@@ -38,13 +38,14 @@ export function whyBlocked(
     ),
   );
   const shown = [...answers].filter((answer) => answer !== null);
+  const allowed = shown.length === 0 ? undefined : choice(shown);
   const there =
     answers.size === 0
       ? "in which the operation cannot take effect"
-      : shown.length === 0
+      : allowed === undefined
         ? "which does not allow this result"
-        : `so the operation would have returned ${choice(shown)}`;
-  return `${named(specification, blocking)} cannot be placed: ${where}, ${there}.`;
+        : `so the operation would have returned ${allowed}`;
+  return { why: `${named(specification, blocking)} cannot be placed: ${where}, ${there}.`, allowed };
 }
 
 /** Explains why an operation cannot be placed, given the register values that conflict once it has returned. */

@@ -147,7 +147,9 @@ export function resultPage(result: Result): string {
 /** The first of several operations that the verdict cites, such as the broadcast that a final read lacks. */
 function originOf({ report, trace }: Result): TracedOperation | null {
   if (report?.kind !== "checked" || report.outcome !== "invalid") return null;
-  const cited = trace.operations.filter(({ lines }) => report.why?.includes(`(line ${lines[1]})`));
+  const cited = trace.operations.filter(({ lines }) =>
+    report.workload?.lines?.some((line) => line === lines[1]),
+  );
   return cited.length > 1 ? cited[0]! : null;
 }
 

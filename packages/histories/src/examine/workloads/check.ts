@@ -1,36 +1,50 @@
 import { counted } from "@lightcone/base";
 import type { WorkloadCheck, WorkloadResults } from "../report.ts";
+import { cited, type Cited } from "./requests.ts";
+
+/** A check with the lines that its text cites, and with advice that a report may add to the text. */
+export type Check = WorkloadCheck & {
+  readonly lines?: readonly number[];
+  readonly advice?: string | undefined;
+};
 
 /** The checks of a workload's own promises. */
-export type WorkloadChecks = Pick<WorkloadResults, "checks" | "stableLatencyMs">;
+export type WorkloadChecks = Pick<WorkloadResults, "stableLatencyMs"> & { readonly checks: readonly Check[] };
 
 /** A situation that a check needs and that never arose, with sentences that say so and what to change. */
-export type Gap = { readonly situation: string; readonly text: string };
+export type Gap = { readonly situation: string; readonly fact: string | Cited; readonly advice?: string };
 
 export const runLonger = "Run the test for longer, or at a higher rate.";
 
 /** A gap that more requests may close. */
-export const gapOf = (situation: string, fact: string): Gap => ({ situation, text: `${fact} ${runLonger}` });
+export const gapOf = (situation: string, fact: Gap["fact"]): Gap => ({ situation, fact, advice: runLonger });
 
-/** A longer test does not help a program that has failed. */
-export const withoutAdvice = (check: WorkloadCheck): WorkloadCheck =>
-  check.untested ? { ...check, text: check.text.replace(` ${runLonger}`, "") } : check;
+/** A check as a report has it. A longer test does not help a program that has failed, so that gets no advice. */
+export const reported = ({ lines: _, advice, ...check }: Check, hasFailed: boolean): WorkloadCheck =>
+  advice === undefined || hasFailed ? check : { ...check, text: `${check.text} ${advice}` };
 
 /** A check that tells its first violation. Without one, it is unknown if there is a `doubt`, and untested if that is a gap. */
 export function checkOf(
   name: string,
-  violations: readonly string[],
+  violations: readonly Cited[],
   success: string,
-  doubt: string | Gap | null = null,
-): WorkloadCheck {
+  doubt: string | Cited | Gap | null = null,
+): Check {
   if (violations.length === 0) {
     if (doubt === null) return { name, outcome: "valid", text: success };
-    if (typeof doubt === "string") return { name, outcome: "unknown", text: doubt };
-    return { name, outcome: "unknown", text: doubt.text, untested: [doubt.situation] };
+    if (typeof doubt === "string" || "lines" in doubt)
+      return { name, outcome: "unknown", ...cited`${doubt}` };
+    return {
+      name,
+      outcome: "unknown",
+      ...cited`${doubt.fact}`,
+      advice: doubt.advice,
+      untested: [doubt.situation],
+    };
   }
   const more =
     violations.length > 1 ? ` The history has ${counted(violations.length - 1, "more case")}.` : "";
-  return { name, outcome: "invalid", text: violations[0]! + more };
+  return { name, outcome: "invalid", ...cited`${violations[0]!}${more}` };
 }
 
 /** The item that decides: the first invalid one, or else the first that is not valid. */

@@ -7,20 +7,20 @@ import { differenceAmong } from "../differing-reads.ts";
 import { some } from "../phrases.ts";
 import { possibleSums, tooManySums } from "../possible-sums.ts";
 import { checkOf, type Gap, gapOf, type WorkloadChecks } from "./check.ts";
-import { cite, isOk, named, type Request } from "./requests.ts";
+import { cite, type Cited, cited, isOk, named, type Request } from "./requests.ts";
 
 const nodeOrClientOf = ({ node, client }: Request) => node ?? client;
 
 const noFinalReads: Gap = {
   situation: "a final read",
-  text: "The history has no final reads. Let the test run to its end.",
+  fact: "The history has no final reads. Let the test run to its end.",
 };
 
 const mayBeLate =
   "An update with an unknown outcome may have taken effect just then. Wait for longer before the final reads.";
 
 /** The final reads that must be right, and why they may not show that all nodes agree. */
-function finalReads(requests: readonly Request[]): { finals: Request[]; doubt: string | Gap | null } {
+function finalReads(requests: readonly Request[]): { finals: Request[]; doubt: Cited | Gap | null } {
   const all = named(requests, "read").filter(({ isFinal }) => isFinal);
   const last = [...new Map(all.map((read) => [nodeOrClientOf(read), read])).values()];
   if (last.length === 0) return { finals: [], doubt: noFinalReads };
@@ -29,10 +29,19 @@ function finalReads(requests: readonly Request[]): { finals: Request[]; doubt: s
   if (silent !== undefined)
     return {
       finals,
-      doubt: `The final ${cite(silent)} did not succeed, so the state of that node is unknown.`,
+      doubt: cited`The final ${silent} did not succeed, so the state of that node is unknown.`,
     };
-  const difference = differenceAmong(last, cite);
-  return { finals, doubt: difference && `${difference} ${mayBeLate}` };
+  const difference = citedDifference(last);
+  return { finals, doubt: difference && cited`${difference} ${mayBeLate}` };
+}
+
+function citedDifference(reads: readonly Request[]): Cited | null {
+  const lines: number[] = [];
+  const text = differenceAmong(reads, (read) => {
+    lines.push(read.line);
+    return cite(read);
+  });
+  return text === null ? null : { text, lines };
 }
 
 export function checkCounter(requests: readonly Request[]): WorkloadChecks {
@@ -47,7 +56,7 @@ export function checkCounter(requests: readonly Request[]): WorkloadChecks {
     .filter(({ result }) => isPossible?.(result) === false)
     .map(
       (read) =>
-        `The final ${cite(read)} returned ${brief(read.result)}, but the acknowledged additions sum to ${sum}${open === 0 ? "" : `, and the ${unknown} cannot explain the difference`}.`,
+        cited`The final ${read} returned ${brief(read.result)}, but the acknowledged additions sum to ${sum}${open === 0 ? "" : `, and the ${unknown} cannot explain the difference`}.`,
     );
   const success = `Every final read is the sum of the acknowledged additions, ${sum}${open === 0 ? "" : `, apart from ${unknown}`}.`;
   const reads = named(requests, "read").filter(isOk);
@@ -71,7 +80,7 @@ export function checkCounter(requests: readonly Request[]): WorkloadChecks {
 const lastingMicroseconds = 1_000_000;
 
 /** A late addition explains a difference between two nodes, but not that both stay where they are. */
-function lastingDifference(finals: readonly Request[]): string[] {
+function lastingDifference(finals: readonly Request[]): Cited[] {
   const last = [...new Map(finals.map((read) => [nodeOrClientOf(read), read])).values()];
   const repeated = last.flatMap((read) => {
     const first = finals.find((other) => nodeOrClientOf(other) === nodeOrClientOf(read))!;
@@ -82,17 +91,14 @@ function lastingDifference(finals: readonly Request[]): string[] {
       const untilAt = Math.min(read.invokedAt ?? 0, other.read.invokedAt ?? 0);
       return untilAt - Math.max(sinceAt, other.sinceAt) >= lastingMicroseconds;
     });
-    const difference = differenceAmong(
-      others.map((other) => other.read),
-      cite,
-    );
-    if (difference !== null) return [`${difference} Both nodes had returned the same before a pause.`];
+    const difference = citedDifference(others.map((other) => other.read));
+    if (difference !== null) return [cited`${difference} Both nodes had returned the same before a pause.`];
   }
   return [];
 }
 
 /** A stale read may miss any additions, but it cannot have those that were not sent yet. */
-function impossibleReads(reads: readonly Request[], adds: readonly Request[]): string[] {
+function impossibleReads(reads: readonly Request[], adds: readonly Request[]): Cited[] {
   const bounds = { low: 0, high: 0 };
   let next = 0;
   return reads
@@ -106,7 +112,7 @@ function impossibleReads(reads: readonly Request[], adds: readonly Request[]): s
       const value = read.result as number;
       return value >= low && value <= high
         ? []
-        : `${cite(read)} returned ${value}, but the additions until then allow only ${low === high ? low : `${low} to ${high}`}.`;
+        : cited`${read} returned ${value}, but the additions until then allow only ${low === high ? low : `${low} to ${high}`}.`;
     });
 }
 
@@ -122,14 +128,14 @@ export function checkSet(requests: readonly Request[]): WorkloadChecks {
     if ((adds.get(id)?.type ?? "fail") === "fail") adds.set(id, add);
   }
   const known = new Map<string, Known>();
-  const invented = new Map<string, string>();
+  const invented = new Map<string, Cited>();
   for (const proof of requests.filter(isOk).sort((a, b) => a.ended - b.ended))
     for (const value of proof.f === "read" ? elementsOf(proof) : [proof.argument]) {
       const id = canonicalText(value);
       if (known.has(id) || invented.has(id)) continue;
       const problem = problemOfOrigin(proof, adds.get(id));
       if (problem === null) known.set(id, { value, proof });
-      else invented.set(id, `${cite(proof)} returned ${brief(value)}, ${problem}.`);
+      else invented.set(id, cited`${proof} returned ${brief(value)}, ${problem}.`);
     }
   const { finals, doubt } = finalReads(requests);
   const lost = finals.flatMap((read) => lossIn(read, known));
@@ -149,13 +155,13 @@ export function checkSet(requests: readonly Request[]): WorkloadChecks {
 }
 
 /** Why `update` cannot be the origin of a value that `read` returned, as the end of a sentence; null if it can. */
-export function problemOfOrigin(read: Request, update: Request | undefined): string | null {
+export function problemOfOrigin(read: Request, update: Request | undefined): Cited | string | null {
   if (update === undefined) return "which no client sent";
-  if (update.type === "fail") return `although ${cite(update)} failed`;
-  return update.invoked > read.ended ? `before ${cite(update)} began` : null;
+  if (update.type === "fail") return cited`although ${update} failed`;
+  return update.invoked > read.ended ? cited`before ${update} began` : null;
 }
 
-function lossIn(read: Request, known: ReadonlyMap<string, Known>): string[] {
+function lossIn(read: Request, known: ReadonlyMap<string, Known>): Cited[] {
   const found = new Set(elementsOf(read).map(canonicalText));
   const lost = [...known].flatMap(([id, each]) =>
     each.proof.ended < read.invoked && !found.has(id) ? [each] : [],
@@ -164,7 +170,7 @@ function lossIn(read: Request, known: ReadonlyMap<string, Known>): string[] {
   const { proof, value } = lost[0]!;
   const shown = proof.f === "read" ? `had returned ${brief(value)}` : "was acknowledged";
   return [
-    `The final ${cite(read)} lacks ${some(lost.map((each) => each.value))}, although ${cite(proof)} ${shown}.`,
+    cited`The final ${read} lacks ${some(lost.map((each) => each.value))}, although ${proof} ${shown}.`,
   ];
 }
 

@@ -4,13 +4,13 @@ import type { RecordReading } from "../../history/read-history.ts";
 import { isCutOffNote } from "../../history/syntax/entries.ts";
 import { brief } from "../../specifications/specification.ts";
 import { defaultLevel, type ExamineOptions, isTransactional, type WorkloadName } from "../options.ts";
-import type { CheckedReport, Report, Source, WorkloadCheck } from "../report.ts";
+import type { CheckedReport, Report, Source } from "../report.ts";
 import { cutOff, noFindings, noOperations } from "../task.ts";
 import { reasonOf, verdictOf } from "../words.ts";
-import { checkOf, type WorkloadChecks, withoutAdvice, worstOf } from "./check.ts";
+import { type Check, checkOf, reported, type WorkloadChecks, worstOf } from "./check.ts";
 import { requireFittingHistory } from "./fit.ts";
 import { checkAvailability, checkProgress, stallNotes } from "./progress.ts";
-import { cite, isOk, lastCitedLine, type Request, withFinals, withoutLastUpdates } from "./requests.ts";
+import { cited, isOk, type Request, withFinals, withoutLastUpdates } from "./requests.ts";
 import { checkOrigins, readOfWrite } from "./visibility.ts";
 import { type Workload, workloads } from "./workloads.ts";
 
@@ -56,7 +56,7 @@ export function examineWorkload(
   const origins =
     canCheck && isTransactional(model) && options.initial === undefined ? checkOrigins(observed) : null;
   const needed = workload.needed?.(requests) ?? Object.keys(workload.requests);
-  const checks: WorkloadCheck[] = [
+  const checks: Check[] = [
     ...(replies.outcome === "valid" ? [] : [replies]),
     ...reports.map((report) => unlessBlind(asCheck(report, requests), own)),
     ...(origins?.outcome === "invalid" ? [origins] : []),
@@ -65,18 +65,21 @@ export function examineWorkload(
     ...(availability === undefined || isCut ? [] : [checkAvailability(requests, availability, succeeded)]),
   ];
   const worst = worstOf(checks);
+  const hasFailed = worst?.outcome === "invalid";
+  const lines = [...new Set(worst?.lines)].sort((a, b) => a - b);
   const shown = worstOf(reports) ?? reports[0] ?? plain;
   return {
     ...shown,
     source: plain.source,
     outcome: worst?.outcome ?? "valid",
-    why: worst?.text ?? null,
+    why: worst === undefined ? null : reported(worst, hasFailed).text,
     workload: {
       name,
       requests: requests.length,
       succeeded: requests.filter(succeeded).length,
-      line: lastCitedLine(worst?.text ?? ""),
-      checks: worst?.outcome === "invalid" ? checks.map(withoutAdvice) : checks,
+      line: lines.at(-1) ?? null,
+      ...(lines.length > 1 && { lines }),
+      checks: checks.map((check) => reported(check, hasFailed)),
       ...(own.stableLatencyMs && { stableLatencyMs: own.stableLatencyMs }),
     },
     notes: [
@@ -94,11 +97,11 @@ const isAnswered = (request: Request): boolean =>
   (request.f === "read" && reportsMissing(request)) ||
   (request.f === "cas" && request.type === "fail" && reportsComparison(request));
 
-function checkReplies(workload: Workload, requests: readonly Request[]): WorkloadCheck {
+function checkReplies(workload: Workload, requests: readonly Request[]): Check {
   const malformed = requests.filter(isOk).flatMap((request) => {
     const [expected, fits] = workload.requests[request.f]!.result ?? [];
     return fits?.(request.result, request.argument) === false
-      ? [`${cite(request)} returned ${brief(request.result)}, but must return ${expected}.`]
+      ? [cited`${request} returned ${brief(request.result)}, but must return ${expected!}.`]
       : [];
   });
   return checkOf("replies", malformed, "Every reply has the right form.");
@@ -135,7 +138,7 @@ function consistencyOptions({ model }: Workload, options: ExamineOptions): Exami
 const blockingIn = ({ linearizability }: CheckedReport) =>
   linearizability?.kind === "illegal" ? linearizability.evidence.blocking : null;
 
-function asCheck(report: CheckedReport, requests: readonly Request[]): WorkloadCheck {
+function asCheck(report: CheckedReport, requests: readonly Request[]): Check {
   const { property: name, outcome, why } = report;
   if (outcome === "unknown" || outcome === "empty") return { name, outcome: "unknown", text: why! };
   const verdict = `The history ${name.endsWith("izable") ? "is " : ""}${verdictOf(report)}`;
@@ -143,16 +146,17 @@ function asCheck(report: CheckedReport, requests: readonly Request[]): WorkloadC
   const culprit = requests.find(
     ({ client, invoked }) => client === blocking?.client && invoked === blocking.invoked,
   );
-  const place = culprit === undefined ? "" : ` The request is ${cite(culprit)}.`;
-  return { name, outcome, text: outcome === "valid" ? verdict : `${verdict} ${reasonOf(report)}${place}` };
+  const place = culprit === undefined ? "" : cited` The request is ${culprit}.`;
+  if (outcome === "valid") return { name, outcome, text: verdict };
+  return { name, outcome, ...cited`${verdict} ${reasonOf(report)!}${place}` };
 }
 
 /** Every history is consistent if no read has seen a write. */
-function unlessBlind(check: WorkloadCheck, { checks }: WorkloadChecks): WorkloadCheck {
+function unlessBlind(check: Check, { checks }: WorkloadChecks): Check {
   const isBlind = checks.some(({ untested }) => untested?.includes(readOfWrite));
   const gap = {
     situation: readOfWrite,
-    text: "The reads show too little, so almost any program would pass.",
+    fact: "The reads show too little, so almost any program would pass.",
   };
   return check.outcome === "valid" && isBlind ? checkOf(check.name, [], "", gap) : check;
 }

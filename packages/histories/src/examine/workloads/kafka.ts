@@ -8,7 +8,7 @@ import { keyName } from "../task.ts";
 import { checkOf, gapOf, type WorkloadChecks } from "./check.ts";
 import { problemOfOrigin } from "./convergence.ts";
 import { type Entry, type Log, logsOf, showsOffsets } from "./kafka-requests.ts";
-import { cite, isOk, named, type Request } from "./requests.ts";
+import { cite, type Cited, cited, isOk, named, type Request } from "./requests.ts";
 import { enoughReads } from "./visibility.ts";
 
 /** A log with the entries that its polls returned, and with all known entries in the order of their offsets. */
@@ -23,8 +23,8 @@ export function checkKafka(requests: readonly Request[]): WorkloadChecks {
       sorted: [...log.acknowledged, ...polled].sort((a, b) => Number(a.offset - b.offset)),
     };
   });
-  const find = (violations: (log: Indexed) => Iterable<string>) =>
-    logs.flatMap((log) => [...violations(log)].map((text) => `In the log ${brief(log.key)}, ${text}.`));
+  const find = (violations: (log: Indexed) => Iterable<Cited>) =>
+    logs.flatMap((log) => [...violations(log)].map((text) => cited`In the log ${brief(log.key)}, ${text}.`));
   const unpolled = logs.some(({ polled }) => polled.length > 0)
     ? null
     : gapOf(polledMessage, "No poll returned a message.");
@@ -56,7 +56,7 @@ export function checkKafka(requests: readonly Request[]): WorkloadChecks {
 const polledMessage = "a polled message";
 
 /** Committed offsets may be stale, but a program that never shows one keeps them from being tested. */
-function checkCommits(logs: readonly Indexed[], listings: readonly Request[], early: readonly string[]) {
+function checkCommits(logs: readonly Indexed[], listings: readonly Request[], early: readonly Cited[]) {
   // An offset says something only if a client that starts there skips a message.
   const skipping = ({ sorted: [first] }: Indexed, offsets: Log["commits"]) =>
     offsets.filter(({ offset }) => first !== undefined && offset > first.offset).map(({ by }) => by);
@@ -71,19 +71,19 @@ function checkCommits(logs: readonly Indexed[], listings: readonly Request[], ea
     const missed = ((listing.argument ?? []) as readonly Value[])
       .flatMap((key) => commits.get(keyName(key)) ?? [])
       .find(({ node, ended }) => node === listing.node && ended < listing.invoked);
-    return missed === undefined ? [] : `${cite(listing)} missed ${cite(missed)}`;
+    return missed === undefined ? [] : cited`${listing} missed ${missed}`;
   });
   const none = "No listing showed a committed offset beyond the first message of a log";
   const violations =
     misses.length < enoughReads
       ? []
       : [
-          `${none}, in ${counted(misses.length, "attempt")} at a node that had accepted one: ${misses.at(-1)}.`,
+          cited`${none}, in ${counted(misses.length, "attempt")} at a node that had accepted one: ${misses.at(-1)!}.`,
         ];
   return checkOf("commits", violations, "", gapOf("a listed commit", `${none}.`));
 }
 
-function checkDelivery(logs: readonly Indexed[], polls: readonly Request[], lost: readonly string[]) {
+function checkDelivery(logs: readonly Indexed[], polls: readonly Request[], lost: readonly Cited[]) {
   const unseen = logs.flatMap(neverPolled);
   if (lost.length > 0 || unseen.length === 0) {
     const hasSends = logs.some(({ acknowledged }) => acknowledged.length > 0);
@@ -93,13 +93,13 @@ function checkDelivery(logs: readonly Indexed[], polls: readonly Request[], lost
   const first = unseen.reduce((a, b) => (a.by.ended < b.by.ended ? a : b)).by;
   if (logs.every(({ polled }) => polled.length === 0)) {
     const later = polls.filter(({ invoked }) => invoked > first.ended).length;
-    const text = `No message came back in the ${counted(later, "poll")} after ${cite(first)}.`;
+    const text = cited`No message came back in the ${counted(later, "poll")} after ${first}.`;
     return checkOf("delivery", later < enoughReads ? [] : [text], "", gapOf(polledMessage, text));
   }
   const rest = `The recorded polls did not reach ${counted(unseen.length, "message")}`;
   const gap = polls.some(({ isFinal }) => isFinal)
     ? null
-    : { situation: "a final poll", text: `${rest}. Let the test run to its end.` };
+    : { situation: "a final poll", fact: `${rest}. Let the test run to its end.` };
   return checkOf("delivery", [], `${rest}, but returned all earlier ones.`, gap);
 }
 
@@ -117,9 +117,9 @@ function firstFrom({ sorted }: Indexed, offset: bigint): Entry | undefined {
   return sorted[low];
 }
 
-function conflicts(log: Indexed): Iterable<string> {
+function conflicts(log: Indexed): Iterable<Cited> {
   const byMessage = new Map<string, Entry>();
-  const found = new Map<bigint, string>();
+  const found = new Map<bigint, Cited>();
   for (const entry of log.sorted) {
     const id = canonicalText(entry.message);
     if (!byMessage.has(id)) byMessage.set(id, entry);
@@ -127,15 +127,12 @@ function conflicts(log: Indexed): Iterable<string> {
       ({ offset, message }) => offset !== entry.offset || !areEqual(message, entry.message),
     );
     if (other !== undefined && !found.has(entry.offset))
-      found.set(
-        entry.offset,
-        `${cite(other.by)} has ${placed(other)}, but ${cite(entry.by)} has ${placed(entry)}`,
-      );
+      found.set(entry.offset, cited`${other.by} has ${placed(other)}, but ${entry.by} has ${placed(entry)}`);
   }
   return found.values();
 }
 
-function* inventions({ sends, polled }: Indexed): Iterable<string> {
+function* inventions({ sends, polled }: Indexed): Iterable<Cited> {
   const senders = new Map<string, Request>();
   for (const { message, by } of sends) {
     const id = canonicalText(message);
@@ -145,11 +142,11 @@ function* inventions({ sends, polled }: Indexed): Iterable<string> {
   }
   for (const entry of polled) {
     const problem = problemOfOrigin(entry.by, senders.get(canonicalText(entry.message)));
-    if (problem !== null) yield `${cite(entry.by)} returned ${placed(entry)}, ${problem}`;
+    if (problem !== null) yield cited`${entry.by} returned ${placed(entry)}, ${problem}`;
   }
 }
 
-function* pollJumps(log: Indexed): Iterable<string> {
+function* pollJumps(log: Indexed): Iterable<Cited> {
   for (const { by, from, entries } of log.polls)
     for (const [i, { offset }] of entries.entries()) {
       const next = i === 0 ? from : entries[i - 1]!.offset + 1n;
@@ -160,17 +157,17 @@ function* pollJumps(log: Indexed): Iterable<string> {
         i === 0
           ? `asked for offset ${next} and got ${offset} first`
           : `returned offset ${offset} after ${next - 1n}`;
-      yield `${cite(by)} ${jump}${offset < next ? "" : `. It skipped ${placed(due!)}, known from ${cite(due!.by)}`}`;
+      yield cited`${by} ${jump}${offset < next ? "" : cited`. It skipped ${placed(due!)}, known from ${due!.by}`}`;
       break;
     }
 }
 
-function* sendJumps({ acknowledged }: Indexed): Iterable<string> {
+function* sendJumps({ acknowledged }: Indexed): Iterable<Cited> {
   const latest = new Map<string, Entry>();
   for (const entry of acknowledged) {
     const before = latest.get(entry.by.client);
     if (before !== undefined && entry.offset < before.offset)
-      yield `${cite(entry.by)} got offset ${entry.offset}, after ${cite(before.by)} got ${before.offset}`;
+      yield cited`${entry.by} got offset ${entry.offset}, after ${before.by} got ${before.offset}`;
     latest.set(entry.by.client, entry);
   }
 }
@@ -181,32 +178,32 @@ function neverPolled({ acknowledged, polled }: Indexed): Entry[] {
 }
 
 /** A message that no poll returned is lost if the polls have passed it, or if a final poll found nothing more. */
-function* losses(log: Indexed): Iterable<string> {
+function* losses(log: Indexed): Iterable<Cited> {
   const start = log.polls.reduce((lowest, { from }) => Math.min(lowest, Number(from ?? -Infinity)), Infinity);
   const highest = log.sorted.findLast(({ by }) => by.f === "poll");
   const empty = log.polls.findLast(({ by, entries }) => by.isFinal && entries.length === 0);
   for (const { by, offset } of neverPolled(log).filter((entry) => entry.offset >= start)) {
-    const lost = `${cite(by)} got offset ${offset}, but no poll returned its message`;
+    const lost = cited`${by} got offset ${offset}, but no poll returned its message`;
     if (highest !== undefined && highest.offset >= offset)
-      yield `${lost}, although ${cite(highest.by)} reached offset ${highest.offset}`;
+      yield cited`${lost}, although ${highest.by} reached offset ${highest.offset}`;
     else if (empty !== undefined && (empty.from ?? offset) <= offset)
-      yield `${lost}, not even the final ${cite(empty.by)}`;
+      yield cited`${lost}, not even the final ${empty.by}`;
   }
 }
 
 /** A message that a poll once returned is lost too if the log ends before it in all final polls. */
-function* disappearances({ polls, sorted }: Indexed): Iterable<string> {
+function* disappearances({ polls, sorted }: Indexed): Iterable<Cited> {
   const last = sorted.findLast(({ by }) => by.f === "poll");
   if (last === undefined || sorted.some(({ by, offset }) => by.isFinal && offset >= last.offset)) return;
   const empty = polls.findLast(
     ({ by, from, entries }) => by.isFinal && entries.length === 0 && from !== null && from <= last.offset,
   );
   if (empty !== undefined)
-    yield `${cite(last.by)} returned ${placed(last)}, but the final ${cite(empty.by)} no longer found it`;
+    yield cited`${last.by} returned ${placed(last)}, but the final ${empty.by} no longer found it`;
 }
 
 /** A committed offset may be stale, but a client that starts there must miss no message that is still unprocessed. */
-function* earlyCommits(log: Indexed): Iterable<string> {
+function* earlyCommits(log: Indexed): Iterable<Cited> {
   let next = 0;
   let unprocessed = 0n;
   for (const { by, offset } of log.listings.toSorted((a, b) => a.by.ended - b.by.ended)) {
@@ -214,6 +211,6 @@ function* earlyCommits(log: Indexed): Iterable<string> {
       if (log.commits[next]!.offset >= unprocessed) unprocessed = log.commits[next]!.offset + 1n;
     const due = firstFrom(log, unprocessed);
     if (due !== undefined && due.offset < offset)
-      yield `${cite(by)} returned ${offset}, although no client had committed ${placed(due)}`;
+      yield cited`${by} returned ${offset}, although no client had committed ${placed(due)}`;
   }
 }

@@ -2,15 +2,14 @@
 import { counted, groupDigits, listed } from "@lightcone/base";
 import { isList } from "../../history/record.ts";
 import { brief } from "../../specifications/specification.ts";
-import type { WorkloadCheck } from "../report.ts";
 import { isReadStep, stepsIn } from "../task.ts";
-import { checkOf, gapOf, runLonger } from "./check.ts";
-import { cite, isOk, named, type Request } from "./requests.ts";
+import { type Check, checkOf, gapOf, runLonger } from "./check.ts";
+import { cite, type Cited, cited, isOk, named, type Request } from "./requests.ts";
 
 type Succeeded = (request: Request) => boolean;
 
-const fateOf = (request: Request): string =>
-  `${cite(request)} ${request.error === undefined ? "did not succeed" : `ended with ${brief(request.error)}`}`;
+const fateOf = (request: Request): Cited =>
+  cited`${request} ${request.error === undefined ? "did not succeed" : `ended with ${brief(request.error)}`}`;
 
 /** `lightcone test` records this error if it had killed or paused the node, so that no program could have answered. */
 const isExcused = ({ error = null }: Request): boolean => isList(error) && error[0] === "node-down";
@@ -24,7 +23,7 @@ export function checkProgress(
   needed: readonly string[],
   succeeded: Succeeded,
   hasFaults: boolean,
-): WorkloadCheck {
+): Check {
   const names = [...new Set([...requests.map(({ f }) => f), ...needed])];
   const transactionsWith = (isRead: boolean) =>
     named(requests, "txn").filter(({ argument }) =>
@@ -47,7 +46,7 @@ export function checkProgress(
     !own.some(({ isFinal }) => isFinal) &&
     own.filter((request) => !isExcused(request)).length < enoughAttempts;
   const failureOf = ({ kind, own }: (typeof groups)[number]) =>
-    `No ${kind} succeeded in ${counted(own.length, "attempt")}: ${fateOf(own[0]!)}.`;
+    cited`No ${kind} succeeded in ${counted(own.length, "attempt")}: ${fateOf(own[0]!)}.`;
 
   const lacking = groups.filter(({ own }) => !own.some(succeeded));
   const stuck = lacking.filter(({ own }) => own.length > 0);
@@ -56,12 +55,12 @@ export function checkProgress(
     return checkOf("progress", proven ? [failureOf(proven)] : [], `${shareOf(requests, succeeded)}.`);
   const unsent = lacking.filter(({ own }) => own.length === 0).map(({ kind }) => `no ${kind}`);
   const sentences = [
-    ...(unsent.length === 0 ? [] : [`The clients sent ${listed(unsent)}.`]),
-    ...stuck.map((group) => `${failureOf(group)} The faults may explain that.`),
-    runLonger,
+    ...(unsent.length === 0 ? [] : [cited`The clients sent ${listed(unsent)}.`]),
+    ...stuck.map((group) => cited`${failureOf(group)} The faults may explain that.`),
   ];
   const untested = lacking.map(({ kind }) => `a successful ${kind}`);
-  return { name: "progress", outcome: "unknown", text: sentences.join(" "), untested };
+  const facts = sentences.reduce((all, next) => cited`${all} ${next}`);
+  return { name: "progress", outcome: "unknown", ...facts, advice: runLonger, untested };
 }
 
 function shareOf(requests: readonly Request[], succeeded: Succeeded): string {
@@ -72,11 +71,7 @@ function shareOf(requests: readonly Request[], succeeded: Succeeded): string {
   return `${groupDigits(count)} of ${counted(requests.length, "request")} succeeded${including}`;
 }
 
-export function checkAvailability(
-  all: readonly Request[],
-  least: number,
-  succeeded: Succeeded,
-): WorkloadCheck {
+export function checkAvailability(all: readonly Request[], least: number, succeeded: Succeeded): Check {
   const requests = all.filter((request) => !isExcused(request));
   const aside =
     requests.length === all.length ? "" : " Requests that a killed or paused node missed do not count.";
@@ -85,7 +80,7 @@ export function checkAvailability(
   const isMet = failures.length === 0 || (requests.length - failures.length) / requests.length >= least;
   const violations = isMet
     ? []
-    : [`${shareOf(requests, succeeded)}, but ${goal} must: ${fateOf(failures[0]!)}.${aside}`];
+    : [cited`${shareOf(requests, succeeded)}, but ${goal} must: ${fateOf(failures[0]!)}.${aside}`];
   const gap =
     requests.length === 0 ? gapOf("a request to a running node", "No request reached a running node.") : null;
   return checkOf("availability", violations, `As required, ${goal} of the requests succeeded.${aside}`, gap);

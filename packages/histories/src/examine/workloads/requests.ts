@@ -100,6 +100,20 @@ export function cite({ f, argument, client, node, line }: Request): string {
   return `${shortened(f)}(${values.map(brief).join(", ")}) by client ${shortened(client)}${at} (line ${line})`;
 }
 
-/** The last line of the file that a sentence mentions through `cite`. */
-export const lastCitedLine = (text: string): number | null =>
-  Math.max(0, ...[...text.matchAll(/ \(line (\d+)\)/g)].map(([, line]) => Number(line))) || null;
+/** A text, and the lines of the requests that it cites. */
+export type Cited = { readonly text: string; readonly lines: readonly number[] };
+
+/** A template that cites the requests in it. */
+export function cited(
+  texts: TemplateStringsArray,
+  ...parts: readonly (Request | Cited | string | number | bigint)[]
+): Cited {
+  const all = parts.map((part): Cited => {
+    if (typeof part !== "object") return { text: String(part), lines: [] };
+    return "f" in part ? { text: cite(part), lines: [part.line] } : part;
+  });
+  return {
+    text: texts.map((text, index) => text + (all[index]?.text ?? "")).join(""),
+    lines: all.flatMap(({ lines }) => lines),
+  };
+}

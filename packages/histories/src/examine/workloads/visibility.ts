@@ -4,10 +4,9 @@ import type { Value } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
 import { isList, isPair } from "../../history/record.ts";
 import { brief } from "../../specifications/specification.ts";
-import type { WorkloadCheck } from "../report.ts";
 import { isReadStep, keyName, stepsIn } from "../task.ts";
-import { checkOf, type Gap, gapOf, type WorkloadChecks, runLonger } from "./check.ts";
-import { cite, isOk, named, type Request } from "./requests.ts";
+import { type Check, checkOf, type Gap, gapOf, runLonger, type WorkloadChecks } from "./check.ts";
+import { cited, isOk, named, type Request } from "./requests.ts";
 
 export const readOfWrite = "a read of a write";
 
@@ -42,7 +41,7 @@ export function checkVisibility(requests: readonly Request[]): WorkloadChecks {
   const none = "No transaction read a write of another one";
   const violations = (misses.length < enoughReads ? [] : misses.slice(-1)).map(
     ([reader, writer]) =>
-      `${none}, in ${counted(misses.length, "read")} of written keys: ${cite(reader)} missed ${cite(writer)}.`,
+      cited`${none}, in ${counted(misses.length, "read")} of written keys: ${reader} missed ${writer}.`,
   );
   return { checks: [checkOf("visibility", violations, success, gapOf(readOfWrite, `${none}.`))] };
 }
@@ -60,7 +59,7 @@ function constantReads(requests: readonly Request[]): Gap | null {
 }
 
 /** The weak levels ignore real time, but no program can return a value before a client has sent it. */
-export function checkOrigins(requests: readonly Request[]): WorkloadCheck {
+export function checkOrigins(requests: readonly Request[]): Check {
   const writers = new Map<string, Request>();
   for (const txn of requests.toReversed())
     for (const [, key, value = null] of stepsIn(txn.argument).filter((step) => !isReadStep(step)))
@@ -73,7 +72,7 @@ export function checkOrigins(requests: readonly Request[]): WorkloadCheck {
           const writer = writers.get(canonicalText([keyName(key), value]));
           return writer === undefined || writer.invoked < txn.ended
             ? []
-            : `${cite(txn)} read ${brief(value)} from the key ${brief(key!)} before ${cite(writer)} began.`;
+            : cited`${txn} read ${brief(value)} from the key ${brief(key!)} before ${writer} began.`;
         }),
       ),
   );
@@ -95,7 +94,7 @@ export function checkKeyVisibility(requests: readonly Request[]): WorkloadChecks
   ].filter((gap) => gap !== false);
   if (gaps.length === 0)
     return { checks: [checkOf("visibility", [], "Both read and cas found written values.")] };
-  const text = [...gaps.map(({ fact }) => fact), runLonger].join(" ");
+  const text = gaps.map(({ fact }) => fact).join(" ");
   const untested = gaps.map(({ situation }) => situation);
-  return { checks: [{ name: "visibility", outcome: "unknown", text, untested }] };
+  return { checks: [{ name: "visibility", outcome: "unknown", text, advice: runLonger, untested }] };
 }

@@ -1,4 +1,5 @@
 import { countEntry } from "../limits.ts";
+import type { ReadingNote } from "../reading.ts";
 import type { Listener, Row } from "../record.ts";
 import { Unreadable } from "../unreadable.ts";
 import type { Scanner } from "./scanner.ts";
@@ -32,13 +33,17 @@ export function entriesOf(scanner: Scanner, listener: Listener): readonly Row[] 
     }
   }
   if (open !== null)
-    listener.note({ text: "The list of operations is never closed, so the end of the run may be missing." });
+    listener.note({
+      text: "The list of operations is never closed, so the end of the run may be missing.",
+      code: "cut-off",
+    });
   return rows;
 }
 
 /** The note about a file that ends inside an entry. */
-export const cutOff = (line: number) => ({
+export const cutOff = (line: number): ReadingNote => ({
   text: `The file is cut off in the entry of line ${line}. That entry is left out, and the end of the run may be missing.`,
+  code: "cut-off",
 });
 
 /** A bracket that is missing in the middle also leads to the end of the text, but other entries follow it. */
@@ -46,5 +51,4 @@ const isCutOff = ({ text, place }: Scanner, start: number): boolean =>
   text.slice(place).trim() === "" && !/\}[\s,]*(?:#[\w.]+)?\{|\n ?[{#]/.test(text.slice(start));
 
 /** Whether a note says that the file is cut off. */
-export const isCutOffNote = ({ text }: { readonly text: string }): boolean =>
-  text.includes("the end of the run may be missing");
+export const isCutOffNote = ({ code }: ReadingNote): boolean => code === "cut-off";
