@@ -2,15 +2,18 @@ import { exported, type CellProblem } from "./rules.ts";
 import { parseProgram } from "./syntax.ts";
 import { openBracketIn, openTemplateIn, outdentedBracketIn } from "./unclosed.ts";
 
+type Words = Pick<CellProblem, "message" | "hint">;
+
+const endTemplate = "End the string with a backtick.";
+
+/** By the messages of the parser. */
 const hints: readonly (readonly [RegExp, string])[] = [
   [/^Unterminated string/, "End the string with the quotation mark that began it."],
-  [/^Unterminated template/, "End the string with a backtick."],
+  [/^Unterminated template/, endTemplate],
   [/^Unexpected character '[“”„‘’]'/, "Write straight quotes: \" or '."],
   [/^Unterminated comment/, "Close the comment with */."],
   [/already been declared/, "Rename one of the two."],
   [/'return' outside of function/, "Write the expression alone on the last line: a cell shows its value."],
-  [/^A field of an object/, "Write `{ name: value }`."],
-  [/ends too early/, "Something is missing at the end, for example a value after `=`."],
 ];
 
 const tooDeep: CellProblem = {
@@ -28,9 +31,10 @@ export function problemOfError(error: unknown, source: string): CellProblem {
   const place = { line: loc.line, column: loc.column + 1 };
   if (/^Export '/.test(error.message)) return { ...place, ...exported };
   const template = openTemplateIn(source, pos);
-  if (template !== null) return { ...template, message: unclosedTemplate, hint: hintFor(unclosedTemplate) };
-  const message = messageOf(error, source.slice(pos));
-  if (/^(Unexpected|The cell ends)/.test(message)) {
+  if (template !== null) return { ...template, message: "Unterminated template.", hint: endTemplate };
+  const words = wordsOf(error, source.slice(pos));
+  const { message } = words;
+  if (error.message.startsWith("Unexpected")) {
     if (followsApostrophe(source, pos))
       return {
         ...place,
@@ -40,18 +44,16 @@ export function problemOfError(error: unknown, source: string): CellProblem {
     if (lacksComma(source, pos)) return { ...place, message, hint: "A comma is probably missing before it." };
     const missing = missingBracket(source, pos);
     // Each later `}` closes the wrong block, so only the indentation tells which one is missing.
-    const isCertain = missing !== null && !missing.message.startsWith("A `}`");
+    const isCertain = missing !== null && missing.closing !== "}";
     const outdented = isCertain ? null : outdentedBracketIn(source, pos);
     if (outdented !== null) {
       const hint = `Judging by the indentation, the \`${outdented.text}\` on line ${outdented.line} is not closed.`;
       return { ...place, message: missing?.message ?? message, hint };
     }
-    if (missing !== null) return { ...place, ...missing };
+    if (missing !== null) return { ...place, message: missing.message, hint: missing.hint };
   }
-  return { ...place, message, hint: hintFor(message) };
+  return { ...place, ...words };
 }
-
-const unclosedTemplate = "Unterminated template.";
 
 const hintFor = (message: string) => hints.find(([pattern]) => pattern.test(message))?.[1] ?? null;
 
@@ -71,7 +73,7 @@ function lacksComma(source: string, pos: number): boolean {
 }
 
 /** The problem if a bracket is not closed where a statement or another bracket ends; null otherwise. */
-function missingBracket(source: string, pos: number): Pick<CellProblem, "message" | "hint"> | null {
+function missingBracket(source: string, pos: number): (Words & { readonly closing: string }) | null {
   const next = /^\s*(\S?)/.exec(source.slice(pos))![1]!;
   const open = openBracketIn(source.slice(0, pos));
   if (open === null || next === open.closing || !["", ";", ")", "]", "}"].includes(next)) return null;
@@ -79,16 +81,22 @@ function missingBracket(source: string, pos: number): Pick<CellProblem, "message
   const isSemicolonInBlock = next === ";" && closing === "}";
   if (isSemicolonInBlock) return null;
   return {
+    closing,
     message: `A \`${closing}\` is missing ${next === "" ? "at the end" : `before \`${next}\``}.`,
     hint: `It closes the \`${text}\` on line ${line}.`,
   };
 }
 
-function messageOf(error: SyntaxError, rest: string): string {
+function wordsOf(error: SyntaxError, rest: string): Words {
   const message = error.message.replace(/ \(\d+:\d+\)$/, "");
   if (message.startsWith("Shorthand property assignments"))
-    return "A field of an object needs `:` instead of `=`.";
-  if (message !== "Unexpected token") return `${message}.`;
+    return { message: "A field of an object needs `:` instead of `=`.", hint: "Write `{ name: value }`." };
+  if (message !== "Unexpected token") return { message: `${message}.`, hint: hintFor(message) };
   const token = /^\s*([\w$]+|\S)/.exec(rest)?.[1];
-  return token === undefined ? "The cell ends too early." : `Unexpected \`${token}\`.`;
+  return token === undefined
+    ? {
+        message: "The cell ends too early.",
+        hint: "Something is missing at the end, for example a value after `=`.",
+      }
+    : { message: `Unexpected \`${token}\`.`, hint: null };
 }

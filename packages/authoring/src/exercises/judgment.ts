@@ -21,5 +21,5 @@ export const failuresIn = ({ findings }: Findings): Findings["findings"] =>
   findings.filter(({ passes, skipped }) => !passes && !skipped);
 
 /** One line for each check that an answer fails. */
-export const complaintsOf = (judgment: Findings): string[] =>
-  failuresIn(judgment).map(({ check, says }) => `✗ ${check}${says === null ? "" : `: ${says}`}`);
+export const complaintsOf = (judgment: Findings, mark = "✗"): string[] =>
+  failuresIn(judgment).map(({ check, says }) => `${mark} ${check}${says === null ? "" : `: ${says}`}`);

@@ -84,7 +84,7 @@ export async function readReceipt(path: PathLike): Promise<Receipt | string> {
     const { size } = await stat(path);
     if (size > mostBytes)
       return `this file has ${(size / 1_000_000).toFixed(1)} MB, but a receipt has only a few kB. Name the file of the receipt.`;
-    const receipt = receiptIn(await readFile(path));
+    const receipt = receiptIn(await readFile(path), { isNamed: true });
     if (typeof receipt === "string" && codeFile.test(String(path))) return handInCode;
     return typeof receipt !== "string" && "answers" in receipt
       ? "this is the receipt of a whole assignment. Judge it with `lightcone grade`."
@@ -107,8 +107,11 @@ function decoded(bytes: Uint8Array): string | null {
   }
 }
 
-/** The receipt of an answer or of an assignment in the content of a file, or an error message with advice. */
-export function receiptIn(bytes: Uint8Array): Receipt | AssignmentReceipt | string {
+/**
+ * The receipt of an answer or of an assignment in the content of a file, or an error message with advice. `isNamed` says that
+ * the user has named this one file.
+ */
+export function receiptIn(bytes: Uint8Array, { isNamed = false } = {}): Receipt | AssignmentReceipt | string {
   const text = decoded(bytes);
   if (text === null) return `this file is not text in UTF-8. ${downloadAgain}`;
   if (text.trim() === "") return `this file is empty. ${downloadAgain}`;
@@ -123,7 +126,7 @@ export function receiptIn(bytes: Uint8Array): Receipt | AssignmentReceipt | stri
   if (format === "lightcone-saved-work")
     return `this file contains saved work, not a receipt. ${downloadAgain}`;
   if (format !== receiptFormat)
-    return "this is not the receipt of an exercise. Name the file of the receipt.";
+    return `this is not the receipt of an exercise.${isNamed ? " Name the file of the receipt." : ""}`;
   if (typeof version === "number" && version > newest)
     return `this receipt has version ${version}, but this release of the course reads only versions up to ${newest}. Get the newest release and try again.`;
   const parsed = schema.safeParse(data);

@@ -40,8 +40,8 @@ export function verdictOn(receipt: Receipt, judgment: TestResult, changes: Chang
 export function finalVerdict(before: ReceiptVerdict, final: TestResult): ReceiptVerdict {
   if (!("error" in final) && final.passes)
     return { ...before, text: `${before.text} It also passes the final test.` };
-  const complaints = "error" in final ? [`✗ ${final.error}`] : complaintsOf(final);
-  const details = complaints.map((complaint) => complaint.replace("✗ ", "✗ final test: "));
+  const mark = "✗ final test:";
+  const details = "error" in final ? [`${mark} ${final.error}`] : complaintsOf(final, mark);
   return { passes: false, isSame: false, text: "fails the final test.", details };
 }
 

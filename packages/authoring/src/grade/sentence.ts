@@ -1,8 +1,8 @@
 import { plural } from "@lightcone/base";
 
-/** An error message of the command as a sentence, without the advice for a single file. */
+/** An error message of the command as a sentence. */
 export function sentence(message: string): string {
-  const text = message.replace(/^✗ /, "").replace(" Name the file of the receipt.", "").trim();
+  const text = message.replace(/^✗ /, "").trim();
   const capitalized = beginsWithCode.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
   return /[.!?]$/.test(text) ? capitalized : `${capitalized}.`;
 }

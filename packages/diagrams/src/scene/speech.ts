@@ -14,6 +14,8 @@ export type Speech = {
   /** The words in the client's bubble, and the same as a caption. A repeated request has no caption. */
   readonly text: string;
   readonly caption: string | null;
+  /** The reply to a standard request, without that request. */
+  readonly answer?: string;
   /** The server that the client talks to. */
   readonly server: number;
 };
@@ -79,7 +81,7 @@ function listen(execution: Execution, client: number): Speech[] {
     const caption = isWorded
       ? `${speaker} told ${name}: ${label}.`
       : `${speaker} answered ${name}'s “${asked.words}”: ${usual}.`;
-    return speeches.push({ event, server, mood, text, caption });
+    return speeches.push({ event, server, mood, text, caption, answer: usual });
   };
 
   const ask = (event: number, { to: server, message }: Execution["envelopes"][number]) => {

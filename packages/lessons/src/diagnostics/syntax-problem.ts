@@ -7,24 +7,31 @@ import { didYouMean } from "./nearest.ts";
 export type Failure = { readonly reason: string; readonly line?: number; readonly column?: number };
 
 type Words = Pick<LessonProblem, "message" | "hint">;
-type Found = Words & { readonly offset: number };
+type Found = Words & { readonly offset: number; readonly code?: SyntaxCode };
+
+/** The errors that callers treat specially. The first two are tags that are never closed. */
+export type SyntaxCode = "missing-end-tag" | "missing-slash" | "bad-comment";
 
 /** The place and the cause of a syntax error in a text. */
-export function mdxProblem(text: string, { reason, line, column }: Failure, file: string): LessonProblem {
+export function mdxProblem(
+  text: string,
+  { reason, line, column }: Failure,
+  file: string,
+): { problem: LessonProblem; code: SyntaxCode | undefined } {
   const lines = text.split("\n");
   const offsetOf = (line: number, column: number) =>
     lines.slice(0, line - 1).reduce((sum, each) => sum + each.length + 1, 0) + column - 1;
   const end = offsetOf(line ?? lines.length, column ?? lines.at(-1)!.length + 1);
   const [, tagLine, tagColumn] = / \((\d+):(\d+)-\d+:\d+\)/.exec(reason) ?? [];
   const tag = tagLine === undefined ? end : offsetOf(Number(tagLine), Number(tagColumn));
-  const { offset, message, hint } =
+  const { offset, message, hint, code } =
     conflict(text, end) ??
     inImport(text, reason, end) ??
     inTags(text, reason, { end, tag }) ??
     inBraces(text, reason, end) ??
     inTag(text, reason, end);
   const before = text.slice(0, offset).split("\n");
-  return { file, line: before.length, column: before.at(-1)!.length + 1, message, hint };
+  return { problem: { file, line: before.length, column: before.at(-1)!.length + 1, message, hint }, code };
 }
 
 /** Git marks two versions of a passage with `<<<<<<<`, `=======` and `>>>>>>>`. */
@@ -80,7 +87,8 @@ function inTags(text: string, reason: string, { end, tag }: { end: number; tag: 
 
 function unclosed(text: string, name: string, part: string | undefined, offset: number): Found {
   const message = `the tag \`<${name}>\` is never closed`;
-  if (isVoid(name)) return { offset, message, hint: `End it with a slash: \`<${name} />\`.` };
+  if (isVoid(name))
+    return { offset, code: "missing-slash", message, hint: `End it with a slash: \`<${name} />\`.` };
   if (!isHtmlElement(name) && !allElements.includes(name)) {
     const meant = didYouMean(name, allElements);
     const isElement = meant !== "" || text.includes(`</${name}>`, offset);
@@ -92,9 +100,10 @@ function unclosed(text: string, name: string, part: string | undefined, offset: 
         }
       : { offset, ...asTag(`<${name}`) };
   }
-  if (selfClosing.includes(name)) return { offset, message, hint: "End the tag with `/>`." };
+  if (selfClosing.includes(name))
+    return { offset, code: "missing-slash", message, hint: "End the tag with `/>`." };
   if (part === undefined || !text.includes(`</${name}>`, offset))
-    return { offset, message, hint: `Write \`</${name}>\` after its content.` };
+    return { offset, code: "missing-end-tag", message, hint: `Write \`</${name}>\` after its content.` };
   return {
     offset,
     message: `\`<${name}>\` begins inside ${parts[part] ?? "a part of the text"} and ends outside`,
@@ -136,7 +145,12 @@ function inBraces(text: string, reason: string, end: number): Found | null {
       hint: `Remove \`{#${id}}\`: the anchor consists of the words of the heading.`,
     };
   if (/^\{\s*(?:\/[/*]|%|<!--)/.test(text.slice(offset)))
-    return { offset, message: "this comment does not end", hint: "Write `{/* ... */}`." };
+    return {
+      offset,
+      code: "bad-comment",
+      message: "this comment does not end",
+      hint: "Write `{/* ... */}`.",
+    };
   const message = isOpen
     ? "MDX reads text after `{` as code, and this brace is never closed"
     : "MDX reads text in braces as code, and this is not code";
@@ -164,7 +178,12 @@ function inTag(text: string, reason: string, end: number): Found {
   if (/^<!--/.test(rest)) {
     const comment = /^<!--\s*([^]*?)\s*-->/.exec(rest)?.[1] ?? "...";
     const short = comment.length > 40 || comment.includes("\n") ? "..." : comment;
-    return { offset, message: "MDX has no HTML comments", hint: `Write \`{/* ${short} */}\`.` };
+    return {
+      offset,
+      code: "bad-comment",
+      message: "MDX has no HTML comments",
+      hint: `Write \`{/* ${short} */}\`.`,
+    };
   }
   const address = /^<((?:https?:\/\/|mailto:|www\.)[^\s>]*|[^\s<>@]+@[^\s<>@]+)>?/.exec(rest)?.[1];
   if (address !== undefined)
@@ -216,7 +235,8 @@ function inTag(text: string, reason: string, end: number): Found {
 }
 
 /** Whether a problem is a tag without its end. A block of code that is never closed hides the end, too. */
-export const isOpenTag = ({ message }: LessonProblem) => /^the tag .* is never closed$/.test(message);
+export const isOpenTag = (code: SyntaxCode | undefined) =>
+  code === "missing-end-tag" || code === "missing-slash";
 
 const nameIn = (tag: string) => /^<\/?([\w.-]*)/.exec(tag)?.[1] ?? "";
 

@@ -40,23 +40,35 @@ export async function realPathOf(folder: CourseFolder, path: string, root = ""):
 }
 
 /**
- * Why a file must stay private, as the end of a sentence; null if it may be published. A symbolic link counts as the file that it
+ * Why a file must stay private; null if it may be published. A symbolic link counts as the file that it
  * leads to. The file must be below the folder `root`.
  */
-export async function reasonToHide(folder: CourseFolder, path: string, root = ""): Promise<string | null> {
+export async function reasonToHide(
+  folder: CourseFolder,
+  path: string,
+  root = "",
+): Promise<keyof typeof hidingReasons | null> {
   const inside = await realPathOf(folder, path, root);
   const both = [inside, path.slice(root.length)];
-  if (both.some(isOutside)) return "is outside the folder of the course";
-  if (both.some(isHidden)) return "is hidden or installed";
+  if (both.some(isOutside)) return "outside";
+  if (both.some(isHidden)) return "hidden";
   if (/\.(?:mdx?|markdown)\b[^/]*$/i.test(inside) && !/\.(?:pdf|png|svg|jpe?g)$/i.test(inside))
-    return "is not a lesson of course.json";
+    return "unlisted";
   if (/^course\.json|(?:^|\/)recorded\/.*\.json$/i.test(inside) || (await isAnswer(folder, root + inside)))
-    return "may give away answers";
-  if (await folder.hasFile(posix.join(root + inside, "..", examSeedFile))) return "belongs to an exam";
-  return (await folder.locate(path))!.bytes > mostMegabytes * 1e6
-    ? `is larger than ${mostMegabytes} MB`
-    : null;
+    return "answers";
+  if (await folder.hasFile(posix.join(root + inside, "..", examSeedFile))) return "exam";
+  return (await folder.locate(path))!.bytes > mostMegabytes * 1e6 ? "large" : null;
 }
+
+/** Each reason as the end of a sentence about the file. */
+export const hidingReasons = {
+  outside: "is outside the folder of the course",
+  hidden: "is hidden or installed",
+  unlisted: "is not a lesson of course.json",
+  answers: "may give away answers",
+  exam: "belongs to an exam",
+  large: `is larger than ${mostMegabytes} MB`,
+};
 
 /** Recognizes exercises and labs by their files, so that those of drafts and of unlisted lessons are safe too. */
 async function isAnswer(folder: CourseFolder, path: string): Promise<boolean> {

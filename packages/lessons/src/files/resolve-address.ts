@@ -3,7 +3,15 @@ import { posix } from "node:path";
 import { addressMistake, decoded, sitePages } from "../text/addresses.ts";
 import { exportedFiles } from "../bibliography/collection.ts";
 import type { CourseFolder } from "../course/course-folder.ts";
-import { isMedium, isOutside, isPassive, publishedName, realPathOf, reasonToHide } from "./publishable.ts";
+import {
+  hidingReasons,
+  isMedium,
+  isOutside,
+  isPassive,
+  publishedName,
+  realPathOf,
+  reasonToHide,
+} from "./publishable.ts";
 import type { PublishedFile, Target, WrittenAddress } from "./types.ts";
 
 export type AddressContext = {
@@ -92,8 +100,8 @@ async function publish(
   const reason = isOwn ? null : await reasonToHide(folder, path);
   if (reason !== null)
     return dead(
-      `the site does not publish \`${name}\`, which ${reason}`,
-      reason.includes("course.json")
+      `the site does not publish \`${name}\`, which ${hidingReasons[reason]}`,
+      reason === "unlisted"
         ? "Add it there, or remove the link."
         : "Remove the link, or put a file for readers into a folder such as `handouts`.",
     );

@@ -77,8 +77,10 @@ export const sizeOf = (one: Block): number =>
 /** Why a value is not a notebook, as the end of a sentence; null if it is one. */
 export function notebookMistake(value: unknown): string | null {
   const read = outline.safeParse(value);
-  if (!read.success)
-    return `its ${String(read.error.issues[0]?.path[0] ?? "form")} is not valid`.replace(/s is /, "s are ");
+  if (!read.success) {
+    const field = String(read.error.issues[0]?.path[0] ?? "form");
+    return `its ${field} ${field.endsWith("s") ? "are" : "is"} not valid`;
+  }
   if (read.data.blocks.length > limits.blocks) return `it has more than ${limits.blocks} blocks`;
   const wrong = read.data.blocks.findIndex((one) => !isBlock(one));
   if (wrong >= 0) return `block ${wrong + 1} is not a valid text, cell or input`;

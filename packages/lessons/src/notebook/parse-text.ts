@@ -8,7 +8,7 @@ import type { Parentheses } from "../text/escaped-parentheses.ts";
 import type { LessonProblem } from "../text/ir.ts";
 import { isPrice, openFormula, price, type Words } from "../diagnostics/markdown-marks.ts";
 import { inFileOrder, startOf } from "../diagnostics/problem.ts";
-import { isOpenTag } from "../diagnostics/syntax-problem.ts";
+import type { SyntaxCode } from "../diagnostics/syntax-problem.ts";
 import { parseTree, type Tree, type TreeNode } from "../text/tree.ts";
 import { limits } from "./limits.ts";
 import { textExcess, tooDeep } from "./markup-limits.ts";
@@ -40,8 +40,8 @@ export function parseText(text: string, file: string): Read<Tree> {
   if (excess !== null) return { ok: false, problems: [{ file, column: 1, ...excess }] };
   const parsed = withinDepth(() => parseTree(text, file, "notebook"));
   if (parsed === null) return { ok: false, problems: [{ file, line: 1, column: 1, ...tooDeep }] };
-  const { tree, problem } = parsed;
-  if (problem !== null) return { ok: false, problems: [forNotebook(problem)] };
+  const { tree, problem, code } = parsed;
+  if (problem !== null) return { ok: false, problems: [forNotebook(problem, code)] };
 
   const { cells, problems: inFences } = readCells(tree, text, file);
   const problems = [...inFences];
@@ -96,12 +96,10 @@ const cellInText: Words = {
 };
 
 /** The parser's advice is for lessons, which allow more. */
-function forNotebook(problem: LessonProblem): LessonProblem {
-  if (isOpenTag(problem) && problem.hint.endsWith("after its content."))
+function forNotebook(problem: LessonProblem, code: SyntaxCode | undefined): LessonProblem {
+  if (code === "missing-end-tag")
     return { ...problem, hint: `${problem.hint} In a notebook, an element cannot contain a cell.` };
-  return problem.hint.includes("{/*")
-    ? { ...problem, hint: "Remove it: a notebook has no comments." }
-    : problem;
+  return code === "bad-comment" ? { ...problem, hint: "Remove it: a notebook has no comments." } : problem;
 }
 
 function mistakeIn(node: TreeNode, parent: TreeNode | undefined): Words | null {

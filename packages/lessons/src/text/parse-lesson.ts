@@ -102,7 +102,7 @@ function parseEitherFormat(normal: string, source: LessonSource): LessonReading 
 function parseMdx(normal: string, source: LessonSource): LessonReading {
   const { file, slug, files = {}, elements = null, language = "en", shufflesOptions = false } = source;
   const { frontMatter, problems: inFrontMatter, rest, body } = splitFrontMatter(normal, file);
-  const { tree, problem: inSyntax } = parseTree(rest, file);
+  const { tree, problem: inSyntax, code } = parseTree(rest, file);
   removeInnerComments(tree, true);
   const { cells, problems: inFences, isClosed } = readCells(tree, rest, file);
   const { inputs, problems: inInputs } = readInputs(tree, cells, file);
@@ -118,7 +118,7 @@ function parseMdx(normal: string, source: LessonSource): LessonReading {
   const { components, problems: inComponents } = readComponents(tree, file, { inputs, cells });
   const parts = { headings, formerAnchors, cells, ...asked };
   const problems = [...inFrontMatter, ...inFences];
-  if (inSyntax !== null && (isClosed || !isOpenTag(inSyntax))) problems.push(inSyntax);
+  if (inSyntax !== null && (isClosed || !isOpenTag(code))) problems.push(inSyntax);
   // Otherwise parts of the text are missing in the tree, and most other problems would follow from that.
   if (inSyntax === null && isClosed && rest !== "") {
     problems.push(

@@ -7,7 +7,7 @@ import { visit } from "unist-util-visit";
 import type { Parentheses } from "./escaped-parentheses.ts";
 import { formulaSyntax } from "./formula-syntax.ts";
 import type { LessonProblem } from "./ir.ts";
-import { mdxProblem, type Failure } from "../diagnostics/syntax-problem.ts";
+import { type Failure, mdxProblem, type SyntaxCode } from "../diagnostics/syntax-problem.ts";
 
 /** Plain Markdown for texts that are not MDX yet: as in MDX, it has no HTML, no indented code and no addresses in `<...>`. */
 function withoutHtml(this: { data(): object }) {
@@ -55,12 +55,11 @@ export function parseTree(
   file: string,
   of: Dialect = "lesson",
   parentheses?: Parentheses,
-): { tree: Tree; problem: LessonProblem | null } {
+): { tree: Tree; problem: LessonProblem | null; code?: SyntaxCode | undefined } {
   try {
     const tree = (of === "lesson" ? lessonMdx : mdx).parse({ value: text, data: { parentheses } });
     return { tree, problem: null };
   } catch (error) {
-    const problem = mdxProblem(text, error as Failure, file);
-    return { tree: parseMarkdown(text, of, parentheses), problem };
+    return { tree: parseMarkdown(text, of, parentheses), ...mdxProblem(text, error as Failure, file) };
   }
 }

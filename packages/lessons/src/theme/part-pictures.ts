@@ -5,7 +5,7 @@ import { positionOf } from "../diagnostics/positions.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 import { assetOf, type Asset } from "../files/assets.ts";
 import { passiveSvg } from "../files/passive-svg.ts";
-import { reasonToHide } from "../files/publishable.ts";
+import { hidingReasons, reasonToHide } from "../files/publishable.ts";
 import type { Course, LessonProblem } from "../text/ir.ts";
 import { readThemeFile, themePath } from "./theme-file.ts";
 
@@ -57,7 +57,7 @@ async function readPicture(
   const reason = await reasonToHide(folder, themePath(written));
   if (reason !== null)
     return {
-      message: `the site does not publish \`${written}\`, which ${reason}`,
+      message: `the site does not publish \`${written}\`, which ${hidingReasons[reason]}`,
       hint: "Copy the picture into a folder of the course, such as `pictures`.",
     };
   return read.name.endsWith(".svg") ? assetOf(passiveSvg(read.content), "svg") : read;

@@ -1,6 +1,6 @@
 import { boundByStatements } from "../bindings.ts";
 import { parseCell, type Cell } from "../parse-cell.ts";
-import type { CellProblem } from "../rules.ts";
+import { type CellProblem, exported as refusedExport } from "../rules.ts";
 import { problemOfError } from "../syntax-problem.ts";
 import { child, children, nameOf, parseProgram, positionOf, type Node } from "../syntax.ts";
 
@@ -72,7 +72,7 @@ export function replaced(
 }
 
 function aboutFile(problem: CellProblem): CellProblem {
-  if (problem.message === "A cell has no exports.")
+  if (problem.message === refusedExport.message)
     return {
       ...problem,
       message: "This export names nothing that the file defines.",

@@ -139,10 +139,9 @@ function labelsOf({ execution, clients }: Staging): (string | null)[] {
   const { messages, envelopes, events, appearance } = execution;
   const labels = messages.map((_, place) => appearance?.labels?.[place] ?? null);
   for (const { node } of clients) {
-    for (const { event, text, mood } of node === null ? [] : speechOf(execution, node)) {
+    for (const { event, answer } of node === null ? [] : speechOf(execution, node)) {
       const reply = envelopes[events[event]!.envelope ?? -1]?.message;
-      if (mood === "waits" || reply === undefined || !isOfClient(messages[reply])) continue;
-      labels[reply] ??= text.slice(text.lastIndexOf(": ") + 1).trim();
+      if (answer !== undefined && reply !== undefined) labels[reply] ??= answer;
     }
   }
   messages.forEach((message, place) => {
