@@ -24,4 +24,14 @@ export {
   type Predicate,
   record,
 } from "./predicates.ts";
+export {
+  deadEndCaption,
+  isBareViolation,
+  pauseMsIn,
+  readServiceTimer,
+  readSite,
+  tableVerdictIn,
+  withoutExplorationRemarks,
+  withoutNodes,
+} from "./released-text.ts";
 export { didYouMean, editDistance, nearest } from "./spelling.ts";

@@ -1,4 +1,5 @@
 /** A chain that imports `lightcone/services` is compiled for the simulator, and gets the simulated globals as local names. */
+import { readSite } from "@lightcone/base";
 import { servicesModule } from "@lightcone/notebook";
 import { moduleName } from "@lightcone/notebook/module-names";
 import { compile, helperName } from "@lightcone/services/compile";
@@ -68,6 +69,5 @@ export function scriptForServices(script: Script, bindings: Bindings, realm: Rea
 /** The cell and the line that a mistake of a service names. Its stack may have no frame of a cell. */
 export function siteOf(error: unknown): { readonly cell: string; readonly line: number } | null {
   const site: unknown = Object.getOwnPropertyDescriptor(Object(error), "site")?.value;
-  const [, line, cell] = (typeof site === "string" && /^line (\d+) of (.+)$/.exec(site)) || [];
-  return cell === undefined ? null : { cell, line: Number(line) };
+  return typeof site === "string" ? readSite(site) : null;
 }

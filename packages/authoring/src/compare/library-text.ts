@@ -1,3 +1,4 @@
+/** Recognizes our sentences in the recordings of other releases. Only `wording.ts` may use it. */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { builtFile } from "../built/built.ts";

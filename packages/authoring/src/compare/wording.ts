@@ -1,4 +1,7 @@
-/** Distinguishes a reworded sentence of the library from a changed result. In doubt, a text has changed. */
+/**
+ * Distinguishes a reworded sentence of the library from a changed result. In doubt, a text has changed. Only the recordings of
+ * other releases need this: their cells may have printed our sentences, without any fields. See also `released-text.ts` in `base`.
+ */
 import { diffComm } from "node-diff3";
 import { isLibraryPair, quotesLibrary } from "./library-text.ts";
 

@@ -1,4 +1,5 @@
 /** Tells a failure in the order in which readers need it: one sentence, the advice, and the event that shows it. */
+import { isBareViolation } from "@lightcone/base";
 import type { Verdict } from "@lightcone/histories";
 import { type Execution, type HistoryEvent, Mistake, type Run } from "@lightcone/simulation";
 import { culpritOf, failurePictureOf, isIdleTimer } from "@lightcone/simulation/parts";
@@ -47,7 +48,7 @@ export function accountOfRun(run: Run, told: Told, shown: Execution | readonly H
   const execution = isShown ? shown : failurePictureOf(run, wanted);
   const { skipped = 0 } = execution;
   const event = known ?? skipped + lastTellingEvent(execution);
-  const isOnlyViolation = told.headline?.replace(/\.$/, "") === `“${violation?.property}” is violated`;
+  const isOnlyViolation = violation !== undefined && isBareViolation(told.headline ?? "", violation.property);
   const headline = evidence
     ? wrongAnswerSentence(checked!.history, evidence)
     : told.headline === undefined || isOnlyViolation

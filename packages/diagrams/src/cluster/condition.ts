@@ -1,3 +1,4 @@
+import { pauseMsIn } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 
 export type Condition = "not started" | "up" | "paused" | "crashed";
@@ -10,13 +11,12 @@ export function conditionAt(execution: Execution, lastEvent: number | null, micr
   return kind === "pause" && micros < endOfPause(execution, lastEvent) ? "paused" : "up";
 }
 
-/** The end of a pause is no event, and a stored trace has its length only in the words of the fault. Pauses can overlap. */
+/** The end of a pause is not an event, so it follows from the fault. Pauses can overlap. */
 function endOfPause({ events, faults = [] }: Execution, pause: number): number {
   const ends = faults
     .filter(({ event }) => event <= pause && events[event]!.node === events[pause]!.node)
-    .flatMap(({ words, at }) => {
-      const ms = / pauses for (\S+) ms$/.exec(words)?.[1];
-      return ms === undefined ? [] : at + Number(ms) * 1_000;
-    });
+    .flatMap(({ words, at, pauseMs = pauseMsIn(words) }) =>
+      pauseMs === undefined ? [] : at + pauseMs * 1_000,
+    );
   return ends.length === 0 ? Infinity : Math.max(...ends);
 }

@@ -1,12 +1,11 @@
 /** Finds the step and the offer that a script names. */
-import { plainCount } from "@lightcone/base";
+import { plainCount, withoutNodes } from "@lightcone/base";
 import { messageName, messageVerbs } from "../game/menus.ts";
 import { keepRunning, type Offer, waitingIn } from "../game/offers.ts";
 import type { Position } from "../game/position.ts";
 import { offersAt } from "../game/step-offers.ts";
 import { firstOpenStep, restingStep } from "../game/timing.ts";
 import { once } from "../once.ts";
-import { withoutNodes } from "../released-text.ts";
 import type { ScriptMove, TimedMove } from "./script-moves.ts";
 
 export type Choice = { readonly step: number; readonly offer: Offer };

@@ -10,6 +10,7 @@ import {
   orAbsent,
   orNull,
   record,
+  withoutExplorationRemarks,
 } from "@lightcone/base";
 import type { Counterexample, Exploration, SecondSearch } from "@lightcone/checkers";
 import { readExecution, type Value } from "@lightcone/simulation";
@@ -110,7 +111,8 @@ export function tellExploration(exploration: ShownExploration): ExplorationTold 
     mark: verdict.kind === "ok" && !complete ? "Nothing found." : marks[verdict.kind],
     headline: headline(verdict, complete),
     checked:
-      visible(checked.split(remark, 1)[0]!) + (secondSearch ? `. ${tellSecondSearch(secondSearch)}` : ""),
+      visible(withoutExplorationRemarks(checked)) +
+      (secondSearch ? `. ${tellSecondSearch(secondSearch)}` : ""),
     facts,
     gaps: [
       ...unreached.map((name) => `Never reached: “${brief(name, 120)}”. That case has not been tested.`),
@@ -121,9 +123,6 @@ export function tellExploration(exploration: ShownExploration): ExplorationTold 
     ],
   };
 }
-
-/** From here on, `checked` only repeats other fields. */
-const remark = /; (?:chance that two states were taken for one|assumed but not guaranteed|not covered): /;
 
 const tellSecondSearch = ({ reason, advice, distinct }: SecondSearch): string =>
   `A second search visited ${counted(distinct, "state")}, because ${brief(reason, 240)}. To avoid it, ${brief(advice, 240)}.`;

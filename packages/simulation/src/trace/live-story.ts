@@ -1,4 +1,5 @@
 /** The words of a story for the events of services: calls as HTTP, the user's lines, and the facts that have changed. */
+import { readServiceTimer } from "@lightcone/base";
 import { resumedAtIn } from "../protocol/live.ts";
 import { canonicalText } from "../values/canonical.ts";
 import { isRecord } from "../values/is-record.ts";
@@ -15,11 +16,9 @@ export function httpText(message: unknown): string | null {
   return typeof body === "string" && body !== "" ? `${head} ${body}` : head;
 }
 
-const isConnectionEnd = (timer: string): boolean => /^(?:refused|reset|closed|abandoned) by /.test(timer);
-
 /** What happens to a node at a timer that its code did not set; null for its own timers. */
 export function hiddenTimerText(name: string): string | null {
-  if (isConnectionEnd(name)) return `finds its connection ${name}`;
+  if (readServiceTimer(name).connectionEnd) return `finds its connection ${name}`;
   return name.startsWith("store") ? "hears from its store" : null;
 }
 
@@ -29,12 +28,12 @@ export function timerDeedOf(execution: Execution, event: number): string | null 
   if (timer === undefined || resumedAtIn(execution.states[after]) === undefined) return null;
   const deed = execution.appearance?.deeds?.find((each) => each.event === event);
   if (deed) return deed.text;
-  if (isConnectionEnd(timer)) return `found its connection ${timer.replace(/ \(call \d+\)$/, "")}`;
+  const { connectionEnd, line } = readServiceTimer(timer);
+  if (connectionEnd) return `found its connection ${connectionEnd}`;
   if (timer.startsWith("store")) return "heard from its store";
   if (isIdleTimer(execution, event)) return "did nothing visible";
-  const line = /line \d+/.exec(timer);
   const what = timer.startsWith("timeout") ? "reached its time limit" : "finished waiting";
-  return line ? `${what} in ${line[0]}` : what;
+  return line ? `${what} in line ${line}` : what;
 }
 
 /** Whether an event is a timer of a service without any effect, such as the timeout of a call that has its answer. */

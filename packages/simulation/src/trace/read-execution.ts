@@ -44,7 +44,15 @@ const head = {
   violations: listOf(record({ property: isText, event: isInteger })),
   missingAssumptions: orAbsent(listOf(isText)),
   faults: orAbsent(
-    listOf(record({ words: isText, at: isInteger, event: isInteger, envelope: orNull(isInteger) })),
+    listOf(
+      record({
+        words: isText,
+        at: isInteger,
+        event: isInteger,
+        envelope: orNull(isInteger),
+        pauseMs: orAbsent(Number.isFinite),
+      }),
+    ),
   ),
   captions: orAbsent(listOf(record({ text: isText, event: orNull(isInteger), error: orAbsent(isText) }))),
   endedAt: isInteger,

@@ -1,10 +1,9 @@
 /** The last step of a run that the reader has changed. Its sentences come from the run's final state. */
-import { listed, plainCount } from "@lightcone/base";
+import { deadEndCaption, listed, plainCount } from "@lightcone/base";
 import { type Execution, noExceptions } from "@lightcone/simulation";
 import { guestPatienceMs, type StoredGoal } from "@lightcone/simulation/parts";
 import { instantAfter, instantAt, spanOf } from "../../cluster/clock.ts";
 import { countdownsAt } from "../../cluster/countdowns.ts";
-import { withDeadEnd } from "../../released-text.ts";
 import { latestBy } from "../../space-time/moment.ts";
 import { viewAt } from "../../state/view-at.ts";
 import { duration } from "../../words/duration.ts";
@@ -69,6 +68,11 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
   const isRepaired = violations.length === 0 && change.original.execution.violations.length > 0;
   const stress = isRepaired ? { text: "This time, nothing is violated.", tone: "good" as const } : verdict;
   return { ...end, words: () => differenceWords(staging, change.original), ...(stress && { stress }) };
+}
+
+function withDeadEnd(goal: StoredGoal): StoredGoal {
+  const missed = goal.isDeadEnd === undefined ? deadEndCaption(goal.missed ?? "") : null;
+  return missed === null ? goal : { ...goal, missed, isDeadEnd: true };
 }
 
 function statusWords(

@@ -1,0 +1,60 @@
+/**
+ * Reads the facts that released recordings, games and tests hold only as English text. Add no parser here or elsewhere: give
+ * new data a code and fields.
+ */
+
+// Released data that lacks a field.
+
+/** The caption of a game without the sentence that marks a dead end; null if it has none. New games have `isDeadEnd`. */
+export const deadEndCaption = (missed: string): string | null =>
+  /^(.*) Start again\.$/s.exec(missed)?.[1] ?? null;
+
+/** The length of a pause, from the words of its fault. New recordings have `pauseMs`. */
+export function pauseMsIn(words: string): number | undefined {
+  const ms = / pauses for (\S+) ms$/.exec(words)?.[1];
+  return ms === undefined ? undefined : Number(ms);
+}
+
+// Texts that authors write, and to which a release has given a meaning.
+
+/** A solution may shorten any name, even that of a button: "Lose Copy" for "Lose Copy from A to B". */
+export const withoutNodes = (name: string): string => name.replace(/^(.*) (?:from|between) .*$/, "$1");
+
+/** Whether the sentence of a test only names the violated property. */
+export const isBareViolation = (says: string, property: string): boolean =>
+  says.replace(/\.$/, "") === `“${property}” is violated`;
+
+const verdicts = {
+  good: /^(?:holds|fresh|prevented)\b/,
+  bad: /^(?:disagrees|fails|decides wrongly|stale|occurs)\b/,
+  stuck: /^(?:gets stuck|may never end|no answer)\b/,
+  open: /^not broken\b/,
+};
+
+/** The kind of verdict with which the cell of a table begins. Other words need a symbol, such as ✓. */
+export const tableVerdictIn = (text: string): string | undefined =>
+  Object.entries(verdicts).find(([, words]) => words.test(text))?.[0];
+
+// Texts that are still written, and that must not change, because fingerprints and recordings contain them.
+
+/** The `checked` of an exploration, without the remarks that repeat its other fields. */
+export const withoutExplorationRemarks = (checked: string): string =>
+  checked.split(
+    /; (?:chance that two states were taken for one|assumed but not guaranteed|not covered): /,
+    1,
+  )[0]!;
+
+/** Reads a place in the code of a service, such as "line 3 of shop". The states of services contain these. */
+export function readSite(site: string): { readonly cell: string; readonly line: number } | null {
+  const [, line, cell] = /^line (\d+) of (.+)$/.exec(site) ?? [];
+  return cell === undefined ? null : { cell, line: Number(line) };
+}
+
+/** Reads the name of a service's timer, such as "timeout line 3" or "reset by bank (call 2)". */
+export function readServiceTimer(name: string) {
+  const isConnectionEnd = /^(?:refused|reset|closed|abandoned) by /.test(name);
+  return {
+    connectionEnd: isConnectionEnd ? name.replace(/ \(call \d+\)$/, "") : null,
+    line: /line (\d+)/.exec(name)?.[1] ?? null,
+  };
+}
