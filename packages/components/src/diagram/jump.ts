@@ -1,4 +1,5 @@
 /** Leads from a handler to its code. This file needs the parser, so it is loaded on demand. */
+import { readSite } from "@lightcone/base";
 import type { Handler } from "@lightcone/diagrams/executions";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { nearestHandler } from "@lightcone/notebook/handlers";
@@ -28,10 +29,10 @@ export function jumpAmong(
 
 /** Finds a handler in the cell `own`, or else in the cells that it uses. If the protocol only names a function, it finds the function. */
 export function findHandler(cells: readonly CellSource[], own: string, handler: Handler): PlaceInCell | null {
-  const [, line, awaiting] = (handler[0] === "await" && /^line (\d+) of (.+)$/.exec(handler[1] ?? "")) || [];
-  if (awaiting !== undefined) {
-    const isVisible = exerciseOfTest(awaiting) === null && cells.some(({ id }) => id === awaiting);
-    return isVisible ? { cell: awaiting, line: Number(line), column: 1 } : null;
+  const site = handler[0] === "await" ? readSite(handler[1] ?? "") : null;
+  if (site !== null) {
+    const isVisible = exerciseOfTest(site.cell) === null && cells.some(({ id }) => id === site.cell);
+    return isVisible ? { ...site, column: 1 } : null;
   }
   const shown = cells.find(({ id }) => id === (exerciseOfTest(own) ?? own));
   const found = shown && nearestHandler([...cells.filter((cell) => cell !== shown), shown], handler);

@@ -1,4 +1,5 @@
 "use client";
+import { tableVerdictIn } from "@lightcone/base";
 import { type InputValue, inputId } from "@lightcone/notebook/inputs";
 import { useContext } from "react";
 import { NotebookContext, useNotebook } from "../../page/context.ts";
@@ -45,15 +46,7 @@ export const TableView = ({ columns, rows }: Table) => (
   </div>
 );
 
-/** Words at the beginning of a cell that judge something. The style sheet gives each kind a color and a symbol. */
-const verdicts = {
-  good: /^(?:holds|fresh|prevented)\b/,
-  bad: /^(?:disagrees|fails|decides wrongly|stale|occurs)\b/,
-  stuck: /^(?:gets stuck|may never end|no answer)\b/,
-  open: /^not broken\b/,
-} as const;
-
-/** A cell with other words gets the same colors by beginning with the symbol itself. */
+/** A cell that begins with one of these gets the color of its verdict. */
 const symbols = new Map([
   ["✓ ", "good"],
   ["✗ ", "bad"],
@@ -63,7 +56,7 @@ const symbols = new Map([
 function marksOf(text: string) {
   const verdict = symbols.get(text.slice(0, 2));
   if (verdict) return { "data-verdict": verdict, "data-has-symbol": "" };
-  return { "data-verdict": Object.entries(verdicts).find(([, words]) => words.test(text))?.[0] };
+  return { "data-verdict": tableVerdictIn(text) };
 }
 
 /** Checks the data, which comes from the sandbox or a file. */

@@ -67,8 +67,13 @@ export function Faults({ execution, onGo }: FaultsProps) {
 const most = 100;
 
 /** A fault names its message by type. If the picture has another name for it, that name replaces the type. */
-function labeled({ appearance, envelopes }: Execution, envelope: number | null, words: string): string {
-  const label = appearance?.labels?.[envelopes[envelope ?? -1]?.message ?? -1];
-  const type = words.split(" from ", 1)[0]!;
+function labeled(
+  { appearance, envelopes, messages }: Execution,
+  envelope: number | null,
+  words: string,
+): string {
+  const message = envelopes[envelope ?? -1]?.message ?? -1;
+  const label = appearance?.labels?.[message];
+  const type = String((Object(messages[message]) as { type?: unknown }).type);
   return !label || label.startsWith(type) ? words : `“${label.slice(0, 40)}”${words.slice(type.length)}`;
 }
