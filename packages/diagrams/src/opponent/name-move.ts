@@ -20,7 +20,8 @@ export function nameMove(position: Position, choice: Choice): Script {
 
 function* candidatesFor(position: Position, { step, offer }: Choice): Generator<ScriptMove> {
   const move = offer.name;
-  const atMs = Math.floor(position.story.steps[step]!.micros) / 1_000;
+  const { micros, subject } = position.story.steps[step]!;
+  const atMs = Math.floor(micros) / 1_000;
   if (offer.envelope !== undefined) {
     const { nth } = identify(position, offer.envelope);
     if (nth === 1) yield move;
@@ -31,16 +32,16 @@ function* candidatesFor(position: Position, { step, offer }: Choice): Generator<
   if (step === 0) yield { move, atMs };
   const isNew = (event: number | null) =>
     hasHappened(position, event, step) && !hasHappened(position, event, step - 1);
-  // The latest event is the one that the reader sees at this step.
-  const [latest] = position.execution.envelopes
+  // A reader recognizes the step by the event of its caption, or else by its latest one.
+  const [best] = position.execution.envelopes
     .flatMap(({ isCopy, sentBy, deliveredBy }, envelope) => [
       ...(!isCopy && isNew(sentBy) ? [{ envelope, event: sentBy, key: "sent" }] : []),
       ...(!isCopy && isNew(deliveredBy) ? [{ envelope, event: deliveredBy!, key: "received" }] : []),
     ])
-    .sort((a, b) => b.event - a.event);
-  if (latest !== undefined) {
-    const { name, nth } = identify(position, latest.envelope);
-    yield { move, [latest.key]: name, ...(nth > 1 && { nth }) };
+    .sort((a, b) => Number(b.event === subject) - Number(a.event === subject) || b.event - a.event);
+  if (best !== undefined) {
+    const { name, nth } = identify(position, best.envelope);
+    yield { move, [best.key]: name, ...(nth > 1 && { nth }) };
   }
   yield { move, atMs };
 }
