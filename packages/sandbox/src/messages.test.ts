@@ -104,3 +104,11 @@ describe("MSG-1 messages", () => {
     expect(read(toFrame, { ...run, entryPoints: [{ name: "@toys/dice" }] })).toBeNull();
   });
 });
+
+test("an error passes only with a known code and its fields", () => {
+  const sent = (detail) => fromFrame.safeParse({ type: "done", events: 1, error: { ...error, detail } });
+  const detail = { code: "undefined-name", name: "leader" };
+  expect(sent({ ...detail, removedFrom: "b" }).data.error.detail).toEqual(detail);
+  for (const wrong of [{ code: "other" }, { code: "bad-handler" }, { ...detail, name: {} }])
+    expect(sent(wrong).success).toBe(false);
+});

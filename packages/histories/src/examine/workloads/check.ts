@@ -19,7 +19,7 @@ export const runLonger = "Run the test for longer, or at a higher rate.";
 /** A gap that more requests may close. */
 export const gapOf = (situation: string, fact: Gap["fact"]): Gap => ({ situation, fact, advice: runLonger });
 
-/** A check as a report has it. A longer test does not help a program that has failed, so that gets no advice. */
+/** A check as a report has it. A longer test does not help a program that has failed, so it gets no advice. */
 export const reported = ({ lines: _, advice, ...check }: Check, hasFailed: boolean): WorkloadCheck =>
   advice === undefined || hasFailed ? check : { ...check, text: `${check.text} ${advice}` };
 

@@ -148,7 +148,7 @@ function asCheck(report: CheckedReport, requests: readonly Request[]): Check {
   );
   const place = culprit === undefined ? "" : cited` The request is ${culprit}.`;
   if (outcome === "valid") return { name, outcome, text: verdict };
-  return { name, outcome, ...cited`${verdict} ${reasonOf(report)!}${place}` };
+  return { name, outcome, ...cited`${verdict} ${reasonOf(report) ?? ""}${place}` };
 }
 
 /** Every history is consistent if no read has seen a write. */
