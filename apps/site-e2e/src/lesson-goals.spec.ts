@@ -18,6 +18,12 @@ const sample: Readonly<Record<string, string>> = {
   spanner: "phone-call", // a slider
 };
 
+/** The solutions of these games name a message, to which a reader must first step. */
+const presses: Readonly<Record<string, readonly string[]>> = {
+  introduction: ["Next", "Lose Copy", "Crash A"],
+  "two-generals": ["Next", "Next", "Next", "Catch this messenger"],
+};
+
 type PlayStep = string | { readonly set: Readonly<Record<string, string | number | boolean>> };
 type Execution = { readonly appearance?: { readonly goal?: { readonly solution?: readonly PlayStep[] } } };
 type Recording = {
@@ -110,7 +116,7 @@ for (const [name, screen] of Object.entries(screens))
         if (await cell.button("Show it anyway").isVisible()) await cell.button("Show it anyway").click();
         await cell.scene.wake();
         await expect(cell.scene.caption).not.toContainText("You win");
-        await play(cell, folder, solutionOf(folder, id));
+        await play(cell, folder, presses[slug] ?? solutionOf(folder, id));
         await expectWin(cell);
         expect(await hasSideways(course)).toBe(false);
       });
