@@ -23,6 +23,6 @@ test("feedback is stated as a fact only if the test has found its reason", () =>
 
 test("feedback on a later check does not explain the first failure", () => {
   const later = { id: "fast", reason: "no timer" };
-  expect(textFor({ id: "safe" }, later)).toBe("Advice on another failing check: “it is fast” Set a timer.");
+  expect(textFor({ id: "safe" }, later)).toBe("Advice on the failing check “it is fast” Set a timer.");
   expect(textFor({ id: "safe", reason: "throws", thrown: {} }, later)).toBe("");
 });

@@ -32,7 +32,7 @@ export function Feedback({ judgment: { signature, findings }, wrong, hasHints }:
     <details className="lc-more-help">
       <summary>
         {isLater
-          ? `Advice on another failing check: “${explained.check}”`
+          ? `Advice on the failing check “${explained.check}”`
           : "More advice, in case these lines are not the cause"}
       </summary>
       {feedback}
